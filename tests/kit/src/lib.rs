@@ -1,0 +1,25 @@
+//! Helpers for tests: child processes, ports, folders, waiting and random numbers.
+//!
+//! A function that cannot do its job panics, and so fails the test. Every wait ends at [`LIMIT`].
+
+mod folder;
+mod ports;
+mod process;
+mod random;
+mod wait;
+
+use std::io::{self, Write as _};
+
+pub use folder::Folder;
+pub use ports::free_address;
+pub use process::{Process, output};
+pub use random::Random;
+pub use wait::{LIMIT, until, until_ok, wait_for};
+
+/// Reports that a test leaves something out. The summary of `cargo xtask test` collects these lines.
+pub fn skip(what: &str, reason: &str) {
+    // The test harness would capture `eprintln!`. A single write keeps the line whole, and the first line break ends
+    // any unfinished line of the harness.
+    let line = format!("\nskipped: {what}, because {reason}\n");
+    io::stderr().write_all(line.as_bytes()).expect("the error output is open");
+}

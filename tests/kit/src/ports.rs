@@ -1,0 +1,61 @@
+//! Addresses for servers that start later, or start again.
+
+use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream, UdpSocket};
+use std::ops::RangeInclusive;
+use std::sync::Mutex;
+use std::{fs, process};
+
+use crate::wait_for;
+
+/// The number of ports that one reservation covers.
+const BLOCK: u16 = 16;
+
+/// The reservations of this program, and their unused ports.
+static OWN: Mutex<(Vec<UdpSocket>, Vec<u16>)> = Mutex::new((Vec::new(), Vec::new()));
+
+/// Returns a free TCP address on 127.0.0.1, which belongs to the caller until the program ends.
+///
+/// No other call returns it, even in another test program. The system does not assign its port to outgoing connections
+/// or to listeners on port 0.
+#[must_use]
+pub fn free_address() -> SocketAddr {
+    let (reservations, ports) = &mut *OWN.lock().expect("an earlier call found a port");
+    loop {
+        let Some(port) = ports.pop() else {
+            let (reservation, first) = reserve();
+            reservations.push(reservation);
+            ports.extend(first..first + BLOCK);
+            continue;
+        };
+        let address = SocketAddr::from((Ipv4Addr::LOCALHOST, port));
+        if TcpListener::bind(address).is_ok() {
+            // A child that another thread is starting holds a copy of that listener for a moment.
+            wait_for("the probe of a port is closed", || TcpStream::connect(address).is_err());
+            return address;
+        }
+    }
+}
+
+/// Reserves a block of TCP ports, and returns the first. The UDP port of that number is the lock: only one program can
+/// bind it, and the system releases it when the program ends.
+fn reserve() -> (UdpSocket, u16) {
+    let ephemeral = ephemeral_ports().unwrap_or(32_768..=u16::MAX);
+    let mut blocks: Vec<u16> = (20_000..u16::MAX - BLOCK).step_by(BLOCK.into()).collect();
+    let is_outside = |first: &u16| first + BLOCK <= *ephemeral.start() || first > ephemeral.end();
+    // Some systems assign all ports.
+    if blocks.iter().any(is_outside) {
+        blocks.retain(is_outside);
+    }
+    // Successive programs start at different blocks, away from the connections that are still closing.
+    let start = process::id() as usize % blocks.len();
+    blocks.rotate_left(start);
+    let lock = |first| Some((UdpSocket::bind((Ipv4Addr::LOCALHOST, first)).ok()?, first));
+    blocks.into_iter().find_map(lock).expect("a block of ports is free")
+}
+
+/// Returns the ports that Linux assigns by itself.
+fn ephemeral_ports() -> Option<RangeInclusive<u16>> {
+    let text = fs::read_to_string("/proc/sys/net/ipv4/ip_local_port_range").ok()?;
+    let mut numbers = text.split_whitespace().map(|number| number.parse::<u16>().ok());
+    Some(numbers.next()??..=numbers.next()??)
+}
