@@ -10,9 +10,6 @@ use crate::state::attack::{Attack, By, Ploy};
 use crate::state::{Action, Dispatch, Shelf, Wanted, latest, on};
 use crate::widgets::count;
 
-/// The address at which people report bugs.
-const REPORTS: &str = concat!(env!("CARGO_PKG_REPOSITORY"), "/issues/new");
-
 #[inline(never)]
 pub(super) fn shown(attack: &Attack) -> Html {
     let moves = count(attack.moves.0.len() as u64, "move", "moves");
@@ -42,7 +39,7 @@ pub(super) fn outcome(attack: &Attack, torn: &Torn) -> Html {
             <p><strong>{ title }</strong></p>
             <p class="task">{ &torn.says }</p>
             if attack.level.off.is_none() {
-                <p class="task">{ "All rules were on, so this is a bug. " }<a href={REPORTS} target="_blank" rel="noopener">{ "Please report it" }</a>{ ", with the link to this page." }</p>
+                <p class="task">{ "All rules were on, so this is a bug. Please report it, with the link to this page." }</p>
             } else if let Some(better) = better {
                 <p class="source">{ better }</p>
             }
