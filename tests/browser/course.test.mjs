@@ -61,11 +61,8 @@ test("a beat plays after its text, repeats on demand, and waits for the student"
   const { page, person, problems } = await meet(visit, t, "#lesson=3&beat=3");
   const now = async () => Number(await page.locator("main").getAttribute("data-now"));
   const from = await now();
-  const stopped = await eventually("time stands still again", async () => {
-    const at = await now();
-    await person.page.waitForTimeout(300);
-    return at > from && (await now()) === at && at;
-  });
+  await eventually("the beat plays", async () => (await now()) > from);
+  const stopped = await person.standstill();
   await person.button("Again").click();
   await eventually("the motion repeats", async () => (await now()) < stopped);
   await eventually("it reaches the same end", async () => (await now()) === stopped);

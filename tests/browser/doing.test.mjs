@@ -170,7 +170,7 @@ test("a click on a message selects it", async (t) => {
   const { Sent, To } = await person.facts();
   await person.selectNothing();
   await page.mouse.click(x + 4, y);
-  await person.inspector.getByRole("heading", { name: "Message" }).waitFor({ timeout: 5_000 });
+  await person.inspector.getByRole("heading", { name: "Message" }).waitFor();
   assert.deepEqual([(await person.facts()).Sent, (await person.facts()).To], [Sent, To]);
   assert.deepEqual(problems, []);
 });

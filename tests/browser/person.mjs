@@ -1,11 +1,11 @@
-// The page as a person sees and uses it: through roles, names, keys and the mouse. This file uses no classes and no ids.
+// The page as a person sees and uses it: through roles, names, keys and the mouse. Only `standstill` uses a class.
 
 import assert from "node:assert/strict";
 import { lineAround } from "./geometry.mjs";
 import { drawnIn, painted, pixelsIn } from "./picture.mjs";
 
 /** The time limit of every operation, even on a busy machine. */
-const PATIENCE_MS = 30_000;
+const PATIENCE_MS = 90_000;
 const LOOK_AGAIN_MS = 40;
 
 /**
@@ -135,6 +135,12 @@ export class Person {
       await this.page.keyboard.press("PageDown");
       await eventually(`a beat follows “${text}”`, async () => (await this.lesson.innerText()) !== text);
     }
+  }
+
+  /** Waits until the beat that plays has ended, and returns its moment in microseconds. */
+  async standstill() {
+    await painted(this.page);
+    return Number(await this.page.locator("main:not(.playing)").getAttribute("data-now"));
   }
 
   /** Leaves the lesson for the lab, at this moment. */

@@ -104,18 +104,11 @@ test("a story ends with its outcome and names the next one, and Back returns to 
 
 test("each beat stops when its text is true", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#scenario=8&beat=3");
-  const now = async () => Number(await page.locator("main").getAttribute("data-now"));
   await person.readTo("Its entry x=2 reaches only S2.");
   const stops = async () => {
     // Plays the beat without the time to read.
     await page.keyboard.press("r");
-    let at = -1;
-    await eventually("the beat stops", async () => {
-      const before = at;
-      at = await now();
-      await page.waitForTimeout(300);
-      return before === at;
-    });
+    await person.standstill();
   };
   await stops();
   assert.deepEqual(await person.holders("x=2"), ["S1", "S2"]);
