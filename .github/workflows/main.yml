@@ -9,6 +9,9 @@ jobs:
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 90
+    env:
+      # Previews of links need the full address.
+      RAFTARIUM_ADDRESS: https://${{ github.repository_owner }}.github.io/${{ github.event.repository.name }}/
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -16,9 +19,8 @@ jobs:
           node-version: 20
       - uses: Swatinem/rust-cache@v2
       - run: cargo xtask test
-        env:
-          # Previews of links need the full address.
-          RAFTARIUM_ADDRESS: https://${{ github.repository_owner }}.github.io/${{ github.event.repository.name }}/
+      - run: cargo xtask test --slow
+        if: ${{ !cancelled() }}
       # The test has built the page.
       - if: github.ref == 'refs/heads/main'
         uses: actions/upload-pages-artifact@v5

@@ -1,343 +1,167 @@
-//! Parses the command line.
+//! The command line. The comments of the commands and options are their help.
 
 use std::ffi::OsString;
-use std::num::NonZeroU32;
 
-use lexopt::prelude::*;
+use clap::{Args, Parser, Subcommand};
 
-use crate::error::{Error, Result};
+use crate::bench;
 use crate::steps::Step;
 
-/// The text that `cargo xtask help` prints.
-pub(crate) const HELP: &str = "\
-cargo xtask serve [--port N] [--no-open] [-- ARGUMENTS FOR TRUNK]
-    Build the page, serve it on this machine and open it in a browser.
-cargo xtask build [--public-url URL] [-- ARGUMENTS FOR TRUNK]
-    Build a static site in dist/. It works on any host and under any path.
-cargo xtask test [--only STEP[,STEP]] [--keep-going]
-    Run every check, up to the first failure. --keep-going: run the other steps as well.
-cargo xtask test --list
-    List the steps.
-cargo xtask bench [--only race|worlds|services] [--ours] [--rounds N] [--quick]
-    Compare the speed with other Raft libraries, measure the speed of the simulator, native and in wasm, and compare
-    complete services over the network. This takes about ten minutes. For useful numbers, run nothing else on the
-    machine. The services of libraries that are not installed are left out.
-    --ours: leave out the other libraries. --rounds: the number of rounds (default: 7). --quick: one short round.
-cargo xtask pack
-    Build and pack the npm package, and print the path of the tarball.
-cargo xtask measure [--quick] [--as-it-is]
-    Build the page and measure it in Chromium: download size, cost of a frame, memory over an hour of simulated time,
-    interaction to next paint, and the results of Lighthouse. This takes about seven minutes.
-    --quick: measure for a shorter time, without Lighthouse. --as-it-is: use dist/ without building the page.
-cargo xtask screenshots [--only SCREEN[,SCREEN]] [--as-it-is]
-    Build the page and save a picture of every screen to target/screens/: 375, 1440 and 1920 px wide, light and dark.
+const TOOLS: &str = "\
+All commands first install missing tools. To use these tools in your own shell, for example for `trunk serve`,
+run `. FOLDER/env.sh` with their folder.
 
-All commands first install missing tools.
+RAFTARIUM_TOOLS   the folder for the tools (default: a folder in your cache)
+RAFTARIUM_CHROME  the Chromium or Chrome for the browser tests
+docs/testing.md has the other variables.";
 
-RAFTARIUM_TOOLS        the folder for these tools (default: a folder in your cache)
-RAFTARIUM_CHROME       the Chromium or Chrome for the browser tests
-RAFTARIUM_OUTAGES      a folder with more logs of known outages (default: none)
-RAFTARIUM_CONFORMANCE  the folder with the test scripts of etcd's Raft library (default: skip these tests)
+/// Builds, serves and tests Raftarium
+#[derive(Debug, Parser)]
+#[command(bin_name = "cargo xtask", after_help = TOOLS, args_override_self = true)]
+pub(crate) struct CommandLine {
+    #[command(subcommand)]
+    pub(crate) command: Option<Command>,
+}
 
-To use the tools in your own shell, for example for `trunk serve`, run `. FOLDER/env.sh` with the folder of the tools.
-";
-
-/// A command with its options.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Prints [`HELP`].
-    Help,
-    /// Serves the page on this machine.
+    /// Build the page, serve it on this machine and open it in a browser
     Serve(ServeOptions),
-    /// Builds the page into `dist/`.
+    /// Build a static site in dist/, for any host and any path
     Build(BuildOptions),
-    /// Lists the steps of `test`.
-    ListSteps,
-    /// Runs the steps of `test`.
-    Test(Selection),
-    /// Runs the benchmarks.
-    Race(RaceOptions),
-    /// Measures the page.
-    Measure(MeasureOptions),
-    /// Takes a screenshot of every screen.
-    Screenshots(ScreenshotOptions),
-    /// Packs the npm package.
+    /// Check the code and run the tests, in a few minutes
+    Test(TestOptions),
+    /// Build and pack the npm package, and print the path of the tarball
     Pack,
+    /// Compare the speed with other Raft libraries, and measure the simulator
+    ///
+    /// This takes about ten minutes. For useful numbers, run nothing else on the machine. The services of libraries that
+    /// are not installed are left out.
+    Bench(bench::Options),
+    /// Measure the page in Chromium
+    ///
+    /// Measures the download size, the cost of a frame, memory over an hour of simulated time, and interaction to next
+    /// paint, and runs Lighthouse. This takes about seven minutes.
+    Measure(MeasureOptions),
+    /// Save a picture of every screen to target/screens/
+    ///
+    /// The pictures are 375, 1440 and 1920 px wide, light and dark.
+    Screenshots(ScreenshotOptions),
+    /// Record the animation of the README from a real run
+    Animation(PageOptions),
 }
 
-/// The options of `serve`.
-#[derive(Debug, Default, PartialEq, Eq)]
+#[derive(Debug, Args)]
 pub(crate) struct ServeOptions {
-    /// The port. With `None`, the first free one.
+    /// The port [default: the first free one from 8080]
+    #[arg(long, value_name = "N")]
     pub(crate) port: Option<u16>,
-    /// Whether to leave the browser closed, even on a desktop.
+    /// Leave the browser closed
+    #[arg(long)]
     pub(crate) no_open: bool,
-    /// Arguments for Trunk.
+    /// Arguments for Trunk
+    #[arg(last = true)]
     pub(crate) trunk_arguments: Vec<OsString>,
 }
 
-/// The options of `build`.
-#[derive(Debug, Default, PartialEq, Eq)]
+#[derive(Debug, Default, Args)]
 pub(crate) struct BuildOptions {
-    /// The address of the site. With `None`, its links are relative, and it works at any address.
+    /// The address of the site [default: links are relative, and work at any address]
+    #[arg(long, value_name = "URL")]
     pub(crate) public_url: Option<String>,
-    /// Arguments for Trunk.
+    /// Arguments for Trunk
+    #[arg(last = true)]
     pub(crate) trunk_arguments: Vec<OsString>,
 }
 
-/// The options of `test`.
-#[derive(Debug, PartialEq, Eq)]
-pub(crate) struct Selection {
-    /// The steps, in the order in which they run.
-    pub(crate) steps: Vec<Step>,
-    /// Whether to continue after a failed step.
-    pub(crate) keep_going: bool,
+#[derive(Debug, Args)]
+pub(crate) struct TestOptions {
+    /// Run the other checks instead: many seeds, chaos, all environments, all screens
+    #[arg(long)]
+    pub(crate) slow: bool,
+    /// Run only these steps
+    #[arg(long, value_name = "STEP[,STEP]", value_delimiter = ',', hide_possible_values = true)]
+    pub(crate) only: Vec<Step>,
+    /// List the steps
+    #[arg(long)]
+    pub(crate) list: bool,
+    /// Deprecated: a failure never stops the other steps
+    #[arg(long, hide = true)]
+    keep_going: bool,
 }
 
-/// The options of `measure`.
-#[derive(Debug, Default, PartialEq, Eq)]
+#[derive(Debug, Args)]
+pub(crate) struct PageOptions {
+    /// Use dist/ without building the page
+    #[arg(long)]
+    pub(crate) as_it_is: bool,
+}
+
+#[derive(Debug, Args)]
 pub(crate) struct MeasureOptions {
-    /// Whether to measure for a shorter time and without Lighthouse.
+    /// Measure for a shorter time, without Lighthouse
+    #[arg(long)]
     pub(crate) quick: bool,
-    /// Whether to use `dist/` without building it.
-    pub(crate) as_it_is: bool,
+    #[command(flatten)]
+    pub(crate) page: PageOptions,
 }
 
-/// The options of `screenshots`.
-#[derive(Debug, Default, PartialEq, Eq)]
+#[derive(Debug, Args)]
 pub(crate) struct ScreenshotOptions {
-    /// The names of the screens, separated by commas. With `None`, all screens.
+    /// Take only these screens
+    #[arg(long, value_name = "SCREEN[,SCREEN]")]
     pub(crate) only: Option<String>,
-    /// Whether to use `dist/` without building it.
-    pub(crate) as_it_is: bool,
-}
-
-/// A benchmark.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Bench {
-    /// The throughput race between the core and other Raft libraries.
-    Race,
-    /// The speed of the simulator.
-    Worlds,
-    /// Complete services over the network.
-    Services,
-}
-
-/// The options of `bench`.
-#[derive(Debug, PartialEq, Eq)]
-pub(crate) struct RaceOptions {
-    /// The benchmark to run. With `None`, all.
-    pub(crate) only: Option<Bench>,
-    /// Whether to leave out the other Raft libraries.
-    pub(crate) ours: bool,
-    /// The number of rounds.
-    pub(crate) rounds: u32,
-    /// The duration of each measurement in milliseconds.
-    pub(crate) millis: u32,
-}
-
-impl Default for RaceOptions {
-    fn default() -> Self {
-        Self { only: None, ours: false, rounds: 7, millis: 250 }
-    }
-}
-
-/// Parses the arguments after `cargo xtask`.
-///
-/// # Errors
-///
-/// [`Error::Usage`] for anything that [`HELP`] does not list.
-pub(crate) fn parse(mut parser: lexopt::Parser) -> Result<Command> {
-    let Some(first) = parser.next()? else {
-        return Ok(Command::Help);
-    };
-    match first {
-        Short('h') | Long("help") => Ok(Command::Help),
-        Value(name) => match name.string()?.as_str() {
-            "help" => Ok(Command::Help),
-            "serve" => parse_serve(&mut parser),
-            "build" => parse_build(&mut parser),
-            "test" => parse_test(&mut parser),
-            "bench" => parse_race(&mut parser),
-            "measure" => parse_measure(&mut parser),
-            "pack" => match parser.next()? {
-                None => Ok(Command::Pack),
-                Some(Short('h') | Long("help")) => Ok(Command::Help),
-                Some(other) => Err(other.unexpected().into()),
-            },
-            "screenshots" => parse_screenshots(&mut parser),
-            other => Err(Error::Usage(format!(
-                "there is no command `{other}`; the commands are serve, build, pack, test, bench, measure, screenshots and help"
-            ))),
-        },
-        Short(_) | Long(_) => Err(first.unexpected().into()),
-    }
-}
-
-fn parse_serve(parser: &mut lexopt::Parser) -> Result<Command> {
-    let mut options = ServeOptions::default();
-    loop {
-        if let Some(rest) = after_dashes(parser) {
-            options.trunk_arguments = rest;
-        }
-        let Some(argument) = parser.next()? else {
-            return Ok(Command::Serve(options));
-        };
-        match argument {
-            Long("port") => options.port = Some(parser.value()?.parse()?),
-            Long("no-open") => options.no_open = true,
-            Short('h') | Long("help") => return Ok(Command::Help),
-            Short(_) | Long(_) | Value(_) => return Err(argument.unexpected().into()),
-        }
-    }
-}
-
-fn parse_build(parser: &mut lexopt::Parser) -> Result<Command> {
-    let mut options = BuildOptions::default();
-    loop {
-        if let Some(rest) = after_dashes(parser) {
-            options.trunk_arguments = rest;
-        }
-        let Some(argument) = parser.next()? else {
-            return Ok(Command::Build(options));
-        };
-        match argument {
-            Long("public-url") => options.public_url = Some(parser.value()?.string()?),
-            Short('h') | Long("help") => return Ok(Command::Help),
-            Short(_) | Long(_) | Value(_) => return Err(argument.unexpected().into()),
-        }
-    }
-}
-
-fn parse_test(parser: &mut lexopt::Parser) -> Result<Command> {
-    let mut selection = Selection { steps: Step::ALL.to_vec(), keep_going: false };
-    while let Some(argument) = parser.next()? {
-        match argument {
-            Long("only") => selection.steps = parse_steps(&parser.value()?.string()?)?,
-            Long("list") => return Ok(Command::ListSteps),
-            Long("keep-going") => selection.keep_going = true,
-            Short('h') | Long("help") => return Ok(Command::Help),
-            Short(_) | Long(_) | Value(_) => return Err(argument.unexpected().into()),
-        }
-    }
-    Ok(Command::Test(selection))
-}
-
-fn parse_race(parser: &mut lexopt::Parser) -> Result<Command> {
-    let mut options = RaceOptions::default();
-    while let Some(argument) = parser.next()? {
-        match argument {
-            Long("only") => {
-                let name = parser.value()?.string()?;
-                options.only = Some(match name.as_str() {
-                    "race" => Bench::Race,
-                    "worlds" => Bench::Worlds,
-                    "services" => Bench::Services,
-                    other => {
-                        return Err(Error::Usage(format!(
-                            "there is no benchmark `{other}`; the benchmarks are race, worlds and services"
-                        )));
-                    }
-                });
-            }
-            Long("ours") => options.ours = true,
-            Long("rounds") => options.rounds = parser.value()?.parse::<NonZeroU32>()?.get(),
-            Long("quick") => (options.rounds, options.millis) = (1, 50),
-            Short('h') | Long("help") => return Ok(Command::Help),
-            Short(_) | Long(_) | Value(_) => return Err(argument.unexpected().into()),
-        }
-    }
-    Ok(Command::Race(options))
-}
-
-fn parse_measure(parser: &mut lexopt::Parser) -> Result<Command> {
-    let mut options = MeasureOptions::default();
-    while let Some(argument) = parser.next()? {
-        match argument {
-            Long("quick") => options.quick = true,
-            Long("as-it-is") => options.as_it_is = true,
-            Short('h') | Long("help") => return Ok(Command::Help),
-            Short(_) | Long(_) | Value(_) => return Err(argument.unexpected().into()),
-        }
-    }
-    Ok(Command::Measure(options))
-}
-
-fn parse_screenshots(parser: &mut lexopt::Parser) -> Result<Command> {
-    let mut options = ScreenshotOptions::default();
-    while let Some(argument) = parser.next()? {
-        match argument {
-            Long("only") => options.only = Some(parser.value()?.string()?),
-            Long("as-it-is") => options.as_it_is = true,
-            Short('h') | Long("help") => return Ok(Command::Help),
-            Short(_) | Long(_) | Value(_) => return Err(argument.unexpected().into()),
-        }
-    }
-    Ok(Command::Screenshots(options))
-}
-
-fn parse_steps(names: &str) -> Result<Vec<Step>> {
-    for name in names.split(',') {
-        if !Step::ALL.iter().any(|step| step.name() == name) {
-            let all: Vec<_> = Step::ALL.iter().map(|step| step.name()).collect();
-            return Err(Error::Usage(format!("there is no step `{name}`; the steps are {}", all.join(", "))));
-        }
-    }
-    let named = |step: &&Step| names.split(',').any(|name| name == step.name());
-    Ok(Step::ALL.iter().filter(named).copied().collect())
-}
-
-/// Returns the arguments after `--` if it is the next argument, otherwise `None`.
-fn after_dashes(parser: &mut lexopt::Parser) -> Option<Vec<OsString>> {
-    let raw = parser.try_raw_args()?;
-    if raw.peek()? != "--" {
-        return None;
-    }
-    Some(raw.skip(1).collect())
+    #[command(flatten)]
+    pub(crate) page: PageOptions,
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn parse_words(words: &[&str]) -> Result<Command> {
-        parse(lexopt::Parser::from_args(words))
+    fn parse(line: &str) -> Result<Option<Command>, clap::Error> {
+        CommandLine::try_parse_from(["xtask"].into_iter().chain(line.split(' '))).map(|parsed| parsed.command)
     }
 
     #[test]
     fn serve_takes_a_port_and_hands_the_rest_to_trunk() {
-        let command = parse_words(&["serve", "--port", "9000", "--", "--verbose", "--port"]);
-        let expected = ServeOptions {
-            port: Some(9000),
-            no_open: false,
-            trunk_arguments: vec!["--verbose".into(), "--port".into()],
+        let Ok(Some(Command::Serve(options))) = parse("serve --port 9000 -- --verbose --port") else {
+            panic!("the line is valid");
         };
-        assert_eq!(command.unwrap(), Command::Serve(expected));
+        assert_eq!((options.port, options.trunk_arguments), (Some(9000), vec!["--verbose".into(), "--port".into()]));
     }
 
     #[test]
-    fn steps_run_in_a_fixed_order() {
-        let Command::Test(selection) = parse_words(&["test", "--only", "doc,fmt"]).unwrap() else {
-            panic!("`test` is a test");
-        };
-        assert_eq!(selection.steps, [Step::Format, Step::Documentation]);
+    fn released_command_lines_are_valid() {
+        for line in [
+            "serve --no-open",
+            "build --public-url /a/ -- --verbose",
+            "test --list",
+            "test --keep-going --only fmt,clippy,native,swarm,doc,no-std,npm,environments,page,weight,browser",
+            "bench --only worlds --ours --rounds 3 --quick",
+            "pack",
+            "measure --quick --as-it-is",
+            "screenshots --only start,why --as-it-is",
+        ] {
+            assert!(parse(line).is_ok(), "{line}");
+        }
     }
 
     #[test]
     fn invalid_arguments() {
-        for words in [
-            &["deploy"][..],
-            &["serve", "--port", "high"],
-            &["serve", "now"],
-            &["test", "--only", "everything"],
-            &["build", "--public-url"],
-            &["bench", "--only", "sprint"],
-            &["bench", "--rounds", "0"],
-            &["bench", "--rounds", "many"],
-            &["measure", "everything"],
-            &["screenshots", "--only"],
+        for line in [
+            "deploy",
+            "serve --port high",
+            "serve now",
+            "test --only everything",
+            "build --public-url",
+            "bench --only sprint",
+            "bench --rounds 0",
+            "bench --rounds many",
+            "measure everything",
+            "screenshots --only",
         ] {
-            assert!(matches!(parse_words(words), Err(Error::Usage(_))), "{words:?}");
+            assert_eq!(parse(line).unwrap_err().exit_code(), 2, "{line}");
         }
     }
 }

@@ -1,18 +1,15 @@
-//! Errors and exit codes.
+//! The errors that end a command.
 
-use std::fmt;
 use std::io;
-use std::process::ExitCode;
 
 /// The result of a function in this crate that can fail.
 pub(crate) type Result<T, E = Error> = std::result::Result<T, E>;
 
 /// An error that ended a command.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 pub(crate) enum Error {
-    /// The command line is invalid.
-    Usage(String),
     /// A requirement is missing, and xtask cannot provide it.
+    #[error("{what}. {remedy}")]
     Missing {
         /// The problem.
         what: String,
@@ -20,6 +17,7 @@ pub(crate) enum Error {
         remedy: String,
     },
     /// A program could not be started.
+    #[error("`{program}` could not be started: {source}.")]
     NotStarted {
         /// The command line.
         program: String,
@@ -27,6 +25,7 @@ pub(crate) enum Error {
         source: io::Error,
     },
     /// A program failed.
+    #[error("`{program}` {ending}.")]
     Failed {
         /// The command line.
         program: String,
@@ -34,6 +33,7 @@ pub(crate) enum Error {
         ending: String,
     },
     /// A file or folder could not be read or written.
+    #[error("{action}: {source}.")]
     File {
         /// The failed action, with the file.
         action: String,
@@ -41,8 +41,10 @@ pub(crate) enum Error {
         source: io::Error,
     },
     /// A file or program of this repository has unexpected content or output.
+    #[error("{0}.")]
     Repository(String),
     /// The number of failed steps of `test`. Their own output gives the reasons.
+    #[error("{0} of the steps failed.")]
     Steps(usize),
 }
 
@@ -51,38 +53,5 @@ impl Error {
     pub(crate) fn file(action: impl Into<String>) -> impl FnOnce(io::Error) -> Self {
         let action = action.into();
         move |source| Self::File { action, source }
-    }
-
-    /// Returns exit code 2 for an invalid command line, 1 for other errors.
-    pub(crate) fn exit_code(&self) -> ExitCode {
-        match self {
-            Self::Usage(_) => ExitCode::from(2),
-            _ => ExitCode::FAILURE,
-        }
-    }
-}
-
-impl fmt::Display for Error {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Usage(what) => write!(f, "{what}. Run `cargo xtask help` for all commands and options."),
-            Self::Missing { what, remedy } => write!(f, "{what}. {remedy}"),
-            Self::NotStarted { program, source } => {
-                write!(f, "`{program}` could not be started: {source}.")
-            }
-            Self::Failed { program, ending } => write!(f, "`{program}` {ending}."),
-            Self::File { action, source } => write!(f, "{action}: {source}."),
-            Self::Repository(what) => write!(f, "{what}."),
-            Self::Steps(1) => f.write_str("1 step failed."),
-            Self::Steps(count) => write!(f, "{count} steps failed."),
-        }
-    }
-}
-
-impl std::error::Error for Error {}
-
-impl From<lexopt::Error> for Error {
-    fn from(error: lexopt::Error) -> Self {
-        Self::Usage(error.to_string())
     }
 }

@@ -1,4 +1,4 @@
-//! Measures the built page in Chromium, and takes screenshots of it.
+//! Measures the built page in Chromium, and takes pictures of it.
 
 use std::process::Command;
 
@@ -9,7 +9,7 @@ use crate::{cli, process, say, site, workspace};
 
 /// Builds the page, measures it and prints a table.
 pub(crate) fn measure(options: &cli::MeasureOptions) -> Result<()> {
-    let mut node = drive("measure.mjs", options.as_it_is)?;
+    let mut node = drive("measure.mjs", &options.page)?;
     if options.quick {
         node.env("RAFTARIUM_MEASURE", "quick");
     } else {
@@ -21,7 +21,7 @@ pub(crate) fn measure(options: &cli::MeasureOptions) -> Result<()> {
 
 /// Builds the page, and saves a screenshot of every screen in `target/screens/`.
 pub(crate) fn screenshots(options: &cli::ScreenshotOptions) -> Result<()> {
-    let mut node = drive("screens.mjs", options.as_it_is)?;
+    let mut node = drive("screens.mjs", &options.page)?;
     node.env("RAFTARIUM_SCREENSHOTS", workspace::scratch().join("screens"));
     if let Some(only) = &options.only {
         node.env("RAFTARIUM_SCREENS", only);
@@ -30,15 +30,18 @@ pub(crate) fn screenshots(options: &cli::ScreenshotOptions) -> Result<()> {
     process::run(&mut node)
 }
 
-/// Returns a Node command that runs a script of the browser tests on the page. Builds the page first, unless `as_it_is`
-/// is set.
-fn drive(script: &str, as_it_is: bool) -> Result<Command> {
+/// Builds the page, and records the animations of the README.
+pub(crate) fn animation(page: &cli::PageOptions) -> Result<()> {
+    process::run(&mut drive("animation.mjs", page)?)
+}
+
+/// Returns a Node command that runs a script of the browser tests on the page. Builds the page first if `page` asks for it.
+fn drive(script: &str, page: &cli::PageOptions) -> Result<Command> {
     let mut tools = Tools::open()?;
     tools.need_node()?;
     let browser = tools.need_browser()?;
-    if !as_it_is {
-        tools.need_site_tools()?;
-        site::build_with(&tools, &cli::BuildOptions::default())?;
+    if !page.as_it_is {
+        site::build_with(&mut tools, &cli::BuildOptions::default())?;
     }
     let mut node = Command::new("node");
     node.arg(install_browser_tests()?.join(script))

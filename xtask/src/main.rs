@@ -7,66 +7,47 @@
     reason = "waiting for programs takes wall time; nothing here is part of a run that is replayed"
 )]
 
+mod bench;
 mod cli;
 mod error;
+mod log;
 mod look;
 mod npm;
 mod process;
-mod race;
 mod say;
-mod services;
 mod site;
 mod steps;
 mod tools;
 mod weight;
 mod workspace;
-mod worlds;
 
 use std::process::ExitCode;
 
-use cli::Command;
-use error::Result;
+use clap::{CommandFactory, Parser};
+use cli::{Command, CommandLine};
+use error::{Error, Result};
 
 fn main() -> ExitCode {
-    match run() {
+    match run(CommandLine::parse().command) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             say::error(&error);
-            error.exit_code()
+            ExitCode::FAILURE
         }
     }
 }
 
-fn run() -> Result<()> {
-    let command = cli::parse(lexopt::Parser::from_env())?;
+fn run(command: Option<Command>) -> Result<()> {
     workspace::enter()?;
     match command {
-        Command::Help => {
-            print!("{}", cli::HELP);
-            Ok(())
-        }
-        Command::Serve(options) => site::serve(&options),
-        Command::Build(options) => site::build(&options),
-        Command::Pack => npm::print_tarball(),
-        Command::ListSteps => {
-            steps::list();
-            Ok(())
-        }
-        Command::Test(selection) => steps::run(&selection),
-        Command::Race(options) => {
-            let runs = |bench| options.only.is_none_or(|only| only == bench);
-            if runs(cli::Bench::Race) {
-                race::race(&options)?;
-            }
-            if runs(cli::Bench::Worlds) {
-                worlds::measure(&options)?;
-            }
-            if runs(cli::Bench::Services) {
-                services::compare(&options)?;
-            }
-            Ok(())
-        }
-        Command::Measure(options) => look::measure(&options),
-        Command::Screenshots(options) => look::screenshots(&options),
+        None => CommandLine::command().print_help().map_err(Error::file("printing the help")),
+        Some(Command::Serve(options)) => site::serve(&options),
+        Some(Command::Build(options)) => site::build(&options),
+        Some(Command::Test(options)) => steps::run(&options),
+        Some(Command::Pack) => npm::print_tarball(),
+        Some(Command::Bench(options)) => bench::run(&options),
+        Some(Command::Measure(options)) => look::measure(&options),
+        Some(Command::Screenshots(options)) => look::screenshots(&options),
+        Some(Command::Animation(page)) => look::animation(&page),
     }
 }

@@ -46,10 +46,7 @@ writeFileSync(script, `export const lessons = ${JSON.stringify(Object.fromEntrie
 ///
 /// If a tool is missing or fails.
 pub(crate) fn print_tarball() -> Result<()> {
-    let mut tools = Tools::open()?;
-    tools.need_node()?;
-    tools.need_wasm_tools()?;
-    println!("{}", pack(&tools)?.display());
+    println!("{}", pack(&mut Tools::open()?)?.display());
     Ok(())
 }
 
@@ -58,7 +55,7 @@ pub(crate) fn print_tarball() -> Result<()> {
 /// # Errors
 ///
 /// [`Error::Repository`] if there is no package.json, or the error of a tool that fails.
-pub(crate) fn pack(tools: &Tools) -> Result<PathBuf> {
+pub(crate) fn pack(tools: &mut Tools) -> Result<PathBuf> {
     static TARBALL: OnceLock<PathBuf> = OnceLock::new();
     if let Some(tarball) = TARBALL.get() {
         return Ok(tarball.clone());
@@ -66,6 +63,8 @@ pub(crate) fn pack(tools: &Tools) -> Result<PathBuf> {
     if !workspace::root().join(PACKAGE).join("package.json").is_file() {
         return Err(Error::Repository(format!("{PACKAGE}/package.json is missing")));
     }
+    tools.need_node()?;
+    tools.need_wasm_tools()?;
     generate(tools, "raftarium-js", "web/js/pkg/raftarium")?;
     generate(tools, "raftarium-node-js", "web/js/node-pkg/raftarium_node")?;
     generate(tools, "raftarium-explain-js", "web/js/explain-pkg/raftarium_explain")?;

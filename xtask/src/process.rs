@@ -1,22 +1,29 @@
-//! Runs other programs, and counts their tests where necessary.
+//! Runs other programs.
 
 use std::env;
 use std::ffi::OsStr;
-use std::io::{self, BufRead, BufReader, IsTerminal, Read, Write};
+use std::io::{self, BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus, Stdio};
 
 use crate::error::{Error, Result};
-use crate::steps::Counts;
+use crate::log;
 
-/// Runs `command` to its end, and shows its output.
+/// Runs `command` to its end, and shows its output. During a step of the tests, the output goes to the step's log.
 ///
 /// # Errors
 ///
 /// [`Error::NotStarted`], or [`Error::Failed`] if the program does not succeed.
 pub(crate) fn run(command: &mut Command) -> Result<()> {
-    let status = command.status().map_err(not_started(command))?;
+    let status = if log::is_open() { run_logged(command) } else { command.status() };
+    let status = status.map_err(not_started(command))?;
     check(shown(command), status)
+}
+
+/// Runs all `commands`, also after a failure, and returns the first error.
+pub(crate) fn run_all(commands: impl IntoIterator<Item = Command>) -> Result<()> {
+    let results: Vec<_> = commands.into_iter().map(|mut command| run(&mut command)).collect();
+    results.into_iter().collect()
 }
 
 /// Runs `command` and returns its stdout. Shows its stderr.
@@ -32,34 +39,19 @@ pub(crate) fn probe(command: &mut Command) -> Option<String> {
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-/// Like [`run`], but also adds the tests that the program reports to `counts`.
+/// Runs `command`, and copies its output to the log of this thread.
 ///
 /// Stdout and stderr share one pipe, so that their lines stay whole and in order.
-pub(crate) fn run_counting(mut command: Command, counts: &mut Counts) -> Result<()> {
-    let (reader, writer) = io::pipe().map_err(Error::file("opening a pipe"))?;
-    let other_writer = writer.try_clone().map_err(Error::file("opening a pipe"))?;
-    if io::stderr().is_terminal() {
-        command.env("CARGO_TERM_COLOR", "always");
-    }
-    let mut child = command.stdout(writer).stderr(other_writer).spawn().map_err(not_started(&command))?;
-    let program = shown(&command);
+fn run_logged(command: &mut Command) -> io::Result<ExitStatus> {
+    let (reader, writer) = io::pipe()?;
+    let child = command.stdin(Stdio::null()).stdout(writer.try_clone()?).stderr(writer).spawn();
     // `command` holds writing ends of the pipe, which would keep it open.
-    drop(command);
-    relay(reader, &mut io::stdout(), counts)?;
-    let status = child.wait().map_err(|source| Error::NotStarted { program: program.clone(), source })?;
-    check(program, status)
-}
-
-/// Copies `from` to `to` line by line, and adds the reported tests to `counts`.
-fn relay(from: impl Read, to: &mut impl Write, counts: &mut Counts) -> Result<()> {
-    for line in BufReader::new(from).split(b'\n') {
-        let mut line = line.map_err(Error::file("reading a program's output"))?;
-        counts.read_line(&String::from_utf8_lossy(&line));
-        line.push(b'\n');
-        // The tests continue even if their output is no longer read.
-        let _ = to.write_all(&line);
+    command.stdout(Stdio::null()).stderr(Stdio::null());
+    let mut child = child?;
+    for line in BufReader::new(reader).split(b'\n') {
+        log::write(&String::from_utf8_lossy(&line?));
     }
-    Ok(())
+    child.wait()
 }
 
 /// Replaces this process with `command`, so that signals reach it directly. Where that is impossible, runs `command` to
@@ -124,18 +116,4 @@ fn shown(command: &Command) -> String {
         text.push("…".into());
     }
     text.join(" ")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_relay_counts_test_results() {
-        let (mut counts, mut shown) = (Counts::default(), Vec::new());
-        let text = "test result: ok. 2 passed; 0 failed\nand so on\n";
-        relay(text.as_bytes(), &mut shown, &mut counts).unwrap();
-        assert_eq!((counts.passed, counts.failed), (2, 0));
-        assert_eq!(shown, text.as_bytes());
-    }
 }

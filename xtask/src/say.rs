@@ -8,7 +8,7 @@ pub(crate) fn note(text: impl Display) {
     eprintln!("xtask: {text}");
 }
 
-/// Prints the heading of a step.
+/// Prints a heading.
 pub(crate) fn heading(text: impl Display) {
     eprintln!("\n=== {text}");
 }

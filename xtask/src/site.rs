@@ -47,15 +47,14 @@ pub(crate) fn serve(options: &ServeOptions) -> Result<()> {
 
 /// Builds a static site in `dist/`.
 pub(crate) fn build(options: &BuildOptions) -> Result<()> {
-    let mut tools = Tools::open()?;
-    tools.need_site_tools()?;
-    build_with(&tools, options)?;
+    build_with(&mut Tools::open()?, options)?;
     say::note("the site is in dist/. Copy it to any static host, under any path");
     Ok(())
 }
 
-/// Like [`build`], with tools that are installed already.
-pub(crate) fn build_with(tools: &Tools, options: &BuildOptions) -> Result<()> {
+/// Like [`build`], with the caller's tools.
+pub(crate) fn build_with(tools: &mut Tools, options: &BuildOptions) -> Result<()> {
+    tools.need_site_tools()?;
     say::note("building the page, a few minutes the first time, then seconds");
     let mut trunk = tools.wasm_command("trunk")?;
     trunk.args(["build", "--release", "--skip-version-check"]);

@@ -3,8 +3,11 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::thread;
 
-use super::Counts;
+use super::rust::cargo;
+use super::step::Part;
+use super::tally::skip;
 use crate::error::{Error, Result};
 use crate::tools::Tools;
 use crate::{npm, process, workspace};
@@ -12,17 +15,18 @@ use crate::{npm, process, workspace};
 const NPM_TESTS: &str = "tests/npm";
 const ENVIRONMENTS: &str = "tests/npm/environments";
 const BROWSER_TESTS: &str = "tests/browser";
+const LINT: &str = "tests/lint";
 const LIGHTHOUSE: &str = "tests/lighthouse";
+/// The file in a folder of tests that lists the files for `--slow`.
+const SLOW_LIST: &str = "slow.txt";
 /// The time limit for a test file, which Node treats as one test. It stops a browser that hangs. The longest files take
-/// three minutes on an idle machine.
-const TEST_LIMIT_MS: &str = "900000";
-
-/// The number of browser test files that run at once. Two would save a third of the time, but a slow machine could not
-/// keep up.
-const BROWSERS: u32 = 1;
+/// five minutes on an idle machine.
+const TEST_LIMIT_MS: &str = "1800000";
+/// The largest number of test files that run at once. Each of them may start a browser.
+const FILES_AT_ONCE_MAX: usize = 4;
 
 /// Packs the package, installs the tarball into an empty project, and runs the tests inside it.
-pub(super) fn npm(tools: &Tools, counts: &mut Counts) -> Result<()> {
+pub(super) fn npm(part: Part, tools: &mut Tools) -> Result<()> {
     let tarball = npm::pack(tools)?;
     let project = workspace::scratch().join("npm/consumer");
     if project.is_dir() {
@@ -30,37 +34,45 @@ pub(super) fn npm(tools: &Tools, counts: &mut Counts) -> Result<()> {
     }
     copy_folder(&workspace::root().join(NPM_TESTS), &project)?;
     let mut install = Command::new(process::NPM);
-    install.args(["install", "--silent", "--no-audit", "--no-fund"]).arg(&tarball).current_dir(&project);
-    process::run(&mut install)?;
-    let mut runs = Command::new("cargo");
-    runs.args(["test", "--quiet", "--workspace", "--test", "together", "recorded_hash"]);
-    process::run(runs.env("RAFTARIUM_RUNS", project.join("runs.json")))?;
-    let mut node = node_tests(&project, 1)?;
+    install.args(["install", "--silent", "--prefer-offline", "--no-audit", "--no-fund"]);
+    process::run(install.arg(&tarball).current_dir(&project))?;
+    let mut runs = cargo("test --quiet --workspace --test together recorded_hash");
+    // The output stays out of the log, because the native step counts these tests.
+    let hashes = process::output(runs.env("RAFTARIUM_RUNS", project.join("runs.json")));
+    let mut node = node_tests(&project, part)?;
     node.env("RAFTARIUM_README", workspace::root().join("README.md")).env("RAFTARIUM_CHROME", tools.need_browser()?);
-    process::run_counting(node, counts)
+    process::run(&mut node).and(hashes.map(drop))
+}
+
+/// Checks the JavaScript with oxlint and `tsc`. The sources import the generated parts of the package.
+pub(super) fn lint(tools: &mut Tools) -> Result<()> {
+    npm::pack(tools)?;
+    let folder = workspace::root().join(LINT);
+    install_locked(&folder)?;
+    process::run(&mut node_tests(&folder, Part::Default)?)
 }
 
 /// Installs the packed package beside bundlers and runtimes, and runs it with each of them.
-pub(super) fn environments(tools: &Tools, counts: &mut Counts) -> Result<()> {
+pub(super) fn environments(tools: &mut Tools) -> Result<()> {
     let tarball = npm::pack(tools)?;
     let folder = workspace::root().join(ENVIRONMENTS);
     install_locked(&folder)?;
     let mut install = Command::new(process::NPM);
-    install.args(["install", "--silent", "--no-save", "--no-audit", "--no-fund"]).arg(&tarball).current_dir(&folder);
-    process::run(&mut install)?;
-    let mut node = node_tests(&folder, 1)?;
-    node.env("RAFTARIUM_CHROME", tools.need_browser()?).env("RAFTARIUM_TARBALL", tarball);
-    process::run_counting(node, counts)
+    install.args(["install", "--silent", "--prefer-offline", "--no-save", "--no-audit", "--no-fund"]);
+    process::run(install.arg(&tarball).current_dir(&folder))?;
+    // The whole step is slow, so its folder needs no list.
+    let mut node = node_tests(&folder, Part::Default)?;
+    process::run(node.env("RAFTARIUM_CHROME", tools.need_browser()?).env("RAFTARIUM_TARBALL", tarball))
 }
 
 /// Tests the page in `dist/` with a browser.
-pub(super) fn browser(tools: &Tools, counts: &mut Counts) -> Result<()> {
-    let folder = install_browser_tests()?;
-    let mut node = node_tests(&folder, BROWSERS)?;
+pub(super) fn browser(part: Part, tools: &Tools) -> Result<()> {
+    tools.need_node()?;
+    let mut node = node_tests(&install_browser_tests()?, part)?;
     node.env("RAFTARIUM_CHROME", tools.need_browser()?)
         .env("RAFTARIUM_DIST", workspace::root().join("dist"))
         .env("RAFTARIUM_SCREENSHOTS", workspace::scratch().join("screenshots"));
-    process::run_counting(node, counts)
+    process::run(&mut node)
 }
 
 /// Installs the dependencies of the browser tests, and returns the folder of the tests.
@@ -91,18 +103,19 @@ pub(crate) fn install_locked(folder: &Path) -> Result<()> {
     fs::write(&done, lock).map_err(Error::file("saving the list of installed packages"))
 }
 
-/// Returns a command that runs every `*.test.mjs` in `folder` with Node, `at_once` files at a time.
-fn node_tests(folder: &Path, at_once: u32) -> Result<Command> {
-    let reading = || format!("reading {}", folder.display());
-    let mut files: Vec<PathBuf> = fs::read_dir(folder)
-        .map_err(Error::file(reading()))?
-        .filter_map(|entry| Some(entry.ok()?.path()))
-        .filter(|path| path.to_string_lossy().ends_with(".test.mjs"))
-        .collect();
-    files.sort();
-    if files.is_empty() {
-        return Err(Error::Repository(format!("{} has no *.test.mjs files", folder.display())));
+/// Returns a command that runs the `*.test.mjs` in `folder` that belong to `part`.
+fn node_tests(folder: &Path, part: Part) -> Result<Command> {
+    let (default, slow) = test_files(folder)?;
+    if part == Part::Default && !slow.is_empty() {
+        let names: Vec<_> = slow.iter().map(|file| file.trim_end_matches(".test.mjs")).collect();
+        skip(&format!("the slow files {}", names.join(", ")));
     }
+    let files = if part == Part::Default { default } else { slow };
+    // Without names, Node would search for tests by itself.
+    if files.is_empty() {
+        return Err(Error::Repository(format!("{} has no tests for this command", folder.display())));
+    }
+    let at_once = thread::available_parallelism().map_or(1, |cores| cores.get().min(FILES_AT_ONCE_MAX));
     let mut node = Command::new("node");
     node.args(["--test", "--test-reporter=spec"])
         .arg(format!("--test-concurrency={at_once}"))
@@ -110,6 +123,22 @@ fn node_tests(folder: &Path, at_once: u32) -> Result<Command> {
         .args(files)
         .current_dir(folder);
     Ok(node)
+}
+
+/// Returns the names of the default test files in `folder`, and those of the slow ones.
+fn test_files(folder: &Path) -> Result<(Vec<String>, Vec<String>)> {
+    let mut files: Vec<_> = fs::read_dir(folder)
+        .map_err(Error::file(format!("reading {}", folder.display())))?
+        .filter_map(|entry| entry.ok()?.file_name().into_string().ok())
+        .filter(|name| name.ends_with(".test.mjs"))
+        .collect();
+    files.sort();
+    let list = fs::read_to_string(folder.join(SLOW_LIST)).unwrap_or_default();
+    let slow: Vec<_> = list.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#')).collect();
+    if let Some(name) = slow.iter().find(|name| !files.iter().any(|file| file == *name)) {
+        return Err(Error::Repository(format!("{SLOW_LIST} names {name}, but {} has no such test", folder.display())));
+    }
+    Ok(files.into_iter().partition(|file| !slow.contains(&file.as_str())))
 }
 
 /// Copies `from`, but leaves out folders that have a package.json and are therefore projects of their own.
@@ -128,4 +157,22 @@ fn copy_folder(from: &Path, to: &Path) -> Result<()> {
         }
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_test_file_is_default_or_slow() {
+        let folder = tempfile::tempdir().unwrap();
+        let write = |name, text| fs::write(folder.path().join(name), text).unwrap();
+        for name in ["a.test.mjs", "b.test.mjs", "harness.mjs"] {
+            write(name, "");
+        }
+        write(SLOW_LIST, "# Chaos\r\nb.test.mjs\r\n\r\n");
+        assert_eq!(test_files(folder.path()).unwrap(), (vec!["a.test.mjs".into()], vec!["b.test.mjs".into()]));
+        write(SLOW_LIST, "c.test.mjs");
+        assert!(test_files(folder.path()).unwrap_err().to_string().contains("names c.test.mjs"));
+    }
 }

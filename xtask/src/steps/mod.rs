@@ -1,210 +1,147 @@
-//! `cargo xtask test`: runs all checks, the cheap ones first, and reports their durations and test counts.
+//! `cargo xtask test`: runs the checks, and reports their durations, failures and gaps.
+//!
+//! The steps for Rust run beside those for the web, because each side often uses only one core.
 
-mod counts;
 mod javascript;
 mod rust;
+mod step;
+mod summary;
+mod tally;
 
-use std::env;
+use std::fs::{self, File};
+use std::thread;
 use std::time::{Duration, Instant};
 
-pub(crate) use counts::Counts;
+use clap::ValueEnum;
 pub(crate) use javascript::{install_browser_tests, install_lighthouse, install_locked};
+pub(crate) use step::Step;
+use step::{Lane, Part};
+use tally::Tally;
 
-use crate::cli::{BuildOptions, Selection};
+use crate::cli::TestOptions;
 use crate::error::{Error, Result};
+use crate::log::{self, Echo};
 use crate::tools::Tools;
-use crate::{say, site, weight};
-
-/// A check.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Step {
-    /// All files are formatted with rustfmt.
-    Format,
-    /// clippy has no warnings.
-    Lint,
-    /// The native tests pass, including the examples in the documentation.
-    Native,
-    /// The swarm finds no violation within a fixed time. The number of seeds is printed.
-    Swarm,
-    /// The documentation builds without broken links.
-    Documentation,
-    /// `core` and `sim` build for a target without `std`.
-    NoStd,
-    /// The tests of the packed npm package pass in Node.
-    Npm,
-    /// The packed npm package runs in every environment that its README lists.
-    Environments,
-    /// The page builds like a release.
-    Page,
-    /// The download size of the page matches the number in the repository.
-    Weight,
-    /// The tests of the page pass in Chromium.
-    Browser,
-}
-
-impl Step {
-    /// All steps, in the order in which they run.
-    pub(crate) const ALL: [Self; 11] = [
-        Self::Format,
-        Self::Lint,
-        Self::Native,
-        Self::Swarm,
-        Self::Documentation,
-        Self::NoStd,
-        Self::Npm,
-        Self::Environments,
-        Self::Page,
-        Self::Weight,
-        Self::Browser,
-    ];
-
-    /// Returns the step's name on the command line.
-    pub(crate) fn name(self) -> &'static str {
-        match self {
-            Self::Format => "fmt",
-            Self::Lint => "clippy",
-            Self::Native => "native",
-            Self::Swarm => "swarm",
-            Self::Documentation => "doc",
-            Self::NoStd => "no-std",
-            Self::Npm => "npm",
-            Self::Environments => "environments",
-            Self::Page => "page",
-            Self::Weight => "weight",
-            Self::Browser => "browser",
-        }
-    }
-
-    fn title(self) -> &'static str {
-        match self {
-            Self::Format => "formatting",
-            Self::Lint => "clippy without warnings",
-            Self::Native => "native tests and documented examples",
-            Self::Swarm => "random runs for 90 seconds, on all cores",
-            Self::Documentation => "documentation without warnings",
-            Self::NoStd => "core and sim for a target without std",
-            Self::Npm => "the packed npm package in Node",
-            Self::Environments => "the packed npm package with bundlers and other runtimes",
-            Self::Page => "the release build of the page",
-            Self::Weight => "the download size of the page",
-            Self::Browser => "the page in a real Chromium",
-        }
-    }
-
-    /// Installs only the tools of this step, so that a formatting error is reported before minutes of installations.
-    fn get_tools(self, tools: &mut Tools) -> Result<()> {
-        match self {
-            Self::Format | Self::Lint | Self::Native | Self::Swarm | Self::Documentation => Ok(()),
-            Self::NoStd => tools.need_rust_targets(),
-            // Both test pages in a browser.
-            Self::Npm | Self::Environments => {
-                tools.need_node()?;
-                tools.need_browser()?;
-                tools.need_wasm_tools()
-            }
-            Self::Page => tools.need_site_tools(),
-            Self::Weight => tools.need_node(),
-            Self::Browser => {
-                tools.need_node()?;
-                tools.need_browser().map(drop)
-            }
-        }
-    }
-
-    fn run(self, tools: &Tools, counts: &mut Counts) -> Result<()> {
-        match self {
-            Self::Format => rust::format(),
-            Self::Lint => rust::lint(),
-            Self::Native => rust::native(counts),
-            Self::Swarm => rust::swarm(),
-            Self::Documentation => rust::documentation(),
-            Self::NoStd => rust::no_std(tools),
-            Self::Npm => javascript::npm(tools, counts),
-            Self::Environments => javascript::environments(tools, counts),
-            Self::Page => site::build_with(tools, &BuildOptions::default()),
-            Self::Weight => weight::check(),
-            Self::Browser => javascript::browser(tools, counts),
-        }
-    }
-}
+use crate::{say, workspace};
 
 /// The outcome of a step.
 struct Outcome {
     step: Step,
-    counts: Counts,
+    tally: Tally,
     failure: Option<Error>,
     time: Duration,
 }
 
-/// Prints the names of the steps.
-pub(crate) fn list() {
-    for step in Step::ALL {
-        println!("{:12} {}", step.name(), step.title());
-    }
-}
-
-/// Runs the steps, and prints a summary.
+/// Runs the steps, and prints a summary. Each step has a log in `target/logs`.
 ///
 /// # Errors
 ///
 /// [`Error::Steps`] if a step fails.
-pub(crate) fn run(selection: &Selection) -> Result<()> {
-    let mut tools = Tools::open()?;
-    let mut outcomes = Vec::new();
-    let start = Instant::now();
-    for &step in &selection.steps {
-        let outcome = run_one(step, &mut tools);
-        let failed = outcome.failure.is_some();
-        outcomes.push(outcome);
-        if failed && !selection.keep_going {
-            break;
-        }
+pub(crate) fn run(options: &TestOptions) -> Result<()> {
+    if options.list {
+        list();
+        return Ok(());
     }
-    summarize(&outcomes, &selection.steps, start.elapsed());
-    match outcomes.iter().filter(|o| o.failure.is_some()).count() {
+    let start = Instant::now();
+    let plan = plan(options);
+    let lanes = [Lane::Rust, Lane::Web].map(|lane| plan.iter().filter(|(step, _)| step.lane() == lane).collect());
+    let echo = if lanes.iter().any(Vec::is_empty) { Echo::On } else { Echo::Off };
+    let tools = Tools::open()?;
+    fs::create_dir_all(workspace::scratch().join("logs")).map_err(Error::file("creating target/logs"))?;
+    let outcomes: Vec<_> = thread::scope(|scope| {
+        let threads = lanes.map(|lane| scope.spawn(|| run_lane(lane, tools.clone(), echo)));
+        threads.into_iter().flat_map(|thread| thread.join().expect("steps don't panic")).collect()
+    });
+    say::heading(format_args!("summary, {}", say::duration(start.elapsed())));
+    print!("{}", summary::of(&plan, &outcomes));
+    match outcomes.iter().filter(|outcome| outcome.failure.is_some()).count() {
         0 => Ok(()),
         failed => Err(Error::Steps(failed)),
     }
 }
 
-fn run_one(step: Step, tools: &mut Tools) -> Outcome {
-    say::heading(format_args!("{}: {}", step.name(), step.title()));
-    let start = Instant::now();
-    let mut counts = Counts::default();
-    let result = step.get_tools(tools).and_then(|()| step.run(tools, &mut counts));
-    let failure = result.err();
-    // A successful step without tests counts as one passed test. A failure outside of tests counts as one failed test.
-    match &failure {
-        None if counts.passed == 0 => counts.passed = 1,
-        Some(_) if counts.failed == 0 => counts.failed = 1,
-        None | Some(_) => {}
+fn list() {
+    for step in Step::value_variants() {
+        let when = match step.parts() {
+            [Part::Default] => "default",
+            [Part::Slow] => "--slow",
+            _ => "both",
+        };
+        println!("{step:12} {when:8} {}", step.title());
     }
-    if let Some(error) = &failure {
-        say::error(error);
-    }
-    let time = start.elapsed();
-    say::note(format_args!("{} took {}", step.name(), say::duration(time)));
-    Outcome { step, counts, failure, time }
 }
 
-fn summarize(outcomes: &[Outcome], selected: &[Step], time: Duration) {
-    say::heading(format_args!("summary, {}", say::duration(time)));
-    for outcome in outcomes {
-        println!(
-            "{:12} {:7} {:>12} {:>5} passed {:>3} failed",
-            outcome.step.name(),
-            if outcome.failure.is_none() { "ok" } else { "FAILED" },
-            say::duration(outcome.time),
-            outcome.counts.passed,
-            outcome.counts.failed,
-        );
+/// Returns the steps to run, in their order. A step that `--only` names runs even if it belongs to the other part.
+fn plan(options: &TestOptions) -> Vec<(Step, Part)> {
+    let wanted = if options.slow { Part::Slow } else { Part::Default };
+    let choose = |&step: &Step| {
+        let is_named = options.only.contains(&step);
+        if step.parts().contains(&wanted) {
+            (is_named || options.only.is_empty()).then_some((step, wanted))
+        } else {
+            is_named.then_some((step, step.parts()[0]))
+        }
+    };
+    Step::value_variants().iter().filter_map(choose).collect()
+}
+
+fn run_lane(lane: Vec<&(Step, Part)>, mut tools: Tools, echo: Echo) -> Vec<Outcome> {
+    let mut outcomes: Vec<Outcome> = Vec::new();
+    for &(step, part) in lane {
+        // Such a step would test the page of an earlier build.
+        if !outcomes.iter().any(|earlier| earlier.failure.is_some() && step.needs() == Some(earlier.step)) {
+            outcomes.push(run_step(step, part, &mut tools, echo));
+        }
     }
-    if env::var_os("RAFTARIUM_CONFORMANCE").is_none() && outcomes.iter().any(|o| o.step == Step::Native) {
-        println!("native       skipped the scripts of etcd's Raft library, because RAFTARIUM_CONFORMANCE is not set");
+    outcomes
+}
+
+fn run_step(step: Step, part: Part, tools: &mut Tools, echo: Echo) -> Outcome {
+    let path = format!("target/logs/{step}{}.log", if part == Part::Slow { "-slow" } else { "" });
+    say::note(format_args!("{step} begins: {} ({path})", step.title()));
+    let start = Instant::now();
+    let file = File::create(&path).map_err(Error::file(format!("creating {path}")));
+    let failure = file.and_then(|file| log::during(file, echo, || step.run(part, tools))).err();
+    let time = start.elapsed();
+    let output = fs::read_to_string(&path).unwrap_or_default();
+    match &failure {
+        None => say::note(format_args!("{step} passed in {}", say::duration(time))),
+        Some(error) => {
+            if echo == Echo::Off {
+                say::heading(format_args!("the output of {step}\n{output}"));
+            }
+            say::error(format_args!("{step} failed after {}: {error}", say::duration(time)));
+        }
     }
-    for step in selected.iter().skip(outcomes.len()) {
-        println!("{:12} not run", step.name());
+    Outcome { step, tally: Tally::of(&output), failure, time }
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::Parser;
+
+    use super::*;
+    use crate::cli::{Command, CommandLine};
+
+    pub(super) fn plan_of(line: &str) -> Vec<(Step, Part)> {
+        let words = ["xtask", "test"].into_iter().chain(line.split_whitespace());
+        let Some(Command::Test(options)) = CommandLine::parse_from(words).command else { panic!("{line}") };
+        plan(&options)
     }
-    let sum = |count: fn(&Counts) -> u32| outcomes.iter().map(|o| count(&o.counts)).sum::<u32>();
-    println!("{} passed, {} failed", sum(|c| c.passed), sum(|c| c.failed));
+
+    #[test]
+    fn both_commands_together_run_every_part_of_every_step() {
+        let both = [plan_of(""), plan_of("--slow")].concat();
+        for &step in Step::value_variants() {
+            let parts: Vec<_> = both.iter().filter(|(planned, _)| *planned == step).map(|(_, part)| *part).collect();
+            assert_eq!(parts, step.parts());
+        }
+    }
+
+    #[test]
+    fn named_steps_run_in_a_fixed_order_and_in_either_part() {
+        let (fmt, doc) = ((Step::Fmt, Part::Default), (Step::Doc, Part::Slow));
+        assert_eq!(plan_of("--only doc,native,fmt"), [fmt, (Step::Native, Part::Default), doc]);
+        assert_eq!(plan_of("--slow --only doc,native,fmt"), [fmt, (Step::Native, Part::Slow), doc]);
+    }
 }

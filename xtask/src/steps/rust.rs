@@ -2,72 +2,101 @@
 
 use std::process::Command;
 
-use super::Counts;
+use super::step::Part;
+use super::tally::skip;
 use crate::error::Result;
-use crate::tools::{BARE, Tools};
+use crate::tools::{BARE, Tools, WASM};
 use crate::{process, workspace};
 
 /// Selects the core alone. In the whole workspace, the simulator enables all of the core's features.
-const CORE_ALONE: [&str; 3] = ["--package", "raftarium-core", "--lib"];
+const CORE_ALONE: &str = "--package raftarium-core --lib";
 /// Selects the service crate with certificates. Their library takes long to build, so the workspace goes without it.
-const CERTIFICATES: [&str; 4] = ["--package", "raftarium", "--features", "rustls"];
+const CERTIFICATES: &str = "--package raftarium --features rustls";
 /// Selects the programs that use the core of a release, again without its features.
-const RELEASED_CORE: [&str; 3] = ["--package", "raftarium-released-api", "--no-default-features"];
+const RELEASED_CORE: &str = "--package raftarium-released-api --no-default-features";
+/// Selects the page and the parts of the npm package.
+const WEB: &str =
+    "--package raftarium-ui --package raftarium-js --package raftarium-node-js --package raftarium-explain-js";
+/// Selects the benchmarks that run in wasm.
+const WASM_BENCHMARKS: &str = "--package raftarium-bench --package raftarium-bench-world --examples";
+/// Selects the tests with `#[ignore]`, except the measurements.
+const SLOW_TESTS: &str = "--lib --bins --tests -- --ignored --skip by_hand_";
 
 pub(super) fn format() -> Result<()> {
-    process::run(cargo().args(["fmt", "--all", "--check"]))
+    process::run(&mut cargo("fmt --all --check"))
 }
 
-pub(super) fn lint() -> Result<()> {
-    for which in [&["--workspace", "--all-targets"][..], &CORE_ALONE, &RELEASED_CORE, &CERTIFICATES] {
-        process::run(cargo().arg("clippy").args(which).args(["--", "-D", "warnings"]))?;
+pub(super) fn lint(part: Part, tools: &Tools) -> Result<()> {
+    let clippy = |which: &str| cargo(&format!("clippy --keep-going {which} -- -D warnings"));
+    let for_wasm = |which| clippy(&format!("--target {WASM} {which}"));
+    tools.need_rust_targets()?;
+    match part {
+        Part::Default => process::run_all([
+            clippy("--workspace --all-targets"),
+            clippy(CORE_ALONE),
+            clippy(RELEASED_CORE),
+            for_wasm(WEB),
+        ]),
+        Part::Slow => process::run_all([clippy(CERTIFICATES), for_wasm(WASM_BENCHMARKS)]),
     }
-    Ok(())
 }
 
-pub(super) fn native(counts: &mut Counts) -> Result<()> {
-    let mut cargo = cargo();
-    cargo.args(["test", "--workspace"]);
-    process::run_counting(cargo, counts)?;
-    let mut cargo = self::cargo();
-    cargo.arg("test").args(CERTIFICATES).args(["--test", "tls"]);
-    process::run_counting(cargo, counts)
+pub(super) fn native(part: Part) -> Result<()> {
+    let test = |which: &str| cargo(&format!("test --no-fail-fast {which}"));
+    match part {
+        Part::Default => process::run(&mut test("--workspace")),
+        Part::Slow => {
+            process::run_all([test(&format!("--workspace {SLOW_TESTS}")), test(&format!("{CERTIFICATES} --test tls"))])
+        }
+    }
 }
 
 /// Runs as many seeds as time allows, from a range that was checked before. Findings go to `target/found`.
-///
-/// The native tests have already built this program, with optimized packages and with debug assertions.
 pub(super) fn swarm() -> Result<()> {
-    process::run(cargo().args(["build", "--workspace", "--bin", "raftarium"]))?;
-    let mut raftarium = Command::new(workspace::root().join("target/debug/raftarium"));
-    let options = ["fuzz", "--seeds", "0..60000", "--time", "60s", "--budget", "90s", "--out", "target/found"];
-    process::run(raftarium.args(options).current_dir(workspace::root()))
+    // The program of the native tests has optimized packages and debug assertions. Another selection would build it anew.
+    process::run(&mut cargo("test --workspace --no-run --quiet"))?;
+    let mut raftarium = Command::new(workspace::build_folder().join("debug/raftarium"));
+    process::run(raftarium.args("fuzz --seeds 0..60000 --time 60s --budget 90s --out target/found".split(' ')))
 }
 
 pub(super) fn documentation() -> Result<()> {
-    let mut cargo = cargo();
-    cargo.args(["doc", "--workspace", "--no-deps"]);
-    process::run(cargo.env("RUSTDOCFLAGS", "-D warnings"))
+    process::run(cargo("doc --workspace --no-deps --keep-going").env("RUSTDOCFLAGS", "-D warnings"))
 }
 
-/// Checks that `core`, `crdt`, `flight`, `ops`, `secure` and `sim` build for a target without `std`: `core` with and without `serde`, `sim`
-/// with all features of `core`.
+/// Checks that the libraries build for a target without `std`: `core` with and without `serde`, and `sim` with all
+/// features of `core`.
 pub(super) fn no_std(tools: &Tools) -> Result<()> {
-    for build in [
-        &["--package", "raftarium-core"][..],
-        &["--package", "raftarium-core", "--features", "serde"],
-        &["--package", "raftarium-crdt"],
-        &["--package", "raftarium-flight"],
-        &["--package", "raftarium-ops"],
-        &["--package", "raftarium-secure"],
-        &["--package", "raftarium-sim"],
-    ] {
-        let mut cargo = tools.wasm_command("cargo")?;
-        process::run(cargo.args(["check", "--lib", "--target", BARE]).args(build))?;
-    }
-    Ok(())
+    tools.need_rust_targets()?;
+    let packages = ["core", "core --features serde", "crdt", "flight", "ops", "secure", "sim"];
+    process::run_all(packages.map(|name| cargo(&format!("check --lib --target {BARE} --package raftarium-{name}"))))
 }
 
-fn cargo() -> Command {
-    Command::new("cargo")
+/// Checks the libraries and programs with the `rust-version` of the manifest.
+pub(super) fn oldest(tools: &Tools) -> Result<()> {
+    let version = workspace::pinned("Cargo.toml", "rust-version")?;
+    let Some(mut cargo) = tools.oldest_cargo(&version) else {
+        skip(&format!("Rust {version}, because neither rustup nor micromamba could install it"));
+        return Ok(());
+    };
+    // In a shared folder, each compiler would replace the results of the other.
+    cargo.args(["check", "--workspace", "--locked", "--keep-going", "--target-dir"]);
+    process::run(cargo.arg(workspace::build_folder().join("msrv")))
+}
+
+pub(super) fn peers(tools: &Tools) -> Result<()> {
+    let mut check = cargo("check --locked --keep-going --manifest-path bench/peers/Cargo.toml");
+    if tools.try_libclang() {
+        // With a folder for the library, the bindings don't compile RocksDB. A check links nothing.
+        check.arg("--workspace").env("ROCKSDB_LIB_DIR", "/usr/lib");
+    } else {
+        skip("the service on openraft, because libclang is missing");
+    }
+    process::run(check.arg("--target-dir").arg(workspace::build_folder().join("peers")))
+}
+
+/// Returns a command for cargo with these words.
+pub(super) fn cargo(words: &str) -> Command {
+    let mut cargo = Command::new("cargo");
+    cargo.args(words.split(' '));
+    cargo
 }

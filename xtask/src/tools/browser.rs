@@ -2,10 +2,10 @@
 
 use std::env;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
 
+use super::debian;
 use crate::error::{Error, Result};
-use crate::{process, say};
+use crate::process;
 
 /// The names to search on PATH, and the usual paths on other systems.
 const NAMES: [&str; 5] = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
@@ -30,7 +30,7 @@ pub(super) fn find_or_install() -> Result<PathBuf> {
     if let Some(found) = find() {
         return Ok(found);
     }
-    install();
+    debian::install(&PACKAGES, "for the browser tests");
     find().ok_or_else(|| Error::Missing {
         what: "There is no Chromium or Chrome on this machine, and it could not be installed".to_owned(),
         remedy: "Install one (`apt-get install chromium` on Debian), or set RAFTARIUM_CHROME to its program file."
@@ -41,27 +41,4 @@ pub(super) fn find_or_install() -> Result<PathBuf> {
 fn find() -> Option<PathBuf> {
     let places = PLACES.iter().map(Path::new).filter(|path| path.is_file());
     NAMES.iter().find_map(|name| process::find(name)).or_else(|| places.map(Path::to_owned).next())
-}
-
-/// Installs Debian's packages if this is a Debian, and if this user can install packages.
-fn install() {
-    if process::find("apt-get").is_none() {
-        return;
-    }
-    say::note("installing Debian's chromium for the browser tests, about a minute");
-    // Old package lists name files that no longer exist.
-    apt_get(&["update"]);
-    apt_get(&[&["install", "--yes", "--no-install-recommends"], &PACKAGES[..]].concat());
-}
-
-/// Runs `apt-get` as root, directly or through a sudo without a password. It asks no questions. After a
-/// failure, the browser is missing.
-fn apt_get(arguments: &[&str]) {
-    let is_root = process::probe(Command::new("id").arg("-u")).is_some_and(|id| id.trim() == "0");
-    let mut command = Command::new(if is_root { "env" } else { "sudo" });
-    if !is_root {
-        command.args(["-n", "env"]);
-    }
-    command.args(["DEBIAN_FRONTEND=noninteractive", "apt-get", "--quiet=2"]).args(arguments);
-    let _ = process::run(command.stdin(Stdio::null()).stdout(Stdio::null()));
 }

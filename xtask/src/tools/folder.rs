@@ -14,7 +14,7 @@ use crate::say;
 const UNFINISHED_AGE_MAX: Duration = Duration::from_secs(6 * 60 * 60);
 
 /// The tools' folder of a user. Each tool has a folder in it, named with its version.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) struct Folder {
     root: PathBuf,
 }
@@ -125,8 +125,8 @@ mod tests {
 
     #[test]
     fn a_failed_installation_leaves_nothing() {
-        let root = env::temp_dir().join(format!("raftarium-folder-{}", process::id()));
-        let folder = Folder { root: root.clone() };
+        let root = tempfile::tempdir().unwrap();
+        let folder = Folder { root: root.path().to_owned() };
         let failed = folder.install("tool-1", |place| {
             fs::write(place.join("half"), "").unwrap();
             Err(Error::Steps(1))
@@ -138,6 +138,5 @@ mod tests {
             folder.install("tool-1", |place| fs::write(place.join("whole"), "").map_err(Error::file("writing")));
         assert!(whole.unwrap().join("whole").is_file());
         assert_eq!(fs::read_dir(&root).unwrap().count(), 1);
-        fs::remove_dir_all(root).unwrap();
     }
 }

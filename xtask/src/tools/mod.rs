@@ -1,19 +1,21 @@
 //! Finds or installs the tools that the commands need.
 //!
 //! A tool on PATH is used if it has the right version. Other tools are installed into one folder per user, which
-//! survives `cargo clean`. Only rustup (targets) and Debian's package manager (a browser) write to other places.
+//! survives `cargo clean`. Only rustup (targets) and Debian's package manager (a browser, libclang) write to other places.
 
 mod browser;
+mod debian;
 mod folder;
 mod node;
+mod oldest_rust;
 mod program;
 mod release_page;
 mod rust_target;
 
-use std::cell::OnceCell;
 use std::env;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::OnceLock;
 
 use crate::error::{Error, Result};
 use crate::{say, workspace};
@@ -23,18 +25,18 @@ use program::Program;
 pub(crate) use rust_target::{BARE, WASM};
 
 /// The tools that were requested so far, and their locations.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct Tools {
     folder: Folder,
     /// The folders to put in front of PATH for every program that runs with these tools.
     path: Vec<PathBuf>,
-    release_pages_answer: OnceCell<bool>,
+    release_pages_answer: OnceLock<bool>,
 }
 
 impl Tools {
     /// Opens the tools' folder, and installs nothing yet.
     pub(crate) fn open() -> Result<Self> {
-        Ok(Self { folder: Folder::open()?, path: Vec::new(), release_pages_answer: OnceCell::new() })
+        Ok(Self { folder: Folder::open()?, path: Vec::new(), release_pages_answer: OnceLock::new() })
     }
 
     /// Provides the tools that Trunk needs to build the page.
@@ -64,6 +66,20 @@ impl Tools {
     /// Provides the browser for the tests, and returns its path.
     pub(crate) fn need_browser(&self) -> Result<PathBuf> {
         browser::find_or_install()
+    }
+
+    /// Provides the oldest Rust that the manifests promise, and returns its cargo. `None` if this machine can't get it.
+    pub(crate) fn oldest_cargo(&self, version: &str) -> Option<Command> {
+        oldest_rust::find_or_install(&self.folder, version)
+    }
+
+    /// Provides libclang, and returns whether this machine has it now.
+    pub(crate) fn try_libclang(&self) -> bool {
+        let is_there = || env::var_os("LIBCLANG_PATH").is_some() || Path::new("/usr/share/doc/libclang-dev").is_dir();
+        if !is_there() {
+            debian::install(&["libclang-dev"], "for the bindings of RocksDB");
+        }
+        is_there()
     }
 
     /// Returns a command that runs `program` with these tools on its PATH, for builds that target wasm.

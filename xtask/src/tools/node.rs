@@ -6,16 +6,16 @@ use crate::error::{Error, Result};
 use crate::process;
 
 /// The oldest version that the tests support.
-const MAJOR_MIN: u32 = 20;
+const OLDEST: (u32, u32) = (20, 19);
 
 /// Checks that Node and npm are installed. xtask does not install them, because every system has its own way.
 pub(super) fn check() -> Result<()> {
-    let remedy = || format!("Install Node {MAJOR_MIN} or newer, with npm, and try again.");
+    let remedy = || format!("Install Node {}.{} or newer, with npm, and try again.", OLDEST.0, OLDEST.1);
     let version = process::probe(Command::new("node").arg("--version"));
     let Some(version) = version else {
         return Err(Error::Missing { what: "Node is not on this machine".to_owned(), remedy: remedy() });
     };
-    if major(&version).is_none_or(|major| major < MAJOR_MIN) {
+    if numbers(&version).is_none_or(|numbers| numbers < OLDEST) {
         return Err(Error::Missing { what: format!("Node {} is too old", version.trim()), remedy: remedy() });
     }
     if process::find(process::NPM).is_none() {
@@ -24,8 +24,10 @@ pub(super) fn check() -> Result<()> {
     Ok(())
 }
 
-fn major(version: &str) -> Option<u32> {
-    version.trim().strip_prefix('v')?.split('.').next()?.parse().ok()
+/// Returns the major and the minor version.
+fn numbers(version: &str) -> Option<(u32, u32)> {
+    let mut parts = version.trim().strip_prefix('v')?.split('.');
+    Some((parts.next()?.parse().ok()?, parts.next()?.parse().ok()?))
 }
 
 #[cfg(test)]
@@ -33,9 +35,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_major_version_is_read() {
-        assert_eq!(major("v20.20.2\n"), Some(20));
-        assert_eq!(major("v8.0.0"), Some(8));
-        assert_eq!(major("twenty"), None);
+    fn the_version_is_read() {
+        assert_eq!(numbers("v20.20.2\n"), Some((20, 20)));
+        assert_eq!(numbers("v8.0.0"), Some((8, 0)));
+        assert_eq!(numbers("twenty"), None);
     }
 }

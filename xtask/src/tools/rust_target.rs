@@ -2,6 +2,7 @@
 
 use std::path::Path;
 use std::process::Command;
+use std::sync::Mutex;
 
 use crate::error::{Error, Result};
 use crate::{process, say};
@@ -13,6 +14,9 @@ pub(crate) const BARE: &str = "wasm32v1-none";
 
 /// Installs the standard libraries for both targets if they are missing.
 pub(super) fn find_or_install() -> Result<()> {
+    /// Two calls of rustup would write the same files.
+    static TURN: Mutex<()> = Mutex::new(());
+    let _turn = TURN.lock();
     let sysroot = process::output(Command::new("rustc").args(["--print", "sysroot"]))?;
     let libraries = Path::new(sysroot.trim()).join("lib/rustlib");
     if [WASM, BARE].iter().all(|target| libraries.join(target).join("lib").is_dir()) {

@@ -1,0 +1,119 @@
+//! The steps of `cargo xtask test`.
+
+use std::fmt;
+
+use clap::ValueEnum;
+use clap::builder::PossibleValue;
+
+use super::{javascript, rust};
+use crate::cli::BuildOptions;
+use crate::error::Result;
+use crate::tools::Tools;
+use crate::{site, weight};
+
+/// A check. The steps of a lane run in this order, and `--list` prints their comments.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+pub(crate) enum Step {
+    /// Formatting
+    Fmt,
+    /// Clippy without warnings, native and for wasm
+    Clippy,
+    /// Native tests and documented examples
+    Native,
+    /// The libraries for a target without std
+    NoStd,
+    /// Documentation without warnings
+    Doc,
+    /// The workspace with the oldest Rust that it promises
+    Msrv,
+    /// The benchmark's programs for other Raft libraries compile
+    Peers,
+    /// Random runs for 90 seconds, on all cores
+    Swarm,
+    /// The release build of the page
+    Page,
+    /// The download size of the page
+    Weight,
+    /// The packed npm package in Node
+    Npm,
+    /// oxlint and tsc on the JavaScript
+    Scripts,
+    /// The packed npm package with bundlers and other runtimes
+    Environments,
+    /// The page in a real Chromium
+    Browser,
+}
+
+/// The command that runs a check.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Part {
+    /// `cargo xtask test`.
+    Default,
+    /// `cargo xtask test --slow`.
+    Slow,
+}
+
+/// Steps that run one after the other.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Lane {
+    /// The steps that cargo runs.
+    Rust,
+    /// The steps that need wasm or Node.
+    Web,
+}
+
+impl Step {
+    pub(super) fn title(self) -> String {
+        self.value().get_help().map(ToString::to_string).unwrap_or_default()
+    }
+
+    pub(super) fn parts(self) -> &'static [Part] {
+        match self {
+            Self::Fmt | Self::NoStd | Self::Weight | Self::Scripts => &[Part::Default],
+            Self::Doc | Self::Msrv | Self::Peers | Self::Swarm | Self::Environments => &[Part::Slow],
+            Self::Clippy | Self::Native | Self::Page | Self::Npm | Self::Browser => &[Part::Default, Part::Slow],
+        }
+    }
+
+    pub(super) fn lane(self) -> Lane {
+        match self {
+            Self::Page | Self::Weight | Self::Npm | Self::Scripts | Self::Environments | Self::Browser => Lane::Web,
+            _ => Lane::Rust,
+        }
+    }
+
+    /// Returns the step whose result this step tests.
+    pub(super) fn needs(self) -> Option<Self> {
+        matches!(self, Self::Weight | Self::Browser).then_some(Self::Page)
+    }
+
+    /// Installs the tools of this step, and runs it.
+    pub(super) fn run(self, part: Part, tools: &mut Tools) -> Result<()> {
+        match self {
+            Self::Fmt => rust::format(),
+            Self::Clippy => rust::lint(part, tools),
+            Self::Native => rust::native(part),
+            Self::NoStd => rust::no_std(tools),
+            Self::Doc => rust::documentation(),
+            Self::Msrv => rust::oldest(tools),
+            Self::Peers => rust::peers(tools),
+            Self::Swarm => rust::swarm(),
+            Self::Page => site::build_with(tools, &BuildOptions::default()),
+            Self::Weight => tools.need_node().and_then(|()| weight::check()),
+            Self::Npm => javascript::npm(part, tools),
+            Self::Scripts => javascript::lint(tools),
+            Self::Environments => javascript::environments(tools),
+            Self::Browser => javascript::browser(part, tools),
+        }
+    }
+
+    fn value(self) -> PossibleValue {
+        self.to_possible_value().expect("no step is hidden")
+    }
+}
+
+impl fmt::Display for Step {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.pad(self.value().get_name())
+    }
+}
