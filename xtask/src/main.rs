@@ -10,6 +10,7 @@
 mod bench;
 mod cli;
 mod error;
+mod fresh;
 mod log;
 mod look;
 mod npm;

@@ -4,14 +4,15 @@
 use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
-use std::sync::OnceLock;
 
 use crate::error::{Error, Result};
 use crate::tools::{Tools, WASM};
-use crate::{process, steps, workspace};
+use crate::{fresh, process, steps, workspace};
 
 /// The folder of the package, with its package.json.
 const PACKAGE: &str = "web/js";
+/// The folder for the packed package.
+const TARBALLS: &str = "target/npm";
 /// The page uses the same profile.
 const PROFILE: &str = "wasm";
 /// Options of `wasm-opt` for small downloads. By default, it inlines more functions and sorts them. The file is then
@@ -50,21 +51,23 @@ pub(crate) fn print_tarball() -> Result<()> {
     Ok(())
 }
 
-/// Builds and packs the package, and returns the path of the tarball. Later calls return the same tarball.
+/// Builds and packs the package, and returns the path of the tarball.
 ///
 /// # Errors
 ///
-/// [`Error::Repository`] if there is no package.json, or the error of a tool that fails.
+/// If a tool is missing or fails.
 pub(crate) fn pack(tools: &mut Tools) -> Result<PathBuf> {
-    static TARBALL: OnceLock<PathBuf> = OnceLock::new();
-    if let Some(tarball) = TARBALL.get() {
-        return Ok(tarball.clone());
-    }
-    if !workspace::root().join(PACKAGE).join("package.json").is_file() {
-        return Err(Error::Repository(format!("{PACKAGE}/package.json is missing")));
-    }
     tools.need_node()?;
     tools.need_wasm_tools()?;
+    let mut version = Command::new("node");
+    version.args(["--print", "require('./package.json').version"]).current_dir(PACKAGE);
+    let tarball = format!("{TARBALLS}/raftarium-{}.tgz", process::output(&mut version)?.trim());
+    let results = [&tarball, "web/js/pkg", "web/js/node-pkg", "web/js/explain-pkg"];
+    fresh::unless_fresh("package", (), &results, || build(tools))?;
+    Ok(workspace::root().join(tarball))
+}
+
+fn build(tools: &Tools) -> Result<()> {
     generate(tools, "raftarium-js", "web/js/pkg/raftarium")?;
     generate(tools, "raftarium-node-js", "web/js/node-pkg/raftarium_node")?;
     generate(tools, "raftarium-explain-js", "web/js/explain-pkg/raftarium_explain")?;
@@ -72,13 +75,11 @@ pub(crate) fn pack(tools: &mut Tools) -> Result<PathBuf> {
     steps::install_locked(&workspace::root().join("web/js/commonjs"))?;
     process::run(Command::new("node").arg("web/js/commonjs/build.mjs"))?;
 
-    let place = workspace::scratch().join("npm");
+    let place = workspace::root().join(TARBALLS);
     fs::create_dir_all(&place).map_err(Error::file("creating a folder for the package"))?;
     let mut npm = Command::new(process::NPM);
     npm.args(["pack", "--silent", "--pack-destination"]).arg(&place).current_dir(PACKAGE);
-    let output = process::output(&mut npm)?;
-    let name = output.trim().lines().last().unwrap_or_default().to_owned();
-    Ok(TARBALL.get_or_init(|| place.join(name)).clone())
+    process::output(&mut npm).map(drop)
 }
 
 /// Compiles the crate `package`, and writes `output.js`, `output.d.ts`, `output_bg.wasm` and `output_inline.js`, which

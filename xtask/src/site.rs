@@ -6,7 +6,7 @@ use std::net::{Ipv4Addr, TcpListener};
 use crate::cli::{BuildOptions, ServeOptions};
 use crate::error::{Error, Result};
 use crate::tools::Tools;
-use crate::{process, say, workspace};
+use crate::{fresh, process, say, workspace};
 
 /// The ports to try if the user names none. The first one is Trunk's default.
 const PORTS: std::ops::Range<u16> = 8080..8100;
@@ -55,14 +55,21 @@ pub(crate) fn build(options: &BuildOptions) -> Result<()> {
 /// Like [`build`], with the caller's tools.
 pub(crate) fn build_with(tools: &mut Tools, options: &BuildOptions) -> Result<()> {
     tools.need_site_tools()?;
-    say::note("building the page, a few minutes the first time, then seconds");
     let mut trunk = tools.wasm_command("trunk")?;
     trunk.args(["build", "--release", "--skip-version-check"]);
     if let Some(url) = &options.public_url {
         trunk.arg("--public-url").arg(url);
     }
     trunk.args(&options.trunk_arguments);
-    process::run(&mut trunk)
+    let mut build = || {
+        say::note("building the page, a few minutes");
+        process::run(&mut trunk)
+    };
+    // Arguments for Trunk can name other sources and results.
+    if !options.trunk_arguments.is_empty() {
+        return build();
+    }
+    fresh::unless_fresh("page", &options.public_url, &["dist"], build)
 }
 
 fn is_free(port: u16) -> bool {

@@ -7,15 +7,17 @@ use super::debian;
 use crate::error::{Error, Result};
 use crate::process;
 
-/// The names to search on PATH, and the usual paths on other systems.
-const NAMES: [&str; 5] = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
+/// The names to search on PATH, and the usual paths on other systems. The headless shell has no window around the
+/// page, and needs a quarter less processor time.
+const NAMES: [&str; 6] =
+    ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
 const PLACES: [&str; 3] = [
     "/Applications/Chromium.app/Contents/MacOS/Chromium",
     "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
     "C:/Program Files/Google/Chrome/Application/chrome.exe",
 ];
-/// Debian's packages. Without a font, the page shows no text.
-const PACKAGES: [&str; 2] = ["chromium", "fonts-dejavu-core"];
+/// A package of Debian. Without a font, the page shows no text.
+const FONT: &str = "fonts-dejavu-core";
 
 pub(super) fn find_or_install() -> Result<PathBuf> {
     if let Some(named) = env::var_os("RAFTARIUM_CHROME").map(PathBuf::from) {
@@ -27,10 +29,12 @@ pub(super) fn find_or_install() -> Result<PathBuf> {
             remedy: "Set it to the program file of Chromium or Chrome.".to_owned(),
         });
     }
-    if let Some(found) = find() {
-        return Ok(found);
+    // Not every relative of Debian has the headless shell.
+    for package in ["chromium-headless-shell", "chromium"] {
+        if find().is_none() {
+            debian::install(&[package, FONT], "for the browser tests");
+        }
     }
-    debian::install(&PACKAGES, "for the browser tests");
     find().ok_or_else(|| Error::Missing {
         what: "There is no Chromium or Chrome on this machine, and it could not be installed".to_owned(),
         remedy: "Install one (`apt-get install chromium` on Debian), or set RAFTARIUM_CHROME to its program file."
