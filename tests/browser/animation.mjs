@@ -1,0 +1,136 @@
+// @ts-check
+// Records the animation of the README from the real page, light and dark. Run by `cargo xtask animation`.
+//
+// The page's clock advances only between two frames, so the result doesn't depend on the speed of the machine.
+
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { createRequire } from "node:module";
+import { startVisit } from "./harness.mjs";
+import { Person } from "./person.mjs";
+
+/**
+ * The encoder of animated PNGs, which has no types of its own.
+ *
+ * @type {{
+ *   decode(file: ArrayBuffer): object,
+ *   toRGBA8(image: object): ArrayBuffer[],
+ *   encode(frames: ArrayBuffer[], width: number, height: number, colours: number, delays: number[]): ArrayBuffer,
+ * }}
+ */
+const UPNG = createRequire(import.meta.url)("upng-js");
+
+const SIZE = { width: 960, height: 570 };
+const COLOURS = 256;
+/** The page's time between two frames. With the controlled clock, the page draws every 16 ms. */
+const STEP_MS = 32;
+/** The time for which the animation shows a frame. */
+const FRAME_MS = 50;
+/** The time for reading the sentence at the end of a scene. */
+const HOLD_MS = 1_400;
+/** The number of frames after which a scene has missed its end. */
+const SCENE_FRAMES_MAX = 80;
+/** The factor by which a frame skips ahead while the servers only wait for their election timers. */
+const WAITING = 4;
+
+/** The frames of an animation, taken from a page whose clock is paused. */
+class Film {
+  /** @type {ArrayBuffer[]} */
+  frames = [];
+  /** @type {number[]} */
+  delays = [];
+
+  /** @param {import("playwright-core").Page} page */
+  constructor(page) {
+    this.page = page;
+  }
+
+  /**
+   * Takes frames until the sentence of the time bar contains `words`.
+   *
+   * @param {string} words
+   */
+  async until(words, factor = 1) {
+    const sentence = this.page.locator(".sentence");
+    for (let count = 0; !(await sentence.innerText()).includes(words); count += 1) {
+      assert.ok(count < SCENE_FRAMES_MAX, `the page never said: ${words}`);
+      await this.#take(STEP_MS * factor, FRAME_MS);
+    }
+  }
+
+  /** Takes a long frame. The page pauses for it, because the logs lag behind while it plays. */
+  async hold(factor = 1) {
+    await this.page.keyboard.press("Space");
+    await this.#take(STEP_MS, HOLD_MS * factor);
+    await this.page.keyboard.press("Space");
+  }
+
+  /**
+   * @param {number} step The page's time before the frame.
+   * @param {number} delay The time for which the animation shows the frame.
+   */
+  async #take(step, delay) {
+    await this.page.clock.runFor(step);
+    const picture = await this.page.screenshot({ animations: "disabled" });
+    this.frames.push(UPNG.toRGBA8(UPNG.decode(new Uint8Array(picture).buffer))[0]);
+    this.delays.push(delay);
+  }
+}
+
+/** Gives the frames of the controlled clock small ids, because wasm keeps only 32 bits of them. Runs in the page. */
+function shortenFrameIds() {
+  const [request, cancel] = [requestAnimationFrame, cancelAnimationFrame];
+  /** @type {number[]} */
+  const ids = [];
+  window.requestAnimationFrame = (callback) => ids.push(request(callback));
+  window.cancelAnimationFrame = (id) => cancel(ids[id - 1]);
+}
+
+/**
+ * Plays an election, a write, the crash of the leader and the next election. Returns them as an animated PNG.
+ *
+ * @param {"light" | "dark"} colorScheme
+ */
+async function record(colorScheme) {
+  const visit = await startVisit({ viewport: SIZE, colorScheme });
+  try {
+    await visit.context.clock.install({ time: 0 });
+    await visit.context.addInitScript(shortenFrameIds);
+    const { page, problems } = await visit.open("?view=present#seed=42&at=0");
+    await page.waitForLoadState("networkidle");
+    await page.clock.pauseAt("1970-01-02");
+    const [person, film] = [new Person(page), new Film(page)];
+
+    await page.keyboard.press("Space");
+    await film.until("has not heard from a leader", WAITING);
+    await film.until("S1 is elected leader");
+    await film.hold();
+    await film.until("S1 learns that entry 1 is committed");
+
+    // The view for projectors hides the form of the clients.
+    await person.button("Send", { includeHidden: true }).dispatchEvent("click");
+    await film.until("C1 gets an answer");
+    await film.hold();
+
+    // These keys select S1, crash it, and clear the selection.
+    for (const key of ["1", "c", "Escape"]) await page.keyboard.press(key);
+    await film.until("S1 crashes");
+    await film.hold();
+    await film.until("has not heard from a leader", WAITING);
+    await film.until("is elected leader of term 2");
+    await film.hold();
+    await film.until("learns that entry 3 is committed");
+    await film.hold(2);
+
+    assert.deepEqual(problems, []);
+    return new Uint8Array(UPNG.encode(film.frames, SIZE.width, SIZE.height, COLOURS, film.delays));
+  } finally {
+    await visit.close();
+  }
+}
+
+for (const colorScheme of /** @type {const} */ (["light", "dark"])) {
+  const [name, bytes] = [`docs/run-${colorScheme}.png`, await record(colorScheme)];
+  await writeFile(new URL(`../../${name}`, import.meta.url), bytes);
+  console.log(`${name}: ${Math.round(bytes.length / 1_000)} kB`);
+}
