@@ -10,7 +10,7 @@ import { startVisit } from "./harness.mjs";
 import { Person } from "./person.mjs";
 
 /**
- * The encoder of animated PNGs, which has no types of its own.
+ * Encodes animated PNGs. The package comes without types.
  *
  * @type {{
  *   decode(file: ArrayBuffer): object,
