@@ -7,6 +7,7 @@ mod ports;
 mod process;
 mod random;
 mod wait;
+mod work;
 
 use std::io::{self, Write as _};
 
@@ -15,6 +16,7 @@ pub use ports::free_address;
 pub use process::{Process, output};
 pub use random::Random;
 pub use wait::{LIMIT, until, until_ok, wait_for};
+pub use work::processor_time;
 
 /// Reports that a test leaves something out. The summary of `cargo xtask test` collects these lines.
 pub fn skip(what: &str, reason: &str) {

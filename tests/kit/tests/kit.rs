@@ -96,7 +96,10 @@ fn only_a_failing_test_keeps_its_folder() {
 
 /// Tests rely on the numbers of particular seeds.
 #[test]
-fn the_random_numbers_are_those_of_splitmix64() {
+fn the_random_numbers_never_change() {
     let mut random = Random::new(0);
     assert_eq!([random.bits(), random.bits()], [0xe220_a839_7b1d_cdaf, 0x6e78_9e6a_a1b9_65f4]);
+    let first = |mut random: Random| [(); 3].map(|()| random.below(1_000));
+    assert_eq!(first(Random::chained(1)), [566, 368, 693]);
+    assert_eq!(first(Random::linear(1)), [774, 153, 196]);
 }
