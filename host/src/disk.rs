@@ -127,9 +127,9 @@ impl<M: StateMachine> Disk<M> {
 #[cfg(test)]
 mod tests {
     use std::sync::mpsc::sync_channel;
-    use std::time::Duration;
 
     use raftarium_core::{Boot, Membership, NodeId, Term};
+    use raftarium_kit::{Folder, LIMIT};
 
     use super::*;
     use crate::machine::tests::Pairs;
@@ -137,7 +137,7 @@ mod tests {
     /// The thread that writes snapshots is blocked here. A large snapshot would have the same effect.
     #[test]
     fn writes_do_not_wait_for_a_snapshot() {
-        let (id, dir) = (NodeId(1), std::env::temp_dir().join(format!("raftarium-disk-{}", std::process::id())));
+        let (id, dir) = (NodeId(1), Folder::new("disk"));
         let membership = Membership::new([id]).expect("a voter");
         Storage::create(&dir, id, &DurableState::new(membership.clone())).expect("a new folder");
         let later = Later::start().expect("a thread");
@@ -149,14 +149,15 @@ mod tests {
 
         let start = DurableState { base: EntryId::new(LogIndex(1), Term(1)), ..DurableState::new(membership) };
         disk.send(Task::Compact(start, Frozen::Copy(state))).expect("it runs");
-        let write = PersistId { boot: Boot(1), sequence: 1 };
-        disk.send(Task::Write(write, Update { hard_state: None, entries: vec![] })).expect("it runs");
-        assert!(matches!(reports.recv(), Ok(Input::Disk(Report::Written(id))) if id == write));
-        assert!(reports.recv_timeout(Duration::from_millis(100)).is_err(), "the disk thread has written the snapshot");
+        // If the disk thread wrote the snapshot itself, its report would come before that of the second write.
+        for sequence in [1, 2] {
+            let write = PersistId { boot: Boot(1), sequence };
+            disk.send(Task::Write(write, Update { hard_state: None, entries: vec![] })).expect("it runs");
+            assert!(matches!(reports.recv_timeout(LIMIT), Ok(Input::Disk(Report::Written(id))) if id == write));
+        }
         drop(unblock);
-        assert!(matches!(reports.recv(), Ok(Input::Disk(Report::Compacted(LogIndex(1))))));
+        assert!(matches!(reports.recv_timeout(LIMIT), Ok(Input::Disk(Report::Compacted(LogIndex(1))))));
         disk.send(Task::Stop).expect("it runs");
         thread.join().expect("it does not panic");
-        std::fs::remove_dir_all(dir).expect("it is ours");
     }
 }

@@ -16,7 +16,7 @@
 //!     }
 //! }
 //!
-//! # let folder = std::env::temp_dir().join(format!("raftarium-doc-{}", std::process::id()));
+//! # let folder = raftarium_kit::Folder::new("doc");
 //! // A cluster of one server. A real one has three, on three machines.
 //! let line = raftarium::key(&folder, 1, "127.0.0.1:0".parse()?, "")?;
 //! raftarium::create(&folder, &line)?;
@@ -25,7 +25,6 @@
 //! raft.apply(5).wait()?; // or `.await`, in any runtime
 //! assert_eq!(raft.read(|counter, _| counter.0).wait()?, 5);
 //! raft.stop().wait()?;
-//! # std::fs::remove_dir_all(folder)?;
 //! # Ok::<(), Box<dyn std::error::Error + Send + Sync>>(())
 //! ```
 //!

@@ -145,16 +145,16 @@ fn follow<T>(
 
 #[cfg(test)]
 mod tests {
+    use raftarium_kit::{Folder, free_address};
+
     use super::*;
     use crate::machine::tests::Pairs;
 
     #[test]
     fn an_order_that_takes_long_gets_the_answer_of_the_server() {
-        let folder = std::env::temp_dir().join(format!("raftarium-orders-{}", std::process::id()));
-        let lines = [1, 2, 3].map(|id| {
-            let address = std::net::TcpListener::bind("127.0.0.1:0").and_then(|free| free.local_addr());
-            crate::key(folder.join(id.to_string()), id, address.expect("a free port").into(), "").expect("a new folder")
-        });
+        let folder = Folder::new("orders");
+        let lines = [1, 2, 3]
+            .map(|id| crate::key(folder.join(id.to_string()), id, free_address().into(), "").expect("a new folder"));
         let own = folder.join("1");
         crate::create(&own, &lines.join("\n")).expect("a new server");
         // Alone, it has no majority. The operator's connection closes after two silent seconds.
@@ -162,6 +162,5 @@ mod tests {
         let error = give::<()>(&own, |identity| identity, &Order::Backup, |_| Ok(None)).expect_err("no majority");
         assert!(error.to_string().starts_with("no answer in time, so the outcome is unknown: "), "{error}");
         server.stop().wait().expect("it stops");
-        std::fs::remove_dir_all(folder).expect("ours");
     }
 }

@@ -23,10 +23,9 @@ use crate::storage::{self, SERVERS, Storage};
 /// the same folder keeps the key.
 ///
 /// ```
-/// # let folder = std::env::temp_dir().join(format!("raftarium-doc-key-{}", std::process::id()));
+/// # let folder = raftarium_kit::Folder::new("doc");
 /// let line = raftarium::key(&folder, 1, "10.0.0.1:7101".parse()?, "10.0.0.1:8080")?;
 /// assert!(line.starts_with("1 10.0.0.1:7101 ") && line.ends_with(" 10.0.0.1:8080"));
-/// # std::fs::remove_dir_all(folder)?;
 /// # Ok::<(), Box<dyn std::error::Error + Send + Sync>>(())
 /// ```
 ///

@@ -2,12 +2,11 @@
 
 use std::collections::BTreeMap;
 use std::future::Future;
-use std::net::TcpListener;
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
 use raftarium::{Agreement, At, Error, Options, Peer, Raft, Role, SessionError, StateMachine};
+use raftarium_kit::{Folder, LIMIT, free_address, until, wait_for};
 use serde::{Deserialize, Serialize};
 
 /// Counts the commands of each caller.
@@ -28,7 +27,7 @@ impl StateMachine for Counters {
 
 /// The folder and the servers of a cluster. Its files go away at the end.
 struct Cluster {
-    folder: PathBuf,
+    folder: Folder,
     lines: String,
     servers: Vec<Raft<Counters>>,
 }
@@ -36,29 +35,21 @@ struct Cluster {
 impl Drop for Cluster {
     fn drop(&mut self) {
         self.stop();
-        let _ = std::fs::remove_dir_all(&self.folder);
     }
 }
 
-fn free_address() -> String {
-    TcpListener::bind("127.0.0.1:0").and_then(|listener| listener.local_addr()).expect("a free port").to_string()
-}
-
 fn line(folder: &Path, id: u64) -> String {
-    let address = free_address().parse().expect("valid");
-    raftarium::key(folder.join(id.to_string()), id, address, "").expect("a new folder")
+    raftarium::key(folder.join(id.to_string()), id, free_address().into(), "").expect("a new folder")
 }
 
 fn options() -> Options<Counters> {
-    Raft::options().call_timeout(Duration::from_secs(60))
+    Raft::options().call_timeout(LIMIT)
 }
 
 impl Cluster {
     /// Creates the files of three servers.
     fn create() -> Self {
-        static NEXT: AtomicU32 = AtomicU32::new(0);
-        let number = NEXT.fetch_add(1, Ordering::Relaxed);
-        let folder = std::env::temp_dir().join(format!("raftarium-service-{}-{number}", std::process::id()));
+        let folder = Folder::new("service");
         let lines: Vec<_> = (1..=3).map(|id| line(&folder, id)).collect();
         let cluster = Self { folder, lines: lines.join("\n"), servers: vec![] };
         (1..=3).for_each(|id| raftarium::create(cluster.server(id), &cluster.lines).expect("a new server"));
@@ -87,12 +78,8 @@ impl Cluster {
     }
 
     fn leader(&self) -> usize {
-        loop {
-            let leads = |server: &Raft<_>| server.status().wait().is_ok_and(|status| status.role == Role::Leader);
-            if let Some(leader) = self.servers.iter().position(leads) {
-                return leader;
-            }
-        }
+        let leads = |server: &Raft<_>| server.status().wait().is_ok_and(|status| status.role == Role::Leader);
+        until("a server leads", || self.servers.iter().position(leads))
     }
 }
 
@@ -139,7 +126,7 @@ fn calls_go_on_while_the_leader_hands_over_and_stops() {
 #[test]
 fn calls_without_a_majority_end() {
     let cluster = Cluster::create();
-    let alone = options().call_timeout(Duration::from_millis(500)).open(cluster.server(1)).expect("it starts");
+    let alone = options().call_timeout(Duration::from_millis(100)).open(cluster.server(1)).expect("it starts");
     let failures = [
         alone.apply("n".into()).wait().map(drop),
         alone.open_session().wait().map(drop),
@@ -164,6 +151,11 @@ fn servers_start_again_with_all_data_and_with_snapshots() {
     for number in 1..=100 {
         assert_eq!(cluster.servers[0].apply_once(session, number, "n".into()).wait(), Ok(number));
     }
+    // Snapshots are written in the background, and only a new entry starts the next one.
+    wait_for("S1 has a recent snapshot", || {
+        cluster.servers[0].keep_session(session).wait().expect("it is open");
+        cluster.servers[0].status().wait().expect("it runs").snapshot >= 80
+    });
     let time = cluster.servers[0].read(|_, at| at.time_ms).wait().expect("a leader");
     cluster.stop();
     cluster.run(options);
@@ -201,9 +193,9 @@ fn a_removed_server_ends_its_calls_at_once() {
     let removed = (cluster.leader() + 1) % 3;
     // This server may still get the answer, or learn of its removal first.
     let _ = cluster.servers[removed].remove(removed as u64 + 1).wait();
+    wait_for("it knows of its removal", || cluster.servers[removed].status().wait().expect("it runs").is_removed);
     let late = cluster.servers[removed].apply("n".into()).wait();
     assert!(matches!(&late, Err(Error::Stopped(why)) if why.contains("has removed it")), "{late:?}");
-    assert_eq!(cluster.servers[removed].status().wait().map(|status| status.is_removed), Ok(true));
     assert_eq!(cluster.servers[(removed + 1) % 3].apply("n".into()).wait(), Ok(1));
 }
 
@@ -306,12 +298,11 @@ fn a_panic_of_the_state_machine_stops_the_server_with_the_reason() {
             panic!("this state machine always panics");
         }
     }
-    let folder = std::env::temp_dir().join(format!("raftarium-panics-{}", std::process::id()));
-    let line = raftarium::key(&folder, 1, free_address().parse().expect("valid"), "").expect("a new folder");
+    let folder = Folder::new("panics");
+    let line = raftarium::key(&folder, 1, free_address().into(), "").expect("a new folder");
     raftarium::create(&folder, &line).expect("a new server");
-    let server = Raft::<Panics>::open(&folder).expect("it starts");
+    let server = Raft::<Panics>::options().call_timeout(LIMIT).open(&folder).expect("it starts");
     assert!(matches!(server.apply(()).wait(), Err(Error::Stopped(_))));
     let ended = server.ended().expect_err("it has failed").to_string();
     assert!(ended.contains("the state machine has panicked"), "{ended}");
-    std::fs::remove_dir_all(folder).expect("ours");
 }

@@ -11,6 +11,7 @@ use std::path::Path;
 use std::time::Instant;
 
 use raftarium::{At, Call, Raft, StateMachine};
+use raftarium_kit::{Folder, wait_for};
 use serde::{Deserialize, Serialize};
 
 #[derive(Default, Serialize, Deserialize)]
@@ -41,15 +42,13 @@ fn bytes(folder: &Path) -> usize {
 
 #[test]
 #[ignore = "it measures, and takes a minute"]
-fn start_with_a_long_log_and_a_large_snapshot() {
-    let folder = std::env::temp_dir().join(format!("raftarium-start-{}", std::process::id()));
+fn by_hand_start_with_a_long_log_and_a_large_snapshot() {
+    let folder = Folder::new("start");
     let line = raftarium::key(&folder, 1, "127.0.0.1:0".parse().expect("valid"), "").expect("a new folder");
     raftarium::create(&folder, &line).expect("a new server");
     let server = Raft::<Texts>::options().snapshot_after(1).open(&folder).expect("it starts");
     server.apply(Command::Fill(1_000_000)).wait().expect("a leader");
-    while server.status().wait().expect("it runs").snapshot < 2 {
-        std::thread::sleep(std::time::Duration::from_millis(50));
-    }
+    wait_for("the snapshot is written", || server.status().wait().expect("it runs").snapshot >= 2);
     server.stop().wait().expect("it stops");
     drop(server);
 
@@ -73,5 +72,4 @@ fn start_with_a_long_log_and_a_large_snapshot() {
     let served = clock.elapsed();
     println!("{bytes} bytes: read in {read:?}, opened in {opened:?}, first answer after {served:?}");
     server.stop().wait().expect("it stops");
-    std::fs::remove_dir_all(folder).expect("ours");
 }

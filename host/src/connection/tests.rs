@@ -1,10 +1,10 @@
 //! Attackers between the two ends of a connection. They know no key, but can do anything with the bytes.
 
-use std::fs;
 use std::net::{Shutdown, TcpListener};
 use std::thread;
 
 use raftarium_core::ClusterId;
+use raftarium_kit::Folder;
 
 use super::*;
 use crate::keys::CLIENT;
@@ -27,12 +27,11 @@ struct Ends {
 
 impl Ends {
     fn new(name: &str) -> Self {
-        let dir = std::env::temp_dir().join(format!("raftarium-{}-{name}", std::process::id()));
+        let dir = Folder::new(name);
         let [client, server] = [CLIENT, NodeId(1)].map(|id| Identity::new(&dir, ClusterId(0), id));
         client.create().and_then(|_| server.create()).expect("a new folder");
         // From now on, they use the keys that they have read.
         client.party().and_then(|_| server.party()).expect("their keys");
-        fs::remove_dir_all(dir).expect("our folder");
         Self { client, server }
     }
 

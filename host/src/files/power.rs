@@ -20,21 +20,9 @@ use std::io;
 use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 
-use raftarium_core::random;
+use raftarium_kit::{Folder, Random};
 
 const PAGE: usize = 4_096;
-
-/// Repeatable random numbers.
-#[derive(Clone)]
-pub(crate) struct Dice(pub(crate) u64);
-
-impl Dice {
-    /// Draws a number below `sides`.
-    pub(crate) fn roll(&mut self, sides: usize) -> usize {
-        self.0 = random::mix(self.0);
-        usize::try_from(random::within(self.0, 0, sides as u64 - 1)).expect("less than `sides`")
-    }
-}
 
 /// The way in which a process ends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -44,16 +32,15 @@ pub(crate) enum Failure {
     Sync,
 }
 
-/// Returns the path of a folder for a test, in memory if the system has such a place. Syncs are fast there.
-pub(crate) fn scratch(name: &str) -> PathBuf {
+/// Creates a folder for a test, in memory if the system has such a place. Syncs are fast there.
+pub(crate) fn scratch(name: &str) -> Folder {
     let memory = Path::new("/dev/shm");
-    let parent = if memory.is_dir() { memory.into() } else { std::env::temp_dir() };
-    parent.join(format!("raftarium-{name}-{}", std::process::id()))
+    if memory.is_dir() { Folder::inside(memory, name) } else { Folder::new(name) }
 }
 
 struct Disk {
     root: PathBuf,
-    dice: Dice,
+    dice: Random,
     contents: Vec<Content>,
     /// The position in `contents` for each inode.
     inodes: BTreeMap<u64, usize>,
@@ -104,29 +91,29 @@ impl Content {
     }
 
     /// Returns the content of the disk if only some of the changed pages reach it.
-    fn torn(&self, dice: &mut Dice, stale: &[u8]) -> Vec<u8> {
+    fn torn(&self, dice: &mut Random, stale: &[u8]) -> Vec<u8> {
         let (old, new) = (self.disk.len(), self.cache.len());
         let mut bytes = self.disk.clone();
         if self.lengths.is_empty() {
             return bytes;
         }
         bytes.resize(new.max(old), 0);
-        let block = [512, PAGE][dice.roll(2)];
+        let block = [512, PAGE][dice.index(2)];
         // Lost blocks are rare in some power cuts, and frequent in others.
-        let lost_in_10 = dice.roll(11);
+        let lost_in_10 = dice.index(11);
         for at in (self.changed()..new).step_by(block) {
             let end = new.min(at + block);
-            if dice.roll(10) >= lost_in_10 {
+            if dice.index(10) >= lost_in_10 {
                 // The block was written after any of the changes, and may lack the later ones.
-                let length = self.lengths[dice.roll(self.lengths.len())];
-                let end = if dice.roll(2) == 0 { end } else { length.clamp(at, end) };
+                let length = self.lengths[dice.index(self.lengths.len())];
+                let end = if dice.index(2) == 0 { end } else { length.clamp(at, end) };
                 bytes[at..end].copy_from_slice(&self.cache[at..end]);
-            } else if at >= old && dice.roll(2) == 0 {
+            } else if at >= old && dice.index(2) == 0 {
                 let stale = stale.get(at..).unwrap_or_default();
                 bytes[at..end].iter_mut().zip(stale).for_each(|(byte, old)| *byte = *old);
             }
         }
-        let length = [old, new, old + dice.roll(new.saturating_sub(old) + 1)][dice.roll(3)];
+        let length = [old, new, old + dice.index(new.saturating_sub(old) + 1)][dice.index(3)];
         bytes.truncate(length.max(old));
         bytes
     }
@@ -144,7 +131,15 @@ fn with<T>(act: impl FnOnce(&mut Disk) -> T) -> T {
 pub(crate) fn follow(root: &Path, seed: u64) {
     clear(root);
     let (contents, inodes, names) = (vec![], BTreeMap::new(), BTreeMap::new());
-    DISK.set(Some(Disk { root: root.into(), dice: Dice(seed), contents, inodes, names, next: None, failed: None }));
+    DISK.set(Some(Disk {
+        root: root.into(),
+        dice: Random::chained(seed),
+        contents,
+        inodes,
+        names,
+        next: None,
+        failed: None,
+    }));
 }
 
 fn clear(root: &Path) {
@@ -205,10 +200,10 @@ impl Disk {
         clear(root);
         // A lost block can have the content of another file, such as the previous log.
         let stale =
-            contents.get(dice.roll(contents.len() + 1)).map(|content| content.cache.clone()).unwrap_or_default();
+            contents.get(dice.index(contents.len() + 1)).map(|content| content.cache.clone()).unwrap_or_default();
         let (mut paths, mut left, mut inodes) = (BTreeMap::<usize, PathBuf>::new(), vec![], BTreeMap::new());
         names.retain(|path, meanings| {
-            let name = meanings[dice.roll(meanings.len())];
+            let name = meanings[dice.index(meanings.len())];
             let is_left = match name {
                 Name::Free => false,
                 // A folder may be lost with all that is in it.
@@ -341,5 +336,4 @@ fn a_failed_sync_can_lose_data_that_is_still_readable() {
     };
     let losses = (0..20).filter(loses).count();
     assert!((1..20).contains(&losses), "{losses} of 20");
-    fs::remove_dir_all(root).expect("it is ours");
 }

@@ -1,8 +1,10 @@
+use raftarium_kit::Random;
+
 use super::*;
-use crate::files::power::{self, Dice, Failure, scratch};
+use crate::files::power::{self, Failure, scratch};
 
 /// Creates and replaces the key of a server until its power or its disk fails. Returns the keys that others know.
-fn live(identity: &Identity, dice: &mut Dice, known: &mut Vec<PublicKey>) -> io::Result<()> {
+fn live(identity: &Identity, dice: &mut Random, known: &mut Vec<PublicKey>) -> io::Result<()> {
     identity.create()?;
     loop {
         let keys = identity.secret()?;
@@ -11,7 +13,7 @@ fn live(identity: &Identity, dice: &mut Dice, known: &mut Vec<PublicKey>) -> io:
         assert!(known.is_empty() || known.iter().any(|key| public.contains(key)), "a good key was replaced");
         *known = public;
         // `rotate` adds a key, and removes the old one later.
-        let next = if keys.len() > 1 { vec![keys[dice.roll(2)].clone()] } else { vec![keys[0].clone(), new_key()?] };
+        let next = if keys.len() > 1 { vec![keys[dice.index(2)].clone()] } else { vec![keys[0].clone(), new_key()?] };
         known.extend(next.iter().map(PrivateKey::public));
         identity.write(&next)?;
     }
@@ -22,13 +24,12 @@ fn keys_survive_power_cuts() {
     let root = scratch("keys");
     for seed in 0..300 {
         power::follow(&root, seed);
-        let (mut dice, mut known) = (Dice(!seed), vec![]);
+        let (mut dice, mut known) = (Random::chained(!seed), vec![]);
         let identity = Identity::new(&root.join("data"), ClusterId(0), NodeId(1));
         for _ in 0..5 {
-            power::fail_after(dice.roll(50), [Failure::Power, Failure::Sync][dice.roll(2)]);
+            power::fail_after(dice.index(50), [Failure::Power, Failure::Sync][dice.index(2)]);
             let ended = live(&identity, &mut dice, &mut known);
             assert!(power::restart().is_some(), "seed {seed}: {ended:?}");
         }
     }
-    fs::remove_dir_all(root).expect("it is ours");
 }

@@ -3,12 +3,11 @@ use crate::files::power::scratch;
 
 /// Returns the bytes of a log with these records. All of them are durable.
 fn log(name: &str, records: &[&[u8]]) -> Vec<u8> {
-    let path = scratch(name);
+    let folder = scratch(name);
+    let path = folder.join("log");
     let mut log = LogFile::create(&path, records[0]).expect("a log");
     records[1..].iter().for_each(|record| log.append(record).expect("a write"));
-    let bytes = std::fs::read(&path).expect("it was written");
-    std::fs::remove_file(path).expect("it is ours");
-    bytes
+    std::fs::read(&path).expect("it was written")
 }
 
 /// Returns the records without the receipts, or the damaged record.

@@ -7,9 +7,10 @@ use std::ops::Range;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use raftarium_core::{HardState, LogIndex, Membership, Payload};
+use raftarium_kit::Random;
 
 use super::*;
-use crate::files::power::{self, Dice, Failure, scratch};
+use crate::files::power::{self, Failure, scratch};
 use crate::machine::tests::Pairs;
 use crate::state::Frozen;
 
@@ -60,7 +61,7 @@ fn machine(index: usize) -> Frozen<Pairs> {
 
 struct Server {
     dir: PathBuf,
-    dice: Dice,
+    dice: Random,
     later: Later,
     /// The last start that succeeded.
     boot: Option<Boot>,
@@ -92,12 +93,12 @@ impl Server {
         self.acknowledged = history.clone();
 
         let mut compaction = None;
-        while self.dice.roll(30) > 0 {
+        while self.dice.index(30) > 0 {
             self.next = self.acknowledged.clone();
             let (base, last) = (usize::try_from(storage.base.index.0).expect("small"), self.next.entries.len());
-            match self.dice.roll(10) {
+            match self.dice.index(10) {
                 0 if compaction.is_none() && base < last => {
-                    let base = base + 1 + self.dice.roll(last - base);
+                    let base = base + 1 + self.dice.index(last - base);
                     compaction = Some((base, storage.begin_compaction(&self.next.after(base))?));
                 }
                 1 | 2 if compaction.is_some() => {
@@ -115,11 +116,11 @@ impl Server {
 
     fn write(&mut self, storage: &mut Storage, base: usize) -> Result<()> {
         let mut updates = vec![];
-        for _ in 0..=self.dice.roll(3) {
+        for _ in 0..=self.dice.index(3) {
             let last = self.next.entries.len();
-            let commands: Vec<_> = (0..self.dice.roll(4)).map(|_| self.command()).collect();
-            let replaces = !commands.is_empty() && self.dice.roll(5) == 0;
-            let kept = if replaces { base + self.dice.roll(last - base + 1) } else { last };
+            let commands: Vec<_> = (0..self.dice.index(4)).map(|_| self.command()).collect();
+            let replaces = !commands.is_empty() && self.dice.index(5) == 0;
+            let kept = if replaces { base + self.dice.index(last - base + 1) } else { last };
             self.next.extend(kept, commands);
             updates
                 .push(Update { hard_state: Some(self.next.hard_state), entries: self.next.entries[kept..].to_vec() });
@@ -129,19 +130,19 @@ impl Server {
 
     /// Returns a command that could confuse the reader of the log.
     fn command(&mut self) -> Vec<u8> {
-        let length = [10, 10, 10, 1_000, 10_000][self.dice.roll(5)];
-        let length = self.dice.roll(length);
-        match self.dice.roll(4) {
+        let length = [10, 10, 10, 1_000, 10_000][self.dice.index(5)];
+        let length = self.dice.index(length);
+        match self.dice.index(4) {
             0 => vec![0; length],
             1 => vec![0xff; length],
             2 => fs::read(self.dir.join("log")).expect("it is open").into_iter().rev().take(length).rev().collect(),
-            _ => self.dice.0.to_le_bytes().into_iter().cycle().take(length).collect(),
+            _ => self.dice.clone().bits().to_le_bytes().into_iter().cycle().take(length).collect(),
         }
     }
 
     /// Installs a leader's snapshot, which covers a part of the log, or all of it and more.
     fn install(&mut self, storage: &mut Storage, base: usize) -> Result<()> {
-        let new = base.max(1) + self.dice.roll(self.next.entries.len() - base + 3);
+        let new = base.max(1) + self.dice.index(self.next.entries.len() - base + 3);
         if new > self.next.entries.len() {
             let missing = new - self.next.entries.len();
             self.next.extend(self.next.entries.len(), vec![vec![]; missing]);
@@ -160,12 +161,18 @@ impl Server {
 fn run(seed: u64, root: &Path, later: &Later) {
     power::follow(root, seed);
     let (later, acknowledged) = (later.clone(), History::default());
-    let mut server =
-        Server { dir: root.join("S1"), dice: Dice(!seed), later, boot: None, next: acknowledged.clone(), acknowledged };
+    let mut server = Server {
+        dir: root.join("S1"),
+        dice: Random::chained(!seed),
+        later,
+        boot: None,
+        next: acknowledged.clone(),
+        acknowledged,
+    };
     let mut power_cuts = 0;
     while power_cuts < POWER_CUTS {
-        let failure = if server.dice.roll(4) == 0 { Failure::Sync } else { Failure::Power };
-        power::fail_after(server.dice.roll(60), failure);
+        let failure = if server.dice.index(4) == 0 { Failure::Sync } else { Failure::Power };
+        power::fail_after(server.dice.index(60), failure);
         // Without an error, the process was killed.
         let error = loop {
             if let Err(error) = server.live() {
@@ -197,5 +204,4 @@ fn a_server_keeps_all_that_it_has_acknowledged() {
     };
     let failed: Vec<_> = seeds().filter(fails).take(8).collect();
     assert_eq!(failed, [0; 0], "the seeds that failed, at most 8");
-    fs::remove_dir_all(root).expect("it is ours");
 }

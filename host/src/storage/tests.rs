@@ -1,9 +1,9 @@
 use std::time::Duration;
 
 use raftarium_core::{LogIndex, Membership, Payload, Term};
+use raftarium_kit::processor_time;
 
 use super::*;
-use crate::clock::Clock;
 use crate::files::power::scratch;
 use crate::machine::tests::Pairs;
 
@@ -12,24 +12,21 @@ fn update(index: u64) -> Update {
     Update { hard_state: None, entries: vec![entry] }
 }
 
-/// Returns the shortest of several times to read a log with this many records.
+/// Returns the shortest of several processor times to read a log with this many records.
 fn replay_time(records: u64) -> Duration {
     let dir = scratch("replay");
-    fs::create_dir(&dir).expect("a new folder");
     let state = DurableState::new(Membership::new([NodeId(1)]).expect("a voter"));
     let mut log = start_log(&dir, NodeId(1), Boot(1), &state).expect("a log");
     for index in 1..=records {
         log.append(&postcard::to_allocvec(&[update(index)][..]).expect("short")).expect("a write");
     }
     let once = |_| {
-        let clock = Clock::start();
-        let (_, _, state) = replay(&dir.join("log")).expect("it is complete");
-        assert_eq!(state.entries.len() as u64, records);
-        clock.elapsed()
+        processor_time(|| {
+            let (_, _, state) = replay(&dir.join("log")).expect("it is complete");
+            assert_eq!(state.entries.len() as u64, records);
+        })
     };
-    let shortest = (0..5).map(once).min().expect("five times");
-    fs::remove_dir_all(dir).expect("it is ours");
-    shortest
+    (0..5).map(once).min().expect("five times")
 }
 
 #[test]
@@ -59,5 +56,4 @@ fn a_compaction_of_an_earlier_version_is_undone() {
     assert_eq!(found, whole);
     let names = fs::read_dir(&dir).expect("our folder").map(|file| file.expect("a file").file_name());
     assert_eq!(names.collect::<std::collections::BTreeSet<_>>(), ["lock", "log"].map(Into::into).into());
-    fs::remove_dir_all(dir).expect("it is ours");
 }
