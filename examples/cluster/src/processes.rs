@@ -2,45 +2,21 @@
 //! this. All functions panic if a process does not do its part.
 
 use std::collections::BTreeMap;
-use std::fs;
+use std::fs::{self, File};
 use std::io::{BufRead, BufReader, Write};
-use std::net::{SocketAddr, TcpListener};
+use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
-use std::process::{Child, ChildStdin, ChildStdout, Command, Output, Stdio};
-use std::sync::atomic::{AtomicU16, Ordering};
-use std::thread;
-use std::time::Duration;
+use std::process::{ChildStdin, ChildStdout, Command, Output, Stdio};
 
 use raftarium_core::{ClusterId, NodeId};
+pub use raftarium_kit::until;
+use raftarium_kit::{Folder, Process, free_address, output};
 
-use crate::clock::Clock;
 use crate::keys::Identity;
 
-/// The time limit of every operation. It is far above the usual time.
-const TIME_MAX: Duration = Duration::from_secs(120);
-
-/// Waits until `done` returns a value.
-pub fn until<T>(what: &str, mut done: impl FnMut() -> Option<T>) -> T {
-    let clock = Clock::start();
-    loop {
-        if let Some(found) = done() {
-            return found;
-        }
-        assert!(clock.elapsed() < TIME_MAX, "after {TIME_MAX:?}, this is still not true: {what}");
-        thread::sleep(Duration::from_millis(5));
-    }
-}
-
-/// Runs a program that must end by itself, and kills it at the time limit. Its output must be short.
+/// Runs a program that must end by itself.
 pub fn output_at_end(mut command: Command) -> Output {
-    let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("it starts");
-    let clock = Clock::start();
-    while clock.elapsed() < TIME_MAX && child.try_wait().expect("it is ours").is_none() {
-        thread::sleep(Duration::from_millis(5));
-    }
-    // This has no effect if the program has ended.
-    let _ = child.kill();
-    child.wait_with_output().expect("it is ours")
+    output(&mut command)
 }
 
 /// The servers 1 to 3, and a fourth that may join.
@@ -52,30 +28,32 @@ pub struct Cluster {
     servers: BTreeMap<NodeId, SocketAddr>,
     /// Other addresses at which clients and the other servers reach a server: names, or relays.
     pub detours: BTreeMap<u64, String>,
-    running: BTreeMap<u64, Child>,
+    running: BTreeMap<u64, Process>,
     /// The number of entries after which a server takes a snapshot.
     pub snapshot_after: u32,
     /// The shell command that runs before each process, for example `ulimit -n 60`.
     pub prepare: &'static str,
     /// The id of the cluster.
     pub number: u64,
+    /// Removes `dir` after the servers have ended.
+    _folder: Folder,
 }
 
 impl Cluster {
     /// Creates the files of three servers in a new folder.
     #[must_use]
     pub fn new(program: &Path, name: &str, snapshot_after: u32) -> Self {
-        let dir = std::env::temp_dir().join(format!("raftarium-{}-{name}", std::process::id()));
-        let _ = fs::remove_dir_all(&dir);
+        let folder = Folder::new(name);
         let cluster = Self {
             program: program.into(),
-            dir,
-            servers: (1..=4).map(NodeId).zip(free_addresses()).collect(),
+            dir: folder.to_path_buf(),
+            servers: (1..=4).map(|id| (NodeId(id), free_address())).collect(),
             detours: BTreeMap::new(),
             running: BTreeMap::new(),
             snapshot_after,
             prepare: ":",
             number: 0,
+            _folder: folder,
         };
         for id in 1..=3 {
             cluster.say(&["init", &id.to_string()]);
@@ -122,37 +100,51 @@ impl Cluster {
 
     /// Runs a command that must succeed, and returns its output.
     pub fn say(&self, words: &[&str]) -> String {
-        let output = self.command(words).output().expect("the program runs");
+        let output = output_at_end(self.command(words));
         assert!(output.status.success(), "{words:?}: {}", String::from_utf8_lossy(&output.stderr));
         String::from_utf8_lossy(&output.stdout).trim().to_owned()
     }
 
     /// Starts a server and waits until it serves.
     pub fn start(&mut self, id: u64) {
+        self.start_with(id, Stdio::inherit());
+    }
+
+    /// Like [`start`](Self::start), but keeps the error output for [`log`](Self::log).
+    pub fn start_with_log(&mut self, id: u64) {
+        self.start_with(id, File::create(self.log_path(id)).expect("the folder exists").into());
+    }
+
+    fn start_with(&mut self, id: u64, errors: Stdio) {
         assert!(!self.running.contains_key(&id), "S{id} runs");
-        let mut child = self.serve(id).stdout(Stdio::piped()).spawn().expect("it starts");
-        let line = first_line(&mut child);
-        self.running.insert(id, child);
+        let mut server = Process::spawn(self.serve(id).stdout(Stdio::piped()).stderr(errors));
+        let mut line = String::new();
+        server.stdout().read_line(&mut line).expect("it is text");
+        self.running.insert(id, server);
         assert!(line.contains("serves at"), "S{id} says {line:?}");
+    }
+
+    /// Returns the error output of a server since [`start_with_log`](Self::start_with_log).
+    #[must_use]
+    pub fn log(&self, id: u64) -> String {
+        fs::read_to_string(self.log_path(id)).expect("it was started with a log")
+    }
+
+    fn log_path(&self, id: u64) -> PathBuf {
+        self.dir.join(format!("S{id}.errors"))
     }
 
     /// Kills a server without warning (SIGKILL).
     pub fn kill(&mut self, id: u64) {
-        let mut child = self.running.remove(&id).expect("it runs");
-        child.kill().expect("it is ours");
-        child.wait().expect("it is ours");
+        self.running.remove(&id).expect("it runs").kill();
     }
 
     /// Starts a server, kills it when it serves, and returns its error output.
     #[must_use]
-    pub fn start_and_kill(&self, id: u64) -> String {
-        let mut child = self.serve(id).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("it starts");
-        let line = first_line(&mut child);
-        child.kill().expect("it is ours");
-        let output = child.wait_with_output().expect("it is ours");
-        let said = String::from_utf8_lossy(&output.stderr).into_owned();
-        assert!(line.contains("serves at"), "S{id} says {line:?}: {said}");
-        said
+    pub fn start_and_kill(&mut self, id: u64) -> String {
+        self.start_with_log(id);
+        self.kill(id);
+        self.log(id)
     }
 
     /// Starts a server whose files cannot grow beyond 32 KiB. It must exit with an error, and not be killed by a
@@ -166,9 +158,7 @@ impl Cluster {
 
     /// Sends a signal to a server, for example `STOP`.
     pub(crate) fn signal(&self, id: u64, signal: &str) {
-        let pid = self.running[&id].id().to_string();
-        let status = Command::new("sh").args(["-c", "kill -s \"$0\" \"$1\"", signal, &pid]).status();
-        assert!(status.expect("every system has a shell").success(), "S{id}: {signal}");
+        self.running[&id].signal(signal);
     }
 
     /// Starts the first three servers.
@@ -183,13 +173,13 @@ impl Cluster {
 
     /// Whether a started server is still running.
     pub(crate) fn is_running(&mut self, id: u64) -> bool {
-        self.running.get_mut(&id).expect("it was started").try_wait().expect("it is ours").is_none()
+        self.running.get_mut(&id).expect("it was started").status().is_none()
     }
 
     /// Returns the state of a server, or `None` if the server does not answer.
     #[must_use]
     pub fn dump(&self, id: u64) -> Option<String> {
-        let output = self.command(&["dump", &id.to_string()]).output().expect("the program runs");
+        let output = output_at_end(self.command(&["dump", &id.to_string()]));
         output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
     }
 
@@ -216,44 +206,23 @@ impl Cluster {
     /// Starts a client.
     #[must_use]
     pub fn shell(&self) -> Shell {
-        let mut child =
-            self.command(&["shell"]).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("it starts");
-        let (input, output) = (child.stdin.take(), child.stdout.take());
-        Shell { child, input, output: BufReader::new(output.expect("piped")) }
+        let mut process = Process::spawn(self.command(&["shell"]).stdin(Stdio::piped()).stdout(Stdio::piped()));
+        Shell { input: process.stdin(), output: process.stdout(), process }
     }
-}
-
-impl Drop for Cluster {
-    fn drop(&mut self) {
-        for child in self.running.values_mut() {
-            let _ = child.kill();
-            let _ = child.wait();
-        }
-        if !thread::panicking() {
-            let _ = fs::remove_dir_all(&self.dir);
-        }
-    }
-}
-
-fn first_line(child: &mut Child) -> String {
-    let mut line = String::new();
-    BufReader::new(child.stdout.take().expect("piped")).read_line(&mut line).expect("it is text");
-    line
 }
 
 /// A client with one session.
 #[derive(Debug)]
 pub struct Shell {
-    child: Child,
-    input: Option<ChildStdin>,
+    process: Process,
+    input: ChildStdin,
     output: BufReader<ChildStdout>,
 }
 
 impl Shell {
     /// Sends a command and waits for the answer.
     pub fn say(&mut self, command: &str) -> String {
-        let input = self.input.as_mut().expect("open until it is closed");
-        writeln!(input, "{command}").expect("it reads");
+        writeln!(self.input, "{command}").expect("it reads");
         let mut line = String::new();
         self.output.read_line(&mut line).expect("it is text");
         assert!(line.ends_with('\n'), "{command}: it ended without an answer");
@@ -262,24 +231,7 @@ impl Shell {
 
     /// Ends the session and the process.
     pub fn close(mut self) {
-        self.input = None;
-        assert!(self.child.wait().expect("it is ours").success());
+        drop(self.input);
+        assert!(self.process.wait().success());
     }
-}
-
-impl Drop for Shell {
-    fn drop(&mut self) {
-        // After `close`, the process has already ended.
-        let _ = self.child.kill();
-        let _ = self.child.wait();
-    }
-}
-
-/// Returns free addresses. Their ports are below the range that the system assigns to outgoing connections.
-fn free_addresses() -> impl Iterator<Item = SocketAddr> {
-    static NEXT: AtomicU16 = AtomicU16::new(0);
-    let own = u16::try_from(std::process::id() % 1_000).expect("small") * 10;
-    let ports = std::iter::repeat_with(move || 20_000 + (own + NEXT.fetch_add(1, Ordering::Relaxed)) % 12_000);
-    let addresses = ports.map(|port| SocketAddr::from(([127, 0, 0, 1], port)));
-    addresses.filter(|address| TcpListener::bind(address).is_ok())
 }

@@ -1,22 +1,28 @@
 //! Clients and peers get through despite silent connections, floods and invalid requests.
 
-use std::io::{ErrorKind, Read};
+use std::io::{ErrorKind, Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::mpsc::channel;
+use std::sync::mpsc::{RecvTimeoutError, channel};
 use std::thread;
 use std::time::Duration;
 
-use raftarium_cluster::connection::{Connection, Hello};
-use raftarium_cluster::processes::{Cluster, output_at_end, until};
-use raftarium_core::NodeId;
+use raftarium_cluster::connection::Hello;
+use raftarium_cluster::processes::{Cluster, output_at_end};
+use raftarium_kit::{LIMIT, until, wait_for};
 
-use crate::{Stop, cluster};
+use crate::{SAME, Stop, cluster, compared, open};
 
 #[test]
+#[ignore = "slow"]
 fn a_command_that_is_too_long_to_replicate_is_refused() {
     let mut cluster = cluster("long", 1_000);
     cluster.start_all();
+    // On a slow machine, a long entry delays the heartbeats beyond an election timeout. A single voter needs none.
+    for id in [2, 3] {
+        cluster.say(&["remove", &id.to_string()]);
+        cluster.kill(id);
+    }
     let mut shell = cluster.shell();
     let mut put = |length: usize| shell.say(&format!("put long {}", "v".repeat(length)));
     let longest = 8 << 20;
@@ -26,6 +32,11 @@ fn a_command_that_is_too_long_to_replicate_is_refused() {
         assert!(said.starts_with("error: ") && said.contains(" bytes, but the limit is "), "{length}: {said}");
         assert_eq!(cluster.say(&["put", "next", "short"]), "ok");
     }
+    // The longest command can be replicated.
+    cluster.say(&["init", "4"]);
+    cluster.start(4);
+    let said = compared(|| cluster.say(&["add", "4", &cluster.address(4).to_string()]), SAME);
+    assert_eq!(said, format!("The voters are S1, S4. {SAME}"));
 }
 
 #[test]
@@ -49,17 +60,17 @@ fn servers_and_clients_find_each_other_by_name() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_silent_connection_is_closed() {
     let mut cluster = cluster("idle", 1_000);
     cluster.start(1);
-    let mut silent = connect(&cluster.address(1)).expect("it listens");
-    let hello = [Hello::Peer, Hello::Client]
-        .map(|hello| Connection::open(cluster.address(1), NodeId(1), &cluster.identity(0), hello));
-    silent.set_read_timeout(Some(Duration::from_secs(60))).expect("not zero");
+    let mut silent = until("S1 accepts a connection", || connect(&cluster.address(1)));
+    let hello = [Hello::Peer, Hello::Client].map(|hello| open(&cluster, 0, hello));
+    silent.set_read_timeout(Some(LIMIT)).expect("not zero");
     assert_eq!(silent.read(&mut [0]).expect("closed, and not only silent"), 0);
-    for connection in hello.map(|connection| connection.expect("it listens")) {
+    for connection in hello {
         let closed = || connection.receive::<()>().is_err_and(|error| error.kind() == ErrorKind::UnexpectedEof);
-        until("the connection is closed", || closed().then_some(()));
+        wait_for("the connection is closed", closed);
     }
 }
 
@@ -80,25 +91,32 @@ fn silent_connections_keep_out_neither_clients_nor_peers() {
         cluster.prepare = prepare;
         cluster.start_all();
         assert_eq!(cluster.say(&["incr", "n"]), "1");
-        let crowd: Vec<_> =
-            addresses(&cluster).iter().flat_map(|server| (0..100).filter_map(|_| connect(server))).collect();
-        // Nobody has to wait until the servers close idle connections, which takes at least 10 s.
-        let increment = |cluster: &Cluster| {
-            let (sender, answer) = channel();
-            thread::scope(|scope| {
-                scope.spawn(|| sender.send(cluster.say(&["incr", "n"])));
-                answer.recv_timeout(Duration::from_secs(9))
-            })
-        };
-        assert_eq!(increment(&cluster).as_deref(), Ok("2"), "{prepare}, with {} silent connections", crowd.len());
-        // Without their leader, the other two need new connections to each other.
-        let leader = cluster.leader();
-        cluster.kill(leader);
-        assert_eq!(increment(&cluster).as_deref(), Ok("3"), "{prepare}, without the leader");
+        let silent = |server| (0..100).map(move |_| until("the system accepts a connection", || connect(&server)));
+        let crowd: Vec<_> = addresses(&cluster).into_iter().flat_map(silent).collect();
+        thread::scope(|scope| {
+            // A rare byte of an endless greeting keeps each connection from timing out. A server that only waits for
+            // that timeout would never answer.
+            let (_end, ended) = channel::<()>();
+            scope.spawn(move || {
+                for byte in [0xff, 0xff].into_iter().chain(std::iter::repeat(0)) {
+                    if ended.recv_timeout(Duration::from_secs(5)) != Err(RecvTimeoutError::Timeout) {
+                        return;
+                    }
+                    // The servers have closed most of the connections.
+                    crowd.iter().for_each(|mut stream| _ = stream.write(&[byte]));
+                }
+            });
+            assert_eq!(cluster.say(&["incr", "n"]), "2", "{prepare}");
+            // Without their leader, the other two need new connections to each other.
+            let leader = cluster.leader();
+            cluster.kill(leader);
+            assert_eq!(cluster.say(&["incr", "n"]), "3", "{prepare}, without the leader");
+        });
     }
 }
 
 #[test]
+#[ignore = "slow"]
 fn peers_get_through_while_connections_flood_the_servers() {
     let mut cluster = cluster("flood", 1_000);
     cluster.start_all();

@@ -5,15 +5,17 @@ use std::process::Command;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::thread;
 
-use raftarium_cluster::processes::{Shell, until};
+use raftarium_cluster::processes::Shell;
+use raftarium_kit::{Process, until, wait_for};
 
 use crate::{Stop, cluster};
 
 /// A short run of `cluster chaos 600`.
 #[test]
+#[ignore = "slow"]
 fn clients_notice_only_delays_during_chaos() {
-    let status = Command::new(env!("CARGO_BIN_EXE_cluster")).args(["chaos", "20"]).status();
-    assert!(status.expect("the program runs").success(), "the violations are above");
+    let status = Process::spawn(Command::new(env!("CARGO_BIN_EXE_cluster")).args(["chaos", "20"])).wait();
+    assert!(status.success(), "the violations are above");
 }
 
 /// The acknowledged commands of a client. It repeats each command until it gets an answer, so all of them are
@@ -62,7 +64,7 @@ fn acknowledged_commands_survive_crashes_and_are_applied_once_8() {
         let clients: Vec<_> = (1..=4).map(client).collect();
         let progress = |more| {
             let goal = count.load(Ordering::Relaxed) + more;
-            until("the clients get on", || (count.load(Ordering::Relaxed) >= goal).then_some(()));
+            wait_for("the clients get on", || count.load(Ordering::Relaxed) >= goal);
         };
         progress(20);
         for round in 0..6 {
@@ -105,7 +107,7 @@ fn acknowledged_commands_survive_crashes_and_are_applied_once_8() {
     for id in 1..=3 {
         let dump = until("all servers have all of it", || cluster.dump(id).filter(|dump| dump.ends_with(&values)));
         assert!(dump.contains("voters S1,S2,S3"), "{dump}");
-        assert!(!cluster.snapshots(id).is_empty(), "S{id}");
+        wait_for(&format!("S{id} has a snapshot"), || !cluster.snapshots(id).is_empty());
     }
     println!("{} commands were acknowledged, {total} of them increments", count.load(Ordering::Relaxed));
 }
@@ -122,6 +124,7 @@ fn a_server_stops_when_its_disk_is_full_and_can_restart_later() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_server_that_was_down_gets_a_snapshot_only_if_it_lacks_many_entries() {
     let mut cluster = cluster("behind", 5);
     cluster.start(1);

@@ -3,11 +3,12 @@
 use std::fs;
 use std::thread;
 
-use raftarium_cluster::connection::{Connection, Hello, encode};
-use raftarium_cluster::processes::{Cluster, output_at_end, until};
+use raftarium_cluster::connection::{Hello, encode};
+use raftarium_cluster::processes::{Cluster, output_at_end};
 use raftarium_core::{Body, ClusterId, EntryId, Header, LogIndex, Membership, Message, NodeId, SnapshotChunk, Term};
+use raftarium_kit::{until, wait_for};
 
-use crate::cluster;
+use crate::{cluster, open};
 
 /// Returns three servers that have executed some commands and were killed.
 fn killed(name: &str, snapshot_after: u32) -> Cluster {
@@ -18,10 +19,22 @@ fn killed(name: &str, snapshot_after: u32) -> Cluster {
         assert_eq!(shell.say("incr n"), number.to_string());
     }
     shell.close();
-    let has_previous_log = |id| names(&cluster, id).iter().any(|name| name.starts_with("log-"));
-    until("no compaction is under way", || (!(1..=3).any(has_previous_log)).then_some(()));
-    cluster.kill_all();
+    until("S1 has all of it", || cluster.dump(1).filter(|dump| dump.ends_with(" n=10")));
+    kill_at_rest(&mut cluster, |cluster| cluster.snapshots(1).len() == usize::from(snapshot_after <= 10));
     cluster
+}
+
+/// Kills all servers. S1 is the last, when it has finished its writes and `is_written` holds.
+fn kill_at_rest(cluster: &mut Cluster, is_written: impl Fn(&Cluster) -> bool) {
+    cluster.kill(2);
+    cluster.kill(3);
+    wait_for("the files of S1 are at rest", || {
+        let compacts = names(cluster, 1).iter().any(|name| name.starts_with("log-"));
+        let places = fs::read(cluster.file(1, "log")).ok().and_then(|log| records(&log));
+        let has_all_receipts = places.is_some_and(|places| places.len() % 2 == 1);
+        !compacts && has_all_receipts && is_written(cluster)
+    });
+    cluster.kill(1);
 }
 
 /// Returns the names of a server's files.
@@ -101,8 +114,8 @@ fn a_torn_write_is_dropped_and_nothing_else() {
     cluster.start_all();
     assert_eq!(cluster.say(&["put", "long", &"v".repeat(40_000)]), "ok");
     until("S1 has all of it", || cluster.dump(1).filter(|dump| dump.ends_with("vvv")));
-    cluster.kill_all();
     let path = cluster.file(1, "log");
+    kill_at_rest(&mut cluster, |_| fs::metadata(&path).expect("its log").len() > 40_000);
     let mut whole = fs::read(&path).expect("it was written");
     let places = records(&whole).expect("it is complete");
     let last = places.windows(2).position(|places| places[1] - places[0] > 40_000).expect("a long record");
@@ -149,7 +162,7 @@ fn a_server_leaves_the_files_of_others_alone() {
     for number in 1..=20 {
         assert_eq!(shell.say("incr n"), number.to_string());
     }
-    until("S1 has a snapshot", || (!cluster.snapshots(1).iter().all(|name| files.contains(&&name[..]))).then_some(()));
+    wait_for("S1 has a snapshot", || !cluster.snapshots(1).iter().all(|name| files.contains(&&name[..])));
     cluster.kill(1);
     cluster.start(1);
     for name in files {
@@ -184,8 +197,7 @@ fn a_damaged_snapshot_is_never_installed() {
 
     let server = cluster.serve(1);
     let server = thread::spawn(move || output_at_end(server));
-    let leader =
-        until("S1 listens", || Connection::open(cluster.address(1), NodeId(1), &cluster.identity(2), Hello::Peer).ok());
+    let leader = open(&cluster, 2, Hello::Peer);
     let last = EntryId::new(LogIndex(1_000), Term(1_000));
     let membership = Box::new(Membership::new([1, 2, 3].map(NodeId)).expect("three voters"));
     let chunk = SnapshotChunk { last, membership, offset: 0, data: vec![1; 100].into(), done: true };

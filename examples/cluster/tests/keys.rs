@@ -3,38 +3,41 @@
 use std::fs;
 use std::io::{ErrorKind, Read, Write};
 use std::net::{TcpListener, TcpStream};
-use std::process::Stdio;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use std::sync::{Arc, Mutex};
 use std::thread;
 
-use raftarium_cluster::connection::{Connection, Hello};
-use raftarium_cluster::processes::{output_at_end, until};
-use raftarium_core::NodeId;
+use raftarium_cluster::connection::Hello;
+use raftarium_cluster::processes::output_at_end;
+use raftarium_kit::{until, wait_for};
 
-use crate::{Stop, cluster};
+use crate::{Stop, cluster, open};
 
 #[test]
+#[ignore = "slow"]
 fn all_keys_are_replaced_while_a_client_writes() {
     let mut cluster = cluster("rotated", 1_000);
     cluster.start_all();
     let key = |id: u64| fs::read_to_string(cluster.dir.join(format!("keys/S{id}.public"))).expect("its key");
     let before = [0, 1, 2, 3].map(key);
-    let stop = AtomicBool::new(false);
-    let written = thread::scope(|scope| {
+    let (stop, written) = (AtomicBool::new(false), AtomicU32::new(0));
+    thread::scope(|scope| {
         // Each write has its own process, and therefore new connections.
         let writer = scope.spawn(|| {
-            let writes = (1_u32..).take_while(|_| !stop.load(Ordering::Relaxed));
-            writes.inspect(|total| assert_eq!(cluster.say(&["incr", "n"]), total.to_string())).count()
+            for total in (1..).take_while(|_| !stop.load(Ordering::Relaxed)) {
+                assert_eq!(cluster.say(&["incr", "n"]), total.to_string());
+                written.store(total, Ordering::Relaxed);
+            }
         });
         let end = Stop(&stop);
         for id in ["1", "2", "3", "0"] {
+            let before = written.load(Ordering::Relaxed);
             cluster.say(&["rotate", id]);
+            wait_for("the client writes", || written.load(Ordering::Relaxed) > before || writer.is_finished());
         }
         drop(end);
-        writer.join().expect("no request is lost")
+        writer.join().expect("no request is lost");
     });
-    assert!(written > 3);
     assert!([0, 1, 2, 3].map(key).iter().zip(&before).all(|(now, before)| now != before && now.len() == 65));
 }
 
@@ -70,32 +73,29 @@ fn init_replaces_an_empty_key_and_keeps_a_good_one() {
 
 #[test]
 fn a_client_with_a_wrong_key_is_refused_and_the_log_says_why() {
-    let cluster = cluster("stranger", 1_000);
-    let mut server = cluster.serve(1).stdout(Stdio::null()).stderr(Stdio::piped()).spawn().expect("it starts");
+    let mut cluster = cluster("stranger", 1_000);
+    cluster.start_with_log(1);
     let secret = cluster.dir.join("keys/S0.secret");
     let good = fs::read_to_string(&secret).expect("the key of the clients");
     fs::write(&secret, good.replace(|digit: char| digit.is_ascii_digit(), "7")).expect("our file");
-    until("S1 listens", || TcpStream::connect(cluster.address(1)).ok());
-    let output = output_at_end(cluster.command(&["dump", "1"]));
-    assert!(!output.status.success());
+    wait_for("the log says why", || {
+        assert_eq!(cluster.dump(1), None);
+        cluster.log(1).contains("S1: a connection was refused: the other side has no key of party 0")
+    });
     fs::write(&secret, good).expect("our file");
-    assert!(output_at_end(cluster.command(&["dump", "1"])).status.success());
-    server.kill().expect("it is ours");
-    server.wait().expect("it is ours");
-    let mut said = String::new();
-    server.stderr.take().expect("piped").read_to_string(&mut said).expect("text");
-    assert!(said.contains("S1: a connection was refused: the other side has no key of party 0"), "{said}");
+    until("S1 accepts the right key", || cluster.dump(1));
 }
 
 #[test]
 fn the_key_of_a_client_is_not_valid_for_messages_between_servers() {
     let mut cluster = cluster("posing", 1_000);
     cluster.start_all();
-    let [client, server] = [0, 2].map(|id| {
-        Connection::open(cluster.address(1), NodeId(1), &cluster.identity(id), Hello::Peer).expect("S1 listens")
+    let [server, client] = [2, 0].map(|id| open(&cluster, id, Hello::Peer));
+    // S1 closes the connection of the client, although the older one of a server has not timed out yet.
+    let end = until("the connection ends", || {
+        Some(client.receive::<()>().map_err(|error| error.kind())).filter(|end| *end != Err(ErrorKind::WouldBlock))
     });
-    // The server closes the connection at once. It would keep the one of another server for 20 seconds.
-    assert_eq!(client.receive::<()>().map_err(|error| error.kind()), Err(ErrorKind::UnexpectedEof));
+    assert_eq!(end, Err(ErrorKind::UnexpectedEof));
     assert_eq!(server.receive::<()>().map_err(|error| error.kind()), Err(ErrorKind::WouldBlock));
 }
 

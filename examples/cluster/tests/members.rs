@@ -2,13 +2,13 @@
 
 use std::fs;
 use std::process::Command;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use std::thread;
-use std::time::Duration;
 
-use raftarium_cluster::processes::{Cluster, output_at_end, until};
+use raftarium_cluster::processes::{Cluster, output_at_end};
+use raftarium_kit::{until, wait_for};
 
-use crate::cluster;
+use crate::{SAME, Stop, cluster, compared};
 
 /// Runs a program that must fail, and say why.
 fn refused(command: Command, why: &str) {
@@ -17,7 +17,27 @@ fn refused(command: Command, why: &str) {
     assert!(!output.status.success() && said.contains(why), "{said}, and not {why}");
 }
 
+/// Gives the server `next` the highest priority, and checks that it takes over when the leader dies. Returns the killed
+/// leader, or `None` if `next` has already won an election.
+fn fail_over(cluster: &mut Cluster, servers: u64, next: u64, priority: u32) -> Option<u64> {
+    let words = ["prioritize", &next.to_string(), &priority.to_string()];
+    wait_for("the server has its priority", || output_at_end(cluster.command(&words)).status.success());
+    // A longer log would count more than the priority.
+    let log_of = |id| cluster.dump(id).and_then(|dump| Some(dump.split_once(", ")?.1.to_owned()));
+    let leader = until("all logs are equal", || {
+        let (leader, log) = (cluster.leader(), log_of(1)?);
+        ((2..=servers).all(|id| log_of(id).as_ref() == Some(&log)) && cluster.leader() == leader).then_some(leader)
+    });
+    if leader == next {
+        return None;
+    }
+    cluster.kill(leader);
+    assert_eq!(cluster.leader(), next, "priority {priority}");
+    Some(leader)
+}
+
 #[test]
+#[ignore = "slow"]
 fn a_server_that_lost_its_files_returns_under_a_new_id() {
     let mut cluster = cluster("wiped", 1_000);
     let log = cluster.file(3, "log");
@@ -49,13 +69,10 @@ fn a_server_that_was_added_can_lead() {
     (1..=4).for_each(|id| cluster.start(id));
     cluster.say(&["add", "4", &cluster.address(4).to_string()]);
     until("S4 is a voter", || cluster.dump(4).filter(|dump| dump.contains("voters S1,S2,S3,S4")));
-    cluster.say(&["prioritize", "4", "1"]);
-    let leader = cluster.leader();
-    cluster.kill(leader);
-    assert_eq!(cluster.leader(), 4);
+    let killed = fail_over(&mut cluster, 4, 4, 1);
 
     // A client that knows only a follower learns the address from it.
-    let follower = leader % 3 + 1;
+    let follower = killed.map_or(1, |killed| killed % 3 + 1);
     let mut client = cluster.command(&["incr", "n"]);
     client.args(["--servers", &format!("{follower}={}", cluster.address(follower))]);
     assert_eq!(output_at_end(client).stdout, b"1\n");
@@ -83,22 +100,26 @@ fn one_command_replaces_the_leader_while_a_client_writes() {
 fn replace_while_writing(cluster: &mut Cluster, old: u64) {
     cluster.say(&["init", "4"]);
     cluster.start(4);
-    let done = AtomicBool::new(false);
-    let written = thread::scope(|scope| {
+    let (done, written) = (AtomicBool::new(false), AtomicU32::new(0));
+    thread::scope(|scope| {
         let writer = scope.spawn(|| {
             let mut client = cluster.shell();
-            let writes = (1..).take_while(|_| !done.load(Ordering::Relaxed));
-            writes.inspect(|total: &u32| assert_eq!(client.say("incr n"), total.to_string())).count()
+            for total in (1..).take_while(|_| !done.load(Ordering::Relaxed)) {
+                assert_eq!(client.say("incr n"), total.to_string());
+                written.store(total, Ordering::Relaxed);
+            }
         });
+        let end = Stop(&done);
+        wait_for("the client writes", || written.load(Ordering::Relaxed) > 0 || writer.is_finished());
         let replace = || cluster.say(&["replace", &old.to_string(), "4", &cluster.address(4).to_string()]);
-        let said = replace();
+        let said = compared(replace, SAME);
         let voters: Vec<_> = (1..=4).filter(|id| *id != old).map(|id| format!("S{id}")).collect();
-        assert_eq!(said, format!("The voters are {}. All servers have the same data.", voters.join(", ")));
-        assert_eq!(replace(), said, "a repeated command changes nothing");
-        done.store(true, Ordering::Relaxed);
-        writer.join().expect("every write is answered, and counts once")
+        assert_eq!(said, format!("The voters are {}. {SAME}", voters.join(", ")));
+        assert_eq!(compared(replace, SAME), said, "a repeated command changes nothing");
+        drop(end);
+        writer.join().expect("every write is answered, and counts once");
     });
-    assert!(written > 0);
+    let written = written.into_inner();
     until("S4 has all writes", || cluster.dump(4).filter(|dump| dump.ends_with(&format!(" n={written}"))));
 }
 
@@ -116,15 +137,13 @@ fn a_server_that_was_down_learns_of_its_removal() {
 fn priorities_change_while_the_servers_run() {
     let mut cluster = cluster("priority", 1_000);
     cluster.start_all();
-    for priority in 1..=4 {
-        let leader = cluster.leader();
-        let next = leader % 3 + 1;
-        let log_of = |id| cluster.dump(id).and_then(|dump| Some(dump.split_once(", ")?.1.to_owned()));
-        until("all logs are equal", || (1..=3).all(|id| log_of(id) == log_of(leader)).then_some(()));
-        cluster.say(&["prioritize", &next.to_string(), &priority.to_string()]);
-        cluster.kill(leader);
-        assert_eq!(cluster.leader(), next, "priority {priority}");
-        cluster.start(leader);
+    let mut priorities = 1..;
+    for _ in 0..4 {
+        let killed = until("a priority decides an election", || {
+            let next = cluster.leader() % 3 + 1;
+            fail_over(&mut cluster, 3, next, priorities.next()?)
+        });
+        cluster.start(killed);
     }
 }
 
@@ -154,48 +173,51 @@ fn a_survivor_of_a_lost_majority_continues_as_a_new_cluster() {
     cluster.start(2);
     assert_ne!(cluster.leader(), 3);
     cluster.number = 1;
-    cluster.start(3);
+    cluster.start_with_log(3);
     cluster.say(&["init", "4"]);
     cluster.start(4);
     let client = |words: &[&str]| {
         let mut client = cluster.command(words);
         client.args(["--servers", &format!("3={}", cluster.address(3))]);
-        String::from_utf8_lossy(&output_at_end(client).stdout).into_owned()
+        String::from_utf8_lossy(&output_at_end(client).stdout).trim().to_owned()
     };
-    assert_eq!(
-        client(&["add", "4", &cluster.address(4).to_string()]),
-        "The voters are S3, S4. All servers have the same data.\n"
-    );
-    assert_eq!(client(&["incr", "n"]), "11\n");
+    let said = compared(|| client(&["add", "4", &cluster.address(4).to_string()]), SAME);
+    assert_eq!(said, format!("The voters are S3, S4. {SAME}"));
+    assert_eq!(client(&["incr", "n"]), "11");
     until("S4 has all of it", || {
         cluster.dump(4).filter(|dump| dump.contains("voters S3,S4") && dump.ends_with(" n=11"))
     });
-    // In this time, the old servers could learn the new term and depose the leader.
-    thread::sleep(Duration::from_secs(2));
-    assert_eq!(client(&["incr", "n"]), "12\n");
+    // Each attempt of the old servers is a chance to learn the new term and depose the leader.
+    let refusals = || cluster.log(3).matches("a connection was refused").count();
+    let before = refusals();
+    wait_for("S3 refuses the old servers", || refusals() >= before + 10);
+    assert_eq!(client(&["incr", "n"]), "12");
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_comparison_names_a_missing_server() {
     let mut cluster = cluster("compared", 1_000);
     cluster.start_all();
     cluster.say(&["put", "color", "blue"]);
-    assert_eq!(cluster.say(&["compare"]), "The voters are S1, S2, S3. All servers have the same data.");
+    assert_eq!(compared(|| cluster.say(&["compare"]), SAME), format!("The voters are S1, S2, S3. {SAME}"));
     let follower = cluster.leader() % 3 + 1;
     cluster.kill(follower);
-    let said = cluster.say(&["compare"]);
-    assert!(said.ends_with(&format!("Cannot tell whether all data is the same, because of S{follower}.")), "{said}");
+    compared(
+        || cluster.say(&["compare"]),
+        &format!("Cannot tell whether all data is the same, because of S{follower}."),
+    );
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_server_that_moves_gets_its_new_address() {
     let mut cluster = cluster("moved", 1_000);
     cluster.start_all();
     let (follower, address) = (cluster.leader() % 3 + 1, cluster.address(4).to_string());
     let follower = follower.to_string();
     // No server listens at the new address yet.
-    let said = cluster.say(&["add", &follower, &address]);
-    assert!(said.ends_with(&format!("because of S{follower}.")), "{said}");
-    let said = cluster.say(&["add", &follower, &cluster.address(follower.parse().expect("a number")).to_string()]);
-    assert!(said.ends_with("All servers have the same data."), "{said}");
+    compared(|| cluster.say(&["add", &follower, &address]), &format!("because of S{follower}."));
+    let address = cluster.address(follower.parse().expect("a number")).to_string();
+    compared(|| cluster.say(&["add", &follower, &address]), SAME);
 }

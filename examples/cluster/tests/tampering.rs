@@ -6,7 +6,7 @@ use std::net::{Shutdown, SocketAddr, TcpListener, TcpStream};
 use std::sync::{Arc, Mutex};
 use std::thread;
 
-use raftarium_cluster::processes::until;
+use raftarium_kit::until;
 
 use crate::cluster;
 

@@ -11,20 +11,22 @@ use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
 use std::thread::{self, Scope};
 use std::time::Duration;
 
+use raftarium_kit::{LIMIT, Random, wait_for};
+
 use crate::check::check;
 use crate::clock;
 use crate::cluster::Cluster;
 use crate::history::{Call, History, Operation};
 use crate::protocol::{Answer, Ask, Command, Connection, Lock, Reply};
-use crate::random::Random;
+use crate::random;
 
 pub(crate) const CLIENTS: usize = 8;
 /// A client that gets no answer for this time reports a violation. It is far above the usual time.
-const SILENCE_MAX: Duration = Duration::from_secs(120);
+const SILENCE_MAX: Duration = LIMIT;
 /// A time to live that never ends during a run.
 const LONG_MS: u64 = 1_000_000_000;
 /// The longest pause of a client between two commands.
-const PAUSE_MAX_MS: usize = 40;
+const PAUSE_MAX_MS: u64 = 40;
 
 /// The data of all clients.
 #[derive(Default)]
@@ -56,9 +58,9 @@ impl Clients {
         self.stop.store(false, Ordering::Relaxed);
         for number in 1..=CLIENTS {
             scope.spawn(move || {
-                let mut client = Client::new(self, number, Random::new(&[seed, number as u64]));
+                let mut client = Client::new(self, number, random(&[seed, number as u64]));
                 while !self.stop.load(Ordering::Relaxed) && client.work().is_some() {
-                    thread::sleep(Duration::from_millis(client.random.below(PAUSE_MAX_MS) as u64));
+                    thread::sleep(Duration::from_millis(client.random.below(PAUSE_MAX_MS)));
                 }
             });
         }
@@ -70,9 +72,7 @@ impl Clients {
         let goal = self.answered() + answers;
         thread::scope(|scope| {
             let _end = self.start(seed, scope);
-            while self.answered() < goal && self.reports().is_empty() {
-                thread::sleep(Duration::from_millis(5));
-            }
+            wait_for("the clients have their answers", || self.answered() >= goal || !self.reports().is_empty());
         });
         self.list();
     }
@@ -84,7 +84,7 @@ impl Clients {
 
     /// Returns all locks, or `None` if no server answers.
     pub(crate) fn list(&self) -> Option<BTreeMap<String, Lock>> {
-        Client::new(self, 0, Random::new(&[])).list()
+        Client::new(self, 0, random(&[])).list()
     }
 
     /// Returns the number of answers so far.
@@ -187,7 +187,7 @@ impl<'a> Client<'a> {
     /// Chooses the next command.
     fn command(&mut self) -> Command {
         let (kind, count, ttl_ms) = match self.random.below(10) {
-            0..=4 => ("short", 4, self.random.below(800) as u64),
+            0..=4 => ("short", 4, self.random.below(800)),
             5..=8 => ("long", 4, LONG_MS),
             _ => ("kept", 40, LONG_MS),
         };
@@ -197,7 +197,7 @@ impl<'a> Client<'a> {
         }
         match known {
             Some((name, token)) if self.random.percent(60) => {
-                let ttl_ms = if name.starts_with("short") { self.random.below(800) as u64 } else { LONG_MS };
+                let ttl_ms = if name.starts_with("short") { self.random.below(800) } else { LONG_MS };
                 if name.starts_with("kept") || self.random.percent(40) {
                     Command::Renew { name, token, ttl_ms }
                 } else {

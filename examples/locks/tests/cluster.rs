@@ -3,35 +3,17 @@
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
-use std::net::{SocketAddr, TcpListener};
+use std::net::{SocketAddr, TcpStream};
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Output, Stdio};
-use std::sync::atomic::{AtomicU16, Ordering};
-use std::thread;
+use std::process::{Command, Output, Stdio};
 use std::time::Duration;
 
-use crate::clock;
-use crate::relay::Links;
+use raftarium_kit::{Folder, LIMIT, Process, free_address, until_ok};
 
-/// The time limit of every step. It is far above the usual time.
-const TIME_MAX: Duration = Duration::from_secs(120);
+use crate::relay::Links;
 
 /// A command that takes longer is repeated at another server.
 const COMMAND_MAX: Duration = Duration::from_secs(20);
-
-/// Waits until `done` returns a value.
-pub(crate) fn until<T>(what: &str, mut done: impl FnMut() -> Result<T, String>) -> T {
-    let start = clock::now();
-    loop {
-        match done() {
-            Ok(value) => return value,
-            Err(error) if clock::now() - start > TIME_MAX => {
-                panic!("after {TIME_MAX:?}, this is still not true: {what}. {error}")
-            }
-            Err(_) => thread::sleep(Duration::from_millis(20)),
-        }
-    }
-}
 
 struct Server {
     /// The address at which the server listens for others. They know only the address of its relay.
@@ -40,25 +22,19 @@ struct Server {
     service: SocketAddr,
     /// The line that other servers need.
     line: String,
-    process: Option<Child>,
+    process: Option<Process>,
 }
 
-/// A command that runs. Its output is short.
+/// A command that runs.
 struct Running {
     name: String,
-    process: Child,
+    process: Process,
 }
 
 impl Running {
     /// Waits for the end of the command. Returns its error output if it fails, or has not ended after this time.
-    fn end(mut self, longest: Duration) -> Result<Output, String> {
-        let start = clock::now();
-        while self.process.try_wait().expect("it is ours").is_none() && clock::now() - start < longest {
-            thread::sleep(Duration::from_millis(5));
-        }
-        // This has no effect if the command has ended.
-        let _ = self.process.kill();
-        let output = self.process.wait_with_output().expect("it is ours");
+    fn end(self, longest: Duration) -> Result<Output, String> {
+        let (Ok(output) | Err(output)) = self.process.output_within(longest);
         let error = || format!("{}: {}: {}", self.name, output.status, String::from_utf8_lossy(&output.stderr));
         if output.status.success() { Ok(output) } else { Err(error()) }
     }
@@ -66,17 +42,16 @@ impl Running {
 
 pub(crate) struct Cluster {
     program: PathBuf,
-    pub(crate) dir: PathBuf,
     pub(crate) links: Links,
     servers: BTreeMap<u64, Server>,
     next: u64,
+    dir: Folder,
 }
 
 impl Cluster {
     /// Creates three servers in a new folder, and starts them. They begin with the data of a backup, if there is one.
-    pub(crate) fn new(program: &Path, dir: PathBuf, backup: Option<&str>) -> Self {
-        let _ = fs::remove_dir_all(&dir);
-        fs::create_dir_all(&dir).expect("the folder for temporary files");
+    pub(crate) fn new(program: &Path, name: &str, backup: Option<&str>) -> Self {
+        let dir = Folder::new(&format!("locks-{name}"));
         let (links, servers) = (Links::default(), BTreeMap::new());
         let mut cluster = Self { program: program.into(), dir, links, servers, next: 1 };
         let ids = [1, 2, 3].map(|_| cluster.create_key());
@@ -120,7 +95,7 @@ impl Cluster {
     fn members(&self) -> String {
         let running = self.servers.iter().filter(|(_, server)| server.process.is_some()).map(|(id, _)| *id);
         let mut running = running.cycle();
-        let output = until("a server lists the members", || {
+        let output = until_ok("a server lists the members", || {
             self.try_run("status", running.next().ok_or("no server runs")?, &["--servers"])
         });
         self.write("members", &String::from_utf8_lossy(&output.stdout))
@@ -145,12 +120,12 @@ impl Cluster {
 
     /// Starts a command.
     fn begin(&self, word: &str, id: u64, words: &[&str]) -> Running {
-        let process = self.command(word, id, words).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
-        Running { name: format!("{word} S{id} {words:?}"), process: process.expect("the program starts") }
+        let process = Process::spawn(self.command(word, id, words).stdout(Stdio::piped()).stderr(Stdio::piped()));
+        Running { name: format!("{word} S{id} {words:?}"), process }
     }
 
     fn run(&self, word: &str, id: u64, words: &[&str]) -> Output {
-        self.try_run(word, id, words).unwrap_or_else(|error| panic!("{error}"))
+        self.begin(word, id, words).end(LIMIT).unwrap_or_else(|error| panic!("{error}"))
     }
 
     /// Returns the last lines that a server wrote.
@@ -168,29 +143,29 @@ impl Cluster {
         command.stdout(log.try_clone().expect("an open file")).stderr(log);
         let server = self.servers.get_mut(&id).expect("it exists");
         assert!(server.process.is_none(), "S{id} runs");
-        server.process = Some(command.spawn().expect("the program starts"));
+        server.process = Some(Process::spawn(&mut command));
     }
 
     /// Sends a signal to a server, for example `STOP`.
     pub(crate) fn signal(&self, id: u64, signal: &str) {
-        let pid = self.servers[&id].process.as_ref().expect("it runs").id().to_string();
-        let status = Command::new("sh").args(["-c", "kill -s \"$0\" \"$1\"", signal, &pid]).status();
-        assert!(status.expect("every system has a shell").success(), "S{id}: {signal}");
+        self.servers[&id].process.as_ref().expect("it runs").signal(signal);
     }
 
     /// Kills a server without warning (SIGKILL).
     pub(crate) fn kill(&mut self, id: u64) {
-        let mut process = self.servers.get_mut(&id).and_then(|server| server.process.take()).expect("it runs");
-        process.kill().expect("it is ours");
-        process.wait().expect("it is ours");
+        self.take(id).kill();
+    }
+
+    fn take(&mut self, id: u64) -> Process {
+        self.servers.get_mut(&id).and_then(|server| server.process.take()).expect("it runs")
     }
 
     /// Asks a server to end, and waits until it has done so.
     pub(crate) fn stop(&mut self, id: u64) {
+        // A process that has just started may not handle signals yet.
+        until_ok(&format!("S{id} listens"), || TcpStream::connect(self.servers[&id].service));
         self.signal(id, "TERM");
-        let mut process = self.servers.get_mut(&id).and_then(|server| server.process.take()).expect("it runs");
-        let ended = || process.try_wait().expect("it is ours").ok_or_else(|| "it runs".to_owned());
-        let status = until(&format!("S{id} ends after SIGTERM"), ended);
+        let status = self.take(id).wait();
         assert!(status.success(), "S{id} ended with {status}: {}", self.log(id));
     }
 
@@ -198,7 +173,7 @@ impl Cluster {
     pub(crate) fn check(&mut self) {
         for id in self.ids() {
             let process = self.servers.get_mut(&id).and_then(|server| server.process.as_mut());
-            if let Some(status) = process.and_then(|process| process.try_wait().expect("it is ours")) {
+            if let Some(status) = process.and_then(Process::status) {
                 panic!("S{id} ended by itself with {status}. Its last lines:\n{}", self.log(id));
             }
         }
@@ -218,7 +193,7 @@ impl Cluster {
         let file = self.dir.join("backup");
         let _ = fs::remove_file(&file);
         let file = file.to_str().expect("the tests choose the name").to_owned();
-        until("the cluster makes a backup", || self.try_run("backup", id, &[&file]));
+        until_ok("the cluster makes a backup", || self.try_run("backup", id, &[&file]));
         file
     }
 
@@ -237,7 +212,7 @@ impl Cluster {
             change.end(COMMAND_MAX)
         };
         let mut others = others.into_iter().cycle();
-        until(&format!("S{new} replaces S{old}"), || {
+        until_ok(&format!("S{new} replaces S{old}"), || {
             std::mem::replace(&mut result, Err(String::new())).or_else(|error| {
                 if !error.is_empty() {
                     println!("another server gets this command, too: {error}");
@@ -255,24 +230,7 @@ impl Cluster {
 
 impl Drop for Cluster {
     fn drop(&mut self) {
-        for process in self.servers.values_mut().filter_map(|server| server.process.as_mut()) {
-            let _ = process.kill();
-            let _ = process.wait();
-        }
+        // The threads of a blocked link would wait forever.
         self.links.heal();
-        if thread::panicking() {
-            eprintln!("the files of the servers are in {}", self.dir.display());
-        } else {
-            let _ = fs::remove_dir_all(&self.dir);
-        }
     }
-}
-
-/// Returns a free address. Its port is below the range that the system assigns to outgoing connections.
-fn free_address() -> SocketAddr {
-    static NEXT: AtomicU16 = AtomicU16::new(0);
-    let own = u16::try_from(std::process::id() % 1_000).expect("small") * 10;
-    let ports = std::iter::repeat_with(|| 20_000 + (own + NEXT.fetch_add(1, Ordering::Relaxed)) % 12_000);
-    let mut addresses = ports.map(|port| SocketAddr::from(([127, 0, 0, 1], port)));
-    addresses.find(|address| TcpListener::bind(address).is_ok()).expect("one of them is free")
 }

@@ -5,9 +5,10 @@ use std::fmt;
 use std::thread;
 use std::time::Duration;
 
+use raftarium_kit::{Random, until_ok};
+
 use crate::clients::Clients;
-use crate::cluster::{Cluster, until};
-use crate::random::Random;
+use crate::cluster::Cluster;
 use crate::relay::Fault;
 
 pub(crate) struct Faults<'a> {
@@ -21,7 +22,7 @@ impl Faults<'_> {
     /// Injects one fault and heals it. Then, it waits until the clients get answers again.
     pub(crate) fn inject(&mut self) {
         let ids = self.cluster.ids();
-        let id = ids[self.random.below(ids.len())];
+        let id = self.random.choose(&ids);
         if self.random.percent(30) {
             self.disturb_links();
         }
@@ -87,8 +88,8 @@ impl Faults<'_> {
             self.cluster.kill(old);
         }
         let others: Vec<_> = self.cluster.ids().into_iter().filter(|id| *id != old).collect();
-        let other = others[self.random.below(others.len())];
-        let (fault, delay) = (self.random.below(4), Duration::from_millis(self.random.below(500) as u64));
+        let other = self.random.choose(&others);
+        let (fault, delay) = (self.random.below(4), Duration::from_millis(self.random.below(500)));
         self.cluster.replace(old, |cluster| {
             thread::sleep(delay);
             match fault {
@@ -115,12 +116,12 @@ impl Faults<'_> {
     /// Cuts, blocks or slows some links. Links have two directions, with a fault each.
     fn disturb_links(&mut self) {
         let ids = self.cluster.ids();
-        let alone = ids[self.random.below(ids.len())];
+        let alone = self.random.choose(&ids);
         let shape = self.random.below(4);
         let fault = match self.random.below(3) {
             0 => Fault::Cut,
             1 => Fault::Block,
-            _ => Fault::Slow(Duration::from_millis(self.random.below(300) as u64)),
+            _ => Fault::Slow(Duration::from_millis(self.random.below(300))),
         };
         for &from in &ids {
             for &to in &ids {
@@ -145,7 +146,7 @@ impl Faults<'_> {
     /// Waits until the clients get answers.
     pub(crate) fn wait_for_answers(&mut self, after: &str) {
         let goal = self.clients.answered() + 20;
-        until(&format!("clients get answers after: {after}"), || {
+        until_ok(&format!("clients get answers after: {after}"), || {
             let answers = self.clients.answered();
             if answers >= goal { Ok(()) } else { Err(format!("{answers} answers instead of {goal}")) }
         });
@@ -155,8 +156,8 @@ impl Faults<'_> {
         *self.counts.entry(kind).or_default() += 1;
     }
 
-    fn pause(&mut self, milliseconds: usize) {
-        thread::sleep(Duration::from_millis(self.random.below(milliseconds) as u64));
+    fn pause(&mut self, milliseconds: u64) {
+        thread::sleep(Duration::from_millis(self.random.below(milliseconds)));
     }
 }
 

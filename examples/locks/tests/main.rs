@@ -7,7 +7,7 @@
 //! - `RAFTARIUM_SEED`: it repeats the order of the faults, but not the timing of the processes
 //!
 //! ```text
-//! RAFTARIUM_SECONDS=3600 cargo test --release -p raftarium-locks --test chaos no_lock -- --nocapture
+//! RAFTARIUM_SECONDS=3600 cargo test --release -p raftarium-locks --test chaos no_lock -- --ignored --nocapture
 //! ```
 
 mod check;
@@ -18,7 +18,6 @@ mod faults;
 mod history;
 mod mock;
 mod protocol;
-mod random;
 mod relay;
 
 use std::collections::BTreeMap;
@@ -32,7 +31,7 @@ use std::time::Duration;
 use clients::Clients;
 use cluster::Cluster;
 use faults::{Faults, Summary};
-use random::Random;
+use raftarium_kit::{Random, until};
 
 /// The longest time between two checks of all answers.
 const ROUND: Duration = Duration::from_secs(300);
@@ -40,6 +39,11 @@ const ROUND: Duration = Duration::from_secs(300);
 /// Returns a number from the environment.
 fn setting(name: &str, default: u64) -> u64 {
     std::env::var(name).map_or(default, |value| value.parse().unwrap_or_else(|_| panic!("{name} must be a number")))
+}
+
+/// Returns a generator whose numbers depend on all of `words`.
+fn random(words: &[u64]) -> Random {
+    Random::chained(raftarium_core::random::draw(words))
 }
 
 /// Prints the violations if a test fails for any reason.
@@ -55,14 +59,15 @@ impl Drop for Judge<'_> {
 
 /// Returns a running cluster, which may begin with the data of a backup.
 fn cluster(name: &str, backup: Option<&str>) -> Cluster {
-    let dir = std::env::temp_dir().join(format!("raftarium-locks-{}-{name}", std::process::id()));
-    Cluster::new(Path::new(env!("CARGO_BIN_EXE_locks")), dir, backup)
+    Cluster::new(Path::new(env!("CARGO_BIN_EXE_locks")), name, backup)
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_lock_is_lost() {
     let (seconds, seed) = (setting("RAFTARIUM_SECONDS", 20), setting("RAFTARIUM_SEED", 1));
-    println!("to repeat this: RAFTARIUM_SEED={seed} RAFTARIUM_SECONDS={seconds} cargo test -p raftarium-locks no_lock");
+    let command = "cargo test -p raftarium-locks no_lock -- --ignored";
+    println!("to repeat this: RAFTARIUM_SEED={seed} RAFTARIUM_SECONDS={seconds} {command}");
     let mut cluster = cluster("chaos", None);
     let (clients, mut counts) = (Clients::default(), BTreeMap::new());
     let _judge = Judge(&clients);
@@ -72,7 +77,7 @@ fn no_lock_is_lost() {
         let pause = end.min(clock::now() + ROUND);
         thread::scope(|scope| {
             let stop = clients.start(seed + round, scope);
-            let random = Random::new(&[seed, round]);
+            let random = random(&[seed, round]);
             let mut faults = Faults { random, cluster: &mut cluster, clients: &clients, counts: &mut counts };
             faults.wait_for_answers("the start");
             while clock::now() < pause {
@@ -125,18 +130,22 @@ fn a_backup_has_all_locks() {
     let clients = Clients::default();
     clients.meet(&old);
     clients.work(1, 200);
-    let backup = old.back_up(1);
-    let lasting = |clients: &Clients| {
-        let mut locks = clients.list().expect("the servers run");
+    let list = || clients.list().expect("the servers run");
+    // The last command of a client that has disappeared can still arrive.
+    let (backup, locks) = until("no lock changes during a backup", || {
+        let (before, backup) = (list(), old.back_up(1));
+        (list() == before).then_some((backup, before))
+    });
+    let lasting = |mut locks: BTreeMap<String, _>| {
         locks.retain(|name, _| !name.starts_with("short"));
         locks
     };
-    let locks = lasting(&clients);
+    let locks = lasting(locks);
     assert!(!locks.is_empty());
 
     let new = cluster("new", Some(&backup));
     clients.meet(&new);
-    assert_eq!(lasting(&clients), locks);
+    assert_eq!(lasting(list()), locks);
     clients.work(2, 200);
     assert_eq!(clients.violations(), [""; 0]);
 }

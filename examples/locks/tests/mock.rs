@@ -140,20 +140,23 @@ fn now() -> u64 {
 }
 
 mod tests {
+    use raftarium_kit::wait_for;
+
     use super::*;
     use crate::clients::Clients;
 
-    /// Returns the violations in the answers to the clients.
-    fn violations(mistake: Mistake, answers: usize) -> Vec<String> {
+    /// Returns the clients of a new server.
+    fn clients(mistake: Mistake) -> Clients {
         let clients = Clients::default();
         clients.servers.lock().expect("no client yet").push(start(mistake));
-        clients.work(1, answers);
-        clients.violations()
+        clients
     }
 
     #[test]
     fn a_correct_server_passes() {
-        assert_eq!(violations(Mistake::None, 2_000), [""; 0]);
+        let clients = clients(Mistake::None);
+        clients.work(1, 2_000);
+        assert_eq!(clients.violations(), [""; 0]);
     }
 
     #[test]
@@ -162,7 +165,15 @@ mod tests {
         let mistakes = [ForgetsWrites, AppliesAgain, StaleLists, RepeatsTokens, EndsEarly, LosesRenewals, TwoHolders];
         thread::scope(|scope| {
             for mistake in mistakes {
-                scope.spawn(move || assert!(!violations(mistake, 2_000).is_empty(), "{mistake:?}"));
+                // The timing decides when a mistake shows in the answers.
+                scope.spawn(move || {
+                    let (clients, mut seed) = (clients(mistake), 0);
+                    wait_for(&format!("{mistake:?} is noticed"), || {
+                        seed += 1;
+                        clients.work(seed, 400);
+                        !clients.violations().is_empty()
+                    });
+                });
             }
         });
     }

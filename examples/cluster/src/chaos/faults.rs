@@ -8,6 +8,7 @@ use std::thread::{self, Scope};
 use std::time::Duration;
 
 use raftarium_core::{NodeId, random};
+use raftarium_kit::Random;
 
 use crate::clock::Clock;
 use crate::connection::{Connection, Hello};
@@ -15,28 +16,23 @@ use crate::keys::Identity;
 use crate::processes::Cluster;
 
 pub(crate) struct Faults {
-    state: u64,
+    random: Random,
     counts: BTreeMap<&'static str, u32>,
 }
 
 impl Faults {
     pub(crate) fn new(seed: u64) -> Self {
-        Self { state: random::mix(seed), counts: BTreeMap::new() }
-    }
-
-    fn draw(&mut self, below: u64) -> u64 {
-        self.state = random::mix(self.state);
-        random::within(self.state, 0, below - 1)
+        Self { random: Random::chained(random::mix(seed)), counts: BTreeMap::new() }
     }
 
     fn pause(&mut self, milliseconds: u64) {
-        thread::sleep(Duration::from_millis(self.draw(milliseconds)));
+        thread::sleep(Duration::from_millis(self.random.below(milliseconds)));
     }
 
     /// Injects one fault, and heals it. Only a storm of connections may last longer.
     pub(crate) fn inject<'scope>(&mut self, cluster: &mut Cluster, scope: &'scope Scope<'scope, '_>) {
-        let id = 1 + self.draw(3);
-        let kind = match self.draw(20) {
+        let id = 1 + self.random.below(3);
+        let kind = match self.random.below(20) {
             0..=5 => {
                 cluster.kill(id);
                 self.pause(1_500);
@@ -70,7 +66,7 @@ impl Faults {
                 "full disk"
             }
             _ => {
-                let time = Duration::from_millis(500 + self.draw(2_000));
+                let time = Duration::from_millis(500 + self.random.below(2_000));
                 for id in 1..=3 {
                     let (server, identity) = (cluster.address(id), cluster.identity(0));
                     scope.spawn(move || storm(server, NodeId(id), &identity, time));
