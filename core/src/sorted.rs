@@ -339,9 +339,9 @@ mod tests {
     fn a_sorted_map_behaves_like_a_b_tree_map() {
         for seed in 0..50_u64 {
             let (mut ours, mut theirs) = (Sorted::new(), BTreeMap::new());
-            let mut state = seed;
+            let mut random = raftarium_kit::Random::linear(seed);
             for step in 0..300_u64 {
-                state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+                let state = random.bits();
                 let key = (state >> 33) % 40;
                 match (state >> 20) % 8 {
                     0..=3 => assert_eq!(ours.insert(key, step), theirs.insert(key, step)),

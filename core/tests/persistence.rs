@@ -7,10 +7,10 @@ use crate::harness::{Cluster, accepted, append, at, disk_with, id, rejected, ter
 use raftarium_core::{
     Boot, Config, EntryId, HardState, Instant, LogIndex, Node, Output, PersistId, ReportError, Role, Term,
 };
+use raftarium_kit::processor_time;
 
 /// Measures a leader of three. Its followers acknowledge each entry at once, but its own disk finishes no write.
-/// Returns the time per proposal, and the time for the report that all writes are durable.
-#[expect(clippy::disallowed_types, reason = "it measures how long the machine takes")]
+/// Returns the processor time per proposal, and that for the report that all writes are durable.
 fn with_writes_under_way(writes: u32) -> (Duration, Duration) {
     let persist = |node: &mut Node| {
         let mut last = None;
@@ -26,30 +26,29 @@ fn with_writes_under_way(writes: u32) -> (Duration, Duration) {
     node.persisted(Instant::ZERO, vote).expect("it was asked for");
     node.receive(Instant::ZERO, vote_reply(2, 1, 1, true)).expect("a vote");
     assert_eq!(node.role(), Role::Leader);
-    let start = std::time::Instant::now();
-    for _ in 0..writes {
-        let place = node.propose(Instant::ZERO, "x".into()).expect("the leader");
-        persist(&mut node);
-        for follower in 2..=3 {
-            node.receive(Instant::ZERO, accepted(follower, 1, 1, place.index.0)).expect("a follower");
-            while node.poll().is_some() {}
+    let proposals = processor_time(|| {
+        for _ in 0..writes {
+            let place = node.propose(Instant::ZERO, "x".into()).expect("the leader");
+            persist(&mut node);
+            for follower in 2..=3 {
+                node.receive(Instant::ZERO, accepted(follower, 1, 1, place.index.0)).expect("a follower");
+                while node.poll().is_some() {}
+            }
         }
-    }
-    let proposals = start.elapsed();
+    });
     let last = PersistId { sequence: vote.sequence + u64::from(writes), ..vote };
-    let start = std::time::Instant::now();
-    node.persisted(Instant::ZERO, last).expect("it was asked for");
-    (proposals / writes, start.elapsed())
+    let report = processor_time(|| node.persisted(Instant::ZERO, last).expect("it was asked for"));
+    (proposals / writes, report)
 }
 
 #[test]
 fn pending_writes_do_not_slow_down_a_server() {
-    // The best of three, because the machine may be busy with other tests.
+    // The best of three, because other programs disturb the caches.
     let best = |writes| (0..3).map(|_| with_writes_under_way(writes)).reduce(|a, b| (a.0.min(b.0), a.1.min(b.1)));
     let (few, _) = best(1_000).expect("three runs");
     let (many, report) = best(50_000).expect("three runs");
     assert!(many < 10 * few, "with 50 times as many writes, a proposal takes {many:?} and not {few:?}");
-    assert!(report < Duration::from_millis(100), "the report takes {report:?}");
+    assert!(report < 10_000 * few, "the report takes {report:?}, and one proposal {few:?}");
 }
 
 #[test]

@@ -8,31 +8,14 @@ use core::ops::Range;
 use std::panic::catch_unwind;
 
 use raftarium_core::{Change, Message, Node, NodeId, ReadMode, Role, Settings, Transition, random};
+use raftarium_kit::Random;
 
 use crate::harness::Cluster;
 
 const STEPS: u32 = 1_500;
 
-struct Dice(u64);
-
-impl Dice {
-    /// Draws a number below `sides`.
-    fn roll(&mut self, sides: u64) -> u64 {
-        self.0 = random::mix(self.0);
-        random::within(self.0, 0, sides - 1)
-    }
-
-    fn one_in(&mut self, sides: u64) -> bool {
-        self.roll(sides) == 0
-    }
-
-    fn choose<T: Clone>(&mut self, choices: &[T]) -> T {
-        choices[self.roll(choices.len() as u64) as usize].clone()
-    }
-}
-
 struct Schedule {
-    dice: Dice,
+    dice: Random,
     cluster: Cluster,
     /// The number of voters and joiners.
     size: u64,
@@ -44,15 +27,15 @@ struct Schedule {
 
 impl Schedule {
     fn new(seed: u64) -> Self {
-        let mut dice = Dice(random::draw(&[seed, 7]));
-        let (voters, joiners) = (dice.choose(&[3, 3, 4, 5]), dice.roll(3));
+        let mut dice = Random::chained(random::draw(&[seed, 7]));
+        let (voters, joiners) = (dice.choose(&[3, 3, 4, 5]), dice.below(3));
         // Without PreVote and stickiness, a removed server disturbs the others for ever (§4.2.3 of the dissertation).
         let plain = dice.one_in(4) && joiners == 0;
         let leases = dice.one_in(4) && !plain;
         let settings = Settings {
-            max_append_entries: 1 + dice.roll(4) as u32,
-            max_in_flight_appends: 1 + dice.roll(4) as u32,
-            snapshot_after_entries: NonZeroU64::new(2 + dice.roll(12)),
+            max_append_entries: 1 + dice.below(4) as u32,
+            max_in_flight_appends: 1 + dice.below(4) as u32,
+            snapshot_after_entries: NonZeroU64::new(2 + dice.below(12)),
             keep_compacted_entries: dice.choose(&[0, 0, 3, 500]),
             leases,
             seed,
@@ -64,16 +47,16 @@ impl Schedule {
     }
 
     fn server(&mut self) -> u64 {
-        1 + self.dice.roll(self.size)
+        1 + self.dice.below(self.size)
     }
 
     /// Takes one of 100 random actions, or none if that action is impossible now.
     fn step(&mut self, step: u32) {
-        let (kind, number) = (self.dice.roll(100), self.server());
+        let (kind, number) = (self.dice.below(100), self.server());
         match kind {
             0..=54 => return self.deliver(),
             55..=56 if !self.old.is_empty() => {
-                let place = self.dice.roll(self.old.len() as u64) as usize;
+                let place = self.dice.below(self.old.len() as u64) as usize;
                 return self.cluster.wire.insert(0, self.old.swap_remove(place));
             }
             57..=59 => return self.wake_next(),
@@ -93,7 +76,7 @@ impl Schedule {
             61 if cluster.server(number).disk.held => cluster.release_disk(number),
             61 => cluster.hold_disk(number),
             62..=76 => cluster.run(number),
-            77..=81 => cluster.serve_some(number, dice.roll(4) as usize),
+            77..=81 => cluster.serve_some(number, dice.below(4) as usize),
             82..=84 => _ = cluster.write_one(number),
             85..=93 => _ = cluster.propose(cluster.leader().unwrap_or(number), &format!("{step}")),
             94 if cluster.node(number).role() == Role::Follower => _ = cluster.try_forward(number, &format!("{step}")),
@@ -101,22 +84,22 @@ impl Schedule {
                 _ = cluster.read(number, if self.leases && dice.one_in(2) { ReadMode::Lease } else { ReadMode::Quorum })
             }
             96 if dice.one_in(16) => _ = cluster.lose_state(number),
-            97 if dice.one_in(4) => _ = cluster.transfer(number, 1 + dice.roll(self.size)),
+            97 if dice.one_in(4) => _ = cluster.transfer(number, 1 + dice.below(self.size)),
             98 => {
                 let node = cluster.node(number);
                 let (base, applied) = (node.log().snapshot().index.0, node.applied_index().0);
                 if applied > base && !node.waits_for_snapshot() {
-                    let _ = cluster.compact(number, base + 1 + dice.roll(applied - base));
+                    let _ = cluster.compact(number, base + 1 + dice.below(applied - base));
                 }
             }
             99 if self.joiners > 0 => {
                 let node = NodeId(number);
                 let changes =
                     [Change::AddVoter(node), Change::AddVoter(node), Change::AddLearner(node), Change::Remove(node)];
-                let other = Change::AddVoter(NodeId(1 + dice.roll(self.size)));
+                let other = Change::AddVoter(NodeId(1 + dice.below(self.size)));
                 let changes = [dice.choose(&changes), other];
                 if let Some(leader) = cluster.leader() {
-                    let _ = cluster.change(leader, &changes[..1 + dice.roll(2) as usize], Transition::Auto);
+                    let _ = cluster.change(leader, &changes[..1 + dice.below(2) as usize], Transition::Auto);
                 }
             }
             _ => {}
@@ -129,7 +112,7 @@ impl Schedule {
         if cluster.wire.is_empty() {
             return;
         }
-        let place = if dice.one_in(4) { dice.roll(cluster.wire.len().min(12) as u64) } else { 0 };
+        let place = if dice.one_in(4) { dice.below(cluster.wire.len().min(12) as u64) } else { 0 };
         let message = cluster.wire.remove(place as usize);
         if dice.one_in(12) && self.old.len() < 40 {
             self.old.push(message.clone());

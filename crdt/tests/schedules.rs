@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 
 use crdts::{CmRDT, CvRDT};
 use raftarium_crdt::{Acknowledgement, Counter, Id, Join, Map, Message, Replica, Set, Stock};
+use raftarium_kit::Random;
 
 const REPLICAS: u64 = 4;
 const TICKETS: u64 = 12;
@@ -37,17 +38,6 @@ impl Join for All {
     }
 }
 
-struct Dice(u64);
-
-impl Dice {
-    fn below(&mut self, end: u64) -> u64 {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mixed = (self.0 ^ self.0 >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        let mixed = (mixed ^ mixed >> 27).wrapping_mul(0x94d0_49bb_1331_11eb);
-        (mixed ^ mixed >> 31) % end
-    }
-}
-
 enum Packet {
     Changes(Box<Message<All>>),
     Answer(Acknowledgement),
@@ -73,7 +63,7 @@ impl World {
         }
     }
 
-    fn act(&mut self, dice: &mut Dice) {
+    fn act(&mut self, dice: &mut Random) {
         let id: Id = dice.below(REPLICAS);
         let replica = &mut self.replicas[id as usize];
         let state = replica.state();
@@ -103,7 +93,7 @@ impl World {
 }
 
 fn play(seed: u64) {
-    let mut dice = Dice(seed);
+    let mut dice = Random::new(seed);
     let start = All { stock: Stock::new((0..REPLICAS).map(|id| (id, TICKETS / REPLICAS))), ..All::default() };
     let replicas = (0..REPLICAS).map(|id| Replica::new(id, 1, start.clone())).collect();
     let mut world = World { replicas, packets: vec![], sold: 0, sum: 0 };
@@ -118,7 +108,7 @@ fn play(seed: u64) {
             }
             6..=8 if !world.packets.is_empty() => {
                 // Packets overtake each other. Some arrive twice, and some never.
-                let place = dice.below(world.packets.len() as u64) as usize;
+                let place = dice.index(world.packets.len());
                 let packet = world.packets.swap_remove(place);
                 match dice.below(5) {
                     0 => {}
@@ -170,11 +160,11 @@ fn all_replicas_become_equal_and_never_oversell() {
 #[test]
 fn the_set_agrees_with_another_implementation() {
     for seed in 0..2_000 {
-        let mut dice = Dice(seed);
+        let mut dice = Random::new(seed);
         let mut ours = [Set::default(), Set::default(), Set::default()];
         let mut theirs = [crdts::Orswot::new(), crdts::Orswot::new(), crdts::Orswot::new()];
         for _ in 0..60 {
-            let (one, other, element) = (dice.below(3) as usize, dice.below(3) as usize, dice.below(4));
+            let (one, other, element) = (dice.index(3), dice.index(3), dice.below(4));
             match dice.below(3) {
                 0 => {
                     let change = ours[one].add(one as u64, element);

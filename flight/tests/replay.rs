@@ -9,6 +9,7 @@ use bytes::Bytes;
 use cluster::{Cluster, Recorded};
 use raftarium_core::{Node, Role};
 use raftarium_flight::{Commands, End, OpenError, Recording, Step};
+use raftarium_kit::Random;
 
 /// Repeats a recording, and returns the node at its end.
 fn replay(recording: &Recording) -> Node {
@@ -79,11 +80,8 @@ fn hidden_commands_are_not_in_the_recording() {
 /// Somebody can write a recording by hand, with checksums that are right.
 #[test]
 fn an_impossible_recording_never_causes_a_panic() {
-    let mut random = 1_u64;
-    let mut below = |limit: usize| {
-        random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        usize::try_from(random >> 33).expect("31 bits") % limit
-    };
+    let mut random = Random::linear(1);
+    let mut below = |limit| random.index(limit);
     let mut opened = 0;
     for seed in 0..6 {
         let mut cluster = Cluster::new(seed, Commands::Hidden);

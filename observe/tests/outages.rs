@@ -7,6 +7,7 @@
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
+use raftarium_kit::{Random, skip};
 use raftarium_observe::{Log, Moment, Report, explain};
 use serde_json::Value;
 
@@ -108,8 +109,9 @@ fn known_outages_get_the_right_answer() {
 
 #[test]
 fn outages_in_another_folder_get_the_right_answer() {
-    if let Some(folder) = env::var_os("RAFTARIUM_OUTAGES") {
-        check(Path::new(&folder));
+    match env::var_os("RAFTARIUM_OUTAGES") {
+        Some(folder) => check(Path::new(&folder)),
+        None => skip("the outages in another folder", "RAFTARIUM_OUTAGES is not set"),
     }
 }
 
@@ -167,41 +169,28 @@ fn logs_from_windows_get_the_same_answer() {
     }
 }
 
-/// A small generator (splitmix64), so that each failure has a number.
-struct Random(u64);
-
-impl Random {
-    fn below(&mut self, limit: usize) -> usize {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mut mixed = self.0;
-        mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        ((mixed ^ (mixed >> 31)) % limit.max(1) as u64) as usize
-    }
-}
-
 #[test]
 fn damaged_logs_are_read_without_a_panic() {
     for (seed, case) in cases(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/outages")).iter().enumerate() {
-        let mut random = Random(seed as u64);
+        let mut random = Random::new(seed as u64);
         for _ in 0..10 {
             let files = fs::read_dir(case).expect("a folder").map(|entry| fs::read(entry.expect("readable").path()));
             let damaged = files.map(|bytes| {
                 let mut bytes = bytes.expect("readable");
-                for _ in 0..random.below(40) {
-                    let at = random.below(bytes.len());
+                for _ in 0..random.index(40) {
+                    let at = random.index(bytes.len().max(1));
                     if bytes.is_empty() {
                         break;
                     }
-                    match random.below(3) {
-                        0 => bytes[at] = random.below(256) as u8,
-                        1 => _ = bytes.drain(at..(at + random.below(200)).min(bytes.len())),
+                    match random.index(3) {
+                        0 => bytes[at] = random.index(256) as u8,
+                        1 => _ = bytes.drain(at..(at + random.index(200)).min(bytes.len())),
                         _ => bytes.insert(at, b'\n'),
                     }
                 }
                 let mut log = Log::new("damaged");
                 // The pieces don't end with the lines.
-                bytes.chunks(1 + random.below(300)).for_each(|piece| log.read(piece));
+                bytes.chunks(1 + random.index(300)).for_each(|piece| log.read(piece));
                 log
             });
             if let Ok(report) = explain(damaged.collect()) {

@@ -4,13 +4,20 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::PathBuf;
+use std::sync::Once;
 
+use raftarium_kit::{Random, skip};
 use raftarium_observe::check::{Recording, Rule};
 use serde_json::Value;
 
 fn files(kind: &str) -> BTreeMap<String, String> {
     let own = PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/recordings"));
-    let folders = [own].into_iter().chain(std::env::var_os("RAFTARIUM_RECORDINGS").map(PathBuf::from));
+    let other = std::env::var_os("RAFTARIUM_RECORDINGS").map(PathBuf::from);
+    if other.is_none() {
+        static ONCE: Once = Once::new();
+        ONCE.call_once(|| skip("the recordings in another folder", "RAFTARIUM_RECORDINGS is not set"));
+    }
+    let folders = [own].into_iter().chain(other);
     let paths = folders
         .flat_map(|folder| fs::read_dir(folder.join(kind)).expect("a folder"))
         .map(|it| it.expect("a file").path());
@@ -67,11 +74,8 @@ fn fields(value: &Value, path: &str, all: &mut Vec<String>) {
 /// A text gets a value that the field has in another line.
 fn missed_changes(text: &str, tries: usize) -> BTreeMap<String, usize> {
     let values: Vec<Value> = text.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect();
-    let mut seed = 1_u64;
-    let mut below = |limit: usize| {
-        seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        (seed >> 33) as usize % limit
-    };
+    let mut random = Random::linear(1);
+    let mut below = |limit| random.index(limit);
     let (mut missed, mut done) = (BTreeMap::new(), 0);
     while done < tries {
         let (place, mut all) = (below(values.len()), Vec::new());

@@ -4,15 +4,8 @@
 
 use std::collections::BTreeMap;
 
+use raftarium_kit::Random;
 use raftarium_secure::{Channel, Party, PrivateKey, PublicKey, RECORD_MAX, Refusal};
-
-/// Returns the next of many random numbers (SplitMix64).
-fn draw(state: &mut u64) -> u64 {
-    *state = state.wrapping_add(0x9e37_79b9_7f4a_7c15);
-    let mixed = (*state ^ *state >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-    let mixed = (mixed ^ mixed >> 27).wrapping_mul(0x94d0_49bb_1331_11eb);
-    mixed ^ mixed >> 31
-}
 
 fn key(number: u8) -> PrivateKey {
     PrivateKey::new([number; 32])
@@ -60,11 +53,11 @@ fn each_wrong_identity_is_refused_with_its_reason() {
 fn any_bytes_are_a_possible_greeting() {
     let [one, two, _] = parties();
     let (_, greeting) = one.connect(2, [10; 32]).expect("known");
-    let mut state = 1;
+    let mut random = Random::new(1);
     for _ in 0..2_000 {
         let mut changed = greeting.clone();
-        let place = draw(&mut state) as usize % changed.len();
-        changed[place] ^= 1 << (draw(&mut state) % 8);
+        let place = random.index(changed.len());
+        changed[place] ^= 1 << random.below(8);
         assert!(two.accept(&changed, [11; 32]).is_err(), "bit changed at byte {place}");
         changed.truncate(place);
         assert_eq!(two.accept(&changed, [11; 32]).map(drop), Err(Refusal::Malformed));
@@ -76,18 +69,18 @@ fn records_that_are_changed_repeated_or_cut_are_refused_and_the_channel_goes_on(
     let count: u64 = std::env::var("RAFTARIUM_RECORDS").map_or(100_000, |text| text.parse().expect("a number"));
     let [one, two, _] = parties();
     let (mut sender, mut receiver) = connect(&one, &two).expect("valid");
-    let mut state = 2;
+    let mut random = Random::new(2);
     let mut last = sender.seal(b"first").expect("short");
     assert_eq!(receiver.open_with_gaps(&last).as_deref(), Ok(&b"first"[..]));
     for number in 0..count {
         let mut record = last.clone();
-        match draw(&mut state) % 4 {
+        match random.below(4) {
             0 => {}
-            1 => record.truncate(draw(&mut state) as usize % record.len()),
+            1 => record.truncate(random.index(record.len())),
             2 => record.extend([0; 3]),
             _ => {
-                let place = draw(&mut state) as usize % record.len();
-                record[place] ^= 1 << (draw(&mut state) % 8);
+                let place = random.index(record.len());
+                record[place] ^= 1 << random.below(8);
             }
         }
         assert!(receiver.open_with_gaps(&record).is_err(), "record {number}");
@@ -169,10 +162,10 @@ fn whatever_an_attacker_delivers_a_stream_has_no_gap() {
     let [one, two, _] = parties();
     let (mut sender, mut receiver) = connect(&one, &two).expect("valid");
     let records: Vec<_> = (0..200_u8).map(|number| sender.seal(&[number]).expect("short")).collect();
-    let (mut state, mut opened) = (3, vec![]);
+    let (mut random, mut opened) = (Random::new(3), vec![]);
     while opened.len() < records.len() {
         // One of the records around the next one.
-        let place = (opened.len() + draw(&mut state) as usize % 8).saturating_sub(4);
+        let place = (opened.len() + random.index(8)).saturating_sub(4);
         opened.extend(records.get(place).and_then(|record| receiver.open_next(record).ok()).into_iter().flatten());
     }
     assert!(opened.into_iter().eq(0..200));

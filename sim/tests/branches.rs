@@ -295,11 +295,8 @@ fn the_first_branch_can_be_deleted() {
 fn random_branch_operations_keep_every_branch_intact() {
     let mut timeline = begun();
     timeline.set_budget(raftarium_sim::BUDGET_MIN);
-    let mut chance = 1_u64;
-    let mut draw = |below: u64| {
-        chance = chance.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        (chance >> 33) % below
-    };
+    let mut random = raftarium_kit::Random::linear(1);
+    let mut draw = |below| random.below(below);
     for round in 0..400 {
         let branches = timeline.branches();
         let any = branches[usize::try_from(draw(branches.len() as u64)).expect("small")].id;

@@ -1,4 +1,4 @@
-//! What the tests that cross rooms share.
+//! Helpers for the tests that need several crates.
 
 use raftarium_sim::core::{NodeId, Role};
 use raftarium_sim::{ClientId, Command, Op, ServerView, Timeline, View};

@@ -9,6 +9,7 @@ use raftarium_core::{
     PersistId, ReadMode, Settings, Transition,
 };
 use raftarium_flight::{Commands, Input, Recorder};
+use raftarium_kit::Random;
 
 /// A part of each command.
 pub(crate) const SECRET: &[u8] = b"the password is swordfish";
@@ -37,7 +38,7 @@ pub(crate) struct Cluster {
     servers: Vec<Server>,
     network: Vec<Message>,
     now: Instant,
-    random: u64,
+    random: Random,
 }
 
 impl Server {
@@ -87,7 +88,7 @@ impl Cluster {
             server
         };
         let servers = (1..=3).map(start).collect();
-        Self { servers, network: Vec::new(), now: Instant::ZERO, random: seed }
+        Self { servers, network: Vec::new(), now: Instant::ZERO, random: Random::linear(seed) }
     }
 
     pub(crate) fn servers(&self) -> impl Iterator<Item = (&Node, &Recorder)> {
@@ -102,16 +103,11 @@ impl Cluster {
         self.servers.drain(..).map(end).collect()
     }
 
-    fn below(&mut self, limit: u64) -> u64 {
-        self.random = self.random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        (self.random >> 33) % limit
-    }
-
     pub(crate) fn run(&mut self, steps: u32) {
         for _ in 0..steps {
-            self.now = self.now + std::time::Duration::from_micros(500 + self.below(4_000));
-            let place = usize::try_from(self.below(3)).expect("small");
-            match self.below(100) {
+            self.now = self.now + std::time::Duration::from_micros(500 + self.random.below(4_000));
+            let place = self.random.index(3);
+            match self.random.below(100) {
                 0 => self.restart(place),
                 1..4 => self.ask(place),
                 4..7 => {
@@ -144,7 +140,7 @@ impl Cluster {
 
     /// Asks for something that is seldom needed.
     fn ask(&mut self, place: usize) {
-        let (choice, other, now) = (self.below(8), NodeId(self.below(3) + 1), self.now);
+        let (choice, other, now) = (self.random.below(8), NodeId(self.random.below(3) + 1), self.now);
         let server = &mut self.servers[place];
         let change = [Change::SetContext(other, b"10.0.0.1:7000"[..].into())];
         let transition = Transition::default();
@@ -173,9 +169,9 @@ impl Cluster {
     }
 
     fn propose(&mut self, place: usize) {
-        let (now, length) = (self.now, usize::try_from(self.below(60)).expect("small"));
+        let (now, length) = (self.now, self.random.index(60));
         let command: Vec<u8> = SECRET.iter().copied().chain((0..length).map(|byte| byte as u8)).collect();
-        let forwards = self.below(2) == 0;
+        let forwards = self.random.below(2) == 0;
         let server = &mut self.servers[place];
         if forwards && server_follows(&server.node) {
             server.input(now, Input::Forward(&command));
@@ -209,7 +205,7 @@ impl Cluster {
         self.network = rest;
         let arriving: Vec<Message> = arriving;
         for message in arriving {
-            if self.below(20) > 0 {
+            if self.random.below(20) > 0 {
                 let (now, server) = (self.now, &mut self.servers[place]);
                 server.input(now, Input::Receive(&message));
                 server.node.receive(now, message).expect("all servers are correct");
@@ -218,7 +214,7 @@ impl Cluster {
     }
 
     fn carry_out(&mut self, place: usize) {
-        let (now, stops_early) = (self.now, self.below(30) == 0);
+        let (now, stops_early) = (self.now, self.random.below(30) == 0);
         let Server { node, recorder, disk, writes, held, file, recorded, .. } = &mut self.servers[place];
         loop {
             let output = node.poll();

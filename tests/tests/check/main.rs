@@ -35,7 +35,7 @@ fn correct_servers_cause_no_alarm() {
 /// Prints the rows of the table in `docs/check.md`.
 #[test]
 #[ignore = "takes minutes"]
-fn mistakes_are_counted_from_inside_and_outside() {
+fn by_hand_mistakes_are_counted_from_inside_and_outside() {
     for mistake in Mistake::ALL {
         let (mut inside, mut outside) = (0, 0);
         for seed in seeds(100) {

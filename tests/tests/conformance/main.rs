@@ -84,7 +84,7 @@ fn etcd_scripts_give_the_expected_results() {
     // The test harness does not capture this output.
     let mut out = std::io::stderr();
     let Some(directory) = env::var_os("RAFTARIUM_CONFORMANCE").map(PathBuf::from) else {
-        writeln!(out, "conformance: SKIPPED, because RAFTARIUM_CONFORMANCE is not set").ok();
+        raftarium_kit::skip("the conformance scripts of etcd", "RAFTARIUM_CONFORMANCE is not set");
         return;
     };
     let mut found = Vec::new();
