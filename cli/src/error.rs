@@ -81,18 +81,13 @@ impl ErrorExit {
 impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Usage(what) => write!(f, "{what}. Run `raftarium help` for all commands and options."),
+            Self::Usage(question) if question.ends_with('?') => f.write_str(question),
+            Self::Usage(what) => write!(f, "{what}."),
             Self::File { doing, path, source } => write!(f, "{doing} {}: {source}.", path.display()),
             Self::Malformed { given, reason } => write!(f, "{given}: {reason}."),
             Self::NothingFound { path } => {
                 write!(f, "{path}: the run breaks no rule, so there is nothing to shrink.")
             }
         }
-    }
-}
-
-impl From<lexopt::Error> for Error {
-    fn from(error: lexopt::Error) -> Self {
-        Self::Usage(error.to_string())
     }
 }

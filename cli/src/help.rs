@@ -1,67 +1,96 @@
-//! The help of a single command: its part of the whole help, with the options that it mentions.
+//! The layout and the colours of the help.
 
-/// Returns the help of `command`, from the whole help. `None` if there is no such command.
-pub(crate) fn of(command: &str, help: &str) -> Option<String> {
-    let mut paragraphs = help.split("\n\n");
-    let usage: Vec<&str> = entries(paragraphs.next()?).filter(|entry| is_usage(entry, command)).collect();
-    if usage.is_empty() {
-        return None;
+use clap::Command;
+use clap::builder::StyledStr;
+use clap::builder::styling::{AnsiColor, Style, Styles};
+
+const HEADING: Style = AnsiColor::Green.on_default().bold();
+const LITERAL: Style = AnsiColor::Cyan.on_default().bold();
+pub(crate) const STYLES: Styles =
+    Styles::plain().header(HEADING).usage(HEADING).literal(LITERAL).placeholder(AnsiColor::Cyan.on_default());
+
+/// The maximum width of the help, in columns.
+pub(crate) const WIDTH: usize = 100;
+
+/// The help of a command. `before_help` has the details of its description.
+pub(crate) const TEMPLATE: &str = "{about}.\n\n{before-help}{usage-heading} {usage}\n\n{all-args}{after-help}";
+
+/// All commands, grouped by their users.
+pub(crate) const GROUPS: [(&str, &[&str]); 4] = [
+    ("For operators of real clusters", &["explain", "advise", "rehearse", "bench", "join"]),
+    ("For developers of Raft", &["check", "fuzz", "replay", "shrink", "when"]),
+    ("For teachers and students", &["run", "scenario", "attack"]),
+    ("For everyone", &["completions", "help"]),
+];
+
+/// Returns the names of all commands, in the order of the overview.
+pub(crate) fn names() -> impl Iterator<Item = &'static str> {
+    GROUPS.into_iter().flat_map(|(_, names)| names).copied()
+}
+
+/// Returns one line for each command. It fits a screen of 80 columns and 24 lines.
+pub(crate) fn overview(program: &Command) -> StyledStr {
+    let mut text = format!("{HEADING}Usage:{HEADING:#} {LITERAL}raftarium{LITERAL:#} <COMMAND> [OPTIONS]\n\n");
+    for (users, names) in GROUPS {
+        let about = |name| program.find_subcommand(name).and_then(Command::get_about).map(StyledStr::to_string);
+        text += &table(users, names.iter().map(|name| (*name, about(name).unwrap_or_default())));
     }
-    let usage = usage.concat();
-    let mut text = usage.trim_end().to_owned() + "\n";
-    for paragraph in paragraphs {
-        let (title, rest) = paragraph.split_once('\n').unwrap_or((paragraph, ""));
-        let wanted = match title {
-            "RESULTS are:" => {
-                if usage.contains("RESULTS") {
-                    rest.to_owned()
-                } else {
-                    String::new()
-                }
-            }
-            "Other options:" => entries(rest).filter(|entry| is_option_of(entry, &usage)).collect(),
-            _ => String::new(),
-        };
-        if !wanted.is_empty() {
-            text += &format!("\n{}\n", wanted.trim_end());
-        }
+    text += "\n`raftarium COMMAND --help` explains a command, with examples.\n";
+    text.into()
+}
+
+/// Returns the text of `raftarium --help`.
+pub(crate) fn of_program(program: &Command) -> StyledStr {
+    let options = [("-h, --help", "Print help"), ("-V, --version", "Print the version")];
+    let codes = [
+        ("0", "No failure"),
+        ("1", "A failure was found"),
+        ("2", "The arguments are invalid"),
+        ("3", "A file or a link is unreadable, or a file is unwritable"),
+        ("130", "Ctrl-C came before any failure"),
+    ];
+    let parts = [
+        overview(program).ansi().to_string(),
+        table("Options", options),
+        table("Exit codes", codes),
+        "The file - is the standard input. Press Ctrl-C to stop early and keep the\n\
+         results so far. Press it again to stop at once. NO_COLOR=1 turns colours off.\n"
+            .to_owned(),
+        examples(&[("Play five servers for ten seconds", "raftarium replay 'seed=42&servers=5'")]),
+    ];
+    parts.join("\n").into()
+}
+
+/// Returns the help of the program and of all its commands, each with its name.
+pub(crate) fn pages(mut program: Command) -> Vec<(String, StyledStr)> {
+    program.build();
+    let mut pages = vec![("raftarium".to_owned(), program.render_help())];
+    for name in names() {
+        let help = program.find_subcommand_mut(name).map(Command::render_help);
+        pages.extend(help.map(|help| (format!("raftarium {name}"), help)));
     }
-    Some(text)
+    pages
 }
 
-/// Divides a text into entries. The other lines of an entry begin with spaces.
-fn entries(text: &str) -> impl Iterator<Item = &str> {
-    let mut rest = text;
-    std::iter::from_fn(move || {
-        let next = rest.match_indices('\n').map(|(end, _)| end + 1).find(|&end| !rest[end..].starts_with(' '));
-        let (entry, others) = rest.split_at(next.unwrap_or(rest.len()));
-        rest = others;
-        (!entry.is_empty()).then_some(entry)
-    })
+/// Returns a section of examples. Each has a purpose and a command line.
+pub(crate) fn examples(examples: &[(&str, &str)]) -> String {
+    let lines = examples.iter().map(|(purpose, line)| format!("  # {purpose}\n  {LITERAL}{line}{LITERAL:#}\n"));
+    heading("Examples") + &lines.collect::<String>()
 }
 
-fn is_usage(entry: &str, command: &str) -> bool {
-    entry.split_whitespace().take(2).eq(["raftarium", command])
+/// Returns a section that explains names. If a row is too long for a narrow screen, all names have separate lines.
+pub(crate) fn table<'a>(title: &str, rows: impl IntoIterator<Item = (&'a str, impl AsRef<str>)>) -> String {
+    const COLUMN: usize = 13;
+    let rows: Vec<_> = rows.into_iter().collect();
+    let fits = rows.iter().all(|(name, text)| name.len() <= COLUMN && 2 + COLUMN + 2 + text.as_ref().len() < 80);
+    let row = |(name, text): &(&str, _)| {
+        let space = if fits { " ".repeat(COLUMN + 2 - name.len()) } else { "\n      ".to_owned() };
+        format!("  {LITERAL}{name}{LITERAL:#}{space}{}\n", AsRef::<str>::as_ref(text))
+    };
+    heading(title) + &rows.iter().map(row).collect::<String>()
 }
 
-fn is_option_of(entry: &str, usage: &str) -> bool {
-    let option = entry.split_whitespace().next().unwrap_or_default();
-    usage.split(|c: char| !c.is_ascii_alphanumeric() && c != '-').any(|word| word == option)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_command_has_only_its_own_options() {
-        let help = "raftarium a [--x N]\n    Do a.\nraftarium b [RESULTS]\n    Do b.\n\nRESULTS are:\n--json  print JSON\n\n\
-                    Other options:\n--x N  the x,\n       and more\n--y    the y\n\nExit codes: 0\n";
-        assert_eq!(
-            of("a", help).as_deref(),
-            Some("raftarium a [--x N]\n    Do a.\n\n--x N  the x,\n       and more\n")
-        );
-        assert_eq!(of("b", help).as_deref(), Some("raftarium b [RESULTS]\n    Do b.\n\n--json  print JSON\n"));
-        assert_eq!(of("c", help), None);
-    }
+/// Returns the first line of a section.
+pub(crate) fn heading(title: &str) -> String {
+    format!("{HEADING}{title}:{HEADING:#}\n")
 }

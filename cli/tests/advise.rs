@@ -5,22 +5,19 @@ mod program;
 use std::fs;
 use std::process::Command;
 
-use program::{Ended, folder, raftarium_with};
+use program::{Ended, here, raftarium_with};
+use raftarium_kit::Folder;
 use serde_json::{Value, json};
 
 /// Runs `raftarium advise` with these options and this input.
 fn run(options: &str, input: &[u8]) -> Ended {
     let arguments: Vec<&str> = ["advise"].into_iter().chain(options.split_whitespace()).collect();
-    raftarium_with(env!("CARGO_TARGET_TMPDIR").as_ref(), &arguments, input)
-}
-
-fn text(output: &Ended) -> String {
-    format!("{}{}", output.stdout, output.stderr)
+    raftarium_with(here(), &arguments, input)
 }
 
 fn report(options: &str, input: &str) -> Value {
     let output = run(&format!("{options} --json"), input.as_bytes());
-    serde_json::from_str(&output.stdout).unwrap_or_else(|_| panic!("{options}: {}", text(&output)))
+    serde_json::from_str(&output.stdout).unwrap_or_else(|_| panic!("{options}: {}", output.text()))
 }
 
 /// The output of `etcdctl member list -w json`.
@@ -81,8 +78,8 @@ fn plans_have_the_safest_order() {
         );
         assert_eq!(report["spare_meanwhile"], spare, "{options}");
     }
-    assert!(text(&run("--voters 1,2,3 --want 1,2,3", b"")).contains("there is no step to take"));
-    let full = text(&run("--voters 1,2,3 --learners 4 --want 1,2,5 --learners-max 1", b""));
+    assert!(run("--voters 1,2,3 --want 1,2,3", b"").text().contains("there is no step to take"));
+    let full = run("--voters 1,2,3 --learners 4 --want 1,2,5 --learners-max 1", b"").text();
     assert!(full.contains("allows only 1 at a time"), "{full}");
     let learner = report("--voters 1,2,3 --learners 4 --want 1,2,5", "");
     assert!(!learner["steps"].to_string().contains("S4"), "the learner stays: {learner}");
@@ -116,7 +113,7 @@ fn wrong_options_are_refused_with_the_reason() {
         ("--voters a,b,c --replace a --for etcd", "etcd needs the address of the new server"),
     ] {
         let output = run(options, b"");
-        assert!(output.code == Some(2) && text(&output).contains(words), "{options}: {}", text(&output));
+        assert!(output.code == Some(2) && output.text().contains(words), "{options}: {}", output.text());
     }
 }
 
@@ -132,7 +129,7 @@ fn a_cluster_without_a_majority_gets_the_way_out() {
         ),
     ] {
         let output = run(options, input.as_bytes());
-        let said = text(&output);
+        let said = output.text();
         assert!(output.code == Some(1) && said.contains(words) && said.contains("1. Restart "), "{options}: {said}");
         assert!(report(options, input)["recovery"].as_array().is_some_and(|steps| steps.len() > 2), "{options}");
     }
@@ -145,7 +142,7 @@ fn joint_memberships_and_witnesses_count() {
     assert_eq!(losses("--voters 1,2,3 --witnesses 2,3"), "You can't lose any server.");
     assert_eq!(losses("--voters 1,2,3 --witnesses 3"), "You can lose any one server.");
     let output = run("--voters 1,2,3 --outgoing 1,2,4 --want 1,2,5", b"");
-    assert!(text(&output).contains("the previous membership change must end first"), "{}", text(&output));
+    assert!(output.text().contains("the previous membership change must end first"), "{}", output.text());
 }
 
 #[test]
@@ -171,7 +168,7 @@ fn the_output_of_other_programs_is_read() {
             ["infra3", "fd422379fda50e48", "0xFD422379FDA50E48", "18249187646912138824", "http://10.0.0.3:2380"]
         {
             let output = run(&format!("--replace {server}=infra4"), &input);
-            let said = text(&output);
+            let said = output.text();
             assert!(
                 said.contains("1. add infra4 as a learner\n") && said.contains("4. remove infra3\n"),
                 "{server}: {said}"
@@ -180,7 +177,7 @@ fn the_output_of_other_programs_is_read() {
     }
     let both = report("--replace infra3", &format!("{ETCD}\n{STATUS}"));
     assert_eq!((&both["losses"], &both["steps"][0]), (&json!("You can't lose any server."), &json!("remove infra3")));
-    let alone = text(&run("", STATUS.as_bytes()));
+    let alone = run("", STATUS.as_bytes()).text();
     assert!(alone.contains("Servers that don't answer are missing"), "{alone}");
 
     let http = r#"{"Servers":[{"ID":"a","Node":"alice","Address":"10.0.1.8:8300","Leader":true,"Voter":true},
@@ -228,7 +225,7 @@ fn plans_are_commands_that_a_shell_accepts() {
 
 /// Runs commands with the functions of a plan. `program` stands for `etcdctl` or `consul`, and prints these outputs.
 fn with_functions(plan: &str, program: &str, outputs: &[(&str, &str)], commands: &str) -> String {
-    let folder = folder(&format!("advise-{program}"));
+    let folder = Folder::new(&format!("advise-{program}"));
     let cases: String =
         outputs.iter().map(|(call, text)| format!("'{call}'*) cat <<'END'\n{text}\nEND\n;;\n")).collect();
     let stub = format!("#!/bin/sh\ncase \"$*\" in\n{cases}*) echo \"$*\" ;;\nesac\n");

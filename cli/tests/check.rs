@@ -1,16 +1,17 @@
 //! `check` as a teaching assistant uses it.
 
-use std::process::Command;
+mod program;
 
+use program::{here, raftarium};
+use raftarium_kit::Folder;
 use serde_json::Value;
 
 const CLEAN: &str = "../observe/tests/recordings/clean/two-leaders-in-turn.jsonl";
 const BROKEN: &str = "../observe/tests/recordings/broken/forgotten-one-vote-per-term.jsonl";
 
 fn check(arguments: &[&str]) -> (Option<i32>, String) {
-    let output =
-        Command::new(env!("CARGO_BIN_EXE_raftarium")).arg("check").args(arguments).output().expect("it starts");
-    (output.status.code(), String::from_utf8(output.stdout).expect("text"))
+    let output = raftarium(here(), &[&["check"], arguments].concat());
+    (output.code, output.stdout)
 }
 
 #[test]
@@ -28,13 +29,13 @@ fn the_exit_code_tells_the_verdict() {
 
 #[test]
 fn each_file_gets_a_result_and_each_failure_a_file_of_its_own() {
-    let folder = concat!(env!("CARGO_TARGET_TMPDIR"), "/check");
-    let (code, text) = check(&["missing.jsonl", BROKEN, BROKEN, CLEAN, "--json", "--out", folder]);
+    let folder = Folder::new("check");
+    let out = folder.join("moments").display().to_string();
+    let (code, text) = check(&["missing.jsonl", BROKEN, BROKEN, CLEAN, "--json", "--out", &out]);
     let results: Vec<Value> = text.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect();
     let verdicts: Vec<_> = results.iter().filter_map(|result| result["verdict"].as_str()).collect();
     assert_eq!((code, verdicts), (Some(3), vec!["unreadable", "broken", "broken", "clean"]));
     let [one, other] = [1, 2].map(|place| results[place]["broken"][0]["saved"].as_str().expect("a path"));
     assert_ne!(one, other);
     assert_eq!(check(&[other]), check(&[BROKEN]));
-    std::fs::remove_dir_all(folder).expect("our folder");
 }

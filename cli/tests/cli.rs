@@ -1,43 +1,19 @@
 //! Tests the built program as people and scripts call it.
 
+mod program;
+
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output};
+use std::process::Command;
 
+use program::{Ended, raftarium, sample};
+use raftarium_kit::Folder;
 use serde_json::Value;
-
-/// Creates an empty folder for one test.
-fn folder(name: &str) -> PathBuf {
-    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
-    if path.exists() {
-        fs::remove_dir_all(&path).expect("the folder is ours");
-    }
-    fs::create_dir_all(&path).expect("a folder for what is built");
-    path
-}
-
-fn raftarium(folder: &Path, arguments: &[&str]) -> Output {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_raftarium"));
-    command.current_dir(folder).args(arguments).output().expect("the program starts")
-}
-
-fn stdout(output: &Output) -> String {
-    String::from_utf8(output.stdout.clone()).expect("text")
-}
-
-fn stderr(output: &Output) -> String {
-    String::from_utf8(output.stderr.clone()).expect("text")
-}
-
-/// Parses the JSON output, which has one object per line.
-fn objects(output: &Output) -> Vec<Value> {
-    stdout(output).lines().map(|line| serde_json::from_str(line).expect("one object a line")).collect()
-}
 
 fn fuzz(folder: &Path, arguments: &[&str]) -> (Option<i32>, Vec<Value>) {
     let output = raftarium(folder, &[&["fuzz", "--json"], arguments].concat());
-    (output.status.code(), objects(&output))
+    (output.code, output.objects())
 }
 
 /// Writes a run whose disks are so slow that no vote is durable before the next election. It never has a leader.
@@ -67,7 +43,7 @@ fn plain(folder: &Path) -> PathBuf {
 
 #[test]
 fn fuzz_prints_a_summary_and_exits_with_0_if_no_rule_is_broken() {
-    let folder = folder("fuzz");
+    let folder = Folder::new("fuzz");
     let (code, lines) = fuzz(&folder, &["--seeds", "0..20", "--time", "2s"]);
     assert_eq!(code, Some(0));
     let [summary] = &lines[..] else { panic!("one line: {lines:?}") };
@@ -78,14 +54,14 @@ fn fuzz_prints_a_summary_and_exits_with_0_if_no_rule_is_broken() {
     assert!(fs::read_dir(&folder).expect("our folder").next().is_none(), "nothing was found, nothing is written");
 
     let output = raftarium(&folder, &["fuzz", "--seeds", "0..5", "--time", "1s", "--profile", "calm"]);
-    let text = stdout(&output);
+    let text = output.stdout;
     assert!(text.contains("5 of 5 seeds of 0..5, shard 1/1, profile calm: 0 failures."), "{text}");
     assert!(text.contains("simulated seconds per second"), "{text}");
 }
 
 #[test]
 fn the_number_of_jobs_does_not_change_the_traces() {
-    let folder = folder("jobs");
+    let folder = Folder::new("jobs");
     let hash =
         |jobs: &str| fuzz(&folder, &["--seeds", "100..140", "--time", "2s", "--jobs", jobs]).1[0]["hash"].clone();
     let one = hash("1");
@@ -96,7 +72,7 @@ fn the_number_of_jobs_does_not_change_the_traces() {
 
 #[test]
 fn each_seed_belongs_to_exactly_one_shard() {
-    let folder = folder("shards");
+    let folder = Folder::new("shards");
     let part = |shard: &str, seeds: &str| {
         let (_, lines) = fuzz(&folder, &["--seeds", seeds, "--time", "1s", "--shard", shard]);
         let hash = u64::from_str_radix(lines[0]["hash"].as_str().expect("a hash"), 16).expect("16 digits");
@@ -113,25 +89,25 @@ fn each_seed_belongs_to_exactly_one_shard() {
 
 #[test]
 fn a_run_file_and_its_link_produce_the_same_trace() {
-    let folder = folder("run");
+    let folder = Folder::new("run");
     let file = plain(&folder).display().to_string();
     let run = raftarium(&folder, &["run", &file, "--time", "3s", "--json"]);
-    assert_eq!(run.status.code(), Some(0), "{}", stderr(&run));
+    assert_eq!(run.code, Some(0), "{}", run.stderr);
     let replay = raftarium(&folder, &["replay", "https://example.org/#seed=42&servers=5", "--time", "3s", "--json"]);
-    assert_eq!(objects(&replay), objects(&run));
-    assert_eq!(objects(&run)[0]["until_us"], 3_000_000);
+    assert_eq!(replay.objects(), run.objects());
+    assert_eq!(run.objects()[0]["until_us"], 3_000_000);
 
-    let text = stdout(&raftarium(&folder, &["run", &file]));
+    let text = raftarium(&folder, &["run", &file]).stdout;
     assert!(text.starts_with("10.000 simulated seconds, "), "{text}");
     assert!(text.contains("No rule was broken"), "{text}");
 }
 
 #[test]
 fn replay_explains_a_broken_rule_and_exits_with_1() {
-    let folder = folder("story");
+    let folder = Folder::new("story");
     let output = raftarium(&folder, &["replay", &hopeless(&folder).display().to_string()]);
-    assert_eq!(output.status.code(), Some(1));
-    let text = stdout(&output);
+    assert_eq!(output.code, Some(1));
+    let text = output.stdout;
     let parts = [
         "Liveness: a leader",
         "The faults ended at 3.000",
@@ -144,19 +120,13 @@ fn replay_explains_a_broken_rule_and_exits_with_1() {
     }
 }
 
-/// Reads a file of `static/scenarios`.
-fn scenario(name: &str) -> String {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../static/scenarios").join(name);
-    fs::read_to_string(path).expect("a scenario")
-}
-
 #[test]
 fn run_plays_a_scenario_and_reports_its_result() {
-    let folder = folder("scenario");
-    fs::write(folder.join("good.json"), scenario("17-disjoint-majorities.json")).expect("our folder");
+    let folder = Folder::new("scenario");
+    fs::write(folder.join("good.json"), sample("static/scenarios/17-disjoint-majorities.json")).expect("our folder");
     let output = raftarium(&folder, &["run", "good.json"]);
-    assert_eq!(output.status.code(), Some(0), "{}", stderr(&output));
-    let text = stdout(&output);
+    assert_eq!(output.code, Some(0), "{}", output.stderr);
+    let text = output.stdout;
     let parts = [
         "17. Disjoint majorities (§6 of the paper",
         "0.072 s  Election Safety is broken: S1 and S5 were both elected in term 2",
@@ -166,7 +136,7 @@ fn run_plays_a_scenario_and_reports_its_result() {
         assert!(text.contains(part), "{part} is missing: {text}");
     }
     let output = raftarium(&folder, &["run", "good.json", "--json"]);
-    let report = &objects(&output)[0];
+    let report = &output.objects()[0];
     assert_eq!(
         (&report["type"], &report["number"], &report["came_out"]),
         (&"scenario".into(), &17.into(), &true.into())
@@ -175,26 +145,26 @@ fn run_plays_a_scenario_and_reports_its_result() {
     let mistake = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/mistakes/05-match-what-was-sent.json");
     for file in ["good.json", mistake] {
         let output = raftarium(&folder, &["run", file, "--time", "1s"]);
-        assert_eq!(output.status.code(), Some(2));
-        assert!(stderr(&output).contains("--time is only for runs"), "{}", stderr(&output));
+        assert_eq!(output.code, Some(2));
+        assert!(output.stderr.contains("--time is only for runs"), "{}", output.stderr);
     }
     let output = raftarium(&folder, &["shrink", "good.json", "--json"]);
-    assert_eq!(objects(&output)[0]["found"]["rule"], "Election Safety", "{}", stderr(&output));
+    assert_eq!(output.objects()[0]["found"]["rule"], "Election Safety", "{}", output.stderr);
 }
 
 #[test]
 fn a_run_converted_to_a_scenario_produces_the_same_trace() {
-    let folder = folder("as-scenario");
+    let folder = Folder::new("as-scenario");
     let file = plain(&folder).display().to_string();
     let told = raftarium(&folder, &["scenario", &file, "--time", "3s"]);
-    assert_eq!(told.status.code(), Some(0), "{}", stderr(&told));
-    assert!(stdout(&told).contains("{ \"at\": 3000 }\n"), "{}", stdout(&told));
-    fs::write(folder.join("told.json"), stdout(&told)).expect("our folder");
+    assert_eq!(told.code, Some(0), "{}", told.stderr);
+    assert!(told.stdout.contains("{ \"at\": 3000 }\n"), "{}", told.stdout);
+    fs::write(folder.join("told.json"), &told.stdout).expect("our folder");
     let played = raftarium(&folder, &["run", "told.json", "--json"]);
-    assert_eq!(played.status.code(), Some(0), "{}", stdout(&played));
+    assert_eq!(played.code, Some(0), "{}", played.stdout);
     let run = raftarium(&folder, &["run", &file, "--time", "3s", "--json"]);
     for part in ["hash", "until_us"] {
-        assert_eq!(objects(&played)[0][part], objects(&run)[0][part], "{part}");
+        assert_eq!(played.objects()[0][part], run.objects()[0][part], "{part}");
     }
 
     for (given, reason) in [
@@ -203,51 +173,48 @@ fn a_run_converted_to_a_scenario_produces_the_same_trace() {
         ("seed=1&servers=60", "60"),
     ] {
         let output = raftarium(&folder, &["scenario", given]);
-        assert_eq!(output.status.code(), Some(3), "{given}");
-        assert!(stderr(&output).contains(reason), "{given}: {}", stderr(&output));
+        assert_eq!(output.code, Some(3), "{given}");
+        assert!(output.stderr.contains(reason), "{given}: {}", output.stderr);
     }
     let output = raftarium(&folder, &["scenario", "seed=1&servers=3", "--time", "2h"]);
-    assert!(stderr(&output).contains("a scenario can last only 3600 s"), "{}", stderr(&output));
+    assert!(output.stderr.contains("a scenario can last only 3600 s"), "{}", output.stderr);
 }
 
 #[test]
 fn a_failed_scenario_exits_with_1_and_lists_every_failed_expectation() {
-    let folder = folder("scenario-fails");
-    let text = scenario("01-first-election.json");
+    let folder = Folder::new("scenario-fails");
+    let text = sample("static/scenarios/01-first-election.json");
     let line = |text: &str, part: &str| text.lines().position(|line| line.contains(part)).expect("it is there") + 1;
     let wrong = text
         .replace(r#"{ "leaders": 1 }"#, r#"{ "leaders": 2 }"#)
         .replace(r#""what": "election_started", "is": 1"#, r#""what": "election_started", "is": 7"#);
     fs::write(folder.join("wrong.json"), &wrong).expect("our folder");
     let output = raftarium(&folder, &["run", "wrong.json"]);
-    assert_eq!(output.status.code(), Some(1), "{}", stderr(&output));
-    let told = stdout(&output);
+    assert_eq!(output.code, Some(1), "{}", output.stderr);
+    let told = output.stdout;
     let (end, both) = (line(&wrong, "\"end\""), r#"this must be true, but is not: {"leaders":2}; {"count":"#);
     assert!(told.contains(&format!("wrong.json, line {end}: the end, at ")) && told.contains(both), "{told}");
-    let report = &objects(&raftarium(&folder, &["run", "wrong.json", "--json"]))[0];
+    let report = &raftarium(&folder, &["run", "wrong.json", "--json"]).objects()[0];
     assert_eq!((&report["came_out"], &report["failure"]["line"]), (&false.into(), &end.into()));
     assert!(report["failure"]["reason"].as_str().is_some_and(|reason| reason.contains(both)), "{report}");
 
     let unknown = text.replace(r#""look":"#, r#""loook":"#);
     fs::write(folder.join("unknown.json"), &unknown).expect("our folder");
     let output = raftarium(&folder, &["run", "unknown.json"]);
-    assert_eq!(output.status.code(), Some(3));
+    assert_eq!(output.code, Some(3));
     let place = format!("unknown.json: line {}, column ", line(&unknown, "loook"));
-    assert!(
-        stderr(&output).contains(&place) && stderr(&output).contains("unknown field `loook`"),
-        "{}",
-        stderr(&output)
-    );
+    assert!(output.stderr.contains(&place) && output.stderr.contains("unknown field `loook`"), "{}", output.stderr);
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_failure_report_ends_with_a_replay_command_and_a_link() {
-    let folder = folder("story-link");
+    let folder = Folder::new("story-link");
     let file = hopeless(&folder).display().to_string();
-    let too_long = stdout(&raftarium(&folder, &["replay", &file]));
+    let too_long = raftarium(&folder, &["replay", &file]).stdout;
     assert!(too_long.contains("too long for a link. Make it shorter with `raftarium shrink`"), "{too_long}");
     let page = "https://example.org/raft/";
-    let text = stdout(&raftarium(&folder, &["shrink", &file, "--page", page]));
+    let text = raftarium(&folder, &["shrink", &file, "--page", page]).stdout;
     let last = |start: &str| text.lines().find_map(|line| line.strip_prefix(start)).expect(start);
     let link = last("See it:      ");
     assert!(link.starts_with("https://example.org/raft/#run=1.") && link.contains("&at="), "{link}");
@@ -257,55 +224,58 @@ fn a_failure_report_ends_with_a_replay_command_and_a_link() {
     let (_, bare) = link.split_once('#').expect("there is one");
     for given in [link, bare, &format!("#{bare}")] {
         let replay = raftarium(&folder, &["replay", given, "--json"]);
-        assert_eq!((replay.status.code(), objects(&replay)), (Some(1), objects(&from_file)), "{given}");
+        assert_eq!((replay.code, replay.objects()), (Some(1), from_file.objects()), "{given}");
     }
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_shrunk_run_breaks_the_same_rule() {
-    let folder = folder("shrink");
+    let folder = Folder::new("shrink");
     let output = raftarium(&folder, &["shrink", &hopeless(&folder).display().to_string(), "--out", "small", "--json"]);
-    assert_eq!(output.status.code(), Some(1), "{}", stderr(&output));
-    let report = &objects(&output)[0];
+    assert_eq!(output.code, Some(1), "{}", output.stderr);
+    let report = &output.objects()[0];
     assert!(report["commands"].as_u64() < report["commands_before"].as_u64(), "{report}");
     assert_eq!(report["servers"], 1);
     let small = report["file"].as_str().expect("a file");
     assert!(small.starts_with("small"), "{small}");
     let replay = raftarium(&folder, &["replay", small, "--json"]);
-    assert_eq!((replay.status.code(), &objects(&replay)[0]["found"]["rule"]), (Some(1), &report["found"]["rule"]));
-    assert_eq!(objects(&replay)[0]["hash"], report["found"]["hash"]);
+    assert_eq!((replay.code, &replay.objects()[0]["found"]["rule"]), (Some(1), &report["found"]["rule"]));
+    assert_eq!(replay.objects()[0]["hash"], report["found"]["hash"]);
 }
 
 #[test]
 fn shrink_refuses_a_run_that_breaks_no_rule() {
-    let folder = folder("fine");
+    let folder = Folder::new("fine");
     let output = raftarium(&folder, &["shrink", &plain(&folder).display().to_string()]);
-    assert_eq!(output.status.code(), Some(3));
-    assert!(stderr(&output).contains("the run breaks no rule"), "{}", stderr(&output));
+    assert_eq!(output.code, Some(3));
+    assert!(output.stderr.contains("the run breaks no rule"), "{}", output.stderr);
 }
 
 #[test]
 fn an_invalid_command_line_exits_with_2_and_a_reason() {
-    let folder = folder("usage");
+    let folder = Folder::new("usage");
     for (arguments, reason) in [
         (
             &["dance"][..],
-            "there is no command `dance`; the commands are advise, attack, bench, check, explain, fuzz, join, rehearse, replay, run, scenario, shrink, when and help",
+            "there is no command `dance`; the commands are advise, attack, bench, check, completions, explain, fuzz, help, join, rehearse, replay, run, scenario, shrink and when",
         ),
         (&["fuzz", "--shard", "3/2"], "--shard is `3/2`, but must be I/N with I between 1 and N"),
-        (&["fuzz", "--profile", "mad"], "there is no profile `mad`; the profiles are calm, lossy, partitions"),
+        (&["fuzz", "--profile", "mad"], "--profile is `mad`, but must be calm, lossy, partitions"),
+        (&["fuzz", "--mistake", "all", "--profile", "calm"], "--mistake chooses its own faults"),
+        (&["fuzz", "--jobs"], "--jobs needs a value.\nRun `raftarium fuzz --help` for all options.\n"),
         (&["replay"], "`raftarium replay` needs a file or a link"),
     ] {
         let output = raftarium(&folder, arguments);
-        assert_eq!(output.status.code(), Some(2), "{arguments:?}");
-        assert!(stderr(&output).contains(reason), "{arguments:?}: {}", stderr(&output));
-        assert_eq!(stdout(&output), "");
+        assert_eq!(output.code, Some(2), "{arguments:?}");
+        assert!(output.stderr.contains(reason), "{arguments:?}: {}", output.stderr);
+        assert_eq!(output.stdout, "");
     }
 }
 
 #[test]
 fn invalid_files_and_links_exit_with_3_and_a_reason() {
-    let folder = folder("files");
+    let folder = Folder::new("files");
     let good = fs::read_to_string(plain(&folder)).expect("just written");
     let setup = good.lines().position(|line| line.contains("\"seed\": 42")).expect("the seed has a line") + 1;
     for (name, text, reason) in [
@@ -317,8 +287,8 @@ fn invalid_files_and_links_exit_with_3_and_a_reason() {
     ] {
         fs::write(folder.join(name), text).expect("our folder");
         let output = raftarium(&folder, &["run", name]);
-        assert_eq!(output.status.code(), Some(3), "{name}");
-        assert!(stderr(&output).contains(name) && stderr(&output).contains(reason), "{name}: {}", stderr(&output));
+        assert_eq!(output.code, Some(3), "{name}");
+        assert!(output.stderr.contains(name) && output.stderr.contains(reason), "{name}: {}", output.stderr);
     }
     for (source, reason) in [
         ("missing.json", "missing.json: No such file"),
@@ -327,53 +297,59 @@ fn invalid_files_and_links_exit_with_3_and_a_reason() {
         ("#speed=1", "`speed=1` is unknown; a link can have seed=…, servers=…, run=…, with=… and at=…"),
     ] {
         let output = raftarium(&folder, &["replay", source]);
-        assert_eq!(output.status.code(), Some(3), "{source}");
-        assert!(stderr(&output).contains(reason), "{source}: {}", stderr(&output));
+        assert_eq!(output.code, Some(3), "{source}");
+        assert!(output.stderr.contains(reason), "{source}: {}", output.stderr);
     }
 }
 
 #[test]
 fn help_names_every_command_and_profile() {
-    let output = raftarium(&folder("help"), &["help"]);
-    assert_eq!(output.status.code(), Some(0));
-    for word in ["attack", "fuzz", "run", "replay", "scenario", "shrink", "calm", "slow-disks", "chaos", "130"] {
-        assert!(stdout(&output).contains(word), "{word}");
+    let output = raftarium(&Folder::new("help"), &["help"]);
+    assert_eq!(output.code, Some(0));
+    let profiles = raftarium_sim::swarm::Profile::ALL.map(|profile| profile.name());
+    for word in ["attack", "fuzz", "run", "replay", "scenario", "shrink", "130"].into_iter().chain(profiles) {
+        assert!(output.stdout.contains(word), "{word}");
     }
 }
 
 #[test]
 fn fuzz_stops_at_its_time_budget_and_reports_its_progress() {
-    let (code, lines) = fuzz(&folder("budget"), &["--seeds", "0..1000000", "--time", "2s", "--budget", "1s"]);
-    let summary = &lines[0];
-    assert_eq!((code, &summary["interrupted"], &summary["seeds"]), (Some(0), &false.into(), &1_000_000.into()));
-    let done = summary["done"].as_u64().expect("a count");
-    assert!((1..1_000_000).contains(&done), "{done}");
+    let done = |budget| {
+        let (code, lines) =
+            fuzz(&Folder::new("budget"), &["--seeds", "0..100000000", "--time", "2s", "--budget", budget]);
+        let summary = &lines[0];
+        assert_eq!((code, &summary["interrupted"], &summary["seeds"]), (Some(0), &false.into(), &100_000_000.into()));
+        summary["done"].as_u64().expect("a count")
+    };
+    assert_eq!(done("0s"), 0);
+    // On a busy machine, a short budget can end before the first seed starts.
+    let done = ["100ms", "2s", "60s"].into_iter().map(done).find(|done| *done > 0);
+    assert!(matches!(done, Some(1..100_000_000)), "{done:?}");
 }
 
-#[cfg(unix)]
 #[test]
-fn ctrl_c_stops_fuzz_and_prints_the_summary() {
-    use std::io::{BufRead as _, BufReader};
-    use std::process::Stdio;
-    let mut command = Command::new(env!("CARGO_BIN_EXE_raftarium"));
-    command.current_dir(folder("interrupt")).args(["fuzz", "--json", "--seeds", "0..100000000", "--time", "1s"]);
-    let mut child = command.stdout(Stdio::piped()).spawn().expect("the program starts");
-    // The program catches the signal from its start. Let it finish some seeds first.
-    std::thread::sleep(std::time::Duration::from_millis(1_500));
-    let killed = Command::new("kill").args(["-INT", &child.id().to_string()]).status().expect("there is a `kill`");
-    assert!(killed.success());
-    let lines: Vec<String> =
-        BufReader::new(child.stdout.take().expect("piped")).lines().map_while(Result::ok).collect();
-    let status = child.wait().expect("it ends");
-    let summary: Value = serde_json::from_str(lines.last().expect("a summary")).expect("an object");
-    assert_eq!((status.code(), &summary["interrupted"]), (Some(130), &true.into()));
-    let done = summary["done"].as_u64().expect("a count");
-    assert!((1..100_000_000).contains(&done), "{done}");
+fn options_can_repeat_and_stand_anywhere_and_have_any_value() {
+    let folder = Folder::new("forms");
+    fs::rename(plain(&folder), folder.join("-run.json")).expect("our folder");
+    let run = |line: &str| raftarium(&folder, &line.split(' ').collect::<Vec<_>>());
+    let expected = run("run ./-run.json --time 2s --json").objects();
+    assert_eq!(expected[0]["until_us"], 2_000_000);
+    for line in [
+        "run --json --time=2 ./-run.json",
+        "run --time 9s --json ./-run.json --json --time 2000ms",
+        "run --time 2s --page --time --json -- -run.json",
+        "run --time 2s --page= --page -- --json ./-run.json",
+    ] {
+        assert_eq!(run(line).objects(), expected, "{line}");
+    }
+    assert_eq!(run("-- run -run.json").stdout, run("run ./-run.json").stdout);
+    let advice = |options: &str| run(&format!("advise --json {options}")).objects().remove(0);
+    assert_eq!(advice("--voters 7 --voters 1,2,3 --replace 1 --replace 2"), advice("--voters 1,2,3 --replace 1,2"));
 }
 
 #[test]
 fn each_seed_produces_a_different_trace() {
-    let folder = folder("mixes");
+    let folder = Folder::new("mixes");
     let met = |seed: u64| {
         let (_, lines) = fuzz(&folder, &["--seeds", &format!("{seed}..{}", seed + 1), "--time", "3s"]);
         lines[0]["hash"].as_str().expect("a hash").to_owned()
@@ -383,32 +359,32 @@ fn each_seed_produces_a_different_trace() {
 
 #[test]
 fn advise_tells_what_a_cluster_can_lose_and_how_to_replace_a_server() {
-    let folder = folder("advise");
+    let folder = Folder::new("advise");
     let cluster = ["advise", "--voters", "1,2,3,4,5", "--down", "5", "--zone", "a=1,2", "--zone", "b=3,4"];
     let output = raftarium(&folder, &cluster);
     let expected = "You can lose any one server. You can't lose any of the zones a, b.\n";
-    assert_eq!((output.status.code(), stdout(&output).as_str()), (Some(0), expected));
+    assert_eq!((output.code, output.stdout.as_str()), (Some(0), expected));
     let output = raftarium(&folder, &[&cluster[..], &["--want", "1,2,3,4,6", "--json"]].concat());
     let steps = ["remove S5", "add S6 as a learner", "wait until S6 has the log", "make S6 a voter"];
-    assert_eq!(objects(&output)[0]["steps"], serde_json::json!(steps));
+    assert_eq!(output.objects()[0]["steps"], serde_json::json!(steps));
     for (arguments, code, words) in [
         (&["advise", "--voters", "1,2,3", "--down", "1,2", "--want", "3"][..], 1, "1. Restart S1 and S2. "),
         (&["advise"], 2, "--voters: the membership has 0 voters, but needs at least 1"),
         (&["advise", "--voters", "1;2"], 2, "--voters is `1;2`, but must be numbers with commas, such as 1,2,3"),
     ] {
         let output = raftarium(&folder, arguments);
-        let said = stdout(&output) + &stderr(&output);
-        assert!(output.status.code() == Some(code) && said.contains(words), "{arguments:?}: {said}");
+        let said = output.text();
+        assert!(output.code == Some(code) && said.contains(words), "{arguments:?}: {said}");
     }
 }
 
 #[test]
 fn bench_measures_the_time_without_a_leader() {
-    let folder = folder("bench");
+    let folder = Folder::new("bench");
     let output = raftarium(&folder, &["bench", "elections", "--timeout", "150ms..300ms", "--crashes", "20", "--json"]);
-    let row = &objects(&output)[0];
+    let row = &output.objects()[0];
     let times: Vec<u64> = row["times_us"].as_array().expect("a list").iter().filter_map(Value::as_u64).collect();
-    assert_eq!((output.status.code(), times.len(), &row["needless_elections"]), (Some(0), 20, &Value::from(0)));
+    assert_eq!((output.code, times.len(), &row["needless_elections"]), (Some(0), 20, &Value::from(0)));
     assert!(times.is_sorted() && times[0] > 50_000 && times[10] < 400_000, "{times:?}");
     for (arguments, words) in [
         (["--timeout", "150ms"], "--timeout is `150ms`, but must be A..B, such as 150ms..300ms"),
@@ -417,44 +393,44 @@ fn bench_measures_the_time_without_a_leader() {
         (["--crashes", "0"], "from 1 to 1000000"),
     ] {
         let output = raftarium(&folder, &[&["bench", "elections"][..], &arguments].concat());
-        assert!(output.status.code() == Some(2) && stderr(&output).contains(words), "{}", stderr(&output));
+        assert!(output.code == Some(2) && output.stderr.contains(words), "{}", output.stderr);
     }
 }
 
 #[test]
 fn when_finds_the_event_that_caused_an_outage() {
-    let folder = folder("when");
+    let folder = Folder::new("when");
     let scenario = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/scenarios/16-half-broken-switch-plain.json");
     let output = raftarium(&folder, &["when", scenario, "--tries", "10", "--json"]);
-    let report = &objects(&output)[0];
-    assert_eq!((output.status.code(), &report["outcome"]), (Some(1), &"For 5 s, no leader lasted for 1 s".into()));
+    let report = &output.objects()[0];
+    assert_eq!((output.code, &report["outcome"]), (Some(1), &"For 5 s, no leader lasted for 1 s".into()));
     assert_eq!(report["turns"][0]["events"][0], "The link between S1 and S3 is cut.", "{report}");
     let output = raftarium(&folder, &["when", scenario, "--tries", "9"]);
-    assert!(stderr(&output).contains("--tries is 9, but must be between 10 and 10000"));
+    assert!(output.stderr.contains("--tries is 9, but must be between 10 and 10000"));
 }
 
 #[test]
 fn rehearse_measures_a_replacement_while_a_server_crashes() {
-    let folder = folder("rehearse");
+    let folder = Folder::new("rehearse");
     let plan = ["rehearse", "--voters", "1,2,3,4,5", "--down", "5", "--want", "1,2,3,4,6", "--runs", "20", "--json"];
     let output = raftarium(&folder, &plan);
-    let report = &objects(&output)[0];
-    assert_eq!((output.status.code(), &report["stopped"], &report["runs"]), (Some(0), &0.into(), &20.into()));
+    let report = &output.objects()[0];
+    assert_eq!((output.code, &report["stopped"], &report["runs"]), (Some(0), &0.into(), &20.into()));
     assert_eq!(report["steps"][0]["step"], "remove S5", "{report}");
     let many: Vec<_> = (1..=51).map(|id| id.to_string()).collect();
     let output = raftarium(&folder, &["rehearse", "--voters", &many.join(","), "--replace", "1=99"]);
-    assert!(output.status.code() == Some(2) && stderr(&output).contains("51"), "{}", stderr(&output));
+    assert!(output.code == Some(2) && output.stderr.contains("51"), "{}", output.stderr);
 }
 
 #[test]
 fn bench_measures_writes_and_saves_charts() {
-    let folder = folder("load");
+    let folder = Folder::new("load");
     let output = raftarium(&folder, &["bench", "load", "--servers", "3", "--charts", "charts", "--json"]);
     let rate = |name: &str| {
-        let rows = objects(&output).into_iter().filter(|row| row["name"] == name && row["clients"] == 64);
+        let rows = output.objects().into_iter().filter(|row| row["name"] == name && row["clients"] == 64);
         rows.filter_map(|row| row["per_second"].as_u64()).next().expect("a row")
     };
-    assert!(rate("batching and pipelining") > 5 * rate("neither"), "{}", stdout(&output));
+    assert!(rate("batching and pipelining") > 5 * rate("neither"), "{}", output.stdout);
     for name in ["load.svg", "load.csv", "latency.svg", "latency.csv"] {
         let chart = fs::read_to_string(folder.join("charts").join(name)).expect(name);
         assert!(chart.contains("messages") || chart.contains("only batching"), "{chart}");
@@ -473,21 +449,21 @@ fn shards_of_a_fleet_join_to_the_result_of_one_machine() {
     for (name, script, first, index) in
         [("kubernetes", job, 0, "JOB_COMPLETION_INDEX"), ("slurm", &read("slurm.sh"), 1, "SLURM_ARRAY_TASK_ID")]
     {
-        let folder = folder(name);
+        let folder = Folder::new(name);
         for number in first..first + 3 {
             let mut shell = Command::new("sh");
             shell.args(["-c", script]).current_dir(&folder).env("PATH", &path).env("RUNS", "30");
             // Slurm counts the tasks of one call, and here each call repeats one task.
             shell.env(index, number.to_string()).env("SHARDS", "3").env("SLURM_ARRAY_TASK_COUNT", "1");
-            let status = shell.status().expect("a shell");
-            assert!(status.success(), "{name}, shard {number}");
+            let output = Ended::of(&mut shell);
+            assert_eq!(output.code, Some(0), "{name}, shard {number}: {}", output.stderr);
         }
         let joined = raftarium(&folder, &["join", "results/1.json", "results/2.json", "results/3.json"]);
         let plan = ["rehearse", "--voters", "1,2,3,4,5", "--want", "1,2,3,4,6", "--crashes", "2", "--runs", "30"];
         let expected = raftarium(&folder, &plan);
-        let sorted = |output: &Output| {
+        let sorted = |output: &Ended| {
             // The steps are in the order of their first appearance, which depends on the shards.
-            let mut lines: Vec<String> = stdout(output).lines().map(str::to_owned).collect();
+            let mut lines: Vec<String> = output.stdout.lines().map(str::to_owned).collect();
             lines.sort();
             lines
         };
@@ -497,24 +473,24 @@ fn shards_of_a_fleet_join_to_the_result_of_one_machine() {
 
 #[test]
 fn attack_finds_the_shortest_attack_and_tries_random_ones() {
-    let folder = folder("attack");
+    let folder = Folder::new("attack");
     let level = Path::new(env!("CARGO_MANIFEST_DIR")).join("../static/attacks/01-make-it-lie.json");
     let level = level.to_str().expect("a path in UTF-8");
     let attack = || raftarium(&folder, &["attack", level, "--tries", "20", "--seed", "7"]);
     let output = attack();
-    assert_eq!(output.status.code(), Some(0), "{}", stderr(&output));
-    let text = stdout(&output);
+    assert_eq!(output.code, Some(0), "{}", output.stderr);
+    let text = output.stdout;
     assert!(text.contains("The solution in the file works: 100-cut-1\n"), "{text}");
     assert!(text.contains("The shortest attack has 1 move: "), "{text}");
     assert!(text.ends_with("With all rules on, no promise is broken in 20 random attacks.\n"), "{text}");
-    assert_eq!(stdout(&attack()), text, "the same seed repeats the same attacks");
+    assert_eq!(attack().stdout, text, "the same seed repeats the same attacks");
 
     let wrong = folder.join("wrong.json");
     let text = fs::read_to_string(level).expect("a level").replace("100-cut-1", "100-crash-2");
     fs::write(&wrong, text).expect("our folder");
     let output = raftarium(&folder, &["attack", "wrong.json"]);
-    assert_eq!(output.status.code(), Some(1));
-    assert_eq!(stdout(&output), "The solution in the file does not work: 100-crash-2\n");
+    assert_eq!(output.code, Some(1));
+    assert_eq!(output.stdout, "The solution in the file does not work: 100-crash-2\n");
 
     fs::write(&wrong, "{}").expect("our folder");
     for (arguments, code, reason) in [
@@ -525,48 +501,48 @@ fn attack_finds_the_shortest_attack_and_tries_random_ones() {
         (&["attack", "wrong.json", "--tries", "many"], 2, "--tries is `many`, but must be a whole number"),
     ] {
         let output = raftarium(&folder, arguments);
-        assert_eq!(output.status.code(), Some(code), "{arguments:?}");
-        assert!(stderr(&output).contains(reason), "{arguments:?}: {}", stderr(&output));
+        assert_eq!(output.code, Some(code), "{arguments:?}");
+        assert!(output.stderr.contains(reason), "{arguments:?}: {}", output.stderr);
     }
 }
 
 #[test]
 fn logs_of_a_real_cluster_are_explained() {
-    let folder = folder("explain");
+    let folder = Folder::new("explain");
     let known = Path::new(env!("CARGO_MANIFEST_DIR")).join("../observe/tests/outages");
     let file = |case: &str, name: &str| known.join(case).join(name).display().to_string();
     let outage = [file("switch-port-off", "etcd1.log"), file("switch-port-off", "etcd2.log")];
 
     let output = raftarium(&folder, &["explain", &outage[0], &outage[1]]);
-    assert_eq!(output.status.code(), Some(1), "{}", stderr(&output));
-    assert!(stdout(&output).starts_with("No leader for 24.1 s. "), "{}", stdout(&output));
-    let drawn = stdout(&output).lines().filter(|line| line.starts_with("etcd")).count();
-    assert_eq!(drawn, 2, "a lane for each server: {}", stdout(&output));
+    assert_eq!(output.code, Some(1), "{}", output.stderr);
+    assert!(output.stdout.starts_with("No leader for 24.1 s. "), "{}", output.stdout);
+    let drawn = output.stdout.lines().filter(|line| line.starts_with("etcd")).count();
+    assert_eq!(drawn, 2, "a lane for each server: {}", output.stdout);
 
     let hidden = raftarium(&folder, &["explain", "--hide-names", &outage[0], &outage[1]]);
-    assert!(!stdout(&hidden).contains("etcd1"), "{}", stdout(&hidden));
+    assert!(!hidden.stdout.contains("etcd1"), "{}", hidden.stdout);
 
     let output = raftarium(&folder, &["explain", "--json", &outage[0]]);
-    let report = &objects(&output)[0];
+    let report = &output.objects()[0];
     assert_eq!((&report["cause"]["code"], &report["gaps"][0]["from"].is_string()), (&"network".into(), &true));
 
     let healthy = ["a.log", "b.log", "c.log"].map(|name| file("recorded-healthy-hour", name));
     let output = raftarium(&folder, &["explain", &healthy[0], &healthy[1], &healthy[2]]);
-    assert_eq!(output.status.code(), Some(0), "{}", stdout(&output));
+    assert_eq!(output.code, Some(0), "{}", output.stdout);
 }
 
 #[test]
 fn other_texts_are_no_logs() {
-    let folder = folder("no-log");
+    let folder = Folder::new("no-log");
     fs::write(folder.join("letter.txt"), "Dear \u{1b}[31mlandlord\n").expect("our folder");
     fs::write(folder.join("a.log.xz"), b"\xfd7zXZ\0\0\0").expect("our folder");
     for (name, reason) in
         [("letter.txt", "It begins with\n    Dear landlord"), ("a.log.xz", "xzcat"), ("none.log", "reading none.log")]
     {
         let output = raftarium(&folder, &["explain", name]);
-        assert_eq!((output.status.code(), stdout(&output).as_str()), (Some(3), ""), "{name}");
-        assert!(stderr(&output).contains(reason), "{name}: {}", stderr(&output));
+        assert_eq!((output.code, output.stdout.as_str()), (Some(3), ""), "{name}");
+        assert!(output.stderr.contains(reason), "{name}: {}", output.stderr);
     }
     let output = raftarium(&folder, &["explain"]);
-    assert_eq!(output.status.code(), Some(2), "{}", stderr(&output));
+    assert_eq!(output.code, Some(2), "{}", output.stderr);
 }

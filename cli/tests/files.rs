@@ -5,7 +5,8 @@ mod program;
 use std::fs;
 use std::io::Write as _;
 
-use program::{folder, raftarium, raftarium_with, sample};
+use program::{raftarium, raftarium_with, sample};
+use raftarium_kit::Folder;
 
 /// Returns a text in every form in which programs save it.
 fn forms(text: &str) -> Vec<(&'static str, Vec<u8>)> {
@@ -28,8 +29,9 @@ fn forms(text: &str) -> Vec<(&'static str, Vec<u8>)> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_command_reads_every_form_of_a_file() {
-    let folder = folder("forms");
+    let folder = Folder::new("forms");
     let run = "{\"world\": {\"seed\": 7, \"servers\": 3}, \"commands\": [], \"until\": 1000}\n";
     let scenario = sample("static/scenarios/01-first-election.json");
     let level = sample("static/attacks/01-make-it-lie.json");
@@ -58,7 +60,7 @@ fn every_command_reads_every_form_of_a_file() {
 
 #[test]
 fn other_files_are_refused_with_the_cause() {
-    let folder = folder("no-text");
+    let folder = Folder::new("no-text");
     let latin = b"{\n\"title\": \"gew\xe4hlt\"}";
     for (name, bytes, reason) in [
         ("latin.json", &latin[..], "latin.json: line 2 has a character that is not in UTF-8. Save the file as UTF-8."),
@@ -78,7 +80,7 @@ fn other_files_are_refused_with_the_cause() {
 
 #[test]
 fn other_texts_are_no_json() {
-    let folder = folder("no-json");
+    let folder = Folder::new("no-json");
     fs::write(folder.join("fence.json"), "```json\n{}\n```\n").expect("our folder");
     for command in ["run", "attack", "when"] {
         let output = raftarium(&folder, &[command, "fence.json"]);

@@ -1,20 +1,25 @@
 //! Three real processes record themselves, and two of them are killed. The replay must agree with their own logs.
+#![cfg(unix)]
+
+mod program;
 
 use std::collections::BTreeMap;
 use std::fs::{self, OpenOptions};
-use std::net::TcpListener;
-use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::path::Path;
+use std::process::{Command, Stdio};
 use std::time::Duration;
 use std::{env, thread};
 
 use raftarium::{At, Raft, StateMachine};
-use raftarium_sim::core::{Event, Instant, NodeId};
-use raftarium_sim::{Replay, Timeline, TraceEvent};
+use raftarium_kit::{Folder, LIMIT, Process, free_address, until, until_ok, wait_for};
+use raftarium_sim::core::{Event, NodeId};
+use raftarium_sim::{Timeline, TraceEvent, Violation};
 use serde::{Deserialize, Serialize};
 
 /// Names the folder of the server that a process of this test runs.
 const SERVER: &str = "RAFTARIUM_TEST_SERVER";
+/// A day in microseconds.
+const DAY: u64 = 86_400_000_000;
 
 #[derive(Default, Serialize, Deserialize)]
 struct Texts(Vec<String>);
@@ -43,33 +48,35 @@ fn a_server() {
 }
 
 struct Cluster {
-    folder: PathBuf,
-    processes: Vec<Child>,
+    processes: Vec<Process>,
+    folder: Folder,
 }
 
-impl Drop for Cluster {
-    fn drop(&mut self) {
-        (0..3).for_each(|server| self.kill(server));
-    }
+/// The events in a replay of the recordings.
+#[derive(Default)]
+struct Story {
+    /// The elections of each server, with their times in microseconds since 1970.
+    elections: BTreeMap<NodeId, Vec<(u64, String)>>,
+    delivered: u32,
+    /// The number of delivered messages that are missing in the recording of their sender.
+    strangers: u32,
+    commands: u32,
+    crashes: Vec<NodeId>,
+    notes: Vec<String>,
+    violations: Vec<Violation>,
 }
 
 impl Cluster {
-    fn start(folder: PathBuf) -> Self {
+    fn start() -> Self {
+        let folder = Folder::new("flight");
         let line = |id: u64| {
-            let port =
-                TcpListener::bind("127.0.0.1:0").and_then(|listener| listener.local_addr()).expect("a free port");
-            raftarium::key(folder.join(id.to_string()), id, port.to_string().parse().expect("valid"), "").expect("new")
+            let address = free_address().to_string().parse().expect("valid");
+            raftarium::key(folder.join(id.to_string()), id, address, "").expect("new")
         };
         let lines = (1..=3).map(line).collect::<Vec<_>>().join("\n");
         (1..=3).for_each(|id| raftarium::create(folder.join(id.to_string()), &lines).expect("a new server"));
         let processes = (0..3).map(|server| run(&folder, server)).collect();
-        Self { folder, processes }
-    }
-
-    /// Ends a process like `kill -9`.
-    fn kill(&mut self, server: usize) {
-        let _ = self.processes[server].kill();
-        let _ = self.processes[server].wait();
+        Self { processes, folder }
     }
 
     fn log(&self, server: usize) -> String {
@@ -85,26 +92,80 @@ impl Cluster {
         all.max()
     }
 
-    fn leader_after(&self, term: u64) -> (u64, usize) {
-        wait_for("a leader", || self.leader().filter(|leader| leader.0 > term))
+    /// Returns the lines about elections in the log of a server.
+    fn elections(&self, server: usize) -> Vec<(u64, String)> {
+        self.log(server).lines().filter_map(election).collect()
+    }
+
+    /// Replays the recordings as they are now.
+    fn story(&self) -> Result<Story, String> {
+        let files = fs::read_dir(self.folder.join("flight")).expect("recordings");
+        let files = files.map(|file| file.expect("readable").path());
+        let files = files.map(|file| (file.display().to_string(), fs::read(&file).expect("readable").into()));
+        let replay = Timeline::of_recordings(files).map_err(|error| error.to_string())?;
+        let (mut story, mut sent, mut driver) = (Story::default(), BTreeMap::new(), replay.driver());
+        driver.run_until(replay.end, |record| match &record.what {
+            TraceEvent::Node { server, event } => {
+                let text = match event {
+                    Event::BecameLeader { term } => format!("{server} leads in term {term}"),
+                    Event::LeaderFound { leader, term } => format!("{server} follows {leader} in term {term}"),
+                    Event::ElectionStarted { term, attempt, .. } => {
+                        format!("{server} asks for votes in term {term}, attempt {attempt}")
+                    }
+                    _ => return,
+                };
+                let at = replay.start.as_micros() + record.at.as_micros();
+                story.elections.entry(*server).or_default().push((at, text));
+            }
+            TraceEvent::Sent { packet, .. } => _ = sent.insert(*packet, record.at),
+            TraceEvent::Delivered { packet, .. } => {
+                story.delivered += 1;
+                story.strangers += u32::from(sent.remove(packet) == Some(record.at));
+            }
+            TraceEvent::Called { what, .. } => story.commands += u32::from(what.contains("append a command")),
+            TraceEvent::Crashed { server, .. } => story.crashes.push(*server),
+            TraceEvent::Noted { what, .. } => story.notes.push(what.to_string()),
+            _ => {}
+        });
+        Ok(Story { violations: driver.world().violations().to_vec(), ..story })
+    }
+
+    /// Kills servers as soon as the recordings have all their logged elections, and a story that is long `enough`.
+    fn kill_when_recorded(&mut self, servers: &[usize], enough: impl Fn(&Story) -> bool) -> Story {
+        let recorded = || {
+            let story = self.story()?;
+            for &server in servers {
+                let told = story.elections.get(&id(server)).map_or(&[][..], Vec::as_slice);
+                let logged = self.elections(server);
+                if !told.iter().map(|(_, text)| text).eq(logged.iter().map(|(_, text)| text)) {
+                    return Err(format!("the replay has {told:?}, and the log has {logged:?}"));
+                }
+            }
+            let Story { delivered, strangers, commands, .. } = story;
+            let sizes = format!("{delivered} messages, {strangers} without a sender, {commands} commands");
+            if enough(&story) { Ok(story) } else { Err(sizes) }
+        };
+        let signal = |name| servers.iter().for_each(|&server| self.processes[server].signal(name));
+        let story = until_ok("the recordings agree with the logs", || {
+            recorded()?;
+            // A running server could log another election between the comparison and its end.
+            signal("STOP");
+            recorded().inspect_err(|_| signal("CONT"))
+        });
+        servers.iter().for_each(|&server| self.processes[server].kill());
+        story
     }
 }
 
-fn run(folder: &Path, server: usize) -> Child {
+fn id(server: usize) -> NodeId {
+    NodeId(server as u64 + 1)
+}
+
+fn run(folder: &Path, server: usize) -> Process {
     let log = OpenOptions::new().create(true).append(true).open(folder.join(format!("{}.log", server + 1)));
     let mut command = Command::new(env::current_exe().expect("this test"));
     command.args(["--exact", "a_server", "--nocapture"]).env(SERVER, folder.join((server + 1).to_string()));
-    command.stdout(Stdio::null()).stderr(log.expect("a log")).spawn().expect("it starts")
-}
-
-fn wait_for<T>(what: &str, found: impl Fn() -> Option<T>) -> T {
-    for _ in 0..1_200 {
-        if let Some(found) = found() {
-            return found;
-        }
-        thread::sleep(Duration::from_millis(50));
-    }
-    panic!("there is still no {what}");
+    Process::spawn(command.stdout(Stdio::null()).stderr(log.expect("a log")))
 }
 
 /// Returns the time and the text of a line about an election. The time is in microseconds of its day.
@@ -119,75 +180,38 @@ fn election(line: &str) -> Option<(u64, String)> {
 
 #[test]
 fn a_replay_agrees_with_the_logs_of_servers_that_were_killed() {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("flight");
-    let _ = fs::remove_dir_all(&folder);
-    let mut cluster = Cluster::start(folder.clone());
-    let (term, first) = cluster.leader_after(0);
-    thread::sleep(Duration::from_secs(1));
-    cluster.kill(first);
-    let (term, second) = cluster.leader_after(term);
-    thread::sleep(Duration::from_millis(1_500));
-    cluster.processes[first] = run(&folder, first);
-    let follows = format!("S{} follows S{} in term {term}", first + 1, second + 1);
-    wait_for("follower", || cluster.log(first).contains(&follows).then_some(()));
-    thread::sleep(Duration::from_secs(1));
-    (0..3).for_each(|server| cluster.kill(server));
-
-    let record = folder.join("flight");
-    let files = fs::read_dir(&record).expect("recordings").map(|file| file.expect("readable").path());
-    let files = files.map(|file| (file.display().to_string(), fs::read(&file).expect("readable").into()));
-    let replay: Replay = Timeline::of_recordings(files).expect("recordings of one cluster");
-    let mut told: BTreeMap<NodeId, Vec<(Instant, String)>> = BTreeMap::new();
-    let (mut delivered, mut strangers, mut commands) = (0, 0, 0);
-    let (mut sent, mut crashes) = (BTreeMap::new(), Vec::new());
-    let mut driver = replay.driver();
-    driver.run_until(replay.end, |record| match &record.what {
-        TraceEvent::Node { server, event } => {
-            let text = match event {
-                Event::BecameLeader { term } => format!("{server} leads in term {term}"),
-                Event::LeaderFound { leader, term } => format!("{server} follows {leader} in term {term}"),
-                Event::ElectionStarted { term, attempt, .. } => {
-                    format!("{server} asks for votes in term {term}, attempt {attempt}")
-                }
-                _ => return,
-            };
-            told.entry(*server).or_default().push((record.at, text));
-        }
-        TraceEvent::Sent { packet, .. } => _ = sent.insert(*packet, record.at),
-        TraceEvent::Delivered { packet, .. } => {
-            delivered += 1;
-            strangers += u32::from(sent.remove(packet) == Some(record.at));
-        }
-        TraceEvent::Called { what, .. } => commands += u32::from(what.contains("append a command")),
-        TraceEvent::Crashed { server, .. } => crashes.push(*server),
-        TraceEvent::Noted { what, .. } => assert!(!what.contains("no longer matches"), "{what}"),
-        _ => {}
-    });
-    assert_eq!(driver.world().violations(), []);
-    assert_eq!(crashes, [NodeId(first as u64 + 1)]);
-    assert!(delivered > 1_000 && commands > 100, "{delivered} {commands}");
+    let mut cluster = Cluster::start();
+    let (_, first) = until("a server leads", || cluster.leader());
+    let before = cluster.kill_when_recorded(&[first], |story| story.commands > 50).commands;
+    wait_for("another server leads", || cluster.leader().is_some_and(|(_, server)| server != first));
+    wait_for("it takes commands", || cluster.story().is_ok_and(|story| story.commands > before + 50));
+    let follows = |cluster: &Cluster| cluster.log(first).matches(" follows S").count();
+    let earlier = follows(&cluster);
+    cluster.processes[first] = run(&cluster.folder, first);
+    wait_for("the restarted server follows", || follows(&cluster) > earlier);
+    let before = until_ok("the recordings open", || cluster.story()).commands;
     // The last messages of a killed process may be missing, but not their arrival.
-    assert!(strangers < delivered / 50, "{strangers} of {delivered}");
+    let story = cluster.kill_when_recorded(&[0, 1, 2], |story| {
+        story.commands > before + 50 && story.delivered > 1_000 && story.strangers < story.delivered / 50
+    });
 
+    assert_eq!(story.violations, []);
+    assert_eq!(story.crashes, [id(first)]);
+    assert!(!story.notes.iter().any(|note| note.contains("no longer matches")), "{:?}", story.notes);
     for server in 0..3 {
-        let logged: Vec<_> = cluster.log(server).lines().filter_map(election).collect();
-        let told = told.remove(&NodeId(server as u64 + 1)).unwrap_or_default();
-        let texts = |all: Vec<&String>| all.into_iter().cloned().collect::<Vec<_>>();
-        assert_eq!(
-            texts(told.iter().map(|(_, text)| text).collect()),
-            texts(logged.iter().map(|(_, it)| it).collect())
-        );
-        for ((at, text), (time, _)) in told.iter().zip(&logged) {
-            let day = (replay.start.as_micros() + at.as_micros()) % 86_400_000_000;
-            // A busy machine may write the line late.
-            assert!(day.abs_diff(*time) < 2_000_000, "{text}: {day} {time}");
-        }
+        let apart = |((at, _), (time, _)): (&(u64, String), (u64, String))| {
+            let apart = (at % DAY).abs_diff(time);
+            Duration::from_micros(apart.min(DAY - apart))
+        };
+        let mut all: Vec<_> = story.elections[&id(server)].iter().zip(cluster.elections(server)).map(apart).collect();
+        all.sort_unstable();
+        // A busy machine may write single lines late. A wrong clock in the replay would move all of them.
+        assert!(all[(all.len() - 1) / 2] < Duration::from_secs(2) && all[all.len() - 1] < LIMIT, "{all:?}");
     }
 
-    let output = Command::new(env!("CARGO_BIN_EXE_raftarium")).arg("replay").arg(&record).output().expect("it runs");
-    let text = String::from_utf8(output.stdout).expect("text");
-    assert_eq!(output.status.code(), Some(0), "{text}{}", String::from_utf8_lossy(&output.stderr));
-    assert!(text.contains(&format!("The last events of S{} before its crash", first + 1)), "{text}");
+    let output = program::raftarium(&cluster.folder, &["replay", "flight"]);
+    let text = output.text();
+    assert_eq!(output.code, Some(0), "{text}");
+    assert!(text.contains(&format!("The last events of {} before its crash", id(first))), "{text}");
     assert!(text.contains("No rule was broken."), "{text}");
-    fs::remove_dir_all(folder).expect("it is ours");
 }

@@ -5,7 +5,8 @@ mod program;
 use std::fs;
 use std::path::Path;
 
-use program::{folder, raftarium};
+use program::raftarium;
+use raftarium_kit::Folder;
 use serde_json::{Value, json};
 
 /// Returns the times of elections without their settings, as raftarium 0.1.0 saved them.
@@ -36,7 +37,7 @@ fn write(folder: &Path, files: &[(&str, String)]) {
 
 #[test]
 fn results_without_settings_stay_separate() {
-    let folder = folder("join-separate");
+    let folder = Folder::new("join-separate");
     write(&folder, &[("near.json", elections(112_500)), ("far.json", elections(275_300))]);
     write(&folder, &[("healthy.json", rehearsal(0)), ("down.json", rehearsal(5))]);
     let joined = raftarium(&folder, &["join", "near.json", "far.json"]);
@@ -57,7 +58,7 @@ fn results_without_settings_stay_separate() {
 
 #[test]
 fn the_same_results_count_once() {
-    let folder = folder("join-twice");
+    let folder = Folder::new("join-twice");
     write(&folder, &[("a.json", rehearsal(1)), ("again.json", rehearsal(1))]);
     let joined = raftarium(&folder, &["join", "a.json", "again.json", "--json"]);
     assert_eq!(joined.objects()[0]["runs"], 100);
@@ -66,7 +67,7 @@ fn the_same_results_count_once() {
 
 #[test]
 fn every_shard_counts_once_and_only_with_the_same_settings() {
-    let folder = folder("join-shards");
+    let folder = Folder::new("join-shards");
     let measure = |file: &str, more: &[&str]| {
         let bench = ["bench", "elections", "--timeout", "150ms..300ms", "--crashes", "6", "--json"];
         let output = raftarium(&folder, &[&bench, more].concat());
@@ -97,7 +98,7 @@ fn every_shard_counts_once_and_only_with_the_same_settings() {
 
 #[test]
 fn results_can_have_several_lines_or_be_in_a_list() {
-    let folder = folder("join-forms");
+    let folder = Folder::new("join-forms");
     let results: Vec<Value> =
         [load("a", 5), elections(1)].iter().map(|text| serde_json::from_str(text).expect("JSON")).collect();
     let pretty = |value: &Value| serde_json::to_string_pretty(value).expect("JSON");
@@ -122,7 +123,7 @@ fn results_can_have_several_lines_or_be_in_a_list() {
 
 #[test]
 fn charts_name_each_cluster() {
-    let folder = folder("join-charts");
+    let folder = Folder::new("join-charts");
     write(
         &folder,
         &[("near.json", load("batching", 90)), ("far.json", load("batching", 14)), ("r.json", rehearsal(5))],
@@ -139,7 +140,7 @@ fn charts_name_each_cluster() {
 
 #[test]
 fn names_from_files_stay_text() {
-    let folder = folder("join-names");
+    let folder = Folder::new("join-names");
     let names =
         ["=1+1", "+1", "-1+2", "@SUM(1)", "\t=1", "rack\u{1}2", "</text><script>", "\u{1b}[2Jred", "two\nlines"];
     let all: Vec<String> = names.iter().map(|name| load(name, 5)).collect();

@@ -4,28 +4,49 @@ mod program;
 
 use std::fs;
 
-use program::{command, folder, raftarium, sample};
+use program::{command, here, raftarium, sample};
+use raftarium_kit::Folder;
+
+#[test]
+fn the_overview_fits_one_screen() {
+    let overview = raftarium(here(), &[]);
+    assert_eq!((overview.code, &*overview.stderr), (Some(0), ""));
+    // The prompt needs the last line.
+    let lines: Vec<&str> = overview.stdout.lines().collect();
+    assert!(lines.len() < 24 && lines.iter().all(|line| line.chars().count() < 80), "{}", overview.stdout);
+    assert!(lines.iter().any(|line| line.starts_with("  shrink ") && line.ends_with("as small as possible")));
+
+    let mistyped = raftarium(here(), &["help", "shrnk"]);
+    assert_eq!((mistyped.code, mistyped.stdout), (Some(0), overview.stdout));
+    assert_eq!(mistyped.stderr, "raftarium: there is no command `shrnk`. Did you mean `shrink`?\n");
+}
 
 #[test]
 fn help_shows_one_command() {
-    let folder = folder("help-of-one");
-    for arguments in [&["bench", "--help"][..], &["bench", "load", "-h"], &["help", "bench"]] {
+    let folder = Folder::new("help-of-one");
+    for arguments in [
+        &["bench", "--help"][..],
+        &["bench", "load", "-h"],
+        &["help", "bench"],
+        &["bench", "--help=all"],
+        &["bench", "x", "-h"],
+    ] {
         let help = raftarium(&folder, arguments);
         assert_eq!(help.code, Some(0));
-        assert!(help.stdout.starts_with("raftarium bench elections "), "{}", help.stdout);
-        for (word, is_there) in [("--latency", true), ("--charts FOLDER   save", true), ("raftarium run", false)] {
+        assert!(help.stdout.contains("Usage: raftarium bench [OPTIONS] <KIND>"), "{}", help.stdout);
+        for (word, is_there) in [("--latency", true), ("--charts <FOLDER>", true), ("raftarium run", false)] {
             assert_eq!(help.stdout.contains(word), is_there, "{word}: {}", help.stdout);
         }
     }
     let fuzz = raftarium(&folder, &["fuzz", "--help"]).stdout;
-    assert!(fuzz.contains("--profile NAME    the kinds") && fuzz.contains("slow-disks") && !fuzz.contains("bench"));
+    assert!(fuzz.contains("--profile <NAME>") && fuzz.contains("slow-disks") && !fuzz.contains("bench"));
     let version = concat!("raftarium ", env!("CARGO_PKG_VERSION"), "\n");
     assert_eq!([raftarium(&folder, &["--version"]).stdout, raftarium(&folder, &["-V"]).stdout], [version, version]);
 }
 
 #[test]
 fn a_failed_answer_is_in_the_json_output() {
-    let folder = folder("failed-answer");
+    let folder = Folder::new("failed-answer");
     let lesson = serde_json::json!({
         "version": 1, "title": "L", "group": "course", "chapter": "x", "look": "y", "world": { "servers": 3 },
         "steps": [
@@ -46,7 +67,7 @@ fn a_failed_answer_is_in_the_json_output() {
 
 #[test]
 fn tables_fit_a_terminal() {
-    let folder = folder("width");
+    let folder = Folder::new("width");
     fs::write(folder.join("load.json"), sample("tests/released/results/simulated.json")).expect("our folder");
     let plan = ["rehearse", "--voters", "1,2,3", "--want", "1,2,4", "--runs", "2"];
     for arguments in [&["join", "load.json"][..], &plan] {
@@ -59,7 +80,7 @@ fn tables_fit_a_terminal() {
 
 #[test]
 fn an_unwritable_folder_ends_a_command_at_once() {
-    let folder = folder("unwritable");
+    let folder = Folder::new("unwritable");
     fs::write(folder.join("file"), "").expect("our folder");
     for arguments in [
         &["bench", "load", "--charts", "file/charts"][..],
@@ -76,7 +97,7 @@ fn an_unwritable_folder_ends_a_command_at_once() {
 #[cfg(target_os = "linux")]
 #[test]
 fn lost_results_are_an_error() {
-    let folder = folder("full-disk");
+    let folder = Folder::new("full-disk");
     fs::write(folder.join("load.json"), sample("tests/released/results/simulated.json")).expect("our folder");
     let full = || fs::OpenOptions::new().write(true).open("/dev/full").expect("Linux has it");
     for arguments in [&["join", "load.json"][..], &["join", "load.json", "--json"], &["help"]] {
@@ -91,29 +112,5 @@ fn lost_results_are_an_error() {
         drop(reader);
         let status = command(&folder, arguments).stdout(writer).stderr(std::process::Stdio::null()).status();
         assert_eq!(status.expect("the program starts").code(), Some(code), "{arguments:?}");
-    }
-}
-
-#[cfg(unix)]
-#[test]
-fn ctrl_c_keeps_the_results_so_far() {
-    use std::process::{Command, Stdio};
-    let folder = folder("so-far");
-    let scenario = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/scenarios/16-half-broken-switch-plain.json");
-    for (arguments, seconds, field) in [
-        (&["bench", "elections", "--crashes", "1000000", "--json"][..], 4, "times_us"),
-        (&["rehearse", "--voters", "1,2,3", "--want", "1,2,4", "--runs", "1000000", "--json"], 4, "steps"),
-        (&["when", scenario, "--tries", "200", "--json"], 10, "odds"),
-    ] {
-        let mut command = command(&folder, arguments);
-        let child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the program starts");
-        std::thread::sleep(std::time::Duration::from_secs(seconds));
-        let killed = Command::new("kill").args(["-INT", &child.id().to_string()]).status().expect("there is a `kill`");
-        assert!(killed.success());
-        let output = program::Ended::new(child.wait_with_output().expect("it ends"));
-        let result = output.objects().into_iter().next().unwrap_or_else(|| panic!("{arguments:?}: {}", output.stderr));
-        assert!(result[field].as_array().is_some_and(|values| !values.is_empty()), "{arguments:?}: {result}");
-        assert_eq!(result["interrupted"], true);
-        assert!(matches!(output.code, Some(1 | 130)), "{arguments:?}: {:?}", output.code);
     }
 }

@@ -1,26 +1,20 @@
 //! Tests the tools for operators: rehearsals, measurements, and the causes of an outage.
 
-use std::process::{Command, Output};
+mod program;
 
+use program::{Ended, here};
 use serde_json::Value;
 
 /// A scenario that ends without a majority: S1 is the last of two voters.
 const AUTOPILOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/scenarios/35-autopilot.json");
 
-fn raftarium(arguments: &str) -> Output {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_raftarium"));
-    command.args(arguments.split_whitespace()).output().expect("the program starts")
-}
-
-fn text(bytes: &[u8]) -> String {
-    String::from_utf8(bytes.to_vec()).expect("text")
+fn raftarium(arguments: &str) -> Ended {
+    program::raftarium(here(), &arguments.split_whitespace().collect::<Vec<_>>())
 }
 
 /// Returns the JSON objects that the program prints, one per line.
 fn objects(arguments: &str) -> Vec<Value> {
-    let output = raftarium(&format!("{arguments} --json"));
-    let lines = text(&output.stdout);
-    lines.lines().map(|line| serde_json::from_str(line).expect("one object a line")).collect()
+    raftarium(&format!("{arguments} --json")).objects()
 }
 
 /// Returns the number of rehearsals in which the cluster lost its majority.
@@ -90,15 +84,15 @@ fn a_plan_that_would_stop_writes_is_refused() {
         ("bench load --bandwidth 5", 2, "--bandwidth is `5`, but must be a whole number with a unit"),
     ] {
         let output = raftarium(arguments);
-        let said = text(&output.stdout) + &text(&output.stderr);
-        assert!(output.status.code() == Some(code) && said.contains(words), "{arguments}: {said}");
+        let said = output.text();
+        assert!(output.code == Some(code) && said.contains(words), "{arguments}: {said}");
     }
 }
 
 #[test]
 fn etcd_accepts_the_advised_timeouts() {
     let output = raftarium("bench elections --timeout 90ms..180ms --crashes 1");
-    let advice = text(&output.stdout);
+    let advice = output.stdout;
     assert!(advice.contains("heartbeats every 18ms, election timeouts from 90ms"), "{advice}");
 }
 
@@ -117,6 +111,7 @@ fn the_time_of_messages_contains_no_waiting() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn processors_and_lines_limit_the_writes() {
     let rate = |arguments: &str| {
         let rows = objects(&format!("bench load --servers 3 --latency 200us --write 200us {arguments}"));

@@ -1,0 +1,123 @@
+use std::fs;
+
+use super::*;
+
+/// The start of `docs/cli.md`.
+const INTRODUCTION: &str = "\
+# The program `raftarium`
+
+Install it with `cargo install --locked --path cli`. Arguments after `--` are never options. If you repeat an option, the
+last value counts. Only `--zone`, `--address` and `--replace` add up.
+
+This page has the help of each command. `RAFTARIUM_WRITE_CLI=1 cargo test -p raftarium-cli --bins` writes it.
+";
+
+fn parse_line(line: &str) -> Result<Request, Error> {
+    let words = shlex::split(line).expect("all quotes end");
+    parse(&words.into_iter().map(OsString::from).collect::<Vec<_>>())
+}
+
+fn refusal(line: &str) -> String {
+    let Err(error @ Error::Usage(_)) = parse_line(line) else { panic!("{line:?} is refused") };
+    error.to_string()
+}
+
+#[test]
+fn the_definition_is_consistent() {
+    program().debug_assert();
+}
+
+#[test]
+fn the_overview_has_each_command_once() {
+    let mut listed: Vec<_> = help::names().collect();
+    listed.sort_unstable();
+    assert_eq!(listed, program().get_subcommands().map(clap::Command::get_name).collect::<Vec<_>>());
+}
+
+#[test]
+fn each_help_has_examples_that_parse() {
+    for (title, page) in help::pages(program().term_width(80)) {
+        let page = page.to_string();
+        let (_, examples) = page.split_once("Examples:\n").unwrap_or_else(|| panic!("{title} has no example"));
+        let lines: Vec<_> = examples.lines().map(str::trim).filter(|line| !line.starts_with('#')).collect();
+        assert!(!lines.is_empty(), "{title}");
+        for line in lines {
+            // An example that is too long for the screen has a second line, and fails here.
+            assert!(line.contains(&title), "`{line}` is no example of {title}");
+            let (_, call) = line.split_once("raftarium ").expect("the title starts with it");
+            let call = call.split(['>', ')']).next().unwrap_or_default();
+            assert!(matches!(parse_line(call), Ok(Request::Run(_))), "{line}");
+        }
+    }
+}
+
+#[test]
+fn the_manual_is_up_to_date() {
+    let mut manual = INTRODUCTION.to_owned();
+    for (title, page) in help::pages(program().term_width(help::WIDTH)) {
+        let page = page.to_string().lines().map(str::trim_end).collect::<Vec<_>>().join("\n");
+        manual += &format!("\n## `{title}`\n\n```text\n{page}\n```\n");
+    }
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/cli.md");
+    if std::env::var_os("RAFTARIUM_WRITE_CLI").is_some() {
+        fs::write(path, &manual).expect("the manual is writable");
+    }
+    let stored = fs::read_to_string(path).expect("the manual exists");
+    assert!(stored == manual, "docs/cli.md is out of date. Run this test with RAFTARIUM_WRITE_CLI=1");
+}
+
+#[test]
+fn invalid_arguments_are_refused_with_a_reason() {
+    for (line, reason) in [
+        ("dance", "there is no command `dance`; the commands are advise, attack, bench, check, completions, explain, "),
+        ("fuzz --seeds 9..5", "--seeds is `9..5`, but must be A..B"),
+        ("fuzz --seeds 9", "--seeds is `9`, but must be A..B"),
+        ("fuzz --seeds", "--seeds needs a value."),
+        ("fuzz --shard 0/3", "--shard is `0/3`, but must be I/N with I between 1 and N"),
+        ("fuzz --shard 4/3", "--shard is `4/3`, but must be I/N with I between 1 and N"),
+        ("fuzz --time 1d", "--time is `1d`, but must be a whole number with a unit"),
+        ("fuzz --time -5s", "--time is `-5s`, but must be a whole number with a unit"),
+        ("fuzz --time 2h", "--time is `2h`, but must be between 0 s and 3600 s"),
+        ("fuzz --jobs 0", "--jobs is `0`, but must be a whole number, 1 or more"),
+        ("fuzz --profile mad", "--profile is `mad`, but must be calm, lossy"),
+        ("fuzz --mistake zzz", "--mistake is `zzz`, but must be all, commit-earlier-terms, vote-"),
+        ("fuzz --json=yes", "--json takes no value, but has `yes`."),
+        ("run", "`raftarium run` needs a file"),
+        ("run a b", "unexpected argument `b`"),
+        ("replay a --tries 3", "unexpected argument `--tries`"),
+        // The guards of releases rely on this: `--help` hides no error before it.
+        ("fuzz --jobs 0 --help", "--jobs is `0`"),
+        ("fuzz --zzz --help", "unexpected argument `--zzz`"),
+    ] {
+        let found = refusal(line);
+        assert!(found.starts_with(reason), "{line}: {found}");
+    }
+}
+
+#[test]
+fn mistyped_words_get_a_suggestion() {
+    for (line, word) in [
+        ("fuz", "fuzz"),
+        ("explian a.log", "explain"),
+        ("--verison", "--version"),
+        ("fuzz --seed 0..9", "--seeds"),
+        ("advise --voter 1,2,3", "--voters"),
+        ("fuzz --profile choas", "chaos"),
+        ("fuzz --mistake vote-before-durabel", "vote-before-durable"),
+        ("advise --for ectd", "etcd"),
+        ("bench election", "elections"),
+        ("completions bsah", "bash"),
+    ] {
+        let found = refusal(line);
+        assert!(found.ends_with(&format!(". Did you mean `{word}`?")), "{line}: {found}");
+    }
+}
+
+#[test]
+fn refusals_show_control_characters() {
+    for start in ["", "--", "fuzz ", "fuzz --", "fuzz --json=", "fuzz --jobs ", "fuzz --profile calm", "bench "] {
+        let found = refusal(&format!("{start}'\u{1b}[2J\n\u{202e}'"));
+        assert!(found.contains("\\u{1b}[2J\\n\\u{202e}"), "{start}: {found:?}");
+        assert!(!found.contains(['\u{1b}', '\n', '\u{202e}']), "{start}: {found:?}");
+    }
+}

@@ -1,0 +1,197 @@
+//! `advise`: which servers may fail, and how to replace them.
+
+mod cluster;
+mod consul;
+mod description;
+mod etcd;
+mod members;
+mod moment;
+mod recovery;
+mod script;
+
+use raftarium_ops::{ClusterStatus, Losses, Plan, PlanError, Step};
+use raftarium_sim::core::NodeId;
+use raftarium_sim::swarm::operator::Goal;
+use serde::Serialize;
+
+use crate::error::{Error, Exit};
+use crate::help;
+use crate::io::say;
+use cluster::{Cluster, System};
+pub(super) use description::{Description, Servers};
+
+const DETAILS: &str = "\
+Also prints the safest order of steps for one of --want, --replace and --restart. IDS are numbers, names or IDs \
+with commas: 1,2,3. Exits with 1 if writes have stopped, or if there is no safe plan.";
+
+const EXAMPLES: &[(&str, &str)] = &[
+    ("See which zones may fail", "raftarium advise --voters 1,2,3,4,5 --zone a=1,2 --zone b=3,4 --zone c=5"),
+    ("Replace a member of etcd", "etcdctl member list -w json | raftarium advise --replace infra3"),
+    (
+        "Write a script that restarts Consul",
+        "raftarium advise peers.txt --restart alice,bob,carol --for consul > plan.sh",
+    ),
+];
+
+/// Tell which servers a cluster can lose, and plan a safe change
+#[derive(clap::Args)]
+#[command(before_help = DETAILS, after_help = help::examples(EXAMPLES))]
+pub(crate) struct Options {
+    #[command(flatten)]
+    description: Description,
+    /// Print one JSON object per line
+    #[arg(long)]
+    json: bool,
+}
+
+#[derive(Serialize)]
+struct Report {
+    r#type: &'static str,
+    /// The number of servers that may fail.
+    spare: usize,
+    losses: String,
+    /// The smallest sets of zones whose loss stops writes.
+    zones: Vec<Vec<String>>,
+    steps: Vec<String>,
+    /// The losses that the cluster survives during each step.
+    risks: Vec<String>,
+    /// The commands of each step, with `--for`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    commands: Vec<Vec<String>>,
+    /// The number of servers that may fail at any time during these steps.
+    spare_meanwhile: Option<usize>,
+    /// The reason if there is no plan.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    error: Option<String>,
+    /// The way out if writes have stopped.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    recovery: Vec<String>,
+}
+
+/// Returns the steps to the goal. Dead members that stay restart first: they cost fault tolerance, and etcd adds no
+/// server while a voter is down.
+fn plan(cluster: &Cluster, status: &ClusterStatus, goal: Option<&Goal>) -> Result<Option<Plan>, PlanError> {
+    let advisor = cluster.advisor(status);
+    let wanted = match goal {
+        None => return Ok(None),
+        Some(Goal::Restarts(servers)) => return advisor.restarts(servers).map(Some),
+        Some(Goal::Members(wanted)) => wanted,
+    };
+    let dead: Vec<NodeId> =
+        status.membership.all().into_iter().filter(|&id| wanted.has(id) && !status.reaches(id)).collect();
+    if dead.is_empty() || advisor.losses().has_stopped() || status.membership.is_joint() {
+        return advisor.plan(wanted).map(Some);
+    }
+    let mut steps = advisor.restarts(&dead)?.steps;
+    let mut revived = status.clone();
+    for server in revived.servers.iter_mut().filter(|server| dead.contains(&server.id)) {
+        (server.reachable, server.up_to_date) = (true, true);
+    }
+    steps.extend(cluster.advisor(&revived).plan(wanted)?.steps);
+    let spare = advisor.risks(&steps).iter().map(Losses::spare).min().unwrap_or(0);
+    Ok(Some(Plan { steps, spare }))
+}
+
+/// Prints the losses that the cluster can survive, and a plan if the operator has a goal.
+///
+/// # Errors
+///
+/// If the arguments contradict each other, or the input is no list of members.
+pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
+    let (cluster, goal) = options.description.cluster()?;
+    let status = cluster.status()?;
+    let advisor = cluster.advisor(&status);
+    let losses = advisor.losses();
+    let (plan, error) = match plan(&cluster, &status, goal.as_ref()) {
+        Ok(plan) => (plan, None),
+        Err(error) => (None, Some(error)),
+    };
+    let steps: &[Step] = plan.as_ref().map_or(&[], |plan| &plan.steps);
+    let commands = match options.description.system {
+        Some(system) => script::commands(&cluster, system, steps)?,
+        None => Vec::new(),
+    };
+    let restarts = matches!(goal, Some(Goal::Restarts(_))) && error.is_none();
+    let recovery = if losses.has_stopped() && !restarts { recovery::steps(&cluster, &status) } else { Vec::new() };
+    let report = Report {
+        r#type: "advice",
+        spare: losses.spare(),
+        losses: losses.to_string(),
+        steps: steps.iter().map(|&step| cluster.step(step)).collect(),
+        risks: advisor.risks(steps).iter().map(ToString::to_string).collect(),
+        commands,
+        spare_meanwhile: plan.as_ref().map(|plan| plan.spare),
+        error: error.map(|error| cluster.error(error)),
+        recovery,
+        zones: losses.zones,
+    };
+    if cluster.is_partial {
+        say::note(
+            "Servers that don't answer are missing in this list. Add the output of `etcdctl member list -w json`.",
+        );
+    }
+    if options.json {
+        say::json(&report);
+    } else {
+        let afterwards = match &goal {
+            Some(Goal::Members(wanted)) if !steps.is_empty() => {
+                let mut after = ClusterStatus { membership: wanted.clone(), ..status.clone() };
+                // The plan restarts the dead members that stay.
+                after.servers.iter_mut().for_each(|server| server.reachable = true);
+                Some(cluster.advisor(&after).losses().to_string())
+            }
+            _ => None,
+        };
+        print(&report, options.description.system, afterwards.as_deref());
+    }
+    Ok(if report.error.is_some() || !report.recovery.is_empty() { Exit::Found } else { Exit::Fine })
+}
+
+/// Prints the advice. With a system, it is a script for a shell, and all sentences are comments.
+fn print(report: &Report, system: Option<System>, afterwards: Option<&str>) {
+    let sign = if system.is_some() { "# " } else { "" };
+    let note = |text: &str| say::line(format_args!("{sign}{text}"));
+    note(&report.losses);
+    if !report.recovery.is_empty() {
+        say::line("");
+        for (place, step) in report.recovery.iter().enumerate() {
+            // The first two steps are for every system. The others tell how each system does the second one.
+            note(&if place < 2 { format!("{}. {step}.", place + 1) } else { format!("   - {step}.") });
+        }
+        return;
+    }
+    if let Some(error) = &report.error {
+        return note(&format!("There is no safe plan: {error}."));
+    }
+    let Some(spare) = report.spare_meanwhile else { return };
+    if report.steps.is_empty() {
+        return note("The cluster already has these members, so there is no step to take.");
+    }
+    if let Some(system) = system {
+        note("Save this as plan.sh, and run: sh -e plan.sh");
+        say::line(format_args!("\n{}", script::functions(system)));
+    }
+    say::line("");
+    let mut risk = &report.losses;
+    for (place, step) in report.steps.iter().enumerate() {
+        note(&format!("{}. {step}", place + 1));
+        if report.risks[place] != *risk {
+            risk = &report.risks[place];
+            note(&format!("   From now on: {risk}"));
+        }
+        report.commands.get(place).into_iter().flatten().for_each(say::line);
+    }
+    let meanwhile = match spare {
+        0 => "no other server may fail".to_owned(),
+        1 => "any one server may fail".to_owned(),
+        spare => format!("any {spare} servers may fail"),
+    };
+    say::line("");
+    note(&format!("Wait for the end of each step. During the plan, {meanwhile}."));
+    if let Some(afterwards) = afterwards {
+        note(&format!("Afterwards: {afterwards}"));
+    }
+    if system.is_some() {
+        say::line("compare");
+    }
+}

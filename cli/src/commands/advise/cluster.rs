@@ -1,0 +1,221 @@
+//! The cluster of an operator: its servers, with their names, IDs and addresses.
+
+use raftarium_ops::{Advisor, ClusterStatus, PlanError, ServerStatus, Step};
+use raftarium_sim::core::{Change, Membership, NodeId, Transition};
+
+use crate::error::Error;
+use crate::text::plain;
+
+/// The software of a cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
+pub(crate) enum System {
+    Etcd,
+    Consul,
+}
+
+/// A server. Fields are empty if they are unknown.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Server {
+    /// The name, without characters that could control a terminal.
+    pub(super) name: String,
+    /// The ID that the system uses.
+    pub(super) id: String,
+    /// The address for other servers.
+    pub(super) address: String,
+    /// The addresses for clients.
+    pub(super) clients: Vec<String>,
+    pub(super) zone: String,
+    pub(super) is_down: bool,
+    /// Whether the server may lack entries.
+    pub(super) is_behind: bool,
+}
+
+/// A cluster, and the servers that should join it.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Cluster {
+    /// Each server has a number for the plan.
+    servers: Vec<(NodeId, Server)>,
+    pub(super) voters: Vec<NodeId>,
+    /// The voters before a change that is not complete yet.
+    pub(super) outgoing: Vec<NodeId>,
+    pub(super) learners: Vec<NodeId>,
+    pub(super) witnesses: Vec<NodeId>,
+    pub(super) leader: Option<NodeId>,
+    pub(super) learners_max: Option<usize>,
+    pub(super) system: Option<System>,
+    /// The servers that the operator replaces, with their successors.
+    pub(super) successors: Vec<(NodeId, NodeId)>,
+    /// Whether servers may be missing, because only those that answer are known.
+    pub(super) is_partial: bool,
+}
+
+/// Returns the number in `3` or `S3`.
+fn number(text: &str) -> Option<u64> {
+    let digits = text.strip_prefix('S').unwrap_or(text);
+    digits.parse().ok().filter(|_| digits.bytes().all(|byte| byte.is_ascii_digit()))
+}
+
+/// Whether `text` can name a new server.
+fn is_name(text: &str) -> bool {
+    let known = |c: char| c.is_alphanumeric() || "-_.:/@[]".contains(c);
+    text.starts_with(char::is_alphanumeric) && text.chars().all(known) && number(text) != Some(0)
+}
+
+impl Cluster {
+    /// Adds a server, and returns its number.
+    pub(super) fn add(&mut self, server: Server) -> NodeId {
+        // Plans prefer small numbers, so `S3` keeps its own.
+        let place = self.servers.len() as u64;
+        let id = NodeId(number(&server.name).unwrap_or((1 << 63) + place));
+        self.servers.push((id, server));
+        id
+    }
+
+    /// Returns the server that `text` names. Adds it if there is none.
+    pub(super) fn find_or_add(&mut self, option: &str, text: &str) -> Result<NodeId, Error> {
+        if let Some(id) = self.search(option, text)? {
+            return Ok(id);
+        }
+        if !is_name(text) {
+            return Err(Error::Usage(format!(
+                "{option} is `{}`, but must be numbers with commas, such as 1,2,3, or names",
+                plain(text)
+            )));
+        }
+        let name = number(text).map_or_else(|| text.to_owned(), |number| format!("S{number}"));
+        Ok(self.add(Server { name, is_behind: true, ..Server::default() }))
+    }
+
+    /// Returns the server that `text` names.
+    ///
+    /// # Errors
+    ///
+    /// If there is none, or several.
+    pub(super) fn find(&self, option: &str, text: &str) -> Result<NodeId, Error> {
+        self.search(option, text)?.ok_or_else(|| {
+            let all: Vec<&str> = self.servers.iter().map(|(_, server)| &*server.name).collect();
+            let (text, all) = (plain(text), all.join(", "));
+            Error::Usage(format!("{option} names `{text}`, which is not in the cluster. Its servers are {all}"))
+        })
+    }
+
+    fn search(&self, option: &str, text: &str) -> Result<Option<NodeId>, Error> {
+        let label = number(text).map(|number| format!("S{number}"));
+        let hex = text.trim_start_matches("0x").to_lowercase();
+        let decimal = text.parse().map(|id: u64| format!("{id:x}")).ok();
+        let names = |server: &Server| {
+            let id = server.id.to_lowercase();
+            server.name == plain(text)
+                || label.as_ref() == Some(&server.name)
+                || !id.is_empty() && (id == hex || decimal.as_ref() == Some(&id))
+                || !text.is_empty() && (server.address == text || server.clients.iter().any(|client| client == text))
+        };
+        let mut found = self.servers.iter().filter(|(_, server)| names(server)).map(|(id, _)| *id);
+        let first = found.next();
+        if found.next().is_some() {
+            let text = plain(text);
+            return Err(Error::Usage(format!(
+                "{option} names `{text}`, but several servers have this name. Use an ID"
+            )));
+        }
+        Ok(first)
+    }
+
+    /// Returns a free name for the successor of a server.
+    pub(super) fn new_name(&self, old: NodeId) -> String {
+        let numbers = self.servers.iter().map(|(_, server)| number(&server.name));
+        match numbers.max().flatten().filter(|_| number(self.name(old)).is_some()) {
+            Some(last) => format!("S{}", last + 1),
+            None => format!("{}-new", self.name(old)),
+        }
+    }
+
+    pub(super) fn server(&self, id: NodeId) -> &Server {
+        let found = self.servers.iter().find(|(other, _)| *other == id);
+        &found.expect("a number of this cluster").1
+    }
+
+    pub(super) fn server_mut(&mut self, id: NodeId) -> &mut Server {
+        let found = self.servers.iter_mut().find(|(other, _)| *other == id);
+        &mut found.expect("a number of this cluster").1
+    }
+
+    pub(super) fn servers_mut(&mut self) -> impl Iterator<Item = &mut Server> {
+        self.servers.iter_mut().map(|(_, server)| server)
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.servers.is_empty()
+    }
+
+    /// Returns the name of a server.
+    pub(super) fn name(&self, id: NodeId) -> &str {
+        &self.server(id).name
+    }
+
+    /// Returns the names of several servers.
+    pub(crate) fn names(&self, ids: &[NodeId]) -> Vec<String> {
+        ids.iter().map(|&id| self.name(id).to_owned()).collect()
+    }
+
+    pub(crate) fn step(&self, step: Step) -> String {
+        step.with_names(|id| self.name(id))
+    }
+
+    pub(crate) fn error(&self, error: PlanError) -> String {
+        match error {
+            PlanError::Unreachable { server } => format!("{} should join, but cannot be reached", self.name(server)),
+            PlanError::TooManyLearners { .. } => format!("{error}. If the system allows more, use --learners-max"),
+            other => other.to_string(),
+        }
+    }
+
+    /// Returns the status of the cluster.
+    ///
+    /// # Errors
+    ///
+    /// If the lists of members contradict each other.
+    pub(crate) fn status(&self) -> Result<ClusterStatus, Error> {
+        let usage = |option: &str, error: &dyn std::fmt::Display| Error::Usage(format!("{option}: {error}"));
+        let twice =
+            |ids: &[NodeId]| ids.iter().enumerate().find(|(place, id)| ids[..*place].contains(id)).map(|(_, id)| *id);
+        if let Some(id) = twice(&[&self.voters[..], &self.learners].concat()) {
+            return Err(usage("--voters", &format_args!("the membership lists {} twice", self.name(id))));
+        }
+        let plain = Membership::with_learners(self.voters.iter().copied(), self.learners.iter().copied());
+        let plain = plain.map_err(|error| usage("--voters", &error))?;
+        let membership = if self.outgoing.is_empty() {
+            plain
+        } else {
+            // The old members enter the joint membership with the changes to the new ones.
+            let old = Membership::new(self.outgoing.iter().copied()).map_err(|error| usage("--outgoing", &error))?;
+            let leave = old.voters().iter().filter(|id| !plain.has(**id)).map(|&id| Change::Remove(id));
+            let join = self.voters.iter().map(|&id| Change::AddVoter(id));
+            let learn = self.learners.iter().map(|&id| Change::AddLearner(id));
+            let changes: Vec<Change> = join.chain(learn).chain(leave).collect();
+            old.enter_joint(&changes, Transition::Joint).map_err(|error| usage("--outgoing", &error))?
+        };
+        let servers = self.servers.iter().map(|(id, server)| ServerStatus {
+            reachable: !server.is_down,
+            up_to_date: !server.is_behind,
+            ..ServerStatus::new(*id, &*server.zone)
+        });
+        // A leader that is down does not lead any more.
+        let leader = self.leader.filter(|&id| !self.server(id).is_down);
+        Ok(ClusterStatus { leader, ..ClusterStatus::new(membership, servers) })
+    }
+
+    /// Returns an advisor that knows the limits of the system.
+    pub(super) fn advisor<'a>(&self, status: &'a ClusterStatus) -> Advisor<'a> {
+        let advisor = status.advisor().witnesses(self.witnesses.iter().copied());
+        let usual = self.system.map(|system| match system {
+            System::Etcd => 1,
+            // Consul has no limit. It makes learners voters by itself, so the plan adds them one by one.
+            System::Consul => self.learners.len() + 1,
+        });
+        match self.learners_max.or(usual) {
+            Some(max) => advisor.learners_max(max),
+            None => advisor,
+        }
+    }
+}

@@ -1,0 +1,101 @@
+//! The commands of Consul. Before Consul 1.15, a leader cannot hand over, so its end causes an election.
+
+use raftarium_ops::Step;
+use raftarium_sim::core::NodeId;
+
+use super::moment::Moment;
+use crate::text::quote;
+
+/// The functions of the script.
+pub(super) const FUNCTIONS: &str = r#"# Prints the ID, role, vote and missing entries of a server.
+server() {
+  consul operator raft list-peers | server=$1 awk '
+    $1 "" == ENVIRON["server"] || $2 "" == ENVIRON["server"] { print $2, $4, $5, $8 + 0 }'
+}
+# Succeeds if a server runs, and lacks at most 100 entries.
+has_log() {
+  consul members -status='^alive$' | server=$1 awk '
+    $1 "" == ENVIRON["server"] { found = 1 } END { exit !found }' &&
+    server "$1" | awk '$4 <= 100 { found = 1 } END { exit !found }'
+}
+# Stops the script if fewer servers run than the plan counts on.
+expect() {
+  for _ in 1 2 3 4 5 6 7 8 9 10; do
+    [ "$(consul members -status='^alive$' | awk '$4 == "server"' | wc -l)" -lt "$1" ] || return 0
+    sleep 1
+  done
+  echo "Fewer than $1 servers run. Ask for a new plan." >&2
+  return 1
+}
+# Succeeds if a server votes.
+votes() { server "$1" | awk '$3 == "true" { found = 1 } END { exit !found }'; }
+# Makes the second server the leader if the first one leads.
+step_down() {
+  consul operator raft -help 2>&1 | grep -q transfer-leader || return 0
+  case $(server "$1") in
+    *" leader "*) consul operator raft transfer-leader -id="$(server "$2" | cut -d' ' -f1)" ;;
+  esac
+}
+# Compares the keys and values of all servers. Consul has no revisions, so a
+# server counts only if its data stays the same for two seconds. Set SERVERS to
+# their HTTP addresses, unless they listen on port 8500.
+compare() {
+  all=${SERVERS:-$(consul operator raft list-peers | awk 'NR > 1 { sub(/[0-9]*$/, "8500", $3); print $3 }')}
+  for pause in 2 0; do
+    for one in $all; do
+      data=$(consul kv get -recurse -detailed -base64 -stale -http-addr="$one") &&
+        echo "$one" "$(printf %s "$data" | cksum)" || echo "$one"
+    done
+    sleep $pause
+  done | awk '$1 in hash { print $1, (hash[$1] == $2 ? $2 : "") } { hash[$1] = $2 }' | verdict
+}"#;
+
+/// Returns the commands of a step.
+pub(super) fn commands(moment: &Moment<'_>, step: Step) -> Vec<String> {
+    let cluster = moment.cluster;
+    let name = |id: NodeId| quote(cluster.name(id));
+    let ask = |text: String| format!("ask {}", quote(&text));
+    let step_down = |old: NodeId| {
+        let next = moment.successor(old).filter(|_| moment.voters.contains(&old));
+        next.map(|next| format!("step_down {} {}", name(old), name(next)))
+    };
+    // A server can fail between the plan and this step.
+    let expect = format!("expect {}", moment.voters.len());
+    match step {
+        Step::AddLearner(new) => {
+            let known = moment.successor(new).map(|id| &*cluster.server(id).address).unwrap_or_default();
+            let join = known.rsplit_once(':').map_or("ADDRESS", |(host, _)| host);
+            let new = cluster.name(new);
+            vec![ask(format!("On {new}, run: consul agent -server -node={new} -retry-join={join} -data-dir=FOLDER"))]
+        }
+        Step::CatchUp(server) => vec![format!("until has_log {}; do sleep 1; done", name(server))],
+        Step::Promote(server) => vec![
+            "# Consul makes a server a voter after 10 stable seconds.".to_owned(),
+            format!("until votes {}; do sleep 1; done", name(server)),
+        ],
+        Step::Demote(server) => {
+            vec![ask(format!("On {}, set read_replica (Consul Enterprise), and restart Consul.", cluster.name(server)))]
+        }
+        Step::Remove(server) if cluster.server(server).is_down => {
+            // Only `remove-peer` knows servers that Consul has forgotten.
+            let id = &cluster.server(server).id;
+            vec![match *id == cluster.name(server) {
+                true => format!("consul operator raft remove-peer -id={}", quote(id)),
+                false => format!("consul force-leave {}", name(server)),
+            }]
+        }
+        Step::Remove(server) => {
+            let leave = ask(format!("On {}, run: consul leave", cluster.name(server)));
+            let wait = format!("while votes {}; do sleep 1; done", name(server));
+            [expect].into_iter().chain(step_down(server)).chain([leave, wait]).collect()
+        }
+        Step::Restart(server) => {
+            let restart = ask(format!("Restart Consul on {}.", cluster.name(server)));
+            [expect].into_iter().chain(step_down(server)).chain([restart]).collect()
+        }
+        Step::HandOver { to } => {
+            let old = cluster.leader.map_or_else(String::new, name);
+            vec![format!("step_down {old} {}", name(to))]
+        }
+    }
+}
