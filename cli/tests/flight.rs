@@ -199,14 +199,13 @@ fn a_replay_agrees_with_the_logs_of_servers_that_were_killed() {
     assert_eq!(story.crashes, [id(first)]);
     assert!(!story.notes.iter().any(|note| note.contains("no longer matches")), "{:?}", story.notes);
     for server in 0..3 {
-        let apart = |((at, _), (time, _)): (&(u64, String), (u64, String))| {
-            let apart = (at % DAY).abs_diff(time);
-            Duration::from_micros(apart.min(DAY - apart))
-        };
-        let mut all: Vec<_> = story.elections[&id(server)].iter().zip(cluster.elections(server)).map(apart).collect();
+        // The clocks may differ by `SLACK`. A line in the log comes after its event, so an earlier line wraps to a day.
+        const SLACK: u64 = 2_000_000;
+        let delay = |((at, _), (time, _)): (&(u64, String), (u64, String))| (time + SLACK + DAY - at % DAY) % DAY;
+        let mut all: Vec<_> = story.elections[&id(server)].iter().zip(cluster.elections(server)).map(delay).collect();
         all.sort_unstable();
         // A busy machine may write single lines late. A wrong clock in the replay would move all of them.
-        assert!(all[(all.len() - 1) / 2] < Duration::from_secs(2) && all[all.len() - 1] < LIMIT, "{all:?}");
+        assert!(all[(all.len() - 1) / 2] < 2 * SLACK && Duration::from_micros(all[all.len() - 1]) < LIMIT, "{all:?}");
     }
 
     let output = program::raftarium(&cluster.folder, &["replay", "flight"]);
