@@ -1,15 +1,17 @@
 //! The swarm catches every mistake that a server can make on purpose. For each one, `static/mistakes` has a small run
 //! that shows it.
 //!
-//! `tests/MISTAKES.md` lists the number of seeds until each mistake is caught. To update the table and the runs, run
-//! `RAFTARIUM_WRITE_MISTAKES=1 cargo test --release -p raftarium-tests mistakes::`, which takes some minutes. With the
-//! names of some mistakes instead of the 1, only these are updated.
+//! `static/mistakes/catalogue.json` has the schedule, the public reports and the results of the hunts for each mistake.
+//! `RAFTARIUM_WRITE_MISTAKES=tables cargo test -p raftarium-tests mistakes::` generates the tables of `docs/museum.md` and
+//! `tests/MISTAKES.md` from it. With `1` instead of `tables`, the test first repeats all hunts and updates the runs, which
+//! takes some minutes with `--release`. With the names of some mistakes, it hunts only these.
 #![allow(
     clippy::disallowed_types,
     reason = "how long a hunt takes is measured with the machine's clock, and only told"
 )]
 
-use std::fmt::Write as _;
+mod catalogue;
+
 use std::fs;
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -21,8 +23,10 @@ use raftarium_sim::core::{Harm, Mistake};
 use raftarium_sim::gallery::{Gallery, GalleryMistake};
 use raftarium_sim::scenario::{Group, Scenario};
 use raftarium_sim::story::with_requests;
-use raftarium_sim::swarm::{self, Catch, Lure};
+use raftarium_sim::swarm::{self, Catch};
 use raftarium_sim::{Broken, Finding, Rule, Run, Timeline, Trial, shrink_by};
+
+use self::catalogue::Figures;
 
 /// The duration of the faults in each seed.
 const TIME: Duration = Duration::from_secs(10);
@@ -39,13 +43,13 @@ fn file(path: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("..").join(path)
 }
 
-fn table_path() -> PathBuf {
-    file("tests/MISTAKES.md")
+/// Returns the file name of the run that shows a mistake: `01-commit-earlier-terms.json`.
+fn shown_name(mistake: Mistake) -> String {
+    format!("{:02}-{}.json", place(mistake) + 1, mistake.name())
 }
 
-/// Returns the path of the run that shows a mistake: `static/mistakes/01-commit-earlier-terms.json`.
 fn shown_path(mistake: Mistake) -> PathBuf {
-    file("static/mistakes").join(format!("{:02}-{}.json", place(mistake) + 1, mistake.name()))
+    file("static/mistakes").join(shown_name(mistake))
 }
 
 /// Returns the position of a mistake in `Mistake::ALL`.
@@ -53,39 +57,21 @@ fn place(mistake: Mistake) -> usize {
     Mistake::ALL.iter().position(|&it| it == mistake).expect("all of them are there")
 }
 
-/// A row of the table: the mistake, the rule that caught it, a seed that caught it, and the number of seeds until then.
-struct Line {
-    mistake: String,
-    rule: String,
-    seed: u64,
-    seeds: u64,
-}
-
-fn lines() -> Vec<Line> {
-    let text = fs::read_to_string(table_path()).expect("the table is there");
-    let cells = |line: &str| line.split('|').map(|cell| cell.trim().to_owned()).collect::<Vec<_>>();
-    let rows = text.lines().filter(|line| line.starts_with("| ")).skip(1).map(cells);
-    let number = |cell: &String| cell.parse().expect("a number");
-    rows.map(|row| Line {
-        mistake: row[2].clone(),
-        rule: row[3].clone(),
-        seed: number(&row[5]),
-        seeds: number(&row[7]),
+/// Returns each mistake with the results of its hunts.
+fn figures() -> impl Iterator<Item = (Figures, Mistake)> {
+    catalogue::read().into_iter().zip(Mistake::ALL).map(|(entry, mistake)| {
+        (entry.hunted.unwrap_or_else(|| panic!("hunt the mistake with RAFTARIUM_WRITE_MISTAKES={mistake}")), mistake)
     })
-    .collect()
 }
 
 #[test]
 fn the_listed_seed_of_each_mistake_fails_only_with_that_mistake() {
     written();
-    let lines = lines();
-    let told: Vec<&str> = lines.iter().map(|line| line.mistake.as_str()).collect();
-    assert_eq!(told, Mistake::ALL.map(Mistake::name));
-    for (line, mistake) in lines.iter().zip(Mistake::ALL) {
+    for (line, mistake) in figures() {
         let trial = swarm::trial_with(line.seed, mistake, TIME);
-        let again = "RAFTARIUM_WRITE_MISTAKES=1 writes the table anew";
+        let again = "RAFTARIUM_WRITE_MISTAKES=1 repeats the hunts";
         let found = trial.judge().expect("valid").finding.map(|finding| finding.broken.name());
-        assert_eq!(found, Some(line.rule.as_str()), "{mistake}, seed {}; {again}", line.seed);
+        assert_eq!(found, Some(line.finds.as_str()), "{mistake}, seed {}; {again}", line.seed);
         let without = trial.without_mistakes().judge().expect("valid").finding;
         assert_eq!(without, None, "seed {} without {mistake}", line.seed);
     }
@@ -108,30 +94,47 @@ fn the_small_run_of_each_mistake_fails_only_with_that_mistake() {
         assert_eq!(found, shown.violates(), "{mistake}");
     }
     let files = fs::read_dir(file("static/mistakes")).expect("the folder").count();
-    assert_eq!(files, Mistake::ALL.len(), "and no others");
+    assert_eq!(files, Mistake::ALL.len() + 1, "the catalogue, and no other files");
 }
 
 #[test]
-fn the_list_on_the_page_matches_the_files_and_the_table() {
+fn the_list_on_the_page_matches_the_files_and_the_catalogue() {
     written();
-    let mistakes = lines().into_iter().zip(Mistake::ALL).map(|(line, mistake)| {
-        let path = shown_path(mistake);
-        let text = fs::read_to_string(&path).expect("its file");
+    let mistakes = figures().map(|(line, mistake)| {
+        let text = fs::read_to_string(shown_path(mistake)).expect("its file");
         let shown = Scenario::from_json(&text).expect("a scenario");
-        let name = path.file_name().expect("a file").to_string_lossy().into_owned();
-        GalleryMistake { finds: line.rule, ..GalleryMistake::new(name, &shown, mistake, line.seeds) }
+        GalleryMistake { finds: line.finds, ..GalleryMistake::new(shown_name(mistake), &shown, mistake, line.seeds) }
     });
     let list = raftarium_finish::list(&file("static/mistakes")).expect("a list");
     assert_eq!(serde_json::from_str::<Gallery>(&list).expect("a list"), Gallery { mistakes: mistakes.collect() });
 }
 
-/// Updates the table and the runs if `RAFTARIUM_WRITE_MISTAKES` is set.
+#[test]
+fn the_tables_match_the_catalogue() {
+    written();
+    for (path, expected) in catalogue::documents(&catalogue::read()) {
+        let text = fs::read_to_string(file(path)).expect("the file exists");
+        let line = expected.lines().zip(text.lines()).take_while(|(one, other)| one == other).count() + 1;
+        let remedy = "Edit the catalogue, and run this test with RAFTARIUM_WRITE_MISTAKES=tables";
+        assert!(text == expected, "{path}:{line} differs from static/mistakes/catalogue.json. {remedy}");
+    }
+}
+
+#[test]
+fn each_report_has_a_secure_address() {
+    written();
+    for report in catalogue::read().iter().flat_map(|entry| &entry.reports) {
+        assert!(report.url.starts_with("https://"), "{}", report.url);
+    }
+}
+
+/// Updates the catalogue, its tables and the runs if `RAFTARIUM_WRITE_MISTAKES` is set.
 fn written() {
     static ONCE: Once = Once::new();
-    ONCE.call_once(|| {
-        if let Ok(asked) = std::env::var("RAFTARIUM_WRITE_MISTAKES") {
-            write(&asked);
-        }
+    ONCE.call_once(|| match std::env::var("RAFTARIUM_WRITE_MISTAKES").as_deref() {
+        Ok("tables") => catalogue::write(&catalogue::read()),
+        Ok(asked) => write(asked),
+        Err(_) => {}
     });
 }
 
@@ -141,24 +144,24 @@ struct Hunted {
     catches: Vec<(Catch, Duration)>,
 }
 
-/// Hunts the selected mistakes. Writes each row of the table as soon as it is known.
+/// Hunts the selected mistakes. Writes each result as soon as it is known.
 fn write(asked: &str) {
     let is_asked = |mistake: &Mistake| asked == "1" || asked.split(',').any(|name| name == mistake.name());
     let wanted: Vec<Mistake> = Mistake::ALL.into_iter().filter(is_asked).collect();
-    assert!(!wanted.is_empty(), "RAFTARIUM_WRITE_MISTAKES is `{asked}`, but must be 1, or names separated by commas");
-    let before = fs::read_to_string(table_path()).unwrap_or_default();
-    let known = |mistake: &Mistake| before.lines().find(|line| line.contains(&format!("| {mistake} |")));
-    let rows: Vec<String> = Mistake::ALL.iter().map(|mistake| known(mistake).unwrap_or_default().to_owned()).collect();
-    let (next, rows) = (AtomicUsize::new(0), Mutex::new(rows));
+    assert!(
+        !wanted.is_empty(),
+        "RAFTARIUM_WRITE_MISTAKES is `{asked}`, but must be tables, 1, or names separated by commas"
+    );
+    let (next, entries) = (AtomicUsize::new(0), Mutex::new(catalogue::read()));
     thread::scope(|scope| {
         for _ in 0..thread::available_parallelism().map_or(1, usize::from) {
             scope.spawn(|| {
                 while let Some(&mistake) = wanted.get(next.fetch_add(1, Ordering::SeqCst)) {
                     let hunted = hunt(mistake);
                     hunted.show();
-                    let mut rows = rows.lock().expect("no other thread has panicked");
-                    rows[place(mistake)] = hunted.row();
-                    fs::write(table_path(), table(&rows)).expect("it can be written");
+                    let mut entries = entries.lock().expect("no other thread has panicked");
+                    entries[place(mistake)].hunted = hunted.figures();
+                    catalogue::write(&entries);
                 }
             });
         }
@@ -183,23 +186,20 @@ fn middle<T: Ord + Copy>(values: impl Iterator<Item = T>) -> Option<T> {
 }
 
 impl Hunted {
-    /// Returns the row of the table, or an empty string if the mistake was not caught.
-    fn row(&self) -> String {
-        let Self { mistake, catches } = self;
-        let of = |value: fn(&Catch) -> u64| middle(catches.iter().map(|(caught, _)| value(caught))).unwrap_or(0);
-        let Some((first, _)) = catches.first() else { return String::new() };
-        let seconds = middle(catches.iter().map(|(_, took)| *took)).unwrap_or_default().as_secs_f64();
-        format!(
-            "| {} | {mistake} | {} | {} | {} | {} of {HUNTS} | {} | {} | {} | {seconds:.2} |",
-            place(*mistake) + 1,
-            first.finding.broken.name(),
-            Lure::of(*mistake).name(),
-            first.seed,
-            catches.len(),
-            of(|caught| caught.seeds),
-            of(|caught| caught.simulated_us) / 1_000_000,
-            of(|caught| caught.events),
-        )
+    /// Returns the results for the catalogue, or `None` if the mistake was not caught.
+    fn figures(&self) -> Option<Figures> {
+        let Self { catches, .. } = self;
+        let of = |value: fn(&Catch) -> u64| middle(catches.iter().map(|(caught, _)| value(caught)));
+        let (first, _) = catches.first()?;
+        Some(Figures {
+            finds: first.finding.broken.name().to_owned(),
+            seed: first.seed,
+            caught: catches.len(),
+            seeds: of(|caught| caught.seeds)?,
+            simulated_seconds: of(|caught| caught.simulated_us)? / 1_000_000,
+            events: of(|caught| caught.events)?,
+            machine_ms: middle(catches.iter().map(|(_, took)| took.as_millis() as u64))?,
+        })
     }
 
     /// Shrinks the runs that caught the mistake, and saves the smallest one.
@@ -275,34 +275,4 @@ fn scenario(mistake: Mistake, finding: &Finding, trial: &Trial) -> Scenario {
         missing: if let Broken::Liveness(missing) = finding.broken { Some(missing) } else { None },
         ..told
     }
-}
-
-fn table(rows: &[String]) -> String {
-    let mut text = format!(
-        "# Mistakes, and how soon the fuzzer notices them\n\n\
-         For this table, the fuzzer hunts each of the {} mistakes in `core/src/lab.rs` {HUNTS} times, each time with up to {SEEDS_MAX} new\n\
-         seeds. In each seed, all servers make the mistake, and faults occur for {} simulated seconds. A catch counts only if the\n\
-         same run finds nothing without the mistake. If the mistake causes wrong results, a check must notice them. A cluster\n\
-         that does not recover is not enough.\n\n\
-         The last four columns are medians per hunt. Only the machine seconds, for one core, differ between machines.\n\
-         `raftarium fuzz --mistake NAME --time {}s` hunts a mistake, and `raftarium run static/mistakes/FILE` plays its smallest\n\
-         run.\n\n\
-         | # | mistake | noticed by | faults | seed | caught | seeds | simulated s | events | machine s |\n\
-         |---|---|---|---|---|---|---|---|---|---|\n",
-        Mistake::ALL.len(),
-        TIME.as_secs(),
-        TIME.as_secs(),
-    );
-    for row in rows.iter().filter(|row| !row.is_empty()) {
-        text.push_str(row);
-        text.push('\n');
-    }
-    text.push_str("\nThe faults that reveal the mistakes:\n\n");
-    let mut lures: Vec<Lure> = Mistake::ALL.into_iter().map(Lure::of).collect();
-    lures.sort_unstable();
-    lures.dedup();
-    for lure in lures {
-        let _ = writeln!(text, "- **{}**: {}", lure.name(), lure.statement());
-    }
-    text
 }

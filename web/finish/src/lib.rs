@@ -13,8 +13,6 @@ use split::Parts;
 const WORKER: &str = include_str!("../../../static/worker.js");
 /// The script that registers the worker and announces new versions.
 const OFFLINE: &str = include_str!("../../../static/offline.js");
-/// A table that tells how soon the fuzzer notices each mistake.
-const MISTAKES: &str = include_str!("../../../tests/MISTAKES.md");
 /// The page of an attack, for links in chats.
 const PREVIEW: &str = include_str!("../../../static/attacks/preview.html");
 /// A part of the script that `trunk serve` adds, so that the page reloads after each change.
@@ -99,7 +97,7 @@ fn fingerprint(contents: &impl Hash) -> String {
 ///
 /// # Errors
 ///
-/// If a file cannot be read, or is not JSON.
+/// If a file cannot be read, or is not JSON, or if the catalogue lacks a mistake.
 pub fn list(folder: &Path) -> io::Result<String> {
     let mut names = files(folder, "")?;
     names.retain(|name| name.starts_with(|c: char| c.is_ascii_digit()));
@@ -111,9 +109,8 @@ pub fn list(folder: &Path) -> io::Result<String> {
             ["number", "title", "group", "chapter", "look"].map(|key| &scenario[key]);
         if group == "mistakes" {
             let (rule, section) = chapter.as_str().and_then(|text| text.rsplit_once(" (")).unwrap_or_default();
-            let (finds, seeds) = noticed(&file).unwrap_or_default();
             let section = section.trim_end_matches(')');
-            mistakes.push(json!({ "file": file, "title": title, "rule": rule, "section": section, "finds": finds, "look": look, "seeds": seeds }));
+            mistakes.push(json!({ "file": file, "title": title, "rule": rule, "section": section, "look": look }));
         } else if group.is_null() {
             // The source would give the solution of an attack away.
             let task = &scenario["task"];
@@ -126,16 +123,28 @@ pub fn list(folder: &Path) -> io::Result<String> {
             scenarios.push(card);
         }
     }
-    Ok(if mistakes.is_empty() { json!({ "scenarios": scenarios }) } else { json!({ "mistakes": mistakes }) }
-        .to_string())
+    if mistakes.is_empty() {
+        return Ok(json!({ "scenarios": scenarios }).to_string());
+    }
+    add_hunts(&mut mistakes, &folder.join("catalogue.json"))?;
+    Ok(json!({ "mistakes": mistakes }).to_string())
 }
 
-/// Returns the check that notices the mistake in `file`, and the number of random runs until then.
-fn noticed(file: &str) -> Option<(&str, u64)> {
-    let (_, mistake) = file.trim_end_matches(".json").split_once('-')?;
-    let rows = MISTAKES.lines().map(|row| row.split('|').map(str::trim).collect::<Vec<_>>());
-    let row = rows.into_iter().find(|row| row.get(2) == Some(&mistake))?;
-    Some((row.get(3)?, row.get(7)?.parse().ok()?))
+/// Adds to each mistake the check that notices it, and the number of random runs until then.
+fn add_hunts(mistakes: &mut [Value], catalogue: &Path) -> io::Result<()> {
+    let entries: Vec<Value> = serde_json::from_str(&fs::read_to_string(catalogue)?)?;
+    for mistake in mistakes {
+        let file = mistake["file"].as_str().unwrap_or_default();
+        let (_, name) = file.trim_end_matches(".json").split_once('-').unwrap_or_default();
+        let entry = entries.iter().find(|entry| entry["name"] == name);
+        let Some(hunted) = entry.map(|entry| &entry["hunted"]).filter(|hunted| hunted.is_object()) else {
+            return Err(io::Error::other(format!("{} has no results of hunts for {file}", catalogue.display())));
+        };
+        for key in ["finds", "seeds"] {
+            mistake[key] = hunted[key].clone();
+        }
+    }
+    Ok(())
 }
 
 /// Returns the service worker for these files. Hosts serve `index.html` at the address of its folder.

@@ -1,5 +1,6 @@
-//! The public reports of a mistake, from the table in `docs/museum.md`.
+//! The public reports of a mistake, from `static/mistakes/catalogue.json`.
 
+use serde_json::Value;
 use yew::prelude::*;
 
 use crate::browser::fetch;
@@ -9,21 +10,23 @@ pub(super) struct Props {
     pub(super) mistake: &'static str,
 }
 
-/// Returns the name and the address of each report of a mistake.
-fn links<'a>(museum: &'a str, mistake: &str) -> impl Iterator<Item = (&'a str, &'a str)> {
-    let name = format!("`{mistake}`");
-    let row = museum.lines().find(|line| line.starts_with('|') && line.contains(&name)).unwrap_or_default();
-    row.rsplit('|').nth(1).unwrap_or_default().split('[').filter_map(|link| link.rsplit_once(')')?.0.split_once("]("))
+/// Returns the title and the address of each report of a mistake. A derived reader would add its messages to the first
+/// download.
+fn links(catalogue: &str, mistake: &str) -> Option<Vec<(String, String)>> {
+    let entries: Value = serde_json::from_str(catalogue).ok()?;
+    let text = |object: &Value, key: &str| object.get(key)?.as_str().map(str::to_owned);
+    let entry = entries.as_array()?.iter().find(|entry| text(entry, "name").as_deref() == Some(mistake))?;
+    entry.get("reports")?.as_array()?.iter().map(|report| text(report, "title").zip(text(report, "url"))).collect()
 }
 
 /// A line with links to the reports. It is empty if there are none.
 #[component]
 pub(super) fn Reports(props: &Props) -> Html {
-    let museum = use_state(String::new);
-    let setter = museum.setter();
-    use_effect_with((), |()| fetch::text("museum.md", move |text| setter.set(text.unwrap_or_default())));
-    let links = links(&museum, props.mistake).enumerate().map(|(place, (name, address))| {
-        html! { <>{ if place == 0 { " Reported in " } else { ", " } }<a href={address.to_owned()} target="_blank" rel="noreferrer">{ name }</a></> }
+    let catalogue = use_state(String::new);
+    let setter = catalogue.setter();
+    use_effect_with((), |()| fetch::text("mistakes/catalogue.json", move |text| setter.set(text.unwrap_or_default())));
+    let links = links(&catalogue, props.mistake).unwrap_or_default().into_iter().enumerate().map(|(place, (title, address))| {
+        html! { <>{ if place == 0 { " Reported in " } else { ", " } }<a href={address} target="_blank" rel="noreferrer">{ title }</a></> }
     });
     links.collect()
 }
@@ -35,13 +38,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_museum_has_a_row_for_each_mistake() {
-        let museum = include_str!("../../../../docs/museum.md");
-        let mut count = 0;
-        for name in Mistake::ALL.map(Mistake::name) {
-            assert!(museum.contains(&format!("`{name}`")), "{name}");
-            count += links(museum, name).filter(|(_, address)| address.starts_with("https://")).count();
-        }
-        assert_eq!(count, museum.matches("](http").count());
+    fn the_page_finds_every_report_of_the_catalogue() {
+        let catalogue = include_str!("../../../../static/mistakes/catalogue.json");
+        let all = Mistake::ALL.map(|mistake| links(catalogue, mistake.name()).expect("each mistake has an entry"));
+        assert_eq!(all.concat().len(), catalogue.matches("\"url\"").count());
+        let (title, address) = &all[0][0];
+        assert_eq!([title, address], ["logcabin/logcabin #44", "https://github.com/logcabin/logcabin/issues/44"]);
     }
 }
