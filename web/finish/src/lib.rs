@@ -1,5 +1,6 @@
 //! Finishes the page that Trunk has built: writes the lists of the library, and makes the page work offline.
 
+mod paths;
 mod split;
 
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -18,12 +19,21 @@ const PREVIEW: &str = include_str!("../../../static/attacks/preview.html");
 /// A part of the script that `trunk serve` adds, so that the page reloads after each change.
 const RELOADS: &str = "trunk/ws";
 
+/// The kind of build.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Build {
+    /// A build with `--release`. Its program is split, which takes some seconds.
+    Release,
+    /// Any other build. Its program stays whole.
+    Debug,
+}
+
 /// Finishes the page in `folder`.
 ///
 /// # Errors
 ///
-/// If a file cannot be read or written.
-pub fn finish(folder: &Path) -> io::Result<()> {
+/// If a file cannot be read or written, or if `split.rs` lists code that a release lacks.
+pub fn finish(folder: &Path, build: Build) -> io::Result<()> {
     for shelf in ["lessons", "scenarios", "mistakes", "attacks"].map(|shelf| folder.join(shelf)) {
         fs::write(shelf.join("index.json"), list(&shelf)?)?;
     }
@@ -35,7 +45,7 @@ pub fn finish(folder: &Path) -> io::Result<()> {
     if page.contains(RELOADS) {
         return Ok(());
     }
-    let page = split_program(folder, page)?;
+    let page = if build == Build::Release { split_program(folder, page)? } else { page };
     fs::write(&index, page.replacen("</head>", &format!("<script>\n{OFFLINE}</script>\n</head>"), 1))?;
     let mut files = files(folder, "")?;
     // Only other programs show the pictures of links.
@@ -186,6 +196,22 @@ mod tests {
             page.contains("https://example.org/raft/attacks/preview.png") && page.contains("#attack=07-a"),
             "{page}"
         );
+    }
+
+    #[test]
+    fn only_a_release_reads_the_program() {
+        let folder = std::env::temp_dir().join(format!("raftarium-builds-{}", std::process::id()));
+        for shelf in ["lessons", "scenarios", "mistakes", "attacks"] {
+            fs::create_dir_all(folder.join(shelf)).expect("a new folder");
+        }
+        fs::write(folder.join("page_bg.wasm"), "no program").expect("a new file");
+        let builds = [(RELOADS, Build::Debug), (RELOADS, Build::Release), ("", Build::Debug), ("", Build::Release)];
+        let results = builds.map(|(page, build)| {
+            fs::write(folder.join("index.html"), page).expect("a new file");
+            finish(&folder, build).is_ok()
+        });
+        fs::remove_dir_all(&folder).expect("ours");
+        assert_eq!(results, [true, true, true, false]);
     }
 
     #[test]

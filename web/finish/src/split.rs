@@ -3,15 +3,18 @@
 //!
 //! In the first part, a function of another part is a stub. It calls the function through a table, which its part fills
 //! when it starts. If the part is not there yet, the stub first calls [`FETCH`], which waits for it. So the choice of
-//! functions decides how fast the page starts, and never whether it works.
+//! functions decides how fast the page starts, and never whether it works. [`paths`] checks the lists.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::io;
 
 use walrus::ir::{Value, Visitor, dfs_in_order};
 use walrus::{
     ConstExpr, ElementItems, ElementKind, ExportItem, FunctionBuilder, FunctionId, FunctionKind, GlobalKind,
     ImportKind, LocalFunction, Module, ModuleConfig, RefType, TableId,
 };
+
+use crate::paths;
 
 /// The function of the program that fetches a part by its number, and returns when it has started.
 const FETCH: &str = "fetchRest";
@@ -99,15 +102,28 @@ pub(crate) struct Parts {
     pub(crate) others: Vec<Vec<u8>>,
 }
 
-/// Splits `program`. Returns `None` if it has no names, or no function that fetches other parts.
+/// Splits `program`. Returns `None` if it has no names.
+///
+/// # Errors
+///
+/// If `program` is invalid, or lacks code that this file names.
 pub(crate) fn split(program: &[u8]) -> walrus::Result<Option<Parts>> {
     let parse = || ModuleConfig::new().generate_name_section(false).generate_producers_section(false).parse(program);
     let mut first = parse()?;
-    let Ok(fetch) = first.exports.get_func(FETCH) else { return Ok(None) };
-    let groups = groups(&first, fetch);
-    if groups.iter().all(BTreeSet::is_empty) {
+    let names: Vec<String> = first
+        .funcs
+        .iter_local()
+        .filter_map(|(id, _)| first.funcs.get(id).name.as_deref())
+        .map(without_hashes)
+        .collect();
+    if !names.iter().any(|name| name.contains("::")) {
         return Ok(None);
     }
+    for warning in paths::check(&[LOGS, LATER, AT_ONCE].concat(), &names).map_err(io::Error::other)? {
+        eprintln!("warning: {warning}");
+    }
+    let fetch = first.exports.get_func(FETCH)?;
+    let groups = groups(&first, fetch);
     let mut others = Vec::new();
     for (number, later) in (0..).zip(&groups) {
         let slots = replace_with_stubs(&mut first, fetch, number, later);
@@ -300,4 +316,17 @@ fn without_hashes(name: &str) -> String {
 
 fn name(kind: &str, index: usize) -> String {
     format!("{kind}{index:x}")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Finds a renamed path without a release build of the page.
+    #[test]
+    fn all_listed_paths_of_our_crates_are_in_the_sources() {
+        let mut missing = [LOGS, LATER, AT_ONCE].concat();
+        missing.retain(|path| path.starts_with("raftarium_") && !paths::is_in_sources(path));
+        assert_eq!(missing, [""; 0]);
+    }
 }
