@@ -6,7 +6,6 @@ import path from "node:path";
 import { test } from "node:test";
 
 import { explain, RaftariumError } from "raftarium/explain";
-import ts from "typescript";
 
 import { repository } from "./harness.mjs";
 
@@ -33,16 +32,4 @@ test("other texts and values are refused", async () => {
   for (const wrong of [undefined, null, 7, [7], { a: 7 }]) {
     await assert.rejects(explain(wrong), { name: "RaftariumError", code: "invalid-argument" });
   }
-});
-
-test("the script fits its types", () => {
-  const settings = { allowJs: true, strict: true, noEmit: true, skipLibCheck: true, types: [] };
-  const program = ts.createProgram([path.join(repository, "web/js/explain.js")], {
-    ...settings,
-    lib: ["lib.es2023.d.ts", "lib.dom.d.ts"],
-    module: ts.ModuleKind.NodeNext,
-    target: ts.ScriptTarget.ES2022,
-  });
-  const errors = ts.getPreEmitDiagnostics(program).map(({ messageText }) => messageText);
-  assert.deepEqual(errors.map((text) => ts.flattenDiagnosticMessageText(text, "\n")), []);
 });

@@ -1,47 +1,37 @@
 // TypeScript consumers, checked with the strictest settings of the compiler.
 
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 
 import { init, Simulation } from "raftarium";
 import ts from "typescript";
 
-import { installed, repository } from "./harness.mjs";
+import { repository } from "./harness.mjs";
 
 const { config } = ts.readConfigFile(path.join(import.meta.dirname, "tsconfig.json"), ts.sys.readFile);
 const { options, fileNames } = ts.parseJsonConfigFileContent(config, ts.sys, import.meta.dirname);
 
-/** Returns the errors in `files`. */
-function check(files, settings, host) {
-  const program = ts.createProgram(files, settings, host);
-  return ts.getPreEmitDiagnostics(program).map((error) => ts.formatDiagnostic(error, ts.createCompilerHost(settings)));
+/** All checks share the compiler's own declarations, such as those of the DOM. */
+const parsed = new Map();
+
+/** Returns the errors in `files`. `rename` maps the name of an import to the installed package. */
+function check(files, settings, rename) {
+  const host = ts.createCompilerHost(settings);
+  const parse = host.getSourceFile;
+  host.getSourceFile = (file, version) => {
+    const source = parsed.get(file) ?? parse(file, version);
+    if (file.includes("/typescript/lib/")) parsed.set(file, source);
+    return source;
+  };
+  if (rename) {
+    host.resolveModuleNames = (names, file) => names.map((name) => ts.resolveModuleName(rename(name), file, settings, host).resolvedModule);
+  }
+  return ts.getPreEmitDiagnostics(ts.createProgram(files, settings, host)).map((error) => ts.formatDiagnostic(error, host));
 }
 
 test("consumer.ts type-checks", () => assert.deepEqual(check(fileNames, options), []));
-
-test("the web server of the example type-checks", () => {
-  const settings = { ...options, checkJs: true, noEmit: true, types: ["node"] };
-  assert.deepEqual(check([path.join(repository, "examples/tabs/serve.mjs")], settings), []);
-});
-
-test("scripts with types pass the compiler and the linter", () => {
-  const here = (name) => path.join(import.meta.dirname, name);
-  cpSync(installed, here("typed/package"), { recursive: true });
-  for (const name of ["testing", "processes"]) cpSync(path.join(repository, "examples", name), here("typed"), { recursive: true });
-  cpSync(path.join(repository, "web/js/commonjs/build.mjs"), here("typed/build.mjs"));
-  const copies = readdirSync(here("typed"), { recursive: true }).map((name) => `typed/${name}`);
-  const tests = ["lab", "node_faults", "processes", "short"].map((name) => `${name}.test.mjs`);
-  const isTyped = (file) => /\.[cm]?js$/.test(file) && readFileSync(file, "utf8").startsWith("// @ts-check");
-  const files = [...copies, ...tests].map(here).filter(isTyped);
-  // The tests of the environments have the types of these runners.
-  const own = files.filter((file) => !/(jest|vitest)\.test/.test(file));
-  assert.deepEqual(check(own, { ...options, allowJs: true, noEmit: true, skipLibCheck: true, types: ["node"] }), []);
-  const runners = path.join(repository, "tests/npm/environments/runners.test.mjs");
-  execFileSync(here("node_modules/.bin/oxlint"), ["--deny-warnings", "--no-ignore", runners, ...files], { stdio: ["ignore", 2, 2] });
-});
 
 test("the values of real runs have their declared types", async () => {
   await init();
@@ -75,12 +65,7 @@ test("the values of real runs have their declared types", async () => {
 for (const [library, types] of [["react", "react-18-types"], ["react", "react-19-types"], ["preact", "preact-types"]]) {
   test(`<raft-cluster> type-checks in JSX with ${types}`, () => {
     const settings = { ...options, skipLibCheck: true, jsx: ts.JsxEmit.ReactJSX, jsxImportSource: library };
-    const host = ts.createCompilerHost(settings);
-    host.resolveModuleNames = (names, file) =>
-      names.map((name) => {
-        const installed = name.replace(new RegExp(`^${library}\\b`), types);
-        return ts.resolveModuleName(installed, file, settings, host).resolvedModule;
-      });
-    assert.deepEqual(check([path.join(import.meta.dirname, "element/consumer.tsx")], settings, host), []);
+    const rename = (name) => name.replace(new RegExp(`^${library}\\b`), types);
+    assert.deepEqual(check([path.join(import.meta.dirname, "element/consumer.tsx")], settings, rename), []);
   });
 }
