@@ -3,11 +3,11 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { after, before, test } from "node:test";
+import { after, afterEach, before, test } from "node:test";
 
 import { build } from "esbuild";
 
-import { nextEvent, start } from "./element/browser.mjs";
+import { record, start } from "./element/browser.mjs";
 import { installed, repository } from "./harness.mjs";
 
 /** The size limit of the element without the simulation, in bytes. */
@@ -17,6 +17,7 @@ let browser;
 before(async () => {
   browser = await start();
 });
+afterEach(() => browser?.closePages());
 after(() => browser?.stop());
 
 const first = (page, read) => page.locator("raft-cluster").first().evaluate(read);
@@ -37,13 +38,12 @@ test("three elements share a page, and a click on the leader elects another one"
   );
   assert.deepEqual(servers, [5, 5, 3]);
 
-  const crash = page.getByRole("button", { name: /^Crash S\d, a leader/ }).first();
+  const crash = page.locator("raft-cluster").first().getByRole("button", { name: /^Crash S\d, a leader/ });
   const old = /S(\d)/.exec(await crash.getAttribute("aria-label"))[1];
-  const lost = await nextEvent(page, "raft-cluster", "leaderchange");
+  const changes = await record(page, "leaderchange");
   await crash.click();
-  assert.deepEqual(await lost.evaluate((event) => event.detail), { leader: null, term: null });
-  const elected = await nextEvent(page, "raft-cluster", "leaderchange");
-  const { leader, term } = await elected.evaluate((event) => event.detail);
+  const [lost, { leader, term }] = await changes("leader");
+  assert.deepEqual(lost, { leader: null, term: null });
   assert.notEqual(leader, Number(old));
   assert.ok(term > 1);
   await page.getByRole("button", { name: `Restart S${old}` }).click();
@@ -66,9 +66,10 @@ test("the element moves and has colours in browsers without `checkVisibility`", 
 test("a written value is committed", async () => {
   const page = await browser.open("plain.html", { body: '<raft-cluster seed="42" speed="1" controls></raft-cluster>' });
   await status(page).getByText(/leads term/).waitFor();
-  const committed = await nextEvent(page, "raft-cluster", "commit");
+  const commits = await record(page, "commit");
   await page.getByRole("button", { name: "Write" }).click();
-  const op = await committed.evaluate(async (event) => (await event.detail).op);
+  // The leader's empty entry may come first.
+  const { op } = (await commits("op")).at(-1);
   assert.deepEqual(op, { type: "put", key: "x", value: "1" });
 
   await page.getByRole("button", { name: "Pause" }).click();
@@ -121,9 +122,9 @@ test("a lesson from a URL plays from beat to beat", async () => {
   const page = await browser.open("plain.html", { body });
   const says = (text) => status(page).getByText(text).waitFor();
   await says("(a) S1 leads term 2.");
-  const reached = await nextEvent(page, "raft-cluster", "beatchange");
+  const beats = await record(page, "beatchange");
   await page.getByRole("button", { name: "Next" }).click();
-  const { beat, count, text } = await reached.evaluate((event) => event.detail);
+  const [{ beat, count, text }] = await beats("beat");
   assert.deepEqual([beat, count], [2, 7]);
   assert.match(text, /^\(b\) S5 leads term 3/);
   await says(text);

@@ -5,10 +5,11 @@ import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
-import { setTimeout as sleep } from "node:timers/promises";
 
 import { RaftNode } from "raftarium/node";
 import { fileStorage } from "raftarium/node/files";
+
+import { until } from "./until.mjs";
 
 const BYTE = new Uint8Array(1);
 const failure = new Error("broken");
@@ -25,11 +26,6 @@ async function start(t, more = {}) {
   return node;
 }
 
-/** @param {() => unknown} holds */
-async function until(holds) {
-  while (!holds()) await sleep(5);
-}
-
 test("the faults of one server harm neither the process nor other servers", async (t) => {
   const healthy = await start(t);
   for (const [load, code] of [[throws, "storage-failed"], [rejects, "storage-failed"], [() => ["text"], "invalid-argument"], [() => "", "invalid-argument"], [() => ({}), "invalid-argument"]]) {
@@ -41,14 +37,14 @@ test("the faults of one server harm neither the process nor other servers", asyn
       let errors = 0;
       const onError = () => (errors += 1) && fault();
       const node = await start(t, { [name]: fault, onError, voters: name === "send" ? [1, 2] : [1], snapshotAfterEntries: 1 });
-      await until(() => {
+      await until(`${name} fails`, () => {
         node.propose(BYTE).catch(() => {});
         return errors > 0;
       });
       if (fault === throws && name !== "send") assert.deepEqual([node.role, node.leader], ["follower", null], name);
     }
   }
-  await until(() => healthy.leader);
+  await until("the healthy server leads", () => healthy.leader);
   assert.equal(await healthy.propose(BYTE), 7);
 });
 
@@ -56,8 +52,12 @@ test("a call ends with its timeout or its signal", async (t) => {
   /** @type {RaftNode[]} */
   const nodes = [];
   const send = (/** @type {number} */ to, /** @type {Uint8Array} */ message) => nodes[to - 1]?.receive(message);
-  for (const id of [1, 2]) nodes.push(await start(t, { id, voters: [1, 2], send }));
-  await until(() => nodes.some(({ role }) => role === "leader"));
+  // The clock stops after the election. Otherwise, the leader could step down before the timeouts on a slow machine.
+  let end = Infinity;
+  const clock = { now: () => Math.min(performance.now(), end), setTimeout, clearTimeout };
+  for (const id of [1, 2]) nodes.push(await start(t, { id, voters: [1, 2], send, clock }));
+  await until("a server leads", () => nodes.some(({ role }) => role === "leader"));
+  end = performance.now();
   const leader = nodes.splice(0).find(({ role }) => role === "leader");
   assert.ok(leader);
   const controller = new AbortController();

@@ -9,6 +9,7 @@ import { after, before, test } from "node:test";
 import { chromium } from "playwright-core";
 
 import { repository } from "./harness.mjs";
+import { LIMIT, until } from "./until.mjs";
 
 let host, browser, url;
 
@@ -55,11 +56,14 @@ const show = (tabs, key, value) =>
 
 async function findLeader(tabs) {
   await tabs[0].locator("#servers .leader").waitFor();
-  for (;;) for (const tab of tabs) if ((await role(tab)) === "leader") return tab;
+  let leader;
+  await until("a tab leads", async () => (leader = tabs[(await Promise.all(tabs.map(role))).indexOf("leader")]));
+  return leader;
 }
 
-test("tabs commit, crash, elect a leader and restart, and lose nothing", { timeout: 120_000 }, async () => {
+test("tabs commit, crash, elect a leader and restart, and lose nothing", { timeout: 5 * LIMIT }, async () => {
   const context = await browser.newContext({ viewport: { width: 375, height: 700 } });
+  context.setDefaultTimeout(LIMIT);
   const tabs = [await open(context), await open(context), await open(context)];
   const leader = await findLeader(tabs);
 

@@ -1,5 +1,5 @@
 // @ts-check
-// The example with three processes under kill -9. `RAFTARIUM_SECONDS` sets the duration.
+// The example with three processes under kill -9. `RAFTARIUM_SECONDS` adds rounds until that time is over.
 
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
@@ -7,29 +7,32 @@ import { once } from "node:events";
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
-import { setTimeout as sleep } from "node:timers/promises";
 
 import { repository } from "./harness.mjs";
+import { until } from "./until.mjs";
 
-const SECONDS = Number(process.env.RAFTARIUM_SECONDS ?? 10);
+const SECONDS = Number(process.env.RAFTARIUM_SECONDS ?? 0);
+/** Each round kills one server, and every fifth round kills all three. */
+const ROUNDS = 5;
 const PORT = 21_000 + (process.pid % 1_000) * 4;
 
 /** Repeats a request at all servers until one answers. @param {string} method @param {string} address @param {number} first */
 async function ask(method, address, first) {
-  for (let tries = 0; tries < 600; tries += 1) {
-    const url = `http://127.0.0.1:${PORT + 1 + ((first + tries) % 3)}${address}`;
-    const text = await fetch(url, { method, signal: AbortSignal.timeout(2_000) }).then((it) => it.text()).catch(String);
-    if (/^\d+\n$/.test(text)) return Number(text);
-    await sleep(100);
-  }
-  throw new Error(`${method} ${address} is stuck`);
+  let [server, text] = [first, ""];
+  await until(`${method} ${address} has an answer`, async () => {
+    const url = `http://127.0.0.1:${PORT + 1 + (server % 3)}${address}`;
+    server += 1;
+    text = await fetch(url, { method, signal: AbortSignal.timeout(10_000) }).then((it) => it.text()).catch(String);
+    return /^\d+\n$/.test(text);
+  });
+  return Number(text);
 }
 
 test("three processes lose, double and block nothing", async (t) => {
   const cwd = mkdtempSync(path.join(import.meta.dirname, "processes-"));
   cpSync(path.join(repository, "examples/processes"), cwd, { recursive: true });
   const env = { ...process.env, PORT: String(PORT) };
-  const start = (/** @type {number} */ id) => spawn(process.execPath, ["server.mjs", String(id)], { cwd, env, stdio: ["ignore", "ignore", "inherit"] });
+  const start = (/** @type {number} */ id) => spawn(process.execPath, ["server.mjs", String(id)], { cwd, env, stdio: ["ignore", "pipe", "inherit"] });
   const servers = new Map([1, 2, 3].map((id) => [id, start(id)]));
   let [goesOn, kills] = [true, 0];
   t.after(() => {
@@ -43,11 +46,15 @@ test("three processes lose, double and block nothing", async (t) => {
   const clients = Array.from({ length: 20 }, async (_, client) => {
     for (let number = 1; goesOn; number += 1) {
       totals.push(await ask("POST", `/c${client}/${number}`, client + number));
-      await sleep(50);
     }
   });
-  for (let round = 1; round <= SECONDS / 2; round += 1) {
-    await sleep(1_500 + ((round * 377) % 1_000));
+  const end = performance.now() + SECONDS * 1_000;
+  for (let round = 1; round <= ROUNDS || performance.now() < end; round += 1) {
+    // A server prints one line when it has started.
+    await until("all servers have started", () => [...servers.values()].every(({ stdout }) => stdout.readableLength > 0));
+    // The rounds have enough commands for two snapshots.
+    const goal = totals.length + 400 + ((round * 377) % 200);
+    await until(`${goal} commands have an answer`, () => totals.length >= goal);
     const victims = [...servers].filter(([id]) => round % 5 === 0 || id === (round % 3) + 1);
     for (const [id, server] of victims) assert.ok(server.kill("SIGKILL"), `server ${id} has ended by itself`);
     await Promise.all(victims.map(([, server]) => once(server, "exit")));

@@ -7,6 +7,7 @@ import path from "node:path";
 import { test } from "node:test";
 
 import { installed, repository } from "./harness.mjs";
+import { LIMIT } from "./until.mjs";
 
 const readmes = [
   ["the package", path.join(installed, "README.md")],
@@ -17,10 +18,15 @@ const snippetWith = (file, text) =>
   [...readFileSync(file, "utf8").matchAll(/^```js\n(.*?)^```$/gms)].map((match) => match[1]).find((code) => code.includes(text));
 
 test("the first example runs, and the example of a server survives without its peers", () => {
-  const options = { cwd: import.meta.dirname, encoding: "utf8" };
+  const options = { cwd: import.meta.dirname, encoding: "utf8", timeout: LIMIT };
   const run = (code) => execFileSync(process.execPath, ["--input-type=module", "--eval", code], options).trim();
   assert.equal(run(snippetWith(readmes[0][1], "import")), "committed");
-  const end = `setInterval(() => node.role === "candidate" && setTimeout(() => process.exit(console.log("alive")), 300), 10);`;
+  // The server must outlive three failed connections to each of its two peers.
+  const end = `
+    let failures = 0;
+    const count = () => (failures += 1) >= 6 && node.role === "candidate" && process.exit(console.log("alive"));
+    const { subscribe } = await import("node:diagnostics_channel");
+    subscribe("net.client.socket", ({ socket }) => socket.on("close", () => setImmediate(count)));`;
   assert.equal(run(snippetWith(readmes[0][1], "fileStorage") + end), "alive");
 });
 

@@ -6,6 +6,8 @@ import path from "node:path";
 
 import { chromium } from "playwright-core";
 
+import { LIMIT } from "../until.mjs";
+
 const root = path.resolve(import.meta.dirname, "..");
 const TYPES = {
   ".css": "text/css",
@@ -37,7 +39,7 @@ export async function start() {
     /** Opens a page of the folder `element`. With `body`, the page gets this content. */
     async open(name, { body = "", ...options } = {}) {
       const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, ...options });
-      page.setDefaultTimeout(60_000);
+      page.setDefaultTimeout(LIMIT);
       page.errors = [];
       page.on("pageerror", (error) => page.errors.push(String(error)));
       page.warnings = [];
@@ -56,6 +58,8 @@ export async function start() {
       );
       return page;
     },
+    /** Closes all pages, because their clusters would keep playing. */
+    closePages: () => Promise.all(browser.contexts().map((context) => context.close())),
     async stop() {
       await browser.close();
       server.close();
@@ -63,14 +67,21 @@ export async function start() {
   };
 }
 
-/** Resolves with the detail of the next event of `type` from the first element that matches `selector`. */
-export function nextEvent(page, selector, type) {
-  return page.evaluateHandle(
-    ([selector, type]) => ({
-      detail: new Promise((resolve) =>
-        document.querySelector(selector).addEventListener(type, (event) => resolve(event.detail), { once: true }),
-      ),
-    }),
-    [selector, type],
-  );
+/**
+ * Records the events of `type` from the first element. Returns a function that waits for the first event whose detail has a
+ * value for `key`. It resolves with the details up to that event.
+ */
+export async function record(page, type) {
+  const details = await page.evaluateHandle((type) => {
+    const details = [];
+    document.querySelector("raft-cluster").addEventListener(type, ({ detail }) => details.push(detail));
+    return details;
+  }, type);
+  return async (key) => {
+    const upTo = ([details, key]) => {
+      const count = details.findIndex((detail) => detail[key]) + 1;
+      return count > 0 && details.slice(0, count);
+    };
+    return (await page.waitForFunction(upTo, [details, key])).jsonValue();
+  };
 }
