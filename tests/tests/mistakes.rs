@@ -144,7 +144,7 @@ struct Hunted {
     catches: Vec<(Catch, Duration)>,
 }
 
-/// Hunts the selected mistakes. Writes each result as soon as it is known.
+/// Hunts the selected mistakes. Saves the catalogue after each mistake.
 fn write(asked: &str) {
     let is_asked = |mistake: &Mistake| asked == "1" || asked.split(',').any(|name| name == mistake.name());
     let wanted: Vec<Mistake> = Mistake::ALL.into_iter().filter(is_asked).collect();

@@ -69,7 +69,7 @@ pub(super) fn documents(entries: &[Entry]) -> [(&'static str, String); 2] {
     [(MUSEUM, museum(entries)), (HUNT_TABLE, hunt_table(entries))]
 }
 
-/// Returns the museum with a new table. The introduction stays as it is.
+/// Returns the museum with a new table. Keeps the introduction.
 fn museum(entries: &[Entry]) -> String {
     const HEAD: &str = "| mistake | schedule | reported in |\n|---|---|---|\n";
     let old = fs::read_to_string(file(MUSEUM)).expect("the museum exists");
