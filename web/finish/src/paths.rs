@@ -1,7 +1,7 @@
 //! Checks that the paths in the lists of `split.rs` still name code.
 //!
-//! A path can match no function for two reasons. If its code was renamed or removed, the build fails. If the compiler has
-//! inlined all of it, the build only warns, because another version of Rust inlines other functions.
+//! The build fails if a path matches no function. Other compilers than [`RUST`] inline other functions, so with them it fails
+//! only if the code of the path was renamed or removed.
 
 use std::fs;
 use std::path::Path;
@@ -9,23 +9,46 @@ use std::path::Path;
 /// The root of the repository.
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 
-/// Returns a warning for each path that is part of no name, although its code may exist.
+/// The version of Rust for which the lists are made.
+const RUST: &str = "1.95.";
+
+/// The compiler that has built the program.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Compiler {
+    /// [`RUST`], with the full names that `.cargo/config.toml` asks for. The variable `RUSTFLAGS` turns them off.
+    Known,
+    Other,
+}
+
+impl Compiler {
+    pub(crate) fn of(program: &[u8]) -> Self {
+        let after =
+            |mark: &[u8]| Some(&program[program.windows(mark.len()).rposition(|it| it == mark)? + mark.len()..]);
+        // In the section `producers`, each text follows its length.
+        let is_known =
+            after(b"\x05rustc").and_then(|rest| rest.get(1..)).is_some_and(|it| it.starts_with(RUST.as_bytes()));
+        if is_known && after(b"raftarium_ui[").is_some() { Self::Known } else { Self::Other }
+    }
+}
+
+/// Returns a warning for each path that is part of no name, if the compiler may be the reason.
 ///
 /// # Errors
 ///
-/// If the code of a path is gone.
-pub(crate) fn check(paths: &[&str], names: &[String]) -> Result<Vec<String>, String> {
+/// If another path is part of no name.
+pub(crate) fn check(paths: &[&str], names: &[String], compiler: Compiler) -> Result<Vec<String>, String> {
     let unmatched = paths.iter().copied().filter(|path| !names.iter().any(|name| name.contains(path)));
     // The private modules of `core` differ between versions of Rust. Cargo.lock fixes those of all other crates.
-    let (inlined, gone): (Vec<_>, Vec<_>) =
-        unmatched.partition(|path| path.starts_with("core::") || is_in_sources(path));
+    let may_exist = |path: &&str| compiler == Compiler::Other && (path.starts_with("core::") || is_in_sources(path));
+    let (inlined, gone): (Vec<_>, Vec<_>) = unmatched.partition(may_exist);
     if !gone.is_empty() {
-        let gone = gone.join(", ");
         return Err(format!(
-            "web/finish/src/split.rs lists code that the page lacks: {gone}. Rename or remove it there"
+            "these paths in web/finish/src/split.rs match no function: {}. Correct or remove them, or give an inlined \
+             function the attribute #[inline(never)]",
+            gone.join(", ")
         ));
     }
-    let warning = |path| format!("{path} in web/finish/src/split.rs matches no function with this version of Rust");
+    let warning = |path| format!("{path} in web/finish/src/split.rs matches no function with this compiler");
     Ok(inlined.into_iter().map(warning).collect())
 }
 
@@ -42,7 +65,12 @@ pub(crate) fn is_in_sources(path: &str) -> bool {
         (file, folder) = (module, folder.join(segment));
         segments.next();
     }
-    let Ok(source) = fs::read_to_string(file) else { return false };
+    let Ok(mut source) = fs::read_to_string(file) else { return false };
+    // A method has the path of its type, also if it is in a module below the type.
+    if path.contains(">::") {
+        let below = fs::read_dir(folder).into_iter().flatten().flatten();
+        source.extend(below.filter_map(|entry| fs::read_to_string(entry.path()).ok()));
+    }
     let words: Vec<&str> = source.split(|c: char| !c.is_alphanumeric() && c != '_').collect();
     let defines =
         |item| words.windows(2).any(|two| ["fn", "struct", "enum", "impl"].contains(&two[0]) && two[1] == item);
@@ -54,13 +82,24 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_path_that_matches_a_function_is_fine() {
-        let names = ["<serde_json::Value as core::fmt::Debug>::fmt".to_owned()];
-        assert_eq!(check(&["serde_json"], &names), Ok(Vec::new()));
+    fn the_known_compiler_has_the_right_version_and_full_names() {
+        for (name, version, compiler) in [
+            ("raftarium_ui[57de4f968a7f17cb]::main", RUST, Compiler::Known),
+            ("raftarium_ui[57de4f968a7f17cb]::main", "1.89.", Compiler::Other),
+            ("raftarium_ui::main::h57de4f968a7f17cb", RUST, Compiler::Other),
+        ] {
+            assert_eq!(Compiler::of(format!("{name}\x05rustc\x1d{version}0").as_bytes()), compiler, "{name} {version}");
+        }
     }
 
     #[test]
-    fn inlined_code_is_only_a_warning() {
+    fn a_path_that_matches_a_function_is_fine() {
+        let names = ["<serde_json::Value as core::fmt::Debug>::fmt".to_owned()];
+        assert_eq!(check(&["serde_json"], &names, Compiler::Known), Ok(Vec::new()));
+    }
+
+    #[test]
+    fn inlined_code_is_an_error_only_with_the_known_compiler() {
         for path in [
             "core::slice::sort::stable::drift",
             "raftarium_crdt",
@@ -68,13 +107,14 @@ mod tests {
             "raftarium_sim::files::share::Shared>::from_link",
             "raftarium_ui::app::use_keys::inner_fn::{closure#0}",
         ] {
-            let warnings = check(&[path], &[]).expect(path);
+            let warnings = check(&[path], &[], Compiler::Other).expect(path);
             assert!(matches!(&warnings[..], [warning] if warning.starts_with(path)), "{warnings:?}");
+            assert!(check(&[path], &[], Compiler::Known).expect_err(path).contains(path));
         }
     }
 
     #[test]
-    fn renamed_or_removed_code_is_an_error() {
+    fn renamed_or_removed_code_is_an_error_with_any_compiler() {
         for path in [
             "miniz_oxide",
             "raftarium_gone",
@@ -83,7 +123,7 @@ mod tests {
             "raftarium_sim::files::share::Shared>::from_lin",
             "raftarium_ui::app::use_gone::inner_fn::{closure#0}",
         ] {
-            let error = check(&[path], &["raftarium_ui::main".to_owned()]).expect_err(path);
+            let error = check(&[path], &["raftarium_ui::main".to_owned()], Compiler::Other).expect_err(path);
             assert!(error.contains(path), "{error}");
         }
     }

@@ -14,7 +14,7 @@ use walrus::{
     ImportKind, LocalFunction, Module, ModuleConfig, RefType, TableId,
 };
 
-use crate::paths;
+use crate::paths::{self, Compiler};
 
 /// The function of the program that fetches a part by its number, and returns when it has started.
 const FETCH: &str = "fetchRest";
@@ -31,8 +31,8 @@ const LOGS: &[&str] = &[
     "raftarium_sim::world::server::recorded",
     "raftarium_sim::world::script",
     "raftarium_ui::facts::script",
+    "raftarium_ui::state::State>::open_recordings",
     "raftarium_ui::state::foreign",
-    "raftarium_ui::state::recorded",
     "raftarium_ui::yours",
 ];
 /// The same for the second part.
@@ -75,7 +75,6 @@ const LATER: &[&str] = &[
     "raftarium_ui::logs::tickets",
     "raftarium_ui::operate",
     "raftarium_ui::state::schedule::read",
-    "raftarium_ui::state::schedule::written",
     "raftarium_ui::stories",
     "raftarium_ui::time::events",
     "raftarium_ui::time::lanes",
@@ -119,7 +118,9 @@ pub(crate) fn split(program: &[u8]) -> walrus::Result<Option<Parts>> {
     if !names.iter().any(|name| name.contains("::")) {
         return Ok(None);
     }
-    for warning in paths::check(&[LOGS, LATER, AT_ONCE].concat(), &names).map_err(io::Error::other)? {
+    for warning in
+        paths::check(&[LOGS, LATER, AT_ONCE].concat(), &names, Compiler::of(program)).map_err(io::Error::other)?
+    {
         eprintln!("warning: {warning}");
     }
     let fetch = first.exports.get_func(FETCH)?;
