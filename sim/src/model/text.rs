@@ -61,11 +61,19 @@ pub fn list<T: ToString>(names: &[T]) -> String {
     match names {
         [] => String::new(),
         [only] => only.to_string(),
-        [first @ .., last] => {
-            let first: Vec<String> = first.iter().map(T::to_string).collect();
-            format!("{} and {}", first.join(", "), last.to_string())
-        }
+        [first @ .., last] => format!("{} and {}", commas(first.iter().map(T::to_string)), last.to_string()),
     }
+}
+
+/// Joins names with commas: `S1, S2, S3`.
+#[must_use]
+pub fn commas(names: impl IntoIterator<Item = impl ToString>) -> String {
+    names.into_iter().map(|name| name.to_string()).collect::<Vec<_>>().join(", ")
+}
+
+/// Joins names and a verb: `S1 is`, `S1 and S2 are`.
+pub(crate) fn subject<T: ToString>(names: &[T], one: &str, many: &str) -> String {
+    format!("{} {}", list(names), if names.len() == 1 { one } else { many })
 }
 
 /// Formats a number with separators: `1,234,567`.

@@ -245,7 +245,9 @@ impl Chart {
     }
 }
 
-fn escape(text: &str) -> String {
+/// Escapes a text for SVG or HTML, also inside of double quotes.
+#[must_use]
+pub fn escape(text: &str) -> String {
     printable(text).replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
 }
 

@@ -10,6 +10,7 @@ use raftarium_core::Role;
 use super::condition::{Condition, EventKind, Fate, Number, Output, Packets, Range};
 use crate::model::crdt::Tickets;
 use crate::model::name::Name;
+use crate::model::text::subject;
 use crate::words::story::{list, packet};
 
 impl Condition {
@@ -77,7 +78,7 @@ impl Condition {
             Self::Broken(rules) if rules.is_empty() => "no rule is broken".to_owned(),
             Self::Broken(rules) => {
                 let names: Vec<&str> = rules.iter().map(|rule| rule.name()).collect();
-                format!("{} {} broken", list(&names), if names.len() == 1 { "is" } else { "are" })
+                subject(&names, "is broken", "are broken")
             }
         }
     }

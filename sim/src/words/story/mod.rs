@@ -12,7 +12,7 @@ use crate::model::command::Command;
 use crate::model::op::Op;
 use crate::model::request::{Request, RequestId};
 use crate::model::text::shorten;
-pub use crate::model::text::{count, list, seconds, thousands};
+pub use crate::model::text::{commas, count, list, seconds, thousands};
 use crate::model::trace::{Record, TraceEvent};
 pub use sentence::{commanded, sentence, sentence_in};
 

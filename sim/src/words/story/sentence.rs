@@ -21,7 +21,7 @@ use crate::model::key::KeyOutput;
 use crate::model::packet::{Glimpse, PacketId};
 use crate::model::request::{Answer, Retries};
 use crate::model::setup::Setup;
-use crate::model::text::shorten;
+use crate::model::text::{shorten, subject};
 use crate::model::trace::{LossReason, Record, TraceEvent};
 
 /// Returns the sentence for `record` of the trace `records`.
@@ -414,14 +414,12 @@ fn node(server: NodeId, event: &Event) -> String {
 
 /// Describes a membership: `S1, S2 and S4 vote, and decisions also need a majority of S1, S2 and S3; S5 is a learner`.
 fn voting(membership: &Membership) -> String {
-    let verb =
-        |ids: &[NodeId], one: &str, many: &str| format!("{} {}", list(ids), if ids.len() == 1 { one } else { many });
-    let mut text = verb(membership.voters(), "votes", "vote");
+    let mut text = subject(membership.voters(), "votes", "vote");
     if membership.is_joint() {
         text += &format!(", and decisions also need a majority of {}", list(membership.outgoing()));
     }
     if !membership.learners().is_empty() {
-        text += &format!("; {}", verb(membership.learners(), "is a learner", "are learners"));
+        text += &format!("; {}", subject(membership.learners(), "is a learner", "are learners"));
     }
     text
 }

@@ -8,8 +8,9 @@ use raftarium_core::{EntryId, Event, LogIndex, NodeId, Role, Term, quorum};
 
 use super::lack::lacks;
 use super::look::Look;
-use super::words::{names, subject};
+use super::words::names;
 use super::{Cause, NotSo, Thing, otherwise};
+use crate::model::text::subject;
 use crate::world::view::{EntryView, ServerView};
 
 pub(super) fn is_not(look: &Look<'_>, server: &ServerView, entry: &EntryView) -> Result<Vec<Cause>, NotSo> {

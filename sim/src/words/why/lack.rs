@@ -7,11 +7,11 @@ use alloc::vec::Vec;
 use raftarium_core::{Body, EntryId, Event, Instant, NodeId, ProgressState, Term};
 
 use super::look::Look;
-use super::words::subject;
 use super::{Cause, Thing, link};
 use crate::model::address::Address;
 use crate::model::command::Command;
 use crate::model::packet::{PacketClass, PacketId, PacketKind};
+use crate::model::text::subject;
 use crate::model::trace::{Record, TraceEvent};
 use crate::words::story::{list, seconds};
 use crate::world::packet::Content;

@@ -6,8 +6,8 @@ use alloc::vec::Vec;
 use raftarium_core::{Event, Role};
 
 use super::look::Look;
-use super::words::subject;
 use super::{Cause, NotSo, Thing, candidate, otherwise, quorum, round, server};
+use crate::model::text::subject;
 use crate::model::trace::TraceEvent;
 use crate::words::story::{list, seconds};
 use crate::world::view::ServerView;

@@ -6,9 +6,9 @@ use alloc::vec::Vec;
 use raftarium_core::{NodeId, quorum};
 
 use super::look::{Look, commanded};
-use super::words::subject;
 use super::{Cause, Thing};
 use crate::model::command::Command;
+use crate::model::text::subject;
 use crate::model::trace::{Record, TraceEvent};
 use crate::words::story::list;
 use crate::world::view::ServerView;

@@ -7,13 +7,13 @@ use alloc::vec::Vec;
 use raftarium_core::{EntryId, Event, LogIndex, NodeId};
 
 use super::look::Look;
-use super::words::subject;
 use super::{Cause, NotSo, Thing, committed, otherwise, server};
 use crate::model::address::Address;
 use crate::model::command::Command;
 use crate::model::op::Op;
 use crate::model::packet::PacketKind;
 use crate::model::request::{Answer, Request, RequestStatus};
+use crate::model::text::subject;
 use crate::model::trace::{Record, TraceEvent};
 use crate::words::story::seconds;
 use crate::world::packet::Content;

@@ -8,11 +8,12 @@ use raftarium_core::quorum::{self, VoteResult};
 use raftarium_core::{Deadline, Event, NodeId, Role, Term, Timer};
 
 use super::look::Look;
-use super::words::{names, subject};
+use super::words::names;
 use super::{Cause, Thing, server};
 use crate::model::address::Address;
 use crate::model::command::Command;
 use crate::model::packet::{PacketId, PacketKind};
+use crate::model::text::subject;
 use crate::model::trace::{LossReason, Record, RecordId, TraceEvent};
 use crate::words::story::{list, seconds};
 use crate::world::view::ServerView;

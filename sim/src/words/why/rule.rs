@@ -6,9 +6,9 @@ use alloc::vec::Vec;
 use raftarium_core::{Mistake, NodeId};
 
 use super::look::{Look, commanded};
-use super::words::subject;
 use super::{CAUSES_MAX, Cause, NotSo, Thing};
 use crate::model::command::Command;
+use crate::model::text::subject;
 use crate::words::story::{is_fault, with_requests};
 
 pub(super) fn broken(look: &Look<'_>, number: u32) -> Result<Vec<Cause>, NotSo> {

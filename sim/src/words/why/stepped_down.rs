@@ -6,11 +6,11 @@ use alloc::vec::Vec;
 use raftarium_core::{Event, NodeId, Role, StepDownReason, Term, quorum};
 
 use super::look::{Look, is_from};
-use super::words::subject;
 use super::{Cause, NotSo, Thing, otherwise};
 use crate::model::address::Address;
 use crate::model::command::Command;
 use crate::model::packet::PacketKind;
+use crate::model::text::subject;
 use crate::model::trace::{Record, TraceEvent};
 use crate::words::story::list;
 use crate::world::view::ServerView;

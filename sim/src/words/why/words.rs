@@ -1,7 +1,6 @@
 //! The wording of subjects and questions.
 
 use alloc::borrow::ToOwned;
-use alloc::format;
 use alloc::string::String;
 use core::fmt;
 
@@ -64,11 +63,6 @@ impl Asks {
             Self::Blocked => ("does", "not deliver all messages"),
         }
     }
-}
-
-/// Joins servers and a verb, as in `S1 is` or `S1 and S2 are`.
-pub(super) fn subject(ids: &[NodeId], one: &str, many: &str) -> String {
-    format!("{} {}", list(ids), if ids.len() == 1 { one } else { many })
 }
 
 /// Joins servers, as in `S1 and S2`. Returns `no server` for an empty list.

@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, VecDeque};
 
 use js_sys::{Array, Object, Reflect};
+use raftarium_sim::chart::escape;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
@@ -124,9 +125,9 @@ fn lines(text: &str, fits: impl Fn(&str) -> Result<bool, JsValue>) -> Result<Vec
     Ok(lines)
 }
 
-/// Makes `text` safe inside of SVG, which allows no control characters.
+/// Returns `text` as one line of SVG.
 fn escaped(text: &str) -> String {
-    text.replace(char::is_control, " ").replace('&', "&amp;").replace('<', "&lt;").replace('\u{200b}', "")
+    escape(&text.replace(char::is_control, " ").replace('\u{200b}', ""))
 }
 
 /// Returns the pictures inside of `place`. Canvases become images.

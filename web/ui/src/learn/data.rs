@@ -1,6 +1,7 @@
 //! The data of the servers, and the last answer to each client. Only lessons about clients show them.
 
 use raftarium_sim::core::NodeId;
+use raftarium_sim::story::commas;
 use raftarium_sim::{Request, View};
 use yew::prelude::*;
 
@@ -40,12 +41,7 @@ fn states(view: &View) -> Vec<String> {
     }
     let alone = groups.len() == 1;
     let line = |(state, servers): &(String, Vec<NodeId>)| {
-        if alone { format!("all servers: {state}") } else { format!("{}: {state}", names(servers)) }
+        if alone { format!("all servers: {state}") } else { format!("{}: {state}", commas(servers)) }
     };
     groups.iter().map(line).collect()
-}
-
-/// Returns a list such as `S1, S3`.
-pub(crate) fn names(servers: &[NodeId]) -> String {
-    servers.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
 }

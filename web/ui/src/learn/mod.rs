@@ -8,13 +8,13 @@ use std::rc::Rc;
 
 use raftarium_sim::core::{Mistake, NodeId};
 use raftarium_sim::gallery::{Lesson, LessonKind, Question};
+use raftarium_sim::story::commas;
 use yew::prelude::*;
 
 use crate::app::share::share;
 use crate::app::top_bar::brand;
 use crate::browser::{document, focus};
 use crate::facts::progress::EXAM;
-use crate::learn::data::names;
 use crate::learn::reports::Reports;
 use crate::state::learning::{Learning, Taught, Turn};
 use crate::state::{About, Action, Dispatch, Notice, Shelf, latest, on, use_dispatch};
@@ -182,11 +182,11 @@ fn text(taught: &Taught) -> Html {
 #[inline(never)]
 fn marks([one, two]: [&[NodeId]; 2], size: usize, servers: usize) -> String {
     let shared: Vec<NodeId> = one.iter().copied().filter(|server| two.contains(server)).collect();
-    let or_none = |group: &[NodeId]| if group.is_empty() { "–".to_owned() } else { names(group) };
+    let or_none = |group: &[NodeId]| if group.is_empty() { "–".to_owned() } else { commas(group) };
     let taken = one.len() + two.len() - shared.len() == servers;
     match (one.len() == size, two.len() == size) {
         (true, true) if shared.is_empty() => "No server is in both groups.".into(),
-        (true, true) => format!("Both groups contain {}.", names(&shared)),
+        (true, true) => format!("Both groups contain {}.", commas(&shared)),
         (true, false) if taken => "No other server is left. Which one should be in both groups?".into(),
         (true, false) => format!("Second group: {}", or_none(two)),
         (false, _) => format!("First group: {}", or_none(one)),
