@@ -1,7 +1,5 @@
 //! A number that never goes below zero.
 
-use core::fmt;
-
 use raftarium_core::sorted::Sorted;
 
 use crate::replica::{Id, Join};
@@ -19,19 +17,12 @@ pub struct Stock {
 }
 
 /// A replica owns too little.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("this replica owns only {owned}")]
 pub struct TooFew {
     /// The amount that it owns.
     pub owned: u64,
 }
-
-impl fmt::Display for TooFew {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "this replica owns only {}", self.owned)
-    }
-}
-
-impl core::error::Error for TooFew {}
 
 impl Stock {
     /// Returns a stock with these shares. All replicas must begin with the same ones, or empty.

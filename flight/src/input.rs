@@ -1,7 +1,6 @@
 //! The inputs of a node.
 
 use alloc::vec::Vec;
-use core::fmt;
 
 use bytes::Bytes;
 use raftarium_core::{
@@ -84,21 +83,13 @@ pub enum PastInput {
 }
 
 /// A node refused an input in a way that did not happen in the real run.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum Impossible {
     /// A report about a task that the node has not given.
+    #[error("{0}")]
     Report(ReportError),
 }
-
-impl fmt::Display for Impossible {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self::Report(error) = self;
-        write!(f, "{error}")
-    }
-}
-
-impl core::error::Error for Impossible {}
 
 impl PastInput {
     /// Passes the input to `node`, at the time `now` of the recording.

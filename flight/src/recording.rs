@@ -1,7 +1,6 @@
 //! Reading a recording.
 
 use alloc::string::String;
-use core::fmt;
 
 use bytes::Bytes;
 use raftarium_core::{CheckpointError, Instant, Node};
@@ -75,39 +74,28 @@ pub enum Step {
 }
 
 /// Why a file does not open as a recording.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum OpenError {
     /// The file is no recording.
+    #[error("the file is no recording of a server")]
     OtherFile,
     /// The format has another version.
+    #[error("the recording has version {given}, but this program reads version {VERSION}")]
     Version {
         /// The version of the file.
         given: u8,
     },
     /// The first block is incomplete or damaged. The rest is useless without it.
+    #[error("the first part of the recording is incomplete or damaged")]
     Start,
     /// The first block contains invalid settings.
+    #[error("the recording starts with invalid settings")]
     Settings,
     /// The first block contains an impossible state.
+    #[error("the recording starts with an impossible state: {0}")]
     Checkpoint(CheckpointError),
 }
-
-impl fmt::Display for OpenError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::OtherFile => write!(f, "the file is no recording of a server"),
-            Self::Version { given } => {
-                write!(f, "the recording has version {given}, but this program reads version {VERSION}")
-            }
-            Self::Start => write!(f, "the first part of the recording is incomplete or damaged"),
-            Self::Settings => write!(f, "the recording starts with invalid settings"),
-            Self::Checkpoint(error) => write!(f, "the recording starts with an impossible state: {error}"),
-        }
-    }
-}
-
-impl core::error::Error for OpenError {}
 
 impl Recording {
     /// Whether a file with these first bytes is a recording.

@@ -76,6 +76,8 @@ pub fn start_with<M: StateMachine>(options: Options<M>) -> Result<Option<Raft<M>
 }
 
 /// An error that `main` can return: Rust prints its `Debug` form, which would have quotes around a text.
+#[derive(thiserror::Error)]
+#[error("{0}")]
 struct Plain(String);
 
 impl fmt::Debug for Plain {
@@ -83,14 +85,6 @@ impl fmt::Debug for Plain {
         f.write_str(&self.0)
     }
 }
-
-impl fmt::Display for Plain {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
-    }
-}
-
-impl std::error::Error for Plain {}
 
 fn run<M: StateMachine>(options: Options<M>) -> Result<Option<Raft<M>>> {
     let words: Vec<String> = env::args().skip(1).collect();

@@ -16,7 +16,6 @@
 //! A receipt becomes durable with the next record, or when the system writes it, within seconds. If the power fails before
 //! that, and the last record is damaged too, the record counts as torn.
 
-use std::fmt;
 use std::fs::File;
 use std::io;
 use std::path::{Path, PathBuf};
@@ -44,7 +43,13 @@ pub(crate) struct LogFile {
 }
 
 /// Damage that a crash cannot explain.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
+#[error(
+    "{}: {}{found}. The cluster may depend on the lost data, so this server does not start. Remove it from the cluster, and \
+     add an empty server under a new id",
+    .file.display(),
+    if *.record > 0 { format!("record {record}, at byte {at}: ") } else { String::new() }
+)]
 pub(crate) struct Corrupt {
     pub(crate) file: PathBuf,
     /// Counted from 1; 0 if the damage is in no record.
@@ -52,21 +57,6 @@ pub(crate) struct Corrupt {
     pub(crate) at: usize,
     pub(crate) found: String,
 }
-
-impl fmt::Display for Corrupt {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { file, record, at, found } = self;
-        write!(f, "{}: ", file.display())?;
-        if *record > 0 {
-            write!(f, "record {record}, at byte {at}: ")?;
-        }
-        write!(f, "{found}. ")?;
-        write!(f, "The cluster may depend on the lost data, so this server does not start. ")?;
-        write!(f, "Remove it from the cluster, and add an empty server under a new id")
-    }
-}
-
-impl std::error::Error for Corrupt {}
 
 /// The records of a file, each with its position.
 pub(crate) struct Found {

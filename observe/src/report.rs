@@ -142,19 +142,12 @@ pub enum Doing {
 }
 
 /// None of the logs is of a known system.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("this is no log of etcd, Consul, Vault, Nomad or rqlite")]
 pub struct UnknownLogs {
     /// The first lines that nobody understood.
     pub lines: Vec<String>,
 }
-
-impl std::fmt::Display for UnknownLogs {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("this is no log of etcd, Consul, Vault, Nomad or rqlite")
-    }
-}
-
-impl std::error::Error for UnknownLogs {}
 
 impl Serialize for Moment {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {

@@ -85,21 +85,26 @@ pub struct Plan {
 }
 
 /// Why there is no safe plan.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum PlanError {
     /// A previous change must end first.
+    #[error("the previous membership change must end first")]
     Changing,
     /// The wanted membership is joint. It can only be a stage of a change.
+    #[error("the wanted membership is joint, but must be a plain one")]
     WantedJoint,
     /// No majority of the current voters is reachable, so nothing can change.
+    #[error("no majority of the voters is reachable, so the membership cannot change")]
     Stopped,
     /// A new member or a new voter cannot be reached, so it could not get the log.
+    #[error("{server} should join, but cannot be reached")]
     Unreachable {
         /// The server.
         server: NodeId,
     },
     /// The plan would stop writes.
+    #[error("writes would stop: {reachable} voters could be reached, but the cluster needs {needed}")]
     WouldStop {
         /// The number of voters that would be reachable.
         reachable: usize,
@@ -107,31 +112,15 @@ pub enum PlanError {
         needed: usize,
     },
     /// The system allows too few learners, and a new server must be one before it votes.
+    #[error(
+        "a new server must first be a learner, and the system allows only {max} at a time. Make an old learner a voter, or \
+         remove it"
+    )]
     TooManyLearners {
         /// The number that the system allows.
         max: usize,
     },
 }
-
-impl fmt::Display for PlanError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Changing => write!(f, "the previous membership change must end first"),
-            Self::WantedJoint => write!(f, "the wanted membership is joint, but must be a plain one"),
-            Self::Stopped => write!(f, "no majority of the voters is reachable, so the membership cannot change"),
-            Self::Unreachable { server } => write!(f, "{server} should join, but cannot be reached"),
-            Self::WouldStop { reachable, needed } => {
-                write!(f, "writes would stop: {reachable} voters could be reached, but the cluster needs {needed}")
-            }
-            Self::TooManyLearners { max } => {
-                write!(f, "a new server must first be a learner, and the system allows only {max} at a time")?;
-                write!(f, ". Make an old learner a voter, or remove it")
-            }
-        }
-    }
-}
-
-impl core::error::Error for PlanError {}
 
 impl ClusterStatus {
     /// Returns the steps from the current membership to `wanted`. Dead servers leave first, because each of them costs

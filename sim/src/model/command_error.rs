@@ -12,10 +12,11 @@ use crate::model::op::OpError;
 use crate::model::packet::PacketId;
 
 /// The reason why a command cannot be carried out. The world is unchanged.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, thiserror::Error)]
 #[non_exhaustive]
 pub enum CommandError {
     /// The server does not exist.
+    #[error("there is no server {given}; the servers are S1 to S{servers}")]
     UnknownServer {
         /// The rejected value.
         given: NodeId,
@@ -23,6 +24,7 @@ pub enum CommandError {
         servers: u32,
     },
     /// The client does not exist.
+    #[error("there is no client {given}; the clients are C1 to C{clients}")]
     UnknownClient {
         /// The rejected value.
         given: ClientId,
@@ -30,21 +32,25 @@ pub enum CommandError {
         clients: u32,
     },
     /// The server is down, and the command needs a running one.
+    #[error("{server} is down; restart it first")]
     Down {
         /// The server.
         server: NodeId,
     },
     /// The server is running, and the command needs one that is down.
+    #[error("{server} is running, but only a crashed server can be restarted or wiped")]
     Up {
         /// The server.
         server: NodeId,
     },
     /// The server is already the leader.
+    #[error("{server} is already the leader; only other servers can start an election")]
     AlreadyLeader {
         /// The server.
         server: NodeId,
     },
     /// The server may not start an election.
+    #[error("{server} cannot start an election: {error}")]
     CannotCampaign {
         /// The server.
         server: NodeId,
@@ -52,21 +58,25 @@ pub enum CommandError {
         error: CampaignError,
     },
     /// The client is waiting for an answer, or has more operations to send.
+    #[error("{client} is still waiting for an answer, and can send only one request at a time")]
     ClientBusy {
         /// The client.
         client: ClientId,
     },
     /// The server is paused, and the command needs an active one.
+    #[error("{server} is paused; resume it first")]
     Paused {
         /// The server.
         server: NodeId,
     },
     /// The server is not paused.
+    #[error("{server} is not paused, so it cannot be resumed")]
     NotPaused {
         /// The server.
         server: NodeId,
     },
     /// The server refuses the command.
+    #[error("{server} refused: {reason}")]
     Refused {
         /// The server.
         server: NodeId,
@@ -74,31 +84,37 @@ pub enum CommandError {
         reason: Refusal,
     },
     /// The server has applied no entries since its last snapshot, or does not know the cluster's membership yet.
+    #[error("{server} has applied no entries since its last snapshot")]
     NothingToCompact {
         /// The server.
         server: NodeId,
     },
     /// The world already has the maximum number of servers.
+    #[error("there are already {max} servers, and that is the limit")]
     TooManyServers {
         /// The maximum.
         max: u32,
     },
     /// The disk contains no matching write that could be damaged.
+    #[error("the disk of {server} has no such write to damage")]
     NothingWritten {
         /// The server.
         server: NodeId,
     },
     /// The two ends of a link must be different servers.
+    #[error("both ends of the link are {server}, but a link connects two servers")]
     SameEnds {
         /// The server given for both ends.
         server: NodeId,
     },
     /// The packet is not in flight: it has arrived, was lost, or was never sent.
+    #[error("message {} is not in flight, so it cannot be changed", .given.0)]
     UnknownPacket {
         /// The rejected value.
         given: PacketId,
     },
     /// The delay is too long.
+    #[error("the delay is {given:?}, but the limit is {max:?}")]
     DelayTooLong {
         /// The rejected value.
         given: Duration,
@@ -106,18 +122,23 @@ pub enum CommandError {
         max: Duration,
     },
     /// A group contains the same server twice.
+    #[error("{server} appears twice in one group")]
     Repeated {
         /// The server.
         server: NodeId,
     },
     /// A partition needs at least two groups, and none of them may be empty.
+    #[error("a partition needs at least two groups, and none of them may be empty")]
     OneGroup,
 
     /// The operation is invalid.
+    #[error("{0}")]
     Op(OpError),
     /// A setting of a link, a disk, a clock, a server or a client's workload is invalid. Contains the explanation.
+    #[error("{0}")]
     Setting(String),
     /// The server has too few tickets.
+    #[error(fmt = too_few_tickets)]
     TooFewTickets {
         /// The server.
         server: NodeId,
@@ -125,6 +146,7 @@ pub enum CommandError {
         left: u64,
     },
     /// The time is in the past.
+    #[error("{given} is in the past; the earliest possible time is {earliest}")]
     InThePast {
         /// The rejected value.
         given: Instant,
@@ -132,6 +154,7 @@ pub enum CommandError {
         earliest: Instant,
     },
     /// The time is after the end of the longest possible run.
+    #[error("{given} is too late; the latest possible time is {latest}")]
     TooFar {
         /// The rejected value.
         given: Instant,
@@ -139,6 +162,7 @@ pub enum CommandError {
         latest: Instant,
     },
     /// The world repeats a recording, which nobody can change.
+    #[error("this is a recording of a real cluster, so it cannot be changed")]
     Recorded,
 }
 
@@ -154,6 +178,13 @@ pub enum Refusal {
     Snapshot(SnapshotError),
 }
 
+fn too_few_tickets(server: &NodeId, left: &u64, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    match left {
+        0 => write!(f, "{server} has no tickets left to sell"),
+        _ => write!(f, "{server} can sell only {left} more"),
+    }
+}
+
 impl fmt::Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -163,62 +194,6 @@ impl fmt::Display for Refusal {
         }
     }
 }
-
-impl fmt::Display for CommandError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::UnknownServer { given, servers } => {
-                write!(f, "there is no server {given}; the servers are S1 to S{servers}")
-            }
-            Self::UnknownClient { given, clients } => {
-                write!(f, "there is no client {given}; the clients are C1 to C{clients}")
-            }
-            Self::Down { server } => write!(f, "{server} is down; restart it first"),
-            Self::Up { server } => {
-                write!(f, "{server} is running, but only a crashed server can be restarted or wiped")
-            }
-            Self::AlreadyLeader { server } => {
-                write!(f, "{server} is already the leader; only other servers can start an election")
-            }
-            Self::CannotCampaign { server, error } => write!(f, "{server} cannot start an election: {error}"),
-            Self::ClientBusy { client } => {
-                write!(f, "{client} is still waiting for an answer, and can send only one request at a time")
-            }
-            Self::Paused { server } => write!(f, "{server} is paused; resume it first"),
-            Self::NotPaused { server } => write!(f, "{server} is not paused, so it cannot be resumed"),
-            Self::Refused { server, reason } => write!(f, "{server} refused: {reason}"),
-            Self::NothingToCompact { server } => {
-                write!(f, "{server} has applied no entries since its last snapshot")
-            }
-            Self::TooManyServers { max } => write!(f, "there are already {max} servers, and that is the limit"),
-            Self::NothingWritten { server } => {
-                write!(f, "the disk of {server} has no such write to damage")
-            }
-            Self::SameEnds { server } => {
-                write!(f, "both ends of the link are {server}, but a link connects two servers")
-            }
-            Self::Repeated { server } => write!(f, "{server} appears twice in one group"),
-            Self::UnknownPacket { given } => {
-                write!(f, "message {} is not in flight, so it cannot be changed", given.0)
-            }
-            Self::DelayTooLong { given, max } => {
-                write!(f, "the delay is {given:?}, but the limit is {max:?}")
-            }
-            Self::OneGroup => write!(f, "a partition needs at least two groups, and none of them may be empty"),
-            Self::Op(error) => write!(f, "{error}"),
-            Self::Setting(error) => write!(f, "{error}"),
-            Self::TooFewTickets { server, left: 0 } => write!(f, "{server} has no tickets left to sell"),
-            Self::TooFewTickets { server, left } => write!(f, "{server} can sell only {left} more"),
-            Self::InThePast { given, earliest } => {
-                write!(f, "{given} is in the past; the earliest possible time is {earliest}")
-            }
-            Self::TooFar { given, latest } => write!(f, "{given} is too late; the latest possible time is {latest}"),
-            Self::Recorded => write!(f, "this is a recording of a real cluster, so it cannot be changed"),
-        }
-    }
-}
-
-impl core::error::Error for CommandError {}
 
 impl From<OpError> for CommandError {
     fn from(error: OpError) -> Self {

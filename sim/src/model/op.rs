@@ -68,10 +68,11 @@ pub enum ReadBy {
 }
 
 /// The reason why an [`Op`] is invalid.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, thiserror::Error)]
 #[non_exhaustive]
 pub enum OpError {
     /// A key or a value is too short or too long.
+    #[error("the {name} has {given} bytes, but must have {min} to {max}")]
     Length {
         /// "key", "value", "expected" or "element".
         name: String,
@@ -83,18 +84,6 @@ pub enum OpError {
         max: u64,
     },
 }
-
-impl fmt::Display for OpError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Length { name, given, min, max } => {
-                write!(f, "the {name} has {given} bytes, but must have {min} to {max}")
-            }
-        }
-    }
-}
-
-impl core::error::Error for OpError {}
 
 impl Op {
     /// Checks the lengths of the key and the values.

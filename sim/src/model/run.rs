@@ -1,7 +1,6 @@
 //! A run as data, which can be shared, replayed and kept as a test.
 
 use alloc::vec::Vec;
-use core::fmt;
 
 use serde::{Deserialize, Serialize};
 
@@ -39,12 +38,14 @@ impl Run {
 }
 
 /// The reason why a [`Run`] cannot be replayed.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, thiserror::Error)]
 #[non_exhaustive]
 pub enum RunError {
     /// The setup is invalid.
+    #[error("{0}")]
     Setup(SetupError),
     /// A command is invalid.
+    #[error("command {position}: {error}")]
     Command {
         /// The command's position in the list, counted from 0.
         position: usize,
@@ -52,17 +53,6 @@ pub enum RunError {
         error: CommandError,
     },
 }
-
-impl fmt::Display for RunError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Setup(error) => write!(f, "{error}"),
-            Self::Command { position, error } => write!(f, "command {position}: {error}"),
-        }
-    }
-}
-
-impl core::error::Error for RunError {}
 
 impl From<SetupError> for RunError {
     fn from(error: SetupError) -> Self {

@@ -1,7 +1,6 @@
 //! The setup of a world: everything about a run that is chosen before it begins.
 
 use alloc::vec::Vec;
-use core::fmt;
 use core::num::NonZeroU32;
 use core::time::Duration;
 
@@ -92,10 +91,11 @@ impl Default for Setup {
 }
 
 /// The reason why a [`Setup`] is invalid.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, thiserror::Error)]
 #[non_exhaustive]
 pub enum SetupError {
     /// A number is out of range.
+    #[error("{name} is {given}{unit}, but must be between {min}{unit} and {max}{unit}")]
     OutOfRange {
         /// The setting.
         name: &'static str,
@@ -109,8 +109,10 @@ pub enum SetupError {
         unit: &'static str,
     },
     /// A setting of the servers is invalid.
+    #[error("{0}")]
     Raft(ConfigError),
     /// An initial state belongs to a server that does not exist.
+    #[error("there is an initial state for {given}, but the servers are S1 to S{servers}")]
     UnknownServer {
         /// The rejected value.
         given: NodeId,
@@ -118,11 +120,13 @@ pub enum SetupError {
         servers: u32,
     },
     /// A server has two initial states.
+    #[error("{given} has two initial states, but can have only one")]
     RepeatedServer {
         /// The server.
         given: NodeId,
     },
     /// The initial log of a server contains an invalid operation.
+    #[error("an entry in the initial log of {server} is invalid: {error}")]
     Op {
         /// The server.
         server: NodeId,
@@ -130,6 +134,7 @@ pub enum SetupError {
         error: OpError,
     },
     /// The initial state of a server contains an invalid membership.
+    #[error("the initial membership of {server} is invalid: {error}")]
     Membership {
         /// The server.
         server: NodeId,
@@ -137,6 +142,7 @@ pub enum SetupError {
         error: MembershipError,
     },
     /// A server cannot start from its initial state, because no correct server leaves such a state behind.
+    #[error("{server} cannot start from its initial state: {error}")]
     Start {
         /// The server.
         server: NodeId,
@@ -144,26 +150,6 @@ pub enum SetupError {
         error: StartError,
     },
 }
-
-impl fmt::Display for SetupError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::OutOfRange { name, given, min, max, unit } => {
-                write!(f, "{name} is {given}{unit}, but must be between {min}{unit} and {max}{unit}")
-            }
-            Self::Raft(error) => write!(f, "{error}"),
-            Self::UnknownServer { given, servers } => {
-                write!(f, "there is an initial state for {given}, but the servers are S1 to S{servers}")
-            }
-            Self::RepeatedServer { given } => write!(f, "{given} has two initial states, but can have only one"),
-            Self::Op { server, error } => write!(f, "an entry in the initial log of {server} is invalid: {error}"),
-            Self::Membership { server, error } => write!(f, "the initial membership of {server} is invalid: {error}"),
-            Self::Start { server, error } => write!(f, "{server} cannot start from its initial state: {error}"),
-        }
-    }
-}
-
-impl core::error::Error for SetupError {}
 
 impl From<ConfigError> for SetupError {
     fn from(error: ConfigError) -> Self {

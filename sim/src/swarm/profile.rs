@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::dice::Dice;
 use crate::model::rule::Rule;
+use crate::model::text::commas;
 use crate::trial::Broken;
 
 /// The faults that a run includes.
@@ -86,7 +87,8 @@ pub(super) enum Trouble {
 pub(super) struct Mix(u32);
 
 /// The error for an unknown profile name.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, thiserror::Error)]
+#[error("there is no profile `{given}`; the profiles are {}", commas(Profile::ALL))]
 pub struct UnknownProfile {
     /// The given name.
     pub given: String,
@@ -244,15 +246,3 @@ impl fmt::Display for Profile {
         f.write_str(self.name())
     }
 }
-
-impl fmt::Display for UnknownProfile {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "there is no profile `{}`; the profiles are ", self.given)?;
-        for (position, profile) in Profile::ALL.into_iter().enumerate() {
-            write!(f, "{}{profile}", if position == 0 { "" } else { ", " })?;
-        }
-        Ok(())
-    }
-}
-
-impl core::error::Error for UnknownProfile {}

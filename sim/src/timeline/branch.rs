@@ -1,6 +1,6 @@
 //! Branches: a command in the past creates another future, and both futures remain.
 
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
 
@@ -11,6 +11,7 @@ use super::Timeline;
 use super::window::Window;
 use crate::model::command::Timed;
 use crate::model::run::Run;
+use crate::model::text::commas;
 
 /// The maximum length of a branch's name, in bytes.
 pub const BRANCH_NAME_MAX: usize = 64;
@@ -45,10 +46,11 @@ pub struct BranchInfo {
 }
 
 /// The reason why an action on a branch failed. The timeline is unchanged.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, thiserror::Error)]
 #[non_exhaustive]
 pub enum BranchError {
     /// The branch does not exist, or was deleted.
+    #[error("there is no {given}; the branches are {}", commas(.known.iter().map(|id| id.0)))]
     Unknown {
         /// The rejected value.
         given: BranchId,
@@ -56,11 +58,13 @@ pub enum BranchError {
         known: Vec<BranchId>,
     },
     /// The branch is active.
+    #[error("{given} is the current branch; switch to another one first")]
     Active {
         /// The rejected value.
         given: BranchId,
     },
     /// The name is empty or too long.
+    #[error("the name of the branch has {given} bytes, but must have {min} to {max}")]
     NameLength {
         /// The length in bytes.
         given: u64,
@@ -70,23 +74,6 @@ pub enum BranchError {
         max: u64,
     },
 }
-
-impl fmt::Display for BranchError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Unknown { given, known } => {
-                let known: Vec<_> = known.iter().map(|id| id.0.to_string()).collect();
-                write!(f, "there is no {given}; the branches are {}", known.join(", "))
-            }
-            Self::Active { given } => write!(f, "{given} is the current branch; switch to another one first"),
-            Self::NameLength { given, min, max } => {
-                write!(f, "the name of the branch has {given} bytes, but must have {min} to {max}")
-            }
-        }
-    }
-}
-
-impl core::error::Error for BranchError {}
 
 /// A section of a branch's history that belongs to a single branch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

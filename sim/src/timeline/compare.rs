@@ -18,6 +18,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::model::command::{Command, Timed};
 use crate::model::run::{Run, RunError};
+use crate::model::text::commas;
 use crate::model::trace::{Record, RecordId, TraceEvent};
 use crate::timeline::Timeline;
 
@@ -36,15 +37,17 @@ pub struct Difference {
 }
 
 /// The reason why a difference is invalid.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, thiserror::Error)]
 #[non_exhaustive]
 pub enum DifferenceError {
     /// The text does not have the form `name:value`.
+    #[error("`{given}` is not a difference; write a setting and its value, as in pre_vote:true, or mistake:…")]
     Form {
         /// The rejected value.
         given: String,
     },
     /// The setting does not exist.
+    #[error("there is no setting `{given}`; the settings are {known}")]
     Setting {
         /// The rejected value.
         given: String,
@@ -52,11 +55,13 @@ pub enum DifferenceError {
         known: String,
     },
     /// The mistake does not exist.
+    #[error("there is no mistake `{given}`; the mistakes are {}", commas(Mistake::ALL.map(Mistake::name)))]
     Mistake {
         /// The rejected value.
         given: String,
     },
     /// The settings cannot have these values.
+    #[error("`{given}` is impossible: {reason}")]
     Value {
         /// The rejected difference.
         given: String,
@@ -64,36 +69,12 @@ pub enum DifferenceError {
         reason: String,
     },
     /// The first run already has these values and mistakes.
+    #[error("`{given}` already applies to the first run; choose another difference")]
     Same {
         /// The rejected difference.
         given: String,
     },
 }
-
-impl fmt::Display for DifferenceError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Form { given } => {
-                write!(
-                    f,
-                    "`{given}` is not a difference; write a setting and its value, as in pre_vote:true, or mistake:…"
-                )
-            }
-            Self::Setting { given, known } => write!(f, "there is no setting `{given}`; the settings are {known}"),
-            Self::Mistake { given } => {
-                write!(f, "there is no mistake `{given}`; the mistakes are ")?;
-                Mistake::ALL
-                    .iter()
-                    .enumerate()
-                    .try_for_each(|(at, mistake)| write!(f, "{}{}", if at == 0 { "" } else { ", " }, mistake.name()))
-            }
-            Self::Value { given, reason } => write!(f, "`{given}` is impossible: {reason}"),
-            Self::Same { given } => write!(f, "`{given}` already applies to the first run; choose another difference"),
-        }
-    }
-}
-
-impl core::error::Error for DifferenceError {}
 
 impl fmt::Display for Difference {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -175,7 +156,7 @@ impl Difference {
         let wrong = |reason: &str| DifferenceError::Value { given: self.to_string(), reason: reason.to_string() };
         for (name, value) in &self.settings {
             let place = place(&text, name).ok_or_else(|| {
-                let known = names(&text).collect::<Vec<_>>().join(", ");
+                let known = commas(names(&text));
                 DifferenceError::Setting { given: name.clone(), known }
             })?;
             if !value.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'.') {

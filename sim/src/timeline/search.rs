@@ -1,7 +1,6 @@
 //! Searches a timeline for events, and recomputes records that are no longer kept.
 
 use alloc::vec::Vec;
-use core::fmt;
 use core::ops::Range;
 
 use super::Timeline;
@@ -15,22 +14,14 @@ use crate::world::World;
 const AROUND: u64 = 1_000;
 
 /// The record does not exist in the known part of the trace.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, thiserror::Error)]
+#[error("there is no record {}; the known records are 0 to {}", .given.0, .known.saturating_sub(1))]
 pub struct UnknownRecord {
     /// The unknown record.
     pub given: RecordId,
     /// The number of known records. Valid positions start at 0.
     pub known: u64,
 }
-
-impl fmt::Display for UnknownRecord {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let last = self.known.saturating_sub(1);
-        write!(f, "there is no record {}; the known records are 0 to {last}", self.given.0)
-    }
-}
-
-impl core::error::Error for UnknownRecord {}
 
 /// Moving to records.
 impl Timeline {

@@ -51,23 +51,12 @@ pub struct Timed {
 pub struct Moves(pub Vec<Timed>);
 
 /// The error for a text that is not a list of moves.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, thiserror::Error)]
+#[error("“{given}” is not a move; moves look like 250-cut-4-5, 600-heal, 700-crash-1, 900-restart-1 and 950-lose")]
 pub struct MovesError {
     /// The invalid part.
     pub given: String,
 }
-
-impl fmt::Display for MovesError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(
-            f,
-            "“{}” is not a move; moves look like 250-cut-4-5, 600-heal, 700-crash-1, 900-restart-1 and 950-lose",
-            self.given
-        )
-    }
-}
-
-impl core::error::Error for MovesError {}
 
 impl Move {
     /// Returns the commands of this move at the current moment. Empty if there is nothing to do.

@@ -51,7 +51,8 @@ pub enum Place {
 }
 
 /// The result of a scenario that failed.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, thiserror::Error)]
+#[error("{place}, at {at}: {problem}")]
 pub struct Failure {
     /// The part that failed.
     pub place: Place,
@@ -411,14 +412,6 @@ impl fmt::Display for Place {
         }
     }
 }
-
-impl fmt::Display for Failure {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}, at {}: {}", self.place, self.at, self.problem)
-    }
-}
-
-impl core::error::Error for Failure {}
 
 impl fmt::Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -14,7 +14,8 @@ use super::play::Place;
 use super::{Act, Condition, Scenario, VERSION};
 
 /// The error for a text that is not a valid scenario.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("line {line}, column {column}: {reason}")]
 pub struct TextError {
     /// The line, from 1.
     pub line: usize,
@@ -23,14 +24,6 @@ pub struct TextError {
     /// The reason.
     pub reason: String,
 }
-
-impl fmt::Display for TextError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "line {}, column {}: {}", self.line, self.column, self.reason)
-    }
-}
-
-impl core::error::Error for TextError {}
 
 /// The parts of a scenario's text. They give errors their position.
 #[derive(Deserialize)]

@@ -24,7 +24,6 @@ mod words;
 
 use alloc::string::String;
 use alloc::vec::Vec;
-use core::fmt;
 
 use raftarium_core::{Instant, LogIndex, NodeId, Role};
 use serde::{Deserialize, Serialize};
@@ -150,26 +149,27 @@ pub struct Cause {
 }
 
 /// The reason why a question has no answer.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NotSo {
     /// The subject does not exist at the current moment.
+    #[error("There is no {given} now.")]
     Unknown {
         /// The unknown subject.
         given: Thing,
     },
     /// The question does not fit the subject.
+    #[error("This question does not apply to {}.", .given.about)]
     Misplaced {
         /// The rejected value.
         given: Question,
     },
     /// The question assumes something that is not true.
+    #[error("{fact}")]
     Otherwise {
         /// The truth, as a sentence.
         fact: String,
     },
 }
-
-impl core::error::Error for NotSo {}
 
 /// Answers a question about the current moment of `timeline`.
 ///
@@ -368,14 +368,4 @@ impl Look<'_> {
 
 fn otherwise<T>(fact: impl Into<String>) -> Result<T, NotSo> {
     Err(NotSo::Otherwise { fact: fact.into() })
-}
-
-impl fmt::Display for NotSo {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Unknown { given } => write!(f, "There is no {given} now."),
-            Self::Misplaced { given } => write!(f, "This question does not apply to {}.", given.about),
-            Self::Otherwise { fact } => f.write_str(fact),
-        }
-    }
 }

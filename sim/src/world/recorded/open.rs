@@ -6,7 +6,6 @@ use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec;
 use alloc::vec::Vec;
-use core::fmt;
 use core::time::Duration;
 
 use bytes::Bytes;
@@ -46,12 +45,14 @@ pub(crate) struct Opened {
 }
 
 /// Why recordings do not open.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum RecordingsError {
     /// There are no recordings.
+    #[error("there is no recording")]
     None,
     /// A file does not open.
+    #[error("{name}: {error}")]
     File {
         /// The name of the file.
         name: String,
@@ -59,31 +60,18 @@ pub enum RecordingsError {
         error: OpenError,
     },
     /// The recordings belong to several clusters.
+    #[error("the recordings belong to different clusters")]
     Clusters,
     /// A server's id is too high to show.
+    #[error("the recordings mention {given}, but a replay shows only S1 to S{SERVERS_MAX}")]
     Server {
         /// The server.
         given: NodeId,
     },
     /// The settings of the first server do not fit.
+    #[error("{0}")]
     Setup(SetupError),
 }
-
-impl fmt::Display for RecordingsError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::None => write!(f, "there is no recording"),
-            Self::File { name, error } => write!(f, "{name}: {error}"),
-            Self::Clusters => write!(f, "the recordings belong to different clusters"),
-            Self::Server { given } => {
-                write!(f, "the recordings mention {given}, but a replay shows only S1 to S{SERVERS_MAX}")
-            }
-            Self::Setup(error) => write!(f, "{error}"),
-        }
-    }
-}
-
-impl core::error::Error for RecordingsError {}
 
 impl World {
     /// Opens the recordings of one or more servers. Each file has a name for error messages. The order does not matter.

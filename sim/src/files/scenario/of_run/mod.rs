@@ -6,7 +6,6 @@ use alloc::boxed::Box;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-use core::fmt;
 
 use raftarium_core::{Event, Instant, NodeId, Role, Term};
 
@@ -24,30 +23,19 @@ use crate::words::story::count;
 const LOOKED_AT: usize = 3;
 
 /// The error for a run that cannot be converted to a scenario.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum Untold {
     /// The run is too long for a scenario.
+    #[error("the run lasts until {given}, but a scenario can last only {} s", LENGTH_MAX.as_secs())]
     TooLong {
         /// The given end of the scenario.
         given: Instant,
     },
     /// The run cannot be replayed.
+    #[error("{0}")]
     Run(RunError),
 }
-
-impl fmt::Display for Untold {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::TooLong { given } => {
-                write!(f, "the run lasts until {given}, but a scenario can last only {} s", LENGTH_MAX.as_secs())
-            }
-            Self::Run(error) => write!(f, "{error}"),
-        }
-    }
-}
-
-impl core::error::Error for Untold {}
 
 impl From<RunError> for Untold {
     fn from(error: RunError) -> Self {
