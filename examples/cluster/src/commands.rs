@@ -15,7 +15,7 @@ use tracing_subscriber::filter::filter_fn;
 use tracing_subscriber::prelude::*;
 
 use crate::client::Client;
-use crate::clock::Clock;
+use crate::compare::compare;
 use crate::request::{Answer, Request};
 use crate::store::{Command, Response, Values};
 use crate::{Result, chaos, fail, load, service};
@@ -64,9 +64,6 @@ Options: --dir DIR                  the folder of the files (cluster-data)
          --cluster NUMBER           the cluster that a server belongs to (0)
          --snapshot-after ENTRIES   take a snapshot after this many entries (1000)
 ";
-
-/// The time in which all servers must report their data.
-const COMPARE_MAX: Duration = Duration::from_secs(5);
 
 /// The members of a new cluster. All other servers join it later.
 const FIRST: [u64; 3] = [1, 2, 3];
@@ -200,7 +197,7 @@ fn init(options: &Options, id: NodeId) -> Result<()> {
 }
 
 /// Runs a command of a client or an operator, and returns the answer as a line.
-fn say(client: &mut Client, words: &[&str]) -> Result<String> {
+pub(crate) fn say(client: &mut Client, words: &[&str]) -> Result<String> {
     let command = match *words {
         ["put", key, value] => Command::Put { key: key.into(), value: value.into() },
         ["incr", key] => Command::Incr { key: key.into(), by: 1 },
@@ -239,21 +236,5 @@ fn change(client: &mut Client, old: Option<NodeId>, new: Option<(NodeId, Address
         client.learn(id, address);
     }
     let names: Vec<_> = voters.iter().map(NodeId::to_string).collect();
-    Ok(format!("The voters are {}. {}", names.join(", "), compare(client, &voters)?))
-}
-
-/// Compares the data of these servers, even while clients write.
-fn compare(client: &mut Client, servers: &[NodeId]) -> Result<String> {
-    let (clock, mut last) = (Clock::start(), String::new());
-    for server in servers.iter().cycle() {
-        match client.ask_only(*server, &Request::Compare) {
-            Ok(Answer::Text(agreement)) => return Ok(agreement),
-            Ok(Answer::Unsure(agreement)) => last = agreement,
-            _ => thread::sleep(Duration::from_millis(50)),
-        }
-        if clock.elapsed() > COMPARE_MAX {
-            break;
-        }
-    }
-    if last.is_empty() { Err("no server answers".into()) } else { Ok(last) }
+    Ok(format!("The voters are {}. {}", names.join(", "), compare(client, &voters)))
 }

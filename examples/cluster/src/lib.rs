@@ -7,6 +7,7 @@ mod chaos;
 mod client;
 mod clock;
 mod commands;
+mod compare;
 mod load;
 pub mod processes;
 mod request;

@@ -18,11 +18,11 @@ pub(crate) enum Request {
     Dump,
     /// Change the members step by step: `old` leaves, and `new` joins with this address.
     ChangeMembers { old: Option<NodeId>, new: Option<(NodeId, Address)> },
-    /// Earlier versions compared the data of the servers with this request.
+    /// Hash the data that this server had after the last [`NoteData`](crate::store::Command::NoteData).
     Hash,
     /// Change the priority of this server in elections.
     Prioritize(u32),
-    /// Compare the data of all servers.
+    /// Compare the data of all servers. A server of version 0.1.0 closes the connection instead.
     Compare,
 }
 

@@ -43,7 +43,7 @@ fn serve(raft: &Raft<Values>, client: &Client<'_>) {
     }
 }
 
-fn answer(raft: &Raft<Values>, request: Request) -> Result<Answer, Error> {
+pub(crate) fn answer(raft: &Raft<Values>, request: Request) -> Result<Answer, Error> {
     Ok(match request {
         Request::Propose(envelope) => match Envelope::decode(envelope) {
             Ok(envelope) => match apply(raft, envelope.request) {
@@ -68,7 +68,10 @@ fn answer(raft: &Raft<Values>, request: Request) -> Result<Answer, Error> {
             unsure @ Agreement::CannotTell(_) => Answer::Unsure(unsure.to_string()),
             agreement => Answer::Text(agreement.to_string()),
         },
-        Request::Hash => Answer::Hash(None),
+        Request::Hash => {
+            let noted = raft.read_here(|values, _| values.noted.clone()).wait()?;
+            Answer::Hash(noted.map(|noted| (LogIndex(noted.index), noted.hash())))
+        }
         Request::Prioritize(priority) => {
             raft.prioritize(priority).wait()?;
             Answer::Text("ok".into())

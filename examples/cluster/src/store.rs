@@ -19,7 +19,7 @@ pub(crate) enum Command {
         key: String,
         by: i64,
     },
-    /// Has no effect. Earlier versions compared the data of the servers after it.
+    /// Keeps the current data for a comparison. Version 0.1.0 knows no other way to compare servers.
     NoteData,
     /// Limits the number of sessions. All servers must have the same limit, so only a log entry can change it.
     LimitSessions(NonZeroU32),
@@ -37,7 +37,7 @@ impl StateMachine for Values {
     type Command = Command;
     type Answer = Response;
 
-    fn apply(&mut self, command: Command, _: At) -> Response {
+    fn apply(&mut self, command: Command, at: At) -> Response {
         match command {
             Command::Put { key, value } => {
                 self.part_mut(&key).insert(key, value);
@@ -51,7 +51,11 @@ impl StateMachine for Values {
                 *value = total.to_string();
                 Response::Total(total)
             }
-            Command::NoteData | Command::LimitSessions(_) => Response::Done,
+            Command::NoteData => {
+                self.noted = Some(Noted { index: at.index, parts: self.parts.clone() });
+                Response::Done
+            }
+            Command::LimitSessions(_) => Response::Done,
         }
     }
 
@@ -77,30 +81,51 @@ impl StateMachine for Values {
 /// A map that is cheap to copy, because a copy shares all parts with the original. A change copies only the affected
 /// part, and only while it is shared. A snapshot can therefore be written from a copy while the original changes.
 #[derive(Clone, Serialize, Deserialize)]
-pub(crate) struct Values(Vec<Arc<BTreeMap<String, String>>>);
+pub(crate) struct Values {
+    parts: Parts,
+    /// Snapshots leave it out, because a server must not report the data of another one.
+    #[serde(skip)]
+    pub(crate) noted: Option<Noted>,
+}
+
+type Parts = Vec<Arc<BTreeMap<String, String>>>;
+
+/// The data after the last [`Command::NoteData`].
+#[derive(Clone)]
+pub(crate) struct Noted {
+    pub(crate) index: u64,
+    parts: Parts,
+}
+
+impl Noted {
+    /// Returns the hash that version 0.1.0 computes for the same data.
+    pub(crate) fn hash(&self) -> u64 {
+        crc32fast::hash(&postcard::to_allocvec(&self.parts).expect("memory takes any length")).into()
+    }
+}
 
 /// With 90 MB of values, a part has 90 kB. Copying it takes less time than a sync.
 const PARTS: usize = 1_024;
 
 impl Default for Values {
     fn default() -> Self {
-        Self(vec![Arc::default(); PARTS])
+        Self { parts: vec![Arc::default(); PARTS], noted: None }
     }
 }
 
 impl Values {
     pub(crate) fn get(&self, key: &str) -> Option<&String> {
-        self.0[part(key)].get(key)
+        self.parts[part(key)].get(key)
     }
 
     /// Returns the part to which `key` belongs, for changes.
     fn part_mut(&mut self, key: &str) -> &mut BTreeMap<String, String> {
-        Arc::make_mut(&mut self.0[part(key)])
+        Arc::make_mut(&mut self.parts[part(key)])
     }
 
     /// Returns all keys with their values, sorted by key.
     pub(crate) fn sorted(&self) -> BTreeMap<&String, &String> {
-        self.0.iter().flat_map(|part| part.iter()).collect()
+        self.parts.iter().flat_map(|part| part.iter()).collect()
     }
 }
 
