@@ -19,7 +19,7 @@ export class Names {
   learn(crate) {
     const name = crate.index[crate.root].name;
     for (const [id, at] of publicItems(crate)) {
-      const place = crate.paths[id]?.path.join("::");
+      const place = crate.index[id] && crate.paths[id]?.path.join("::");
       if (place && !this.#public.has(place)) this.#public.set(place, [name, ...at].join("::"));
     }
   }
@@ -28,15 +28,18 @@ export class Names {
   of(place, here) {
     const [crate = "", module = ""] = place;
     const last = place.at(-1) ?? "";
-    if (STANDARD.has(crate)) return PRELUDE.has(last) ? last : `std::${module}::${last}`;
-    if (!crate.startsWith("raftarium_")) return `${crate.replace(/_core$/, "")}::${last}`;
+    // `std::io` and the crate `raftarium` have a `Result` of their own.
+    const isHidden = last === "Result" && (module !== "result" || here === "raftarium");
+    if (STANDARD.has(crate)) return PRELUDE.has(last) && !isHidden ? last : `std::${module}::${last}`;
+    if (last === "DeserializeOwned") return "serde::de::DeserializeOwned";
+    if (!crate.startsWith("raftarium")) return `${crate.replace(/_core$/, "")}::${last}`;
     const known = this.#public.get(place.join("::")) ?? place.join("::");
     return known.startsWith(`${here}::`) ? known.slice(here.length + 2) : known;
   }
 }
 
 /**
- * Returns the id and the path of each public item, modules included.
+ * Returns the id and the path of each public item, also of modules and of items from other crates.
  *
  * @param {Json} crate
  * @param {Json} module
@@ -48,7 +51,7 @@ export function publicItems(crate, module = crate.index[crate.root], at = []) {
     const item = crate.index[id];
     const { use } = item.inner;
     const found = use ? crate.index[use.id] : item;
-    if (!found) return [];
+    if (!found) return use && !use.is_glob ? [[use.id, [...at, use.name]]] : [];
     const name = use ? use.name : item.name;
     if (use?.is_glob) return publicItems(crate, found, at);
     const inside = found.inner.module ? publicItems(crate, found, [...at, name]) : [];

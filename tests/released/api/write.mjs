@@ -1,22 +1,29 @@
-// Writes a program that uses every public item of the library crates. It must still compile with later versions.
+// Writes a program that uses every public item of a release's library crates. It must still compile with later versions.
 //
-//   node tests/released/api/write.mjs
+//   node tests/released/api/write.mjs COMMIT CHECKOUT
+//
+// CHECKOUT is a folder with the sources of the release. The program goes to `src/COMMIT`. It leaves out the uses that an
+// earlier release already has, so that it compiles quickly.
 //
 // The script reads the JSON of rustdoc. This format changes often, so the script runs only when a release is stored. The
 // program itself compiles with every toolchain.
 
 import { execFileSync } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 
 import { Names } from "./names.mjs";
 import { Writer } from "./writer.mjs";
 
-const repository = path.resolve(import.meta.dirname, "../../..");
-const target = process.env.CARGO_TARGET_DIR ?? path.join(repository, "target");
+const [release, checkout] = process.argv.slice(2);
+if (!release || !checkout || !/^[0-9a-f]{7,40}$/.test(release)) throw new Error("usage: write.mjs COMMIT CHECKOUT");
+const target = path.resolve(process.env.CARGO_TARGET_DIR ?? path.join(checkout, "target"));
+const sources = path.join(import.meta.dirname, "src");
 
-/** Each crate, with the features that get a part of their own. @type {[string, string[]][]} */
-const CRATES = [["core", ["lab", "serde"]], ["crdt", []], ["ops", []], ["secure", []], ["sim", []]];
+/** The folder of each crate, with the features that get a part of their own. A crate follows those that it uses. @type {[string, string[]][]} */
+const CRATES = [["core", ["lab", "serde"]], ["crdt", []], ["ops", []], ["secure", []], ["flight", []], ["sim", []], ["observe", []], ["host", []]];
+const packageOf = (/** @type {string} */ folder) => (folder === "host" ? "raftarium" : `raftarium-${folder}`);
+const crateOf = (/** @type {string} */ folder) => packageOf(folder).replace("-", "_");
 
 /** Types that may get more fields or variants. Programs only read them, or use them to break servers. */
 const GROWING = new Set(["Deadline", "Recovered", "Status", "Mistake", "Harm"]);
@@ -31,23 +38,30 @@ const grows = (/** @type {string} */ crate) => (/** @type {string} */ type) => (
  * @param {string[]} features
  */
 function describe(name, features) {
-  const options = ["rustdoc", "--quiet", "--package", `raftarium-${name}`, "--lib", "--features", features.join(",")];
+  const options = ["rustdoc", "--quiet", "--package", packageOf(name), "--lib", "--features", features.join(",")];
   const json = ["-Z", "unstable-options", "--output-format", "json", "--cap-lints", "allow"];
   const env = { ...process.env, RUSTC_BOOTSTRAP: "1", CARGO_TARGET_DIR: target };
-  execFileSync("cargo", [...options, "--", ...json], { cwd: repository, env, stdio: "inherit" });
-  const file = path.join(target, "doc", `raftarium_${name}.json`);
-  return JSON.parse(readFileSync(file, "utf8"));
+  execFileSync("cargo", [...options, "--", ...json], { cwd: checkout, env, stdio: "inherit" });
+  return JSON.parse(readFileSync(path.join(target, "doc", `${crateOf(name)}.json`), "utf8"));
 }
 
-/** @param {string[]} items */
-const numbered = (items) => items.map((item, place) => item.replaceAll("fn _", `fn _${place}`)).join("\n");
+/** Returns the uses of a crate that other releases have, without their numbers. @param {string} name */
+function stored(name) {
+  const files = readdirSync(sources, { recursive: true, encoding: "utf8" }).filter((file) => path.basename(file) === `${name}.rs`);
+  return new Set(files.flatMap((file) => readFileSync(path.join(sources, file), "utf8").replace(/fn _\d+/g, "fn _").split("\n")));
+}
 
+rmSync(path.join(sources, release), { recursive: true, force: true });
+mkdirSync(path.join(sources, release));
 const names = new Names();
 for (const [name, features] of CRATES) {
+  const known = stored(name);
+  /** @param {string[]} items */
+  const numbered = (items) => items.filter((item) => !known.has(item)).map((item, place) => item.replaceAll("fn _", `fn _${place}`)).join("\n");
   const plain = describe(name, []);
   names.learn(plain);
   const items = new Writer(plain, names, grows(name)).items();
-  let text = `//! Uses every public item of \`raftarium-${name}\`. Written by \`write.mjs\`.\n\nuse raftarium_${name}::*;\n\nuse crate::typed;\n\n`;
+  let text = `//! Uses the new public items of \`${packageOf(name)}\`. Written by \`write.mjs\`.\n\nuse ${crateOf(name)}::*;\n\nuse crate::typed;\n\n`;
   if (features.length === 0) {
     text += `${numbered(items)}\n`;
   } else {
@@ -61,5 +75,6 @@ for (const [name, features] of CRATES) {
     text += `#[cfg(not(feature = "all"))]\nmod plain {\n    use super::*;\n\n${numbered(without)}\n}\n\n`;
     text += `#[cfg(feature = "all")]\nmod features {\n    use super::*;\n\n${numbered(added)}\n}\n`;
   }
-  writeFileSync(path.join(import.meta.dirname, `src/${name}.rs`), text);
+  // A crate without new items gets no file.
+  if (/^(fn|const|use \S+ as) /m.test(text)) writeFileSync(path.join(sources, release, `${name}.rs`), text);
 }

@@ -35,8 +35,8 @@ export class Writer {
     return publicItems(this.#crate).flatMap(([id, at]) => {
       const item = this.#crate.index[id];
       const name = at.join("::");
-      // A second name of an item is only imported.
-      if (seen.has(id)) return [`use ${this.#here}::${name} as _;`];
+      // A second name of an item is only imported. So is an item of another crate.
+      if (!item || seen.has(id)) return [`use ${this.#here}::${name} as _;`];
       seen.add(id);
       return this.#item(item, name);
     });
@@ -49,7 +49,7 @@ export class Writer {
     const { generics } = inner[kind];
     if (kind === "function") return [this.#function(item, name, none(), false)];
     if (kind === "constant") return [this.#constant(inner.constant.type, name)];
-    if (kind === "type_alias") return [`fn _${this.#generics([generics])}(a: ${name}${this.#given(generics)}) -> ${this.type(inner.type_alias.type)} { a }`];
+    if (kind === "type_alias") return this.#alias(inner.type_alias, name);
     if (kind === "trait") return this.#trait(item, name);
     if (kind !== "struct" && kind !== "enum") return [];
     this.#self = name + this.#given(generics);
@@ -60,6 +60,16 @@ export class Writer {
     const texts = [...form, ...own, ...this.#traits(impls)];
     this.#self = "Self";
     return texts;
+  }
+
+  /** Converts an alias to its type, and also without the parameters that have defaults. @param {Json} alias @param {string} name */
+  #alias({ generics, type }, name) {
+    const convert = (/** @type {Json} */ used, /** @type {string} */ to) => `fn _${this.#generics([used])}(a: ${name}${this.#given(used)}) -> ${to} { a }`;
+    const defaults = generics.params.filter((/** @type {Json} */ param) => param.kind.type?.default);
+    const required = { params: generics.params.filter((/** @type {Json} */ param) => !defaults.includes(param)) };
+    let filled = this.type(type);
+    for (const param of defaults) filled = filled.replace(new RegExp(`\\b${param.name}\\b`, "g"), this.type(param.kind.type.default));
+    return [convert(generics, this.type(type)), ...(defaults.length > 0 ? [convert(required, filled)] : [])];
   }
 
   /**
@@ -129,6 +139,7 @@ export class Writer {
       const item = this.#crate.index[id];
       if (!item) return [];
       const owner = this.type(one.for);
+      if (owner.includes("'_")) this.#self = owner;
       const name = `${owner.includes("<") ? `<${owner}>` : owner}::${item.name}`;
       if (item.inner.assoc_const) return [this.#constant(item.inner.assoc_const.type, name)];
       return [this.#function(item, name, one.generics, owner.includes("'_"))];
@@ -155,8 +166,12 @@ export class Writer {
     }
     const letters = inputs.map((/** @type {string} */ _, /** @type {number} */ place) => `a${place}`);
     const list = inputs.map((/** @type {string} */ type, /** @type {number} */ place) => `a${place}: ${type}`).join(", ");
+    // The compiler cannot infer a type that the signature does not mention.
+    const types = generics.params.filter((/** @type {Json} */ param) => param.kind.type && !param.kind.type.is_synthetic);
+    const isInferred = types.every((/** @type {Json} */ param) => new RegExp(`\\b${param.name}\\b`).test(`${list} ${output}`));
+    const callee = isInferred ? name : `${name}::${this.#given({ params: types })}`;
     const start = header.is_const ? "const fn" : "fn";
-    return `${start} _${this.#generics([outer, generics], lifetimes)}(${list}) -> ${output} ${this.#where([outer, generics])}{ ${name}(${letters.join(", ")}) }`;
+    return `${start} _${this.#generics([outer, generics], lifetimes)}(${list}) -> ${output} ${this.#where([outer, generics])}{ ${callee}(${letters.join(", ")}) }`;
   }
 
   /** Checks the implemented traits, with one function for all that have the same conditions. @param {Json[]} impls */
@@ -194,9 +209,11 @@ export class Writer {
       return `fn ${one.name}${this.#generics([generics])}(${inputs.join(", ")}) -> ${sig.output ? this.type(sig.output) : "()"} { loop {} }`;
     });
     this.#self = "Self";
-    const derived = bounds.map((/** @type {Json} */ bound) => bound.trait_bound?.trait.path).filter((/** @type {string} */ one) => one && one !== "Sized");
-    const derive = derived.length > 0 ? `#[derive(${derived.join(", ")})] ` : "";
-    return [...calls, `const _: () = { ${derive}struct Own; impl ${name} for Own { ${needed.join(" ")} } };`];
+    // Each type of the implementation has only the required traits.
+    const types = members.filter((/** @type {Json} */ one) => one.inner.assoc_type);
+    const structs = types.map((/** @type {Json} */ one) => `${derive(one.inner.assoc_type.bounds)}struct Own${one.name}; `).join("");
+    const body = [...types.map((/** @type {Json} */ one) => `type ${one.name} = Own${one.name};`), ...needed].join(" ").replaceAll("Own::", "Self::");
+    return [...calls, `const _: () = { ${structs}${derive(bounds)}struct Own; impl ${name} for Own { ${body} } };`];
   }
 
   /** @param {Json} generics Returns the parameters as arguments: `<'a, T>`. */
@@ -218,6 +235,8 @@ export class Writer {
       if (kind.lifetime) return name;
       if (kind.const) return `const ${name}: ${this.type(kind.const.type)}`;
       const bounds = kind.type.text ?? this.#bounds(kind.type.bounds);
+      // rustdoc omits the bounds of a type in aliases and in automatic traits. In the crate `raftarium`, `M` always has this one.
+      if (!bounds && name === "M" && this.#here === "raftarium") return "M: StateMachine";
       return bounds ? `${name}: ${bounds}` : name;
     });
     const isLifetime = (/** @type {string} */ param) => param.startsWith("'");
@@ -299,6 +318,13 @@ export class Writer {
         throw new Error(`a type of the kind ${kind} is new to this script`);
     }
   }
+}
+
+/** Returns the attribute that gives a struct these traits. @param {Json[]} bounds */
+function derive(bounds) {
+  const traits = bounds.map((bound) => bound.trait_bound?.trait.path).filter((name) => name && name !== "Sized" && name !== "Send");
+  const macros = traits.map((name) => name.replace(/^(Serialize|Deserialize)(Owned)?$/, "serde::$1"));
+  return macros.length > 0 ? `#[derive(${macros.join(", ")})] ` : "";
 }
 
 /** Returns an empty list of parameters. */

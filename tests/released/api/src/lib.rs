@@ -18,6 +18,24 @@ mod secure;
 #[rustfmt::skip]
 mod sim;
 
+/// The items that the second release has added.
+#[rustfmt::skip]
+mod d300d15e {
+    mod core;
+    #[cfg(feature = "all")]
+    mod flight;
+    #[cfg(feature = "all")]
+    mod host;
+    #[cfg(feature = "all")]
+    mod observe;
+    #[cfg(feature = "all")]
+    mod ops;
+    #[cfg(feature = "all")]
+    mod secure;
+    #[cfg(feature = "all")]
+    mod sim;
+}
+
 /// Names the type of a value.
 const fn typed<T>(it: T) -> T {
     it
