@@ -1,24 +1,14 @@
 //! A folder of `cluster`: logs, snapshots and keys. The commands of the program also keep working.
 
 use std::fs;
-use std::path::Path;
 use std::process::Stdio;
 
 use raftarium_cluster::processes::{Cluster, until};
 
-use super::{program, sample};
+use super::{copy, program, sample};
 
 const DATA: &str = "Grüße 🎉=naïve = “ü”, 雪 after=the snapshot color=green count=4 debt=-9223372036854775808 empty= \
                     visits=9007199254740994";
-
-fn copy(from: &Path, to: &Path) {
-    fs::create_dir_all(to).expect("a folder for the copy");
-    for entry in fs::read_dir(from).expect("the sample") {
-        let path = entry.expect("a file").path();
-        let to = to.join(path.file_name().expect("a name"));
-        if path.is_dir() { copy(&path, &to) } else { _ = fs::copy(&path, to).expect("a copy") }
-    }
-}
 
 /// S4 has replaced S2. S3 was killed between a new log and its snapshot, and the key of S4 was being replaced.
 #[test]
@@ -67,6 +57,38 @@ fn a_released_folder_opens_whole() {
     cluster.number = 1;
     cluster.start(3);
     assert_eq!(cluster.say(&["get", "Grüße 🎉"]), "naïve = “ü”, 雪");
+}
+
+/// S3 was killed between a new log and its snapshot.
+#[test]
+fn a_folder_of_the_second_release_opens_whole() {
+    let data = |after: &str| {
+        format!(": Grüße 🎉=naïve = “ü”, 雪 {after}count=3 debt=-9223372036854775808 empty= visits=9007199254740993")
+    };
+    let mut cluster = Cluster::new(&program("cluster"), "released-second", 1_000);
+    let unpack = |cluster: &Cluster| {
+        fs::remove_dir_all(&cluster.dir).expect("the earlier files");
+        copy(&sample("d300d15e/cluster"), &cluster.dir);
+    };
+    unpack(&cluster);
+    // This release accepts host names.
+    cluster.detours = (1..=3).map(|id| (id, format!("localhost:{}", cluster.address(id).port()))).collect();
+    cluster.start_all();
+    for id in 1..=3 {
+        let all = data("after=the snapshot ");
+        until("the server has all data", || cluster.dump(id).filter(|dump| dump.ends_with(&all)));
+    }
+    let mut shell = cluster.shell();
+    assert_eq!([shell.say("incr count"), shell.say("get count")], ["4", "4"]);
+    shell.close();
+    cluster.kill_all();
+
+    // Alone, S3 cannot get its data from the others.
+    unpack(&cluster);
+    assert!(cluster.say(&["recover", "3"]).starts_with("S3 keeps all entries up to 25 (term 1)"));
+    cluster.number = 1;
+    cluster.start(3);
+    until("S3 has all its data", || cluster.dump(3).filter(|dump| dump.ends_with(&data(""))));
 }
 
 #[test]

@@ -1,8 +1,9 @@
-//! Runs, links, traces, scenarios, lessons and results.
+//! Runs, links, traces, scenarios, lessons, attacks and results.
 
 use std::process::Command;
 
 use raftarium_sim::gallery::Lesson;
+use raftarium_sim::levels::{Grid, Level, Search};
 use raftarium_sim::scenario::Scenario;
 use raftarium_sim::{Record, Shared, share};
 use serde::Deserialize;
@@ -32,6 +33,11 @@ fn released_files_open_whole_and_play() {
         ("replay.json", run),
         ("scenario.json", scenario),
         ("lesson.json", scenario),
+        ("d300d15e/run.json", run),
+        ("d300d15e/replay.json", run),
+        ("d300d15e/scenario.json", scenario),
+        ("d300d15e/lesson.json", scenario),
+        ("d300d15e/exercise.json", scenario),
     ] {
         let mut then: Value = from_str(&text(name)).expect(name);
         // Only people read this part of a replay file.
@@ -44,39 +50,73 @@ fn released_files_open_whole_and_play() {
 
 #[test]
 fn released_links_open_the_same_runs() {
-    for Link { link, opens } in from_str::<Vec<Link>>(&text("links.json")).expect("a list") {
+    let links = ["links.json", "d300d15e/links.json"].map(|name| from_str::<Vec<Link>>(&text(name)).expect(name));
+    for Link { link, opens } in links.into_iter().flatten() {
         let shared = Shared::from_link(&link).unwrap_or_else(|error| panic!("{link}: {error}"));
         assert_whole(&link, &opens, &from_str(&shared.to_json()).expect("just written"));
     }
 }
 
 #[test]
-fn a_released_trace_opens_with_all_its_events() {
-    let text = text("trace.json");
-    let then: Value = from_str(&text).expect("JSON");
-    let records: Vec<Record> = serde_json::from_value(then["records"].clone()).expect("all events are known");
-    assert_whole("records", &then["records"], &to_value(records).expect("plain data"));
-    let shared = share::trace::read(&text).expect("it opens on the page");
-    let now = json!({ "run": shared.run, "until": shared.at });
-    assert_whole("trace", &json!({ "run": then["run"], "until": then["until"] }), &now);
+fn released_traces_open_with_all_their_events() {
+    for name in ["trace.json", "d300d15e/trace.json"] {
+        let text = text(name);
+        let then: Value = from_str(&text).expect("JSON");
+        let records: Vec<Record> = serde_json::from_value(then["records"].clone()).expect("all events are known");
+        assert_whole(name, &then["records"], &to_value(records).expect("plain data"));
+        let shared = share::trace::read(&text).expect("it opens on the page");
+        let now = json!({ "run": shared.run, "until": shared.at });
+        assert_whole(name, &json!({ "run": then["run"], "until": then["until"] }), &now);
+    }
+}
+
+#[test]
+fn released_attacks_open_whole_and_their_solutions_work() {
+    for name in ["d300d15e/attacks/03-same-log.json", "d300d15e/attacks/08-lost-answer.json"] {
+        let level = Level::read(&text(name)).unwrap_or_else(|error| panic!("{name}: {error}"));
+        let mut then: Value = from_str(&text(name)).expect(name);
+        // The level keeps these fields only as a run. Without them, the solution would do no damage.
+        then.as_object_mut().expect(name).retain(|field, _| !["version", "steps", "clients"].contains(&&**field));
+        let mut world = to_value(&level.run).expect("plain data")["world"].take();
+        // Files leave this setting out if it is off.
+        world["raft"]["no_op_on_election"] = level.run.setup.raft.no_op_on_election.into();
+        let now = json!({
+            "number": level.number,
+            "title": level.title,
+            "rule": level.off,
+            "task": level.task,
+            "hints": level.hints,
+            "tools": level.tools,
+            "shows": level.shows,
+            "solution": level.solution.to_string(),
+            "world": world,
+        });
+        assert_whole(name, &then, &now);
+        let search = Search::new(&level, Grid::default()).expect(name);
+        assert!(search.damage(&level.solution).is_some(), "the solution of {name} no longer works");
+    }
 }
 
 #[test]
 fn released_results_join() {
-    let names = ["results/simulated.json", "results/real.json"];
-    let output = Command::new(program("raftarium")).args(["join", "--json"]).args(names.map(sample)).output();
-    let joined = String::from_utf8(output.expect("the program starts").stdout).expect("text");
-    let then = names.map(text).concat();
-    assert_eq!(joined.lines().count(), then.lines().count());
-    for (then, now) in then.lines().zip(joined.lines()) {
-        assert_whole("result", &from_str(then).expect("a result"), &from_str(now).expect("a result"));
+    for names in [
+        ["results/simulated.json", "results/real.json"],
+        ["d300d15e/results/simulated.json", "d300d15e/results/real.json"],
+    ] {
+        let output = Command::new(program("raftarium")).args(["join", "--json"]).args(names.map(sample)).output();
+        let joined = String::from_utf8(output.expect("the program starts").stdout).expect("text");
+        let then = names.map(text).concat();
+        assert_eq!(joined.lines().count(), then.lines().count());
+        for (then, now) in then.lines().zip(joined.lines()) {
+            assert_whole("result", &from_str(then).expect("a result"), &from_str(now).expect("a result"));
+        }
     }
 }
 
 /// Links to the page name these files.
 #[test]
 fn all_released_lessons_still_have_their_names() {
-    for line in text("names.txt").lines() {
+    for line in ["names.txt", "d300d15e/names.txt"].map(text).concat().lines() {
         let (kind, name) = line.split_once('=').expect("a kind and a name");
         let path = sample("../..").join(format!("static/{kind}s/{name}.json"));
         assert!(path.is_file(), "the page no longer opens #{line}");

@@ -1,9 +1,13 @@
-//! Everything that the first release has stored still opens, whole. `tests/released/README.md` lists the samples.
+//! Everything that a release has stored still opens, whole. `tests/released/README.md` lists the samples.
 
 mod cluster;
 mod files;
 mod flags;
+mod formats;
+mod recordings;
+mod service;
 
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
@@ -16,7 +20,17 @@ fn sample(name: &str) -> PathBuf {
 }
 
 fn text(name: &str) -> String {
-    std::fs::read_to_string(sample(name)).unwrap_or_else(|error| panic!("{name}: {error}"))
+    fs::read_to_string(sample(name)).unwrap_or_else(|error| panic!("{name}: {error}"))
+}
+
+/// Copies a folder of samples, because servers change their files.
+fn copy(from: &Path, to: &Path) {
+    fs::create_dir_all(to).expect("a folder for the copy");
+    for entry in fs::read_dir(from).expect("the sample") {
+        let path = entry.expect("a file").path();
+        let to = to.join(path.file_name().expect("a name"));
+        if path.is_dir() { copy(&path, &to) } else { _ = fs::copy(&path, to).expect("a copy") }
+    }
 }
 
 /// Returns the path of a program of this workspace, which may have to be compiled first. The selection of packages is the
@@ -25,7 +39,7 @@ fn program(name: &str) -> PathBuf {
     static FOLDER: OnceLock<PathBuf> = OnceLock::new();
     let folder = FOLDER.get_or_init(|| {
         let mut cargo = Command::new(env!("CARGO"));
-        cargo.args(["build", "--quiet", "--workspace", "--bin", "raftarium", "--bin", "cluster"]);
+        cargo.args(["build", "--quiet", "--workspace", "--bin", "raftarium", "--bin", "cluster", "--bin", "locks"]);
         assert!(cargo.status().expect("cargo runs").success(), "the programs do not compile");
         let test = std::env::current_exe().expect("this program");
         test.ancestors().nth(2).expect("target/debug/deps/this").to_owned()

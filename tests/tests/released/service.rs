@@ -1,0 +1,174 @@
+//! The files and the commands of a service on the crate `raftarium`. The example `locks` stands for all services.
+
+use std::fs::{self, File};
+use std::io::{BufRead, BufReader, Write};
+use std::net::{SocketAddr, TcpStream};
+use std::process::{Command, Stdio};
+
+use raftarium_kit::{Folder, Process, free_address, output, until, until_ok};
+use serde_json::{Value, from_str};
+
+use super::{assert_whole, copy, program, sample, text};
+
+/// The working folder of all commands. It starts with a copy of the samples.
+struct Service(Folder);
+
+impl Service {
+    fn new(name: &str) -> Self {
+        let folder = Folder::new(name);
+        copy(&sample("d300d15e/service"), &folder);
+        Self(folder)
+    }
+
+    fn command(&self, line: &str) -> Command {
+        let mut command = Command::new(program("locks"));
+        command.args(line.split_whitespace()).current_dir(&self.0);
+        command
+    }
+
+    /// Runs a command, and returns its output or its error.
+    fn try_say(&self, line: &str) -> Result<String, String> {
+        let output = output(&mut self.command(line));
+        let text = |bytes| String::from_utf8(bytes).expect("text");
+        if output.status.success() { Ok(text(output.stdout)) } else { Err(text(output.stderr)) }
+    }
+
+    fn say(&self, line: &str) -> String {
+        self.try_say(line).unwrap_or_else(|error| panic!("{line}: {error}"))
+    }
+
+    /// Runs a command, and writes its output to a file.
+    fn save(&self, line: &str, file: &str) {
+        fs::write(self.0.join(file), self.say(line)).expect("our folder");
+    }
+
+    fn read(&self, file: &str) -> String {
+        fs::read_to_string(self.0.join(file)).unwrap_or_else(|error| panic!("{file}: {error}"))
+    }
+
+    /// Creates the key of a server, and writes its line to `FOLDER.txt`. Returns its address for clients.
+    fn key(&self, folder: &str, id: u64, address: SocketAddr) -> SocketAddr {
+        let clients = free_address();
+        self.save(&format!("key {folder} {id} {address} {clients}"), &format!("{folder}.txt"));
+        clients
+    }
+
+    fn serve(&self, words: &str) -> Process {
+        Process::spawn(self.command(&format!("serve {words}")).stderr(Stdio::null()))
+    }
+
+    /// Starts a new cluster from a backup, and returns its locks.
+    fn locks_in(&self, backup: &str) -> Value {
+        let clients = self.key("restored", 1, free_address());
+        self.say(&format!("restore restored restored.txt {backup}"));
+        let _server = self.serve("restored");
+        let mut stream = until_ok("the server listens", || TcpStream::connect(clients));
+        stream.write_all(b"\"List\"\n").expect("it reads");
+        from_str(&BufReader::new(stream).lines().next().expect("an answer").expect("text")).expect("JSON")
+    }
+}
+
+/// Returns the locks that the released program listed.
+fn released_locks(name: &str) -> Value {
+    from_str::<Value>(&text("d300d15e/service/locks.json")).expect("JSON")[name].take()
+}
+
+#[test]
+fn a_released_backup_opens_whole() {
+    let backup = sample("d300d15e/service/backup");
+    let service = Service::new("released-backup");
+    fs::copy(backup, service.0.join("monday")).expect("our folder");
+    assert_eq!(service.locks_in("monday"), released_locks("backup"));
+}
+
+/// The addresses in the sample may belong to other programs now. So S1 continues alone, at a new address.
+#[test]
+fn a_released_folder_of_a_service_opens_whole() {
+    let service = Service::new("released-folder");
+    assert!(service.say("recover S1").starts_with("S1 keeps all entries up to 9 "));
+    let (line, address) = (text("d300d15e/service/S1/keys/S1.line"), free_address());
+    let old_address = line.split(' ').nth(1).expect("an address");
+    let cluster = service.read("S1/servers").lines().next().expect("the number of the cluster").to_owned();
+    copy(&service.0.join("S1/keys"), &service.0.join("operator/keys"));
+    let list = format!("{cluster}\n{}\n", line.replace(old_address, &address.to_string()));
+    fs::write(service.0.join("operator/servers"), list).expect("our folder");
+
+    let _server = service.serve(&format!("S1 --listen {address}"));
+    let members = until_ok("S1 answers", || service.try_say("status operator --servers"));
+    assert_eq!(members, format!("{cluster}\n{line}\n"));
+    service.say("backup operator now");
+    assert_eq!(service.locks_in("now"), released_locks("folder"));
+}
+
+#[test]
+fn released_keys_and_lists_of_servers_open_whole() {
+    let service = Service::new("released-lists");
+    let (lines, servers) = (text("d300d15e/service/lines.txt"), text("d300d15e/service/servers.txt"));
+    let first: Vec<_> = lines.lines().next().expect("the line of S1").split(' ').collect();
+    copy(&sample("d300d15e/service/S1/keys"), &service.0.join("again/keys"));
+    assert_eq!(service.say(&format!("key again 1 {} {}", first[1], first[3])), first.join(" ") + "\n");
+    // The number of the cluster depends on all keys.
+    service.say("create again lines.txt");
+    assert_eq!(service.read("again/servers"), servers);
+
+    service.key("new", 4, free_address());
+    service.say("join new servers.txt");
+    assert_eq!(service.read("new/servers"), servers + &service.read("new.txt"));
+}
+
+/// Replaces each value by its kind, and keeps only the first item of a list.
+fn shape(value: Value) -> Value {
+    match value {
+        Value::Object(fields) => fields.into_iter().map(|(name, value)| (name, shape(value))).collect(),
+        Value::Array(items) => items.into_iter().take(1).map(shape).collect(),
+        Value::String(_) => "a text".into(),
+        Value::Bool(_) => "a flag".into(),
+        Value::Number(_) | Value::Null => "a number, if it is known".into(),
+    }
+}
+
+/// The other tests here use `restore`, `recover`, `backup` and `--listen`.
+#[test]
+fn a_service_has_all_released_commands() {
+    let service = Service::new("released-commands");
+    for line in ["", "help", "--help", "-h"] {
+        assert!(service.say(line).contains("locks serve FOLDER"), "`{line}`");
+    }
+    assert_eq!(output(&mut service.command("explode")).status.code(), Some(1));
+    assert!(service.say("key plain S7 localhost:7101").starts_with("7 localhost:7101 "));
+
+    service.key("1", 1, free_address());
+    let list = File::open(service.0.join("1.txt")).expect("just written");
+    assert!(Process::spawn(service.command("create 1 -").stdin(list)).wait().success());
+    let mut first = service.serve("1 --record shown");
+    let status = || from_str::<Value>(&service.try_say("status 1 --json").ok()?).ok();
+    let status = until("S1 leads", || status().filter(|status| status["role"] == "leader"));
+    assert_whole("status", &shape(from_str(&text("d300d15e/service/status.json")).expect("JSON")), &shape(status));
+    assert!(service.say("status 1").contains("S1 leads"));
+    let metrics = service.say("status 1 --prometheus");
+    for metric in text("d300d15e/service/status.prom").lines().filter(|line| line.starts_with("# TYPE")) {
+        assert!(metrics.lines().any(|line| line == metric), "{metric} is missing");
+    }
+
+    let join = |id: u64| {
+        service.save("status 1 --servers", "members.txt");
+        service.key(&id.to_string(), id, free_address());
+        service.say(&format!("join {id} members.txt"));
+        service.serve(&format!("--record-hidden hidden {id}"))
+    };
+    let change = |line: &str, voters: &str| {
+        let said = service.say(line);
+        assert!(said.starts_with(&format!("The voters are {voters}. ")), "{line}: {said}");
+    };
+    let _second = join(2);
+    change("add 1 2.txt", "S1, S2");
+    let _third = join(3);
+    change("replace 1 2 3.txt", "S1, S3");
+    change("remove 1 S3", "S1");
+
+    first.signal("TERM");
+    assert_eq!(first.wait().code(), Some(0));
+    for folder in ["shown", "hidden"] {
+        until("a recording exists", || fs::read_dir(service.0.join(folder)).ok()?.next()?.ok());
+    }
+}
