@@ -1,15 +1,17 @@
-// Everything that the first release has stored in JavaScript still opens, whole, and its types still fit.
+// Everything that a release has stored in JavaScript still opens, whole, and its types still fit.
 // `tests/released/README.md` lists the samples.
 
 import assert from "node:assert/strict";
-import { cpSync, readFileSync } from "node:fs";
+import { cpSync, readFileSync, rmSync } from "node:fs";
+import { createRequire } from "node:module";
 import path from "node:path";
 import { test } from "node:test";
 
 import { init, Simulation } from "raftarium";
 import { RaftNode } from "raftarium/node";
+import { fileStorage } from "raftarium/node/files";
 
-import { repository } from "./harness.mjs";
+import { installed, repository } from "./harness.mjs";
 import { errors, missing } from "./released_types.mjs";
 
 const samples = path.join(repository, "tests/released");
@@ -17,6 +19,8 @@ const samples = path.join(repository, "tests/released");
 const text = (name) => readFileSync(path.join(samples, name), "utf8");
 
 await init();
+// Node has no elements.
+Object.assign(globalThis, { HTMLElement: class {}, customElements: { define: () => {}, get: () => {} } });
 
 /**
  * Asserts that `now` has all of `then`, with the same values. It may have more fields.
@@ -33,36 +37,67 @@ function assertWhole(now, then, at = "run") {
   for (const [name, value] of Object.entries(then)) assertWhole(Reflect.get(now, name), value, `${at}.${name}`);
 }
 
-test("a released run opens from JSON and from its link", () => {
-  const run = JSON.parse(text("run-in-javascript.json"));
-  const [{ link }] = JSON.parse(text("links.json"));
-  for (const sim of [Simulation.fromJSON(run), Simulation.fromURL(link)]) {
-    assertWhole(sim.toJSON(), run);
-    sim.seek(15_000);
+for (const [file, links] of /** @type {const} */ ([
+  ["run-in-javascript.json", "links.json"],
+  ["d300d15e/run-in-javascript.json", "d300d15e/links.json"],
+])) {
+  test(`${file} opens from JSON and from its link`, () => {
+    const run = JSON.parse(text(file));
+    const [{ link }] = JSON.parse(text(links));
+    for (const sim of [Simulation.fromJSON(run), Simulation.fromURL(link)]) {
+      assertWhole(sim.toJSON(), run);
+      sim.seek(15_000);
+      sim.free();
+    }
+  });
+}
+
+test("released scenarios play", () => {
+  // The package leaves out the questions of lessons.
+  for (const file of ["scenario.json", "d300d15e/scenario.json"]) {
+    const sim = Simulation.fromScenario(text(file));
+    assert.equal(sim.outcome?.failure, null, file);
     sim.free();
   }
 });
 
-test("released scenarios play", () => {
-  // The package leaves out the questions of lessons.
-  const sim = Simulation.fromScenario(text("scenario.json"));
-  assert.equal(sim.outcome?.failure, null);
-  sim.free();
+/** @typedef {{ voters: number[], commands: string[], servers: Record<string, string[]> }} Stored The records are in base64. */
+
+/** @param {string[]} stored */
+const decode = (stored) => stored.map((record) => new Uint8Array(Buffer.from(record, "base64")));
+
+for (const file of ["node.json", "d300d15e/node.json"]) {
+  test(`the records in ${file} open whole`, (t) =>
+    assertClusterOpens(t, JSON.parse(text(file)), (_, stored) => ({ load: async () => decode(stored), save: async () => {} })));
+}
+
+test("released files of raftarium/node open whole", async (t) => {
+  /** @type {Stored} */
+  const cluster = JSON.parse(text("d300d15e/node.json"));
+  const copy = path.join(import.meta.dirname, "released-files");
+  rmSync(copy, { recursive: true, force: true });
+  cpSync(path.join(samples, "d300d15e/node-files"), copy, { recursive: true });
+  await assertClusterOpens(t, cluster, (id) => fileStorage(path.join(copy, `${id}`)));
 });
 
-test("released records of raftarium/node open whole", async () => {
-  const { voters, commands, servers } = JSON.parse(text("node.json"));
+/**
+ * Asserts that all servers of a sample have its voters and its commands, and accept one more.
+ *
+ * @param {import("node:test").TestContext} t
+ * @param {Stored} cluster
+ * @param {(id: number, stored: string[]) => import("raftarium/node").Storage} storageOf
+ */
+async function assertClusterOpens(t, { voters, commands, servers }, storageOf) {
   /** @type {Map<number, { node: RaftNode, list: string[] }>} */
   const running = new Map();
   for (const [name, stored] of Object.entries(servers)) {
     const id = Number(name);
-    const records = /** @type {string[]} */ (stored).map((record) => new Uint8Array(Buffer.from(record, "base64")));
     /** @type {string[]} */
     let list = [];
     const node = await RaftNode.start({
       id,
       voters: [],
-      storage: { load: async () => records, save: async () => {} },
+      storage: storageOf(id, stored),
       send: (to, message) => void setImmediate(() => running.get(to)?.node.receive(message)),
       apply: (command) => list.push(new TextDecoder().decode(command)),
       snapshot: () => new TextEncoder().encode(JSON.stringify(list)),
@@ -70,6 +105,7 @@ test("released records of raftarium/node open whole", async () => {
         list = JSON.parse(new TextDecoder().decode(snapshot));
       },
     });
+    t.after(() => node.close());
     running.set(id, { node, get list() { return list; } });
   }
   const nodes = [...running.values()];
@@ -91,26 +127,57 @@ test("released records of raftarium/node open whole", async () => {
   assert.ok(first);
   await eventually(() => first.node.propose(new TextEncoder().encode("and more")));
   assert.equal(first.list.at(-1), "and more");
-  await Promise.all(nodes.map(({ node }) => node.close()));
-});
+}
 
 test("<raft-cluster> still reads all released attributes", async () => {
-  // Node has no elements.
-  Object.assign(globalThis, { HTMLElement: class {}, customElements: { define: () => {}, get: () => {} } });
   const { RaftCluster } = await import("raftarium/element");
-  const [, attributes = ""] = text("types/element.d.ts").match(/interface RaftClusterAttributes \{(.*?)\n\}/s) ?? [];
-  const names = [...attributes.matchAll(/^ {2}(\w+)\?:/gm)].map(([, name]) => name);
-  assert.equal(names.length, 8);
-  const known = new Set(Reflect.get(RaftCluster, "observedAttributes"));
-  assert.deepEqual(names.filter((name) => !known.has(name)), []);
+  // Only the style sheet reads some attributes.
+  const styled = readFileSync(path.join(installed, "element/style.js"), "utf8").matchAll(/:host\(\[([\w-]+)\]/g);
+  const known = new Set([...Reflect.get(RaftCluster, "observedAttributes"), ...[...styled].map(([, name]) => name)]);
+  for (const [file, count] of /** @type {const} */ ([["types/element.d.ts", 8], ["d300d15e/types/element.d.ts", 9]])) {
+    const [, attributes = ""] = text(file).match(/interface RaftClusterAttributes \{(.*?)\n\}/s) ?? [];
+    const names = [...attributes.matchAll(/^ {2}"?([\w-]+)"?\?:/gm)].map(([, name]) => name);
+    assert.equal(names.length, count);
+    assert.deepEqual(names.filter((name) => !known.has(name)), []);
+  }
 });
 
-test("programs that use the released types still compile", () => {
-  const copy = path.join(import.meta.dirname, "released");
-  cpSync(path.join(samples, "types"), copy, { recursive: true });
-  const modules = { raftarium: "index.d.ts", "raftarium/element": "element.d.ts", "raftarium/node": "node.d.ts" };
+test("each released entry still has its exports", async () => {
+  const require = createRequire(import.meta.url);
+  /** @type {Record<"import" | "require", Record<string, string[]>> & { files: string[] }} */
+  const released = JSON.parse(text("d300d15e/exports.json"));
+  for (const way of /** @type {const} */ (["import", "require"])) {
+    for (const [entry, names] of Object.entries(released[way])) {
+      const module = way === "import" ? await import(entry) : require(entry);
+      assert.deepEqual(names.filter((name) => module[name] === undefined), [], `${way} ${entry}`);
+    }
+  }
+  for (const file of released.files) assert.ok(readFileSync(require.resolve(file)).length > 0, file);
+});
+
+/**
+ * Returns the differences from the types of a release, and the errors in its programs.
+ *
+ * @param {string} folder
+ * @param {string[]} entries The entries besides `raftarium` itself.
+ * @param {string[]} programs
+ */
+function breaks(folder, entries, programs) {
+  // The programs must find the installed package.
+  const copy = path.join(import.meta.dirname, "released", folder);
+  cpSync(path.join(samples, folder), copy, { recursive: true });
+  const modules = Object.fromEntries([["raftarium", "index.d.ts"], ...entries.map((entry) => [`raftarium/${entry}`, `${entry}.d.ts`])]);
+  return [...missing(copy, modules), ...errors(programs.map((program) => path.join(copy, program)))];
+}
+
+test("programs that use the types of the first release still compile", () => {
   // The release had these values, too, but its types denied them.
   const corrected = /(\(compareAndSet\)\.expected|branches\[\]\.(name|parent)|initial\[\]\.(log\[\]\.)?(vote|membership|op)) can be null$/;
-  assert.deepEqual(missing(copy, modules).filter((difference) => !corrected.test(difference)), []);
-  assert.deepEqual(errors([path.join(copy, "program.ts"), path.join(copy, "node_program.ts")]), []);
+  const found = breaks("types", ["element", "node"], ["program.ts", "node_program.ts"]);
+  assert.deepEqual(found.filter((difference) => !corrected.test(difference)), []);
+});
+
+test("programs that use the types of the second release still compile", () => {
+  const entries = ["inline", "element", "explain", "node", "node/files", "node/indexeddb", "node/websocket"];
+  assert.deepEqual(breaks("d300d15e/types", entries, ["program.ts", "required.cts"]), []);
 });

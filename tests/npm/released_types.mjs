@@ -10,13 +10,19 @@ const OBJECTS = ts.TypeFlags.Object | ts.TypeFlags.Intersection;
 const { config } = ts.readConfigFile(path.join(import.meta.dirname, "tsconfig.json"), ts.sys.readFile);
 const { options } = ts.parseJsonConfigFileContent(config, ts.sys, import.meta.dirname);
 
+/** All programs share the parsed files. @type {Map<string, ts.SourceFile | undefined>} */
+const parsed = new Map();
+const plain = ts.createCompilerHost(options);
+/** @type {ts.CompilerHost} */
+const host = { ...plain, getSourceFile: (file, version) => parsed.get(file) ?? parsed.set(file, plain.getSourceFile(file, version)).get(file) };
+
 /**
  * Returns the errors in the programs of a release.
  *
  * @param {string[]} files
  */
 export function errors(files) {
-  const found = ts.getPreEmitDiagnostics(ts.createProgram(files, options));
+  const found = ts.getPreEmitDiagnostics(ts.createProgram(files, options, host));
   return found.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, "\n"));
 }
 
@@ -31,12 +37,12 @@ export function missing(folder, modules) {
   const pairs = Object.entries(modules).map(([name, file]) => {
     const { resolvedModule } = ts.resolveModuleName(name, here, options, ts.sys, undefined, undefined, ts.ModuleKind.ESNext);
     if (!resolvedModule) throw new Error(`the package has no module ${name}`);
-    return { name, then: path.join(folder, file), now: resolvedModule.resolvedFileName };
+    return { name, files: [path.join(folder, file), resolvedModule.resolvedFileName] };
   });
-  const program = ts.createProgram(pairs.flatMap(({ then, now }) => [then, now]), options);
+  const program = ts.createProgram(pairs.flatMap(({ files }) => files), options, host);
   const comparison = new Comparison(program.getTypeChecker());
-  for (const { name, then, now } of pairs) {
-    const [old, current] = [then, now].map((file) => {
+  for (const { name, files } of pairs) {
+    const [old, current] = files.map((file) => {
       const source = program.getSourceFile(file);
       const module = source && comparison.checker.getSymbolAtLocation(source);
       if (!module) throw new Error(`${file} is not a module`);

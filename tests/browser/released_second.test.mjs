@@ -1,0 +1,103 @@
+// @ts-check
+// Addresses of the second release still open, and the page and the package still read the data that it has saved in a browser.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { after, before, test } from "node:test";
+
+import { serveDist, startVisit } from "./harness.mjs";
+import { eventually, meet } from "./person.mjs";
+
+const repository = path.resolve(import.meta.dirname, "../..");
+const sample = (/** @type {string} */ name) => JSON.parse(readFileSync(path.join(repository, "tests/released", name), "utf8"));
+const hash = (/** @type {import("playwright-core").Page} */ page) => page.evaluate(() => location.hash);
+
+/** @type {Awaited<ReturnType<typeof startVisit>>} */
+let visit;
+before(async () => {
+  visit = await startVisit();
+});
+after(() => visit?.close());
+
+test("the new addresses open", async (t) => {
+  const { page, person, problems } = await meet(visit, t, "?view=embed#seed=7&servers=3&at=900");
+  assert.equal(await page.evaluate(() => document.documentElement.dataset.view), "embed");
+  await page.goto(`${visit.url}attacks/04-who-may-win.html#moves=100-cut-4-5_600-heal`);
+  await page.getByText("Somebody made this cluster lie, in 2 moves.").waitFor();
+  assert.equal(await hash(page), "#attack=04-who-may-win&moves=100-cut-4-5_600-heal");
+
+  /** Each address, and a part of the page that it opens. @type {[string, import("playwright-core").Locator][]} */
+  const addresses = [
+    ["#attack=2", page.getByText(sample("../../static/attacks/02-two-votes.json").task)],
+    ["#attack=08-lost-answer&moves=200-lose", page.getByText("Somebody made this cluster lie, in 1 move.")],
+    ["#attack=6&moves=200-crash-1_600-restart-5", page.getByText("Somebody made this cluster lie, in 2 moves.")],
+    ["#scenario=08-figure-8&beat=2", person.lesson],
+    ["#your-cluster", person.button("Show an example")],
+  ];
+  for (const [address, part] of addresses) {
+    await page.evaluate((/** @type {string} */ to) => (location.hash = to), address);
+    await part.waitFor();
+    assert.equal((await person.alert.allInnerTexts()).join(""), "", address);
+  }
+  // Posts with a link to an attack show this picture.
+  assert.ok((await fetch(`${visit.url}attacks/preview.png`)).ok);
+  assert.deepEqual(problems, []);
+});
+
+test("a released link keeps its repeated faults", async (t) => {
+  /** @type {{ link: string }[]} */
+  const links = sample("d300d15e/links.json");
+  const link = links.find((one) => one.link.includes("&repeat="))?.link;
+  assert.ok(link);
+  const { page, person, problems } = await meet(visit, t, link);
+  // The page writes the address from its own state after an action.
+  await person.shortcut("1", "c");
+  const run = (/** @type {string} */ address) => address.split("&")[0];
+  await eventually("the address has the crash", async () => run(await hash(page)) !== run(link));
+  assert.equal((await hash(page)).match(/&repeat=[^&]+/)?.[0], link.match(/&repeat=[^&]+/)?.[0]);
+  assert.deepEqual(problems, []);
+});
+
+test("the state that the second release has saved is there, whole", async (t) => {
+  /** @type {Record<string, string>} */
+  const saved = sample("d300d15e/page.json");
+  const { page, person, problems } = await meet(visit, t, "");
+  await page.evaluate((/** @type {typeof saved} */ all) => Object.entries(all).forEach(([key, value]) => localStorage.setItem(key, value)), saved);
+  await page.goto(visit.url);
+  await eventually("the course continues", async () => (await hash(page)) === "#lesson=02-choosing-a-leader&beat=2");
+  const { theme, large } = await page.evaluate(() => ({ ...document.documentElement.dataset }));
+  assert.deepEqual([theme, large], ["dark", ""]);
+
+  // The next beat makes the page write all of the progress again, with the results of attacks.
+  await person.lesson.waitFor();
+  await person.shortcut("PageDown");
+  const course = saved["raftarium-course"].replace("leader/1", "leader/2");
+  const stored = () => page.evaluate(() => ({ ...localStorage }));
+  await eventually("the page has saved the next beat", async () => (await stored())["raftarium-course"].includes("leader/2"));
+  const now = await stored();
+  assert.deepEqual(now, { ...now, ...saved, "raftarium-course": course });
+  assert.deepEqual(problems, []);
+});
+
+test("records that the released package has saved in IndexedDB are there, whole", async (t) => {
+  const host = await serveDist(repository);
+  t.after(() => host.close());
+  const page = await visit.context.newPage();
+  t.after(() => page.close());
+  await page.goto(`${host.url}web/js/package.json`);
+  /** @type {string[]} */
+  const records = sample("d300d15e/node.json").servers[2];
+  const save = async (/** @type {[string, string[]]} */ [script, all]) => {
+    const storage = await (await import(script)).indexedDBStorage("S2");
+    const bytes = all.map((record) => Uint8Array.from(atob(record), (letter) => letter.charCodeAt(0)));
+    for (const record of bytes) await storage.save({ records: [record], replace: record === bytes[0] });
+  };
+  await page.evaluate(save, /** @type {[string, string[]]} */ ([`${host.url}tests/browser/released/indexeddb.js`, records]));
+  await page.reload();
+  const loaded = await page.evaluate(async (script) => {
+    const storage = await (await import(script)).indexedDBStorage("S2");
+    return [...(await storage.load())].map((record) => btoa(String.fromCharCode(...record)));
+  }, `${host.url}web/js/node/indexeddb.js`);
+  assert.deepEqual(loaded, records);
+});
