@@ -20,7 +20,9 @@ pub use raftarium_flight as flight;
 pub use raftarium_ops as ops;
 
 pub use checks::linear;
+pub use files::share::likeness::{Comparison, Likeness};
 pub use files::share::{ShareError, Shared};
+pub use files::stored::Stored;
 pub use files::{chart, scenario, share};
 #[cfg(feature = "lessons")]
 pub use files::{gallery, levels};
@@ -41,6 +43,7 @@ pub use model::packet::{Glimpse, PacketClass, PacketId, PacketKind};
 pub use model::request::{Answer, Request, RequestId, RequestStatus, Retries};
 pub use model::rule::{Check, Rule, Violation};
 pub use model::run::{RUN_END, Run, RunError};
+pub use model::run_check::RunCheck;
 pub use model::setup::{CERTAIN_PPM, CLIENTS_MAX, DURATION_MAX, SERVERS_MAX, Setup, SetupError};
 pub use model::trace::{LossReason, Record, RecordId, TraceEvent, TraceHash};
 pub use timeline::compare::{self, Difference, DifferenceError, Lockstep, Parting};

@@ -15,6 +15,7 @@ mod recordings;
 mod scenario;
 mod share;
 mod shrink;
+mod stored;
 mod story;
 mod swarm;
 mod timeline;

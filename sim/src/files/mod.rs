@@ -7,3 +7,4 @@ pub mod gallery;
 pub mod levels;
 pub mod scenario;
 pub mod share;
+pub(crate) mod stored;

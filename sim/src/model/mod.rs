@@ -23,6 +23,7 @@ pub(crate) mod packet;
 pub(crate) mod request;
 pub(crate) mod rule;
 pub(crate) mod run;
+pub(crate) mod run_check;
 pub(crate) mod setup;
 pub(crate) mod setup_file;
 pub(crate) mod text;

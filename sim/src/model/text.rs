@@ -49,6 +49,30 @@ pub fn seconds(at: Instant) -> String {
     format!("{}.{:03} s", ms / 1_000, ms % 1_000)
 }
 
+/// Formats a time in milliseconds: `3412.5`.
+pub(crate) fn milliseconds(at: Instant) -> String {
+    let (whole, part) = (at.as_micros() / 1_000, at.as_micros() % 1_000);
+    if part == 0 {
+        return whole.to_string();
+    }
+    format!("{whole}.{part:03}").trim_end_matches('0').to_string()
+}
+
+/// Reads milliseconds with up to three decimal places.
+pub(crate) fn read_milliseconds(text: &str) -> Option<Instant> {
+    let (whole, part) = text.split_once('.').unwrap_or((text, "0"));
+    if part.is_empty() || part.len() > 3 {
+        return None;
+    }
+    let micros = number(&format!("{part:0<3}"))?;
+    number(whole)?.checked_mul(1_000)?.checked_add(micros).map(Instant::from_micros)
+}
+
+/// Reads a number that consists only of digits, without a sign or spaces.
+pub(crate) fn number(text: &str) -> Option<u64> {
+    if text.bytes().all(|byte| byte.is_ascii_digit()) { text.parse().ok() } else { None }
+}
+
 /// Formats a number with its noun: `1 write`, `2 writes`.
 #[must_use]
 pub fn count(number: u64, one: &str, many: &str) -> String {

@@ -12,6 +12,7 @@ use super::window::Window;
 use crate::model::command::Timed;
 use crate::model::run::Run;
 use crate::model::text::commas;
+use crate::model::run_check::RunCheck;
 
 /// The maximum length of a branch's name, in bytes.
 pub const BRANCH_NAME_MAX: usize = 64;
@@ -107,6 +108,8 @@ pub(super) struct Branch {
     pub(super) open: Instant,
     /// The number of known records in the branch's trace.
     pub(super) records: u64,
+    /// The check of the known part of the branch.
+    pub(super) check: Option<RunCheck>,
     /// Whether the branch was deleted, and remains only as the past of other branches.
     deleted: bool,
 }
@@ -136,6 +139,7 @@ impl Tree {
             end: Instant::ZERO,
             open: Instant::ZERO,
             records,
+            check: None,
             deleted: false,
         };
         let path = alloc::vec![Stretch { branch: id, last_step: u64::MAX }];
@@ -267,6 +271,7 @@ impl Tree {
             end,
             open: fork.at,
             records: fork.records,
+            check: None,
             deleted: false,
         });
         self.active = id;
@@ -404,6 +409,15 @@ impl Timeline {
             self.checkpoints.forget(id, after);
         }
         Ok(())
+    }
+
+    /// Returns the [check](Self::check) of a branch.
+    ///
+    /// # Errors
+    ///
+    /// If the branch does not exist.
+    pub fn check_of(&self, id: BranchId) -> Result<Option<RunCheck>, BranchError> {
+        Ok(self.tree.known(id)?.check)
     }
 
     /// Returns a branch as a run. Replaying it creates a timeline with this branch only.

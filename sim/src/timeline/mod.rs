@@ -46,6 +46,7 @@ use raftarium_core::Instant;
 use crate::model::command::{Command, Timed};
 use crate::model::command_error::CommandError;
 use crate::model::run::{RUN_END, Run, RunError};
+use crate::model::run_check::RunCheck;
 use crate::model::setup::{Setup, SetupError};
 use crate::model::trace::{Record, RecordId, TraceHash};
 use crate::world::World;
@@ -258,6 +259,12 @@ impl Timeline {
         self.world.hash()
     }
 
+    /// Returns the check of the active branch up to its [end](Self::end), without a replay. `None` before the run has begun.
+    #[must_use]
+    pub fn check(&self) -> Option<RunCheck> {
+        self.tree.active().check
+    }
+
     /// Goes forward or back to a moment, and stops after all events of that moment. The last possible moment is
     /// [`RUN_END`].
     pub fn seek(&mut self, at: Instant) {
@@ -380,6 +387,7 @@ impl Timeline {
         let (steps, records) = (self.world.steps(), self.world.record_count());
         let fork = Fork { at, steps, records, commands: self.carried_out };
         self.tree.grow(fork, end, &self.commands, &mut self.trace);
+        self.tree.active_mut().check = self.check_so_far();
         self.tree.drop_tails(self.budget.tails());
         self.checkpoints.expect_next(self.tree.path(), steps);
     }
@@ -404,11 +412,22 @@ impl Timeline {
         true
     }
 
+    /// Returns the check up to the last moment whose events and commands have all happened.
+    fn check_so_far(&self) -> Option<RunCheck> {
+        let command = self.commands.get(self.carried_out).map(|timed| timed.at);
+        let open = command.into_iter().chain(self.world.next_event_at()).fold(self.world.earliest_command(), Ord::min);
+        Some(self.world.check_until(Instant::from_micros(open.as_micros().checked_sub(1)?)))
+    }
+
     /// Updates the known extent of the branch, and recomputes the records before the current moment if they are
     /// missing.
     fn arrive(&mut self) {
         let (now, open, count) = (self.world.now(), self.world.earliest_command(), self.world.record_count());
+        let check = self.check_so_far();
         let branch = self.tree.active_mut();
+        if check.map(RunCheck::until) > branch.check.map(RunCheck::until) {
+            branch.check = check;
+        }
         branch.end = branch.end.max(now);
         branch.open = branch.open.max(open);
         branch.records = branch.records.max(count);

@@ -8,6 +8,7 @@ use crate::model::address::Address;
 use crate::model::attack::Attack;
 use crate::model::packet::PacketId;
 use crate::model::request::Answer;
+use crate::model::run_check::Tally;
 use crate::model::trace::{LossReason, Record, RecordId, TraceEvent, TraceHash};
 use crate::world::network::Network;
 use crate::world::packet::{Content, Packet};
@@ -21,11 +22,12 @@ pub(crate) struct Environment {
     pub(crate) recorder: Recorder,
 }
 
-/// Writes the trace. [`Recorder::take`] removes the records. Their number and their hash stay.
+/// Writes the trace. [`Recorder::take`] removes the records. Their number, their hash and their tally stay.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
 pub(crate) struct Recorder {
     pub(crate) count: u64,
     pub(crate) hash: TraceHash,
+    pub(crate) tally: Tally,
     fresh: Vec<Record>,
     scratch: Vec<u8>,
 }
@@ -54,6 +56,7 @@ impl Environment {
         recorder.fresh.push(Record { id, at: self.now, cause, what });
         if let Some(record) = recorder.fresh.last() {
             recorder.hash = recorder.hash.with(record, &mut recorder.scratch);
+            recorder.tally.see(record);
         }
         recorder.scratch.clear();
         id

@@ -34,6 +34,7 @@ use crate::model::initial;
 use crate::model::packet::PacketId;
 use crate::model::request::{Request, Retries};
 use crate::model::rule::{Check, Violation};
+use crate::model::run_check::RunCheck;
 use crate::model::setup::{Setup, SetupError};
 use crate::model::trace::{Record, RecordId, TraceEvent, TraceHash};
 use crate::world::clients::Clients;
@@ -187,6 +188,11 @@ impl World {
     #[must_use]
     pub const fn hash(&self) -> TraceHash {
         self.environment.recorder.hash
+    }
+
+    /// Returns the check of the run up to `until`, which is the current moment or the microsecond before it.
+    pub(crate) fn check_until(&self, until: Instant) -> RunCheck {
+        self.environment.recorder.tally.check(until)
     }
 
     /// Returns the rules, with the number of checks of each.

@@ -7,6 +7,7 @@ use raftarium_core::Instant;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
+use super::found::Found;
 use super::{RUN_END, ShareError, Shared};
 use crate::model::command::Timed;
 use crate::model::run::Run;
@@ -27,9 +28,11 @@ struct Said<'a> {
     ending: Option<&'a Ending>,
     #[serde(skip_serializing_if = "Option::is_none")]
     with: Option<&'a Difference>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    found: Option<&'a Found>,
 }
 
-/// The fields that are read. The command-line tool adds `found` for human readers.
+/// The fields that are read. [`Found`] reads `found`.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Read {
@@ -43,22 +46,27 @@ struct Read {
     _found: IgnoredAny,
 }
 
-fn write(shared: &Shared, at: Option<Instant>, with: Option<&Difference>) -> String {
+fn write(shared: &Shared, at: Option<Instant>, with: Option<&Difference>, found: Option<&Found>) -> String {
     let Shared { run: Run { setup, commands }, until, ending, .. } = shared;
-    let said = Said { world: World::of(setup), commands, at, until: *until, ending: ending.as_ref(), with };
+    let said = Said { world: World::of(setup), commands, at, until: *until, ending: ending.as_ref(), with, found };
     serde_json::to_string(&said).unwrap_or_default()
 }
 
 /// Returns the JSON text of `shared`, without the time to show and the comparison.
-pub(super) fn without_moment(shared: &Shared) -> String {
-    write(shared, None, None)
+pub(super) fn without_moment(shared: &Shared, found: Option<&Found>) -> String {
+    write(shared, None, None, found)
+}
+
+/// Returns the JSON text for a file.
+pub(crate) fn whole(shared: &Shared, found: Option<&Found>) -> String {
+    write(shared, shared.at, shared.with.as_ref(), found)
 }
 
 impl Shared {
     /// Returns the JSON text for a file.
     #[must_use]
     pub fn to_json(&self) -> String {
-        write(self, self.at, self.with.as_ref())
+        whole(self, None)
     }
 
     /// Reads the JSON text of a file: a run with `world` and `commands`.

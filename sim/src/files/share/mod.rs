@@ -11,11 +11,16 @@
 //!
 //! JSON names every field, so links survive new or reordered settings and commands. The dictionary `known.json` must
 //! never change within a version. Tests keep existing links readable.
+//!
+//! [`Stored`](crate::Stored) also reads and writes the check of a run, which tells whether this version plays it
+//! differently.
 
 mod error;
-mod file;
+pub(crate) mod file;
+pub(crate) mod found;
+pub(crate) mod likeness;
 mod pack;
-mod plain;
+pub(crate) mod plain;
 pub mod trace;
 
 use alloc::borrow::ToOwned;
@@ -34,6 +39,7 @@ use crate::trial::Trial;
 use crate::trial::ending::Ending;
 
 pub use error::ShareError;
+use found::Found;
 
 /// The version of new links.
 pub const VERSION: u32 = 1;
@@ -82,18 +88,19 @@ impl Shared {
     /// # Errors
     ///
     /// If the link is invalid. The error has the first invalid part and the allowed values.
+    // The page loads this function before the others in this module, and finds it by its name.
+    #[inline(never)]
     pub fn from_link(text: &str) -> Result<Self, ShareError> {
         if text.len() > LINK_MAX {
             return Err(ShareError::TooLong { given: text.len(), max: LINK_MAX });
         }
-        let said = text.split_once('#').map_or(text, |(_, said)| said);
         let (mut seed, mut servers, mut packed, mut with, mut at, mut repeat) = (None, None, None, None, None, None);
-        for part in said.split('&').filter(|part| !part.is_empty()) {
+        for part in plain::parts(text) {
             let (name, value) = part.split_once('=').ok_or_else(|| ShareError::Unknown { given: short(part) })?;
             let taken = match name {
                 "seed" => seed.replace(plain::seed(value)?).is_some(),
                 "servers" => servers.replace(plain::servers(value)?).is_some(),
-                "run" if packed.is_none() => packed.replace(unpacked(value)?).is_some(),
+                "run" if packed.is_none() => packed.replace(Self::from_json(&unpacked_text(value)?)?).is_some(),
                 "run" => true,
                 "with" => with.replace(value.parse::<Difference>().map_err(ShareError::With)?).is_some(),
                 "at" => at.replace(plain::moment(value)?).is_some(),
@@ -124,9 +131,7 @@ impl Shared {
     ///
     /// If the run is too long for a link. A file has no such limit.
     pub fn to_link(&self) -> Result<String, ShareError> {
-        let at = self.at.map_or_else(String::new, |at| format!("&at={}", plain::milliseconds(at)));
-        let with = self.with.as_ref().map_or_else(String::new, |with| format!("&with={with}"));
-        Ok(format!("#{}{with}{at}", self.to_name()?))
+        plain::link(self, None)
     }
 
     /// Returns the link without `#`, the time to show and the comparison. It depends only on the run, not on the view.
@@ -135,23 +140,24 @@ impl Shared {
     ///
     /// If the run is too long for a link.
     pub fn to_name(&self) -> Result<String, ShareError> {
-        let Setup { seed, servers, .. } = self.run.setup;
-        let plain = Self::from(Run { setup: Setup { seed, servers, ..Setup::default() }, commands: Vec::new() });
-        if (Self { at: None, with: None, ..self.clone() }) == plain {
-            return Ok(format!("seed={seed}&servers={servers}"));
-        }
-        let text = file::without_moment(self);
-        if text.len() > TEXT_MAX {
-            return Err(ShareError::TooLong { given: text.len(), max: TEXT_MAX });
-        }
-        let mut bytes = check(text.as_bytes()).to_vec();
-        bytes.extend(pack::pack(KNOWN, text.as_bytes()));
-        Ok(format!("run={VERSION}.{}", pack::to_characters(&bytes)))
+        plain::name(self, None)
     }
 }
 
-/// Reads the value of `run=`.
-fn unpacked(value: &str) -> Result<Shared, ShareError> {
+/// Returns the part `run=…` of a link. A separate function can load later.
+#[inline(never)]
+fn packed(shared: &Shared, found: Option<&Found>) -> Result<String, ShareError> {
+    let text = file::without_moment(shared, found);
+    if text.len() > TEXT_MAX {
+        return Err(ShareError::TooLong { given: text.len(), max: TEXT_MAX });
+    }
+    let mut bytes = check(text.as_bytes()).to_vec();
+    bytes.extend(pack::pack(KNOWN, text.as_bytes()));
+    Ok(format!("run={VERSION}.{}", pack::to_characters(&bytes)))
+}
+
+/// Returns the JSON text in the value of `run=`.
+fn unpacked_text(value: &str) -> Result<String, ShareError> {
     let version = ShareError::Version { given: short(value.split('.').next().unwrap_or_default()) };
     let (given, packed) = value.split_once('.').ok_or(version.clone())?;
     if plain::number(given) != Some(VERSION.into()) {
@@ -163,8 +169,7 @@ fn unpacked(value: &str) -> Result<Shared, ShareError> {
     if check(&text) != check_bytes {
         return Err(ShareError::Damaged);
     }
-    let text = core::str::from_utf8(&text).map_err(|_| ShareError::Damaged)?;
-    Shared::from_json(text)
+    String::from_utf8(text).map_err(|_| ShareError::Damaged)
 }
 
 fn check(text: &[u8]) -> [u8; CHECK_BYTES] {

@@ -1,12 +1,16 @@
 //! The parts of a link that people can read.
 
 use alloc::format;
-use alloc::string::{String, ToString};
+use alloc::string::String;
 
 use raftarium_core::Instant;
 
-use super::{RUN_END, ShareError, short};
-use crate::model::setup::SERVERS_MAX;
+use super::found::Found;
+use super::{RUN_END, ShareError, Shared, packed, short};
+use crate::model::run::Run;
+use crate::model::setup::{SERVERS_MAX, Setup};
+use crate::model::text::read_milliseconds;
+pub(super) use crate::model::text::{milliseconds, number};
 
 pub(super) fn seed(text: &str) -> Result<u64, ShareError> {
     number(text).ok_or_else(|| ShareError::Seed { given: short(text) })
@@ -18,29 +22,29 @@ pub(super) fn servers(text: &str) -> Result<u32, ShareError> {
     count.ok_or_else(|| ShareError::Servers { given: short(text) })
 }
 
-/// Reads milliseconds with up to three decimal places.
 pub(super) fn moment(text: &str) -> Result<Instant, ShareError> {
-    let micros = || {
-        let (whole, part) = text.split_once('.').unwrap_or((text, "0"));
-        if part.is_empty() || part.len() > 3 {
-            return None;
-        }
-        let micros = number(&format!("{part:0<3}"))?;
-        number(whole)?.checked_mul(1_000)?.checked_add(micros).map(Instant::from_micros)
-    };
-    micros().filter(|at| *at <= RUN_END).ok_or_else(|| ShareError::Moment { given: short(text) })
+    read_milliseconds(text).filter(|at| *at <= RUN_END).ok_or_else(|| ShareError::Moment { given: short(text) })
 }
 
-/// Formats a time in milliseconds: `3412.5`.
-pub(super) fn milliseconds(at: Instant) -> String {
-    let (whole, part) = (at.as_micros() / 1_000, at.as_micros() % 1_000);
-    if part == 0 {
-        return whole.to_string();
+/// Returns the parts of a link. The text before a `#` is the address of a page.
+pub(crate) fn parts(text: &str) -> impl Iterator<Item = &str> {
+    text.split_once('#').map_or(text, |(_, said)| said).split('&').filter(|part| !part.is_empty())
+}
+
+/// Returns a link, beginning with `#`.
+pub(crate) fn link(shared: &Shared, found: Option<&Found>) -> Result<String, ShareError> {
+    let at = shared.at.map_or_else(String::new, |at| format!("&at={}", milliseconds(at)));
+    let with = shared.with.as_ref().map_or_else(String::new, |with| format!("&with={with}"));
+    Ok(format!("#{}{with}{at}", name(shared, found)?))
+}
+
+/// Returns the part of a link that contains the run. People edit `seed=…` by hand, so that form has no check.
+pub(super) fn name(shared: &Shared, found: Option<&Found>) -> Result<String, ShareError> {
+    let Shared { run: Run { setup, commands }, until, ending, .. } = shared;
+    let Setup { seed, servers, .. } = *setup;
+    let is_usual = *setup == Setup { seed, servers, ..Setup::default() };
+    if is_usual && commands.is_empty() && until.is_none() && ending.is_none() {
+        return Ok(format!("seed={seed}&servers={servers}"));
     }
-    format!("{whole}.{part:03}").trim_end_matches('0').to_string()
-}
-
-/// Reads a number that consists only of digits, without a sign or spaces.
-pub(super) fn number(text: &str) -> Option<u64> {
-    if text.bytes().all(|byte| byte.is_ascii_digit()) { text.parse().ok() } else { None }
+    packed(shared, found)
 }

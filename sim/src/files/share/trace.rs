@@ -15,17 +15,22 @@
 //! hexadecimal digits, which are the same for the same run on every machine.
 //!
 //! The file contains the run, so a program can open it and replay the run. Another version of the simulator may play the
-//! same run differently. The records remain as they were.
+//! same run differently. The records remain as they were, and [`Stored`](crate::Stored) compares them with the run.
 
+use alloc::format;
 use alloc::string::{String, ToString};
+use alloc::vec::Vec;
 
-use raftarium_core::Instant;
+use raftarium_core::{Instant, NodeId};
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
+use serde_json::value::RawValue;
 
 use super::{ShareError, Shared};
 use crate::model::run::RUN_END;
 use crate::model::run::{Run, RunError};
+use crate::model::run_check::{RunCheck, Tally};
+use crate::model::trace::{Record, RecordId, TraceEvent};
 use crate::world::driver::Driver;
 
 /// The version of new traces.
@@ -81,8 +86,7 @@ pub fn write(run: &Run, until: Instant, mut take: impl FnMut(&str)) -> Result<()
 ///
 /// If the text is not a trace, or its run is invalid.
 pub fn read(text: &str) -> Result<Shared, ShareError> {
-    let json = |error: serde_json::Error| ShareError::Json { reason: error.to_string() };
-    let File { version, run, until, .. } = serde_json::from_str(text).map_err(json)?;
+    let File { version, run, until, .. } = serde_json::from_str(text).map_err(invalid)?;
     if version != TRACE_VERSION {
         return Err(ShareError::Version { given: version.to_string() });
     }
@@ -92,4 +96,58 @@ pub fn read(text: &str) -> Result<Shared, ShareError> {
     let reason = |error: RunError| ShareError::Json { reason: error.to_string() };
     Driver::new(run.clone()).map_err(reason)?;
     Ok(Shared { at: Some(until), ..run.into() })
+}
+
+fn invalid(error: serde_json::Error) -> ShareError {
+    ShareError::Json { reason: error.to_string() }
+}
+
+/// The results in a trace.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Saved {
+    pub(crate) records: Vec<Record>,
+    pub(crate) hash: String,
+    /// The check of the records.
+    pub(crate) check: RunCheck,
+}
+
+#[derive(Deserialize)]
+struct Top {
+    records: Option<IgnoredAny>,
+}
+
+#[derive(Deserialize)]
+struct Results<'a> {
+    until: Instant,
+    #[serde(borrow)]
+    records: Vec<Line<'a>>,
+    hash: String,
+}
+
+/// A record whose event may be unknown.
+#[derive(Deserialize)]
+struct Line<'a> {
+    id: RecordId,
+    at: Instant,
+    cause: Option<RecordId>,
+    #[serde(borrow)]
+    what: &'a RawValue,
+}
+
+pub(crate) fn is_trace(text: &str) -> bool {
+    serde_json::from_str::<Top>(text).is_ok_and(|top| top.records.is_some())
+}
+
+/// Reads a trace with its records. An event of a later version becomes a note with its JSON text.
+pub(crate) fn read_whole(text: &str) -> Result<(Shared, Saved), ShareError> {
+    let shared = read(text)?;
+    let Results { until, records, hash } = serde_json::from_str(text).map_err(invalid)?;
+    let record = |Line { id, at, cause, what }: Line<'_>| {
+        let note = |_| TraceEvent::Noted { server: NodeId(0), what: format!("An unknown event: {what}") };
+        Record { id, at, cause, what: serde_json::from_str(what.get()).unwrap_or_else(note) }
+    };
+    let records: Vec<Record> = records.into_iter().map(record).collect();
+    let mut tally = Tally::default();
+    records.iter().filter(|record| record.at <= until).for_each(|record| tally.see(record));
+    Ok((shared, Saved { records, hash, check: tally.check(until) }))
 }

@@ -1,0 +1,54 @@
+//! The field `found` of a stored run: the results of the version that saved it.
+
+use alloc::string::{String, ToString};
+
+use raftarium_core::Instant;
+use serde::{Deserialize, Serialize};
+
+use super::{ShareError, unpacked_text};
+use crate::model::run_check::RunCheck;
+
+/// The parts of `found` that tell whether a run has changed. All released versions ignore this field.
+#[derive(Clone, Debug, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub(crate) struct Found {
+    /// The text of a [`RunCheck`].
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) check: Option<String>,
+    /// The hash of the trace at the finding of a replay file.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) hash: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) finding: Option<Moment>,
+}
+
+/// The time of a finding.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Moment {
+    pub(crate) at: Instant,
+}
+
+#[derive(Deserialize)]
+struct Top {
+    found: Option<Found>,
+}
+
+impl Found {
+    pub(crate) fn of(check: RunCheck) -> Self {
+        Self { check: Some(check.to_string()), hash: None, finding: None }
+    }
+
+    /// Reads the field from the JSON text of a run. People may write anything there, so another form is no error.
+    pub(crate) fn in_json(text: &str) -> Option<Self> {
+        let found = serde_json::from_str::<Top>(text).ok()?.found?;
+        (found.check.is_some() || found.hash.is_some()).then_some(found)
+    }
+
+    /// Reads the field from the value of `run=` in a link.
+    pub(crate) fn in_packed(value: &str) -> Result<Option<Self>, ShareError> {
+        Ok(Self::in_json(&unpacked_text(value)?))
+    }
+
+    pub(crate) fn check(&self) -> Option<RunCheck> {
+        RunCheck::parse(self.check.as_deref()?)
+    }
+}
