@@ -14,3 +14,4 @@ mod plans;
 mod quota;
 mod released;
 mod scenarios;
+mod stored_runs;
