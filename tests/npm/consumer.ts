@@ -2,7 +2,7 @@
 // The programs in `tests/released/types` have the valid calls.
 
 import { RaftariumError, Simulation } from "raftarium";
-import { RaftNode } from "raftarium/node";
+import { RaftNode, type Storage } from "raftarium/node";
 
 const sim = new Simulation();
 // @ts-expect-error: no such question
@@ -21,3 +21,10 @@ new Simulation({ sevrers: 5 });
 new RaftariumError();
 // @ts-expect-error: use RaftNode.start
 new RaftNode();
+
+declare const storage: Storage;
+// Callers of `load` get a list, but a storage may return `null`.
+export const count = async (given: Storage) => [...(await given.load())].length;
+export const empty: Storage = { ...storage, load: async () => null };
+// @ts-expect-error: records are bytes
+export const wrong: Storage = { ...storage, load: async () => ["text"] };

@@ -8,7 +8,10 @@ export interface Write {
 
 /** The storage of one server. It keeps a list of records. */
 export interface Storage {
-  /** Returns all records in the order in which they were saved. For a new server, that is an empty list or `null`. */
+  /** Returns all records in the order in which they were saved. A new server has none. */
+  load<Records extends Iterable<Uint8Array> = never>(): Promise<Iterable<Uint8Array> | Records>;
+  // Callers get the first signature. Its type parameter lets an implementation fit only the second one.
+  /** For a new server, your own storage may also return `null`. */
   load(): Promise<Iterable<Uint8Array> | null | undefined>;
   /**
    * Saves a write. The promise must resolve only when a crash can no longer undo the write. The server calls this method
