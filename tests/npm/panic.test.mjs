@@ -17,7 +17,8 @@ test("after a panic, every call throws an error that contains the run", async ()
   other.advance(10);
   sim.advance(1_000);
   sim.dispatch({ type: "crash", server: 1 });
-  const run = sim.toJSON();
+  const { setup, commands } = sim.toJSON();
+  const run = { setup, commands };
 
   assert.throws(panicOnPurpose, WebAssembly.RuntimeError);
 

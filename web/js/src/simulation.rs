@@ -1,5 +1,6 @@
 //! The class `Simulation`. Its comments become the documentation of the TypeScript types.
 
+use core::cell::OnceCell;
 use core::time::Duration;
 
 use raftarium_sim::scenario::{self, Scenario};
@@ -13,6 +14,7 @@ use crate::number::{MAX_SAFE, Seed, at_ms, integer, milliseconds};
 use crate::panic::Reproduction;
 use crate::read::read;
 use crate::results::{Events, RuleInfo, ScenarioFailure, ScenarioOutcome, ViewOptions};
+use crate::types::Checked;
 use crate::value::Value;
 use crate::{memory, partial};
 
@@ -28,6 +30,9 @@ pub struct Simulation {
     pub(crate) timeline: Timeline,
     pub(crate) reproduction: Reproduction,
     outcome: Option<ScenarioOutcome>,
+    /// The link or the data from which the simulation was created.
+    stored: Option<Box<sim::Stored>>,
+    comparison: OnceCell<sim::Comparison>,
 }
 
 #[wasm_bindgen]
@@ -54,17 +59,19 @@ impl Simulation {
     }
 
     /// Creates a simulation from the data of `toJSON`. It starts at time 0, and carries out the saved commands as time
-    /// passes.
+    /// passes. `compareWithSaved` tells whether this version plays the run differently.
     ///
     /// @throws {RaftariumError} `malformed-run`, or the error of an invalid option or command in the run.
     #[wasm_bindgen(js_name = fromJSON)]
     pub fn from_json(#[wasm_bindgen(unchecked_param_type = "Run")] run: &JsValue) -> Result<Self, Failure> {
         memory::check()?;
-        Ok(Self::of(Timeline::replay(from_js(run, ErrorCode::MalformedRun)?)?))
+        let Checked(run, check) = from_js(run, ErrorCode::MalformedRun)?;
+        Self::of_stored(sim::Stored::new(run.into(), check))
     }
 
     /// Creates a simulation from an address that `toURL` or the web page created. It starts at time 0, and carries out the
     /// saved commands as time passes. The part from the `#` on is enough. The time in the address (`at=…`) is ignored.
+    /// `compareWithSaved` tells whether this version plays the run differently.
     ///
     /// @throws {RaftariumError} `malformed-link`, or the error of an invalid command in the link.
     #[wasm_bindgen(js_name = fromURL)]
@@ -74,10 +81,21 @@ impl Simulation {
             let message = format!("the link is {}, but must be {allowed}", Value::from(link));
             Failure::new(ErrorCode::MalformedLink, message).given(Value::from(link)).allowed(allowed)
         })?;
-        let shared = sim::Shared::from_link(&text).map_err(|error| {
+        let stored = sim::Stored::from_link(&text).map_err(|error| {
             Failure::new(ErrorCode::MalformedLink, error.to_string()).given(Value::from(link)).allowed(allowed)
         })?;
-        Ok(Self::of(Timeline::replay(shared.run)?))
+        Self::of_stored(stored)
+    }
+
+    /// Tells whether this version plays the run of `fromJSON` or `fromURL` like the version that saved it. Returns `null` for
+    /// other simulations.
+    ///
+    /// The first call plays a copy of the saved run to the end of its check. The current time and later commands do not
+    /// affect the result.
+    #[wasm_bindgen(js_name = compareWithSaved, unchecked_return_type = "Comparison | null")]
+    pub fn compare_with_saved(&self) -> Result<JsValue, Failure> {
+        memory::check()?;
+        Ok(to_js(&self.comparison()))
     }
 
     /// Plays a scenario and returns the simulation at its end. Pass the JSON text of the scenario's file. `outcome`
@@ -328,6 +346,8 @@ impl Simulation {
     /// Returns a branch as plain data: the seed, the options, and the commands with their times. Without an argument, it
     /// returns the current branch. `JSON.stringify(sim)` works, too. `Simulation.fromJSON` creates the simulation again.
     ///
+    /// The data has a `check` of the branch up to its end. A saved run stays as it was until you add a command.
+    ///
     /// @throws {RaftariumError} `unknown-branch`.
     #[wasm_bindgen(js_name = toJSON, unchecked_return_type = "Run")]
     pub fn to_json(
@@ -337,7 +357,12 @@ impl Simulation {
         // `JSON.stringify` passes the key of the simulation in the surrounding object.
         let is_key = branch.is_undefined() || branch.is_string();
         let branch = if is_key { self.timeline.branch() } else { self.branch_of(branch)? };
-        Ok(to_js(&self.timeline.run_of(branch)?))
+        let run = self.timeline.run_of(branch)?;
+        let check = match &self.stored {
+            Some(stored) if stored.shared.run == run => stored.check(),
+            _ => self.timeline.check_of(branch)?,
+        };
+        Ok(to_js(&Checked(run, check)))
     }
 
     /// All branches, oldest first. A command in the past creates a new branch. To undo a command, go back to a time
@@ -393,7 +418,8 @@ impl Simulation {
     }
 
     /// Returns an address that contains the run and its current time. It starts with `#`: put the address of the web page
-    /// before it to open the run there. `Simulation.fromURL` and the command `raftarium replay` also accept it.
+    /// before it to open the run there. `Simulation.fromURL` and the command `raftarium replay` also accept it. Unless
+    /// the address is a plain `#seed=…`, it contains a check of the run.
     ///
     /// @throws {RaftariumError} `out-of-range` if the run is too long for an address. `toJSON` has no such limit.
     #[wasm_bindgen(js_name = toURL)]
@@ -403,7 +429,13 @@ impl Simulation {
         let mut shared = sim::Shared { at, ..self.timeline.run().into() };
         // Without commands, the clients do nothing, and the address can stay readable.
         shared.run.setup.clients_follow_leader &= !shared.run.commands.is_empty();
-        shared.to_link().map_err(|error| Failure::new(ErrorCode::OutOfRange, error.to_string()))
+        let check = self.timeline.check();
+        let is_same = || self.comparison().is_some_and(|comparison| comparison.likeness == sim::Likeness::Same);
+        let stored = match &self.stored {
+            Some(stored) => stored.continued(shared, check, is_same),
+            None => sim::Stored::new(shared, check),
+        };
+        stored.to_link().map_err(|error| Failure::new(ErrorCode::OutOfRange, error.to_string()))
     }
 
     /// Returns the run up to `now` as the JSON text of a scenario, with its steps and the final state. You can edit it
@@ -429,7 +461,18 @@ impl Simulation {
 
     fn of(timeline: Timeline) -> Self {
         let reproduction = Reproduction::new(timeline.run());
-        Self { timeline, reproduction, outcome: None }
+        Self { timeline, reproduction, outcome: None, stored: None, comparison: OnceCell::new() }
+    }
+
+    fn of_stored(stored: sim::Stored) -> Result<Self, Failure> {
+        let timeline = Timeline::replay(stored.shared.run.clone())?;
+        Ok(Self { stored: Some(Box::new(stored)), ..Self::of(timeline) })
+    }
+
+    fn comparison(&self) -> Option<&sim::Comparison> {
+        let stored = self.stored.as_ref()?;
+        self.reproduction.watch();
+        Some(self.comparison.get_or_init(|| stored.compare(RUN_END).expect("the timeline has accepted the run")))
     }
 
     fn schedule_all(&mut self, at: sim::core::Instant, commands: Vec<sim::Command>) -> Result<(), Failure> {

@@ -25,6 +25,15 @@ export type Seed = number | string;
 /** A random seed in an option. Seeds above `Number.MAX_SAFE_INTEGER` must be a bigint or a string of digits. */
 export type SeedInput = Seed | bigint;
 
+/** `toJSON` adds a check to a run that has begun. */
+export interface Run {
+  /**
+   * A fingerprint of the elections, the committed entries and the answers, for `compareWithSaved`. Delete it if you edit the
+   * run.
+   */
+  check?: string;
+}
+
 /** An event. Its `type` determines the other fields. */
 export type ClusterEvent = EventHead & (TraceEvent | (NodeEvent & { server: ServerId }));
 

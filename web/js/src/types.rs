@@ -88,9 +88,11 @@ impl ToJs for sim::RequestStatus {
     }
 }
 
+const RUN_FIELDS: &[&str] = &["setup", "commands", "check"];
+
 impl FromJs for sim::Run {
     fn read(given: &Value, _: &str) -> Read<Self> {
-        let fields = Fields::new(given, "a run: an object with `setup` and `commands`", &["setup", "commands"])?;
+        let fields = Fields::new(given, "a run: an object with `setup` and `commands`", RUN_FIELDS)?;
         let setup = fields.read("setup")?;
         if given.field("setup").and_then(|setup| setup.field("seed")).is_none() {
             let missing = Failure::new(ErrorCode::MalformedRun, "the run has no seed, but needs one");
@@ -102,6 +104,27 @@ impl FromJs for sim::Run {
             _ => fields.read("commands")?,
         };
         Ok(Self { setup, commands })
+    }
+}
+
+/// A run with its check.
+pub(crate) struct Checked(pub(crate) sim::Run, pub(crate) Option<sim::RunCheck>);
+
+impl ToJs for Checked {
+    fn fields(&self, to: &mut Json) {
+        self.0.fields(to);
+        if let Some(check) = self.1 {
+            to.field("check", &String::from(check));
+        }
+    }
+}
+
+impl FromJs for Checked {
+    fn read(given: &Value, name: &str) -> Read<Self> {
+        let run = sim::Run::read(given, name)?;
+        let check: Option<String> = Fields::new(given, name, RUN_FIELDS)?.read("check")?;
+        // A later version may write another form of check. Its run must still open.
+        Ok(Self(run, check.as_deref().and_then(sim::RunCheck::parse)))
     }
 }
 
