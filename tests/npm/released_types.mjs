@@ -145,7 +145,10 @@ class Comparison {
     this.found.push(...unknown.map(({ name }) => `${at}.${name} is missing`));
     for (const kind of [ts.SignatureKind.Call, ts.SignatureKind.Construct]) {
       const calls = this.checker.getSignaturesOfType(given, kind);
-      this.checker.getSignaturesOfType(wanted, kind).forEach((call, place) => this.#calls(call, calls[place], at, way));
+      const wantedCalls = this.checker.getSignaturesOfType(wanted, kind);
+      // An added overload has no counterpart, so the compiler decides.
+      if (wantedCalls.length > calls.length && this.checker.isTypeAssignableTo(given, wanted)) continue;
+      wantedCalls.forEach((call, place) => this.#calls(call, calls[place], at, way));
     }
   }
 
