@@ -47,7 +47,8 @@ impl Stored {
     /// Combines a run with its check, which [`Timeline::check`](crate::Timeline::check) returns.
     #[must_use]
     pub fn new(shared: Shared, check: Option<RunCheck>) -> Self {
-        Self { shared, found: check.map(Found::of), trace: None, is_link: false }
+        let found = check.map(|check| Found { check: Some(check.into()), hash: None, finding: None });
+        Self { shared, found, trace: None, is_link: false }
     }
 
     /// Plays a run up to `until`, and combines it with the check of that time.
@@ -107,6 +108,13 @@ impl Stored {
         self.found.as_ref()?.check()
     }
 
+    /// Whether the data tells anything about the results of the run. Otherwise, [`compare`](Self::compare) always returns
+    /// [`Likeness::Unknown`], without a warning.
+    #[must_use]
+    pub const fn has_results(&self) -> bool {
+        self.found.is_some() || self.is_link && self.shared.until.is_some()
+    }
+
     /// Returns the saved events of a trace. `None` for all other files and for links.
     #[must_use]
     pub fn records(&self) -> Option<&[Record]> {
@@ -139,9 +147,8 @@ impl Stored {
     /// replaces the results only if `is_same` confirms that [`compare`](Self::compare) returns [`Likeness::Same`].
     #[must_use]
     pub fn continued(&self, shared: Shared, check: Option<RunCheck>, is_same: impl FnOnce() -> bool) -> Self {
-        let has_results = self.found.is_some() || self.is_link && self.shared.until.is_some();
         let is_longer = || check.map(RunCheck::until) > self.check().map(RunCheck::until);
-        if !has_results || shared.run != self.shared.run || is_longer() && is_same() {
+        if !self.has_results() || shared.run != self.shared.run || is_longer() && is_same() {
             return Self::new(shared, check);
         }
         let shared = Shared { until: self.shared.until, ending: self.shared.ending.clone(), ..shared };

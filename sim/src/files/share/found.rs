@@ -1,6 +1,6 @@
 //! The field `found` of a stored run: the results of the version that saved it.
 
-use alloc::string::{String, ToString};
+use alloc::string::String;
 
 use raftarium_core::Instant;
 use serde::{Deserialize, Serialize};
@@ -9,7 +9,7 @@ use super::{ShareError, unpacked_text};
 use crate::model::run_check::RunCheck;
 
 /// The parts of `found` that tell whether a run has changed. All released versions ignore this field.
-#[derive(Clone, Debug, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Found {
     /// The text of a [`RunCheck`].
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -33,10 +33,6 @@ struct Top {
 }
 
 impl Found {
-    pub(crate) fn of(check: RunCheck) -> Self {
-        Self { check: Some(check.to_string()), hash: None, finding: None }
-    }
-
     /// Reads the field from the JSON text of a run. People may write anything there, so another form is no error.
     pub(crate) fn in_json(text: &str) -> Option<Self> {
         let found = serde_json::from_str::<Top>(text).ok()?.found?;
