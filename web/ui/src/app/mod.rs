@@ -10,6 +10,7 @@ pub(crate) mod remember;
 pub(crate) mod rules;
 pub(crate) mod saving;
 pub(crate) mod share;
+pub(crate) mod shared_run;
 pub(crate) mod top_bar;
 pub(crate) mod turns;
 pub(crate) mod wishes;
@@ -33,6 +34,7 @@ use crate::app::remember::{last_visit, use_remember};
 use crate::app::rules::{Checked, Rules};
 use crate::app::saving::Saving;
 use crate::app::share::use_drop;
+use crate::app::shared_run::{SavedEvents, Warning};
 use crate::app::top_bar::TopBar;
 use crate::app::turns::use_turns;
 use crate::attack::{AttackPanel, attack_bar, clusters, receipt};
@@ -104,6 +106,9 @@ pub(crate) fn App() -> Html {
                     voice={state.voice}
                     ease={state.ease}
                 />
+            }
+            if let Some(reopened) = state.reopened.as_ref().filter(|_| state.warns) {
+                <Warning reopened={Rc::clone(reopened)} />
             }
             <Repeats schedule={Rc::clone(&state.schedule)} />
             <main class={classes!("places", state.other.as_ref().filter(|_| state.learning.is_none()).map(|_| "comparing"), state.learning.as_ref().map(|_| "learning"), state.attack().map(Attack::class), state.playing.then_some("playing"))} data-now={state.now.as_micros().to_string()}>
@@ -179,6 +184,9 @@ pub(crate) fn App() -> Html {
             }
             if state.saving {
                 <Saving />
+            }
+            if let Some(reopened) = state.reopened.as_ref().filter(|_| state.saved_events_open) {
+                <SavedEvents reopened={Rc::clone(reopened)} />
             }
             if state.result_open {
                 <ExamResult progress={Rc::clone(&state.progress)} />
@@ -281,11 +289,8 @@ fn first_run() -> State {
             state.yours = Some(Rc::default());
             state
         }
-        Ok(Asked::Run(shared, schedule)) => match State::open(*shared, playing) {
-            Ok(mut state) => {
-                state.schedule = Rc::new(schedule);
-                state
-            }
+        Ok(Asked::Run(stored, schedule)) => match State::reopen(*stored, schedule, playing) {
+            Ok(state) => state,
             Err(error) => {
                 let mut state = default();
                 state.complain(About::Address, format!("The run cannot be shown: {error}."));
@@ -407,7 +412,7 @@ fn use_address(run_version: u64, waits: bool, moment: Option<Instant>, dispatch:
                 return;
             }
             match address::parse(&location::text()) {
-                Ok(Asked::Run(shared, schedule)) => dispatch.emit(Action::Open(shared, schedule)),
+                Ok(Asked::Run(stored, schedule)) => dispatch.emit(Action::Open(stored, schedule)),
                 Ok(Asked::Lesson(wanted)) => dispatch.emit(Action::Want(wanted)),
                 Ok(Asked::Yours) => dispatch.emit(Action::ShowYours(Some(Vec::new()))),
                 Err(error) => {

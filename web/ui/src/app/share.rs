@@ -117,9 +117,9 @@ pub(crate) fn embed(dispatch: &Dispatch, link: &str) {
 }
 
 pub(crate) fn save_run(dispatch: &Dispatch, state: &State) {
-    let shared = state.shared((state.now > Instant::ZERO).then_some(state.now));
-    let name = format!("raftarium-{}.json", shared.run.setup.seed);
-    save_text(dispatch, "The run", &name, &shared.to_json());
+    let stored = state.stored((state.now > Instant::ZERO).then_some(state.now));
+    let name = format!("raftarium-{}.json", state.setup.seed);
+    save_text(dispatch, "The run", &name, &stored.to_json());
 }
 
 /// Saves `text` as the file `name`, and reports the result.
@@ -186,6 +186,11 @@ fn take(dispatch: &Dispatch, file: &File) {
             let opened = OpenedLevel { level: *level, name: None, next: None, moves: Moves::default() };
             dispatch.emit(Action::OpenLevel(Box::new(opened)));
             dispatch.emit(Action::Tell(format!("Opened the attack in {name}.")));
+        }
+        Ok(Ok(Parsed::Run(stored))) => {
+            dispatch.emit(Action::Open(stored, Vec::new()));
+            dispatch.emit(Action::Pause);
+            dispatch.emit(Action::Tell(format!("Opened the run in {name}.")));
         }
         Ok(Ok(Parsed::Lesson(lesson))) => {
             let opened = Opened { lesson: *lesson, place: None, at: None, beat: 0, next: None };

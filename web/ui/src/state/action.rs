@@ -3,7 +3,7 @@
 use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::swarm::Chaos;
 use raftarium_sim::why::{Cause, Question};
-use raftarium_sim::{BranchId, ClientId, Command, Difference, Op, RecordId, Retries, Shared};
+use raftarium_sim::{BranchId, ClientId, Command, Difference, Op, RecordId, Retries, Stored};
 use web_sys::File;
 
 use crate::facts::forms::{Fault, Field, Form};
@@ -96,7 +96,7 @@ pub(crate) enum Action {
     /// Starts a new run.
     Begin(Address),
     /// Opens a shared run at the time in its link. Its repeated faults continue.
-    Open(Box<Shared>, Vec<Scheduled>),
+    Open(Box<Stored>, Vec<Scheduled>),
     /// Opens the recordings of real servers: the names and the contents of the files.
     OpenRecordings(Vec<(String, Vec<u8>)>),
     /// Opens the recording of another Raft: the name and the content of the file.
@@ -118,6 +118,10 @@ pub(crate) enum Action {
     Tell(String),
     Complain(About, String),
     DismissNotice,
+    /// Hides the warning that this version plays the run differently.
+    DismissWarning,
+    /// Opens or closes the saved events of a trace.
+    ShowSavedEvents(bool),
     ShowEvents(bool),
     ShowSpaceTime(bool),
     ShowTable(Table),

@@ -4,9 +4,9 @@ use std::fmt;
 use std::ops::RangeInclusive;
 
 use raftarium_sim::core::Instant;
-use raftarium_sim::gallery::{Lesson, LessonError};
+use raftarium_sim::gallery::{Lesson, LessonError, LessonKind};
 use raftarium_sim::levels::{Level, MovesError};
-use raftarium_sim::{SERVERS_MAX, Setup, ShareError, Shared};
+use raftarium_sim::{SERVERS_MAX, Setup, ShareError, Shared, Stored};
 
 use crate::state::{About, Scheduled, Shelf, Wanted, schedule};
 
@@ -121,7 +121,7 @@ impl Address {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Asked {
     /// A run, and the faults to repeat.
-    Run(Box<Shared>, Vec<Scheduled>),
+    Run(Box<Stored>, Vec<Scheduled>),
     /// A lesson that comes with the page. It still has to be fetched.
     Lesson(Wanted),
     /// The place for the logs of a real cluster.
@@ -159,10 +159,11 @@ pub(crate) fn parse(text: &str) -> Result<Asked, AddressError> {
         }
         return Ok(Asked::Lesson(wanted));
     }
-    let shared = shown(Shared::from_link(text)?)?;
-    let schedule =
-        schedule::from_link(text, &shared.run).map_err(|given| AddressError::Repeat { given: short(&given) })?;
-    Ok(Asked::Run(Box::new(shared), schedule))
+    let stored = Stored::from_link(text)?;
+    let run = &stored.shared.run;
+    can_show(&run.setup)?;
+    let schedule = schedule::from_link(text, run).map_err(|given| AddressError::Repeat { given: short(&given) })?;
+    Ok(Asked::Run(Box::new(stored), schedule))
 }
 
 /// The content of a file.
@@ -170,9 +171,10 @@ pub(crate) fn parse(text: &str) -> Result<Asked, AddressError> {
 pub(crate) enum Parsed {
     Lesson(Box<Lesson>),
     Level(Box<Level>),
+    Run(Box<Stored>),
 }
 
-/// Reads a file: a run, a trial, a scenario, a mistake or a level.
+/// Reads a file: a run, a trial, a trace, a scenario, a mistake or a level.
 ///
 /// # Errors
 ///
@@ -190,14 +192,18 @@ pub(crate) fn parse_file(text: &str) -> Result<Parsed, String> {
         }
         format!("The file is invalid: {error}.")
     })?;
-    let shared = shown(lesson.run.clone().into()).map_err(|error| error.to_string())?;
-    Ok(Parsed::Lesson(Box::new(Lesson { run: shared.run, ..lesson })))
+    can_show(&lesson.run.setup).map_err(|error| error.to_string())?;
+    if lesson.kind == LessonKind::Run {
+        let stored = Stored::from_json(text).map_err(|error| AddressError::from(error).to_string())?;
+        return Ok(Parsed::Run(Box::new(stored)));
+    }
+    Ok(Parsed::Lesson(Box::new(lesson)))
 }
 
-/// Returns `shared` if the page can show that many servers.
-fn shown(shared: Shared) -> Result<Shared, AddressError> {
-    let servers = shared.run.setup.servers;
-    if SERVERS.contains(&servers) { Ok(shared) } else { Err(AddressError::Servers { given: servers.to_string() }) }
+/// Checks that the page can show that many servers.
+fn can_show(setup: &Setup) -> Result<(), AddressError> {
+    let servers = setup.servers;
+    if SERVERS.contains(&servers) { Ok(()) } else { Err(AddressError::Servers { given: servers.to_string() }) }
 }
 
 /// Reads a seed.
@@ -240,7 +246,7 @@ mod tests {
 
     fn run(text: &str) -> Shared {
         match parse(text) {
-            Ok(Asked::Run(shared, _)) => *shared,
+            Ok(Asked::Run(stored, _)) => stored.shared,
             other => panic!("{text}: {other:?}"),
         }
     }
@@ -272,8 +278,8 @@ mod tests {
     #[test]
     fn a_file_and_an_address_contain_the_same_run() {
         let shared = run("#seed=7&servers=3&at=5");
-        let Ok(Parsed::Lesson(lesson)) = parse_file(&shared.to_json()) else { panic!("just written") };
-        assert_eq!((&lesson.run, Some(lesson.at)), (&shared.run, shared.at));
+        let Ok(Parsed::Run(stored)) = parse_file(&shared.to_json()) else { panic!("just written") };
+        assert_eq!(stored.shared, shared);
         let error = parse_file("{\"world\":{},\"commands\":[{\"at\":1,\"command\":\"explode\"}]}")
             .expect_err("an unknown command");
         assert!(error.starts_with("The run cannot be shown: unknown variant `explode`"), "{error}");

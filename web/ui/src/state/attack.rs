@@ -214,7 +214,7 @@ impl State {
     /// Shows the lab to a first visitor, with a cluster in which all rules are on.
     pub(crate) fn enter_lab(&mut self) {
         let run = Run { setup: Address::default().setup(), commands: Vec::new() };
-        self.open_run(run.into(), Vec::new(), !self.ease.still);
+        self.open_run(Shared::from(run).into(), Vec::new(), !self.ease.still);
         (self.wanted, self.playing) = (None, !self.ease.still);
         Rc::make_mut(&mut self.progress).left();
     }

@@ -64,8 +64,8 @@ impl Offer {
         let words = match &asked {
             Asked::Yours => return None,
             Asked::Lesson(wanted) => format!("the {} {}", wanted.shelf.one(), wanted.name),
-            Asked::Run(shared, _) => {
-                let Shared { run, at, .. } = &**shared;
+            Asked::Run(stored, _) => {
+                let Shared { run, at, .. } = &stored.shared;
                 let done = count(run.commands.len() as u64, "action", "actions");
                 let at = at.map_or_else(String::new, |at| format!(", at {}", seconds(at)));
                 format!("seed {}, {}, {done}{at}", run.setup.seed, count(run.setup.servers.into(), "server", "servers"))
@@ -102,7 +102,7 @@ impl State {
         match offer.asked.clone() {
             Asked::Lesson(wanted) => self.wanted = Some(Rc::new(wanted)),
             Asked::Yours => {}
-            Asked::Run(shared, schedule) => self.open_run(*shared, schedule, self.playing),
+            Asked::Run(stored, schedule) => self.open_run(*stored, schedule, self.playing),
         }
         self.selection = Selection::Nothing;
     }

@@ -10,7 +10,7 @@ use raftarium_sim::{Command, Op, Run, Shared, Timed};
 
 use crate::facts::progress::EXAM;
 use crate::state::attack::Attack;
-use crate::state::{About, Entry, Opened, Pointed, Scheduled, Shelf, State, Wanted};
+use crate::state::{About, Entry, Opened, Pointed, Shelf, State, Wanted};
 
 /// The shortest and the longest playing time of a beat, and the simulated time per second in between. A message then
 /// travels for more than a second.
@@ -205,7 +205,7 @@ impl State {
         self.wanted = None;
         let Some(path) = lesson.path.take().filter(|path| !path.beats.is_empty()) else {
             let at = Some(at.unwrap_or(lesson.at)).filter(|at| *at > Instant::ZERO);
-            return self.open_run(Shared { at, ..lesson.run.into() }, Vec::new(), false);
+            return self.open_run(Shared { at, ..lesson.run.into() }.into(), Vec::new(), false);
         };
         let beat = at.map_or(beat, |at| path.beats.iter().rposition(|beat| beat.since <= at).unwrap_or(0));
         let (lesson, path) = (Rc::new(lesson), Rc::new(path));
@@ -214,18 +214,6 @@ impl State {
         if let Some(at) = at {
             (self.playing, self.reading) = (false, Duration::ZERO);
             self.go(|timeline| timeline.seek(at));
-        }
-    }
-
-    /// Opens a run in the lab.
-    pub(crate) fn open_run(&mut self, shared: Shared, schedule: Vec<Scheduled>, playing: bool) {
-        match Self::open(shared, playing) {
-            Ok(fresh) => {
-                self.learning = None;
-                self.replace_by(fresh);
-                self.schedule = Rc::new(schedule);
-            }
-            Err(error) => self.complain(About::Address, format!("The run cannot be shown: {error}.")),
         }
     }
 
@@ -355,7 +343,7 @@ impl State {
         let (now, run) = (self.now, self.timeline.borrow().run());
         // The rest of the lesson would disturb the student's own actions.
         let commands = run.commands.into_iter().filter(|timed| timed.at <= now).collect();
-        self.open_run(Shared { at: Some(now), ..Run { commands, ..run }.into() }, Vec::new(), false);
+        self.open_run(Shared { at: Some(now), ..Run { commands, ..run }.into() }.into(), Vec::new(), false);
         self.playing = now == Instant::ZERO && !self.ease.still;
         Rc::make_mut(&mut self.progress).left();
         self.told = taught.cloned().map(Rc::new);

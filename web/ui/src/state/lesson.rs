@@ -107,7 +107,7 @@ impl State {
             Some(((shelf, name), beat)) => Ok(format!("#{}={name}&beat={}", shelf.one(), beat + 1)),
             // The files of a recording stay on the person's computer.
             None if self.with_world(World::is_recorded) => Ok(String::new()),
-            None => Ok(self.shared(at).to_link()? + &crate::state::schedule::to_link(&self.schedule)),
+            None => Ok(self.stored(at).to_link()? + &crate::state::schedule::to_link(&self.schedule)),
         }
     }
 

@@ -20,6 +20,7 @@ pub(crate) mod pace;
 pub(crate) mod pointed;
 pub(crate) mod recorded;
 pub(crate) mod reduce;
+pub(crate) mod reopened;
 pub(crate) mod schedule;
 pub(crate) mod selection;
 pub(crate) mod side;
@@ -100,6 +101,12 @@ pub(crate) struct State {
     pub(crate) yours: Option<Rc<Vec<File>>>,
     /// The findings, if the run is the recording of another Raft.
     pub(crate) foreign: Option<Rc<foreign::Foreign>>,
+    /// The link or the file from which the run was opened, if it has saved results.
+    pub(crate) reopened: Option<Rc<reopened::Reopened>>,
+    /// Whether the page warns that this version plays the run differently.
+    pub(crate) warns: bool,
+    /// Whether the saved events of a trace are open.
+    pub(crate) saved_events_open: bool,
     /// The lesson. `None` in the lab.
     pub(crate) learning: Option<Rc<Learning>>,
     /// The time left to read the text of a beat, before its run plays.
@@ -292,6 +299,9 @@ impl State {
             undone: false,
             yours: None,
             foreign: None,
+            reopened: None,
+            warns: false,
+            saved_events_open: false,
             chaos: None,
             schedule: Rc::default(),
             other: None,
@@ -302,7 +312,7 @@ impl State {
         }
     }
 
-    /// Returns the run for a link or a file, with the time `at`.
+    /// Returns the run with the time `at`, but without its check.
     pub(crate) fn shared(&self, at: Option<Instant>) -> Shared {
         let with = self.other.as_ref().map(|other| other.difference().clone());
         Shared { at, with, ..self.timeline.borrow().run().into() }
@@ -385,6 +395,11 @@ impl State {
 
     /// Whether a menu or a dialog covers the page. Time stops meanwhile.
     pub(crate) const fn is_covered(&self) -> bool {
-        self.menu.is_some() || self.palette_open || self.library_open.is_some() || self.saving || self.result_open
+        self.menu.is_some()
+            || self.palette_open
+            || self.library_open.is_some()
+            || self.saving
+            || self.result_open
+            || self.saved_events_open
     }
 }

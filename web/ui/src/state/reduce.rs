@@ -161,7 +161,7 @@ impl Reducible for State {
                     state.begin_comparing(difference);
                 }
             }
-            Action::Open(shared, schedule) => state.open_run(*shared, schedule, state.playing),
+            Action::Open(stored, schedule) => state.open_run(*stored, schedule, state.playing),
             Action::OpenForeign(name, bytes) => state.open_foreign(&name, bytes),
             Action::ShowTest(shown) => state.show_test(shown),
             Action::OpenRecordings(files) => state.open_recordings(files),
@@ -184,6 +184,8 @@ impl Reducible for State {
             }
             Action::Complain(about, text) => state.complain(about, text),
             Action::DismissNotice => state.notice = None,
+            Action::DismissWarning => state.warns = false,
+            Action::ShowSavedEvents(open) => state.saved_events_open = open,
             Action::ShowEvents(open) => {
                 state.events_open = open;
                 // These panels would cover the list.
@@ -467,7 +469,7 @@ mod tests {
         let mut shared = before.shared(None);
         let command = Command::Crash { server: NodeId(99) };
         shared.run.commands.push(Timed { at: Instant::from_millis(5), command });
-        let state = after(Rc::clone(&before), [Action::Open(Box::new(shared), Vec::new())]);
+        let state = after(Rc::clone(&before), [Action::Open(Box::new(shared.into()), Vec::new())]);
         let notice = state.notice.as_ref().expect("a notice");
         assert!(notice.text.starts_with("The run cannot be shown: command 0: "), "{}", notice.text);
         assert_eq!((&state.view, state.run_version), (&before.view, before.run_version));

@@ -205,7 +205,7 @@ mod tests {
         assert_eq!(slow.shared(None), fast.shared(None));
         assert!(commands(&slow).len() > 60);
         let shared = slow.shared(Some(slow.now));
-        let again = after(start(), [Action::Open(Box::new(shared), Vec::new())]);
+        let again = after(start(), [Action::Open(Box::new(shared.into()), Vec::new())]);
         assert_eq!((again.view.hash, again.schedule.len()), (slow.view.hash, 0));
     }
 

@@ -284,7 +284,7 @@ fn play(dispatch: &Dispatch, replay: replay::Replay) -> Callback<MouseEvent> {
         if latest().learning.is_some() {
             dispatch.emit(Action::Learn(Turn::Lab));
         }
-        dispatch.emit(Action::Open(Box::new(replay.run.clone()), Vec::new()));
+        dispatch.emit(Action::Open(Box::new(replay.run.clone().into()), Vec::new()));
         if let Some(better) = &replay.better {
             dispatch.emit(Action::Compare(better.clone()));
         }
