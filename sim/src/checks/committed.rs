@@ -48,7 +48,8 @@ impl Committed {
 
     /// Whether `id` is the committed entry at its index.
     pub(super) fn is(&self, id: EntryId) -> bool {
-        self.place(id).and_then(|place| self.entries.get(place)).is_some_and(|entry| entry.id == id)
+        let known = self.place(id).and_then(|place| self.entries.get(place));
+        id == known.map_or(self.start, |entry| entry.id)
     }
 
     fn place(&self, id: EntryId) -> Option<usize> {

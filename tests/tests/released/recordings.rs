@@ -37,7 +37,10 @@ fn released_flight_recordings_open_whole_and_tell_the_same_story() {
     remove(&mut then, &["hash", "events", "broken"]);
     then["story"].as_array_mut().expect("a list").iter_mut().for_each(|event| remove(event, &["event"]));
     // `notes` would say if a server decided differently.
-    assert_whole("replay", &then, &report("replay", "d300d15e/flight"));
+    let now = report("replay", "d300d15e/flight");
+    assert_whole("replay", &then, &now);
+    // The cluster was healthy. Its logs end with the last entry before the recordings, which is committed.
+    assert_eq!(now["broken"], json!([]));
 }
 
 #[test]
