@@ -2,12 +2,12 @@
 
 use std::path::PathBuf;
 
-use raftarium_sim::Trial;
+use raftarium_sim::Likeness;
 use serde::Serialize;
 
 use crate::error::{Error, Exit};
 use crate::help;
-use crate::io::load::{Content, Source};
+use crate::io::load::{Content, Opened, Source};
 use crate::io::recordings;
 use crate::io::save::Found;
 use crate::io::say::{self, Format};
@@ -15,7 +15,8 @@ use crate::results::{recording, scenario, story};
 use crate::values::{self, End, Page};
 
 const DETAILS: &str = "\
-Checks every rule, and explains the first failure. The flight recordings of real servers show their elections, \
+Checks every rule, and explains the first failure. Warns if this version plays a saved run or trace differently. \
+The flight recordings of real servers show their elections, \
 their crashes, and the events before each crash. A folder stands for all recordings in it.";
 
 const EXAMPLES: &[(&str, &str)] = &[
@@ -58,6 +59,14 @@ struct Report<'a> {
     until_us: u64,
     events: u64,
     found: Option<&'a Found>,
+    saved: Saved<'a>,
+}
+
+/// The comparison with the saved results in the JSON output.
+#[derive(Serialize)]
+struct Saved<'a> {
+    likeness: &'static str,
+    words: &'a str,
 }
 
 pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
@@ -77,17 +86,24 @@ pub(super) fn play(source: &Source, more: &[PathBuf], options: &Playing) -> Resu
         return recording::run(files, options.end.time, format);
     }
     match source.load(options.end.time)? {
-        Content::Trial(trial) => judge(&trial, source, options),
+        Content::Run(opened) => judge(&opened, source, options),
         Content::Scenario(loaded) => Ok(scenario::run(&loaded, &source.name(), format)),
     }
 }
 
-fn judge(trial: &Trial, source: &Source, options: &Playing) -> Result<Exit, Error> {
+fn judge(opened: &Opened, source: &Source, options: &Playing) -> Result<Exit, Error> {
+    let Opened { trial, stored, comparison } = opened;
     let verdict = trial.judge().map_err(|error| source.invalid(&error))?;
     let found = verdict.finding.as_ref().map(|finding| Found::new(trial, None, &verdict, finding));
     if options.json {
         let (hash, until_us) = (verdict.hash.to_string(), verdict.until.as_micros());
-        say::json(&Report { r#type: "run", hash, until_us, events: verdict.steps, found: found.as_ref() });
+        let likeness = match comparison.likeness {
+            Likeness::Same => "same",
+            Likeness::Different => "different",
+            Likeness::Unknown => "unknown",
+        };
+        let saved = Saved { likeness, words: &comparison.words };
+        say::json(&Report { r#type: "run", hash, until_us, events: verdict.steps, found: found.as_ref(), saved });
     } else {
         let seconds = verdict.until.as_micros() / 1_000;
         let (whole, ms) = (seconds / 1_000, seconds % 1_000);
@@ -95,6 +111,13 @@ fn judge(trial: &Trial, source: &Source, options: &Playing) -> Result<Exit, Erro
         match &found {
             Some(found) => say::line(story::tell(trial, found, &options.page.address())),
             None => say::line("No rule was broken."),
+        }
+        // The warning comes last, where a long story can't hide it.
+        if comparison.warns {
+            say::line(&comparison.words);
+        }
+        if let Some((records, missing)) = stored.records().zip(comparison.first_missing) {
+            say::text(&story::saved_events(records, missing));
         }
     }
     Ok(if found.is_some() { Exit::Found } else { Exit::Fine })

@@ -33,7 +33,8 @@ pub(crate) struct Options {
 pub(crate) fn run(Options { source, end }: &Options) -> Result<Exit, Error> {
     match source.load(end.time)? {
         Content::Scenario(_) => Err(source.malformed("the file is already a scenario")),
-        Content::Trial(trial) => {
+        Content::Run(opened) => {
+            let trial = opened.into_trial();
             let told = Scenario::of_run(&trial.run, trial.until).map_err(|error| source.malformed(error))?;
             say::line(told.to_json().trim_end());
             Ok(Exit::Fine)

@@ -78,7 +78,7 @@ pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
         step: turn.step,
         at_us: turn.at.as_micros(),
         events: turn.words,
-        link: link::of(&trial, turn.at, &options.page.address()),
+        link: link::of(&trial, turn.at, trial.until, &options.page.address()),
     });
     let odds = found.odds.iter().map(|odds| Odds {
         step: odds.step,

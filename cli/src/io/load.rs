@@ -6,15 +6,17 @@ use std::time::Duration;
 
 use raftarium_sim::core::Instant;
 use raftarium_sim::scenario::Scenario;
-use raftarium_sim::{RUN_END, RunError, ShareError, Shared, Trial};
+use raftarium_sim::{Comparison, RUN_END, RunError, ShareError, Shared, Stored, Trial};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 
-use super::{input, link};
+use super::{input, link, say};
 use crate::error::Error;
 
 /// How long a plain run continues after its last command by default.
 const AFTER_LAST: Duration = Duration::from_secs(10);
+/// With `--time`, the comparison with the saved results may still play this long.
+const COMPARED_MIN: Duration = Duration::from_secs(300);
 
 /// The fields that tell the file formats apart.
 #[derive(Deserialize)]
@@ -32,9 +34,16 @@ pub(crate) enum Source {
 /// The content of a file or a link.
 pub(crate) enum Content {
     /// A run.
-    Trial(Box<Trial>),
+    Run(Box<Opened>),
     /// A scenario.
     Scenario(Loaded),
+}
+
+/// A run, and its comparison with the results that it had when it was saved.
+pub(crate) struct Opened {
+    pub(crate) trial: Trial,
+    pub(crate) stored: Stored,
+    pub(crate) comparison: Comparison,
 }
 
 /// A scenario and its source text.
@@ -80,9 +89,32 @@ impl Source {
     /// If the file cannot be read, or the content is invalid.
     pub(crate) fn load(&self, time: Option<Duration>) -> Result<Content, Error> {
         match self {
-            Self::File(path) => file(path, time),
-            Self::Link(link) => Ok(Content::Trial(Box::new(trial(link::parse(link)?, time)))),
+            Self::File(path) => self.file(path, time),
+            Self::Link(link) => self.open(link::parse(link)?, time),
         }
+    }
+
+    fn file(&self, path: &Path, time: Option<Duration>) -> Result<Content, Error> {
+        let text = input::json(path)?;
+        let top: Top = serde_json::from_str(&text).map_err(|error| self.malformed(error))?;
+        if top.steps.is_some() {
+            if time.is_some() {
+                return Err(Error::Usage("--time is only for runs, and a scenario ends with its last step".into()));
+            }
+            let scenario = Scenario::from_json(&text).map_err(|error| self.malformed(error))?;
+            return Ok(Content::Scenario(Loaded { scenario: Box::new(scenario), text }));
+        }
+        let stored = Stored::from_json(&text).map_err(|error| {
+            let more = if error == ShareError::NoRun { ", or a scenario with `steps`" } else { "" };
+            self.malformed(format_args!("{error}{more}"))
+        })?;
+        self.open(stored, time)
+    }
+
+    fn open(&self, stored: Stored, time: Option<Duration>) -> Result<Content, Error> {
+        let limit = time.map_or(RUN_END, |time| Instant::ZERO + time.max(COMPARED_MIN));
+        let comparison = stored.compare(limit).map_err(|error| self.invalid(&error))?;
+        Ok(Content::Run(Box::new(Opened { trial: trial(stored.shared.clone(), time), stored, comparison })))
     }
 
     /// Loads a run. A scenario becomes its run up to the end or the first failure.
@@ -99,28 +131,20 @@ impl Content {
     /// Returns the run. `None` if it is a scenario that cannot start.
     pub(crate) fn into_trial(self) -> Option<Trial> {
         match self {
-            Self::Trial(trial) => Some(*trial),
+            Self::Run(opened) => Some(opened.into_trial()),
             Self::Scenario(loaded) => loaded.scenario.trial().ok(),
         }
     }
 }
 
-fn file(path: &Path, time: Option<Duration>) -> Result<Content, Error> {
-    let text = input::json(path)?;
-    let malformed = |reason: String| Error::Malformed { given: input::name(path), reason };
-    let top: Top = serde_json::from_str(&text).map_err(|error| malformed(error.to_string()))?;
-    if top.steps.is_some() {
-        if time.is_some() {
-            return Err(Error::Usage("--time is only for runs, and a scenario ends with its last step".into()));
+impl Opened {
+    /// Returns the run. Prints a warning if this version may play it differently.
+    pub(crate) fn into_trial(self) -> Trial {
+        if self.comparison.warns {
+            say::note(&self.comparison.words);
         }
-        let scenario = Scenario::from_json(&text).map_err(|error| malformed(error.to_string()))?;
-        return Ok(Content::Scenario(Loaded { scenario: Box::new(scenario), text }));
+        self.trial
     }
-    let shared = Shared::from_json(&text).map_err(|error| {
-        let more = if error == ShareError::NoRun { ", or a scenario with `steps`" } else { "" };
-        malformed(format!("{error}{more}"))
-    })?;
-    Ok(Content::Trial(Box::new(trial(shared, time))))
 }
 
 /// Converts a shared run into a trial that ends at `time` at the latest. If neither `time` nor the run sets an end, the

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use raftarium_sim::core::Instant;
 use raftarium_sim::swarm::Profile;
-use raftarium_sim::{Ending, Finding, Run, Trial, Verdict};
+use raftarium_sim::{Ending, Finding, Run, Stored, Trial, Verdict};
 use serde::Serialize;
 
 use crate::error::Error;
@@ -13,13 +13,20 @@ use crate::error::Error;
 /// A trial as it is saved to a file.
 #[derive(Serialize)]
 struct Saved {
-    /// The finding, for human readers. Replaying the file does not need it.
-    found: Option<Found>,
+    found: Option<Checked>,
     #[serde(flatten)]
     run: Run,
     until: Instant,
     #[serde(skip_serializing_if = "Option::is_none")]
     ending: Option<Ending>,
+}
+
+/// A finding for human readers, and the check that tells whether a later version plays the run differently.
+#[derive(Serialize)]
+struct Checked {
+    #[serde(flatten)]
+    found: Found,
+    check: Option<String>,
 }
 
 /// A finding, with the seed and the profile of its run.
@@ -64,6 +71,10 @@ pub(crate) fn trial(folder: &Path, name: &str, trial: &Trial, found: Option<Foun
     let path = folder.join(format!("{name}.json"));
     let writing = |source| Error::File { doing: "writing", path: path.clone(), source };
     fs::create_dir_all(folder).map_err(writing)?;
+    let found = found.map(|found| {
+        let played = Stored::played(trial.clone().into(), found.finding.at);
+        Checked { check: played.ok().and_then(|stored| stored.check()).map(String::from), found }
+    });
     let Trial { run, until, ending } = trial.clone();
     let saved = Saved { found, run, until, ending };
     let text = serde_json::to_string_pretty(&saved).expect("plain data with names for keys") + "\n";

@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use raftarium_sim::core::Instant;
 use raftarium_sim::story::{self, list};
-use raftarium_sim::{Command, Record, Timeline, TraceEvent, Trial};
+use raftarium_sim::{Command, Record, RecordId, Timeline, TraceEvent, Trial};
 
 use crate::io::link;
 use crate::io::save::Found;
@@ -18,7 +18,7 @@ const COMMANDS_MAX: usize = 24;
 /// Explains the finding in `trial`. Adds a command that replays it, and a link to the page at the address `page`.
 pub(crate) fn tell(trial: &Trial, found: &Found, page: &str) -> String {
     let mut text = what_happened(trial, found);
-    let Some(link) = link::of(trial, found.finding.at, page) else {
+    let Some(link) = link::of(trial, found.finding.at, found.finding.at, page) else {
         let _ = writeln!(text, "\nThe run is too long for a link. Make it shorter with `raftarium shrink`.");
         return text;
     };
@@ -27,6 +27,14 @@ pub(crate) fn tell(trial: &Trial, found: &Found, page: &str) -> String {
     if page.is_empty() {
         let _ = writeln!(text, "             (put the address of the page before the link, or set --page)");
     }
+    text
+}
+
+/// Lists the saved events of a trace, up to the first one that this version does not play.
+pub(crate) fn saved_events(records: &[Record], first_missing: RecordId) -> String {
+    let mut text = "The saved events, up to this difference (open the file on the page to see all):\n".to_owned();
+    let told: Vec<_> = records.iter().take_while(|record| record.id <= first_missing).collect();
+    list_of(&mut text, &told, records, CAUSES_MAX);
     text
 }
 
