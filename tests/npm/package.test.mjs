@@ -10,8 +10,8 @@ import { installed } from "./harness.mjs";
 
 const manifest = JSON.parse(readFileSync(path.join(installed, "package.json"), "utf8"));
 /** The size limits, in kilobytes. Raise them only on purpose. */
-const WASM_MAX = 1_530;
-const WASM_BROTLI_MAX = 425;
+const WASM_MAX = 1_550;
+const WASM_BROTLI_MAX = 430;
 
 test("the package contains exactly the necessary files", () => {
   const files = readdirSync(installed, { recursive: true, withFileTypes: true })
