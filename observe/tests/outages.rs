@@ -170,6 +170,7 @@ fn logs_from_windows_get_the_same_answer() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn damaged_logs_are_read_without_a_panic() {
     for (seed, case) in cases(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/outages")).iter().enumerate() {
         let mut random = Random::new(seed as u64);

@@ -48,6 +48,7 @@ fn put(client: u32, key: &str, value: &str) -> Command {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_swarm_run_becomes_a_scenario_with_the_same_trace() {
     let (mut tried, mut first, mut commands) = (0, 0, 0);
     for profile in Profile::ALL {

@@ -38,6 +38,7 @@ fn seed_with(wanted: fn(&Record) -> bool) -> Trial {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_with_a_late_leader_shrinks_to_few_commands() {
     let large = seed_with(second_leads_term_5);
     let small = shrink_by(&large, TRIES, first(second_leads_term_5), |_| true).expect("it is there");

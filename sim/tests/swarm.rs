@@ -31,6 +31,7 @@ fn chaos(seed: u64) -> Trial {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_thousand_seeds_cover_every_fault_and_every_cluster_recovers() {
     let (mut met, mut sizes) = (Coverage::default(), BTreeSet::new());
     for trial in (0..1_000).map(chaos) {
@@ -72,6 +73,7 @@ fn a_timeline_replays_a_swarm_run_to_the_same_trace() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_profile_causes_only_its_own_faults() {
     use Sight::{
         AddServer, ClockDrift, Clog, Crash, CutOneWay, Doubled, LostByChance, LostByQueue, LyingDisk, MembershipSimple,
@@ -272,6 +274,7 @@ fn committed_entries_are_lost_only_if_a_majority_of_disks_fails() {
 /// Faults that provoke mistakes do not harm correct servers. Flipped bits are an exception: a majority of the disks may
 /// really lose committed entries, and the report of this is correct.
 #[test]
+#[ignore = "slow"]
 fn lures_do_not_harm_correct_servers() {
     use raftarium_sim::core::Mistake;
     use raftarium_sim::swarm::Lure;

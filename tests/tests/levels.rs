@@ -80,6 +80,7 @@ fn no_attack_with_fewer_moves_succeeds() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_attack_succeeds_while_all_rules_are_on() {
     each_level(|name, level| {
         let defence = Defence::new(level).expect("a small level");

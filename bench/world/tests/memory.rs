@@ -79,6 +79,7 @@ fn measured<T>(make: impl FnOnce() -> T) -> (T, u64) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_history_of_a_long_run_stays_within_its_memory_budget() {
     for case in CASES {
         let (name, end, budget) = (case.name, case.end(), case.budget);

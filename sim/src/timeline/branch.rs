@@ -11,8 +11,8 @@ use super::Timeline;
 use super::window::Window;
 use crate::model::command::Timed;
 use crate::model::run::Run;
-use crate::model::text::commas;
 use crate::model::run_check::RunCheck;
+use crate::model::text::commas;
 
 /// The maximum length of a branch's name, in bytes.
 pub const BRANCH_NAME_MAX: usize = 64;

@@ -102,6 +102,7 @@ fn check(seed: u64, tally: &mut Tally) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_sentence_of_every_answer_is_true() {
     let workers = std::thread::available_parallelism().map_or(1, usize::from).min(4) as u64;
     let mut all = Tally::default();

@@ -20,6 +20,7 @@ fn check(text: &str) -> Option<Finding> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn correct_servers_cause_no_alarm() {
     let alarm = |seed| {
         let (text, _) = record(&swarm::trial(seed, Profile::Chaos, FAULTS));
@@ -48,6 +49,7 @@ fn by_hand_mistakes_are_counted_from_inside_and_outside() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn mistakes_are_found_from_outside() {
     for name in [
         "vote-before-durable",

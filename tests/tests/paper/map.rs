@@ -38,7 +38,7 @@ fn tests_in(file: &Path) -> BTreeSet<String> {
     let mut found = BTreeSet::new();
     while let Some(line) = lines.next() {
         if line == "#[test]" {
-            let signature = lines.next().expect("a test has a name");
+            let signature = lines.find(|line| !line.starts_with("#[")).expect("a test has a name");
             let name = signature.strip_prefix("fn ").and_then(|rest| rest.split('(').next());
             found.insert(name.expect("a function").to_owned());
         }

@@ -33,13 +33,24 @@ fn copy(from: &Path, to: &Path) {
     }
 }
 
-/// Returns the path of a program of this workspace, which may have to be compiled first. The selection of packages is the
-/// one of `cargo test --workspace`, so that CI compiles nothing again.
+/// Returns the path of a program of this workspace, which may have to be compiled first. Cargo builds the programs for
+/// their own tests. `cargo build` would choose other features, and compile the simulator again.
 fn program(name: &str) -> PathBuf {
     static FOLDER: OnceLock<PathBuf> = OnceLock::new();
     let folder = FOLDER.get_or_init(|| {
         let mut cargo = Command::new(env!("CARGO"));
-        cargo.args(["build", "--quiet", "--workspace", "--bin", "raftarium", "--bin", "cluster", "--bin", "locks"]);
+        cargo.args([
+            "test",
+            "--no-run",
+            "--quiet",
+            "--workspace",
+            "--test",
+            "cli",
+            "--test",
+            "host",
+            "--test",
+            "chaos",
+        ]);
         assert!(cargo.status().expect("cargo runs").success(), "the programs do not compile");
         let test = std::env::current_exe().expect("this program");
         test.ancestors().nth(2).expect("target/debug/deps/this").to_owned()
