@@ -64,10 +64,10 @@ fn old_failures_and_traces_tell_whether_they_have_changed() {
         assert_eq!((comparison.likeness, comparison.warns), (likeness, likeness != Likeness::Same), "{name}");
         assert!(comparison.words.contains(words), "{name}: {}", comparison.words);
 
-        // The page writes this link into its address. For a trace, it has only the check, which ignores a removal.
-        let link = stored.continued(stored.shared.clone(), None, || false).to_link().expect("it is short");
+        // The page writes this link into its address.
+        let continued = stored.continued(stored.shared.clone(), None, || likeness == Likeness::Same);
+        let link = continued.to_link().expect("it is short");
         let again = Stored::from_link(&link).expect("just written").compare(RUN_END).expect("a valid run");
-        let likeness = if stored.records().is_some() { Likeness::Same } else { likeness };
         assert_eq!(again.likeness, likeness, "the link to {name}");
     }
 }

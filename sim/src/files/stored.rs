@@ -5,7 +5,7 @@ use alloc::string::String;
 
 use raftarium_core::Instant;
 
-use crate::files::share::found::Found;
+use crate::files::share::found::{Found, Moment};
 use crate::files::share::likeness::{self, Comparison, Likeness};
 use crate::files::share::trace::{self, Saved};
 use crate::files::share::{ShareError, Shared, file, plain};
@@ -148,10 +148,23 @@ impl Stored {
     #[must_use]
     pub fn continued(&self, shared: Shared, check: Option<RunCheck>, is_same: impl FnOnce() -> bool) -> Self {
         let is_longer = || check.map(RunCheck::until) > self.check().map(RunCheck::until);
-        if !self.has_results() || shared.run != self.shared.run || is_longer() && is_same() {
+        if !self.has_results() || shared.run != self.shared.run {
             return Self::new(shared, check);
         }
+        // The comparison can take long, so it runs only if it matters.
+        let is_same = (is_longer() || self.trace.is_some()) && is_same();
+        if is_same && is_longer() {
+            return Self::new(shared, check);
+        }
+        // A trace can differ in events that its check ignores. Its hash covers them.
+        let found = match self.trace.as_ref().filter(|_| !is_same) {
+            Some(saved) => {
+                let finding = Some(Moment { at: saved.check.until() });
+                Some(Found { check: None, hash: Some(saved.hash.clone()), finding })
+            }
+            None => self.found.clone(),
+        };
         let shared = Shared { until: self.shared.until, ending: self.shared.ending.clone(), ..shared };
-        Self { shared, found: self.found.clone(), trace: None, is_link: self.is_link }
+        Self { shared, found, trace: None, is_link: self.is_link }
     }
 }

@@ -14,7 +14,7 @@ pub(crate) struct Found {
     /// The text of a [`RunCheck`].
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) check: Option<String>,
-    /// The hash of the trace at the finding of a replay file.
+    /// The hash of the trace at the time of `finding`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) hash: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]

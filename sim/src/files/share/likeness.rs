@@ -101,7 +101,7 @@ pub(crate) fn with_found(shared: &Shared, found: &Found, limit: Instant) -> Resu
     driver.run_until(Instant::from_micros(at.as_micros().saturating_sub(1)), |_| ());
     while driver.world().hash().to_string() != *hash {
         if !driver.step(at, |_| ()) {
-            let reason = format!("Its events up to the failure at {} do not have the saved hash.", seconds(at));
+            let reason = format!("Its events up to {} do not have the saved hash.", seconds(at));
             return Ok(Comparison::different(&reason));
         }
     }
