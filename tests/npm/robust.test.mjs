@@ -84,7 +84,7 @@ test("a view can leave out old entries and requests", () => {
 });
 
 // This needs 4 GB of memory and a minute, so it runs only with the many calls below.
-test("a full memory is a typed error, and free() helps", { skip: !process.env.RAFTARIUM_CALLS }, () => {
+test("a full memory is a typed error, and free() helps", { skip: !process.env.RAFTARIUM_CALLS && "because RAFTARIUM_CALLS is not set" }, () => {
   const sims = [];
   const fill = () => {
     for (;;) {
@@ -107,7 +107,7 @@ test("random calls throw only typed errors, and change nothing in other simulati
     return Math.floor((state / 2 ** 32) * end);
   };
   const names = Reflect.ownKeys(Simulation.prototype).filter((name) => name !== "constructor");
-  const statics = ["fromJSON", "fromURL", "fromScenario", "rules"];
+  const statics = ["fromJSON", "fromURL", "fromFile", "fromScenario", "rules"];
   // These take long with valid arguments.
   const slow = new Set(["hindsight", "carryOut", "toScenario", "runUntil"]);
   const sims = [];

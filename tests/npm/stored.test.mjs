@@ -72,3 +72,9 @@ test("links of the first fuzzer tell whether their failure is gone", () => {
   const [gone, kept] = ["changed-link.txt", "failing-link.txt"].map((name) => ofLink(sample(name)));
   assert.deepEqual([gone?.likeness, gone?.warns, kept?.likeness, kept?.warns], ["different", true, "unknown", true]);
 });
+
+test("replay files of the first fuzzer tell whether they have changed", () => {
+  const likeness = (/** @type {string} */ name) => Simulation.fromFile(sample(name)).compareWithSaved()?.likeness;
+  assert.deepEqual(["changed-replay.json", "../replay.json", "../run.json"].map(likeness), ["different", "same", "unknown"]);
+  assert.match(refused(RaftariumError, "malformed-run", () => Simulation.fromFile(sample("changed-trace.json"))).message, /no trace/);
+});

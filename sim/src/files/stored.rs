@@ -80,11 +80,20 @@ impl Stored {
     /// If the text is none of these. The error has the reason, the position and the allowed values.
     pub fn from_json(text: &str) -> Result<Self, ShareError> {
         if !trace::is_trace(text) {
-            return Ok(Self { found: Found::in_json(text), ..Shared::from_json(text)?.into() });
+            return Self::from_run_json(text);
         }
         let (shared, saved) = trace::read_whole(text)?;
         let stored = Self::new(Shared { until: shared.at, ..shared }, Some(saved.check));
         Ok(Self { trace: Some(Box::new(saved)), ..stored })
+    }
+
+    /// Like [`from_json`](Self::from_json), but refuses traces. A program that only calls this function is smaller.
+    ///
+    /// # Errors
+    ///
+    /// If the text is neither a run nor a replay file.
+    pub fn from_run_json(text: &str) -> Result<Self, ShareError> {
+        Ok(Self { found: Found::in_json(text), ..Shared::from_json(text)?.into() })
     }
 
     /// Returns the link, beginning with `#`. A link that has only a seed and a number of servers has no check.

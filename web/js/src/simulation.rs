@@ -87,8 +87,25 @@ impl Simulation {
         Self::of_stored(stored)
     }
 
-    /// Tells whether this version plays the run of `fromJSON` or `fromURL` like the version that saved it. Returns `null` for
-    /// other simulations.
+    /// Creates a simulation from the text of a run that the web page saved, or of a replay file of `raftarium`. It starts at
+    /// time 0, and carries out the saved commands as time passes. `compareWithSaved` tells whether this version plays the
+    /// run differently. Traces open only on the page and in `raftarium replay`.
+    ///
+    /// @throws {RaftariumError} `malformed-run`, or the error of an invalid command in the file.
+    #[wasm_bindgen(js_name = fromFile)]
+    pub fn from_file(#[wasm_bindgen(unchecked_param_type = "string")] text: &JsValue) -> Result<Self, Failure> {
+        memory::check()?;
+        let allowed = "the text of a saved run or of a replay file, but no trace";
+        let refuse = |reason: String| {
+            let message = format!("{reason}. `fromFile` takes {allowed}");
+            Failure::new(ErrorCode::MalformedRun, message).given(Value::from(text)).allowed(allowed)
+        };
+        let text = text.as_string().ok_or_else(|| refuse(format!("the text is {}", Value::from(text))))?;
+        Self::of_stored(sim::Stored::from_run_json(&text).map_err(|error| refuse(error.to_string()))?)
+    }
+
+    /// Tells whether this version plays the run of `fromJSON`, `fromURL` or `fromFile` like the version that saved it.
+    /// Returns `null` for other simulations.
     ///
     /// The first call plays a copy of the saved run to the end of its check. The current time and later commands do not
     /// affect the result.
