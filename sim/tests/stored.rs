@@ -96,9 +96,11 @@ fn a_run_without_a_readable_check_is_never_the_same() {
 }
 
 #[test]
-fn a_link_that_people_edit_has_no_check() {
+fn a_run_without_commands_has_a_check_only_on_request() {
     let plain = played(Run { commands: Vec::new(), ..run("1") }, END);
     assert_eq!(plain.to_link().as_deref(), Ok("#seed=42&servers=5"));
+    let shared = Stored::from_link(&plain.to_checked_link().expect("it is short")).expect("just written");
+    assert_eq!(shared.compare(RUN_END).expect("a valid run").likeness, Likeness::Same);
 }
 
 #[test]

@@ -104,3 +104,15 @@ for (const [name, options] of Object.entries(SCREENS)) {
     assert.deepEqual(met.problems, []);
   });
 }
+
+test("Share gives a check to a run without commands, whose address stays short", async (t) => {
+  await visit.context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  const { page, person, problems } = await meet(visit, t);
+  await person.pick("Share", "Copy a link to this moment");
+  const link = await eventually("the link is copied", () => page.evaluate(() => navigator.clipboard.readText()));
+  assert.match(link, /#run=1\..*&at=1000$/);
+  assert.match(page.url(), /#seed=42/);
+  const other = await meet(visit, t, link.slice(visit.url.length));
+  assert.deepEqual([await other.person.now(), await warning(other).count()], [1_000, 0]);
+  assert.deepEqual([...problems, ...other.problems], []);
+});

@@ -8,7 +8,7 @@ use raftarium_core::Instant;
 use crate::files::share::found::{Found, Moment};
 use crate::files::share::likeness::{self, Comparison, Likeness};
 use crate::files::share::trace::{self, Saved};
-use crate::files::share::{ShareError, Shared, file, plain};
+use crate::files::share::{ShareError, Shared, file, packed, plain};
 use crate::model::run::{RUN_END, RunError};
 use crate::model::run_check::RunCheck;
 use crate::model::trace::Record;
@@ -102,7 +102,19 @@ impl Stored {
     ///
     /// If the run is too long for a link.
     pub fn to_link(&self) -> Result<String, ShareError> {
-        plain::link(&self.shared, self.found.as_ref())
+        Ok(plain::link(&self.shared, &plain::name(&self.shared, self.found.as_ref())?))
+    }
+
+    /// Like [`to_link`](Self::to_link), but even a run without commands keeps its check.
+    ///
+    /// # Errors
+    ///
+    /// If the run is too long for a link.
+    pub fn to_checked_link(&self) -> Result<String, ShareError> {
+        if self.found.is_none() {
+            return self.to_link();
+        }
+        Ok(plain::link(&self.shared, &packed(&self.shared, self.found.as_ref())?))
     }
 
     /// Returns the JSON text for a file, without the events of a trace.

@@ -131,7 +131,7 @@ impl Shared {
     ///
     /// If the run is too long for a link. A file has no such limit.
     pub fn to_link(&self) -> Result<String, ShareError> {
-        plain::link(self, None)
+        Ok(plain::link(self, &self.to_name()?))
     }
 
     /// Returns the link without `#`, the time to show and the comparison. It depends only on the run, not on the view.
@@ -146,7 +146,7 @@ impl Shared {
 
 /// Returns the part `run=…` of a link. A separate function can load later.
 #[inline(never)]
-fn packed(shared: &Shared, found: Option<&Found>) -> Result<String, ShareError> {
+pub(crate) fn packed(shared: &Shared, found: Option<&Found>) -> Result<String, ShareError> {
     let text = file::without_moment(shared, found);
     if text.len() > TEXT_MAX {
         return Err(ShareError::TooLong { given: text.len(), max: TEXT_MAX });

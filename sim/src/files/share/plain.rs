@@ -31,15 +31,15 @@ pub(crate) fn parts(text: &str) -> impl Iterator<Item = &str> {
     text.split_once('#').map_or(text, |(_, said)| said).split('&').filter(|part| !part.is_empty())
 }
 
-/// Returns a link, beginning with `#`.
-pub(crate) fn link(shared: &Shared, found: Option<&Found>) -> Result<String, ShareError> {
+/// Returns a link, beginning with `#`. `name` is the part that contains the run.
+pub(crate) fn link(shared: &Shared, name: &str) -> String {
     let at = shared.at.map_or_else(String::new, |at| format!("&at={}", milliseconds(at)));
     let with = shared.with.as_ref().map_or_else(String::new, |with| format!("&with={with}"));
-    Ok(format!("#{}{with}{at}", name(shared, found)?))
+    format!("#{name}{with}{at}")
 }
 
 /// Returns the part of a link that contains the run. People edit `seed=…` by hand, so that form has no check.
-pub(super) fn name(shared: &Shared, found: Option<&Found>) -> Result<String, ShareError> {
+pub(crate) fn name(shared: &Shared, found: Option<&Found>) -> Result<String, ShareError> {
     let Shared { run: Run { setup, commands }, until, ending, .. } = shared;
     let Setup { seed, servers, .. } = *setup;
     let is_usual = *setup == Setup { seed, servers, ..Setup::default() };

@@ -2,10 +2,10 @@
 
 use js_sys::Array;
 use raftarium_observe::check::Recording;
-use raftarium_sim::World;
 use raftarium_sim::core::Instant;
 use raftarium_sim::gallery::LessonKind;
 use raftarium_sim::levels::Moves;
+use raftarium_sim::{World, chart};
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
@@ -58,7 +58,7 @@ pub(crate) fn with_link(dispatch: &Dispatch, act: fn(&Dispatch, &str)) {
     if state.with_world(World::is_recorded) {
         return dispatch.emit(Action::Complain(About::Command, recorded::UNCHANGED.to_owned()));
     }
-    match state.link((state.now > Instant::ZERO).then_some(state.now)) {
+    match state.link_to_share((state.now > Instant::ZERO).then_some(state.now)) {
         Ok(link) => act(dispatch, &link),
         Err(error) => dispatch.emit(Action::Complain(
             About::Command,
@@ -108,7 +108,7 @@ pub(crate) fn present(dispatch: &Dispatch, link: &str) {
 
 /// Copies the HTML of a frame that shows this moment. It fits into a slide with the proportions 16:9.
 pub(crate) fn embed(dispatch: &Dispatch, link: &str) {
-    let address = location::viewed("embed", link).replace('&', "&amp;");
+    let address = chart::escape(&location::viewed("embed", link));
     let frame = format!(
         "<iframe src=\"{address}\" title=\"Raftarium\" width=\"960\" height=\"540\" style=\"border:0\"></iframe>"
     );

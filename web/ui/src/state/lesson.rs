@@ -4,7 +4,7 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::gallery::Lesson;
 use raftarium_sim::levels::Moves;
 use raftarium_sim::scenario::{Scenario, Untold};
-use raftarium_sim::{ShareError, World};
+use raftarium_sim::{ShareError, Stored, World};
 
 use crate::state::State;
 use crate::state::address::YOURS;
@@ -89,6 +89,19 @@ pub(crate) struct Opened {
 impl State {
     /// Returns the link to the displayed run, with the time `at`. During a lesson of the page, this is the link to the beat.
     pub(crate) fn link(&self, at: Option<Instant>) -> Result<String, ShareError> {
+        self.link_with(at, Stored::to_link)
+    }
+
+    /// Like [`link`](Self::link), but with a check even for a run without commands.
+    pub(crate) fn link_to_share(&self, at: Option<Instant>) -> Result<String, ShareError> {
+        self.link_with(at, Stored::to_checked_link)
+    }
+
+    fn link_with(
+        &self,
+        at: Option<Instant>,
+        write: fn(&Stored) -> Result<String, ShareError>,
+    ) -> Result<String, ShareError> {
         if self.yours.is_some() {
             return Ok(YOURS.to_owned());
         }
@@ -107,7 +120,7 @@ impl State {
             Some(((shelf, name), beat)) => Ok(format!("#{}={name}&beat={}", shelf.one(), beat + 1)),
             // The files of a recording stay on the person's computer.
             None if self.with_world(World::is_recorded) => Ok(String::new()),
-            None => Ok(self.stored(at).to_link()? + &crate::state::schedule::to_link(&self.schedule)),
+            None => Ok(write(&self.stored(at))? + &crate::state::schedule::to_link(&self.schedule)),
         }
     }
 
