@@ -25,7 +25,10 @@ Also prints the safest order of steps for one of --want, --replace and --restart
 with commas: 1,2,3. Exits with 1 if writes have stopped, or if there is no safe plan.";
 
 const EXAMPLES: &[(&str, &str)] = &[
-    ("See which zones may fail", "raftarium advise --voters 1,2,3,4,5 --zone a=1,2 --zone b=3,4 --zone c=5"),
+    (
+        "See whether the loss of a zone would stop writes",
+        "raftarium advise --voters 1,2,3,4,5 --zone a=1,2 --zone b=3,4 --zone c=5",
+    ),
     ("Replace a member of etcd", "etcdctl member list -w json | raftarium advise --replace infra3"),
     (
         "Write a script that restarts Consul",
