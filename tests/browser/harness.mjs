@@ -1,5 +1,6 @@
 // Shared by the browser tests: serves the built page on a static host under a sub-path and opens it in a real Chromium.
 
+import { existsSync } from "node:fs";
 import { createServer } from "node:http";
 import { mkdir, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -14,6 +15,8 @@ const root = fileURLToPath(new URL("../..", import.meta.url));
 const dist = process.env.RAFTARIUM_DIST ?? path.join(root, "dist");
 const screenshots = process.env.RAFTARIUM_SCREENSHOTS ?? path.join(root, "target", "screenshots");
 export const executablePath = process.env.RAFTARIUM_CHROME ?? "/usr/bin/chromium";
+/** Chromium without its window needs a quarter less processor time, but it cannot install apps. */
+const headlessShell = `${executablePath}-headless-shell`;
 
 /** The path of the page on its host. It is deep enough that an absolute link in the page would fail. */
 export const SUB_PATH = "/some/where/";
@@ -92,13 +95,13 @@ function fileFor(folder, pathname) {
  * after(() => visit.close());
  * const { page, problems } = await visit.open("#seed=7", { media: { colorScheme: "dark" } });
  *
- * @param {import("playwright-core").BrowserContextOptions & { folder?: string }} [options]
+ * @param {import("playwright-core").BrowserContextOptions & { folder?: string, installs?: boolean }} [options]
  */
-export async function startVisit({ viewport = { width: 1280, height: 800 }, folder, ...contextOptions } = {}) {
+export async function startVisit({ viewport = { width: 1280, height: 800 }, folder, installs, ...contextOptions } = {}) {
   const host = await serveDist(folder);
   const profile = await mkdtemp(path.join(tmpdir(), "raftarium-browser-"));
   const context = await chromium.launchPersistentContext(profile, {
-    executablePath,
+    executablePath: !installs && existsSync(headlessShell) ? headlessShell : executablePath,
     headless: true,
     viewport,
     // The browser only visits our own site, and the sandbox does not start for root or in most containers.

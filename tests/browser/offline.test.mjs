@@ -214,7 +214,9 @@ test("a new version waits until the user reloads", async () => {
   await page.close();
 });
 
-test("the page can be installed: its manifest has a name, a start address and valid icons", async () => {
+test("the page can be installed: its manifest has a name, a start address and valid icons", async (t) => {
+  const visit = await startVisit({ installs: true });
+  t.after(() => visit.close());
   const page = await visit.context.newPage();
   await page.goto(visit.url);
   const client = await visit.context.newCDPSession(page);

@@ -75,7 +75,7 @@ pub(super) fn no_std(tools: &Tools) -> Result<()> {
 pub(super) fn oldest(tools: &Tools) -> Result<()> {
     let version = workspace::pinned("Cargo.toml", "rust-version")?;
     let Some(mut cargo) = tools.oldest_cargo(&version) else {
-        skip(&format!("Rust {version}, because neither rustup nor micromamba could install it"));
+        skip(&format!("Rust {version}, because rustup could not install it"));
         return Ok(());
     };
     // In a shared folder, each compiler would replace the results of the other.

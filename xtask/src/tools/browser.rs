@@ -7,17 +7,15 @@ use super::debian;
 use crate::error::{Error, Result};
 use crate::process;
 
-/// The names to search on PATH, and the usual paths on other systems. The headless shell has no window around the
-/// page, and needs a quarter less processor time.
-const NAMES: [&str; 6] =
-    ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
+/// The names to search on PATH, and the usual paths on other systems.
+const NAMES: [&str; 5] = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
 const PLACES: [&str; 3] = [
     "/Applications/Chromium.app/Contents/MacOS/Chromium",
     "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
     "C:/Program Files/Google/Chrome/Application/chrome.exe",
 ];
-/// A package of Debian. Without a font, the page shows no text.
-const FONT: &str = "fonts-dejavu-core";
+/// Debian's packages. Without a font, the page shows no text. The headless shell makes the tests faster.
+const PACKAGES: [&str; 3] = ["chromium", "fonts-dejavu-core", "chromium-headless-shell"];
 
 pub(super) fn find_or_install() -> Result<PathBuf> {
     if let Some(named) = env::var_os("RAFTARIUM_CHROME").map(PathBuf::from) {
@@ -30,9 +28,9 @@ pub(super) fn find_or_install() -> Result<PathBuf> {
         });
     }
     // Not every relative of Debian has the headless shell.
-    for package in ["chromium-headless-shell", "chromium"] {
+    for packages in [&PACKAGES[..], &PACKAGES[..2]] {
         if find().is_none() {
-            debian::install(&[package, FONT], "for the browser tests");
+            debian::install(packages, "for the browser tests");
         }
     }
     find().ok_or_else(|| Error::Missing {
