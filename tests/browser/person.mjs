@@ -130,6 +130,8 @@ export class Person {
 
   /** Goes on to the beat with these words. */
   async readTo(words) {
+    // The text must show the last key or click. Otherwise, this would go one beat too far.
+    await painted(this.page);
     await this.lesson.getByRole("button").first().waitFor();
     for (let text; !(text = await this.lesson.innerText()).includes(words); ) {
       await this.page.keyboard.press("PageDown");

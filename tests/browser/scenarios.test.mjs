@@ -98,7 +98,8 @@ test("a story ends with its outcome and names the next one, and Back returns to 
   await next.waitFor();
   // A clicker has only two keys. The one for the previous slide leads to the end of the story before.
   await page.keyboard.press("PageUp");
-  await person.readTo("x=2 is lost");
+  await title(page, "8. A majority is not enough (Figure 8)").waitFor();
+  await person.lesson.getByText("x=2 is lost").waitFor();
   assert.deepEqual(problems, []);
 });
 

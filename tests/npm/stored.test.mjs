@@ -76,5 +76,5 @@ test("links of the first fuzzer tell whether their failure is gone", () => {
 test("replay files of the first fuzzer tell whether they have changed", () => {
   const likeness = (/** @type {string} */ name) => Simulation.fromFile(sample(name)).compareWithSaved()?.likeness;
   assert.deepEqual(["changed-replay.json", "../replay.json", "../run.json"].map(likeness), ["different", "same", "unknown"]);
-  assert.match(refused(RaftariumError, "malformed-run", () => Simulation.fromFile(sample("changed-trace.json"))).message, /no trace/);
+  assert.throws(() => Simulation.fromFile(sample("changed-trace.json")), { code: "malformed-run", message: /no trace/ });
 });
