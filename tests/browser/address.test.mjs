@@ -124,3 +124,15 @@ test("an invalid address is reported with the allowed values, and the run contin
   assert.equal((await other.person.servers()).length, 5, "a new page shows a run, too");
   assert.deepEqual([...problems, ...other.problems], []);
 });
+
+test("a new address opens even if the page writes its old one at the same moment", async (t) => {
+  const { page, person, problems } = await meet(visit, t);
+  await eventually("the page has written its address", () => page.url().endsWith("#seed=42&servers=5&at=1000"));
+  await page.evaluate(() => {
+    const old = location.hash;
+    location.hash = "#seed=7&servers=3";
+    history.replaceState(null, "", old);
+  });
+  await eventually("the new run opens", async () => (await person.servers()).length === 3);
+  assert.deepEqual(problems, []);
+});

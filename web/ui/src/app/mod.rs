@@ -407,11 +407,13 @@ fn use_address(run_version: u64, waits: bool, moment: Option<Instant>, dispatch:
     });
     let dispatch = dispatch.clone();
     use_effect_with((), move |()| {
-        let listener = on_event(window(), "hashchange", move |_| {
-            if location::text() == *shown.borrow() {
+        let listener = on_event(window(), "hashchange", move |event| {
+            // The delayed write above can come between a change of the address and its event.
+            let text = location::announced(&event);
+            if text == *shown.borrow() {
                 return;
             }
-            match address::parse(&location::text()) {
+            match address::parse(&text) {
                 Ok(Asked::Run(stored, schedule)) => dispatch.emit(Action::Open(stored, schedule)),
                 Ok(Asked::Lesson(wanted)) => dispatch.emit(Action::Want(wanted)),
                 Ok(Asked::Yours) => dispatch.emit(Action::ShowYours(Some(Vec::new()))),

@@ -9,6 +9,15 @@ pub(crate) fn text() -> String {
     if IN_BROWSER { window().location().hash().unwrap_or_default() } else { String::new() }
 }
 
+/// Returns the text from `#` on that a `hashchange` event announces. The address bar may have changed again since then.
+pub(crate) fn announced(event: &web_sys::Event) -> String {
+    let address = js_sys::Reflect::get(event, &"newURL".into()).ok().and_then(|address| address.as_string());
+    match address.as_deref().and_then(|address| address.split_once('#')) {
+        Some((_, text)) if !text.is_empty() => format!("#{text}"),
+        Some(_) | None => String::new(),
+    }
+}
+
 /// Writes `link` to the address bar, without a new entry in the history.
 pub(crate) fn write(link: &str) {
     if text() == link {
