@@ -171,7 +171,11 @@ export function watchProblems(page) {
     }
   });
   page.on("pageerror", (error) => problems.push(`exception: ${error.stack ?? error}`));
-  page.on("requestfailed", (request) => problems.push(`request failed: ${request.url()}`));
+  page.on("requestfailed", (request) => {
+    const reason = request.failure()?.errorText;
+    // The page cancels its own requests when it forwards or ends a worker.
+    if (reason !== "net::ERR_ABORTED") problems.push(`request failed: ${request.url()} (${reason})`);
+  });
   page.on("response", (response) => {
     if (response.status() >= 400) problems.push(`${response.status()}: ${response.url()}`);
   });

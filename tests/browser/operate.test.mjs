@@ -100,3 +100,20 @@ test("in a healthy run, nothing went wrong", async (t) => {
   await page.getByRole("status").getByText("So far, no rule is broken").waitFor();
   assert.deepEqual(problems, []);
 });
+
+test("a measurement can be cancelled while its worker still loads", async (t) => {
+  const { page, person, problems } = await meet(visit, t, "#servers=3");
+  const panel = await operate(person);
+  const program = /raftarium-rest-.*\.wasm$/;
+  // The first request of the worker gets no answer.
+  await page.route(program, () => {}, { times: 1 });
+  const asked = page.waitForRequest(program);
+  await panel.getByRole("button", { name: "Writes" }).click();
+  await asked;
+  const ended = page.waitForEvent("requestfailed");
+  await panel.getByRole("button", { name: "Cancel" }).click();
+  assert.equal((await ended).failure().errorText, "net::ERR_ABORTED");
+  await panel.getByRole("button", { name: "Writes" }).click();
+  await panel.getByRole("img", { name: "Throughput and latency" }).waitFor();
+  assert.deepEqual(problems, []);
+});

@@ -42,9 +42,7 @@ test("the new addresses open", async (t) => {
   }
   // Posts with a link to an attack show this picture.
   assert.ok((await fetch(`${visit.url}attacks/preview.png`)).ok);
-  // The page of an attack forwards at once, which can cancel its own request. The forwarding is checked above.
-  const cancelled = `request failed: ${visit.url}attacks/04-who-may-win.html`;
-  assert.deepEqual(problems.filter((/** @type {string} */ problem) => problem !== cancelled), []);
+  assert.deepEqual(problems, []);
 });
 
 test("a released link keeps its repeated faults", async (t) => {
