@@ -18,24 +18,17 @@
 //!
 //! [`check`] finds the first impossible step in a recording of messages.
 
-mod answer;
-mod causes;
 pub mod check;
-mod clocks;
 mod encoding;
-mod fact;
-mod line;
-mod log;
+mod explain;
 mod moment;
-mod reigns;
-mod report;
-mod scan;
-mod servers;
-mod systems;
-mod ticket;
 
-pub use answer::{Certainty, Code};
 pub use encoding::decode;
-pub use log::Log;
+pub use explain::answer::{Certainty, Code};
+pub use explain::incident::{Diagnosis, Effect, Incident, Mark, Rival, Settings};
+pub use explain::read::line::Level;
+pub use explain::read::{Log, Reading};
+pub use explain::remedies::Step;
+pub use explain::report::{Doing, Event, Lane, Outage, Quote, Report, Stretch, UnknownLogs, Why, explain};
+pub use explain::warnings::Warning;
 pub use moment::Moment;
-pub use report::{Doing, Event, Lane, Outage, Quote, Report, Stretch, UnknownLogs, Why, explain};

@@ -3,10 +3,12 @@
 use std::sync::Arc;
 
 use crate::encoding::Encoding;
-use crate::fact::{Fact, Name, Role};
-use crate::line::Line;
+use crate::explain::fact::Name;
+use crate::explain::read::line::{Level, Line};
+use crate::explain::record::{Place, Records};
+use crate::explain::systems::{Facts, System};
+use crate::explain::warnings::Warnings;
 use crate::moment::{DAY, Moment, NO_YEAR, SECOND, Stamp};
-use crate::systems::{Facts, System};
 
 /// Longer lines are cut.
 const LONGEST: usize = 64 * 1024;
@@ -14,28 +16,8 @@ const LONGEST: usize = 64 * 1024;
 const SHOWN: usize = 400;
 /// The number of lines that an answer about an unknown log quotes.
 const ODD: usize = 3;
-/// A fact that comes again within this time is one record.
-const TOGETHER: i64 = 60 * SECOND;
-/// The number of records in which a repetition is searched.
-const NEAR: usize = 12;
-
-/// A fact with its time and its line.
-#[derive(Clone, Debug)]
-pub(crate) struct Record {
-    pub(crate) at: Moment,
-    /// The time of the last repetition.
-    pub(crate) until: Moment,
-    pub(crate) fact: Fact,
-    pub(crate) place: Place,
-    pub(crate) text: Arc<str>,
-}
-
-/// A line of a file. Lines count from 1.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct Place {
-    pub(crate) file: u32,
-    pub(crate) line: u32,
-}
+/// The number of lines before the first time that are kept.
+const EARLY: usize = 12;
 
 /// The lines of one server in one file.
 #[derive(Clone, Debug, Default)]
@@ -46,7 +28,8 @@ pub(crate) struct Writer {
     pub(crate) id: Option<Name>,
     /// The times of its first and its last line.
     pub(crate) span: Option<(Moment, Moment)>,
-    pub(crate) records: Vec<Record>,
+    pub(crate) records: Records,
+    pub(crate) warnings: Warnings,
 }
 
 /// One log: a file, or a text that somebody has pasted.
@@ -131,7 +114,7 @@ impl Log {
             self.line(&last);
         }
         if self.forwards < 0 {
-            self.writers.iter_mut().for_each(|writer| writer.records.reverse());
+            self.writers.iter_mut().for_each(|writer| writer.records.all.reverse());
         }
     }
 
@@ -147,10 +130,8 @@ impl Log {
                 dated(first);
                 dated(last);
             }
-            for record in &mut writer.records {
-                dated(&mut record.at);
-                dated(&mut record.until);
-            }
+            writer.records.move_times(dated);
+            writer.warnings.move_times(dated);
         }
     }
 
@@ -181,6 +162,10 @@ impl Log {
             last.span = last.span.map(|(first, last)| (first.min(now), last.max(now)));
         }
         let Facts { system, writer, facts } = Facts::read(&line);
+        if line.level >= Some(Level::Warning) {
+            let (now, place) = (self.now, Place { file: 0, line: self.lines });
+            self.writer(line.source.as_deref(), writer.clone()).warnings.note(&line, now, place, &text);
+        }
         if system.is_none() && facts.is_empty() {
             // Pictures and other files without text would only show strange signs.
             let strange = text.matches('\u{fffd}').count();
@@ -191,7 +176,7 @@ impl Log {
         }
         self.system = self.system.max(system);
         let Some(now) = self.now else {
-            if !facts.is_empty() && self.early.len() < NEAR {
+            if !facts.is_empty() && self.early.len() < EARLY {
                 self.early.push((self.lines, text.to_string()));
             }
             return;
@@ -207,22 +192,7 @@ impl Log {
         let place = Place { file: 0, line: self.lines };
         let text: Arc<str> = text.trim().chars().take(SHOWN).collect::<String>().into();
         let writer = self.writer(line.source.as_deref(), writer);
-        if let (true, Some(before)) = (facts.contains(&Fact::Starts), before) {
-            writer.records.push(Record { at: before, until: before, fact: Fact::Ran, place, text: Arc::clone(&text) });
-        }
-        for fact in facts {
-            // A new leader names itself.
-            let leads = |record: &Record| {
-                matches!(record.fact, Fact::Role { role: Role::Leader, .. }) && now.0 - record.at.0 <= SECOND
-            };
-            let fact = match fact {
-                Fact::Follows { leader, term: None } if writer.records.iter().rev().take(NEAR).any(leads) => {
-                    Fact::Is(leader)
-                }
-                fact => fact,
-            };
-            writer.add(Record { at: now, until: now, fact, place, text: Arc::clone(&text) });
-        }
+        writer.records.note(facts, now, before, place, &text);
     }
 
     fn tick(&mut self, stamp: Stamp) {
@@ -272,47 +242,6 @@ impl Log {
         let writer = &mut self.writers[last];
         writer.id = writer.id.take().or(id);
         writer
-    }
-}
-
-impl Record {
-    /// Returns when the thing began that the line reports.
-    pub(crate) fn since(&self) -> Moment {
-        match self.fact {
-            Fact::Late(time) | Fact::SlowDisk(time) => Moment(self.at.0 - time),
-            _ => self.at,
-        }
-    }
-}
-
-impl Writer {
-    fn add(&mut self, record: Record) {
-        // A program writes several lines when it starts.
-        if record.fact == Fact::Starts {
-            let since = self.records.iter().rev().take_while(|known| {
-                !matches!(known.fact, Fact::Role { .. } | Fact::Crashes | Fact::Stops | Fact::BadTimeouts)
-            });
-            if since.into_iter().any(|known| known.fact == Fact::Starts) {
-                return;
-            }
-        }
-        if record.fact.repeats() {
-            let recent = self.records.iter_mut().rev().take(NEAR);
-            // A repetition after a new role is news.
-            let mut recent =
-                recent.take_while(|known| !matches!(known.fact, Fact::Role { role: Role::Leader, .. } | Fact::Starts));
-            if let Some(known) = recent.find(|known| known.fact.repeated_by(&record.fact)) {
-                let worse = match (&known.fact, &record.fact) {
-                    (Fact::SlowDisk(old), Fact::SlowDisk(new)) | (Fact::Late(old), Fact::Late(new)) => new > old,
-                    _ => false,
-                };
-                if !worse && record.at.0 - known.until.0 < TOGETHER {
-                    known.until = known.until.max(record.at);
-                    return;
-                }
-            }
-        }
-        self.records.push(record);
     }
 }
 

@@ -2,9 +2,9 @@
 //! and `wal/` of each release. Since 3.4, they can be JSON.
 
 use super::{Facts, System};
-use crate::fact::{Denial, Fact, Failure, Name, Role};
-use crate::line::Line;
-use crate::scan::{duration, number, scan};
+use crate::explain::fact::{Denial, Fact, Failure, Name, Role};
+use crate::explain::read::line::Line;
+use crate::explain::scan::{duration, number, scan};
 
 /// Reads a line of etcd.
 pub(super) fn read(line: &Line<'_>, facts: &mut Facts) {

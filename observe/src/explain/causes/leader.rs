@@ -1,12 +1,12 @@
 //! Causes at the leader: it stops, stalls, dies, or must step down.
 
 use super::{Case, length, lines};
-use crate::answer::{Cause, Code};
-use crate::fact::{Denial, Fact, Role};
-use crate::log::Record;
+use crate::explain::answer::{Cause, Code};
+use crate::explain::fact::{Denial, Fact, Role};
+use crate::explain::leadership::State;
+use crate::explain::record::Record;
+use crate::explain::systems::System;
 use crate::moment::SECOND;
-use crate::reigns::State;
-use crate::systems::System;
 
 /// More than one stop within this time is no planned restart.
 const OFTEN: i64 = 600 * SECOND;
@@ -15,7 +15,7 @@ const OFTEN: i64 = 600 * SECOND;
 pub(super) fn stopped(case: &Case<'_>) -> Option<Cause> {
     let found = case.find(|fact| matches!(fact, Fact::HandsOver | Fact::Stops));
     let mut leaders = found.iter().filter(|&&(server, _)| {
-        let leads = |reign: &crate::reigns::Reign| reign.leader == server;
+        let leads = |reign: &crate::explain::leadership::Reign| reign.leader == server;
         match case.last_reign() {
             Some(reign) => leads(&reign),
             None => case.gap.is_none() && case.reigns.reigns.iter().any(leads),
@@ -226,8 +226,9 @@ pub(super) fn quiet(case: &Case<'_>) -> Option<Cause> {
     if case.gap.is_some() {
         return None;
     }
-    let alone =
-        |(_, spans): &(usize, &Vec<crate::reigns::Span>)| spans.last().is_some_and(|span| span.state == State::Without);
+    let alone = |(_, spans): &(usize, &Vec<crate::explain::leadership::Span>)| {
+        spans.last().is_some_and(|span| span.state == State::Without)
+    };
     if let Some((server, _)) = case.reigns.spans.iter().enumerate().find(alone) {
         let name = case.label(server);
         let text = format!("The cluster has a leader. Only {name} has none, and its log doesn't show why.");

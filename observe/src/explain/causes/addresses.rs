@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use super::{Case, lines, list};
-use crate::answer::{Cause, Code};
-use crate::fact::{Fact, Failure, Name};
-use crate::log::Record;
-use crate::reigns::State;
-use crate::servers::{is_any, is_local};
-use crate::systems::System;
+use crate::explain::answer::{Cause, Code};
+use crate::explain::fact::{Fact, Failure, Name};
+use crate::explain::leadership::State;
+use crate::explain::record::Record;
+use crate::explain::servers::{is_any, is_local};
+use crate::explain::systems::System;
 
 /// A member is registered at an address where the others can't find it.
 pub(super) fn wrong_address(case: &Case<'_>) -> Option<Cause> {

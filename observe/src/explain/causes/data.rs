@@ -1,10 +1,10 @@
 //! Causes in the data of a server: lost, unreadable, or on a full disk.
 
 use super::{Case, lines, list};
-use crate::answer::{Cause, Code};
-use crate::fact::Fact;
-use crate::log::Record;
-use crate::systems::System;
+use crate::explain::answer::{Cause, Code};
+use crate::explain::fact::Fact;
+use crate::explain::record::Record;
+use crate::explain::systems::System;
 
 /// A server confirmed entries, and has lost them.
 pub(super) fn forgot(case: &Case<'_>) -> Option<Cause> {

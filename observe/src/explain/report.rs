@@ -2,15 +2,19 @@
 
 use serde::Serialize;
 
-use crate::answer::{Certainty, Code};
-use crate::causes::{self, length};
-use crate::clocks;
-use crate::fact::Fact;
-use crate::log::{Log, Record};
+use crate::explain::answer::{Certainty, Code};
+use crate::explain::causes::{self, length};
+use crate::explain::clocks;
+use crate::explain::fact::Fact;
+use crate::explain::incident::{Incident, Settings};
+use crate::explain::leadership::{Gap, Reign, Reigns, State};
+use crate::explain::read::Log;
+use crate::explain::read::Reading;
+use crate::explain::record::Record;
+use crate::explain::servers::Servers;
+use crate::explain::systems::System;
+use crate::explain::warnings::{self, Warning};
 use crate::moment::Moment;
-use crate::reigns::{Gap, Reign, Reigns, State};
-use crate::servers::Servers;
-use crate::systems::System;
 
 /// The answer to "Why did my cluster have no leader?".
 ///
@@ -41,6 +45,14 @@ pub struct Report {
     pub unused: Vec<String>,
     /// Whether the logs have a year.
     pub has_year: bool,
+    /// Each outage with its own cause, and other trouble, in order of time.
+    pub incidents: Vec<Incident>,
+    /// The cluster's size and timeouts, as far as the logs show them.
+    pub settings: Settings,
+    /// All warnings, errors and panics, grouped by their text. The unexplained ones come first, the gravest on top.
+    pub warnings: Vec<Warning>,
+    /// How well each file was understood.
+    pub files: Vec<Reading>,
     /// The lines that say something about a server, in order of time. If there are very many, those near the longest gap.
     #[serde(skip)]
     pub events: Vec<Event>,
@@ -175,6 +187,7 @@ pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
     let has_year = logs.iter().any(|log| log.has_year && log.span.is_some());
     let unused = logs.iter().filter(|log| log.system.is_none() && log.writers.is_empty()).map(|log| log.name.clone());
     let unused = unused.collect();
+    let files = logs.iter().map(Log::reading).collect();
     let mut servers = Servers::new(logs);
     let shifts = clocks::align(&mut servers, exact);
     let reigns = Reigns::new(&servers);
@@ -198,6 +211,10 @@ pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
         servers: lanes(&servers, &reigns, &shifts),
         unused,
         has_year,
+        incidents: Vec::new(),
+        settings: Settings::default(),
+        warnings: warnings::list(&servers, &names, &[]),
+        files,
         events: events(&servers, &reigns, quote),
     })
 }

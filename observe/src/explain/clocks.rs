@@ -5,9 +5,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::fact::{Fact, Role};
+use crate::explain::fact::{Fact, Role};
+use crate::explain::servers::Servers;
 use crate::moment::{Moment, SECOND};
-use crate::servers::Servers;
 
 /// The number of clocks that are compared. Only damaged logs name more servers.
 const MOST: usize = 16;

@@ -2,8 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::fact::{Fact, Name};
-use crate::log::{Log, Record};
+use crate::explain::fact::{Fact, Name};
+use crate::explain::read::Log;
+use crate::explain::record::Record;
+use crate::explain::warnings::Warnings;
 use crate::moment::{Moment, SECOND};
 
 /// A server of the cluster.
@@ -14,6 +16,7 @@ pub(crate) struct Server {
     pub(crate) names: BTreeSet<Name>,
     /// Sorted by time.
     pub(crate) records: Vec<Record>,
+    pub(crate) warnings: Warnings,
     /// Whether one of the logs comes from this server.
     pub(crate) has_log: bool,
     /// The times of the first and the last line of its logs.
@@ -98,7 +101,7 @@ impl Servers {
     /// Groups the records of all logs.
     pub(crate) fn new(logs: Vec<Log>) -> Self {
         let (mut members, mut called, mut others) = (Vec::new(), Vec::new(), BTreeSet::new());
-        for record in logs.iter().flat_map(|log| &log.writers).flat_map(|writer| &writer.records) {
+        for record in logs.iter().flat_map(|log| &log.writers).flat_map(|writer| &writer.records.all) {
             match &record.fact {
                 Fact::Member { id, address } => members.push((id.clone(), address.clone())),
                 Fact::Called { name, address } => {
@@ -139,6 +142,7 @@ impl Servers {
                 let file_name = others.iter().find(|name| is_here(name)).cloned();
                 let own: Vec<Name> = writer
                     .records
+                    .all
                     .iter()
                     .filter_map(|record| match &record.fact {
                         Fact::Is(name) => Some(name.clone()),
@@ -151,10 +155,10 @@ impl Servers {
                 for pair in own.windows(2) {
                     aliases.join(&pair[0], &pair[1]);
                 }
-                for record in &mut writer.records {
+                for record in &mut writer.records.all {
                     record.place.file = file as u32;
                 }
-                let said = writer.records.iter().rev().find_map(|record| match &record.fact {
+                let said = writer.records.all.iter().rev().find_map(|record| match &record.fact {
                     Fact::Is(name) => Some(name.to_string()),
                     _ => None,
                 });
@@ -164,7 +168,8 @@ impl Servers {
                 servers.push(Server {
                     label: label.unwrap_or_default(),
                     names: own.into_iter().collect(),
-                    records: writer.records,
+                    records: writer.records.all,
+                    warnings: writer.warnings.in_file(file as u32),
                     has_log: true,
                     span: writer.span,
                 });
@@ -190,6 +195,7 @@ impl Servers {
             }
             into.names.extend(server.names);
             into.records.extend(server.records);
+            into.warnings.join(server.warnings);
             into.has_log = true;
             let both = into.span.zip(server.span).map(|(one, two)| (one.0.min(two.0), one.1.max(two.1)));
             into.span = both.or(into.span).or(server.span);

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use crate::answer::{Certainty, Code};
-use crate::causes::length;
-use crate::line::{Line, quoted};
+use crate::explain::answer::{Certainty, Code};
+use crate::explain::causes::length;
+use crate::explain::read::line::{Line, quoted};
+use crate::explain::report::{Doing, Lane, Outage, Quote, Report, Stretch};
 use crate::moment::{Moment, SECOND};
-use crate::report::{Doing, Lane, Outage, Quote, Report, Stretch};
 
 /// The width of a terminal.
 const WIDTH: usize = 80;
@@ -237,7 +237,7 @@ fn without_addresses(text: &str) -> String {
 }
 
 /// Breaks a text into lines. The first one begins with `start`, and the others with as many spaces.
-fn wrapped(text: &str, start: &str) -> String {
+pub(crate) fn wrapped(text: &str, start: &str) -> String {
     let indent = " ".repeat(start.chars().count());
     let mut lines = vec![start.to_owned()];
     let mut is_new = true;

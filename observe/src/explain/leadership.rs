@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::fact::{Fact, Role};
-use crate::log::{Place, Record};
+use crate::explain::fact::{Fact, Role};
+use crate::explain::record::{Place, Record};
+use crate::explain::servers::{Server, Servers};
 use crate::moment::{Moment, SECOND};
-use crate::servers::{Server, Servers};
 
 /// Shorter times without a leader are normal: a leader gives its role away.
 pub(crate) const HANDOVER: i64 = SECOND / 10;

@@ -8,13 +8,13 @@ mod leader;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use crate::answer::{Cause, Code};
-use crate::fact::{Fact, Failure};
-use crate::log::Record;
+use crate::explain::answer::{Cause, Code};
+use crate::explain::fact::{Fact, Failure};
+use crate::explain::leadership::{Gap, Reign, Reigns, Span, State};
+use crate::explain::record::Record;
+use crate::explain::servers::{Server, Servers};
+use crate::explain::systems::System;
 use crate::moment::{Moment, SECOND};
-use crate::reigns::{Gap, Reign, Reigns, Span, State};
-use crate::servers::{Server, Servers};
-use crate::systems::System;
 
 /// The cause of a gap is at most this long before it.
 const BEFORE: i64 = 60 * SECOND;

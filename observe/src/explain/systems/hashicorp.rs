@@ -4,9 +4,9 @@
 use std::borrow::Cow;
 
 use super::{Facts, System};
-use crate::fact::{Denial, Fact, Failure, Name, Role};
-use crate::line::Line;
-use crate::scan::{duration, number, scan};
+use crate::explain::fact::{Denial, Fact, Failure, Name, Role};
+use crate::explain::read::line::Line;
+use crate::explain::scan::{duration, number, scan};
 
 /// Reads a line of a program of HashiCorp.
 pub(super) fn read(line: &Line<'_>, facts: &mut Facts) {

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::log::Record;
+use crate::explain::record::Record;
 
 /// The kinds of causes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -37,6 +37,20 @@ pub enum Code {
     NoFault,
     /// The logs prove something, but not the cause.
     NotInLog,
+    /// The database has reached its quota, so the leader refuses writes.
+    Quota,
+    /// Vault runs, and waits to be unsealed.
+    Sealed,
+    /// The servers belong to different clusters.
+    OtherCluster,
+    /// Somebody forced a server to form a new cluster without the others.
+    ForcedCluster,
+    /// The disk reports errors, or is read-only.
+    DiskError,
+    /// A server has no memory or no file descriptors left.
+    OutOfResources,
+    /// A server refuses to start: its port is taken, its folder is locked or closed to it, or a setting is wrong.
+    CannotStart,
 }
 
 /// How sure an answer is.

@@ -16,6 +16,36 @@ pub(crate) enum Style {
     Other,
 }
 
+/// How grave a line is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Level {
+    /// Details for developers.
+    Debug,
+    /// Ordinary events.
+    Info,
+    /// Something is odd.
+    Warning,
+    /// Something failed.
+    Error,
+    /// The program ends, with a panic or without.
+    Fatal,
+}
+
+impl Level {
+    fn read(word: &str) -> Option<Self> {
+        Some(match &*word.trim_end_matches([' ', ':']).to_ascii_lowercase() {
+            "trace" | "debug" | "d" => Self::Debug,
+            "info" | "i" | "n" => Self::Info,
+            "warn" | "warning" | "w" => Self::Warning,
+            "err" | "error" | "e" => Self::Error,
+            "fatal" | "panic" | "dpanic" | "c" => Self::Fatal,
+            _ => return None,
+        })
+    }
+}
+
 /// A line without its envelope.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Line<'a> {
@@ -23,8 +53,7 @@ pub(crate) struct Line<'a> {
     /// The host, pod or container in front of the line.
     pub(crate) source: Option<Cow<'a, str>>,
     pub(crate) style: Style,
-    /// Whether the program ends with this line.
-    pub(crate) fatal: bool,
+    pub(crate) level: Option<Level>,
     /// The part of the program: `rafthttp`, `storage.raft`.
     pub(crate) module: Cow<'a, str>,
     pub(crate) text: Cow<'a, str>,
@@ -137,7 +166,7 @@ impl<'a> Line<'a> {
         if let Some((level, rest)) = text.strip_prefix('[').and_then(|text| text.split_once(']'))
             && LEVELS.contains(&level.trim_end())
         {
-            self.style = Style::HashiCorp;
+            (self.style, self.level) = (Style::HashiCorp, Level::read(level));
             return self.module_and_text(rest.trim_start());
         }
         let (word, rest) = text.split_once([' ', '\t']).unwrap_or((text, ""));
@@ -145,10 +174,11 @@ impl<'a> Line<'a> {
             return self.peel(rest);
         }
         if let (1, Some(rest)) = (word.len(), rest.strip_prefix("| ")) {
-            self.fatal = word == "C";
+            self.level = Level::read(word);
             return self.module_and_text(rest);
         }
         if let ("INFO:" | "WARN:" | "ERROR:" | "DEBUG:" | "FATAL:" | "PANIC:", rest) = (word, rest) {
+            self.level = Level::read(word);
             self.module = "raft".into();
             self.text = rest.into();
             return;
@@ -214,13 +244,14 @@ impl<'a> Line<'a> {
         if let Some(message) = take("@message") {
             self.see(take("@timestamp").as_deref().and_then(stamp).map(|(stamp, _)| stamp));
             self.style = Style::HashiCorp;
+            self.level = take("@level").and_then(|level| Level::read(&level));
             self.module = take("@module").unwrap_or_default().into();
             self.text = message.into();
         } else if let Some(message) = take("msg") {
             self.see(
                 take("ts").as_deref().and_then(|ts| stamp(ts).map(|(stamp, _)| stamp).or_else(|| since_1970(ts, 1.0))),
             );
-            self.fatal = matches!(take("level").as_deref(), Some("fatal" | "panic"));
+            self.level = take("level").and_then(|level| Level::read(&level));
             self.module = take("caller").unwrap_or_default().into();
             self.text = message.into();
         } else if let Some(message) = take("MESSAGE") {
@@ -243,11 +274,11 @@ impl<'a> Line<'a> {
 
     /// Reads a message that was a text in another line.
     fn inner(&mut self, message: &str) {
-        let Line { stamp, source, style, fatal, module, text, fields } = Line::read(message);
+        let Line { stamp, source, style, level, module, text, fields } = Line::read(message);
         let owned = |text: Cow<'_, str>| Cow::Owned(text.into_owned());
         self.see(stamp);
         self.source = source.map(owned).or(self.source.take());
-        (self.style, self.fatal, self.module) = (style, fatal, owned(module));
+        (self.style, self.level, self.module) = (style, level, owned(module));
         (self.text, self.fields) = (owned(text), fields);
     }
 

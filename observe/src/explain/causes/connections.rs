@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Case, lines, list};
-use crate::answer::{Cause, Code};
-use crate::fact::{Fact, Failure, Name};
-use crate::log::Record;
+use crate::explain::answer::{Cause, Code};
+use crate::explain::fact::{Fact, Failure, Name};
+use crate::explain::leadership::State;
+use crate::explain::record::Record;
+use crate::explain::systems::System;
 use crate::moment::SECOND;
-use crate::reigns::State;
-use crate::systems::System;
 
 /// Servers refuse each other's certificates.
 pub(super) fn certificate(case: &Case<'_>) -> Option<Cause> {

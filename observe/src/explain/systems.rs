@@ -5,8 +5,8 @@ mod hashicorp;
 
 use std::fmt;
 
-use crate::fact::Fact;
-use crate::line::{Line, Style};
+use crate::explain::fact::Fact;
+use crate::explain::read::line::{Level, Line, Style};
 
 /// A program that uses Raft.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -41,7 +41,7 @@ const PROCESSES: [&str; 7] = ["(etcd)", "(consul)", "(vault)", "(nomad)", "(rqli
 pub(crate) struct Facts {
     pub(crate) system: Option<System>,
     /// The server that the line itself names as its writer.
-    pub(crate) writer: Option<crate::fact::Name>,
+    pub(crate) writer: Option<crate::explain::fact::Name>,
     pub(crate) facts: Vec<Fact>,
 }
 
@@ -79,7 +79,7 @@ impl Facts {
         if newer.iter().any(|words| says(words)) {
             facts.add(Fact::OtherVersion);
         }
-        if line.fatal {
+        if line.level == Some(Level::Fatal) {
             facts.add(Fact::Crashes);
         }
         facts

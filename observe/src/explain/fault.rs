@@ -1,0 +1,104 @@
+//! The faults that a cause can name, and the state of the cluster that a remedy must heed.
+
+use std::collections::BTreeMap;
+
+use crate::explain::fact::Failure;
+use crate::explain::incident::Settings;
+use crate::explain::systems::System;
+
+/// A fault. Durations are in microseconds.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Fault {
+    /// The slowest write took this long.
+    SlowDisk(i64),
+    DiskFull,
+    DiskError,
+    Quota,
+    /// The leader stood still for this long.
+    Stalled(i64),
+    /// Packets vanish between running servers.
+    Blocked,
+    /// The round trip is too long for the election timeout.
+    Latency(i64),
+    /// The timeouts contradict each other.
+    BadTimeouts,
+    NameResolution,
+    /// A member is registered at a loopback address, or at 0.0.0.0.
+    LocalAddress,
+    /// A member has another address or port than the one at which it is registered.
+    Moved,
+    Certificate(Failure),
+    /// The servers don't run.
+    Down,
+    /// The servers run, and wait to be unsealed.
+    Sealed,
+    /// Files in the data folder are damaged.
+    Damaged,
+    /// The data folder was emptied, or replaced by an old copy.
+    Forgot,
+    /// The servers started with empty folders, and lead an empty cluster. Only the others have the data.
+    EmptyMajority,
+    /// The server was forced to form a new cluster without the others.
+    Forced,
+    /// The servers belong to another cluster than the others, or each to its own.
+    OtherCluster,
+    /// The servers run a release that can't read the data.
+    OtherVersion,
+    /// The servers ask for votes that nobody needs.
+    Disruptive,
+    /// The others have removed the servers.
+    Removed,
+    PortTaken,
+    Locked,
+    NoPermission,
+    BadSetting,
+    NoMemory,
+    NoDescriptors,
+    /// A first start, a planned stop, or a handover.
+    Planned,
+    Unknown,
+}
+
+/// The state of a server at the end of the logs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Health {
+    /// Lines show that it runs, and nothing speaks against its data.
+    Runs,
+    /// It doesn't run, or is sealed. Nothing speaks against its data.
+    Down,
+    /// Its data is damaged or lost, or belongs to another cluster.
+    BadData,
+    /// The logs don't say.
+    Unknown,
+}
+
+/// A server, as a remedy needs it.
+#[derive(Clone, Debug)]
+pub(crate) struct Member {
+    pub(crate) name: String,
+    /// Its id in Raft: hexadecimal in etcd.
+    pub(crate) id: Option<String>,
+    /// The address at which it is registered: `10.0.0.1:2380`.
+    pub(crate) address: Option<String>,
+    /// The settings of its last start, under the names of etcd's flags: `name`, `data-dir`, `wal-dir`,
+    /// `initial-advertise-peer-urls`, `listen-peer-urls`, `advertise-client-urls`, `initial-cluster`,
+    /// `initial-cluster-token`, `quota-backend-bytes`. Lists have commas. The values come from a log, so they need quoting.
+    pub(crate) settings: BTreeMap<&'static str, String>,
+    pub(crate) health: Health,
+    /// Whether it has the fault.
+    pub(crate) affected: bool,
+}
+
+/// The cluster at the end of the logs.
+#[derive(Clone, Debug)]
+pub(crate) struct Situation {
+    pub(crate) system: System,
+    /// `3.5.16`
+    pub(crate) version: Option<String>,
+    /// `voters` is `None` unless a line shows the number.
+    pub(crate) settings: Settings,
+    /// The servers that the logs name. There can be more.
+    pub(crate) members: Vec<Member>,
+    /// Whether lines show that the cluster takes writes again.
+    pub(crate) serves: bool,
+}
