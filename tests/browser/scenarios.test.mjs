@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { startVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
+import { painted } from "./picture.mjs";
 
 let visit;
 before(async () => {
@@ -190,5 +191,23 @@ test("the first answer that is not linearizable is marked, and the list of rules
   const rule = page.getByRole("group", { name: "Safety rules" }).getByRole("listitem").filter({ hasText: "Linearizability is broken at" });
   await rule.getByRole("button").click();
   assert.equal(await person.now(), at);
+  assert.deepEqual(problems, []);
+});
+
+test("Back works while the next story still loads", async (t) => {
+  const { page, problems } = await meet(visit, t, "#scenario=1", STILL);
+  await eventually("the address names the story", async () => (await hash(page)).startsWith("#scenario=01-first-election"));
+  let held;
+  await page.route(/02-leader-crash/, (route) => (held = route));
+  await page.evaluate(() => (location.hash = "#scenario=2"));
+  await eventually("the page asks for the next story", () => held !== undefined);
+  const again = page.waitForRequest(/01-first-election/);
+  await page.goBack();
+  await again;
+  const late = page.waitForEvent("requestfinished", (request) => request === held.request());
+  await held.continue();
+  await late;
+  await painted(page);
+  assert.match(await hash(page), /^#scenario=01-first-election/);
   assert.deepEqual(problems, []);
 });

@@ -409,11 +409,7 @@ fn use_address(run_version: u64, waits: bool, moment: Option<Instant>, dispatch:
     use_effect_with((), move |()| {
         let listener = on_event(window(), "hashchange", move |event| {
             // The delayed write above can come between a change of the address and its event.
-            let text = location::announced(&event);
-            if text == *shown.borrow() {
-                return;
-            }
-            match address::parse(&text) {
+            match address::parse(&location::announced(&event)) {
                 Ok(Asked::Run(stored, schedule)) => dispatch.emit(Action::Open(stored, schedule)),
                 Ok(Asked::Lesson(wanted)) => dispatch.emit(Action::Want(wanted)),
                 Ok(Asked::Yours) => dispatch.emit(Action::ShowYours(Some(Vec::new()))),

@@ -161,7 +161,11 @@ impl Reducible for State {
                     state.begin_comparing(difference);
                 }
             }
-            Action::Open(stored, schedule) => state.open_run(*stored, schedule, state.playing),
+            Action::Open(stored, schedule) => {
+                // A story that still loads must not replace the newer choice.
+                state.wanted = None;
+                state.open_run(*stored, schedule, state.playing);
+            }
             Action::OpenForeign(name, bytes) => state.open_foreign(&name, bytes),
             Action::ShowTest(shown) => state.show_test(shown),
             Action::OpenRecordings(files) => state.open_recordings(files),

@@ -1,6 +1,6 @@
 //! The library of lessons, scenarios and broken rules.
 
-use std::rc::Rc;
+use std::rc::{Rc, Weak};
 
 use raftarium_sim::gallery::Lesson;
 use raftarium_sim::levels::Level;
@@ -165,28 +165,42 @@ pub(crate) fn list(shelf: Shelf, hear: impl Fn(Result<Cards, String>) + Clone + 
 pub(crate) fn use_wanted(wanted: &Option<Rc<Wanted>>, dispatch: &Dispatch) {
     let dispatch = dispatch.clone();
     use_effect_with(wanted.clone(), move |wanted| {
-        let Some(wanted) = wanted.clone() else { return };
-        list(wanted.shelf, move |cards| {
-            let file = cards.and_then(|cards| match cards.named(&wanted.name) {
-                Some(name) => Ok(cards.beside(name, wanted.beside).map(|card| {
-                    let next = cards.beside(&card.name, 1).map(|next| next.short_title().to_owned());
-                    (card.name.clone(), next)
-                })),
-                None => Err(format!("There is no {} “{}”. Choose one from the list.", wanted.shelf.one(), wanted.name)),
-            });
-            match file {
-                Ok(Some((name, next))) => open(&wanted, name, next, &dispatch),
-                // The list ends here.
-                Ok(None) => dispatch.emit(Action::ShowLibrary(Some(wanted.shelf))),
-                Err(why) => dispatch.emit(Action::CannotFetch(why)),
-            }
-        });
+        // A later choice ends this one, also while its files load.
+        let current = Rc::new(());
+        if let Some(wanted) = wanted.clone() {
+            find(wanted, Rc::downgrade(&current), dispatch);
+        }
+        move || drop(current)
     });
 }
 
-fn open(wanted: &Rc<Wanted>, name: String, next: Option<String>, dispatch: &Dispatch) {
+fn find(wanted: Rc<Wanted>, current: Weak<()>, dispatch: Dispatch) {
+    list(wanted.shelf, move |cards| {
+        if current.upgrade().is_none() {
+            return;
+        }
+        let file = cards.and_then(|cards| match cards.named(&wanted.name) {
+            Some(name) => Ok(cards.beside(name, wanted.beside).map(|card| {
+                let next = cards.beside(&card.name, 1).map(|next| next.short_title().to_owned());
+                (card.name.clone(), next)
+            })),
+            None => Err(format!("There is no {} “{}”. Choose one from the list.", wanted.shelf.one(), wanted.name)),
+        });
+        match file {
+            Ok(Some((name, next))) => open(&wanted, name, next, current.clone(), &dispatch),
+            // The list ends here.
+            Ok(None) => dispatch.emit(Action::ShowLibrary(Some(wanted.shelf))),
+            Err(why) => dispatch.emit(Action::CannotFetch(why)),
+        }
+    });
+}
+
+fn open(wanted: &Rc<Wanted>, name: String, next: Option<String>, current: Weak<()>, dispatch: &Dispatch) {
     let (wanted, dispatch) = (Rc::clone(wanted), dispatch.clone());
     fetch::text(&format!("{}/{name}.json", wanted.shelf.folder()), move |text| {
+        if current.upgrade().is_none() {
+            return;
+        }
         let shelf = wanted.shelf;
         let text = match text {
             Some(text) if shelf == Shelf::Attacks => {
