@@ -2,8 +2,6 @@
 
 use serde::Serialize;
 
-use crate::explain::record::Record;
-
 /// The kinds of causes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -63,41 +61,4 @@ pub enum Certainty {
     Likely,
     /// These logs can't show it.
     Unknown,
-}
-
-/// A cause with its proof and its remedy.
-#[derive(Clone, Debug)]
-pub(crate) struct Cause {
-    pub(crate) code: Code,
-    pub(crate) certainty: Certainty,
-    pub(crate) text: String,
-    pub(crate) remedy: String,
-    pub(crate) evidence: Vec<Record>,
-    pub(crate) next: Vec<String>,
-}
-
-impl Cause {
-    pub(crate) fn new(code: Code, text: String, remedy: impl Into<String>) -> Self {
-        Self {
-            code,
-            certainty: Certainty::Unknown,
-            text,
-            remedy: remedy.into(),
-            evidence: Vec::new(),
-            next: Vec::new(),
-        }
-    }
-
-    pub(crate) fn proved(self, lines: Vec<&Record>) -> Self {
-        let certainty = if self.code == Code::NotInLog { Certainty::Unknown } else { Certainty::Proved };
-        Self { certainty, evidence: lines.into_iter().cloned().collect(), ..self }
-    }
-
-    pub(crate) fn likely(self, lines: Vec<&Record>) -> Self {
-        Self { certainty: Certainty::Likely, evidence: lines.into_iter().cloned().collect(), ..self }
-    }
-
-    pub(crate) fn collect(self, next: Vec<String>) -> Self {
-        Self { next, ..self }
-    }
 }

@@ -1,6 +1,15 @@
-//! The messages in the programs' sources, with their meanings.
+//! The messages in the programs' sources, with their meanings. `catalogue/README.md` describes the table.
 
-use crate::explain::read::line::Line;
+mod table;
+#[cfg(test)]
+mod tests;
+
+use std::cell::LazyCell;
+
+use serde_json::Value;
+
+use self::table::{Row, TABLE};
+use crate::explain::read::line::{Level, Line, Style};
 
 /// The meaning of a warning, an error or a panic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -49,9 +58,123 @@ pub(crate) enum Meaning {
     Sealed,
     /// The clocks of the servers differ.
     Clock,
+    /// Somebody forced the server to take a new list of members.
+    Forced,
 }
 
+/// The subject of a message. It decides which errors in the line say something about the cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum About {
+    /// The server's own files, ports and settings.
+    Own,
+    /// Another server of the cluster.
+    Peer,
+    /// The request of a client.
+    Client,
+    /// A task, a health check, a plugin, or another service.
+    Other,
+    /// The table doesn't say. Only errors of the whole machine count.
+    Any,
+}
+
+/// The catalogue's knowledge about a line.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Entry {
+    pub(crate) meaning: Meaning,
+    pub(crate) about: About,
+}
+
+/// The modules that run tasks and plugins, or talk to other services. Their errors aren't the server's.
+const FOREIGN: [&str; 9] = [
+    "client",
+    "secrets.",
+    "auth.",
+    "expiration",
+    "rollback",
+    "consul.sync",
+    "agent.dns",
+    "agent.envoy",
+    "agent.plugin",
+];
+/// The fields that repeat a client's data or the program's source.
+const UNREAD: [&str; 5] = ["request", "request content", "response", "stack", "stacktrace"];
+/// Only this many bytes of a message or a field are compared.
+const LONGEST: usize = 1024;
+
 /// Returns the meaning of a line, from its message and its fields.
-pub(crate) fn meaning(_line: &Line<'_>) -> Option<Meaning> {
-    None
+pub(crate) fn meaning(line: &Line<'_>) -> Option<Meaning> {
+    entry(line).map(|entry| entry.meaning)
+}
+
+/// Returns the meaning and the subject of a line.
+pub(crate) fn entry(line: &Line<'_>) -> Option<Entry> {
+    if line.style == Style::HashiCorp && FOREIGN.iter().any(|start| line.module.starts_with(start)) {
+        return None;
+    }
+    let whole = LazyCell::new(|| whole(line));
+    let row = rows(line).filter(|row| row.is_open() || row.is_in(&whole)).max_by_key(|row| row.rank());
+    let about = match row {
+        Some(row) => row.about,
+        None if line.level == Some(Level::Fatal) => About::Own,
+        // A journal also has the lines of other programs.
+        None if line.level >= Some(Level::Warning) && (line.style == Style::HashiCorp || !line.fields.is_empty()) => {
+            About::Any
+        }
+        None => return None,
+    };
+    let listed = row.and_then(|row| row.meaning);
+    let meaning = match about {
+        _ if row.is_some_and(|row| !row.is_open()) => listed,
+        About::Other => listed,
+        // The rest of the line can have a client's key or path.
+        About::Client => error(line).and_then(|error| cause(&cut(&error).to_ascii_lowercase(), about)).or(listed),
+        _ => cause(&whole, about).or(listed),
+    };
+    meaning.map(|meaning| Entry { meaning, about })
+}
+
+/// Returns the field with the error of a line.
+pub(crate) fn error<'l>(line: &'l Line<'_>) -> Option<std::borrow::Cow<'l, str>> {
+    line.field("error").or_else(|| line.field("err"))
+}
+
+/// Returns the rows whose pattern fits the message.
+fn rows<'l>(line: &'l Line<'_>) -> impl Iterator<Item = &'static Row> + 'l {
+    let is_plain = line.level.is_some_and(|level| level < Level::Warning);
+    let could_write = |row: &&Row| match row.program {
+        "etcd" => line.style != Style::HashiCorp,
+        "go" | "bbolt" => true,
+        _ => line.style == Style::HashiCorp || line.fields.is_empty(),
+    };
+    // Libraries put their names in front: `panic: `, `serf: `.
+    let inner = |text: &&'l str| {
+        let (word, rest) = text.split_once(' ')?;
+        (word.ends_with(':') || matches!(word, "==>" | "*")).then(|| rest.trim_start())
+    };
+    std::iter::successors(Some(cut(line.text.trim_start())), inner).take(4).flat_map(move |text| {
+        let unindexed = if is_plain { &[][..] } else { &TABLE.unindexed };
+        TABLE.starting_like(text).iter().chain(unindexed).filter(could_write).filter(move |row| row.fits(text))
+    })
+}
+
+/// Returns the meaning of the first known error in a text of small letters.
+fn cause(text: &str, about: About) -> Option<Meaning> {
+    let counts = |row: &&Row| row.about == About::Any || row.about == about;
+    TABLE.errors.iter().filter(counts).find(|row| row.is_in(text))?.meaning
+}
+
+/// Returns the message and its fields as `key=value`, in small letters.
+fn whole(line: &Line<'_>) -> String {
+    let mut whole = cut(&line.text).to_owned();
+    for (key, value) in &line.fields {
+        if let (Value::String(value), false) = (value, UNREAD.contains(&key.as_str())) {
+            whole.extend([" ", key, "=", cut(value)]);
+        }
+    }
+    whole.make_ascii_lowercase();
+    whole
+}
+
+fn cut(text: &str) -> &str {
+    (0..=LONGEST).rev().find_map(|end| text.get(..end.min(text.len()))).unwrap_or_default()
 }

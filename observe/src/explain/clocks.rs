@@ -37,6 +37,7 @@ pub(crate) fn align(servers: &mut Servers, exact: bool) -> Vec<i64> {
     }
     for (server, shift) in servers.all.iter_mut().zip(&shifts) {
         server.span = server.span.map(|(first, last)| (Moment(first.0 + shift), Moment(last.0 + shift)));
+        server.warnings.move_times(|at| at.0 += shift);
         for record in server.records.iter_mut().filter(|_| *shift != 0) {
             record.at.0 += shift;
             record.until.0 += shift;

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use crate::explain::catalogue::Meaning;
+
 /// An id, an address or another name of a server, as the log writes it.
 pub(crate) type Name = Arc<str>;
 
@@ -18,8 +20,10 @@ pub(crate) enum Role {
 pub(crate) enum Failure {
     /// The host answers, and no program listens.
     Refused,
-    /// No answer comes.
+    /// No answer comes. The connection may be open, as it is to a frozen program.
     Silent,
+    /// Not even the host answers a request to connect.
+    NoConnect,
     /// The host isn't there.
     NoHost,
     /// The connection was open, and ended.
@@ -58,12 +62,15 @@ impl Failure {
             "Name or service not known",
         ]) {
             Self::Name
-        } else if has(&["no route to host", "host is down"]) {
+        } else if has(&["no route to host", "host is down", "network is unreachable"]) {
             Self::NoHost
         } else if has(&["connection refused", "actively refused"]) {
             Self::Refused
+        } else if has(&["dial tcp"]) && has(&["timeout", "timed out", "did not properly respond"]) {
+            Self::NoConnect
         } else if has(&[
             "timeout",
+            "timed out",
             "deadline exceeded",
             "unreachable",
             "awaiting headers",
@@ -76,6 +83,11 @@ impl Failure {
         } else {
             Self::Other
         }
+    }
+
+    /// Whether packets get no answer.
+    pub(crate) fn is_silent(self) -> bool {
+        matches!(self, Self::Silent | Self::NoConnect | Self::NoHost)
     }
 
     pub(crate) fn is_certificate(self) -> bool {
@@ -108,6 +120,28 @@ pub(crate) enum Fact {
         heartbeat: Option<i64>,
         election: Option<i64>,
     },
+    /// Another setting, under the name of etcd's flag.
+    Setting {
+        key: &'static str,
+        value: Name,
+    },
+    /// The catalogue has this meaning for the line.
+    Says(Meaning),
+    /// Vault closes its storage, also before it stops.
+    Sealed,
+    Unsealed,
+    /// Somebody switches etcd's alarm off.
+    Disarmed,
+    /// The server forms a new cluster from its old data, without the others.
+    Forced,
+    /// A client's write waited this long, or failed at once.
+    WriteFails(i64),
+    /// A message to another server and its answer took this long.
+    Trip(i64),
+    /// A leader needs this many votes.
+    Majority(usize),
+    /// A request for a pre-vote arrived, or an answer that grants no vote.
+    Heard(Name),
     /// Somebody stops the program.
     Stops,
     /// The program ended because of an error.
@@ -159,7 +193,6 @@ pub(crate) enum Fact {
     SlowDisk(i64),
     /// The leader sent its heartbeats this much too late.
     Late(i64),
-    DiskFull,
     /// The server can't reach another one.
     Unreachable {
         peer: Name,
@@ -189,8 +222,6 @@ pub(crate) enum Fact {
     /// The server with this name or host has left on purpose.
     Left(Name),
     Voters(Vec<Name>),
-    /// The server once had entries that it doesn't have any more.
-    Forgot,
     /// The server doesn't find itself, with its address, in the list of members.
     Unlisted {
         me: Name,
@@ -200,8 +231,6 @@ pub(crate) enum Fact {
     NotHere(Name),
     /// The server starts without any data.
     Empty,
-    /// The server can't read an entry or a folder of another version.
-    OtherVersion,
     /// The leader hasn't heard from a follower for this long, in microseconds.
     NoContact {
         peer: Name,
@@ -209,14 +238,10 @@ pub(crate) enum Fact {
     },
     /// A check of the server's health succeeds, which needs a leader.
     Healthy,
-    /// The others have removed this server.
-    Excluded,
     /// Requests fail, because there is no leader.
     NoLeader,
-    /// Another cluster answers at this address.
-    OtherCluster,
-    /// The program itself complains about the settings of its timeouts.
-    BadTimeouts,
+    /// This server belongs to another cluster.
+    OtherCluster(Name),
 }
 
 impl Fact {
@@ -226,23 +251,47 @@ impl Fact {
             self,
             Self::SlowDisk(_)
                 | Self::Late(_)
-                | Self::DiskFull
+                | Self::WriteFails(_)
+                | Self::Trip(_)
+                | Self::Says(_)
                 | Self::Unreachable { .. }
                 | Self::Refuses { .. }
                 | Self::ClientRefused(_)
-                | Self::Denied { .. }
                 | Self::NoLeader
                 | Self::Healthy
-                | Self::OtherCluster
+                | Self::Leads
+                | Self::OtherCluster(_)
                 | Self::Reachable(_)
+                | Self::Member { .. }
+                | Self::Majority(_)
+                | Self::Setting { .. }
         )
+    }
+
+    /// Returns the duration that the line reports, in microseconds.
+    pub(crate) fn duration(&self) -> Option<i64> {
+        match *self {
+            Self::SlowDisk(time) | Self::Late(time) | Self::WriteFails(time) | Self::Trip(time) => Some(time),
+            Self::NoContact { time, .. } => Some(time),
+            _ => None,
+        }
     }
 
     /// Whether `later` only repeats this fact. Durations may differ.
     pub(crate) fn repeated_by(&self, later: &Self) -> bool {
         match (self, later) {
-            (Self::SlowDisk(_), Self::SlowDisk(_)) | (Self::Late(_), Self::Late(_)) => true,
+            (Self::NoContact { peer, .. }, Self::NoContact { peer: again, .. }) => peer == again,
+            _ if self.duration().is_some() => std::mem::discriminant(self) == std::mem::discriminant(later),
             _ => self == later,
+        }
+    }
+
+    /// Returns the server from which a message arrived.
+    pub(crate) fn sender(&self) -> Option<&Name> {
+        match self {
+            Self::Got { peer, .. } | Self::Gave { peer, .. } | Self::Denied { peer, .. } => Some(peer),
+            Self::NewerTerm { peer, .. } | Self::Heard(peer) => Some(peer),
+            _ => None,
         }
     }
 }

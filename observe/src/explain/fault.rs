@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::explain::answer::Code;
 use crate::explain::fact::Failure;
 use crate::explain::incident::Settings;
 use crate::explain::systems::System;
@@ -32,6 +33,8 @@ pub(crate) enum Fault {
     Down,
     /// The servers run, and wait to be unsealed.
     Sealed,
+    /// So many servers are sealed that the others have no majority.
+    TooManySealed,
     /// Files in the data folder are damaged.
     Damaged,
     /// The data folder was emptied, or replaced by an old copy.
@@ -56,7 +59,37 @@ pub(crate) enum Fault {
     NoDescriptors,
     /// A first start, a planned stop, or a handover.
     Planned,
+    /// Servers started, or a minority was away and came back.
+    Passed,
     Unknown,
+}
+
+impl Fault {
+    pub(crate) fn code(&self) -> Code {
+        match self {
+            Self::SlowDisk(_) => Code::SlowDisk,
+            Self::DiskFull => Code::DiskFull,
+            Self::DiskError => Code::DiskError,
+            Self::Quota => Code::Quota,
+            Self::Stalled(_) => Code::LeaderStalled,
+            Self::Blocked => Code::Network,
+            Self::Latency(_) | Self::BadTimeouts => Code::Timeouts,
+            Self::NameResolution => Code::NameResolution,
+            Self::LocalAddress | Self::Moved => Code::WrongAddress,
+            Self::Certificate(_) => Code::Certificate,
+            Self::Down | Self::TooManySealed => Code::NoMajority,
+            Self::Sealed => Code::Sealed,
+            Self::Damaged | Self::Forgot | Self::EmptyMajority => Code::DataLost,
+            Self::Forced => Code::ForcedCluster,
+            Self::OtherCluster => Code::OtherCluster,
+            Self::OtherVersion => Code::MixedVersions,
+            Self::Disruptive => Code::DisruptiveMember,
+            Self::PortTaken | Self::Locked | Self::NoPermission | Self::BadSetting => Code::CannotStart,
+            Self::NoMemory | Self::NoDescriptors => Code::OutOfResources,
+            Self::Planned | Self::Passed => Code::NoFault,
+            Self::Removed | Self::Unknown => Code::NotInLog,
+        }
+    }
 }
 
 /// The state of a server at the end of the logs.

@@ -66,6 +66,8 @@ pub struct Diagnosis {
     pub steps: Vec<Step>,
     /// The cause, for a picture.
     pub marks: Vec<Mark>,
+    /// The logs or commands that would confirm the cause, unless it is proved.
+    pub collect_next: Vec<String>,
 }
 
 /// A cause that came second.

@@ -42,14 +42,14 @@ pub(crate) struct Span {
 
 /// A time in which one server led the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Reign {
+pub(crate) struct Leadership {
     pub(crate) leader: usize,
     pub(crate) from: Moment,
     pub(crate) to: Moment,
     pub(crate) term: Option<u64>,
     /// Whether it began before the logs.
     pub(crate) open: bool,
-    /// Whether the leader itself says when its reign ended.
+    /// Whether the leader itself says when its leadership ended.
     pub(crate) ended: bool,
 }
 
@@ -62,21 +62,26 @@ pub(crate) struct Gap {
 
 /// The history of the cluster's leaders.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Reigns {
+pub(crate) struct History {
     /// By server.
     pub(crate) spans: Vec<Vec<Span>>,
-    pub(crate) reigns: Vec<Reign>,
+    pub(crate) leaders: Vec<Leadership>,
     pub(crate) gaps: Vec<Gap>,
 }
 
-impl Reigns {
+impl History {
     pub(crate) fn new(servers: &Servers) -> Self {
         let spans: Vec<Vec<Span>> =
             servers.all.iter().enumerate().map(|(me, server)| spans(servers, me, server)).collect();
-        let mut reigns = reigns(&spans);
-        cut(&mut reigns, &spans, servers);
-        let gaps = gaps(&reigns, &spans, servers);
-        Self { spans, reigns, gaps }
+        let mut leaders = leaders(&spans);
+        cut(&mut leaders, &spans, servers);
+        let gaps = gaps(&leaders, &spans, servers);
+        Self { spans, leaders, gaps }
+    }
+
+    /// Returns the last leadership that had begun by this time.
+    pub(crate) fn before(&self, at: Moment) -> Option<Leadership> {
+        self.leaders[..self.leaders.partition_point(|led| led.from <= at)].last().copied()
     }
 }
 
@@ -84,10 +89,10 @@ impl Reigns {
 fn spans(servers: &Servers, me: usize, server: &Server) -> Vec<Span> {
     let Some((start, end)) = server.span else { return Vec::new() };
     let mut spans = vec![Span { from: start, to: end, state: State::Unknown, term: None, place: None }];
-    let (mut seen, mut lived) = (start, false);
+    let (mut seen, mut lived, mut stopped) = (start, false, None);
     for record in &server.records {
         let now = spans.last().copied().unwrap_or(spans[0]);
-        // After its own reign, the next name is the one of a new leader.
+        // After its own leadership, the next name is the one of a new leader.
         let known = spans.iter().rev().find(|span| !matches!(span.state, State::Unknown | State::Without));
         let has_led = known.is_some_and(|span| span.state == State::Leads);
         let mut change = |at: Moment, state: State, term: Option<u64>| {
@@ -145,10 +150,11 @@ fn spans(servers: &Servers, me: usize, server: &Server) -> Vec<Span> {
             }
             Fact::NoLeader if now.state == State::Unknown => change(record.at, State::Without, None),
             Fact::Late(_) | Fact::Leads => leads_until_now(&mut spans),
-            Fact::Crashes | Fact::Forgot | Fact::Killed => change(record.at, State::Down, None),
+            Fact::Crashes | Fact::Killed | Fact::Sealed => change(record.at, State::Down, None),
+            Fact::Unsealed if now.state == State::Down => change(record.at, State::Unknown, None),
             // Without a goodbye, the program ended after its last line.
-            Fact::Starts if lived && now.state != State::Down => {
-                change(seen, State::Down, None);
+            Fact::Starts if (lived || stopped.is_some()) && now.state != State::Down => {
+                change(stopped.map_or(seen, |stopped| now.from.max(stopped)), State::Down, None);
                 begin(&mut spans, record, record.at, State::Unknown, now.term);
             }
             Fact::Starts => change(record.at, State::Unknown, None),
@@ -159,6 +165,19 @@ fn spans(servers: &Servers, me: usize, server: &Server) -> Vec<Span> {
             Fact::Starts | Fact::Role { .. } | Fact::Follows { .. } | Fact::Leads | Fact::Late(_)
         );
         seen = seen.max(record.until);
+        match record.fact {
+            Fact::Stops => stopped = stopped.or(Some(record.at)),
+            Fact::Starts | Fact::Unsealed => stopped = None,
+            _ => {}
+        }
+    }
+    // A program that is told to stop can still hand over its leadership.
+    let stop = server.records.iter().rfind(|record| record.fact == Fact::Stops);
+    if let (Some(at), Some(stop), Some(last)) = (stopped, stop, spans.last().copied())
+        && last.state != State::Down
+        && end.0 - stop.at.0 < 60 * SECOND
+    {
+        begin(&mut spans, stop, at.max(last.from), State::Down, last.term);
     }
     spans.retain(|span| span.to >= span.from);
     spans
@@ -182,12 +201,12 @@ fn leads_until_now(spans: &mut [Span]) {
     }
 }
 
-fn reigns(spans: &[Vec<Span>]) -> Vec<Reign> {
-    let mut reigns: Vec<Reign> = Vec::new();
+fn leaders(spans: &[Vec<Span>]) -> Vec<Leadership> {
+    let mut leaders: Vec<Leadership> = Vec::new();
     for (me, spans) in spans.iter().enumerate() {
         for (index, span) in spans.iter().enumerate() {
             if span.state == State::Leads {
-                reigns.push(Reign {
+                leaders.push(Leadership {
                     leader: me,
                     from: span.from,
                     to: span.to,
@@ -202,22 +221,22 @@ fn reigns(spans: &[Vec<Span>]) -> Vec<Reign> {
     let mut known = BTreeMap::new();
     for (index, span) in spans.iter().flat_map(|spans| spans.iter().enumerate()) {
         let State::Follows(leader) = span.state else { continue };
-        let same = |reign: &Reign| {
-            let overlaps = (reign.open || reign.from <= span.to) && span.from <= reign.to;
-            reign.leader == leader && (reign.term.is_some() && reign.term == span.term || overlaps)
+        let same = |led: &Leadership| {
+            let overlaps = (led.open || led.from <= span.to) && span.from <= led.to;
+            led.leader == leader && (led.term.is_some() && led.term == span.term || overlaps)
         };
         // The leader's own log knows better.
         let covers = |own: &Vec<Span>| {
             own.first().zip(own.last()).is_some_and(|(first, last)| first.from <= span.from && span.to <= last.to)
         };
         let is_known = spans.get(leader).is_some_and(covers);
-        // The reigns of a leader are in order, so the wanted one is near this time.
+        // The leaderships of a server are in order, so the wanted one is near this time.
         let of_leader = known
             .entry(leader)
-            .or_insert_with(|| (0..reigns.len()).filter(|&index| reigns[index].leader == leader).collect::<Vec<_>>());
-        let after = of_leader.partition_point(|&index| reigns[index].from <= span.to);
-        let close = of_leader[after.saturating_sub(2)..].iter().take(3).copied().find(|&index| same(&reigns[index]));
-        match close.map(|index| &mut reigns[index]) {
+            .or_insert_with(|| (0..leaders.len()).filter(|&index| leaders[index].leader == leader).collect::<Vec<_>>());
+        let after = of_leader.partition_point(|&index| leaders[index].from <= span.to);
+        let close = of_leader[after.saturating_sub(2)..].iter().take(3).copied().find(|&index| same(&leaders[index]));
+        match close.map(|index| &mut leaders[index]) {
             Some(known) => {
                 // Each follower learns of it at another time.
                 if known.open || spans[leader].is_empty() {
@@ -229,37 +248,37 @@ fn reigns(spans: &[Vec<Span>]) -> Vec<Reign> {
             }
             None if is_known => {}
             None => {
-                of_leader.insert(after, reigns.len());
+                of_leader.insert(after, leaders.len());
                 let (from, to, term) = (span.from, span.to, span.term);
-                reigns.push(Reign { leader, from, to, term, open: index == 0, ended: false });
+                leaders.push(Leadership { leader, from, to, term, open: index == 0, ended: false });
             }
         }
     }
-    reigns.sort_by_key(|reign| (reign.from, reign.term));
-    reigns
+    leaders.sort_by_key(|led| (led.from, led.term));
+    leaders
 }
 
-/// Ends each reign when the cluster left this leader. The leader itself may notice it much later.
-fn cut(reigns: &mut [Reign], spans: &[Vec<Span>], servers: &Servers) {
-    for index in 0..reigns.len() {
-        let reign = reigns[index];
-        let next = reigns.get(index + 1).copied();
-        let mut end = reign.to;
+/// Ends each leadership when the cluster left this leader. The leader itself may notice it much later.
+fn cut(leaders: &mut [Leadership], spans: &[Vec<Span>], servers: &Servers) {
+    for index in 0..leaders.len() {
+        let led = leaders[index];
+        let next = leaders.get(index + 1).copied();
+        let mut end = led.to;
         if let Some(next) = next {
             end = end.min(campaign(next, spans).unwrap_or(next.from)).min(next.from);
         }
         // The leader itself knows best when it stepped down.
-        let leader = &servers.all[reign.leader];
+        let leader = &servers.all[led.leader];
         let near = leader.between(end.0 - 2 * SECOND, end.0 + 2 * SECOND);
         let planned = near.iter().any(|record| matches!(record.fact, Fact::HandsOver | Fact::Stops));
-        if reign.ended && (end == reign.to || planned) {
+        if led.ended && (end == led.to || planned) {
             continue;
         }
         // At the end of the logs, it still leads.
         let followed = spans
             .iter()
             .filter_map(|spans| spans.last())
-            .any(|span| span.state == State::Follows(reign.leader) && span.to >= end);
+            .any(|span| span.state == State::Follows(led.leader) && span.to >= end);
         if next.is_none() && followed {
             continue;
         }
@@ -273,17 +292,17 @@ fn cut(reigns: &mut [Reign], spans: &[Vec<Span>], servers: &Servers) {
             end = from;
         }
         // The others notice a dead connection before they miss the heartbeats.
-        let others = servers.all.iter().enumerate().filter(|&(other, _)| other != reign.leader);
+        let others = servers.all.iter().enumerate().filter(|&(other, _)| other != led.leader);
         let lost = others.flat_map(|(_, server)| server.between(end.0 - NOTICE, end.0)).find(
-            |record| matches!(&record.fact, Fact::Unreachable { peer, .. } if servers.find(peer) == Some(reign.leader)),
+            |record| matches!(&record.fact, Fact::Unreachable { peer, .. } if servers.find(peer) == Some(led.leader)),
         );
         // Without a next leader, the others must have searched one for a while.
         let searched = |spans: &Vec<Span>| alone_at_end(spans).is_some_and(|(from, to)| to.0 - from.0 >= SECOND);
         if let Some(first) = lost.filter(|_| next.is_some() || spans.iter().any(searched)) {
             end = first.at.min(end);
-            reigns[index].ended = true;
+            leaders[index].ended = true;
         }
-        reigns[index].to = end.max(reign.from);
+        leaders[index].to = end.max(led.from);
     }
 }
 
@@ -297,23 +316,23 @@ fn alone_at_end(spans: &[Span]) -> Option<(Moment, Moment)> {
 }
 
 /// Returns when the servers that elected this leader had lost the one before.
-fn campaign(reign: Reign, spans: &[Vec<Span>]) -> Option<Moment> {
+fn campaign(led: Leadership, spans: &[Vec<Span>]) -> Option<Moment> {
     let without = |spans: &Vec<Span>| {
-        let before = &spans[..spans.partition_point(|span| span.from < reign.from)];
+        let before = &spans[..spans.partition_point(|span| span.from < led.from)];
         let alone = before.iter().rev().take_while(|span| span.state == State::Without).last()?;
         Some(alone.from)
     };
-    let own = spans.get(reign.leader).filter(|spans| !spans.is_empty());
+    let own = spans.get(led.leader).filter(|spans| !spans.is_empty());
     match own {
         Some(own) => without(own),
         None => spans.iter().filter_map(without).max(),
     }
 }
 
-fn gaps(reigns: &[Reign], spans: &[Vec<Span>], servers: &Servers) -> Vec<Gap> {
+fn gaps(leaders: &[Leadership], spans: &[Vec<Span>], servers: &Servers) -> Vec<Gap> {
     let alone = || spans.iter().flatten().filter(|span| span.state == State::Without);
     let mut gaps = Vec::new();
-    let Some(first) = reigns.first() else {
+    let Some(first) = leaders.first() else {
         if alone().next().is_some() {
             return vec![Gap { from: None, to: None }];
         }
@@ -329,7 +348,7 @@ fn gaps(reigns: &[Reign], spans: &[Vec<Span>], servers: &Servers) -> Vec<Gap> {
     // The first start of a cluster is no outage.
     let is_new = first.term.is_some_and(|term| term <= FIRST_TERMS)
         || servers.records().any(|record| record.fact == Fact::Starts && record.at <= first.from);
-    // The log of this leader begins with the end of its reign.
+    // The log of this leader begins with the end of its leadership.
     let is_open = first.open || spans[first.leader].first().is_some_and(|span| span.from == first.to);
     if !is_new && !is_open && alone().any(|span| span.from < first.from && span.to.0 >= span.from.0 + HANDOVER) {
         // Before its first complaint, a server that had run for a while had a leader.
@@ -343,25 +362,25 @@ fn gaps(reigns: &[Reign], spans: &[Vec<Span>], servers: &Servers) -> Vec<Gap> {
     }
     let mut end = first.to;
     let mut before = *first;
-    for reign in &reigns[1..] {
+    for led in &leaders[1..] {
         // A server that was down missed nothing if it finds the same leader again.
-        let missed = before.leader != reign.leader
+        let missed = before.leader != led.leader
             || before.ended
-            || alone().any(|span| span.from < reign.from && span.to > end && span.to > span.from);
-        before = *reign;
+            || alone().any(|span| span.from < led.from && span.to > end && span.to > span.from);
+        before = *led;
         if !missed {
-            end = end.max(reign.to);
+            end = end.max(led.to);
             continue;
         }
         // In logs with whole seconds, an election can seem to take no time.
         let near = servers.all.iter().flat_map(|server| server.between(end.0 - 2 * SECOND, end.0 + 2 * SECOND));
         let planned = near.into_iter().any(|record| record.fact == Fact::HandsOver);
-        if reign.from > end && (reign.from.0 - end.0 >= HANDOVER || !planned) {
-            gaps.push(Gap { from: Some(end), to: Some(reign.from) });
+        if led.from > end && (led.from.0 - end.0 >= HANDOVER || !planned) {
+            gaps.push(Gap { from: Some(end), to: Some(led.from) });
         }
-        end = end.max(reign.to);
+        end = end.max(led.to);
     }
-    let ended = reigns.iter().all(|reign| reign.to < end || reign.ended);
+    let ended = leaders.iter().all(|led| led.to < end || led.ended);
     // At the end of its log, a server still searches a leader.
     let searches = |spans: &Vec<Span>| {
         // If the log of the leader ends early, it probably went on.
@@ -369,7 +388,7 @@ fn gaps(reigns: &[Reign], spans: &[Vec<Span>], servers: &Servers) -> Vec<Gap> {
             .is_some_and(|(from, to)| if ended { to >= end } else { to.0 - from.max(end).0 > 5 * SECOND })
     };
     // The only server ended.
-    let last = reigns.iter().max_by_key(|reign| reign.to).filter(|_| servers.all.len() == 1);
+    let last = leaders.iter().max_by_key(|led| led.to).filter(|_| servers.all.len() == 1);
     let is_down = last.is_some_and(|last| spans[last.leader].last().is_some_and(|span| span.state == State::Down));
     if is_down || spans.iter().any(searches) {
         gaps.push(Gap { from: Some(end), to: None });

@@ -6,9 +6,13 @@ use crate::explain::fact::{Fact, Role};
 use crate::moment::{Moment, SECOND};
 
 /// A fact that comes again within this time is one record.
-const TOGETHER: i64 = 60 * SECOND;
+const TOGETHER: i64 = 12 * SECOND;
+/// Failed writes with a longer pause between them belong to different outages.
+const WRITES_TOGETHER: i64 = 3 * SECOND;
+/// The number of records of one server that are kept. Each needs up to 500 bytes.
+const MOST: usize = 80_000;
 /// The number of records in which a repetition is searched.
-const NEAR: usize = 12;
+const NEAR: usize = 24;
 
 /// A fact with its time and its line.
 #[derive(Clone, Debug)]
@@ -16,6 +20,8 @@ pub(crate) struct Record {
     pub(crate) at: Moment,
     /// The time of the last repetition.
     pub(crate) until: Moment,
+    /// The number of lines.
+    pub(crate) count: u32,
     pub(crate) fact: Fact,
     pub(crate) place: Place,
     pub(crate) text: Arc<str>,
@@ -32,15 +38,14 @@ pub(crate) struct Place {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Records {
     pub(crate) all: Vec<Record>,
+    /// Whether there were too many, so that older ones are missing.
+    pub(crate) thinned: bool,
 }
 
 impl Record {
     /// Returns when the thing began that the line reports.
     pub(crate) fn since(&self) -> Moment {
-        match self.fact {
-            Fact::Late(time) | Fact::SlowDisk(time) => Moment(self.at.0 - time),
-            _ => self.at,
-        }
+        Moment(self.at.0.saturating_sub(self.fact.duration().unwrap_or(0)))
     }
 }
 
@@ -55,7 +60,14 @@ impl Records {
         text: &Arc<str>,
     ) {
         if let (true, Some(before)) = (facts.contains(&Fact::Starts), before) {
-            self.all.push(Record { at: before, until: before, fact: Fact::Ran, place, text: Arc::clone(text) });
+            self.all.push(Record {
+                at: before,
+                until: before,
+                count: 1,
+                fact: Fact::Ran,
+                place,
+                text: Arc::clone(text),
+            });
         }
         for fact in facts {
             // A new leader names itself.
@@ -66,7 +78,7 @@ impl Records {
                 Fact::Follows { leader, term: None } if self.all.iter().rev().take(NEAR).any(leads) => Fact::Is(leader),
                 fact => fact,
             };
-            self.add(Record { at: now, until: now, fact, place, text: Arc::clone(text) });
+            self.add(Record { at: now, until: now, count: 1, fact, place, text: Arc::clone(text) });
         }
     }
 
@@ -79,31 +91,74 @@ impl Records {
     }
 
     fn add(&mut self, record: Record) {
-        // A program writes several lines when it starts.
-        if record.fact == Fact::Starts {
-            let since = self.all.iter().rev().take_while(|known| {
-                !matches!(known.fact, Fact::Role { .. } | Fact::Crashes | Fact::Stops | Fact::BadTimeouts)
-            });
-            if since.into_iter().any(|known| known.fact == Fact::Starts) {
-                return;
+        match &record.fact {
+            Fact::Starts if self.is_starting(record.at) => return,
+            // Vault announces its shutdown in a line without a time.
+            Fact::Sealed => {
+                if let Some(stop) = self.all.last_mut().filter(|last| last.fact == Fact::Stops) {
+                    (stop.at, stop.until) = (record.at, record.at);
+                }
             }
-        }
-        if record.fact.repeats() {
-            let recent = self.all.iter_mut().rev().take(NEAR);
-            // A repetition after a new role is news.
-            let mut recent =
-                recent.take_while(|known| !matches!(known.fact, Fact::Role { role: Role::Leader, .. } | Fact::Starts));
-            if let Some(known) = recent.find(|known| known.fact.repeated_by(&record.fact)) {
-                let worse = match (&known.fact, &record.fact) {
-                    (Fact::SlowDisk(old), Fact::SlowDisk(new)) | (Fact::Late(old), Fact::Late(new)) => new > old,
-                    _ => false,
-                };
-                if !worse && record.at.0 - known.until.0 < TOGETHER {
-                    known.until = known.until.max(record.at);
+            // At its start, etcd repeats all earlier lists of members.
+            Fact::Voters(_) => {
+                let recent = self.all.iter_mut().rev().take(NEAR).take_while(|known| record.at.0 - known.at.0 < SECOND);
+                if let Some(known) = recent.into_iter().find(|known| matches!(known.fact, Fact::Voters(_))) {
+                    *known = Record { at: known.at, ..record };
                     return;
                 }
             }
+            fact if fact.repeats() && self.fold(&record) => return,
+            _ => {}
+        }
+        if self.all.len() >= MOST {
+            self.thin();
         }
         self.all.push(record);
+    }
+
+    /// Whether the program has just started. It writes several lines that say so.
+    fn is_starting(&self, now: Moment) -> bool {
+        let ends = |fact: &Fact| matches!(fact, Fact::Role { .. } | Fact::Crashes | Fact::Stops | Fact::Killed);
+        let mut since = self.all.iter().rev().take(4 * NEAR).take_while(|known| !ends(&known.fact));
+        since.any(|known| known.fact == Fact::Starts && now.0 - known.at.0 < 2 * TOGETHER)
+    }
+
+    /// Adds a repetition to its record. Returns `false` if it is news.
+    fn fold(&mut self, record: &Record) -> bool {
+        let is_news = |known: &Fact| match (known, &record.fact) {
+            (Fact::Role { role: Role::Leader, .. } | Fact::Starts, _) => true,
+            (Fact::Reachable(back), Fact::Unreachable { peer, .. }) => back == peer,
+            (Fact::Unreachable { peer, .. }, Fact::Reachable(back)) => back == peer,
+            _ => false,
+        };
+        let mut recent = self.all.iter_mut().rev().take(NEAR).take_while(|known| !is_news(&known.fact));
+        let Some(known) = recent.find(|known| known.fact.repeated_by(&record.fact)) else { return false };
+        let fits = match record.fact {
+            Fact::WriteFails(_) => record.since().0 - known.until.0 < WRITES_TOGETHER,
+            // A much longer duration deserves its own line.
+            _ => {
+                let worse =
+                    record.fact.duration().zip(known.fact.duration()).is_some_and(|(new, old)| new / 11 > old / 10);
+                !worse && (record.at.0 - known.until.0).abs() < TOGETHER
+            }
+        };
+        if fits {
+            known.until = known.until.max(record.at);
+            known.count = known.count.saturating_add(1);
+        }
+        fits
+    }
+
+    /// Forgets the older half of the records, except for some that name servers, settings and faults.
+    fn thin(&mut self) {
+        let (mut place, mut kept) = (0, 0);
+        self.all.retain(|record| {
+            place += 1;
+            let names = matches!(record.fact, Fact::Is(_) | Fact::Member { .. } | Fact::Voters(_) | Fact::Version(_));
+            let tells = matches!(record.fact, Fact::Says(_) | Fact::Settings { .. } | Fact::Setting { .. });
+            kept += usize::from(names || tells);
+            place > MOST / 2 || (names || tells) && kept <= MOST / 8
+        });
+        self.thinned = true;
     }
 }

@@ -1,8 +1,26 @@
 //! The remedy for each fault.
+//!
+//! Stopping and starting a server depends on the installation, so these steps have no command. Their first sentence has
+//! a fixed form: `Stop a and b.`, `Start a.`, `Start a with --flag=value.`, `Restart a without --flag.`
+
+mod advice;
+mod cluster;
+mod etcd;
+mod hashicorp;
+mod k3s;
+mod plan;
+mod recovery;
+mod shell;
+#[cfg(test)]
+mod tests;
+mod timeouts;
+
+use std::fmt::Write as _;
 
 use serde::Serialize;
 
 use crate::explain::fault::{Fault, Situation};
+use crate::explain::text::wrapped;
 
 /// A step of a remedy.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -14,7 +32,7 @@ pub struct Step {
     pub server: Option<String>,
     /// Commands for a shell. Words in capitals stand for values that the logs lack.
     pub commands: Vec<String>,
-    /// The loss that this step causes. Only steps that delete or force something have one.
+    /// The loss that this step causes: `the writes that b lacks`. Only steps that delete or force something have one.
     pub loses: Option<String>,
 }
 
@@ -23,19 +41,44 @@ impl Step {
     pub(crate) fn hide(&mut self, hide: &dyn Fn(&mut String)) {
         self.commands.iter_mut().chain(&mut self.server).chain(&mut self.loses).chain([&mut self.text]).for_each(hide);
     }
+
+    fn warning(&self) -> Option<String> {
+        self.loses.as_ref().map(|loses| format!("You lose {loses}."))
+    }
 }
 
 /// Returns the steps against a fault.
-pub(crate) fn steps(_fault: &Fault, _situation: &Situation) -> Vec<Step> {
-    Vec::new()
+pub(crate) fn steps(fault: &Fault, situation: &Situation) -> Vec<Step> {
+    let cluster = cluster::Cluster::new(fault, situation);
+    let mut plan = plan::Plan::new(&cluster);
+    advice::advise(&mut plan);
+    plan.finish()
 }
 
 /// Returns the steps as one paragraph, for the field `remedy`.
-pub(crate) fn paragraph(_steps: &[Step]) -> String {
-    String::new()
+pub(crate) fn paragraph(steps: &[Step]) -> String {
+    let mut sentences = Vec::new();
+    for step in steps {
+        sentences.push(step.text.clone());
+        sentences.extend(step.warning());
+        if !step.commands.is_empty() {
+            sentences.push(format!("Run `{}`.", step.commands.join("`, then `")));
+        }
+    }
+    sentences.join(" ")
 }
 
-/// Returns the steps as a numbered list for a terminal.
-pub(crate) fn text(_steps: &[Step]) -> String {
-    String::new()
+/// Returns the steps as a numbered list for a terminal. Commands stay on one line, so that they can be copied.
+pub(crate) fn text(steps: &[Step]) -> String {
+    let digits = steps.len().to_string().len();
+    let indent = " ".repeat(digits + 4);
+    let mut text = String::new();
+    for (step, number) in steps.iter().zip(1..) {
+        text += &wrapped(&step.text, &format!("  {number:digits$}. "));
+        text.extend(step.warning().map(|warning| wrapped(&warning, &indent)));
+        for command in &step.commands {
+            let _ = writeln!(text, "{indent}  {command}");
+        }
+    }
+    text
 }

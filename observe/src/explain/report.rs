@@ -3,17 +3,15 @@
 use serde::Serialize;
 
 use crate::explain::answer::{Certainty, Code};
-use crate::explain::causes::{self, length};
-use crate::explain::clocks;
+use crate::explain::cluster::Cluster;
 use crate::explain::fact::Fact;
-use crate::explain::incident::{Incident, Settings};
-use crate::explain::leadership::{Gap, Reign, Reigns, State};
-use crate::explain::read::Log;
-use crate::explain::read::Reading;
+use crate::explain::incident::{Effect, Incident, Settings};
+use crate::explain::leadership::{Leadership, State};
+use crate::explain::read::{Log, Reading};
 use crate::explain::record::Record;
 use crate::explain::servers::Servers;
-use crate::explain::systems::System;
-use crate::explain::warnings::{self, Warning};
+use crate::explain::warnings::Warning;
+use crate::explain::{clocks, findings, remedies, troubles};
 use crate::moment::Moment;
 
 /// The answer to "Why did my cluster have no leader?".
@@ -25,11 +23,11 @@ use crate::moment::Moment;
 pub struct Report {
     /// The program that wrote the logs: `etcd 3.4.23`.
     pub system: String,
-    /// How long there was no leader: `No leader for 2.1 s`.
+    /// The gravest outage with its length: `No leader for 2.1 s`.
     pub headline: String,
     /// The times without a leader, in their order.
     pub gaps: Vec<Outage>,
-    /// The cause of the longest gap.
+    /// The cause of the gravest incident.
     pub cause: Why,
     /// The lines that prove the cause: `a.log:5`.
     pub evidence: Vec<String>,
@@ -47,13 +45,16 @@ pub struct Report {
     pub has_year: bool,
     /// Each outage with its own cause, and other trouble, in order of time.
     pub incidents: Vec<Incident>,
+    /// The place of the gravest incident.
+    #[serde(rename = "main_incident")]
+    main: Option<usize>,
     /// The cluster's size and timeouts, as far as the logs show them.
     pub settings: Settings,
     /// All warnings, errors and panics, grouped by their text. The unexplained ones come first, the gravest on top.
     pub warnings: Vec<Warning>,
     /// How well each file was understood.
     pub files: Vec<Reading>,
-    /// The lines that say something about a server, in order of time. If there are very many, those near the longest gap.
+    /// The lines that say something about a server, in order of time. If there are very many, those near the gravest incident.
     #[serde(skip)]
     pub events: Vec<Event>,
 }
@@ -187,49 +188,70 @@ pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
     let has_year = logs.iter().any(|log| log.has_year && log.span.is_some());
     let unused = logs.iter().filter(|log| log.system.is_none() && log.writers.is_empty()).map(|log| log.name.clone());
     let unused = unused.collect();
-    let files = logs.iter().map(Log::reading).collect();
+    let files: Vec<Reading> = logs.iter().map(Log::reading).collect();
+    let thinned = logs.iter().filter(|log| log.writers.iter().any(|writer| writer.records.thinned));
+    let thinned = thinned.map(|log| format!("{} has so many events that only the later ones were kept.", log.name));
+    let doubts: Vec<String> = files.iter().filter_map(Reading::doubt).chain(thinned).collect();
     let mut servers = Servers::new(logs);
     let shifts = clocks::align(&mut servers, exact);
-    let reigns = Reigns::new(&servers);
-    let cause = causes::explain(&servers, &reigns, system);
-    let quote = |record: &Record| Quote {
-        file: names[record.place.file as usize].clone(),
-        line: record.place.line,
-        at: record.at,
-        text: record.text.to_string(),
+    let cluster = Cluster::new(servers, system);
+    let findings::Findings { incidents, warnings, answer, main } = findings::find(&cluster, &names, &doubts);
+    let gaps = cluster
+        .history
+        .gaps
+        .iter()
+        .map(|gap| Outage { from: troubles::start(&cluster, gap).map(|start| start.best), to: gap.to });
+    let outages = incidents.iter().filter(|incident| incident.effect != Effect::SomeServers).count();
+    let headline = match main.map(|main| &incidents[main]).filter(|main| main.effect != Effect::SomeServers) {
+        Some(main) if outages > 1 => format!("{}, the worst of {outages} outages", main.headline),
+        Some(main) => main.headline.clone(),
+        None => "These logs show no time without a leader".to_owned(),
     };
-    let lines: Vec<Quote> = cause.evidence.iter().map(quote).collect();
     Ok(Report {
-        system: named(system, &servers),
-        headline: headline(&reigns.gaps, &servers),
-        gaps: reigns.gaps.iter().map(|gap| Outage { from: gap.from, to: gap.to }).collect(),
-        cause: Why { code: cause.code, text: cause.text, certainty: cause.certainty },
-        evidence: lines.iter().map(|line| format!("{}:{}", line.file, line.line)).collect(),
-        remedy: cause.remedy,
-        collect_next: cause.next,
-        lines,
-        servers: lanes(&servers, &reigns, &shifts),
+        system: cluster.version().map_or_else(|| system.to_string(), |version| format!("{system} {version}")),
+        headline,
+        gaps: gaps.collect(),
+        cause: Why { code: answer.code, text: answer.text, certainty: answer.certainty },
+        evidence: answer.lines.iter().map(|line| format!("{}:{}", line.file, line.line)).collect(),
+        remedy: remedies::paragraph(&answer.steps),
+        collect_next: answer.collect_next,
+        lines: answer.lines,
+        servers: lanes(&cluster, &shifts),
         unused,
         has_year,
-        incidents: Vec::new(),
-        settings: Settings::default(),
-        warnings: warnings::list(&servers, &names, &[]),
+        events: events(&cluster, main.and_then(|main| incidents[main].from.or(incidents[main].to)), &names),
+        incidents,
+        main,
+        settings: cluster.settings(),
+        warnings,
         files,
-        events: events(&servers, &reigns, quote),
     })
+}
+
+impl Report {
+    /// Returns the gravest incident. [`cause`](Self::cause) and [`remedy`](Self::remedy) are about it.
+    pub fn main_incident(&self) -> Option<&Incident> {
+        self.incidents.get(self.main?)
+    }
+}
+
+impl Quote {
+    pub(crate) fn of(record: &Record, files: &[String]) -> Self {
+        let file = files.get(record.place.file as usize).cloned().unwrap_or_default();
+        Self { file, line: record.place.line, at: record.at, text: record.text.to_string() }
+    }
 }
 
 /// The number of lines for the page.
 const EVENTS: usize = 5000;
 
-fn events(servers: &Servers, reigns: &Reigns, quote: impl Fn(&Record) -> Quote) -> Vec<Event> {
-    let all = servers.all.iter().enumerate();
+fn events(cluster: &Cluster, middle: Option<Moment>, files: &[String]) -> Vec<Event> {
+    let all = cluster.servers.all.iter().enumerate();
     let mut lines: Vec<(usize, &Record)> =
         all.flat_map(|(server, of)| of.records.iter().map(move |record| (server, record))).collect();
     // The time of this fact is that of an older line.
     lines.retain(|(_, record)| record.fact != Fact::Ran);
     if lines.len() > EVENTS {
-        let middle = reigns.gaps.iter().filter_map(|gap| gap.from.or(gap.to)).min();
         let distance = |at: Moment| middle.map_or(at.0, |middle| (at.0 - middle.0).abs());
         lines.sort_by_key(|(_, record)| distance(record.at));
         lines.truncate(EVENTS);
@@ -237,37 +259,10 @@ fn events(servers: &Servers, reigns: &Reigns, quote: impl Fn(&Record) -> Quote) 
     lines.sort_by_key(|(_, record)| (record.at, record.place));
     // A line can have several facts.
     lines.dedup_by_key(|(_, record)| record.place);
-    lines.into_iter().map(|(server, record)| Event { server, line: quote(record) }).collect()
+    lines.into_iter().map(|(server, record)| Event { server, line: Quote::of(record, files) }).collect()
 }
 
-fn named(system: System, servers: &Servers) -> String {
-    let versions = servers.records().find_map(|record| match &record.fact {
-        Fact::Version(version) => Some(version),
-        _ => None,
-    });
-    versions.map_or_else(|| system.to_string(), |version| format!("{system} {version}"))
-}
-
-fn headline(gaps: &[Gap], servers: &Servers) -> String {
-    // Others may have had a leader.
-    let mut logs = servers.all.iter().filter(|server| server.has_log);
-    let alone = logs.next().filter(|_| logs.next().is_none());
-    let none = alone.map_or_else(|| "No leader".to_owned(), |server| format!("{} saw no leader", server.label));
-    let lengths = gaps.iter().filter_map(|gap| Some(gap.to?.0 - gap.from?.0));
-    let (count, sum) = (gaps.len(), lengths.clone().sum::<i64>());
-    let closed = lengths.count() == count;
-    match (gaps.first(), count) {
-        (None, _) => "These logs show no time without a leader".to_owned(),
-        (Some(Gap { from: Some(from), to: None }), 1) => format!("{none} since {}", from.clock()),
-        (Some(Gap { from: None, to: Some(to) }), 1) => format!("{none} until {}", to.clock()),
-        (_, 1) if !closed => "No leader in all of this time".to_owned(),
-        (_, 1) => format!("No leader for {}", length(sum)),
-        _ if closed => format!("{count} times without a leader, {} together", length(sum)),
-        _ => format!("{count} times without a leader"),
-    }
-}
-
-fn lanes(servers: &Servers, reigns: &Reigns, shifts: &[i64]) -> Vec<Lane> {
+fn lanes(Cluster { servers, history, .. }: &Cluster, shifts: &[i64]) -> Vec<Lane> {
     let doing = |state| match state {
         State::Unknown => Doing::Unknown,
         State::Leads => Doing::Leads,
@@ -275,15 +270,15 @@ fn lanes(servers: &Servers, reigns: &Reigns, shifts: &[i64]) -> Vec<Lane> {
         State::Without => Doing::Alone,
         State::Down => Doing::Down,
     };
-    let rows = servers.all.iter().zip(&reigns.spans).zip(shifts).enumerate();
+    let rows = servers.all.iter().zip(&history.spans).zip(shifts).enumerate();
     rows.map(|(index, ((server, spans), &behind))| {
         let mut stretches = Vec::new();
         for span in spans {
             let mut stretch = Stretch { from: span.from, to: span.to, state: doing(span.state), term: span.term };
             // The others may have given it up long before it notices.
-            let of_span = |reign: &&Reign| reign.leader == index && reign.from <= span.from && span.from <= reign.to;
-            let reign = reigns.reigns.iter().rev().find(of_span).filter(|_| span.state == State::Leads);
-            if let Some(end) = reign.map(|reign| reign.to).filter(|end| *end < span.to) {
+            let of_span = |led: &&Leadership| led.leader == index && led.from <= span.from && span.from <= led.to;
+            let led = history.leaders.iter().rev().find(of_span).filter(|_| span.state == State::Leads);
+            if let Some(end) = led.map(|led| led.to).filter(|end| *end < span.to) {
                 stretches.push(Stretch { to: end, ..stretch.clone() });
                 stretch = Stretch { from: end, state: Doing::Replaced, ..stretch };
             }
@@ -295,9 +290,9 @@ fn lanes(servers: &Servers, reigns: &Reigns, shifts: &[i64]) -> Vec<Lane> {
                 let Fact::Unreachable { peer, .. } = &record.fact else { return false };
                 record.until > last.to && servers.find(peer) == Some(index)
             });
-            let reign = reigns.reigns.iter().rev().find(|reign| reign.from <= last.to);
-            if let Some(reign) = reign.filter(|_| !is_missed) {
-                last.to = last.to.max(reign.to);
+            let led = history.leaders.iter().rev().find(|led| led.from <= last.to);
+            if let Some(led) = led.filter(|_| !is_missed) {
+                last.to = last.to.max(led.to);
             }
         }
         Lane {

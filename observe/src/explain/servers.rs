@@ -24,6 +24,14 @@ pub(crate) struct Server {
 }
 
 impl Server {
+    /// Returns the last value of a setting.
+    pub(crate) fn setting(&self, wanted: &str) -> Option<&str> {
+        self.records.iter().rev().find_map(|record| match &record.fact {
+            Fact::Setting { key, value } if *key == wanted => Some(&**value),
+            _ => None,
+        })
+    }
+
     /// Returns the records of this time.
     pub(crate) fn between(&self, from: i64, to: i64) -> &[Record] {
         let start = self.records.partition_point(|record| record.at.0 < from);
@@ -264,6 +272,15 @@ impl Servers {
         named.len() + labels.len().max(without.len())
     }
 
+    /// Returns the only server on the host of this address.
+    pub(crate) fn at_host(&self, address: &str) -> Option<usize> {
+        let host = |address: &'_ str| address.rsplit_once(':').map_or(address, |(host, _)| host).to_owned();
+        let wanted = host(address);
+        let here: BTreeSet<usize> =
+            self.index.iter().filter(|(name, _)| host(name) == wanted).map(|(_, place)| *place).collect();
+        here.first().copied().filter(|_| here.len() == 1)
+    }
+
     /// Returns the server with this name.
     pub(crate) fn find(&self, name: &str) -> Option<usize> {
         self.index.get(name).copied()
@@ -288,9 +305,13 @@ fn stalls(records: &mut Vec<Record>, span: Option<(Moment, Moment)>) {
     records.sort_by_key(|record| record.at);
 }
 
+/// Whether this is a random id, which says nothing to people.
+pub(crate) fn is_id(name: &str) -> bool {
+    name.len() >= 12 && name.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-')
+}
+
 /// Chooses the name that says most to people: a host name before an address before an id.
 fn short_name(names: &BTreeSet<Name>) -> String {
-    let hex = |name: &str| name.len() >= 12 && name.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
-    let rank = |name: &&Name| (hex(name), name.contains(':'), name.len());
+    let rank = |name: &&Name| (is_id(name), name.contains(':'), name.len());
     names.iter().min_by_key(rank).map_or_else(|| "the server".to_owned(), |name| name.to_string())
 }

@@ -5,8 +5,10 @@ mod hashicorp;
 
 use std::fmt;
 
+use crate::explain::catalogue::{self, Meaning};
 use crate::explain::fact::Fact;
 use crate::explain::read::line::{Level, Line, Style};
+use crate::explain::scan::number;
 
 /// A program that uses Raft.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -53,31 +55,20 @@ impl Facts {
             Style::HashiCorp => hashicorp::read(line, &mut facts),
             Style::Other => etcd::read(line, &mut facts),
         }
-        if line.text.starts_with("panic: ") || line.text.starts_with("fatal error: ") {
-            facts.panic(&line.text);
-        }
+        banner(&line.text, &mut facts);
         // The kernel also writes about other programs.
         let ours = |(_, process): (&str, &str)| PROCESSES.iter().any(|name| process.contains(name));
         let killed = line.text.split_once("Out of memory: Killed process ").is_some_and(ours);
         if killed || line.text == "Killed" || line.text.contains("exited with code 137") {
             facts.add(Fact::Killed);
+            facts.facts.extend(killed.then_some(Fact::Says(Meaning::NoMemory)));
         }
-        let error = line.fields.get("error").and_then(|error| error.as_str()).unwrap_or_default();
-        let says = |words: &str| line.text.contains(words) || error.contains(words);
-        if says("o space left on device") {
-            facts.add(Fact::DiskFull);
-        }
-        if says("has already been bootstrapped") || says("crc mismatch") {
-            facts.system.get_or_insert(System::Etcd);
-            facts.add(Fact::Forgot);
-        }
-        let newer = [
-            "is not a supported transaction operation",
-            "Unrecognized snapshot type",
-            "too many learner members in cluster",
-        ];
-        if newer.iter().any(|words| says(words)) {
-            facts.add(Fact::OtherVersion);
+        match catalogue::meaning(line) {
+            None | Some(Meaning::Harmless | Meaning::Transient | Meaning::Effect) => {}
+            Some(Meaning::WriteFails) if facts.facts.iter().any(|fact| matches!(fact, Fact::WriteFails(_))) => {}
+            Some(Meaning::WriteFails) => facts.add(Fact::WriteFails(0)),
+            Some(Meaning::Forced) => facts.add(Fact::Forced),
+            Some(meaning) => facts.add(Fact::Says(meaning)),
         }
         if line.level == Some(Level::Fatal) {
             facts.add(Fact::Crashes);
@@ -89,21 +80,30 @@ impl Facts {
         self.facts.push(fact);
     }
 
-    /// A panic of Go has no time, and no system.
-    fn panic(&mut self, text: &str) {
-        let has = |words: &[&str]| words.iter().any(|word| text.contains(word));
-        if has(&["is out of range [", "log not found"]) {
-            self.add(Fact::Forgot);
-        } else if has(&[
-            "failed to apply request",
-            "unrecognized log type",
-            "unmarshal",
-            "unknown field",
-            "unsupported protocol",
-        ]) {
-            self.add(Fact::OtherVersion);
+    fn setting(&mut self, key: &'static str, value: &str) {
+        self.add(Fact::Setting { key, value: value.into() });
+    }
+}
+
+/// Reads the table that HashiCorp's programs print at their start. Its lines have neither a time nor a level.
+fn banner(text: &str, facts: &mut Facts) {
+    let text = text.trim_start_matches(['=', '>', ' ']);
+    let Some((key, value)) = text.split_once(": ").or_else(|| text.starts_with("Vault shutdown").then_some((text, "")))
+    else {
+        return;
+    };
+    let value = value.trim_matches(['\'', '"', ' ']);
+    match key {
+        "Version" => {
+            let version = value.trim_start_matches("Vault ").trim_start_matches('v').split([',', ' ', '\'']).next();
+            facts.facts.extend(
+                version.filter(|version| number(version).is_some()).map(|version| Fact::Version(version.into())),
+            );
         }
-        self.add(Fact::Crashes);
+        "Node name" => facts.add(Fact::Is(value.into())),
+        "Cluster Address" => facts.facts.extend(value.split_once("://").map(|(_, address)| Fact::Is(address.into()))),
+        "Vault shutdown triggered" => facts.add(Fact::Stops),
+        _ => {}
     }
 }
 
@@ -117,6 +117,6 @@ mod tests {
             format!("Aug 14 17:37:24 db7 kernel: Out of memory: Killed process 20418 ({name}) total-vm:1kB")
         };
         let facts = |name: &str| Facts::read(&Line::read(&line(name))).facts;
-        assert_eq!((facts("rqlited"), facts("java")), (vec![Fact::Killed], vec![]));
+        assert_eq!((facts("rqlited"), facts("java")), (vec![Fact::Killed, Fact::Says(Meaning::NoMemory)], vec![]));
     }
 }

@@ -4,62 +4,115 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use crate::explain::answer::{Certainty, Code};
-use crate::explain::causes::length;
-use crate::explain::read::line::{Line, quoted};
+use crate::explain::hide::replaced;
+use crate::explain::incident::{Diagnosis, Effect, Incident};
 use crate::explain::report::{Doing, Lane, Outage, Quote, Report, Stretch};
+use crate::explain::servers::is_id;
+use crate::explain::words::{length, message};
+use crate::explain::{remedies, warnings};
 use crate::moment::{Moment, SECOND};
 
 /// The width of a terminal.
 const WIDTH: usize = 80;
 /// The longest name in the timeline.
 const NAME: usize = 14;
-/// The number of gaps that the text lists.
-const GAPS: usize = 5;
+/// The number of further incidents that the text lists.
+const OTHERS: usize = 8;
 
 impl Report {
     /// Returns the report as text with lines of up to 80 columns.
     pub fn text(&self) -> String {
+        let main = self.main_incident().filter(|main| main.causes[0].code == self.cause.code);
         let mut text = wrapped(&format!("{}. {}", self.headline, self.cause.text), "");
-        for gap in self.gaps.iter().take(GAPS) {
-            let _ = writeln!(text, "  {}", self.when(gap));
+        if let Some(main) = main.filter(|main| main.effect != Effect::SomeServers) {
+            let _ = writeln!(text, "  {}", self.when(&Outage { from: main.from, to: main.to }));
         }
-        if self.gaps.len() > GAPS {
-            let _ = writeln!(text, "  … and {} more", self.gaps.len() - GAPS);
+        let causes = main.map_or(&[][..], |main| &main.causes);
+        text += &self.quoted(&self.lines, self.cause.certainty);
+        text += &causes.first().map(|cause| self.details(cause)).unwrap_or_default();
+        for cause in causes.iter().skip(1) {
+            text += &format!("\n{}", wrapped(&format!("At the same time: {}", cause.text), ""));
+            text += &(self.quoted(&cause.lines, cause.certainty) + &self.details(cause));
         }
-        if !self.remedy.is_empty() && self.cause.code != Code::NoFault {
-            text += "\nWhat to do:\n";
-            text += &wrapped(&self.remedy, "  ");
-        }
-        if !self.lines.is_empty() {
-            let proof = match self.cause.certainty {
-                Certainty::Proved => "Proved by these lines",
-                Certainty::Likely => "Likely, because of these lines",
-                Certainty::Unknown => "Known from these lines",
-            };
-            let _ = writeln!(text, "\n{proof} ({}):", self.system);
-            for line in &self.lines {
-                text +=
-                    &wrapped(&format!("{}:{} {} {}", line.file, line.line, line.at.clock(), self.said(line)), "    ")
-                        [2..];
-            }
+        if let Some(rival) = main.and_then(|main| main.rival.as_ref()) {
+            text += &format!(
+                "\n{}",
+                wrapped(&format!("Also possible: {} To decide, look at {}.", rival.text, rival.decides), "")
+            );
         }
         if !self.collect_next.is_empty() {
             text += "\nLook at this next:\n";
-            for next in &self.collect_next {
-                text += &wrapped(next, "  - ");
-            }
+            self.collect_next.iter().for_each(|next| text += &wrapped(next, "  - "));
         }
-        if !self.unused.is_empty() {
-            text += "\n";
-            text += &wrapped(&format!("Nothing about Raft is in {}.", self.unused.join(", ")), "");
+        text += &self.other_incidents(main);
+        text += &warnings::text(&self.warnings);
+        let unused = (!self.unused.is_empty()).then(|| format!("Nothing about Raft is in {}.", self.unused.join(", ")));
+        for note in self.files.iter().filter_map(|file| file.doubt()).chain(unused) {
+            text += &format!("\n{}", wrapped(&note, ""));
         }
         text + &self.timeline()
     }
 
+    fn quoted(&self, lines: &[Quote], certainty: Certainty) -> String {
+        let proof = match certainty {
+            Certainty::Proved => "Proved by these lines",
+            Certainty::Likely => "Likely, because of these lines",
+            Certainty::Unknown => "Known from these lines",
+        };
+        self.section(&format!("{proof} ({})", self.system), lines)
+    }
+
+    fn section(&self, title: &str, lines: &[Quote]) -> String {
+        let quote = |line: &Quote| {
+            wrapped(&format!("{}:{} {} {}", line.file, line.line, line.at.clock(), self.said(line)), "    ")[2..]
+                .to_owned()
+        };
+        if lines.is_empty() {
+            String::new()
+        } else {
+            format!("\n{title}:\n{}", lines.iter().map(quote).collect::<String>())
+        }
+    }
+
+    /// Returns the lines against a cause, and its remedy.
+    fn details(&self, cause: &Diagnosis) -> String {
+        let against = self.section("These lines speak against it", &cause.against);
+        if cause.steps.is_empty() || cause.code == Code::NoFault {
+            return against;
+        }
+        format!("{against}\nWhat to do:\n{}", remedies::text(&cause.steps))
+    }
+
+    /// Lists the other incidents, the outages first.
+    fn other_incidents(&self, main: Option<&Incident>) -> String {
+        let mut others: Vec<&Incident> =
+            self.incidents.iter().filter(|other| main.is_none_or(|main| !std::ptr::eq(main, *other))).collect();
+        others.sort_by_key(|other| (other.causes[0].code == Code::NoFault, other.effect == Effect::SomeServers));
+        let mut text = if others.is_empty() { String::new() } else { "\nAlso in these logs:\n".to_owned() };
+        for other in others.iter().take(OTHERS) {
+            let at = other.from.map_or("At the start".to_owned(), |from| format!("{}, {}", from.day(), from.clock()));
+            let harm =
+                if other.effect == Effect::SomeServers { String::new() } else { format!("{}. ", other.headline) };
+            let cause = |cause: &Diagnosis| {
+                let sure = if cause.certainty == Certainty::Likely { "likely, " } else { "" };
+                let line = cause.lines.first().map(|line| format!(" ({sure}{}:{})", line.file, line.line));
+                format!("{}{}", cause.text, line.unwrap_or_default())
+            };
+            text += &wrapped(
+                &format!("{at}: {harm}{}", other.causes.iter().map(cause).collect::<Vec<_>>().join(" ")),
+                "  - ",
+            );
+        }
+        if others.len() > OTHERS {
+            let _ = writeln!(text, "  … and {} more", others.len() - OTHERS);
+        }
+        text
+    }
+
     /// Returns the message of a line, with the error, and with names instead of IDs.
     pub fn said(&self, line: &Quote) -> String {
-        let is_id = |name: &&String| name.len() >= 16 && name.chars().all(|c| c.is_ascii_hexdigit() || c == '-');
-        let servers = self.servers.iter().flat_map(|lane| lane.names.iter().filter(is_id).map(move |id| (id, lane)));
+        let servers =
+            self.servers.iter().flat_map(|lane| lane.names.iter().filter(|name| is_id(name)).map(move |id| (id, lane)));
         servers.fold(message(&line.text), |text, (id, lane)| replaced(&text, id, &lane.name))
     }
 
@@ -75,12 +128,11 @@ impl Report {
         }
     }
 
-    /// Returns the time to draw: around the longest gap, or all.
+    /// Returns the time to draw: around the gravest incident, or all.
     fn shown(&self) -> Option<(Moment, Moment)> {
         let stretches = || self.servers.iter().flat_map(|lane| &lane.stretches);
         let (first, last) = (stretches().map(|one| one.from).min()?, stretches().map(|one| one.to).max()?);
-        let ends = |gap: &Outage| (gap.from.unwrap_or(first), gap.to.unwrap_or(last));
-        let gap = self.gaps.iter().map(ends).max_by_key(|(from, to)| to.0 - from.0);
+        let gap = self.main_incident().map(|main| (main.earliest.unwrap_or(first), main.to.unwrap_or(last)));
         let Some((from, to)) = gap else { return Some((first, last)) };
         let margin = ((to.0 - from.0) / 2).max(2 * SECOND);
         Some((Moment(from.0 - margin).max(first), Moment(to.0 + margin).min(last)))
@@ -121,50 +173,6 @@ impl Report {
         let legend = legend.collect::<Vec<_>>().join("   ");
         if legend.is_empty() { text } else { text + &format!("{:name$}  {legend}\n", "") }
     }
-
-    /// Replaces the names and addresses of the servers, also in the quoted lines. Other addresses are hidden.
-    #[must_use]
-    pub fn without_names(mut self) -> Self {
-        let mut names: Vec<(String, String)> = Vec::new();
-        for (number, lane) in self.servers.iter_mut().enumerate() {
-            let new = format!("server-{}", number + 1);
-            let known = lane.names.iter().chain([&lane.name]).filter(|name| name.len() > 1);
-            for name in known {
-                names.push((name.clone(), new.clone()));
-                if let Some((host, _)) = name.rsplit_once(':').filter(|(host, _)| host.len() > 1) {
-                    names.push((host.to_owned(), new.clone()));
-                }
-            }
-            lane.name.clone_from(&new);
-            lane.names.clear();
-        }
-        // Long names first, because they can contain short ones.
-        names.sort_by_key(|(name, _)| std::cmp::Reverse(name.len()));
-        let hide = |text: &mut String| {
-            for (name, new) in &names {
-                *text = replaced(text, name, new);
-            }
-            *text = without_addresses(text);
-        };
-        hide(&mut self.headline);
-        hide(&mut self.cause.text);
-        hide(&mut self.remedy);
-        self.collect_next.iter_mut().for_each(&hide);
-        self.unused.clear();
-        let events = self.events.iter_mut().map(|event| &mut event.line);
-        for line in self.lines.iter_mut().chain(events) {
-            hide(&mut line.text);
-        }
-        // The names of files can tell much, too.
-        let events = self.events.iter().map(|event| &event.line);
-        let files: BTreeSet<String> = self.lines.iter().chain(events).map(|line| line.file.clone()).collect();
-        let events = self.events.iter_mut().map(|event| &mut event.line);
-        for line in self.lines.iter_mut().chain(events) {
-            line.file = format!("log-{}", files.range(..=line.file.clone()).count());
-        }
-        self.evidence = self.lines.iter().map(|line| format!("{}:{}", line.file, line.line)).collect();
-        self
-    }
 }
 
 /// Returns the sign of a server in a part of the time: its longest state there.
@@ -179,61 +187,6 @@ fn mark(lane: &Lane, from: Moment, to: Moment) -> char {
         Doing::Replaced => '=',
         Doing::Leads => '#',
     })
-}
-
-/// Returns the message of a line, without what surrounds it. The end of a long line can be missing.
-fn message(text: &str) -> String {
-    let line = Line::read(text);
-    if line.stamp.is_some() && !line.text.starts_with('{') {
-        let error = line.fields.get("error").and_then(serde_json::Value::as_str);
-        return error.map_or_else(|| line.text.to_string(), |error| format!("{}: {error}", line.text));
-    }
-    let value = |keys: [&str; 2]| {
-        let (_, rest) = keys.iter().find_map(|key| text.split_once(&format!("\"{key}\":")))?;
-        Some(quoted(rest).unwrap_or_else(|| rest.trim_start_matches('"').into()))
-    };
-    match (value(["msg", "@message"]), value(["error", "err"])) {
-        (Some(message), Some(error)) => format!("{message}: {error}"),
-        (Some(message), None) => message.into(),
-        (None, _) => text.to_owned(),
-    }
-}
-
-/// Replaces a name where it isn't a part of a longer word.
-fn replaced(text: &str, name: &str, new: &str) -> String {
-    let inside = |c: Option<char>| c.is_some_and(char::is_alphanumeric);
-    let mut result = String::new();
-    let mut rest = text;
-    while let Some(start) = rest.find(name) {
-        let end = start + name.len();
-        let whole = !inside(rest[..start].chars().next_back()) && !inside(rest[end..].chars().next());
-        result += &rest[..start];
-        result += if whole { new } else { name };
-        rest = &rest[end..];
-    }
-    result + rest
-}
-
-/// Hides what looks like an address of the Internet.
-fn without_addresses(text: &str) -> String {
-    let is_address = |word: &str| {
-        let parts: Vec<&str> = word.split('.').collect();
-        parts.len() == 4 && parts.iter().all(|part| part.parse::<u8>().is_ok())
-    };
-    let mut result = String::new();
-    let mut word = String::new();
-    for c in text.chars().chain(['\0']) {
-        if c.is_ascii_digit() || c == '.' {
-            word.push(c);
-            continue;
-        }
-        result += if is_address(&word) { "x.x.x.x" } else { &word };
-        word.clear();
-        if c != '\0' {
-            result.push(c);
-        }
-    }
-    result
 }
 
 /// Breaks a text into lines. The first one begins with `start`, and the others with as many spaces.
@@ -258,21 +211,6 @@ pub(crate) fn wrapped(text: &str, start: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn names_are_replaced_only_as_whole_words() {
-        assert_eq!(replaced("node-1 and node-12, node-1.", "node-1", "x"), "x and node-12, x.");
-        assert_eq!(without_addresses("dial 10.0.0.1:2380 in 1.5 s, v3.4.23"), "dial x.x.x.x:2380 in 1.5 s, v3.4.23");
-    }
-
-    #[test]
-    fn people_read_only_the_message_of_a_line() {
-        let line = r#"{"level":"warn","ts":"2026-12-21T19:30:46.839Z","msg":"lost a \"peer\"","id":"a1","error":"unexpected EOF"}"#;
-        assert_eq!(message(line), "lost a \"peer\": unexpected EOF");
-        assert_eq!(message(&line[..line.len() - 6]), "lost a \"peer\": unexpected");
-        assert_eq!(message("2026/12/21 19:30:46 [WARN]  raft: no heartbeat"), "no heartbeat");
-        assert_eq!(message("panic: wrong"), "panic: wrong");
-    }
 
     #[test]
     fn long_texts_are_wrapped() {

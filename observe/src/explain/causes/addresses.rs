@@ -2,193 +2,166 @@
 
 use std::collections::BTreeSet;
 
-use super::{Case, lines, list};
-use crate::explain::answer::{Cause, Code};
+use super::{Candidate, Case, Proof};
 use crate::explain::fact::{Fact, Failure, Name};
-use crate::explain::leadership::State;
+use crate::explain::fault::Fault;
 use crate::explain::record::Record;
 use crate::explain::servers::{is_any, is_local};
-use crate::explain::systems::System;
+use crate::explain::words::list;
 
-/// A member is registered at an address where the others can't find it.
-pub(super) fn wrong_address(case: &Case<'_>) -> Option<Cause> {
-    if !case.has_trouble() {
-        return None;
+pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
+    let mut all = vec![not_here(case), unlisted(case)];
+    if case.trouble.is_outage() || (0..case.cluster.servers.all.len()).any(|server| case.ends_alone(server)) {
+        all.extend([
+            outsider(case),
+            asks_itself(case),
+            calls_itself_any(case),
+            old_addresses(case),
+            registered_locally(case),
+        ]);
     }
-    if let Some(cause) = asks_itself(case) {
-        return Some(cause);
-    }
-    let members = case.servers.records().filter_map(|record| match &record.fact {
-        Fact::Member { id, address } => Some((id, address, record)),
-        _ => None,
-    });
-    // A server that calls itself "all addresses" can ask for votes, and nobody can answer it.
-    let nowhere = case.find(|fact| matches!(fact, Fact::Denied { peer, .. } if is_any(peer)));
-    let lost = case.unreachable().into_keys().next();
-    if let (Some(lost), false) = (lost, nowhere.is_empty()) {
-        let name = case.label(lost);
-        let text = format!(
-            "{name} runs and asks for votes, but nobody reaches it at its registered address. It calls itself {}, which means nothing to the others.",
-            peer_of(nowhere[0].1)
-        );
-        let remedy = format!(
-            "Set the address that {name} advertises to one that the others reach. Then remove it, and let it join again."
-        );
-        let reached = case.unreachable().into_values().flatten().map(|(_, record)| record);
-        return Some(
-            Cause::new(Code::WrongAddress, text, remedy)
-                .likely(lines(nowhere.into_iter().map(|(_, record)| record).chain(reached))),
-        );
-    }
-    // The servers have new addresses, and Raft still calls the old ones.
-    let seen: BTreeSet<&str> = case
-        .servers
-        .records()
-        .filter_map(|record| match &record.fact {
-            Fact::Seen(host) => Some(&**host),
-            _ => None,
-        })
-        .collect();
-    let called = |address: &str| address.rsplit_once(':').is_some_and(|(host, _)| seen.contains(host));
-    let old = case.find(|fact| matches!(fact, Fact::Unreachable { peer, why: Failure::Silent | Failure::NoHost | Failure::Refused } if peer.contains(':') && !called(peer)));
-    if let (true, Some((_, Record { fact: Fact::Unreachable { peer, .. }, .. }))) = (seen.len() > 1, old.first()) {
-        let text = format!(
-            "The servers have new addresses, and Raft still calls the old ones, such as {peer}. No server has them any more."
-        );
-        let remedy = "Give the servers addresses that stay the same, and recover the cluster with peers.json and the new addresses.";
-        return Some(
-            Cause::new(Code::WrongAddress, text, remedy).proved(lines(old.into_iter().map(|(_, record)| record))),
-        );
-    }
-    if let Some(cause) = wrong_port(case) {
-        return Some(cause);
-    }
-    let (local, others): (Vec<_>, Vec<_>) = members.partition(|(_, address, _)| is_local(address));
-    let (id, address, _) = *local.first()?;
-    // A cluster on one machine can use such addresses.
-    if others.is_empty() {
-        return None;
-    }
-    let name = case.name(id);
-    let text = format!(
-        "{name} is registered as {address}. This address means \"myself\" to every server, so the others ask themselves for its vote."
-    );
-    let remedy = match case.system {
-        System::Vault => format!(
-            "Set cluster_addr of {name} to an address that the others reach. Then remove it (vault operator raft remove-peer), and let it join again."
-        ),
-        System::Etcd => {
-            format!("Register {name} with an address that the others reach (etcdctl member update --peer-urls=…).")
-        }
-        _ => format!(
-            "Set the advertised address of {name} to one that the others reach. Then remove it, and let it join again."
-        ),
-    };
-    Some(Cause::new(Code::WrongAddress, text, remedy).proved(lines(local.iter().map(|(.., record)| *record))))
+    all.push(wrong_port(case));
+    let check = |candidate: Candidate<'a>| candidate.check("the list of members, beside the address of each server");
+    all.into_iter().flatten().map(check).collect()
+}
+
+/// The host doesn't have the address at which a server should listen.
+fn not_here<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    case.during().find_map(|(me, record)| {
+        let Fact::NotHere(address) = &record.fact else { return None };
+        let text =
+            format!("{} can't start at its address {address}, because its host has another one now.", case.label(me));
+        Some(Candidate::new(Fault::Moved, Proof::Shown, text, [record]).on([me]))
+    })
+}
+
+/// A server says that the list of members lacks its address.
+fn unlisted<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    case.during().find_map(|(server, record)| {
+        let Fact::Unlisted { me, members } = &record.fact else { return None };
+        let text =
+            format!("A server now calls itself {me}, and the list of members has {members}. So it waits forever.");
+        Some(Candidate::new(Fault::Moved, Proof::Shown, text, [record]).on([server]))
+    })
 }
 
 /// A server isn't in its own list of members, because its name or address has changed.
-pub(super) fn outsider(case: &Case<'_>) -> Option<Cause> {
-    let gone = case.find(|fact| matches!(fact, Fact::NotHere(_)));
-    if let Some(Fact::NotHere(address)) = gone.first().map(|(_, record)| &record.fact) {
-        let text = format!("A server can't start at its address {address}, because its host has another one now.");
-        let remedy = "Give the hosts or containers their old addresses again, and keep them fixed. Otherwise, correct the settings and the list of members.";
-        return Some(
-            Cause::new(Code::WrongAddress, text, remedy).proved(lines(gone.into_iter().map(|(_, record)| record))),
-        );
-    }
-    if let Some(&(_, record)) = case.find(|fact| matches!(fact, Fact::Unlisted { .. })).first()
-        && let Fact::Unlisted { me, members } = &record.fact
-    {
-        let text =
-            format!("A server now calls itself {me}, and the list of members has {members}. So it waits forever.");
-        let remedy = "Give the server its old address again (with k3s: --node-ip), or correct its entry in the list (etcdctl member update --peer-urls=…).";
-        return Some(Cause::new(Code::WrongAddress, text, remedy).proved(lines([record])));
-    }
-    let alone = |server: usize| {
-        let last = case.reigns.spans[server].last();
-        case.reigns.reigns.is_empty() || last.is_some_and(|span| span.state == State::Without)
-    };
-    let found = case.records().find_map(|(me, record)| match &record.fact {
-        Fact::Voters(voters) => {
-            let knows_itself = case.server(me).names.iter().any(|name| name.contains(':'));
-            let is_member = voters.iter().any(|voter| case.servers.find(voter) == Some(me));
-            (knows_itself && !is_member && alone(me)).then_some((me, voters, record))
+fn outsider<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    case.around().find_map(|(me, record)| {
+        let Fact::Voters(voters) = &record.fact else { return None };
+        let name = case.server(me).names.iter().find(|name| name.contains(':'))?;
+        let is_later = |later: &Record| later.at > record.at && matches!(later.fact, Fact::Voters(_));
+        let is_member = voters.iter().any(|voter| case.named(voter) == Some(me));
+        if is_member || !case.ends_alone(me) || case.cluster.servers.records().any(is_later) {
+            return None;
         }
-        _ => None,
-    });
-    let (me, voters, record) = found.filter(|_| case.has_trouble())?;
-    let name = case.server(me).names.iter().find(|name| name.contains(':'))?;
-    let voters: Vec<String> = voters.iter().map(|voter| case.name(voter)).collect();
-    let voters: Vec<&str> = voters.iter().map(String::as_str).collect();
-    let text = format!(
-        "{name} isn't in its own list of members, which only has {}. Its name or address has changed.",
-        list(&voters)
-    );
-    let remedy = "Give it the old name and address again. If nobody uses them any more, recover the cluster with peers.json and the new ones.";
-    Some(Cause::new(Code::WrongAddress, text, remedy).proved(lines([record])))
+        let voters: Vec<String> = voters.iter().map(|voter| case.name(voter)).collect();
+        let voters = list(voters.iter().map(String::as_str));
+        let text = format!(
+            "{name} isn't in its own list of members, which only has {voters}. Its name or address has changed."
+        );
+        Some(Candidate::new(Fault::Moved, Proof::Implied, text, [record]).on([me]))
+    })
 }
 
 /// A server has an address that others reach, and calls another member at one that means "myself".
-fn asks_itself(case: &Case<'_>) -> Option<Cause> {
-    let found = case.records().find_map(|(me, record)| match &record.fact {
-        Fact::Unreachable { peer, .. } if is_local(peer) => {
-            let port = peer.rsplit_once(':')?.1;
-            let mine = |name: &Name| !is_local(name) && name.rsplit_once(':').is_some_and(|(_, own)| own == port);
-            case.server(me).names.iter().any(mine).then_some((peer, record))
+fn asks_itself<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    case.during().find_map(|(me, record)| {
+        let Fact::Unreachable { peer, .. } = &record.fact else { return None };
+        let port = peer.rsplit_once(':').filter(|_| is_local(peer))?.1;
+        let mine = |name: &Name| !is_local(name) && name.rsplit_once(':').is_some_and(|(_, own)| own == port);
+        let text = format!(
+            "A member is registered as {peer}. This address means \"myself\" to every server, so this one asks itself for the vote."
+        );
+        let candidate = Candidate::new(Fault::LocalAddress, Proof::Shown, text, [record]).on(case.named(peer));
+        case.server(me).names.iter().any(mine).then_some(candidate)
+    })
+}
+
+/// A server that calls itself "all addresses" can ask for votes, and nobody can answer it.
+fn calls_itself_any<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let (peer, asks) = case.during().find_map(|(_, record)| match &record.fact {
+        Fact::Denied { peer, .. } if is_any(peer) => Some((peer, record)),
+        _ => None,
+    })?;
+    let lost = case.absent.first()?;
+    let text = format!(
+        "{} runs and asks for votes, but nobody reaches it at its registered address. It calls itself {peer}, which means nothing to the others.",
+        case.label(lost.server)
+    );
+    Some(
+        Candidate::new(Fault::LocalAddress, Proof::Implied, text, [asks].into_iter().chain(lost.lines()))
+            .on([lost.server]),
+    )
+}
+
+/// The servers have new addresses, and Raft still calls the old ones.
+fn old_addresses<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let seen: BTreeSet<&str> = case
+        .cluster
+        .servers
+        .records()
+        .filter_map(|record| if let Fact::Seen(host) = &record.fact { Some(&**host) } else { None })
+        .collect();
+    let old = |record: &'a Record| match &record.fact {
+        Fact::Unreachable { peer, why } if why.is_silent() || *why == Failure::Refused => {
+            peer.rsplit_once(':').filter(|(host, _)| !seen.contains(host)).map(|_| peer)
         }
         _ => None,
+    };
+    let found: Vec<(&Name, &Record)> = case.during().filter_map(|(_, record)| Some((old(record)?, record))).collect();
+    let (peer, _) = found.first().filter(|_| seen.len() > 1 && case.led.is_none())?;
+    let text = format!("The servers have new addresses, and Raft still calls the old ones, such as {peer}.");
+    let candidate = Candidate::new(Fault::Moved, Proof::Implied, text, found.iter().map(|found| found.1));
+    Some(candidate.on(found.iter().filter_map(|found| case.named(found.0))))
+}
+
+/// One member is registered at a loopback address, and others aren't.
+fn registered_locally<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let members = case.cluster.servers.records().filter_map(|record| match &record.fact {
+        Fact::Member { id, address } => Some((id, address, record)),
+        _ => None,
     });
-    let (peer, record) = found?;
+    let (local, others): (Vec<_>, Vec<_>) = members.partition(|(_, address, _)| is_local(address));
+    // A cluster on one machine can use such addresses.
+    let (id, address, _) = *local.first().filter(|_| !others.is_empty())?;
     let text = format!(
-        "A member is registered as {peer}. This address means \"myself\" to every server, so this one asks itself for the vote."
+        "{} is registered as {address}. This address means \"myself\" to every server, so the others ask themselves for its vote.",
+        case.name(id)
     );
-    let remedy = "Give each server an advertised address that the others reach. Then remove the wrong member, and let it join again.";
-    Some(Cause::new(Code::WrongAddress, text, remedy).proved(lines([record])))
+    let candidate = Candidate::new(Fault::LocalAddress, Proof::Shown, text, local.iter().map(|(.., record)| *record));
+    Some(candidate.on(local.iter().filter_map(|(id, ..)| case.named(id))))
 }
 
 /// A server runs and listens at another port than the others call.
-fn wrong_port(case: &Case<'_>) -> Option<Cause> {
-    let refused = case.find(|fact| matches!(fact, Fact::Unreachable { why: Failure::Refused, .. }));
-    for (_, record) in refused {
-        let Fact::Unreachable { peer, .. } = &record.fact else { continue };
-        let Some(server) = case.servers.find(peer) else { continue };
-        let mut listens = case.server(server).records.iter().filter_map(|record| match &record.fact {
+fn wrong_port<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let mut found = Vec::new();
+    for absence in case.absent.iter().filter(|absence| !absence.is_down() || absence.to.is_some()) {
+        let (server, me) = (absence.server, case.server(absence.server));
+        let Some((_, refused)) = absence.fails(|why| why == Failure::Refused).last() else { continue };
+        let listens = me.between(i64::MIN, refused.until.0).iter().rev().find_map(|record| match &record.fact {
             Fact::Listens(port) => Some((port, record)),
             _ => None,
         });
-        let mut called = case
-            .servers
-            .all
-            .iter()
-            .enumerate()
-            .filter(|&(other, _)| other != server)
-            .flat_map(|(_, other)| &other.records)
-            .filter_map(|record| match &record.fact {
-                Fact::Member { id, address } if case.servers.find(id) == Some(server) => Some((address, record)),
-                _ => None,
-            });
-        let Some((port, listening)) = listens.next_back() else { continue };
-        let Some((address, member)) = called.next_back().filter(|(address, _)| !address.ends_with(&format!(":{port}")))
-        else {
-            continue;
-        };
-        let name = case.label(server);
-        let text = format!("{name} listens at port {port}, but the others call it at {address}, where nobody is.");
-        let remedy = match case.system {
-            System::Etcd => format!(
-                "Correct the address of {name} (etcdctl member update --peer-urls=…), also in --initial-cluster."
-            ),
-            _ => format!("Correct the address that {name} advertises."),
-        };
-        return Some(Cause::new(Code::WrongAddress, text, remedy).proved(lines([record, member, listening])));
+        let others = case.cluster.servers.all.iter().enumerate().filter(|&(other, _)| other != server);
+        let called = others.flat_map(|(_, other)| &other.records).filter_map(|record| match &record.fact {
+            Fact::Member { id, address } if case.named(id) == Some(server) => Some((address, record)),
+            _ => None,
+        });
+        let called = called.max_by_key(|(_, record)| record.at);
+        if let Some(((port, listening), (address, member))) = listens.zip(called)
+            && !address.ends_with(&format!(":{port}"))
+        {
+            found.push((
+                server,
+                format!("{} listens at port {port}, but the others call it at {address}.", me.label),
+                [refused, member, listening],
+            ));
+        }
     }
-    None
-}
-
-fn peer_of(record: &Record) -> &str {
-    match &record.fact {
-        Fact::Denied { peer, .. } => peer,
-        _ => "",
-    }
+    let text = found.first()?.1.clone();
+    Some(
+        Candidate::new(Fault::Moved, Proof::Shown, text, found.iter().flat_map(|found| found.2))
+            .on(found.iter().map(|found| found.0)),
+    )
 }

@@ -5,6 +5,30 @@ use super::{Facts, System};
 use crate::explain::fact::{Denial, Fact, Failure, Name, Role};
 use crate::explain::read::line::Line;
 use crate::explain::scan::{duration, number, scan};
+use crate::moment::SECOND;
+
+/// The fields of etcd's first line that remedies need.
+const SETTINGS: [&str; 10] = [
+    "name",
+    "data-dir",
+    "wal-dir",
+    "initial-advertise-peer-urls",
+    "listen-peer-urls",
+    "advertise-client-urls",
+    "initial-cluster",
+    "initial-cluster-token",
+    "quota-backend-bytes",
+    "pre-vote",
+];
+/// The same settings in logs without JSON.
+const OLD_SETTINGS: [(&str, &str); 4] = [
+    ("data dir = ", "data-dir"),
+    ("dedicated WAL dir = ", "wal-dir"),
+    ("initial advertise peer URLs = ", "initial-advertise-peer-urls"),
+    ("advertise client URLs = ", "advertise-client-urls"),
+];
+/// The calls that need a majority's disks.
+const WRITES: [&str; 4] = ["/Put", "/Txn", "/DeleteRange", "/LeaseGrant"];
 
 /// Reads a line of etcd.
 pub(super) fn read(line: &Line<'_>, facts: &mut Facts) {
@@ -13,6 +37,11 @@ pub(super) fn read(line: &Line<'_>, facts: &mut Facts) {
     let known = raft(text, facts) || network(line, text, facts) || server(line, text, facts);
     if known || facts.facts.len() > before {
         facts.system = Some(System::Etcd);
+        // Most lines in JSON name their writer.
+        if facts.writer.is_none() && facts.facts.len() > before {
+            facts.writer =
+                line.fields.get("local-member-id").and_then(|id| id.as_str()).filter(|id| *id != "0").map(Name::from);
+        }
     }
 }
 
@@ -28,16 +57,13 @@ fn raft(text: &str, facts: &mut Facts) -> bool {
         facts.add(Fact::Role { role: Role::Follower, term: number(term) });
         return true;
     }
-    if text.starts_with("tocommit(") {
-        facts.add(Fact::Forgot);
-        return true;
-    }
     let Some((me, says)) = text.split_once(' ') else { return false };
     if me.is_empty() || me.ends_with([':', '=', ',']) {
         return false;
     }
     let says = match says.strip_prefix('[') {
         // `[logterm: 31, index: 4820160, vote: 0] `, `[term 4] `
+        Some(state) if state.starts_with("quorum:") => says,
         Some(state) => state.split_once("] ").map_or(says, |(_, says)| says),
         None => says,
     };
@@ -50,10 +76,14 @@ fn raft(text: &str, facts: &mut Facts) -> bool {
 /// Reads what a server says about itself, after its id.
 fn of_server(says: &str) -> Option<Vec<Fact>> {
     let role = |role, term: &str| vec![Fact::Role { role, term: number(term) }];
+    if let Some([term]) = scan(says, "became pre-candidate at term {}") {
+        return Some(
+            [role(Role::Candidate, term), vec![Fact::Setting { key: "pre-vote", value: "true".into() }]].concat(),
+        );
+    }
     for (pattern, kind) in [
         ("became follower at term {}", Role::Follower),
         ("became candidate at term {}", Role::Candidate),
-        ("became pre-candidate at term {}", Role::Candidate),
         ("became leader at term {}", Role::Leader),
     ] {
         if let Some([term]) = scan(says, pattern) {
@@ -85,6 +115,21 @@ fn of_server(says: &str) -> Option<Vec<Fact>> {
         if let Some([peer, _, term]) = scan(says, pattern) {
             return Some(vec![Fact::Gave { peer: peer.into(), term: number(term)? }]);
         }
+    }
+    for pattern in [
+        "cast MsgPreVote for {} [",
+        "received MsgVoteResp rejection from {} at",
+        "received MsgPreVoteResp rejection from {} at",
+    ] {
+        if let Some([peer]) = scan(says, pattern) {
+            return Some(vec![Fact::Heard(peer.into())]);
+        }
+    }
+    if let Some([needed]) = scan(says, "[quorum:{}]") {
+        return Some(vec![Fact::Majority(usize::try_from(number(needed)?).ok()?)]);
+    }
+    if says.starts_with("no leader at term") {
+        return Some(vec![Fact::NoLeader]);
     }
     for pattern in ["rejected vote from {} [", "rejected MsgVote from {} [", "rejected MsgPreVote from {} ["] {
         if let Some([peer]) = scan(says, pattern) {
@@ -131,14 +176,7 @@ fn of_server(says: &str) -> Option<Vec<Fact>> {
             voters.split(' ').filter_map(|id| Some(format!("{:x}", id.parse::<u64>().ok()?).into())).collect();
         return Some(if voters.is_empty() { Vec::new() } else { vec![Fact::Voters(voters)] });
     }
-    let known = [
-        "has received ",
-        "[quorum:",
-        "no leader at term",
-        "finished leadership transfer",
-        "received MsgVoteResp rejection",
-        "received vote rejection",
-    ];
+    let known = ["has received ", "finished leadership transfer", "received vote rejection"];
     known.iter().any(|start| says.starts_with(start)).then(Vec::new)
 }
 
@@ -219,7 +257,13 @@ fn network(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         return true;
     }
     if text.contains("cluster ID mismatch") {
-        facts.add(Fact::OtherCluster);
+        let old = text.split_once("peer[").or_else(|| text.split_once("remote["));
+        let old = old.and_then(|(_, rest)| rest.split_once(']')).map(|(peer, _)| peer.into());
+        facts.facts.extend(field("remote-peer-id").or(old).map(Fact::OtherCluster));
+        return true;
+    }
+    if text == "prober found high clock drift" {
+        facts.facts.extend(field("rtt").and_then(|trip| duration(&trip)).map(Fact::Trip));
         return true;
     }
     false
@@ -263,6 +307,10 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         facts.add(Fact::Settings { heartbeat: time("heartbeat-interval"), election: time("election-timeout") });
         facts.facts.extend(field("listen-peer-urls").map(|url| Fact::Listens(port(&url))));
         members(&field("initial-cluster").unwrap_or_else(|| "".into()), facts);
+        for key in SETTINGS {
+            let value = field(key).map(|value| value.replace(['[', ']', '"'], "")).filter(|value| !value.is_empty());
+            value.into_iter().for_each(|value| facts.setting(key, &value));
+        }
         return true;
     }
     if let Some([version]) = scan(text, "etcd Version: {}") {
@@ -289,7 +337,23 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         facts.add(Fact::Listens(port(url)));
         return true;
     }
+    let old = OLD_SETTINGS.iter().find_map(|(start, key)| Some((*key, text.strip_prefix(start)?)));
+    if let Some((key, value)) = old {
+        facts.setting(key, value);
+        return true;
+    }
+    if text.starts_with("alarm disarmed") {
+        facts.add(Fact::Disarmed);
+        return true;
+    }
+    if text == "request stats" {
+        let writes = field("response type").is_some_and(|call| WRITES.iter().any(|write| call.ends_with(write)));
+        let time = field("time spent").and_then(|time| duration(&time));
+        facts.facts.extend(time.filter(|time| writes && *time >= SECOND).map(Fact::WriteFails));
+        return true;
+    }
     if let Some([name]) = scan(text, "name = {}") {
+        facts.setting("name", name);
         facts.add(Fact::Is(name.into()));
         return true;
     }
@@ -303,16 +367,19 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
     }
     if let Some([list]) = scan(text, "initial cluster = {}") {
         members(list, facts);
+        facts.setting("initial-cluster", list);
         return true;
     }
     for pattern in ["starting member {} in cluster", "restarting member {} in cluster"] {
         if let Some([me]) = scan(text, pattern) {
             facts.writer = Some(me.into());
+            facts.facts.extend(text.starts_with("starting").then_some(Fact::Empty));
             return true;
         }
     }
     if matches!(text, "starting local member" | "restarting local member") {
         facts.writer = field("local-member-id");
+        facts.facts.extend(text.starts_with("starting").then_some(Fact::Empty));
         return true;
     }
     if let Some([id, addresses]) = scan(text, "added member {} [{}]") {
@@ -333,16 +400,19 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         facts.facts.extend(field("removed-remote-peer-id").map(Fact::Removed));
         return true;
     }
+    // A program that can't start closes its server, too.
+    if text == "closing etcd server" {
+        facts.facts.extend(field("name").map(Fact::Is));
+        return true;
+    }
     let signal = [
         "received signal; shutting down",
         "received terminated signal",
         "received interrupt signal",
-        "closing etcd server",
         "skipped leadership transfer",
     ];
     if signal.iter().any(|start| text.starts_with(start)) {
         facts.writer = field("local-member-id");
-        facts.facts.extend(field("name").map(Fact::Is));
         // Only a leader could give its role away.
         if text.contains("transfer for single") {
             facts.add(Fact::Leads);
@@ -356,37 +426,12 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         facts.add(Fact::HandsOver);
         return true;
     }
-    if text.contains("snapshot file doesn't exist") {
-        facts.add(Fact::Forgot);
-        return true;
-    }
-    let versions = [
-        "cluster cannot be downgraded",
-        "invalid downgrade; server version is lower than determined cluster version",
-        "incompatible with current running cluster",
-        "is higher than the maximum cluster version",
-    ];
-    if versions.iter().any(|part| text.contains(part)) {
-        facts.add(Fact::OtherVersion);
-        return true;
-    }
-    if text.contains("database space exceeded") || text.contains("alarm NOSPACE") {
-        facts.add(Fact::DiskFull);
-        return true;
-    }
     // A compaction is an entry of the log, so it needs a leader.
-    if text.starts_with("/health OK") || text.starts_with("finished scheduled compaction") {
-        facts.add(Fact::Healthy);
-        return true;
-    }
-    if text.starts_with("the member has been permanently removed from the cluster") {
-        facts.add(Fact::Excluded);
-        return true;
-    }
-    if text.contains("should be at least 5 times as long as heartbeat interval")
-        || text.contains("should be at least as 5 times as")
+    if text.starts_with("/health OK")
+        || text.starts_with("finished scheduled compaction")
+        || text.starts_with("published ")
     {
-        facts.add(Fact::BadTimeouts);
+        facts.add(Fact::Healthy);
         return true;
     }
     if text.contains("etcdserver: no leader")

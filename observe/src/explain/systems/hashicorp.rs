@@ -12,7 +12,7 @@ use crate::explain::scan::{duration, number, scan};
 pub(super) fn read(line: &Line<'_>, facts: &mut Facts) {
     facts.system = Some(system(line));
     let text = small_start(&line.text);
-    for part in text.split("{Voter ").skip(1) {
+    for part in text.split("{Voter ").skip(1).chain(text.split("{Nonvoter ").skip(1)) {
         if let Some([id, address]) = scan(part, "{} {}}") {
             facts.add(Fact::Member { id: id.into(), address: address.into() });
         }
@@ -85,6 +85,13 @@ fn role(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
 fn votes(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
     let field = |key: &str| line.field(key).map(|value| Name::from(&*value));
     let term = || field("term").and_then(|term| number(&term));
+    let alone = text.starts_with("election won") && field("tally").as_deref() == Some("1");
+    let needed =
+        field("votesNeeded").or_else(|| field("needed")).and_then(|needed| number(&needed)).or(alone.then_some(1));
+    facts.facts.extend(needed.and_then(|needed| usize::try_from(needed).ok()).map(Fact::Majority));
+    if text.starts_with("pre-vote ") || text.starts_with("rejecting pre-vote") {
+        facts.setting("pre-vote", "true");
+    }
     if text.starts_with("heartbeat timeout") && text.contains("starting election") {
         // `heartbeat timeout reached, starting election: last-leader-addr=…`, until 1.1 `Heartbeat timeout from "…" reached`
         let old = scan(text, "heartbeat timeout from \"{}\" reached").map(|[leader]| Name::from(leader));
@@ -163,7 +170,7 @@ fn replication(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
             .field("time")
             .map(Cow::into_owned)
             .or_else(|| text.split_once(" in ").map(|(_, time)| time.to_owned()));
-        if let (Some(peer), Some(time)) = (&peer, time.and_then(|time| duration(&time))) {
+        if let (Some(peer), Some(time)) = (&peer, time.and_then(|time| any_duration(&time))) {
             facts.add(Fact::NoContact { peer: server_name(peer), time });
         }
         facts.unreachable(peer.as_deref(), "");
@@ -190,7 +197,8 @@ fn replication(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         let old = scan(text, "peer {} has newer term").map(|[peer]| peer.to_owned());
         let peer = line.field("peer").map(Cow::into_owned).or(old).unwrap_or_default();
         facts.add(Fact::Leads);
-        facts.add(Fact::NewerTerm { peer: server_name(&peer), vote: true, term: None });
+        let peer = facts.peer(&peer);
+        facts.add(Fact::NewerTerm { peer, vote: true, term: None });
         return true;
     }
     if text.starts_with("lost leadership because received a requestVote with a newer term") {
@@ -201,14 +209,23 @@ fn replication(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         facts.add(Fact::HandsOver);
         return true;
     }
-    let lists = ["updating configuration", "initial configuration", "Initial configuration"];
+    let lists = ["updating configuration", "initial configuration"];
     if lists.iter().any(|start| text.starts_with(start)) {
+        // Vault starts Raft only when it is unsealed.
+        if text.starts_with("initial") {
+            facts.add(if facts.system == Some(System::Vault) { Fact::Unsealed } else { Fact::Starts });
+            if line.field("index").as_deref() == Some("0") || text.contains("(index=0)") {
+                facts.add(Fact::Empty);
+            }
+        }
         let list = line.field("servers").map(Cow::into_owned).unwrap_or_else(|| text.to_owned());
         facts.configuration(&list);
         return true;
     }
     if ["pipelining replication", "added peer"].iter().any(|start| text.starts_with(start)) {
         facts.add(Fact::Leads);
+        let peer = line.field("peer").filter(|_| text.starts_with("pipelining")).map(|peer| facts.peer(&peer));
+        facts.facts.extend(peer.map(Fact::Reachable));
         return true;
     }
     ["aborting pipeline replication", "removed peer", "appendEntries rejected"]
@@ -223,10 +240,17 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
             .or_else(|| field("leader"))
             .or_else(|| text.split_once("elected: ").map(|(_, name)| name.into()))
     };
-    if text.contains("lection timeout must be equal or greater than")
-        || text.contains("eaderLeaseTimeout cannot be larger")
-    {
-        facts.add(Fact::BadTimeouts);
+    if text.starts_with("proxy environment") {
+        facts.system = Some(System::Vault);
+        facts.facts.extend([Fact::Starts, Fact::Sealed]);
+        return true;
+    }
+    if text.starts_with("vault is sealed") {
+        facts.add(Fact::Sealed);
+        return true;
+    }
+    if text.starts_with("vault is unsealed") {
+        facts.add(Fact::Unsealed);
         return true;
     }
     if text.starts_with("cluster leadership acquired") {
@@ -287,21 +311,12 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         "shutdown complete",
         "initiating shutdown",
         "received signal",
-        "vault shutdown triggered",
-        "==> vault shutdown triggered",
     ];
     if stops.iter().any(|start| text.starts_with(start)) || text == "requesting shutdown" {
         facts.add(Fact::Stops);
         return true;
     }
-    let starts = [
-        "starting server",
-        "vault server started",
-        "starting Consul agent",
-        "starting nomad agent",
-        "consul agent running",
-        "rqlited starting",
-    ];
+    let starts = ["setting up raft bolt store", "rqlited starting"];
     if starts.iter().any(|start| text.starts_with(start)) {
         facts.add(Fact::Starts);
         return true;
@@ -355,6 +370,11 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
     false
 }
 
+/// Reads a duration. In JSON, it is a number of nanoseconds.
+fn any_duration(text: &str) -> Option<i64> {
+    text.parse::<i64>().map(|nanos| nanos / 1000).ok().or_else(|| duration(text))
+}
+
 /// Returns the address in `{Voter ID 10.0.0.1:8300}`, or the text itself.
 fn server_name(text: &str) -> Name {
     let inside = text.trim_matches(['{', '}', '"', ' ']);
@@ -363,14 +383,17 @@ fn server_name(text: &str) -> Name {
 
 impl Facts {
     fn unreachable(&mut self, peer: Option<&str>, error: &str) {
-        let Some(peer) = peer else { return };
-        // In JSON, a server has fields. The reader sorts them.
-        if let Some([address, id]) = scan(peer, "{\"Address\":\"{}\",\"ID\":\"{}\"") {
-            self.add(Fact::Member { id: id.into(), address: address.into() });
-            self.add(Fact::Unreachable { peer: address.into(), why: Failure::of(error) });
-            return;
+        if let Some(peer) = peer.map(|peer| self.peer(peer)) {
+            self.add(Fact::Unreachable { peer, why: Failure::of(error) });
         }
-        self.add(Fact::Unreachable { peer: server_name(peer), why: Failure::of(error) });
+    }
+
+    /// Returns the address of a server. In JSON, a server is an object that also has its id.
+    fn peer(&mut self, text: &str) -> Name {
+        let value = |key: &str| text.split_once(key).and_then(|(_, rest)| rest.split('"').next()).map(Name::from);
+        let (Some(id), Some(address)) = (value("\"ID\":\""), value("\"Address\":\"")) else { return server_name(text) };
+        self.add(Fact::Member { id, address: address.clone() });
+        address
     }
 
     /// `[{Suffrage:Voter ID:a Address:10.0.0.1:8300} …]`

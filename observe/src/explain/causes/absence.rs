@@ -1,0 +1,232 @@
+//! Finds the servers that the others missed, and asks their own logs what they did meanwhile.
+
+use super::case::{Case, Said};
+use crate::explain::fact::{Fact, Failure, Role};
+use crate::explain::leadership::State;
+use crate::explain::record::Record;
+use crate::explain::systems::System;
+use crate::moment::{Moment, SECOND};
+
+/// The reason for which a server was missed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Away {
+    /// Somebody stopped it.
+    Stopped,
+    /// It ended with an error, or the system killed it.
+    Crashed,
+    /// Its log has a new start, or ends, without a word before it.
+    Vanished,
+    Sealed,
+    /// Its host refuses connections, and its log is missing.
+    Refuses,
+    /// It wrote nothing while the others missed it, and then went on.
+    Slept,
+    /// It ran, and missed the others, too.
+    Awake,
+    /// It doesn't answer, and its log is missing or ends.
+    Silent,
+}
+
+/// A time in which a server was missed.
+#[derive(Clone, Debug)]
+pub(super) struct Absence<'a> {
+    pub(super) server: usize,
+    pub(super) away: Away,
+    pub(super) from: Moment,
+    /// `None` if it doesn't return in these logs.
+    pub(super) to: Option<Moment>,
+    /// Its own lines about this time.
+    pub(super) own: Vec<&'a Record>,
+    /// The lines of the others that miss it.
+    pub(super) missed: Vec<Said<'a>>,
+}
+
+impl<'a> Absence<'a> {
+    /// Whether its program didn't run.
+    pub(super) fn is_down(&self) -> bool {
+        matches!(self.away, Away::Stopped | Away::Crashed | Away::Vanished | Away::Sealed | Away::Refuses)
+    }
+
+    /// Whether it couldn't vote, wherever the fault was.
+    pub(super) fn is_out(&self) -> bool {
+        self.away != Away::Awake
+    }
+
+    pub(super) fn fails(&self, wanted: impl Fn(Failure) -> bool) -> impl Iterator<Item = Said<'a>> {
+        let fits = move |(_, record): &Said<'a>| matches!(record.fact, Fact::Unreachable { why, .. } if wanted(why));
+        self.missed.iter().copied().filter(fits)
+    }
+
+    /// Returns its own first line, and the most telling one of the others.
+    pub(super) fn lines(&self) -> impl Iterator<Item = &'a Record> {
+        let telling = self.fails(|why| why == Failure::Refused || why.is_silent()).next();
+        self.own.first().copied().into_iter().chain(telling.or(self.missed.first().copied()).map(|(_, record)| record))
+    }
+}
+
+/// Returns the absences during a trouble.
+pub(super) fn find<'a>(case: &Case<'a>) -> Vec<Absence<'a>> {
+    let all = 0..case.cluster.servers.all.len().min(64);
+    let mut found: Vec<Absence<'a>> = all.clone().filter_map(|server| of(case, server, &[])).collect();
+    // A server that wakes up, or stops, misses the others through its own fault.
+    let unfit: Vec<(usize, Moment, Moment)> = found
+        .iter()
+        .filter(|absence| matches!(absence.away, Away::Slept | Away::Stopped | Away::Sealed))
+        .map(|absence| match (absence.away, absence.to) {
+            (Away::Slept, Some(to)) => (absence.server, absence.from, Moment(to.0 + SECOND)),
+            _ => (absence.server, absence.from, absence.to.unwrap_or(case.cluster.span.1)),
+        })
+        .collect();
+    if !unfit.is_empty() {
+        found = all.filter_map(|server| of(case, server, &unfit)).collect();
+    }
+    found
+}
+
+fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> Option<Absence<'a>> {
+    let is_me = |name: &str| case.named(name) == Some(server);
+    let is_leader = case.leader() == Some(server);
+    let misses = |(other, record): &Said<'a>| {
+        let is_unfit = unfit.iter().any(|(who, from, to)| who == other && *from <= record.at && record.until <= *to);
+        let is_about_me = match &record.fact {
+            Fact::Unreachable { peer, .. } | Fact::NoContact { peer, .. } => is_me(peer),
+            Fact::Lost { leader } => leader.as_ref().map_or(is_leader, |leader| is_me(leader)),
+            _ => false,
+        };
+        *other != server && is_about_me && !is_unfit
+    };
+    // Lines about a timeout come long after the silence began.
+    let end = case.core.1.0 + if case.trouble.is_outage() { 12 * SECOND } else { 0 };
+    let later = |(_, record): &Said<'a>| {
+        matches!(record.fact, Fact::Unreachable { why, .. } if why.is_silent()) && record.at.0 <= end
+    };
+    let mut missed: Vec<Said<'a>> = case.during().filter(misses).collect();
+    if !missed.is_empty() {
+        missed.extend(case.around().filter(|said| said.1.since() > case.core.1 && later(said) && misses(said)));
+    }
+    if let Some(down) = down(case, server, &missed) {
+        return Some(down);
+    }
+    let first = missed.iter().map(|(_, record)| record.at).min()?;
+    let from = missed.iter().map(|(_, record)| record.since()).min()?;
+    let to = back(case, server, first, &missed);
+    if case.trouble.is_outage() && to.is_some_and(|to| to < case.trouble.times(case.cluster).0) {
+        return None;
+    }
+    let mut absence = Absence { server, away: Away::Silent, from, to, own: Vec::new(), missed };
+    let refused = absence.fails(|why| why == Failure::Refused).map(|(_, record)| record.until).max();
+    let me = case.server(server);
+    let (soon, late) = case.cluster.notice();
+    let Some((_, ends)) = me.span.filter(|(begins, _)| begins.0 <= first.0 + late) else {
+        absence.away = if refused.is_some() { Away::Refuses } else { Away::Silent };
+        return Some(absence);
+    };
+    // A running server notices the same fault within its own timeout.
+    let slack = match case.cluster.system {
+        System::Etcd => soon + soon / 3,
+        _ if is_leader => SECOND / 2,
+        _ => late,
+    };
+    let mine = me.records.iter().filter(|record| record.until.0 >= first.0 - late && record.at.0 <= first.0 + slack);
+    let stalls = me.records.iter().find(|record| {
+        matches!(record.fact, Fact::Late(time) if time >= soon / 2)
+            && record.since() <= first
+            && record.until.0 >= first.0 - late
+    });
+    let acts: Vec<&Record> = mine.filter(|record| is_sign_of_life(record, first)).collect();
+    let wakes = me.between(first.0, case.trouble.window.1.0).first();
+    (absence.away, absence.own) = match (stalls, wakes) {
+        (Some(late), _) => (Away::Slept, vec![late]),
+        _ if refused.is_some_and(|refused| ends.0 < refused.0 - SECOND || ends.0 < first.0 + SECOND / 2) => {
+            (Away::Vanished, Vec::new())
+        }
+        _ if !acts.is_empty() => (Away::Awake, acts),
+        (_, Some(wakes)) => (Away::Slept, vec![wakes]),
+        _ if refused.is_some() => (Away::Refuses, Vec::new()),
+        _ => (Away::Silent, Vec::new()),
+    };
+    if let (Away::Slept, Some(wakes)) = (absence.away, absence.own.first()) {
+        (absence.from, absence.to) = (from.min(wakes.since()), Some(wakes.at));
+    }
+    Some(absence)
+}
+
+/// Whether a server was at work when it wrote this line, around the time at which the others first missed it.
+fn is_sign_of_life(record: &Record, first: Moment) -> bool {
+    match &record.fact {
+        Fact::Lost { .. } | Fact::Role { role: Role::Candidate, .. } | Fact::NoQuorum | Fact::NoContact { .. } => true,
+        Fact::Unreachable { .. } | Fact::WriteFails(_) | Fact::OtherCluster(_) | Fact::Refuses { .. } => {
+            record.until >= first
+        }
+        fact => fact.sender().is_some() && record.at >= first,
+    }
+}
+
+/// Returns the time at which the cluster had the server again.
+fn back(case: &Case<'_>, server: usize, first: Moment, missed: &[Said<'_>]) -> Option<Moment> {
+    let last = missed.iter().map(|(_, record)| record.until).max().unwrap_or(first);
+    let is_back = |(me, record): &(usize, &Record)| match &record.fact {
+        Fact::Reachable(peer) => case.named(peer) == Some(server) || *me == server,
+        Fact::Got { peer, .. } | Fact::Follows { leader: peer, .. } if case.named(peer) == Some(server) => true,
+        Fact::Follows { .. } | Fact::Role { role: Role::Leader, .. } => *me == server,
+        _ => false,
+    };
+    let servers = case.cluster.servers.all.iter().enumerate();
+    // A probe can still fail some seconds after the return.
+    let since = (last.0 - 12 * SECOND).max(first.0 + 1);
+    let all =
+        servers.flat_map(|(me, of)| of.between(since, i64::MAX).iter().map(move |record| (me, record)).find(is_back));
+    all.map(|(_, record)| record.at).min()
+}
+
+/// Returns the absence that the server's own log shows.
+fn down<'a>(case: &Case<'a>, server: usize, missed: &[Said<'a>]) -> Option<Absence<'a>> {
+    let (spans, me) = (&case.cluster.history.spans[server], case.server(server));
+    let start = if case.trouble.is_outage() { case.trouble.times(case.cluster).0 } else { case.core.0 };
+    let is_down = |place: &usize| {
+        let span = spans[*place];
+        span.state == State::Down && span.from <= case.core.1 && (span.to > start || place + 1 == spans.len())
+    };
+    let place = (0..spans.len()).find(is_down)?;
+    // A server that ends again at each start is away all the time.
+    let last =
+        (place..spans.len()).take_while(|later| is_down(later) || spans[*later].to.0 - spans[*later].from.0 < SECOND);
+    let last = last.filter(is_down).last().unwrap_or(place);
+    let (mut from, to) = (spans[place].from, (last + 1 < spans.len()).then_some(spans[last].to));
+    let lines = me.between(from.0 - 10 * SECOND, to.map_or(i64::MAX, |to| to.0));
+    let ended =
+        |fact: Fact| lines.iter().filter(move |record| record.fact == fact && record.at.0 <= from.0 + 10 * SECOND);
+    let waits =
+        lines.iter().rfind(|record| matches!(record.fact, Fact::Sealed | Fact::Stops | Fact::Starts | Fact::Crashes));
+    let starts = lines.iter().rfind(|record| record.fact == Fact::Starts && record.at >= from);
+    let is_sealed = waits.is_some_and(|waits| {
+        let stops = ended(Fact::Stops)
+            .any(|stop| starts.is_none_or(|starts| starts.at < stop.at) && stop.at.0 >= waits.at.0 - 10 * SECOND);
+        waits.fact == Fact::Sealed
+            && !stops
+            && to.is_none_or(|to| to.0 - waits.at.0 > (waits.at.0 - from.0).max(5 * SECOND))
+    });
+    let crash = lines.iter().find(|record| matches!(record.fact, Fact::Crashes | Fact::Killed) && record.at >= from);
+    let (away, own) = match (crash, ended(Fact::Stops).next_back()) {
+        (Some(crash), _) => (Away::Crashed, Some(crash)),
+        _ if is_sealed => (Away::Sealed, waits),
+        (_, Some(stop)) => (Away::Stopped, Some(stop)),
+        _ => (Away::Vanished, starts),
+    };
+    if away == Away::Vanished {
+        // It ended at some time after its last line.
+        let noticed = missed.iter().map(|(_, record)| record.at).filter(|at| *at >= from).min();
+        let has_witness = case
+            .cluster
+            .servers
+            .all
+            .iter()
+            .enumerate()
+            .any(|(other, of)| other != server && !of.between(case.core.0.0, case.core.1.0).is_empty());
+        if noticed.is_none() && has_witness && to.is_some_and(|to| to.0 > case.core.1.0 + 5 * SECOND) {
+            return None;
+        }
+        from = noticed.unwrap_or(from).min(to.unwrap_or(case.core.1));
+    }
+    Some(Absence { server, away, from, to, own: own.into_iter().collect(), missed: missed.to_vec() })
+}

@@ -1,0 +1,181 @@
+//! One trouble with its lines: the question that all candidates answer.
+
+use std::collections::BTreeSet;
+
+use super::absence::{self, Absence};
+use super::{Candidate, Proof};
+use crate::explain::cluster::Cluster;
+use crate::explain::fact::Fact;
+use crate::explain::fault::Fault;
+use crate::explain::leadership::{Leadership, State};
+use crate::explain::record::Record;
+use crate::explain::servers::Server;
+use crate::explain::troubles::Trouble;
+use crate::explain::words::list;
+use crate::moment::{Moment, SECOND};
+
+/// A record with the place of its server.
+pub(super) type Said<'a> = (usize, &'a Record);
+
+/// A trouble with the records around it.
+pub(crate) struct Case<'a> {
+    pub(super) cluster: &'a Cluster,
+    pub(super) trouble: Trouble,
+    /// The time in which a cause must be at work: the trouble, and the time that servers need to notice it.
+    pub(super) core: (Moment, Moment),
+    /// The last leader before the trouble.
+    pub(super) led: Option<Leadership>,
+    /// The servers that the others missed.
+    pub(super) absent: Vec<Absence<'a>>,
+    records: Vec<Said<'a>>,
+    voters: Option<usize>,
+}
+
+impl<'a> Case<'a> {
+    pub(crate) fn new(cluster: &'a Cluster, trouble: Trouble) -> Self {
+        let (from, to) = trouble.times(cluster);
+        let servers = cluster.servers.all.iter().enumerate();
+        let all = servers.flat_map(|(me, server)| server.records.iter().map(move |record| (me, record)));
+        let mut records: Vec<Said<'a>> =
+            all.filter(|(_, record)| record.until >= trouble.window.0 && record.since() <= trouble.window.1).collect();
+        records.sort_by_key(|(_, record)| record.at);
+        let early = Moment(from.0 - cluster.notice().1 - SECOND).max(trouble.window.0);
+        let mut case = Self {
+            cluster,
+            trouble,
+            core: if trouble.is_outage() { (early, to) } else { (from, to) },
+            led: trouble.start.and_then(|start| cluster.history.before(start.best)),
+            absent: Vec::new(),
+            records,
+            voters: cluster.voters(Moment(from.0 + SECOND).min(to)),
+        };
+        case.absent = absence::find(&case);
+        case
+    }
+
+    /// Returns the records of the whole window, in order of time.
+    pub(super) fn around(&self) -> impl Iterator<Item = Said<'a>> + Clone {
+        self.records.iter().copied()
+    }
+
+    /// Returns the records that report on the time of the trouble itself.
+    pub(super) fn during(&self) -> impl Iterator<Item = Said<'a>> + Clone {
+        self.around().filter(|(_, record)| record.until >= self.core.0 && record.since() <= self.core.1)
+    }
+
+    pub(super) fn find(&self, wanted: impl Fn(&Fact) -> bool) -> Vec<Said<'a>> {
+        self.during().filter(|(_, record)| wanted(&record.fact)).collect()
+    }
+
+    pub(super) fn server(&self, place: usize) -> &'a Server {
+        &self.cluster.servers.all[place]
+    }
+
+    pub(super) fn named(&self, name: &str) -> Option<usize> {
+        self.cluster.servers.find(name)
+    }
+
+    pub(super) fn label(&self, place: usize) -> &'a str {
+        &self.server(place).label
+    }
+
+    /// Returns the label of a server, or the text itself.
+    pub(super) fn name(&self, name: &str) -> String {
+        self.named(name).map_or(name, |place| self.label(place)).to_owned()
+    }
+
+    /// Returns `a, b and c`.
+    pub(super) fn names(&self, servers: &BTreeSet<usize>) -> String {
+        list(servers.iter().map(|server| self.label(*server)))
+    }
+
+    pub(super) fn leader(&self) -> Option<usize> {
+        self.led.map(|led| led.leader)
+    }
+
+    pub(super) fn next_leader(&self) -> Option<usize> {
+        let to = self.trouble.to?;
+        self.cluster.history.before(to).map(|led| led.leader)
+    }
+
+    /// Returns the number of voters. Without a line that shows it, these are the servers that the logs name.
+    pub(super) fn voters(&self) -> usize {
+        self.voters.unwrap_or_else(|| self.cluster.servers.count())
+    }
+
+    pub(super) fn knows_voters(&self) -> bool {
+        self.voters.is_some()
+    }
+
+    /// Returns the number of lost servers that stops the cluster.
+    pub(super) fn too_many(&self) -> usize {
+        self.voters() - self.voters() / 2
+    }
+
+    /// Whether this server has no leader at the end of its log.
+    pub(super) fn ends_alone(&self, server: usize) -> bool {
+        self.cluster.history.spans[server].last().is_some_and(|span| span.state == State::Without)
+    }
+
+    /// Whether the candidate is enough for the trouble, together with the servers that were away.
+    pub(super) fn suffices(&self, candidate: &Candidate<'_>) -> bool {
+        if !self.trouble.is_outage() || candidate.hits_all {
+            return true;
+        }
+        let mut lost = candidate.servers.clone();
+        lost.extend(self.absent.iter().filter(|absence| absence.is_out()).map(|absence| absence.server));
+        // Without a majority, the loss of the leader doesn't explain why nobody follows.
+        let (from, to) = self.trouble.times(self.cluster);
+        let is_election = to.0 - from.0 < 5 * self.cluster.notice().1;
+        let hits_leader = self.leader().is_some_and(|leader| candidate.servers.contains(&leader));
+        !candidate.servers.is_empty() && lost.len() >= self.too_many() || hits_leader && is_election
+    }
+
+    /// Whether the candidate is enough, or the logs show too little of the cluster to say that it isn't.
+    pub(super) fn can_be_caused_by(&self, candidate: &Candidate<'_>) -> bool {
+        let hits_leader = self.leader().is_some_and(|leader| candidate.servers.contains(&leader));
+        self.suffices(candidate)
+            || hits_leader
+            || candidate.depth() > 1 && (self.led.is_none() || self.trouble.to.is_none())
+    }
+
+    /// Returns the answer if no candidate holds.
+    pub(super) fn unknown(&self) -> Candidate<'a> {
+        let text = match (self.leader().filter(|_| self.trouble.is_outage()), self.next_leader()) {
+            (Some(old), Some(new)) if old != new => {
+                let (old, new) = (self.label(old), self.label(new));
+                format!(
+                    "The others heard nothing from {old}, and {new} took over. Whether {old} was busy, dead or cut off isn't in these logs."
+                )
+            }
+            (Some(old), None) => {
+                format!("{} was the last leader. These logs don't show what went wrong.", self.label(old))
+            }
+            _ => "These logs don't show the cause.".to_owned(),
+        };
+        let tells = |fact: &Fact| {
+            matches!(
+                fact,
+                Fact::Lost { .. } | Fact::NoQuorum | Fact::WriteFails(_) | Fact::Unreachable { .. } | Fact::NoLeader
+            )
+        };
+        let lines = self.find(tells).into_iter().map(|(_, record)| record);
+        Candidate { checks: self.missing_logs(), ..Candidate::new(Fault::Unknown, Proof::Hinted, text, lines) }
+    }
+
+    /// Names the logs that would help.
+    pub(super) fn missing_logs(&self) -> Vec<String> {
+        let short = |at: Moment| at.clock().split('.').next().unwrap_or_default().to_owned();
+        let time = self.trouble.start.map_or(String::new(), |start| {
+            let to = self.trouble.to.map_or("the end".to_owned(), |to| short(Moment(to.0 + 30 * SECOND)));
+            format!(" from {} to {to}", short(Moment(start.earliest.0 - 60 * SECOND)))
+        });
+        let missing = self.cluster.servers.all.iter().filter(|server| !server.has_log);
+        let mut next: Vec<String> =
+            missing.take(5).map(|server| format!("the log of {}{time}", server.label)).collect();
+        if next.is_empty() {
+            next.push(format!("the kernel's messages of all servers{time} (journalctl -k)"));
+        }
+        next
+    }
+}

@@ -1,0 +1,257 @@
+//! Causes between the servers: lost packets, certificates, names, other clusters, and needless elections.
+
+use std::collections::BTreeSet;
+
+use super::absence::Away;
+use super::case::Said;
+use super::{Candidate, Case, Proof};
+use crate::explain::catalogue::Meaning;
+use crate::explain::fact::{Denial, Fact, Failure, Role};
+use crate::explain::fault::Fault;
+use crate::explain::incident::Mark;
+use crate::explain::record::Record;
+use crate::moment::SECOND;
+
+pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
+    [blocked(case), certificate(case), name(case), other_cluster(case), disruptive(case)]
+        .into_iter()
+        .flatten()
+        .collect()
+}
+
+/// Returns few servers that have an end of each broken link: the one server that is cut off, and not its many peers.
+fn culprits(case: &Case<'_>, mut links: BTreeSet<(usize, usize)>) -> BTreeSet<usize> {
+    let mut found = BTreeSet::new();
+    loop {
+        let ends: BTreeSet<usize> = links.iter().flat_map(|&(one, two)| [one, two]).collect();
+        let rank = |end: &usize| {
+            let peers = links.iter().filter(|(one, two)| one == end || two == end).map(|&(one, two)| one + two - end);
+            (
+                peers.collect::<BTreeSet<_>>().len(),
+                links.iter().filter(|(_, two)| two == end).count(),
+                case.ends_alone(*end),
+            )
+        };
+        let Some(worst) = ends.into_iter().max_by_key(rank) else { return found };
+        links.retain(|&(one, two)| one != worst && two != worst);
+        found.insert(worst);
+    }
+}
+
+/// Returns a candidate for lines in which servers can't talk to their peers.
+fn between<'a>(
+    case: &Case<'a>,
+    found: &[Said<'a>],
+    label: &str,
+    make: impl FnOnce(&str) -> Candidate<'a>,
+) -> Candidate<'a> {
+    let peer = |record: &Record| match &record.fact {
+        Fact::Unreachable { peer, .. } | Fact::NoContact { peer, .. } | Fact::OtherCluster(peer) => case.named(peer),
+        Fact::Refuses { from, .. } => case.cluster.servers.at_host(from),
+        Fact::Lost { leader } => leader.as_ref().map_or(case.leader(), |leader| case.named(leader)),
+        _ => None,
+    };
+    let links: BTreeSet<_> = found.iter().filter_map(|&(me, record)| Some((me, peer(record)?))).collect();
+    let writers: BTreeSet<usize> = found.iter().map(|said| said.0).collect();
+    let peers: BTreeSet<usize> = links.iter().map(|link| link.1).collect();
+    let servers = if links.is_empty() { writers.clone() } else { culprits(case, links) };
+    let (from, to) = (found.iter().map(|said| said.1.since()).min(), found.iter().map(|said| said.1.until).max());
+    let marks =
+        servers.iter().filter_map(|&server| Some(Mark { server, from: from?, to: to?, label: label.to_owned() }));
+    let marks = marks.collect();
+    let candidate = make(&case.names(&servers)).on(servers);
+    // A server that reaches too few others has no leader, whatever the others have.
+    let logs = case.cluster.servers.all.iter().filter(|server| server.has_log).count();
+    let hits_all = writers.len() == logs && peers.len() >= case.too_many() && case.trouble.is_outage();
+    Candidate { marks, hits_all, ..candidate }
+}
+
+/// Servers run, and don't reach each other.
+fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let (mut found, mut own, mut proof) = (Vec::new(), Vec::new(), Proof::Hinted);
+    let mut one_way = false;
+    for absence in case.absent.iter().filter(|absence| matches!(absence.away, Away::Awake | Away::Silent)) {
+        let silent: Vec<Said<'a>> = absence.fails(Failure::is_silent).collect();
+        let is_leader = case.leader() == Some(absence.server);
+        let this = match absence.away {
+            Away::Awake if !silent.is_empty() => Proof::Shown,
+            Away::Awake if absence.fails(|why| why == Failure::Refused).next().is_some() => Proof::Hinted,
+            Away::Awake if is_leader && case.trouble.is_outage() => Proof::Implied,
+            Away::Awake if absence.missed.iter().any(|said| matches!(said.1.fact, Fact::NoContact { .. })) => {
+                Proof::Implied
+            }
+            _ if absence.fails(|why| why == Failure::NoConnect).next().is_some() => Proof::Implied,
+            Away::Silent if !silent.is_empty() || is_leader => Proof::Hinted,
+            _ => continue,
+        };
+        let hears = |record: &&&Record| matches!(record.fact, Fact::Denied { why: Denial::HasLeader, .. });
+        one_way |= is_leader && silent.is_empty() && absence.own.iter().any(|record| hears(&record));
+        if this > proof {
+            (found, own, proof) = (Vec::new(), Vec::new(), this);
+        }
+        if this == proof {
+            found.extend(if silent.is_empty() { absence.missed.clone() } else { silent });
+            own.extend(absence.own.first());
+        }
+    }
+    if found.is_empty() {
+        return None;
+    }
+    let has_logs = !own.is_empty();
+    let lines: Vec<&Record> = found.iter().map(|said| said.1).take(4).chain(own).collect();
+    let candidate = between(case, &found, "cut off", |names| {
+        let text = match (has_logs, one_way) {
+            (true, true) => format!(
+                "{names} ran and heard the others, but they didn't hear it. So its packets were lost or held back on the way."
+            ),
+            (true, false) => format!(
+                "Packets between {names} and the others were lost on the way. The servers at both ends ran, and missed each other."
+            ),
+            (false, _) => format!(
+                "No answer comes over the links of {names}: packets vanish on the way, or a machine is off. A stopped program would refuse the connection."
+            ),
+        };
+        Candidate::new(Fault::Blocked, proof, text, lines)
+    });
+    let measured = candidate.marks.first().map(|mark| mark.to.0 - mark.from.0);
+    let checks = if has_logs {
+        vec!["a connection from each server to Raft's port on each other one (nc -vz)".to_owned()]
+    } else {
+        case.missing_logs()
+    };
+    Some(Candidate { checks, measured, ..candidate })
+}
+
+/// Servers refuse each other's certificates.
+fn certificate<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let failure = |fact: &Fact| match fact {
+        Fact::Unreachable { why, .. } | Fact::Refuses { why, .. } => Some(*why).filter(|why| why.is_certificate()),
+        Fact::Says(Meaning::Certificate) => Some(Failure::Certificate),
+        _ => None,
+    };
+    let found = case.find(|fact| failure(fact).is_some());
+    let why = found.iter().filter_map(|said| failure(&said.1.fact)).min()?;
+    let is_peer = |(me, record): &Said<'_>| match &record.fact {
+        Fact::Unreachable { .. } => true,
+        Fact::Refuses { from, .. } => case.cluster.servers.at_host(from).is_some_and(|peer| peer != *me),
+        _ => false,
+    };
+    let stops = case
+        .absent
+        .iter()
+        .any(|absence| absence.away == Away::Crashed && found.iter().any(|said| said.0 == absence.server));
+    // Health checks and clients without a certificate are refused, too.
+    let lasts = found.iter().any(|said| said.1.until.0 >= case.core.1.0 - 15 * SECOND);
+    let proof = match (
+        found.iter().any(is_peer) || stops,
+        case.trouble.to.is_none() && lasts || why != Failure::Certificate && case.led.is_none(),
+    ) {
+        (true, _) => Proof::Shown,
+        (false, true) => Proof::Implied,
+        (false, false) => Proof::Hinted,
+    };
+    let reason = match why {
+        Failure::Expired => "has expired, or isn't valid yet",
+        Failure::OtherName => "is for another name or address",
+        _ => "isn't accepted",
+    };
+    let candidate = between(case, &found, "certificate refused", |names| {
+        let text = format!("Connections of {names} fail, because a certificate {reason}.");
+        Candidate::new(Fault::Certificate(why), proof, text, found.iter().map(|said| said.1))
+    });
+    Some(candidate.check("the certificate on Raft's port of each server (openssl s_client -connect)"))
+}
+
+/// The name of a server has no address.
+fn name<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let found = case.find(|fact| {
+        matches!(fact, Fact::Unreachable { why: Failure::Name, .. } | Fact::Says(Meaning::NameResolution))
+    });
+    let peers: BTreeSet<String> = found
+        .iter()
+        .filter_map(|said| if let Fact::Unreachable { peer, .. } = &said.1.fact { Some(case.name(peer)) } else { None })
+        .collect();
+    let stops = case
+        .absent
+        .iter()
+        .any(|absence| absence.away == Away::Crashed && found.iter().any(|said| said.0 == absence.server));
+    found.first()?;
+    let proof = if !peers.is_empty() || stops { Proof::Shown } else { Proof::Implied };
+    let whose = if peers.is_empty() {
+        "a server".to_owned()
+    } else {
+        crate::explain::words::list(peers.iter().map(String::as_str))
+    };
+    // In Kubernetes, a pod that doesn't run has no name.
+    let is_down = |server: &usize| {
+        case.absent
+            .iter()
+            .find(|absence| absence.server == *server && absence.is_down() && absence.away != Away::Refuses)
+    };
+    let candidate = between(case, &found, "name not found", |_| {
+        let text = format!("The name of {whose} can't be resolved to an address.");
+        Candidate::new(Fault::NameResolution, proof, text, found.iter().map(|said| said.1))
+    });
+    let down: Vec<&Record> = candidate
+        .servers
+        .iter()
+        .filter(|_| !stops)
+        .filter_map(is_down)
+        .flat_map(|absence| absence.own.clone())
+        .collect();
+    Some(candidate.against(down).check("the names of the servers on each server (getent hosts)"))
+}
+
+/// Servers belong to different clusters.
+fn other_cluster<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let found = case.find(|fact| matches!(fact, Fact::OtherCluster(_) | Fact::Says(Meaning::OtherCluster)));
+    found.first()?;
+    let candidate = between(case, &found, "other cluster", |names| {
+        let text = format!(
+            "The others refuse {names} as part of another cluster: the cluster ID or the key differs. This follows from another token or list of members at the first start, or from an old data folder."
+        );
+        Candidate::new(Fault::OtherCluster, Proof::Shown, text, found.iter().map(|said| said.1))
+    });
+    Some(candidate.check("the cluster ID and the list of members on each server"))
+}
+
+/// Another server came with a newer term, and the healthy leader had to step down.
+fn disruptive<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let (leader, start) = (case.leader().filter(|_| case.trouble.is_outage())?, case.trouble.start?);
+    let (peer, newer) = case.during().find_map(|(me, record)| match &record.fact {
+        Fact::NewerTerm { peer, .. } if me == leader && (record.at.0 - start.latest.0).abs() < 2 * SECOND => {
+            Some((peer, record))
+        }
+        _ => None,
+    })?;
+    let denied = case.find(|fact| matches!(fact, Fact::Denied { .. }));
+    let by = case.named(peer).or_else(|| denied.iter().find_map(|said| case.named(said.1.fact.sender()?)));
+    // If the newer term has a majority, the others had lost the leader before.
+    let elected = case.during().filter(|(me, record)| {
+        let wins = matches!(record.fact, Fact::Role { role: Role::Leader, .. });
+        let misses = matches!(record.fact, Fact::Lost { .. } | Fact::Gave { .. }) && Some(*me) != by && *me != leader;
+        (wins || misses) && record.at < newer.at && record.at > case.led.map_or(record.at, |led| led.from)
+    });
+    let stalls = case.find(|fact| matches!(fact, Fact::Late(time) | Fact::SlowDisk(time) if *time >= SECOND / 2));
+    let against: Vec<&Record> =
+        elected.chain(stalls.into_iter().filter(|said| said.0 == leader)).map(|said| said.1).collect();
+    let follows_at_once = case.trouble.to.is_none_or(|to| to <= newer.at);
+    let has_pre_vote = case.cluster.settings().pre_vote == Some(true);
+    let proof = match (follows_at_once && denied.is_empty() || has_pre_vote || !against.is_empty(), denied.is_empty()) {
+        (true, _) => Proof::Hinted,
+        (false, true) => Proof::Implied,
+        (false, false) => Proof::Shown,
+    };
+    let name = by.map_or("Another server", |by| case.label(by));
+    let text = format!(
+        "{name} asked for votes that nobody needed. Its newer term forced {}, a healthy leader, to step down.",
+        case.label(leader)
+    );
+    let lines = std::iter::once(newer).chain(denied.into_iter().map(|said| said.1));
+    let candidate = Candidate::new(Fault::Disruptive, proof, text, lines).on(by).against(against);
+    let candidate = candidate.marking(&[(by.unwrap_or(leader), newer)], |_| "newer term".to_owned());
+    Some(Candidate {
+        hits_all: proof > Proof::Hinted,
+        ..candidate.check(format!("the log of {name} before this time"))
+    })
+}

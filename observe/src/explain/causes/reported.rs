@@ -1,0 +1,206 @@
+//! Causes that a server reports about itself: its disk, its data, its start.
+
+use std::collections::BTreeSet;
+
+use super::absence::Away;
+use super::case::Said;
+use super::{Candidate, Case, Proof};
+use crate::explain::catalogue::Meaning;
+use crate::explain::fact::{Fact, Role};
+use crate::explain::fault::Fault;
+use crate::explain::record::Record;
+use crate::explain::words::message;
+use crate::moment::SECOND;
+
+/// A meaning with its fault, its label in a picture, and its sentence. `{}` stands for the servers, `{line}` for the message.
+const REPORTED: [(Meaning, Fault, &str, &str); 17] = [
+    (Meaning::DiskFull, Fault::DiskFull, "disk full", "The disk of {} is full, so Raft can't write its log."),
+    (Meaning::DiskError, Fault::DiskError, "disk error", "The disk of {} fails, or is read-only: “{line}”"),
+    (
+        Meaning::Quota,
+        Fault::Quota,
+        "quota reached",
+        "The database has reached its quota, so the alarm NOSPACE is on, and the cluster refuses writes.",
+    ),
+    (
+        Meaning::Damaged,
+        Fault::Damaged,
+        "data damaged",
+        "Files in the data folder of {} are damaged or missing: “{line}”",
+    ),
+    (
+        Meaning::Diverged,
+        Fault::Damaged,
+        "data differ",
+        "The data of the servers differ, so at least one copy is damaged. The line is from {}.",
+    ),
+    (
+        Meaning::Forgot,
+        Fault::Forgot,
+        "data lost",
+        "The cluster knows of entries that {} had confirmed and now lacks. The data folder was emptied, or replaced by an old copy.",
+    ),
+    (
+        Meaning::OtherVersion,
+        Fault::OtherVersion,
+        "other release",
+        "The release on {} can't work with the data or the servers of another release: “{line}”",
+    ),
+    (
+        Meaning::Removed,
+        Fault::Removed,
+        "removed",
+        "The others have removed {} from the cluster. These logs don't tell who did it.",
+    ),
+    (
+        Meaning::WrongAddress,
+        Fault::Moved,
+        "wrong address",
+        "The address or name of {} doesn't fit its host or the list of members: “{line}”",
+    ),
+    (Meaning::BadTimeouts, Fault::BadTimeouts, "wrong timeouts", "The timeouts of {} contradict each other: “{line}”"),
+    (Meaning::BadSetting, Fault::BadSetting, "wrong setting", "A setting keeps {} from starting: “{line}”"),
+    (Meaning::PortTaken, Fault::PortTaken, "port taken", "Another program has a port that {} needs: “{line}”"),
+    (Meaning::Locked, Fault::Locked, "folder locked", "Another process holds the data folder of {}: “{line}”"),
+    (Meaning::NoPermission, Fault::NoPermission, "no permission", "The program on {} lacks a permission: “{line}”"),
+    (Meaning::NoMemory, Fault::NoMemory, "out of memory", "No memory was left for the program on {}."),
+    (
+        Meaning::NoDescriptors,
+        Fault::NoDescriptors,
+        "no descriptors",
+        "The program on {} has too many open files, so it can open no more connections or files.",
+    ),
+    (Meaning::Sealed, Fault::Sealed, "sealed", "Vault is sealed on {}: “{line}”"),
+];
+
+pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
+    REPORTED.iter().filter_map(|row| reported(case, row)).chain(emptied(case)).chain(forced(case)).collect()
+}
+
+fn reported<'a>(
+    case: &Case<'a>,
+    (meaning, fault, label, text): &(Meaning, Fault, &str, &str),
+) -> Option<Candidate<'a>> {
+    let fact = Fact::Says(*meaning);
+    let mut found = case.find(|said| *said == fact);
+    // A server that ended long ago is still away for the same reason.
+    for absence in case.absent.iter().filter(|absence| absence.is_out()) {
+        let lines = case.server(absence.server).between(absence.from.0 - 10 * SECOND, case.core.0.0);
+        found.extend(lines.iter().filter(|record| record.fact == fact).map(|record| (absence.server, record)));
+    }
+    // Vault says so at each start and stop.
+    if *meaning == Meaning::Sealed {
+        let stays = |server: usize| {
+            !case
+                .server(server)
+                .records
+                .iter()
+                .any(|record| matches!(record.fact, Fact::Unsealed | Fact::Stops | Fact::Role { .. }))
+        };
+        found.retain(|said| stays(said.0));
+    }
+    let servers: BTreeSet<usize> = found.iter().map(|said| said.0).collect();
+    let text = text.replacen("{}", "{names}", 1);
+    let (before, after) = text.split_once("{line}").unwrap_or((&text, ""));
+    let line = if text.contains("{line}") { message(&found.first()?.1.text) } else { String::new() };
+    let text = before.replace("{names}", &case.names(&servers)) + &line + after;
+    // Some faults matter only if the server ends because of them.
+    let ends = case.absent.iter().any(|absence| servers.contains(&absence.server) && absence.away == Away::Crashed);
+    let is_grave = matches!(
+        fault,
+        Fault::DiskFull | Fault::DiskError | Fault::Quota | Fault::Removed | Fault::NoMemory | Fault::NoDescriptors
+    );
+    let works = |said: &Said<'_>| {
+        let later = case.server(said.0).between(said.1.until.0 + 1, said.1.until.0 + 30 * SECOND).iter();
+        let mut same_run = later.take_while(|record| record.fact != Fact::Starts);
+        same_run.any(|record| matches!(record.fact, Fact::Healthy | Fact::Role { role: Role::Leader, .. }))
+    };
+    let proof = match (ends || is_grave, found.iter().all(works)) {
+        (true, _) => Proof::Shown,
+        (false, false) => Proof::Implied,
+        (false, true) => Proof::Hinted,
+    };
+    found.first()?;
+    let candidate = Candidate::new(fault.clone(), proof, text, found.iter().map(|said| said.1)).on(servers);
+    Some(Candidate { hits_all: *fault == Fault::Quota, ..candidate.marking(&found, |_| (*label).to_owned()) })
+}
+
+/// Servers that had data start without any.
+fn emptied<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let before = |(server, start): Said<'a>| -> Option<&'a Record> {
+        let earlier = case.server(server).between(i64::MIN, start.at.0 - 1).iter();
+        let knows = |record: &&Record| {
+            matches!(
+                record.fact,
+                Fact::Follows { .. } | Fact::Leads | Fact::Healthy | Fact::Role { role: Role::Leader, .. }
+            )
+        };
+        earlier.rev().find(knows)
+    };
+    // A server that was removed and added again has to start empty.
+    let was_removed = |(server, start): Said<'a>| {
+        let mut lines = case.cluster.servers.records().filter(|record| record.at <= start.at);
+        lines.any(|record| matches!(&record.fact, Fact::Removed(name) if case.named(name) == Some(server)))
+    };
+    let later = |record: &Record| record.at >= case.core.0 && record.at.0 <= case.core.1.0 + 5 * SECOND;
+    let found: Vec<Said<'a>> = case
+        .around()
+        .filter(|said| said.1.fact == Fact::Empty && later(said.1) && before(*said).is_some() && !was_removed(*said))
+        .collect();
+    let servers: BTreeSet<usize> = found.iter().map(|said| said.0).collect();
+    let &(_, first) = found.first()?;
+    let names = case.names(&servers);
+    // An election in the first terms shows that nobody remembers the old ones.
+    let elected = case.around().find(|(me, record)| {
+        servers.contains(me) && record.at >= first.at && matches!(record.fact, Fact::Role { role: Role::Leader, .. })
+    });
+    let lines = found.iter().flat_map(|said| [Some(said.1), before(*said)]).flatten();
+    let candidate = match elected.filter(|_| servers.len() > case.voters() / 2) {
+        Some((_, elected)) => {
+            let text = format!(
+                "{names} had data, and started with an empty folder. They are a majority, so they now lead an empty cluster without the old data."
+            );
+            Candidate::new(Fault::EmptyMajority, Proof::Shown, text, lines.take(4).chain([elected])).on_all()
+        }
+        None => Candidate::new(
+            Fault::Forgot,
+            Proof::Shown,
+            format!("{names} had data, and started with an empty folder."),
+            lines,
+        ),
+    };
+    Some(candidate.on(servers).marking(&found, |_| "starts empty".to_owned()))
+}
+
+/// Somebody forced a server to form a new cluster.
+fn forced<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let found = case.find(|fact| *fact == Fact::Forced);
+    let &(server, first) = found.first()?;
+    // After the loss of the majority, this is the remedy.
+    let others = case
+        .around()
+        .filter(|(me, record)| *me != server && record.at > first.at && !found.iter().any(|said| said.0 == *me));
+    let harmed: Vec<Said<'a>> = others
+        .filter(|said| {
+            matches!(said.1.fact, Fact::Says(Meaning::Removed) | Fact::Role { .. } | Fact::Unreachable { .. })
+        })
+        .collect();
+    let is_recovery =
+        case.trouble.is_outage() && case.trouble.start.is_some_and(|start| start.latest.0 < first.at.0 - 10 * SECOND);
+    let proof = match (harmed.is_empty(), is_recovery) {
+        (false, _) => Proof::Shown,
+        (true, false) => Proof::Implied,
+        (true, true) => Proof::Hinted,
+    };
+    let name = case.label(server);
+    let text = format!(
+        "{name} was forced to form a new cluster from its own data, without the others. From then on, they don't share one history."
+    );
+    let lines = std::iter::once(first).chain(harmed.iter().map(|said| said.1).take(2));
+    Some(
+        Candidate::new(Fault::Forced, proof, text, lines)
+            .on([server])
+            .on_all()
+            .marking(&found, |_| "forced restart".to_owned()),
+    )
+}

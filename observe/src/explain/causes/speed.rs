@@ -1,0 +1,194 @@
+//! Causes in time: slow disks, stalls, latency, and timeouts that don't fit.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::absence::Away;
+use super::case::Said;
+use super::{Candidate, Case, Proof};
+use crate::explain::catalogue::Meaning;
+use crate::explain::fact::Fact;
+use crate::explain::fault::Fault;
+use crate::explain::incident::Mark;
+use crate::explain::record::Record;
+use crate::explain::words::length;
+use crate::moment::SECOND;
+
+pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
+    [slow_disk(case), stalled(case), late(case), latency(case), settings(case)].into_iter().flatten().collect()
+}
+
+/// Returns the lines of this kind, the longest duration first.
+fn longest<'a>(case: &Case<'a>, wanted: impl Fn(&Fact) -> bool) -> Vec<Said<'a>> {
+    let mut found = case.find(wanted);
+    found.sort_by_key(|(_, record)| std::cmp::Reverse(record.fact.duration()));
+    found
+}
+
+fn slow_disk<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let found = longest(case, |fact| matches!(fact, Fact::SlowDisk(_) | Fact::Says(Meaning::SlowDisk)));
+    let slow: BTreeSet<usize> = found.iter().map(|said| said.0).collect();
+    let took = found.first()?.1.fact.duration();
+    let (names, time) = (case.names(&slow), took.map_or("too long".to_owned(), length));
+    let has_leader = case.leader().is_some_and(|leader| slow.contains(&leader));
+    let effect = match (case.trouble.is_outage(), has_leader) {
+        (true, true) => " A leader that waits for its disk confirms nothing, and may send no heartbeats.",
+        (true, false) => " A server answers the leader, and votes, only after its write.",
+        (false, _) => "",
+    };
+    let text = format!("One write to the disk of {names} took {time}.{effect}");
+    // A frozen program also measures a long write, but only one, and its timers are late by the same time.
+    let proof = if took.is_some() { Proof::Shown } else { Proof::Implied };
+    let lines = found.iter().map(|said| said.1);
+    let candidate = Candidate::new(Fault::SlowDisk(took.unwrap_or(SECOND)), proof, text, lines).on(slow);
+    let label = |record: &Record| {
+        record.fact.duration().map_or("slow disk".to_owned(), |took| format!("write of {}", length(took)))
+    };
+    let candidate =
+        candidate.marking(&found, label).check(format!("the latency of the disk of {names} at that time (iostat -x)"));
+    Some(Candidate { measured: took, ..candidate })
+}
+
+/// The leader's program stood still.
+fn stalled<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let leader = case.leader().filter(|_| case.trouble.is_outage())?;
+    let name = case.label(leader);
+    let mut late = longest(case, |fact| matches!(fact, Fact::Late(time) if *time >= case.cluster.notice().0 / 2));
+    late.retain(|said| said.0 == leader);
+    let absence = case.absent.iter().find(|absence| absence.server == leader);
+    let (from, to, lines, proof): (_, _, Vec<&Record>, _) = match (late.first(), absence) {
+        (Some((_, first)), _) => (first.since(), first.at, late.iter().map(|said| said.1).collect(), Proof::Implied),
+        (None, Some(absence)) if absence.away == Away::Slept => (
+            case.trouble.times(case.cluster).0.min(absence.from),
+            absence.to?,
+            absence.lines().collect(),
+            Proof::Implied,
+        ),
+        (None, Some(absence)) if absence.away == Away::Silent => {
+            let text = format!(
+                "{name}, the leader, may have stood still: a paused machine, or a program without processor time."
+            );
+            let candidate =
+                Candidate::new(Fault::Stalled(case.cluster.timeout()), Proof::Hinted, text, absence.lines());
+            return Some(candidate.on([leader]).check(format!("the log of {name} in the minutes afterwards")));
+        }
+        _ => return None,
+    };
+    let time = to.0 - from.0;
+    let how = if late.is_empty() { "wrote nothing and answered nobody" } else { "stood still" };
+    let text = format!(
+        "{name}, the leader, {how} for {}, and then went on. No line blames its disk, so the machine was probably paused or had no processor time.",
+        length(time)
+    );
+    let candidate = Candidate::new(Fault::Stalled(time), proof, text, lines).on([leader]).measuring(time);
+    let marks = vec![Mark { server: leader, from, to, label: format!("stall of {}", length(time)) }];
+    let check =
+        format!("the kernel's messages of {name} (journalctl -k), and its processor and memory use at that time");
+    Some(Candidate { marks, ..candidate.check(check) })
+}
+
+/// Heartbeats were late, but not late enough for an election.
+fn late<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let found = longest(case, |fact| matches!(fact, Fact::Late(_)));
+    let &(server, first) = found.first()?;
+    let (name, time) = (case.label(server), length(first.fact.duration()?));
+    let text = format!(
+        "{name} sends its heartbeats up to {time} late. The log doesn't name the reason: the disk, the processor, or the machine below."
+    );
+    let candidate = Candidate::new(Fault::Unknown, Proof::Shown, text, found.iter().map(|said| said.1)).on([server]);
+    let candidate = candidate.marking(&found[..1], |_| format!("{time} late"));
+    let candidate = candidate.check("wal_fsync_duration_seconds and backend_commit_duration_seconds of the leader");
+    Some(candidate.check("its stolen processor time and its waiting time for the disk"))
+}
+
+/// Returns, for each sender and receiver, the shortest time that a request for a vote took, with both lines. Requests are
+/// repeated, so an arrival belongs to the last request before it, or to an earlier one.
+fn delays<'a>(case: &Case<'a>) -> BTreeMap<(usize, usize), (i64, [&'a Record; 2])> {
+    let mut asked: BTreeMap<(usize, usize), Vec<&Record>> = BTreeMap::new();
+    let mut arrived: BTreeMap<(usize, usize), Vec<&Record>> = BTreeMap::new();
+    for (me, record) in case.around().filter(|(_, record)| record.at >= case.core.0) {
+        match (&record.fact, record.fact.sender().and_then(|peer| case.named(peer))) {
+            (Fact::Asked { peer, .. }, _) => {
+                case.named(peer).into_iter().for_each(|peer| asked.entry((me, peer)).or_default().push(record));
+            }
+            (Fact::Gave { .. } | Fact::Denied { .. } | Fact::Heard(_), Some(peer)) => {
+                arrived.entry((peer, me)).or_default().push(record)
+            }
+            _ => {}
+        }
+    }
+    let mut delays = BTreeMap::new();
+    for (link, arrivals) in arrived {
+        let (Some(sent), Some(first)) = (asked.get(&link), arrivals.first()) else { continue };
+        // If as many arrive as were sent, none was lost, and they arrive in their order.
+        let is_whole = arrivals.len() == sent.len();
+        let request = if is_whole { sent.first() } else { sent.iter().rfind(|request| request.at <= first.at) };
+        delays.extend(request.map(|request| (link, (first.at.0 - request.at.0, [*request, *first]))));
+    }
+    delays
+}
+
+/// Messages take too long. A sum of both directions doesn't depend on the clocks.
+fn latency<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let timeout = case.cluster.timeout();
+    let delays = delays(case);
+    let both = delays.iter().filter_map(|(&(one, two), &(there, first))| {
+        let &(back, second) = delays.get(&(two, one))?;
+        let is_even = there.min(back) > there.max(back) / 3;
+        is_even.then(|| (there + back, [first, second].concat(), vec![one, two]))
+    });
+    let probed = longest(case, |fact| matches!(fact, Fact::Trip(_)));
+    let probed = probed.iter().filter_map(|&(me, record)| Some((record.fact.duration()?, vec![record], vec![me])));
+    let fits = |(trip, ..): &(i64, _, _)| (timeout / 2..10 * SECOND).contains(trip);
+    let (trip, lines, ends) = both.chain(probed).filter(fits).max_by_key(|(trip, ..)| *trip)?;
+    let text = format!(
+        "A message to another server and its answer take {}, but a server waits only {} for its leader or for votes.",
+        length(trip),
+        length(timeout)
+    );
+    let quick = delays.values().filter(|(delay, _)| *delay < trip / 20).map(|(_, lines)| lines[1]);
+    let waits = case.find(|fact| matches!(fact, Fact::Late(time) | Fact::SlowDisk(time) if *time >= trip / 3));
+    let against: Vec<&Record> = waits.into_iter().map(|said| said.1).chain(quick).collect();
+    let marks = ends.iter().map(|&server| Mark {
+        server,
+        from: lines[0].since(),
+        to: lines[lines.len() - 1].at,
+        label: format!("round trip of {}", length(trip)),
+    });
+    let marks = marks.collect();
+    let candidate =
+        Candidate::new(Fault::Latency(trip), Proof::Implied, text, lines).on(ends).on_all().against(against);
+    Some(Candidate { marks, ..candidate.measuring(trip).check("ping between the servers") })
+}
+
+/// The settings of the servers contradict each other.
+fn settings<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let last = |pick: fn(&Fact) -> Option<i64>| {
+        let servers = case.cluster.servers.all.iter().enumerate();
+        servers.filter_map(move |(me, server)| {
+            let records = server.between(i64::MIN, case.core.1.0).iter().rev();
+            records.filter_map(|record| Some((pick(&record.fact)?, me, record))).next()
+        })
+    };
+    let heartbeats = last(|fact| if let Fact::Settings { heartbeat, .. } = fact { *heartbeat } else { None });
+    let elections = last(|fact| if let Fact::Settings { election, .. } = fact { *election } else { None });
+    let (heartbeat, slowest, one) = heartbeats.max_by_key(|(time, ..)| *time)?;
+    // A connection without data breaks after 5 s.
+    if heartbeat >= 5 * SECOND {
+        let text = format!(
+            "A leader sends a heartbeat only every {}, and connections without any data break after 5 s.",
+            length(heartbeat)
+        );
+        return Some(Candidate::new(Fault::BadTimeouts, Proof::Implied, text, [one]).on([slowest]).on_all());
+    }
+    let (election, fastest, two) =
+        elections.min_by_key(|(time, ..)| *time).filter(|(election, ..)| heartbeat > election / 2)?;
+    let asks = case.during().find(|(me, record)| *me == fastest && matches!(record.fact, Fact::Lost { .. }))?;
+    let text = format!(
+        "{} sends a heartbeat every {}, but {} already asks for votes after {}.",
+        case.label(slowest),
+        length(heartbeat),
+        case.label(fastest),
+        length(election)
+    );
+    Some(Candidate::new(Fault::BadTimeouts, Proof::Shown, text, [one, two, asks.1]).on([slowest, fastest]).on_all())
+}

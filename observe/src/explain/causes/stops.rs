@@ -1,0 +1,257 @@
+//! Servers that don't run: too many of them, the leader alone, on purpose, or only for a while.
+
+use std::collections::BTreeSet;
+
+use super::absence::{Absence, Away};
+use super::{Candidate, Case, Proof};
+use crate::explain::fact::{Fact, Failure, Role};
+use crate::explain::fault::Fault;
+use crate::explain::incident::Mark;
+use crate::explain::words::{length, message};
+use crate::moment::SECOND;
+
+/// More stops than this within ten minutes are no planned restart.
+const OFTEN: usize = 2;
+
+pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
+    let mut all: Vec<Candidate<'a>> =
+        [too_few(case), all_sealed(case), planned(case), first_start(case)].into_iter().flatten().collect();
+    all.extend(case.absent.iter().filter_map(|absence| ended(case, absence)));
+    all.extend(passed(case));
+    all
+}
+
+/// Returns a candidate about these absent servers.
+fn about<'a>(case: &Case<'a>, absent: &[&Absence<'a>], fault: Fault, proof: Proof, text: String) -> Candidate<'a> {
+    let mark = |absence: &&Absence<'a>| {
+        let label = match absence.away {
+            Away::Stopped => "stopped",
+            Away::Crashed => "crashed",
+            Away::Vanished | Away::Refuses => "doesn't run",
+            Away::Sealed => "sealed",
+            Away::Slept => "stood still",
+            Away::Awake | Away::Silent => "no answer",
+        };
+        let to = absence.to.unwrap_or(case.cluster.span.1).max(absence.from);
+        Mark { server: absence.server, from: absence.from, to, label: label.to_owned() }
+    };
+    let marks: Vec<Mark> = absent.iter().map(mark).collect();
+    let measured = marks.iter().map(|mark| mark.to.0 - mark.from.0).min();
+    let candidate = Candidate::new(fault, proof, text, absent.iter().flat_map(|absence| absence.lines()));
+    Candidate { marks, measured, ..candidate.on(servers(absent)) }
+}
+
+fn servers(absent: &[&Absence<'_>]) -> BTreeSet<usize> {
+    absent.iter().map(|absence| absence.server).collect()
+}
+
+/// Returns the most servers that were out at the same time.
+fn together<'c, 'a>(case: &'c Case<'a>) -> Vec<&'c Absence<'a>> {
+    let out = || case.absent.iter().filter(|absence| absence.is_out());
+    let at = |one: &Absence<'a>| {
+        out().filter(|other| other.from <= one.from && other.to.is_none_or(|to| to > one.from)).collect::<Vec<_>>()
+    };
+    out().map(at).max_by_key(Vec::len).unwrap_or_default()
+}
+
+/// Too few servers run. With another fault, fewer of them are enough.
+fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let out = together(case);
+    let down: Vec<&Absence<'a>> = out.iter().copied().filter(|absence| absence.is_down()).collect();
+    let lost = if down.len() >= case.too_many() { down.clone() } else { out };
+    let is_one_of_many = !case.knows_voters() && case.voters() < 3 && !case.trouble.is_outage();
+    if lost.is_empty() || lost.len() < case.too_many() || is_one_of_many {
+        return None;
+    }
+    let no_host = |absence: &&Absence<'a>| absence.fails(|why| why == Failure::NoHost).next().is_some();
+    let proof = if lost.iter().all(|absence| absence.is_down() && absence.away != Away::Refuses) && case.knows_voters()
+    {
+        Proof::Shown
+    } else if !down.is_empty() || lost.iter().all(|absence| absence.away == Away::Slept) || lost.iter().all(no_host) {
+        Proof::Implied
+    } else {
+        Proof::Hinted
+    };
+    let (count, voters, is_over) = (lost.len(), case.voters(), case.trouble.to.is_some() && case.trouble.is_outage());
+    let sealed: Vec<&Absence<'a>> = lost.iter().copied().filter(|absence| absence.away == Away::Sealed).collect();
+    let verb = match (sealed.len() == count, down.len() >= count, is_over, count) {
+        (true, _, true, 1) => "was sealed",
+        (true, _, true, _) => "were sealed",
+        (true, _, false, 1) => "is sealed",
+        (true, _, false, _) => "are sealed",
+        (_, true, true, _) => "didn't run",
+        (_, true, false, 1) => "doesn't run",
+        (_, true, false, _) => "don't run",
+        (_, false, true, _) => "didn't answer",
+        (_, false, false, 1) => "doesn't answer",
+        (_, false, false, _) => "don't answer",
+    };
+    let names = case.names(&servers(&lost));
+    let mut text = match voters {
+        1 => format!("{names}, the only server, {verb}."),
+        _ => format!("{count} of {voters} servers {verb}: {names}. A leader needs {} of {voters}.", voters / 2 + 1),
+    };
+    if !sealed.is_empty() && sealed.len() < count {
+        text += &format!(" Sealed: {}.", case.names(&servers(&sealed)));
+    }
+    let fault = if sealed.len() == count { Fault::TooManySealed } else { Fault::Down };
+    let crashed = lost.iter().filter(|absence| absence.away == Away::Crashed).find_map(|absence| absence.own.first());
+    if let Some(crash) = crashed {
+        text += &format!(" The last line before the end is: “{}”", message(&crash.text));
+    }
+    let mut candidate = about(case, &lost, fault, proof, text);
+    if proof < Proof::Shown {
+        candidate.checks = case.missing_logs();
+    }
+    // A server that can't start tells nothing about the others.
+    (voters > 1 || case.knows_voters() || case.trouble.is_outage()).then_some(candidate)
+}
+
+/// Every server in the logs is sealed, so nobody even looks for a leader.
+fn all_sealed<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let sealed: Vec<&Absence<'a>> = case.absent.iter().filter(|absence| absence.away == Away::Sealed).collect();
+    let logs = case.cluster.servers.all.iter().filter(|server| server.has_log).count();
+    let stay = sealed.iter().all(|absence| absence.to.is_none());
+    if sealed.is_empty() || sealed.len() < logs && (case.trouble.is_outage() || !stay) {
+        return None;
+    }
+    let names = case.names(&servers(&sealed));
+    let text = format!("Vault is sealed on {names}. A sealed server takes no requests, and doesn't vote.");
+    let is_all = sealed.len() >= case.voters() && case.knows_voters();
+    let candidate = about(case, &sealed, Fault::Sealed, if is_all { Proof::Shown } else { Proof::Implied }, text);
+    let candidate = candidate.check("vault status on each server");
+    Some(if sealed.len() == logs && case.trouble.is_outage() { candidate.on_all() } else { candidate })
+}
+
+/// The leader handed over, or somebody stopped servers while a majority ran.
+fn planned<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let (from, to) = case.trouble.times(case.cluster);
+    let found = case.find(|fact| matches!(fact, Fact::HandsOver | Fact::Stops));
+    let hands = found.iter().find(|(_, record)| record.fact == Fact::HandsOver);
+    let stopped: BTreeSet<usize> =
+        found.iter().filter(|(_, record)| record.fact == Fact::Stops).map(|said| said.0).collect();
+    let lines = found.iter().map(|(_, record)| *record);
+    for &server in &stopped {
+        let mut stops: Vec<_> = case
+            .server(server)
+            .between(from.0 - 600 * SECOND, to.0 + 600 * SECOND)
+            .iter()
+            .filter(|record| record.fact == Fact::Stops)
+            .collect();
+        stops.dedup_by(|later, earlier| later.at.0 - earlier.at.0 < 5 * SECOND);
+        if stops.len() > OFTEN {
+            let (name, times) = (case.label(server), stops.len());
+            let text = format!(
+                "{name} was stopped {times} times within a few minutes. Its log doesn't name the program that stopped it."
+            );
+            let candidate = Candidate::new(Fault::Unknown, Proof::Shown, text, stops).on([server]);
+            return Some(
+                candidate.check("the log of the program that starts and stops it: kubelet, systemd or Docker"),
+            );
+        }
+    }
+    if case.trouble.is_outage() {
+        // A planned stop explains only the election that follows at once.
+        let is_short = case.trouble.to.is_some() && to.0 - from.0 <= 2 * case.cluster.notice().1 + 3 * SECOND;
+        let is_leader = hands.is_some() || case.leader().is_some_and(|leader| stopped.contains(&leader));
+        if !is_short || !is_leader || case.voters() > 1 && together(case).len() >= case.too_many() {
+            return None;
+        }
+    }
+    let text = match (hands, stopped.is_empty()) {
+        (Some((server, _)), true) => {
+            format!(
+                "{} gave the leadership to another server on purpose.",
+                case.label(case.leader().unwrap_or(*server))
+            )
+        }
+        (_, false) => format!("Somebody stopped {} on purpose.", case.names(&stopped)),
+        (None, true) => return None,
+    };
+    let candidate =
+        Candidate::new(Fault::Planned, Proof::Shown, text, lines).on(stopped.into_iter().chain(case.leader()));
+    Some(
+        candidate
+            .marking(&found, |record| if record.fact == Fact::Stops { "stopped" } else { "hands over" }.to_owned()),
+    )
+}
+
+/// Servers start, miss each other for a moment, and then have a leader.
+fn first_start<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let is_first = |server: usize| {
+        let span = case.server(server).span;
+        span.is_some_and(|(first, _)| first.0 >= case.trouble.window.0.0 - 5 * SECOND)
+    };
+    let begins = |fact: &Fact| matches!(fact, Fact::Starts | Fact::Empty | Fact::Unsealed | Fact::Majority(1));
+    let starts: Vec<_> = case.find(begins).into_iter().filter(|(server, _)| is_first(*server)).collect();
+    let &(_, start) = starts.first().filter(|_| !case.trouble.is_outage())?;
+    let leads = |fact: &Fact| matches!(fact, Fact::Role { role: Role::Leader, .. } | Fact::Follows { .. });
+    let (_, leads) = case.around().find(|(_, record)| leads(&record.fact) && record.at >= start.at)?;
+    let text = "The servers started, and had a leader.".to_owned();
+    Some(Candidate::new(Fault::Passed, Proof::Implied, text, [start, leads]).on(starts.iter().map(|said| said.0)))
+}
+
+/// A server ended, and the logs don't name a cause that is known here.
+fn ended<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<Candidate<'a>> {
+    let name = case.label(absence.server);
+    let who = if case.leader() == Some(absence.server) { format!("{name}, the leader,") } else { name.to_owned() };
+    let is_over = absence.to.is_some();
+    let text = match absence.away {
+        Away::Crashed => {
+            format!("{who} ended with an error whose cause isn't known here: “{}”", message(&absence.own.first()?.text))
+        }
+        Away::Vanished if !absence.own.is_empty() => {
+            format!("The program of {who} ended without a word, and started again. These logs can't show who ended it.")
+        }
+        Away::Vanished | Away::Refuses if case.trouble.is_outage() || !is_over && is_member(case, absence.server) => {
+            format!("{who} didn't run any more: its host refused connections. These logs don't show what ended it.")
+        }
+        Away::Silent | Away::Awake if !case.trouble.is_outage() && !is_over && is_member(case, absence.server) => {
+            format!("{who} doesn't answer. These logs don't show why.")
+        }
+        _ => return None,
+    };
+    let candidate = about(case, &[absence], Fault::Unknown, Proof::Shown, text);
+    if !case.server(absence.server).has_log {
+        return Some(Candidate { checks: case.missing_logs(), ..candidate });
+    }
+    let kernel = format!("the kernel's messages of {name} (journalctl -k): look for \"killed\" and \"out of memory\"");
+    Some(candidate.check(format!("the exit code of {name} (137 means killed)")).check(kernel))
+}
+
+/// Whether the cluster still counts on this server at the end of the logs.
+fn is_member(case: &Case<'_>, server: usize) -> bool {
+    let is_it = |name: &str| case.named(name) == Some(server);
+    let mut lists = Vec::new();
+    for record in case.cluster.servers.records() {
+        match &record.fact {
+            Fact::Removed(name) if is_it(name) => return false,
+            Fact::Left(name) if case.server(server).names.iter().any(|known| known.split(':').next() == Some(name)) => {
+                return false;
+            }
+            Fact::Voters(voters) => lists.push((record.at, voters)),
+            _ => {}
+        }
+    }
+    lists.into_iter().max().is_none_or(|(_, voters)| voters.iter().any(|voter| is_it(voter)))
+}
+
+/// A minority was away, and is back or has left.
+fn passed<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let absent: Vec<&Absence<'a>> = case.absent.iter().filter(|absence| absence.is_out()).collect();
+    let is_over = |absence: &&Absence<'a>| absence.to.is_some() || !is_member(case, absence.server);
+    let leader = case.leader().filter(|_| !case.trouble.is_outage())?;
+    if absent.is_empty() || !absent.iter().all(is_over) || absent.iter().any(|absence| absence.server == leader) {
+        return None;
+    }
+    let (names, leader) = (case.names(&servers(&absent)), case.label(leader));
+    let longest = absent.iter().filter_map(|absence| Some(absence.to?.0 - absence.from.0)).max();
+    let text = match longest {
+        Some(time) => format!(
+            "{leader} stayed the leader. It missed {names} for about {}, and these logs don't show why.",
+            length(time)
+        ),
+        None => format!("{leader} stayed the leader, and {names} left the cluster."),
+    };
+    Some(about(case, &absent, Fault::Passed, Proof::Implied, text))
+}

@@ -1,0 +1,115 @@
+//! The whole cluster as the logs show it: its servers, their leaders and their settings.
+
+use crate::explain::fact::Fact;
+use crate::explain::incident::Settings;
+use crate::explain::leadership::History;
+use crate::explain::record::Record;
+use crate::explain::servers::Servers;
+use crate::explain::systems::System;
+use crate::moment::{Moment, SECOND};
+
+/// Everything that the causes look at.
+pub(crate) struct Cluster {
+    pub(crate) servers: Servers,
+    pub(crate) history: History,
+    pub(crate) system: System,
+    /// The time of the first and the last line.
+    pub(crate) span: (Moment, Moment),
+    /// The shortest election timeout, if the logs show it.
+    election: Option<i64>,
+}
+
+impl Cluster {
+    pub(crate) fn new(servers: Servers, system: System) -> Self {
+        let spans = || servers.all.iter().filter_map(|server| server.span);
+        let (first, last) = (spans().map(|span| span.0).min(), spans().map(|span| span.1).max());
+        let span = first.zip(last).unwrap_or((Moment(0), Moment(0)));
+        let election = election(&servers);
+        Self { history: History::new(&servers), servers, system, span, election }
+    }
+
+    /// Returns the shortest election timeout: the one in the logs, or else the program's default.
+    pub(crate) fn timeout(&self) -> i64 {
+        self.election.unwrap_or(match self.system {
+            System::Consul | System::Vault => 5 * SECOND,
+            _ => SECOND,
+        })
+    }
+
+    /// Returns how soon and how late a follower notices that its leader is silent.
+    pub(crate) fn notice(&self) -> (i64, i64) {
+        // HashiCorp's followers look at random times whether the last contact is older than the timeout.
+        let factor = if self.system == System::Etcd { 2 } else { 3 };
+        (self.election.unwrap_or(SECOND), factor * self.timeout())
+    }
+
+    /// Returns the number of voters at this time, if a line shows it.
+    pub(crate) fn voters(&self, at: Moment) -> Option<usize> {
+        let latest = |count: fn(&Fact) -> Option<usize>| {
+            let said = self.servers.records().filter_map(|record| Some((record.at, count(&record.fact)?)));
+            said.clone().filter(|(time, _)| *time <= at).max().or_else(|| said.min())
+        };
+        let listed = latest(|fact| if let Fact::Voters(voters) = fact { Some(voters.len()) } else { None });
+        let needed = latest(|fact| if let Fact::Majority(needed) = fact { Some(*needed) } else { None });
+        match (listed, needed) {
+            (Some((time, voters)), needed)
+                if needed.is_none_or(|(later, needed)| later < time || voters / 2 + 1 == needed) =>
+            {
+                Some(voters)
+            }
+            // Two sizes have this majority.
+            (_, Some((_, needed))) if (1..100).contains(&needed) => {
+                Some(if self.servers.count() + 2 == 2 * needed && self.names_all() {
+                    2 * needed - 2
+                } else {
+                    2 * needed - 1
+                })
+            }
+            _ => None,
+        }
+    }
+
+    /// Whether a server has asked all others for votes, so that the logs name every voter.
+    fn names_all(&self) -> bool {
+        self.history.leaders.last().is_none_or(|last| last.to < self.span.1)
+    }
+
+    /// Returns the settings at the end of the logs.
+    pub(crate) fn settings(&self) -> Settings {
+        let heartbeats = self.servers.records().filter_map(|record| match record.fact {
+            Fact::Settings { heartbeat, .. } => Some((record.at, heartbeat?)),
+            _ => None,
+        });
+        let pre_vote = self.servers.all.iter().filter_map(|server| server.setting("pre-vote"));
+        Settings {
+            voters: self.voters(self.span.1),
+            heartbeat: heartbeats.max().map(|(_, heartbeat)| heartbeat),
+            election: self.election,
+            // One server without it is enough to disturb the others.
+            pre_vote: pre_vote.map(|value| value == "true").min(),
+        }
+    }
+
+    /// Returns the version of the program's last start.
+    pub(crate) fn version(&self) -> Option<String> {
+        let versions = self.servers.records().filter_map(|record: &Record| match &record.fact {
+            Fact::Version(version) => Some((record.at, version)),
+            _ => None,
+        });
+        versions.max().map(|(_, version)| version.to_string())
+    }
+}
+
+fn election(servers: &Servers) -> Option<i64> {
+    let set = servers.records().filter_map(|record| match record.fact {
+        Fact::Settings { election, .. } => Some((record.at, election?)),
+        _ => None,
+    });
+    // HashiCorp's leaders first miss a follower after half of the timeout, which is a multiple of a second.
+    let missed = servers.records().filter_map(|record| match record.fact {
+        Fact::NoContact { time, .. } if time % (SECOND / 2) < SECOND / 20 => Some(time / (SECOND / 2) * SECOND),
+        _ => None,
+    });
+    let found = set.max().map(|(_, election)| election).or_else(|| missed.min().filter(|time| *time <= 10 * SECOND));
+    found.filter(|time| (1..3600 * SECOND).contains(time))
+}

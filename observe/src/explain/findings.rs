@@ -1,0 +1,225 @@
+//! Gives each trouble its causes, and decides on the answer for the whole logs.
+
+use crate::explain::answer::{Certainty, Code};
+use crate::explain::causes::{self, Candidate, Case, Verdict};
+use crate::explain::cluster::Cluster;
+use crate::explain::fact::{Fact, Role};
+use crate::explain::fault::Fault;
+use crate::explain::incident::{Diagnosis, Effect, Incident, Rival};
+use crate::explain::read::line::Level;
+use crate::explain::record::Record;
+use crate::explain::report::Quote;
+use crate::explain::troubles::{self, Start, Trouble};
+use crate::explain::warnings::{self, Explained, Warning};
+use crate::explain::words::{count, headline, list};
+use crate::explain::{remedies, situation};
+use crate::moment::{Moment, SECOND};
+
+/// The incidents and the warnings of a cluster.
+pub(crate) struct Findings {
+    pub(crate) incidents: Vec<Incident>,
+    pub(crate) warnings: Vec<Warning>,
+    /// The cause of the gravest incident, or the statement that there is none.
+    pub(crate) answer: Diagnosis,
+    /// The place of the gravest incident.
+    pub(crate) main: Option<usize>,
+}
+
+/// Explains a cluster. With `doubts` about the input, nothing is proved.
+pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Findings {
+    let troubles = troubles::find(cluster);
+    let verdicts: Vec<Verdict<'_>> =
+        troubles.iter().map(|trouble| causes::judge(&Case::new(cluster, *trouble))).collect();
+    let troubles: Vec<Trouble> =
+        troubles.iter().zip(&verdicts).map(|(trouble, verdict)| widened(cluster, *trouble, verdict)).collect();
+    let explained: Vec<Explained> =
+        troubles.iter().zip(&verdicts).flat_map(|(trouble, verdict)| explained(cluster, trouble, verdict)).collect();
+    let warnings = warnings::list(&cluster.servers, files, &explained);
+    let is_open = troubles.iter().any(|trouble| trouble.is_outage() && trouble.to.is_none());
+    let serves = !is_open && cluster.history.leaders.last().is_some_and(|last| !last.ended);
+    let is_news = |(trouble, verdict): &(&Trouble, &Verdict<'_>)| {
+        let (cause, _) = &verdict.causes[0];
+        trouble.is_outage()
+            || !cause.marks.is_empty()
+            || !matches!(cause.fault, Fault::Passed) && !cause.lines.is_empty()
+    };
+    let writer = Writer { cluster, files, serves, has_doubts: !doubts.is_empty() };
+    let incidents: Vec<Incident> = troubles
+        .iter()
+        .zip(&verdicts)
+        .filter(is_news)
+        .map(|(trouble, verdict)| writer.incident(trouble, verdict))
+        .collect();
+    let main = (0..incidents.len()).rev().max_by_key(|&place| gravity(cluster, &incidents[place]));
+    let answer = match main.map(|place| &incidents[place].causes[0]) {
+        Some(cause) if cause.code != Code::NoFault => cause.clone(),
+        harmless => writer.all_clear(harmless, &warnings, doubts),
+    };
+    Findings { incidents, warnings, answer, main }
+}
+
+/// A fault comes before a planned stop, an outage before trouble on some servers, and a known cause before an unknown one
+/// of a similar length.
+fn gravity(cluster: &Cluster, incident: &Incident) -> (bool, u8, i64) {
+    let code = incident.causes[0].code;
+    let length =
+        incident.to.map_or(cluster.span.1.0 + 60 * SECOND, |to| to.0) - incident.from.unwrap_or(cluster.span.0).0;
+    let rank = match (incident.effect, code) {
+        (Effect::Split, _) => 3,
+        (Effect::SomeServers, Code::NotInLog) => 0,
+        (Effect::SomeServers, _) => 1,
+        _ => 2,
+    };
+    (code != Code::NoFault, rank, if code == Code::NotInLog { length / 8 } else { length })
+}
+
+/// Some causes stop writes although there is a leader.
+fn widened(cluster: &Cluster, trouble: Trouble, verdict: &Verdict<'_>) -> Trouble {
+    let (cause, _) = &verdict.causes[0];
+    let voters = cluster.voters(trouble.times(cluster).0);
+    let is_majority = voters.is_some_and(|voters| cause.servers.len() >= voters - voters / 2);
+    let since = cause.lines.iter().map(|record| record.since()).min().map(Start::exactly);
+    let is_recent = |to: &Moment| cluster.span.1.0 - to.0 < 15 * SECOND;
+    match cause.fault {
+        Fault::Forced | Fault::EmptyMajority => Trouble { effect: Effect::Split, to: None, ..trouble },
+        _ if trouble.is_outage() => trouble,
+        Fault::Quota => {
+            let disarmed =
+                cluster.servers.records().find(|record| record.fact == Fact::Disarmed && Some(record.at) >= trouble.to);
+            Trouble { effect: Effect::NoWrites, start: since, to: disarmed.map(|record| record.at), ..trouble }
+        }
+        Fault::SlowDisk(_) if is_majority => Trouble { effect: Effect::NoWrites, start: since, ..trouble },
+        Fault::Planned | Fault::Passed | Fault::Unknown => trouble,
+        _ if is_majority => Trouble { effect: Effect::NoWrites, to: trouble.to.filter(|to| !is_recent(to)), ..trouble },
+        _ => trouble,
+    }
+}
+
+/// Returns the times in which warnings can follow from the causes of a trouble.
+fn explained(cluster: &Cluster, trouble: &Trouble, verdict: &Verdict<'_>) -> Vec<Explained> {
+    let (from, to) = trouble.times(cluster);
+    let (from, margin) = (trouble.start.map_or(from, |start| start.earliest), cluster.notice().1 + 10 * SECOND);
+    let window = |(cause, _): &(Candidate<'_>, Certainty)| {
+        let times = cause.lines.iter().map(|record| (record.since(), record.until));
+        let times = times.chain(cause.marks.iter().map(|mark| (mark.from, mark.to)));
+        let (from, to) = times.fold((from, to), |(from, to), (since, until)| (from.min(since), to.max(until)));
+        let lines = cause.lines.iter().map(|record| record.place).collect();
+        Explained { from: Moment(from.0 - 2 * SECOND), to: Moment(to.0 + margin), code: cause.fault.code(), lines }
+    };
+    verdict.causes.iter().map(window).collect()
+}
+
+/// Turns verdicts into the parts of a report.
+struct Writer<'a> {
+    cluster: &'a Cluster,
+    files: &'a [String],
+    /// Whether the cluster takes writes at the end of the logs.
+    serves: bool,
+    has_doubts: bool,
+}
+
+impl Writer<'_> {
+    fn quotes(&self, lines: &[&Record]) -> Vec<Quote> {
+        lines.iter().map(|record| Quote::of(record, self.files)).collect()
+    }
+
+    fn incident(&self, trouble: &Trouble, verdict: &Verdict<'_>) -> Incident {
+        let diagnosis = |(cause, certainty): &(Candidate<'_>, Certainty)| Diagnosis {
+            code: cause.fault.code(),
+            text: cause.text.clone(),
+            certainty: if self.has_doubts && *certainty == Certainty::Proved { Certainty::Likely } else { *certainty },
+            servers: cause.servers.iter().copied().collect(),
+            measured: cause.measured,
+            lines: self.quotes(&cause.lines),
+            against: self.quotes(&cause.against),
+            steps: remedies::steps(&cause.fault, &situation::of(self.cluster, cause, self.serves)),
+            marks: cause.marks.clone(),
+            collect_next: if *certainty == Certainty::Proved { Vec::new() } else { cause.checks.clone() },
+        };
+        let rival = verdict.rival.as_ref().map(|rival| {
+            let checks = rival.checks.iter().chain(&verdict.causes[0].0.checks).next();
+            let decides = checks.map_or("the logs of all servers from the same minutes", String::as_str).to_owned();
+            Rival { code: rival.fault.code(), text: rival.text.clone(), decides }
+        });
+        Incident {
+            effect: trouble.effect,
+            headline: headline(self.cluster, trouble),
+            from: trouble.start.map(|start| start.best),
+            to: trouble.to,
+            earliest: trouble.start.map(|start| start.earliest),
+            latest: trouble.start.map(|start| start.latest),
+            causes: verdict.causes.iter().map(diagnosis).collect(),
+            rival,
+        }
+    }
+
+    /// Returns the answer for logs without a fault. "Nothing is wrong" needs a line that shows a leader, and no error
+    /// or doubt that could hide a fault.
+    fn all_clear(&self, harmless: Option<&Diagnosis>, warnings: &[Warning], doubts: &[String]) -> Diagnosis {
+        let cluster = self.cluster;
+        let leads = cluster.servers.records().filter(|record| {
+            matches!(
+                record.fact,
+                Fact::Role { role: Role::Leader, .. } | Fact::Follows { .. } | Fact::Leads | Fact::Healthy
+            )
+        });
+        let leads = leads.max_by_key(|record| (record.at, record.place));
+        let errors: u64 = warnings
+            .iter()
+            .filter(|group| !group.explained && (group.level > Level::Warning))
+            .map(|group| group.count)
+            .sum();
+        let missing: Vec<&str> =
+            cluster.servers.all.iter().filter(|server| !server.has_log).map(|server| server.label.as_str()).collect();
+        let mut answer = harmless.cloned().unwrap_or_else(|| Diagnosis {
+            code: Code::NoFault,
+            text: String::new(),
+            certainty: Certainty::Likely,
+            servers: Vec::new(),
+            measured: None,
+            lines: self.quotes(leads.as_slice()),
+            against: Vec::new(),
+            steps: Vec::new(),
+            marks: Vec::new(),
+            collect_next: Vec::new(),
+        });
+        let was_planned = answer.certainty == Certainty::Proved;
+        let flaw = match (errors, doubts.first(), leads) {
+            (1.., ..) => Some(format!(
+                "They have {} that no cause explains.",
+                count(errors, "error or warning", "errors or warnings")
+            )),
+            (_, Some(doubt), _) => Some(doubt.clone()),
+            (.., None) if !was_planned => Some("No line shows that the cluster had a leader.".to_owned()),
+            _ => None,
+        };
+        if let Some(flaw) = flaw {
+            let elections = if cluster.history.gaps.is_empty() { "There is no election in these logs." } else { "" };
+            answer.text = [elections, &answer.text, &flaw]
+                .iter()
+                .filter(|part| !part.is_empty())
+                .copied()
+                .collect::<Vec<_>>()
+                .join(" ");
+            (answer.code, answer.certainty, answer.steps) = (Code::NotInLog, Certainty::Unknown, Vec::new());
+            answer.collect_next =
+                vec!["a write to the cluster, and the logs of all servers from the time of the trouble".to_owned()];
+            return answer;
+        }
+        if harmless.is_none() {
+            answer.text = format!(
+                "Nothing is wrong up to the last line, at {}: the cluster had a leader, and no error is unexplained.",
+                cluster.span.1.clock()
+            );
+        } else if was_planned {
+            answer.text = format!("Nothing is wrong. {}", answer.text);
+        }
+        if !missing.is_empty() || warnings.iter().any(|group| !group.explained) {
+            answer.certainty = Certainty::Likely;
+        }
+        if !missing.is_empty() {
+            answer.collect_next.push(format!("the log of {}", list(missing.into_iter().take(5))));
+        }
+        answer
+    }
+}

@@ -1,0 +1,221 @@
+//! The steps for each fault. Faults in the data go on to `recovery`.
+
+use super::cluster::{Host, name, names, wal};
+use super::plan::Plan;
+use super::shell::{Word, sh};
+use super::{etcd, hashicorp, recovery, timeouts};
+use crate::explain::fact::Failure;
+use crate::explain::fault::{Fault, Health, Member};
+use crate::explain::systems::System;
+
+pub(super) fn advise(plan: &mut Plan<'_>) {
+    let cluster = plan.cluster;
+    let affected = cluster.affected();
+    let who = names(&affected);
+    let is_etcd = cluster.system == System::Etcd;
+    match *cluster.fault {
+        Fault::Unknown => {}
+        Fault::Planned | Fault::Passed => plan.say("There is nothing to do."),
+        Fault::Damaged
+        | Fault::Forgot
+        | Fault::EmptyMajority
+        | Fault::Forced
+        | Fault::OtherCluster
+        | Fault::Removed => {
+            recovery::recover(plan);
+        }
+        Fault::LocalAddress | Fault::Moved if is_etcd => etcd::address(plan),
+        Fault::LocalAddress | Fault::Moved => hashicorp::address(plan),
+        Fault::Quota if is_etcd => etcd::quota(plan),
+        Fault::Latency(trip) => timeouts::latency(plan, trip),
+        Fault::BadTimeouts => timeouts::align(plan),
+        Fault::Disruptive => timeouts::disruption(plan),
+        Fault::Down => down(plan),
+        Fault::Certificate(failure) => certificate(plan, failure),
+        Fault::SlowDisk(write) => {
+            let text = format!("On {who}, look for other programs that use the disk, and for limits of the volume.");
+            plan.run(&affected, text, [sh("iostat -x 1 5", &[])]);
+            let text = "Give Raft's data a fast disk of its own. Copy the data there while the server is stopped.";
+            if is_etcd {
+                plan.say(format!("{text} The 99th percentile of wal_fsync_duration_seconds should stay below 10 ms."));
+                // HashiCorp's heartbeats don't wait for the disk.
+                timeouts::outlast(plan, write);
+            } else {
+                plan.say(text);
+            }
+        }
+        Fault::Stalled(pause) => {
+            let text = format!(
+                "On {who}, look for pauses of the virtual machine, stolen processor time, swapping, and limits of the container."
+            );
+            plan.run(&affected, text, [sh("vmstat 1 5", &[])]);
+            plan.say("Give the server its own processors.");
+            timeouts::outlast(plan, pause);
+        }
+        Fault::DiskFull | Fault::Quota => {
+            let text = "free some space, or enlarge the volume. Delete nothing in the data folder: its logs are data";
+            inspect(plan, text, "df -h {}");
+            start(plan);
+            plan.say("Give Raft's data its own volume, and watch its free space.");
+        }
+        Fault::DiskError => {
+            plan.run(
+                &affected,
+                format!("On {who}, read what the kernel says about the disk."),
+                [sh("journalctl -k", &[])],
+            );
+            if !cluster.serves || affected.iter().any(|member| member.health != Health::Runs) {
+                plan.stop(&affected, "");
+            }
+            plan.say("Copy the data folder to another disk. Then repair or replace the disk, and keep the data.");
+            start(plan);
+        }
+        Fault::Blocked => {
+            let port =
+                cluster.members.iter().find_map(|member| member.address.as_ref()?.rsplit_once(':')?.1.parse().ok());
+            let port = port.map_or("Raft's port".to_owned(), |port: u16| format!("Raft's port (TCP {port})"));
+            if cluster.serves {
+                plan.say(format!("Find out what cut off {who}: a firewall, a changed route, or a broken link."));
+            } else {
+                plan.say(format!("Look for a firewall, a changed route, or a broken link in front of {who}."));
+            }
+            plan.say(format!("Keep {port} open between all servers, in both directions."));
+        }
+        Fault::NameResolution => {
+            let hosts = affected.iter().filter_map(|member| Word::new(member.address.as_ref()?.rsplit_once(':')?.0));
+            let text = format!("Repair the name server or its entries, so that every server finds {who}.");
+            plan.run(&[], text, hosts.map(|host| sh("getent hosts {}", &[&host])));
+            plan.say("In Kubernetes, the headless service needs publishNotReadyAddresses: true.");
+        }
+        Fault::Sealed | Fault::TooManySealed => {
+            let sealed = waiting(plan);
+            if !sealed.is_empty() || !cluster.serves {
+                plan.unseal(&sealed);
+            }
+            plan.say("Vault starts sealed. Unseal each server after a restart, or set up auto-unseal.");
+        }
+        Fault::OtherVersion => {
+            plan.copy(&waiting(plan));
+            let text = "the newest that any server has run. Skip no minor release on the way";
+            plan.say(format!("Install the same release of {} on all servers: {text}.", cluster.system));
+            start(plan);
+        }
+        Fault::PortTaken => {
+            let text = format!("On {who}, find the program that has the port. Stop it, or give it another port.");
+            plan.run(&affected, text, [sh("ss -ltnp", &[])]);
+            start(plan);
+        }
+        Fault::Locked => {
+            let text = format!("On {who}, find the process that holds the data folder, often a second instance.");
+            plan.run(&affected, text + " Keep only one of the two. Delete no file.", [sh("lslocks", &[])]);
+            start(plan);
+        }
+        Fault::NoPermission => {
+            inspect(
+                plan,
+                "give the server's user access to the file in the error, and to the data folder",
+                "namei -l {}",
+            );
+            start(plan);
+        }
+        Fault::BadSetting => {
+            plan.run(
+                &affected,
+                format!("On {who}, correct the setting that the error names. Keep the data folder."),
+                [],
+            );
+            start(plan);
+        }
+        Fault::NoMemory => {
+            plan.run(&affected, format!("Give {who} more memory, a higher limit, or fewer other programs."), []);
+            start(plan);
+        }
+        Fault::NoDescriptors => {
+            let text = format!("On {who}, raise the limit of open files (LimitNOFILE=65536 in systemd).");
+            plan.run(&affected, text + " Look for a client that leaks connections.", [sh("ss -s", &[])]);
+            plan.run(&affected, format!("Restart {who}. Take one server at a time."), []);
+            plan.unseal(&affected);
+        }
+    }
+}
+
+/// Returns the affected servers that aren't back.
+fn waiting<'a>(plan: &Plan<'a>) -> Vec<&'a Member> {
+    let cluster = plan.cluster;
+    cluster.those(|member| member.affected && !(cluster.serves && member.health == Health::Runs))
+}
+
+fn start(plan: &mut Plan<'_>) {
+    let waiting = waiting(plan);
+    if !waiting.is_empty() || !plan.cluster.serves {
+        plan.resume(&waiting, "");
+    }
+}
+
+/// Adds a step for each affected server, with a command that looks at its folders.
+fn inspect(plan: &mut Plan<'_>, text: &str, template: &'static str) {
+    let cluster = plan.cluster;
+    let affected = cluster.affected();
+    if affected.is_empty() {
+        plan.say(format!("On {}, {text}.", names(&affected)));
+    }
+    for member in affected {
+        let commands = [cluster.data(member)].into_iter().chain(wal(member)).map(|folder| sh(template, &[&folder]));
+        plan.run(&[member], format!("On {}, {text}.", name(member)), commands);
+    }
+}
+
+fn down(plan: &mut Plan<'_>) {
+    let cluster = plan.cluster;
+    let away = cluster.those(|member| match member.health {
+        Health::Down => true,
+        Health::Unknown => member.affected,
+        Health::Runs | Health::BadData => false,
+    });
+    if cluster.serves && !away.is_empty() {
+        plan.resume(&away, "The cluster takes writes, but the next failure can stop it.");
+    } else if !cluster.serves {
+        plan.resume(&away, "Use the same data folder and address as before.");
+    }
+    plan.say(format!("Find out what stopped {}.", names(&cluster.affected())));
+    if !cluster.serves && cluster.left(&away) > 0 && !cluster.has_majority(&away) {
+        let guide =
+            if cluster.system == System::Etcd { "etcd's disaster recovery" } else { "a recovery with peers.json" };
+        plan.say(format!(
+            "If no majority can ever return, copy the data folders that are left. Only then try {guide}, which can lose the last writes."
+        ));
+    }
+    if cluster.settings.voters == Some(2) {
+        plan.say("Then run three servers: two tolerate no failure.");
+    }
+}
+
+fn certificate(plan: &mut Plan<'_>, failure: Failure) {
+    let cluster = plan.cluster;
+    let affected = cluster.affected();
+    let who = names(&affected);
+    let show = || sh("openssl x509 -noout -dates -issuer -ext subjectAltName -in CERT_FILE", &[]);
+    match failure {
+        Failure::Expired => {
+            plan.run(&[], "Check the clocks of all servers.", [sh("date -u", &[])]);
+            let renew = match &cluster.host {
+                Host::Plain => show(),
+                Host::Kubeadm => sh("kubeadm certs renew all", &[]),
+                Host::K3s { program, .. } => {
+                    plan.say(format!(
+                        "Restart all servers, one at a time. {program} renews its certificates at the start."
+                    ));
+                    return;
+                }
+            };
+            plan.run(&affected, format!("On {who}, renew the certificates that have expired."), [renew]);
+        }
+        Failure::OtherName => {
+            let text = format!("On {who}, install a certificate that has the server's own name and address in it.");
+            plan.run(&affected, text, [show()]);
+        }
+        _ => plan.run(&[], "Give all servers certificates of the same authority, and let them trust it.", [show()]),
+    }
+    plan.say("Restart each server that got a new file, one at a time.");
+    plan.unseal(&affected);
+}

@@ -1,0 +1,197 @@
+//! Chooses the way back from bad data: replace members, force a new cluster, or restore a snapshot.
+
+use std::collections::BTreeMap;
+
+use super::cluster::{Cluster, Host, has, name, names};
+use super::etcd::Etcd;
+use super::hashicorp::HashiCorp;
+use super::k3s::K3s;
+use super::plan::Plan;
+use super::shell::Command;
+use crate::explain::fault::{Fault, Health, Member};
+use crate::explain::systems::System;
+
+/// The procedures of one program.
+pub(super) trait Program {
+    /// Returns a command that lists the members. It asks `via`, if the program needs an address.
+    fn list(&self, cluster: &Cluster<'_>, via: Option<&Member>) -> Option<Command>;
+    /// Returns a command that succeeds only if the cluster has a leader.
+    fn health(&self, cluster: &Cluster<'_>, via: Option<&Member>) -> Option<Command>;
+    /// Removes a stopped member. This needs a majority.
+    fn remove(&self, plan: &mut Plan<'_>, member: &Member, via: Option<&Member>);
+    /// Moves a member's data aside, and lets it join the `present` ones. `None` in place of a member that the logs
+    /// don't name. This needs a majority.
+    fn join(&self, plan: &mut Plan<'_>, member: &Member, present: &[Option<&Member>], loses: &str);
+    /// Makes a stopped member the only one of its cluster, and starts it.
+    fn force(&self, plan: &mut Plan<'_>, member: &Member, loses: &str);
+    /// Starts a stopped member as a cluster of one from a snapshot, and keeps its data.
+    fn restore(&self, plan: &mut Plan<'_>, member: &Member);
+}
+
+pub(super) const SINCE_SNAPSHOT: &str = "all writes since the snapshot";
+
+pub(super) fn program(cluster: &Cluster<'_>) -> Box<dyn Program> {
+    match (&cluster.host, cluster.system) {
+        (Host::K3s { program, .. }, _) => Box::new(K3s(program.clone())),
+        (_, System::Etcd) => Box::new(Etcd),
+        _ => Box::new(HashiCorp),
+    }
+}
+
+/// Adds the steps for servers whose data is damaged, lost, or from another cluster.
+pub(super) fn recover(plan: &mut Plan<'_>) {
+    let cluster = plan.cluster;
+    let is_repaired = |member: &Member| cluster.serves && member.health == Health::Runs;
+    let bad = cluster.those(|member| member.health == Health::BadData || (member.affected && !is_repaired(member)));
+    let intact = cluster.intact(&bad);
+    // A cluster that serves has a majority, even if the logs name too few of its servers.
+    let mut has_majority = cluster.has_majority(&bad) || (cluster.serves && cluster.settings.voters.is_none());
+    // Removed servers don't count, but the logs often have the number of voters from before.
+    has_majority |= *cluster.fault == Fault::Removed && cluster.serves && cluster.left(&bad) > 0;
+    if cluster.serves && (bad.is_empty() || !has_majority) {
+        return plan.say("The cluster takes writes again. Check that it has your data, and keep all old data folders.");
+    }
+    if bad.is_empty() {
+        return plan.say("Change no data folder yet. Run raftarium explain with the logs of all servers.");
+    }
+    let real = if intact.is_empty() { "the other servers".to_owned() } else { names(&intact) };
+    match cluster.fault {
+        Fault::Removed => {
+            plan.stop(&bad, "If the removal was intended, you are done.");
+            if !has_majority {
+                return plan.say("Before a removed server can join again, the others need a leader.");
+            }
+        }
+        Fault::EmptyMajority if cluster.left(&bad) > 0 => {
+            plan.stop(&bad, &format!("The real data is on {real}, and an empty cluster can overwrite it."));
+        }
+        Fault::Forced if cluster.left(&bad) > 0 => {
+            let text = "If you forced the new cluster on purpose, keep it instead, and add the others as new members.";
+            plan.stop(&bad, &format!("The real data is on {real}. {text}"));
+        }
+        _ => {}
+    }
+    if matches!(cluster.fault, Fault::Forgot | Fault::EmptyMajority) && !has_majority {
+        let text = "If it was only not mounted, start with it again, and you are done.";
+        plan.say(format!("Look for the original data folder of {}. {text}", names(&bad)));
+    }
+    if has_majority { replace(plan, &bad) } else { rebuild(plan, &bad) }
+}
+
+/// Checks that the others have a leader.
+pub(super) fn require_majority(plan: &mut Plan<'_>, others: &[&Member]) {
+    let (cluster, via) = (plan.cluster, others.first().copied());
+    let program = program(cluster);
+    plan.wake(others);
+    let needed = match cluster.settings.voters {
+        Some(voters) if voters == cluster.size() => format!("{} of {voters} voters", voters / 2 + 1),
+        _ => "more than half of the listed voters".to_owned(),
+    };
+    let text = format!(
+        "Check that the cluster has a leader, which needs {needed}. If it has none, stop here, and run raftarium explain with the logs of all servers."
+    );
+    plan.run(via.as_slice(), text, program.health(cluster, via).into_iter().chain(program.list(cluster, via)));
+}
+
+/// Replaces members of a cluster that has a majority without them.
+pub(super) fn replace(plan: &mut Plan<'_>, bad: &[&Member]) {
+    let cluster = plan.cluster;
+    let (program, intact) = (program(cluster), cluster.intact(bad));
+    if cluster.settings.voters.is_none() && intact.is_empty() {
+        let text = format!(
+            "Count the voters. If there is none except {}, stop here: only a snapshot or backup helps.",
+            names(bad)
+        );
+        plan.run(&[], text, program.list(cluster, None));
+    }
+    plan.stop(bad, "");
+    require_majority(plan, &intact);
+    plan.copy(bad);
+    // etcd adds no member while another one is away.
+    for member in bad.iter().filter(|member| !(member.affected && *cluster.fault == Fault::Removed)) {
+        program.remove(plan, member, intact.first().copied());
+    }
+    let mut present: Vec<Option<&Member>> = intact.iter().copied().map(Some).collect();
+    if cluster.settings.voters.is_none() || cluster.left(bad) != intact.len() {
+        present.push(None);
+    }
+    join(plan, bad, present);
+}
+
+fn join<'a>(plan: &mut Plan<'_>, members: &[&'a Member], mut present: Vec<Option<&'a Member>>) {
+    let cluster = plan.cluster;
+    let program = program(cluster);
+    for &member in members {
+        let loses = match cluster.fault {
+            Fault::Forced | Fault::EmptyMajority | Fault::OtherCluster if member.affected => {
+                format!("the writes that {} took outside the cluster. Only the copy keeps them", name(member))
+            }
+            _ => format!("the old data of {}. It gets the cluster's data when it joins", name(member)),
+        };
+        program.join(plan, member, &present, &loses);
+        present.push(Some(member));
+    }
+    let via = present.first().copied().flatten();
+    let text = "Check that the cluster has all its servers and your data. Keep the copies until then.";
+    plan.run(via.as_slice(), text, program.list(cluster, via));
+}
+
+/// Builds a new cluster from one server, because no majority can return.
+pub(super) fn rebuild(plan: &mut Plan<'_>, bad: &[&Member]) {
+    let cluster = plan.cluster;
+    let (program, intact) = (program(cluster), cluster.intact(bad));
+    let unnamed = Member {
+        name: "OTHER_SERVER".to_owned(),
+        id: None,
+        address: None,
+        settings: BTreeMap::new(),
+        health: Health::Unknown,
+        affected: false,
+    };
+    let has_survivor = cluster.left(bad) > 0;
+    let kept = if has_survivor { intact.first() } else { bad.first() }.copied().unwrap_or(&unnamed);
+    let others = cluster.those(|member| !has(&[kept], member));
+    if cluster.settings.voters.is_none() {
+        let text = format!(
+            "Count the voters, in the settings or with a server that runs. Go on only if the cluster has no voter except {}. Otherwise, run raftarium explain with the logs of all servers.",
+            names(&cluster.those(|_| true))
+        );
+        plan.run(&[], text, program.list(cluster, intact.first().copied()));
+    }
+    let unknown = cluster.those(|member| member.health == Health::Unknown && !has(bad, member));
+    let has_unnamed = cluster.size() > cluster.members.len();
+    if !unknown.is_empty() || has_unnamed {
+        let rest = "the servers that these logs don't name";
+        let who = match (names(&unknown), has_unnamed) {
+            _ if unknown.is_empty() => rest.to_owned(),
+            (names, true) => format!("{names}, and {rest}"),
+            (names, false) => names,
+        };
+        plan.say(format!(
+            "Check {who}. Such a server may run, and have newer data. If it has a leader, stop here, and run raftarium explain with its log."
+        ));
+    }
+    if cluster.left(bad) > 1 || (!has_survivor && bad.len() > 1) || std::ptr::eq(kept, &unnamed) {
+        let among =
+            if has_survivor { "intact server with the highest Raft index" } else { "server with the best data" };
+        plan.say(format!(
+            "Choose the {among}. These steps call it {}; swap the names if you choose another.",
+            name(kept)
+        ));
+    }
+    plan.stop(&cluster.those(|_| true), "");
+    if has_unnamed {
+        plan.say("Keep all other servers stopped. With their old data, they can form a second cluster.");
+    }
+    plan.copy(&[kept]);
+    plan.copy(&others);
+    if has_survivor || matches!(cluster.fault, Fault::OtherCluster | Fault::Forced) {
+        program.force(plan, kept, &format!("the writes that {} lacks, or doesn't know to be committed", name(kept)));
+    } else {
+        program.restore(plan, kept);
+    }
+    join(plan, &others, vec![Some(kept)]);
+    if has_unnamed {
+        plan.say("Add each remaining server as a new member. Copy its data folder first.");
+    }
+}

@@ -1,0 +1,90 @@
+//! Describes the cluster at the end of the logs, for the remedy of one cause.
+
+use crate::explain::catalogue::Meaning;
+use crate::explain::causes::Candidate;
+use crate::explain::cluster::Cluster;
+use crate::explain::fact::Fact;
+use crate::explain::fault::{Fault, Health, Member, Situation};
+use crate::explain::leadership::State;
+use crate::explain::servers::is_id;
+use crate::moment::SECOND;
+
+/// Returns the situation for a cause. `serves` tells whether the cluster takes writes again.
+pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situation {
+    let member = |(place, server): (usize, &crate::explain::servers::Server)| {
+        let affected = cause.servers.contains(&place);
+        let registered = cluster.servers.records().filter_map(|record| match &record.fact {
+            Fact::Member { id, address } if cluster.servers.find(id) == Some(place) => Some((record.at, id, address)),
+            _ => None,
+        });
+        let with_id = registered.clone().filter(|(_, id, _)| is_id(id)).max().or(registered.max());
+        let settings = server.records.iter().filter_map(|record| match &record.fact {
+            Fact::Setting { key, value } => Some((*key, value.to_string())),
+            _ => None,
+        });
+        let is_emptied = affected && matches!(cause.fault, Fault::Forgot | Fault::EmptyMajority | Fault::OtherCluster);
+        Member {
+            name: server.label.clone(),
+            id: with_id
+                .map(|(_, id, _)| id)
+                .into_iter()
+                .chain(&server.names)
+                .find(|name| is_id(name))
+                .or(with_id.map(|found| found.1))
+                .map(ToString::to_string),
+            address: with_id.map(|(.., address)| address.to_string()),
+            settings: settings.collect(),
+            health: if is_emptied && !(serves && health(cluster, place) == Health::Runs && cause.fault == Fault::Forgot)
+            {
+                Health::BadData
+            } else {
+                health(cluster, place)
+            },
+            affected,
+        }
+    };
+    Situation {
+        system: cluster.system,
+        version: cluster.version(),
+        settings: cluster.settings(),
+        members: cluster.servers.all.iter().enumerate().map(member).collect(),
+        serves,
+    }
+}
+
+fn health(cluster: &Cluster, place: usize) -> Health {
+    let server = &cluster.servers.all[place];
+    let last = |wanted: fn(&Fact) -> bool| {
+        server.records.iter().rev().find(|record| wanted(&record.fact)).map(|record| record.until)
+    };
+    let bad = last(|fact| {
+        matches!(fact, Fact::Says(Meaning::Damaged | Meaning::Forgot | Meaning::Diverged | Meaning::Removed))
+    });
+    let works = last(|fact| matches!(fact, Fact::Healthy | Fact::Leads));
+    if bad > works {
+        return Health::BadData;
+    }
+    // The others have the last word on a log that simply ends.
+    let own = server.span.map(|(_, last)| last.0 + SECOND);
+    let missed = cluster.servers.records().filter_map(|record| match &record.fact {
+        Fact::Unreachable { peer, why } if cluster.servers.find(peer) == Some(place) => Some((record.until, *why)),
+        _ => None,
+    });
+    let is_back = |until| {
+        cluster.servers.records().any(|record| {
+            record.until >= until
+                && matches!(&record.fact, Fact::Reachable(peer) if cluster.servers.find(peer) == Some(place))
+        })
+    };
+    let missed: Vec<_> = missed.filter(|(until, _)| Some(until.0) > own).collect();
+    let missed_last = missed.iter().map(|(until, _)| *until).max().filter(|until| !is_back(*until));
+    let refuses = missed.iter().any(|(until, why)| {
+        *why == crate::explain::fact::Failure::Refused && Some(until.0 + 15 * SECOND) > missed_last.map(|last| last.0)
+    });
+    match (cluster.history.spans[place].last().map(|span| span.state), missed_last) {
+        (Some(State::Down), _) => Health::Down,
+        (_, Some(_)) if refuses => Health::Down,
+        (Some(State::Leads | State::Follows(_) | State::Without), None) => Health::Runs,
+        _ => Health::Unknown,
+    }
+}

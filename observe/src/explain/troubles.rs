@@ -1,0 +1,194 @@
+//! Finds the times that need a cause: without a leader, without writes, or with trouble on some servers.
+
+use crate::explain::catalogue::Meaning;
+use crate::explain::cluster::Cluster;
+use crate::explain::fact::{Fact, Role};
+use crate::explain::incident::Effect;
+use crate::explain::leadership::Gap;
+use crate::explain::record::Record;
+use crate::moment::{Moment, SECOND};
+
+/// The cause of an outage is at most this long before it.
+const BEFORE: i64 = 60 * SECOND;
+/// Frozen servers write their lines afterwards.
+const AFTER: i64 = 40 * SECOND;
+/// Writes that fail for this long are an outage. Outages with a shorter pause are one.
+const LASTING: i64 = 3 * SECOND;
+/// After so much time without an odd line, the next one begins new trouble.
+const QUIET: i64 = 15 * SECOND;
+/// The number of outages that get a cause, and also the number of other troubles.
+const MOST: usize = 100;
+
+/// A time that needs a cause.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Trouble {
+    pub(crate) effect: Effect,
+    pub(crate) start: Option<Start>,
+    pub(crate) to: Option<Moment>,
+    /// The time in which its lines are.
+    pub(crate) window: (Moment, Moment),
+}
+
+/// A start that the logs show only roughly.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Start {
+    pub(crate) earliest: Moment,
+    pub(crate) best: Moment,
+    pub(crate) latest: Moment,
+}
+
+impl Start {
+    pub(crate) fn exactly(at: Moment) -> Self {
+        Self { earliest: at, best: at, latest: at }
+    }
+}
+
+impl Trouble {
+    pub(crate) fn is_outage(&self) -> bool {
+        self.effect != Effect::SomeServers
+    }
+
+    /// Returns the start and the end. Those outside of the logs are the ends of the logs.
+    pub(crate) fn times(&self, cluster: &Cluster) -> (Moment, Moment) {
+        (self.start.map_or(cluster.span.0, |start| start.best), self.to.unwrap_or(cluster.span.1))
+    }
+}
+
+/// Returns when a gap began. Followers notice a silent leader only after their timeout.
+pub(crate) fn start(cluster: &Cluster, gap: &Gap) -> Option<Start> {
+    let from = gap.from?;
+    let Some(last) = cluster.history.before(from) else { return Some(Start::exactly(from)) };
+    let (soon, late) = cluster.notice();
+    let servers = &cluster.servers;
+    let own = servers.all[last.leader].between(from.0 - SECOND / 20, from.0 + SECOND / 20);
+    let says_so = |record: &Record| match record.fact {
+        Fact::NoQuorum | Fact::NewerTerm { .. } | Fact::Stops | Fact::HandsOver | Fact::Sealed => true,
+        Fact::Crashes | Fact::Killed => true,
+        _ => false,
+    };
+    let stalls = |record: &Record| matches!(record.fact, Fact::Late(_) | Fact::SlowDisk(_)) && record.since() == from;
+    let others = servers.all.iter().enumerate().filter(|(other, _)| *other != last.leader);
+    let end = gap.to.map_or(i64::MAX, |to| to.0);
+    let near = others.flat_map(|(_, server)| server.between((from.0 - late).max(last.from.0 + 1), end));
+    let misses = |record: &&Record| matches!(record.fact, Fact::Lost { .. } | Fact::Role { role: Role::Candidate, .. });
+    let noticed = near.clone().filter(misses).map(|record| record.at).min();
+    let breaks = near.clone().any(|record| matches!(record.fact, Fact::Unreachable { .. }) && record.at == from);
+    let is_first = noticed.is_none_or(|noticed| from <= noticed);
+    if own.iter().any(says_so) && is_first || breaks || servers.all[last.leader].records.iter().any(stalls) {
+        return Some(Start::exactly(from));
+    }
+    let Some(noticed) = noticed else {
+        // The leader ended at some time after its last line.
+        let starts = servers.all[last.leader].between(from.0, end).iter().find(|record| record.fact == Fact::Starts);
+        return Some(Start { latest: starts.map_or(from, |record| record.at), ..Start::exactly(from) });
+    };
+    let earliest = Moment(noticed.0 - late).max(last.from);
+    let failed = near.filter(|record| matches!(record.fact, Fact::WriteFails(_))).map(Record::since);
+    let failed = failed.filter(|at| *at >= earliest).min().unwrap_or(noticed);
+    let latest = Moment(noticed.0 - soon).min(failed).max(earliest);
+    Some(Start { earliest, best: Moment(noticed.0 - cluster.timeout()).clamp(earliest, latest), latest })
+}
+
+/// Returns all troubles in order of time.
+pub(crate) fn find(cluster: &Cluster) -> Vec<Trouble> {
+    let mut troubles = longest(outages(cluster), cluster);
+    for place in 0..troubles.len() {
+        let (from, to) = troubles[place].times(cluster);
+        let before = place.checked_sub(1).map_or(Moment(i64::MIN / 2), |before| troubles[before].times(cluster).1);
+        let after = troubles.get(place + 1).map_or(Moment(i64::MAX / 2), |next| next.times(cluster).0);
+        troubles[place].window =
+            (Moment(from.0 - BEFORE).max(before).min(from), Moment(to.0 + AFTER).min(after).max(to));
+    }
+    let others = longest(episodes(cluster, &troubles), cluster);
+    troubles.extend(others);
+    troubles.sort_by_key(|trouble| trouble.times(cluster));
+    troubles
+}
+
+fn longest(mut troubles: Vec<Trouble>, cluster: &Cluster) -> Vec<Trouble> {
+    troubles.sort_by_key(|trouble| {
+        let (from, to) = trouble.times(cluster);
+        (trouble.to.is_some(), from.0 - to.0)
+    });
+    troubles.truncate(MOST);
+    troubles.sort_by_key(|trouble| trouble.times(cluster));
+    troubles
+}
+
+/// Joins the gaps, and the times in which the leader's writes failed.
+fn outages(cluster: &Cluster) -> Vec<Trouble> {
+    let trouble = |effect, start, to| Trouble { effect, start, to, window: cluster.span };
+    let mut parts: Vec<Trouble> =
+        cluster.history.gaps.iter().map(|gap| trouble(Effect::NoLeader, start(cluster, gap), gap.to)).collect();
+    for (me, server) in cluster.servers.all.iter().enumerate() {
+        for record in
+            server.records.iter().filter(|record| matches!(record.fact, Fact::WriteFails(_)) && record.count > 1)
+        {
+            let Some(led) = cluster.history.before(record.until).filter(|led| led.leader == me) else { continue };
+            let (from, to) = (record.since().max(led.from), record.until.min(led.to));
+            if to.0 - from.0 >= LASTING {
+                let goes_on = cluster.span.1.0 - to.0 < LASTING;
+                parts.push(trouble(Effect::NoWrites, Some(Start::exactly(from)), (!goes_on).then_some(to)));
+            }
+        }
+    }
+    parts.sort_by_key(|part| part.times(cluster));
+    let length = |trouble: &Trouble| trouble.times(cluster).1.0 - trouble.times(cluster).0.0;
+    let mut joined: Vec<Trouble> = Vec::new();
+    for part in parts {
+        match joined.last_mut() {
+            Some(last) if part.times(cluster).0.0 - last.times(cluster).1.0 < LASTING => {
+                if length(&part) > 2 * length(last) {
+                    last.effect = part.effect;
+                }
+                last.to = last.to.zip(part.to).map(|(one, two)| one.max(two));
+            }
+            _ => joined.push(part),
+        }
+    }
+    joined
+}
+
+/// Groups the odd lines that belong to no outage.
+fn episodes(cluster: &Cluster, outages: &[Trouble]) -> Vec<Trouble> {
+    let (_, late) = cluster.notice();
+    let belongs = |record: &Record| {
+        outages.iter().any(|outage| {
+            let (from, to) = outage.times(cluster);
+            let after = if record.fact.duration().is_some() { outage.window.1 } else { Moment(to.0 + late + LASTING) };
+            record.until.0 >= from.0 - late - LASTING && record.at <= after && record.since().0 <= to.0 + late + LASTING
+        })
+    };
+    let odd = cluster.servers.records().filter(|record| is_odd(&record.fact) && !belongs(record));
+    let mut times: Vec<(Moment, Moment)> = odd.map(|record| (record.since(), record.until)).collect();
+    times.sort();
+    let mut episodes: Vec<(Moment, Moment)> = Vec::new();
+    for (from, to) in times {
+        match episodes.last_mut() {
+            Some((_, end)) if from.0 - end.0 < QUIET => *end = to.max(*end),
+            _ => episodes.push((from, to)),
+        }
+    }
+    let trouble = |(from, to): (Moment, Moment)| Trouble {
+        effect: Effect::SomeServers,
+        start: Some(Start::exactly(from)),
+        to: Some(to),
+        window: (Moment(from.0 - QUIET / 2), Moment(to.0 + QUIET / 2)),
+    };
+    episodes.into_iter().map(trouble).collect()
+}
+
+/// Whether a cluster that simply works never writes this.
+fn is_odd(fact: &Fact) -> bool {
+    match fact {
+        Fact::Says(meaning) => !matches!(meaning, Meaning::Slow | Meaning::Clock),
+        Fact::Starts | Fact::Stops | Fact::Crashes | Fact::Killed | Fact::Sealed | Fact::Forced | Fact::HandsOver => {
+            true
+        }
+        Fact::SlowDisk(_) | Fact::Late(_) | Fact::NoContact { .. } | Fact::Lost { .. } | Fact::NoLeader => true,
+        Fact::Unreachable { .. } | Fact::OtherCluster(_) | Fact::NotHere(_) | Fact::Unlisted { .. } => true,
+        Fact::Refuses { why, .. } => why.is_certificate(),
+        Fact::Role { role: Role::Candidate, .. } | Fact::Empty => true,
+        _ => false,
+    }
+}

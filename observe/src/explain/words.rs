@@ -1,0 +1,92 @@
+//! The small parts of sentences: lengths, lists, headlines, and the messages of lines.
+
+use crate::explain::cluster::Cluster;
+use crate::explain::incident::Effect;
+use crate::explain::read::line::{Line, quoted};
+use crate::explain::troubles::Trouble;
+use crate::moment::SECOND;
+
+/// Joins names: `a, b and c`.
+pub(crate) fn list(names: impl IntoIterator<Item = impl AsRef<str>>) -> String {
+    match &names.into_iter().map(|name| name.as_ref().to_owned()).collect::<Vec<_>>()[..] {
+        [] => String::new(),
+        [one] => one.clone(),
+        [first @ .., last] => format!("{} and {last}", first.join(", ")),
+    }
+}
+
+/// Returns `1 line` or `2 lines`.
+pub(crate) fn count(number: u64, one: &str, many: &str) -> String {
+    format!("{number} {}", if number == 1 { one } else { many })
+}
+
+/// Returns a duration for people: `4.1 s`, `3 min`.
+pub(crate) fn length(micros: i64) -> String {
+    let seconds = micros as f64 / SECOND as f64;
+    match seconds {
+        _ if seconds < 1.0 => format!("{:.0} ms", seconds * 1000.0),
+        _ if seconds < 90.0 => format!("{seconds:.1} s"),
+        _ if seconds < 5400.0 => format!("{:.0} min", seconds / 60.0),
+        _ => format!("{:.1} h", seconds / 3600.0),
+    }
+}
+
+/// Returns the harm of a trouble with its length. The length is a range if its start is.
+pub(crate) fn headline(cluster: &Cluster, trouble: &Trouble) -> String {
+    let mut logs = cluster.servers.all.iter().filter(|server| server.has_log);
+    // Others may have had a leader.
+    let alone = logs.next().filter(|_| logs.next().is_none() && cluster.voters(cluster.span.1) != Some(1));
+    let harm = match (trouble.effect, alone) {
+        (Effect::SomeServers, _) => return "No outage of the whole cluster is in these logs".to_owned(),
+        (Effect::Split, _) => "The servers have different data".to_owned(),
+        (Effect::NoWrites, _) => "Writes failed or waited".to_owned(),
+        (Effect::NoLeader, Some(server)) => format!("{} saw no leader", server.label),
+        (Effect::NoLeader, None) => "No leader".to_owned(),
+    };
+    match (trouble.start, trouble.to) {
+        (Some(start), Some(to)) => {
+            let (least, most) = ((to.0 - start.latest.0).max(0), to.0 - start.earliest.0);
+            let range = if most - least > most / 5 {
+                format!("{} to {}", length(least), length(most))
+            } else {
+                length(to.0 - start.best.0)
+            };
+            format!("{harm} for {range}")
+        }
+        (Some(start), None) => format!("{harm} since {}", start.best.clock()),
+        (None, Some(to)) => format!("{harm} until {}", to.clock()),
+        (None, None) => format!("{harm} in all of this time"),
+    }
+}
+
+/// Returns the message of a line, without what surrounds it. The end of a long line can be missing.
+pub(crate) fn message(text: &str) -> String {
+    let line = Line::read(text);
+    if line.stamp.is_some() && !line.text.starts_with('{') {
+        let error = line.fields.get("error").and_then(serde_json::Value::as_str);
+        return error.map_or_else(|| line.text.to_string(), |error| format!("{}: {error}", line.text));
+    }
+    let value = |keys: [&str; 2]| {
+        let (_, rest) = keys.iter().find_map(|key| text.split_once(&format!("\"{key}\":")))?;
+        Some(quoted(rest).unwrap_or_else(|| rest.trim_start_matches('"').into()))
+    };
+    match (value(["msg", "@message"]), value(["error", "err"])) {
+        (Some(message), Some(error)) => format!("{message}: {error}"),
+        (Some(message), None) => message.into(),
+        (None, _) => text.to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn people_read_only_the_message_of_a_line() {
+        let line = r#"{"level":"warn","ts":"2026-12-21T19:30:46.839Z","msg":"lost a \"peer\"","id":"a1","error":"unexpected EOF"}"#;
+        assert_eq!(message(line), "lost a \"peer\": unexpected EOF");
+        assert_eq!(message(&line[..line.len() - 6]), "lost a \"peer\": unexpected");
+        assert_eq!(message("2026/12/21 19:30:46 [WARN]  raft: no heartbeat"), "no heartbeat");
+        assert_eq!(message("panic: wrong"), "panic: wrong");
+    }
+}
