@@ -63,7 +63,7 @@ pub(crate) enum Meaning {
 }
 
 /// The subject of a message. It decides which errors in the line say something about the cluster.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum About {
     /// The server's own files, ports and settings.
     Own,
@@ -78,7 +78,7 @@ pub(crate) enum About {
 }
 
 /// The catalogue's knowledge about a line.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Entry {
     pub(crate) meaning: Meaning,
     pub(crate) about: About,
@@ -113,24 +113,29 @@ pub(crate) fn entry(line: &Line<'_>) -> Option<Entry> {
     }
     let whole = LazyCell::new(|| whole(line));
     let row = rows(line).filter(|row| row.is_open() || row.is_in(&whole)).max_by_key(|row| row.rank());
+    // A journal also has the lines of other programs. Those of Kubernetes name a file, and no module.
+    let has_module = !line.module.is_empty() && !line.module.contains(".go");
+    let is_ours = line.style == Style::HashiCorp || has_module || !line.fields.is_empty();
     let about = match row {
         Some(row) => row.about,
         None if line.level == Some(Level::Fatal) => About::Own,
-        // A journal also has the lines of other programs.
-        None if line.level >= Some(Level::Warning) && (line.style == Style::HashiCorp || !line.fields.is_empty()) => {
-            About::Any
-        }
+        None if line.level >= Some(Level::Warning) && is_ours => About::Any,
         None => return None,
     };
-    let listed = row.and_then(|row| row.meaning);
-    let meaning = match about {
-        _ if row.is_some_and(|row| !row.is_open()) => listed,
-        About::Other => listed,
+    let listed = row.and_then(|row| row.meaning).map(|meaning| Entry { meaning, about });
+    let cause = match about {
+        _ if row.is_some_and(|row| !row.is_open()) => None,
+        About::Other => None,
         // The rest of the line can have a client's key or path.
-        About::Client => error(line).and_then(|error| cause(&cut(&error).to_ascii_lowercase(), about)).or(listed),
-        _ => cause(&whole, about).or(listed),
+        About::Client => error(line).and_then(|error| cause(&cut(&error).to_ascii_lowercase(), about)),
+        _ => cause(&whole, about),
     };
-    meaning.map(|meaning| Entry { meaning, about })
+    match cause {
+        // A missing leader says less than any message.
+        Some(meaning @ Meaning::Effect) => listed.or(Some(Entry { meaning, about: About::Peer })),
+        Some(meaning) => Some(Entry { meaning, about }),
+        None => listed,
+    }
 }
 
 /// Returns the field with the error of a line.
