@@ -20,6 +20,8 @@ pub(crate) struct Stamp {
     /// The number of digits after the second. Logs with few digits are less exact.
     pub(crate) digits: u32,
     pub(crate) has_year: bool,
+    /// How far the clock is ahead of UTC, in microseconds, if the text says it.
+    pub(crate) zone: Option<i64>,
 }
 
 impl Moment {
@@ -81,8 +83,7 @@ impl fmt::Display for Moment {
     }
 }
 
-/// Reads a time at the start of `text`. Returns it with the rest of the text. Zones are left out, because people read the
-/// digits of their logs.
+/// Reads a time at the start of `text`. Returns it with the rest of the text. The time keeps its digits in any zone.
 pub(crate) fn stamp(text: &str) -> Option<(Stamp, &str)> {
     let bytes = text.as_bytes();
     let (date, rest, has_year) = if bytes.first()?.is_ascii_digit() {
@@ -99,6 +100,12 @@ pub(crate) fn stamp(text: &str) -> Option<(Stamp, &str)> {
         let (day, rest) = text.get(3..)?.trim_start().split_once(' ')?;
         ((NO_YEAR, month, day.parse().ok()?), rest.trim_start(), false)
     };
+    let (stamp, rest) = on_day(date, rest)?;
+    Some((Stamp { has_year, ..stamp }, rest))
+}
+
+/// Reads a time of day at the start of `rest`, for a date of year, month and day.
+pub(crate) fn on_day(date: (i64, i64, i64), rest: &str) -> Option<(Stamp, &str)> {
     let clock = rest.as_bytes();
     if clock.get(2) != Some(&b':') || clock.get(5) != Some(&b':') {
         return None;
@@ -118,17 +125,36 @@ pub(crate) fn stamp(text: &str) -> Option<(Stamp, &str)> {
         return None;
     }
     let at = Moment::new(year, month, day, hour * 3600 + minute * 60 + second, micros);
-    Some((Stamp { at, digits: count, has_year }, without_zone(rest)))
+    let (zone, rest) = zone(rest).map_or((None, rest), |(zone, rest)| (Some(zone), rest));
+    Some((Stamp { at, digits: count, has_year: year != NO_YEAR, zone }, rest))
 }
 
-/// Removes `Z`, `+01:00` or ` UTC`.
-fn without_zone(rest: &str) -> &str {
+/// Reads `Z`, `+01:00`, ` -0500` or ` UTC`.
+fn zone(rest: &str) -> Option<(i64, &str)> {
     if let Some(rest) = rest.strip_prefix('Z').or_else(|| rest.strip_prefix(" UTC")) {
-        return rest;
+        return Some((0, rest));
     }
-    let Some(zone) = rest.strip_prefix(['+', '-']) else { return rest };
-    let end = zone.find(|c: char| !c.is_ascii_digit() && c != ':').unwrap_or(zone.len());
-    if (4..=5).contains(&end) { &zone[end..] } else { rest }
+    let signed = rest.strip_prefix(' ').unwrap_or(rest);
+    let zone = signed.strip_prefix(['+', '-'])?;
+    let end = if zone.as_bytes().get(2) == Some(&b':') { 5 } else { 4 };
+    let (hours, minutes) = (digits(zone, 0, 2)?, digits(zone, end - 2, 2)?);
+    let ahead = (hours * 60 + minutes) * 60 * SECOND;
+    (hours < 15 && minutes < 60).then(|| (if signed.starts_with('-') { -ahead } else { ahead }, &zone[end..]))
+}
+
+/// Reads a number of seconds, milliseconds, microseconds or nanoseconds since 1970. Its length tells the unit.
+pub(crate) fn since_1970(text: &str) -> Option<Stamp> {
+    let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
+    if ![10, 13, 16, 19].contains(&whole.len()) || !whole.starts_with(['1', '2']) {
+        return None;
+    }
+    let mut micros = 0;
+    let mut all = whole.chars().chain(fraction.chars());
+    for _ in 0..16 {
+        micros = micros * 10 + i64::from(all.next().unwrap_or('0').to_digit(10)?);
+    }
+    let digits = (whole.len() - 10 + fraction.len()).min(6) as u32;
+    all.all(|c| c.is_ascii_digit()).then_some(Stamp { at: Moment(micros), digits, has_year: true, zone: Some(0) })
 }
 
 fn digits(text: &str, from: usize, count: usize) -> Option<i64> {
@@ -156,6 +182,18 @@ mod tests {
         for text in ["", "2025", "2025-13-11 19:18:06", "May the force", "panic: 2025-03-11", "2025-03-11 1é:18:06"] {
             assert_eq!(stamp(text), None, "{text}");
         }
+    }
+
+    #[test]
+    fn zones_and_numbers_since_1970_are_read() {
+        for (zone, minutes) in [("Z", Some(0)), ("+05:30", Some(330)), ("-0500", Some(-300)), (" x", None)] {
+            let stamp = stamp(&format!("2025-03-11T19:18:06.113{zone}")).expect(zone).0;
+            assert_eq!(stamp.zone, minutes.map(|minutes| minutes * 60 * SECOND), "{zone}");
+        }
+        for number in ["1741720686.113", "1741720686113", "1741720686113000", "1741720686113000999"] {
+            assert_eq!(since_1970(number).expect(number).at.to_string(), "2025-03-11T19:18:06.113000");
+        }
+        assert_eq!((since_1970("2380"), since_1970("174172068x")), (None, None));
     }
 
     #[test]

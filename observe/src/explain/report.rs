@@ -174,12 +174,7 @@ impl Serialize for Moment {
 ///
 /// [`UnknownLogs`] if no line says anything about Raft.
 pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
-    for log in &mut logs {
-        log.finish();
-    }
-    if let Some(dated) = logs.iter().filter_map(|log| log.dated).max() {
-        logs.iter_mut().for_each(|log| log.date(dated));
-    }
+    crate::explain::read::settle(&mut logs);
     let Some(system) = logs.iter().filter_map(|log| log.system).max() else {
         return Err(UnknownLogs { lines: logs.into_iter().flat_map(|log| log.odd).take(3).collect() });
     };

@@ -1,28 +1,34 @@
-//! Reads a log line by line, and keeps the facts about servers.
+//! Reads a log, and keeps the facts and warnings of each server in it.
 
 use std::sync::Arc;
 
+use super::Reading;
+use super::entries::{self, Entries, Entry};
+use super::line::{Form, Level};
+use super::program::{self, Votes};
+use super::quote::{SHOWN, quote};
+use super::rows::{Batch, Rows};
+use super::writers::{self, Author, JUMP, Source};
 use crate::encoding::Encoding;
-use crate::explain::fact::Name;
-use crate::explain::read::line::{Level, Line};
-use crate::explain::record::{Place, Records};
+use crate::explain::fact::{Fact, Name};
+use crate::explain::record::{Place, Record, Records};
 use crate::explain::systems::{Facts, System};
 use crate::explain::warnings::Warnings;
-use crate::moment::{DAY, Moment, NO_YEAR, SECOND, Stamp};
+use crate::moment::{Moment, NO_YEAR};
 
-/// Longer lines are cut.
-const LONGEST: usize = 64 * 1024;
-/// The stored part of a line, in characters.
-const SHOWN: usize = 400;
 /// The number of lines that an answer about an unknown log quotes.
 const ODD: usize = 3;
-/// The number of lines before the first time that are kept.
-const EARLY: usize = 12;
+/// The largest number of servers in one file. The lines of further ones count as unknown.
+const WRITERS: usize = 64;
+/// The largest number of facts from one file. Beyond it, the oldest ones are dropped.
+pub(super) const RECORDS: usize = 200_000;
+/// The name for lines whose writer the file doesn't show.
+const UNKNOWN: &str = "an unknown server";
 
 /// The lines of one server in one file.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Writer {
-    /// The host or container in front of its lines.
+    /// The host or container in front of its lines, or the folder of its file.
     pub(crate) source: Option<Name>,
     /// The name that the server itself writes.
     pub(crate) id: Option<Name>,
@@ -30,6 +36,12 @@ pub(crate) struct Writer {
     pub(crate) span: Option<(Moment, Moment)>,
     pub(crate) records: Records,
     pub(crate) warnings: Warnings,
+    /// Whether these lines can be of any server. Then it is no server of its own, and has no facts about roles.
+    pub(crate) is_unknown: bool,
+    /// The time of the program's last line.
+    last: Option<Moment>,
+    /// The records before each jump back in time.
+    parts: Vec<Vec<Record>>,
 }
 
 /// One log: a file, or a text that somebody has pasted.
@@ -44,217 +56,271 @@ pub struct Log {
     /// The first lines that say nothing about a server.
     pub(crate) odd: Vec<String>,
     pub(crate) has_year: bool,
-    /// The first and the last time.
+    /// The first and the last time. `None` if no line has one.
     pub(crate) span: Option<(Moment, Moment)>,
     /// The smallest number of digits after the second.
     pub(crate) digits: u32,
-    lines: u32,
-    encoding: Encoding,
-    unfinished: Vec<u8>,
-    /// Logs without a year can go past New Year.
-    years: i64,
-    now: Option<Moment>,
-    /// The lines before the first time, with their numbers. A panic has no time.
-    early: Vec<(u32, String)>,
     /// The last time with a year.
     pub(crate) dated: Option<Moment>,
-    /// The number of steps forwards minus those backwards. `journalctl -r` writes the newest line first.
-    forwards: i64,
+    pub(super) reading: Reading,
+    pub(super) entries: Entries,
+    encoding: Encoding,
+    /// The first bytes, until there are enough to tell the encoding.
+    start: Option<Vec<u8>>,
+    rows: Rows,
+    batch: Batch,
+    sources: Vec<Source>,
+    votes: Votes,
+    /// The number of the last cut line, unless a whole one follows it.
+    last_cut: Option<u32>,
 }
 
 impl Log {
-    /// Returns an empty log. Its name is in the answer: `a.log:12`.
+    /// Returns an empty log. Its name is in the answer: `a.log:12`. It can be a path, such as `node-a/etcd.log`.
     pub fn new(name: impl Into<String>) -> Self {
         Self {
-            name: name.into(),
+            name: super::peel::printable(&name.into()).into_owned(),
             writers: Vec::new(),
             system: None,
             odd: Vec::new(),
             has_year: true,
             span: None,
             digits: 6,
-            lines: 0,
-            encoding: Encoding::default(),
-            unfinished: Vec::new(),
-            years: 0,
-            now: None,
-            early: Vec::new(),
             dated: None,
-            forwards: 0,
+            reading: Reading::default(),
+            entries: Entries::default(),
+            encoding: Encoding::default(),
+            start: Some(Vec::new()),
+            rows: Rows::default(),
+            batch: Batch::default(),
+            sources: Vec::new(),
+            votes: Votes::default(),
+            last_cut: None,
         }
     }
 
-    /// Reads the next bytes. The text can be UTF-8 or UTF-16.
+    /// Reads the next bytes. The text can be UTF-8 or UTF-16, and an export in CSV or JSON.
     pub fn read(&mut self, bytes: &[u8]) {
-        match self.encoding.decode(bytes) {
-            Some(decoded) => self.read_lines(&decoded),
-            None => self.read_lines(bytes),
+        match self.start.take() {
+            Some(start) if start.len() + bytes.len() < 4 => self.start = Some([&start, bytes].concat()),
+            Some(start) if !start.is_empty() => self.decode(&[&start, bytes].concat()),
+            _ => self.decode(bytes),
         }
     }
 
-    fn read_lines(&mut self, mut bytes: &[u8]) {
-        while let Some(end) = bytes.iter().position(|&byte| byte == b'\n') {
-            let (line, rest) = (&bytes[..end], &bytes[end + 1..]);
-            if self.unfinished.is_empty() {
-                self.line(line);
-            } else {
-                self.keep(line);
-                let whole = std::mem::take(&mut self.unfinished);
-                self.line(&whole);
+    fn decode(&mut self, bytes: &[u8]) {
+        for piece in bytes.chunks(1 << 20) {
+            let decoded = self.encoding.decode(piece);
+            let mut rest = decoded.as_deref().unwrap_or(piece);
+            while !rest.is_empty() {
+                rest = self.rows.read(rest, &mut self.batch);
+                if self.batch.is_full() {
+                    self.read_batch();
+                }
             }
-            bytes = rest;
         }
-        self.keep(bytes);
     }
 
-    /// Reads a last line without an end.
+    /// Reads the lines that still wait. Another call changes nothing.
     pub(crate) fn finish(&mut self) {
-        if !self.unfinished.is_empty() {
-            let last = std::mem::take(&mut self.unfinished);
-            self.line(&last);
+        if let Some(start) = self.start.take() {
+            self.decode(&start);
         }
-        if self.forwards < 0 {
-            self.writers.iter_mut().for_each(|writer| writer.records.all.reverse());
+        self.rows.finish(&mut self.batch);
+        self.read_batch();
+        self.reading.cut += std::mem::take(&mut self.rows.lost);
+        // A copy of a growing file ends in the middle of a line.
+        self.reading.ends_early |= self.last_cut.take().is_some();
+        for writer in self.writers.iter_mut().filter(|writer| !writer.parts.is_empty()) {
+            let mut parts = std::mem::take(&mut writer.parts);
+            parts.push(std::mem::take(&mut writer.records.all));
+            parts.sort_by_key(|part| part.first().map(|record| record.at));
+            writer.records.all = parts.into_iter().flatten().collect();
         }
+        self.writers.sort_by_key(|writer| writer.is_unknown);
     }
 
     /// Moves times without a year to the year of another time.
     pub(crate) fn date(&mut self, reference: Moment) {
-        let dated = |at: &mut Moment| {
-            if at.date().0 < NO_YEAR + 10 {
-                *at = at.near(reference);
-            }
-        };
+        if !self.has_year && self.span.is_some() {
+            self.move_times(|at| *at = at.near(reference));
+        }
+    }
+
+    pub(super) fn move_times(&mut self, change: impl Fn(&mut Moment)) {
+        let spans = self.writers.iter_mut().map(|writer| &mut writer.span).chain([&mut self.span]);
+        spans.flatten().flat_map(|(first, last)| [first, last]).for_each(&change);
         for writer in &mut self.writers {
-            if let Some((first, last)) = &mut writer.span {
-                dated(first);
-                dated(last);
-            }
-            writer.records.move_times(dated);
-            writer.warnings.move_times(dated);
+            writer.records.move_times(&change);
+            writer.warnings.move_times(&change);
         }
     }
 
-    fn keep(&mut self, bytes: &[u8]) {
-        let room = LONGEST.saturating_sub(self.unfinished.len());
-        self.unfinished.extend_from_slice(&bytes[..bytes.len().min(room)]);
+    /// Returns the number of facts.
+    pub(super) fn records(&self) -> usize {
+        let count = |writer: &Writer| writer.records.all.len() + writer.parts.iter().map(Vec::len).sum::<usize>();
+        self.writers.iter().map(count).sum()
     }
 
-    fn line(&mut self, bytes: &[u8]) {
-        self.lines = self.lines.saturating_add(1);
-        let bytes = bytes.strip_suffix(b"\r").unwrap_or(bytes);
-        let text = String::from_utf8_lossy(&bytes[..bytes.len().min(LONGEST)]);
-        let text = without_colours(&text);
-        // A terminal would obey other control characters.
-        let text = if text.contains(|c: char| c.is_control() && c != '\t') {
-            text.replace(|c: char| c.is_control() && c != '\t', "\u{fffd}").into()
-        } else {
-            text
+    fn read_batch(&mut self) {
+        let mut rows = std::mem::take(&mut self.batch).rows;
+        let Some(last) = rows.last().map(|row| row.number) else { return };
+        super::pager::repair(&mut rows);
+        let texts: Vec<_> = rows.iter().map(entries::text).collect();
+        let sources = self.entries.read(&rows, &texts);
+        let named: usize = sources.iter().filter(|lines| lines[0].line.source.is_some()).map(Vec::len).sum();
+        self.last_cut = sources.iter().flatten().find(|entry| entry.line.is_cut && entry.number == last).map(|_| last);
+        for entries in sources {
+            self.read_source(entries, named);
+        }
+        self.system = self.votes.winner();
+        self.dated = self.entries.clock.dated;
+        self.has_year = self.dated.is_some() || self.span.is_none();
+        if self.records() > RECORDS {
+            self.forget();
+        }
+    }
+
+    /// Reads the lines of one source. `named` is the number of lines in the batch that have any source.
+    fn read_source(&mut self, mut entries: Vec<Entry<'_>>, named: usize) {
+        let name = entries[0].line.source.as_deref().map(Name::from);
+        let known = self.sources.iter().position(|source| source.name == name);
+        let mut source = known.map_or_else(|| Source::new(name.clone()), |index| self.sources.swap_remove(index));
+        entries::fill_times(&mut entries, source.last);
+        let read = |entry: &Entry<'_>| {
+            let mut facts = Facts::read(&entry.line);
+            facts.system = facts.system.or_else(|| program::of(&entry.line));
+            let id = writers::id(&entry.line, &mut facts);
+            (facts, id)
         };
-        let line = Line::read(&text);
-        let before = self.now;
-        if let Some(stamp) = line.stamp {
-            self.tick(stamp);
+        let read: Vec<_> = entries.iter().map(read).collect();
+        let authors = source.authors(&entries, &read);
+        if self.sources.len() < 4 * WRITERS {
+            self.sources.push(source);
         }
-        if let (Some(now), Some(last)) = (self.now, self.writers.last_mut())
-            && last.source.as_deref() == line.source.as_deref()
-        {
-            last.span = last.span.map(|(first, last)| (first.min(now), last.max(now)));
+        let is_ours = |entry: &Entry<'_>, facts: &Facts| {
+            facts.system.is_some() || !facts.facts.is_empty() || entry.line.level.is_some()
+        };
+        let has_server = self.writers.iter().any(|writer| writer.source == name)
+            || entries.iter().zip(&read).any(|(entry, (facts, _))| is_ours(entry, facts));
+        // A few lines have lost the prefix that all others have.
+        let is_stray = name.is_none() && entries.len() < named;
+        for ((entry, (facts, _)), author) in entries.iter().zip(read).zip(authors) {
+            let is_ours = is_ours(entry, &facts);
+            self.count(entry, &facts, is_ours);
+            let author = if is_stray && author == Author::Only { Author::Unknown } else { author };
+            if is_ours || has_server && author != Author::Unknown {
+                let writer = self.writer(name.as_ref(), author);
+                self.note(writer, entry, facts.facts, is_ours);
+            }
         }
-        let Facts { system, writer, facts } = Facts::read(&line);
-        if line.level >= Some(Level::Warning) {
-            let (now, place) = (self.now, Place { file: 0, line: self.lines });
-            self.writer(line.source.as_deref(), writer.clone()).warnings.note(&line, now, place, &text);
-        }
-        if system.is_none() && facts.is_empty() {
+    }
+
+    fn count(&mut self, entry: &Entry<'_>, facts: &Facts, is_ours: bool) {
+        let line = &entry.line;
+        self.reading.lines += 1;
+        self.reading.understood += u64::from(is_ours);
+        self.reading.cut += u64::from(line.is_cut);
+        self.reading.stripped += u64::from(entry.is_exported && line.form == Form::Bare && facts.system.is_some());
+        self.reading.logged += u64::from(line.form == Form::Logged);
+        // A cut or wrapped line of JSON that nothing could be saved of.
+        let is_piece = line.form == Form::Bare && (line.written.contains("\":\"") && line.written.contains("\",\""));
+        self.reading.pieces += u64::from(
+            is_piece && !line.written.contains("{\"")
+                || line.form == Form::Bare && line.written.contains("{\"level\":"),
+        );
+        if let Some(system) = facts.system {
+            self.votes.add(system);
+        } else if self.odd.len() < ODD && line.written.matches('\u{fffd}').count() * 10 < line.written.len() {
             // Pictures and other files without text would only show strange signs.
-            let strange = text.matches('\u{fffd}').count();
-            if self.odd.len() < ODD && !text.trim().is_empty() && strange * 10 < text.len() {
-                self.odd.push(text.trim().chars().take(SHOWN).collect());
-            }
-            return;
+            self.odd.push(line.written.chars().take(SHOWN).collect());
         }
-        self.system = self.system.max(system);
-        let Some(now) = self.now else {
-            if !facts.is_empty() && self.early.len() < EARLY {
-                self.early.push((self.lines, text.to_string()));
-            }
-            return;
-        };
-        for (number, text) in std::mem::take(&mut self.early) {
-            let lines = std::mem::replace(&mut self.lines, number - 1);
-            self.line(text.as_bytes());
-            self.lines = lines;
+        if let Some(at) = entry.at {
+            self.span = Some(widened(self.span, at));
         }
-        if writer.is_none() && facts.is_empty() {
-            return;
+        if let Some(stamp) = line.stamp.or(line.outer).filter(|_| entry.is_exact) {
+            self.digits = self.digits.min(stamp.digits);
         }
-        let place = Place { file: 0, line: self.lines };
-        let text: Arc<str> = text.trim().chars().take(SHOWN).collect::<String>().into();
-        let writer = self.writer(line.source.as_deref(), writer);
-        writer.records.note(facts, now, before, place, &text);
     }
 
-    fn tick(&mut self, stamp: Stamp) {
-        let mut at = stamp.at;
-        if stamp.has_year {
-            self.dated = Some(at);
-        } else if let Some(dated) = self.dated {
-            // journald writes no year, and the program in it does.
-            at = at.near(dated);
-        } else {
-            self.has_year = false;
-            at.0 += self.years * 366 * DAY;
-            if self.now.is_some_and(|now| at.0 < now.0 - 180 * DAY) {
-                self.years += 1;
-                at.0 += 366 * DAY;
+    fn note(&mut self, writer: usize, entry: &Entry<'_>, mut facts: Vec<Fact>, is_ours: bool) {
+        let writer = &mut self.writers[writer];
+        writer.span = entry.at.map(|at| widened(writer.span, at)).or(writer.span);
+        let warns = entry.line.level >= Some(Level::Warning);
+        if writer.is_unknown {
+            self.reading.without_server += u64::from(is_ours);
+            self.reading.hides_writers |= warns || !facts.is_empty();
+            facts.retain(|fact| {
+                fact.repeats() || matches!(fact, Fact::Version(..) | Fact::Member { .. } | Fact::Voters(..))
+            });
+        }
+        let mut before = writer.last;
+        if entry.at.zip(before).is_some_and(|(at, before)| at.0 + JUMP < before.0) {
+            let part = std::mem::take(&mut writer.records.all);
+            writer.parts.extend(Some(part).filter(|part| !part.is_empty()));
+            (before, writer.last) = (None, None);
+        }
+        if is_ours && !entry.opens {
+            writer.last = entry.at;
+        }
+        if warns || !facts.is_empty() {
+            let (place, text) = (Place { file: 0, line: entry.number }, quote(&entry.line));
+            if warns {
+                writer.warnings.note(&entry.line, entry.at, place, &text);
+            }
+            if !facts.is_empty() {
+                let now = entry.at.unwrap_or(Moment::new(NO_YEAR, 1, 1, 0, 0));
+                writer.records.note(facts, now, before, place, &Arc::from(&*text));
             }
         }
-        // Some programs write a part of their lines without fractions of a second.
-        if let Some(now) = self.now.filter(|now| stamp.digits == 0 && at < *now && now.0 - at.0 < SECOND) {
-            at = now;
-        }
-        if let Some(now) = self.now {
-            self.forwards += (at.0 - now.0).signum();
-        }
-        self.digits = self.digits.min(stamp.digits);
-        self.now = Some(at);
-        let (first, last) = self.span.unwrap_or((at, at));
-        self.span = Some((first.min(at), last.max(at)));
     }
 
-    /// Returns the writer of a line. Lines without an id belong to the last writer of the same source.
-    fn writer(&mut self, source: Option<&str>, id: Option<Name>) -> &mut Writer {
-        let same = |writer: &Writer| writer.source.as_deref() == source;
-        let fits = |writer: &Writer| same(writer) && (id.is_none() || writer.id.is_none() || writer.id == id);
-        let index = match self.writers.iter().rposition(fits) {
-            Some(index) => index,
-            None => {
-                let start = self.span.filter(|_| self.writers.is_empty()).map(|(first, _)| first).or(self.now);
-                let span = start.zip(self.now);
-                self.writers.push(Writer { source: source.map(Name::from), span, ..Writer::default() });
-                self.writers.len() - 1
-            }
+    /// Returns the place of a writer, which can be new.
+    fn writer(&mut self, source: Option<&Name>, author: Author) -> usize {
+        let id = match author {
+            Author::Only => None,
+            Author::Named(id) => Some(id),
+            Author::Unknown => return self.unknown(),
         };
-        // The writer of the last line is the last one.
-        let last = self.writers.len() - 1;
-        self.writers.swap(index, last);
-        let writer = &mut self.writers[last];
-        writer.id = writer.id.take().or(id);
-        writer
+        let fits = |writer: &Writer| writer.source.as_ref() == source && (writer.id.is_none() || writer.id == id);
+        if let Some(index) = self.writers.iter().position(fits) {
+            self.writers[index].id = id;
+            return index;
+        }
+        if self.writers.len() >= WRITERS {
+            return self.unknown();
+        }
+        self.writers.push(Writer { source: source.cloned(), id, ..Writer::default() });
+        self.writers.len() - 1
+    }
+
+    fn unknown(&mut self) -> usize {
+        self.writers.iter().position(|writer| writer.is_unknown).unwrap_or_else(|| {
+            self.writers.push(Writer { source: Some(UNKNOWN.into()), is_unknown: true, ..Writer::default() });
+            self.writers.len() - 1
+        })
+    }
+
+    /// Drops the older half of the facts, so that the memory has a limit. Warnings are still counted.
+    fn forget(&mut self) {
+        fn lists(writer: &mut Writer) -> impl Iterator<Item = &mut Vec<Record>> {
+            writer.parts.iter_mut().chain([&mut writer.records.all])
+        }
+        let all = self.writers.iter_mut().flat_map(lists).flat_map(|list| list.iter());
+        let mut ages: Vec<(Moment, Place)> = all.map(|record| (record.at, record.place)).collect();
+        let middle = ages.len() / 2;
+        let limit = *ages.select_nth_unstable(middle).1;
+        for writer in &mut self.writers {
+            for list in lists(writer) {
+                list.retain(|record| (record.at, record.place) > limit);
+                list.shrink_to_fit();
+            }
+            writer.parts.retain(|part| !part.is_empty());
+        }
+        self.reading.is_too_long = true;
     }
 }
 
-/// Removes the colours of a terminal.
-fn without_colours(text: &str) -> std::borrow::Cow<'_, str> {
-    if !text.contains('\u{1b}') {
-        return text.into();
-    }
-    let mut parts = text.split('\u{1b}');
-    let first = parts.next().unwrap_or_default().to_owned();
-    let colourless = |part: &str| {
-        let end = part.find(|c: char| c.is_ascii_alphabetic()).map_or(part.len(), |end| end + 1);
-        part[end..].to_owned()
-    };
-    parts.fold(first, |text, part| text + &colourless(part)).into()
+fn widened(span: Option<(Moment, Moment)>, at: Moment) -> (Moment, Moment) {
+    span.map_or((at, at), |(first, last)| (first.min(at), last.max(at)))
 }

@@ -1,0 +1,204 @@
+//! Turns rows into the lines of each source, in the order in which they were written, and with their times.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+use super::clock::Clock;
+use super::envelope::Envelope;
+use super::forms;
+use super::line::{Form, Level, Line, Style};
+use super::names;
+use super::peel::{Peeler, printable};
+use super::rows::{LONGEST, Row};
+use crate::moment::{Moment, SECOND, Stamp};
+
+/// A line with its place in the file.
+#[derive(Debug, Default)]
+pub(super) struct Entry<'a> {
+    pub(super) number: u32,
+    pub(super) line: Line<'a>,
+    pub(super) at: Option<Moment>,
+    /// Whether the time is the program's own, or the best that the file has.
+    pub(super) is_exact: bool,
+    /// Whether it is in the banner with which a program starts.
+    pub(super) opens: bool,
+    /// Whether a collector has exported it.
+    pub(super) is_exported: bool,
+}
+
+/// The state between two batches of a file.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Entries {
+    peeler: Peeler,
+    pub(super) clock: Clock,
+    /// The name after `==>`, which `tail` writes before each of several files.
+    heading: Option<String>,
+    /// The number of steps forwards in time minus those backwards. Exports begin with the newest line.
+    forwards: i64,
+    has_logged: bool,
+}
+
+/// Returns the text of a row without colours.
+pub(super) fn text(row: &Row) -> Cow<'_, str> {
+    match std::str::from_utf8(&row.bytes) {
+        Ok(text) => printable(text),
+        Err(_) => printable(&String::from_utf8_lossy(&row.bytes)).into_owned().into(),
+    }
+}
+
+impl Entries {
+    /// Returns the lines of each source. `texts` has the text of each row.
+    pub(super) fn read<'a>(&mut self, rows: &[Row], texts: &'a [Cow<'_, str>]) -> Vec<Vec<Entry<'a>>> {
+        let mut entries = self.peel(rows, texts);
+        forget_false_sources(&mut entries);
+        self.order(&mut entries);
+        self.clock.read(&mut entries);
+        let (mut places, mut sources) = (BTreeMap::new(), Vec::<Vec<Entry<'a>>>::new());
+        for entry in entries {
+            let place = places.get(&entry.line.source).copied().unwrap_or_else(|| {
+                places.insert(entry.line.source.clone(), sources.len());
+                sources.push(Vec::new());
+                sources.len() - 1
+            });
+            match sources[place].last_mut() {
+                Some(last) if continues(&last.line, &entry.line) => append(&mut last.line, &entry.line),
+                _ => sources[place].push(entry),
+            }
+        }
+        sources
+    }
+
+    fn peel<'a>(&mut self, rows: &[Row], texts: &'a [Cow<'_, str>]) -> Vec<Entry<'a>> {
+        let mut peeled = Vec::with_capacity(rows.len());
+        let none = Envelope::default();
+        for (row, text) in rows.iter().zip(texts) {
+            self.peeler.peel(text, row.envelope.as_deref().unwrap_or(&none), &mut |line| peeled.push((row, line)));
+        }
+        self.has_logged |= peeled.iter().any(|(_, line)| matches!(line, super::peel::Peeled::Line(_)));
+        let mut entries: Vec<Entry<'a>> = Vec::with_capacity(peeled.len());
+        for (row, peeled) in peeled {
+            let (mut line, level) = self.peeler.finish(peeled);
+            if let Some(file) = line.written.strip_prefix("==> ").and_then(|text| text.strip_suffix(" <==")) {
+                self.heading = names::server(file);
+                continue;
+            }
+            // Collectors call all of the standard error an error, so their level is only a last resort.
+            line.level = line.level.or(level.filter(|_| !self.has_logged).map(|level| level.min(Level::Error)));
+            if row.is_cut && !line.is_cut {
+                cut(&mut line);
+            }
+            if line.source.is_none() {
+                let is_sequel = line.form == Form::Bare && line.outer.is_none();
+                let before = entries.last().filter(|_| is_sequel).and_then(|last| last.line.source.clone());
+                line.source = self.heading.clone().map(Cow::Owned).or(before);
+            }
+            if !line.written.is_empty() {
+                entries.push(Entry {
+                    number: row.number,
+                    line,
+                    is_exported: row.envelope.is_some(),
+                    ..Entry::default()
+                });
+            }
+        }
+        entries
+    }
+
+    fn order(&mut self, entries: &mut [Entry<'_>]) {
+        let utc = |stamp: Stamp| stamp.at.0 - stamp.zone.unwrap_or(0);
+        let mut last: BTreeMap<(Option<&str>, bool), Stamp> = BTreeMap::new();
+        for line in entries.iter().map(|entry| &entry.line) {
+            let Some(stamp) = line.stamp.or(line.outer) else { continue };
+            if let Some(before) = last.insert((line.source.as_deref(), line.stamp.is_some()), stamp) {
+                let unit = if stamp.digits.min(before.digits) == 0 { SECOND } else { 1 };
+                self.forwards += (utc(stamp) / unit - utc(before) / unit).signum();
+            }
+        }
+        if self.forwards < 0 {
+            entries.reverse();
+            // The lines of one value are in order already.
+            entries.chunk_by_mut(|one, two| one.number == two.number).for_each(<[_]>::reverse);
+        }
+        // Loki gives the lines of a server in several streams, such as one for each level.
+        let is_sortable = |entry: &Entry<'_>| {
+            entry.is_exported && entry.line.source.is_some() && entry.line.outer.is_some_and(|stamp| stamp.has_year)
+        };
+        if entries.iter().all(is_sortable) {
+            entries.sort_by_cached_key(|entry| entry.line.outer.map(utc));
+        }
+    }
+}
+
+/// Drops words that only look like names: a remark before one line, or an id that is new on each line.
+fn forget_false_sources(entries: &mut [Entry<'_>]) {
+    let mut counts: BTreeMap<Option<&str>, usize> = BTreeMap::new();
+    entries.iter().for_each(|entry| *counts.entry(entry.line.source.as_deref()).or_default() += 1);
+    let is_plain = counts.get(&None).is_some_and(|count| count * 2 > entries.len());
+    let is_noise = counts.len() > 16 && counts.len() * 2 > entries.len();
+    let is_false = |entry: &Entry<'_>| is_noise || is_plain && counts[&entry.line.source.as_deref()] == 1;
+    let wrong: Vec<bool> = entries.iter().map(is_false).collect();
+    for (entry, _) in entries.iter_mut().zip(wrong).filter(|(_, is_wrong)| *is_wrong) {
+        entry.line.source = None;
+    }
+}
+
+/// Drops the last word of a cut line. It could be the start of a longer number or name.
+fn cut(line: &mut Line<'_>) {
+    line.is_cut = true;
+    if line.fields.is_empty() {
+        line.text = line.text.rsplit_once(' ').map_or("", |(words, _)| words).to_owned().into();
+    }
+}
+
+/// Whether this is a further line of hclog: `error=`, and then `| text` for each line of the value.
+fn continues(first: &Line<'_>, next: &Line<'_>) -> bool {
+    let text = &*next.written;
+    let is_key = |key: &str| !key.is_empty() && key.chars().all(|c| c.is_ascii_alphanumeric() || "_-.".contains(c));
+    (first.style, first.form, next.form) == (Style::HashiCorp, Form::Logged, Form::Bare)
+        && first.written.len() < LONGEST
+        && (text.starts_with('|') || text.split_once('=').is_some_and(|(key, _)| is_key(key)))
+}
+
+fn append(first: &mut Line<'_>, next: &Line<'_>) {
+    for text in [&mut first.text, &mut first.written] {
+        text.to_mut().push(' ');
+        text.to_mut().push_str(&next.written);
+    }
+    first.is_cut |= next.is_cut;
+}
+
+/// Gives lines without a time that of their neighbours. A panic follows the last line, and a banner precedes the next.
+pub(super) fn fill_times(entries: &mut [Entry<'_>], mut last: Option<Moment>) {
+    let mut opens = false;
+    for entry in entries.iter_mut() {
+        opens = !entry.is_exact && (opens || is_banner(&entry.line));
+        entry.opens = opens;
+        entry.at = match (entry.at, last) {
+            // Some lines have no fractions of a second.
+            (Some(at), Some(last)) if at < last && last.0 - at.0 < SECOND && is_coarse(entry) => Some(last),
+            (None, _) if !opens => last,
+            (at, _) => at,
+        };
+        last = entry.at.or(last);
+    }
+    let mut next = last;
+    for entry in entries.iter_mut().rev() {
+        // In whole seconds, a banner seems older than it is.
+        if entry.opens && entry.at.zip(next).is_some_and(|(at, next)| (next.0 - at.0).abs() < SECOND) {
+            entry.at = None;
+        }
+        entry.at = entry.at.or(next);
+        next = entry.at;
+    }
+}
+
+fn is_coarse(entry: &Entry<'_>) -> bool {
+    !entry.is_exact || entry.line.stamp.or(entry.line.outer).is_some_and(|stamp| stamp.digits == 0)
+}
+
+fn is_banner(line: &Line<'_>) -> bool {
+    let words = ["Starting", "configuration", "WARNING"];
+    line.written.starts_with("==> ")
+        && words.iter().any(|word| line.written.contains(word))
+        && forms::grave(&line.written) != Some(Level::Fatal)
+}

@@ -1,0 +1,79 @@
+//! Repairs lines that were copied from a screen. A terminal wraps long lines, and a pager cuts them.
+
+use std::collections::BTreeSet;
+
+use super::peel::like;
+use super::rows::Row;
+use super::{envelope, forms};
+
+/// The possible widths of a screen.
+const WIDTHS: std::ops::RangeInclusive<usize> = 40..=500;
+
+/// Joins wrapped lines, and marks cut ones.
+pub(super) fn repair(rows: &mut Vec<Row>) {
+    if rows.iter().any(|row| row.envelope.is_some() || row.bytes.len() > 2 * WIDTHS.end()) {
+        return;
+    }
+    let Some(width) = rows.iter().map(|row| columns(&row.bytes)).max().filter(|width| WIDTHS.contains(width)) else {
+        return;
+    };
+    // Some programs count bytes.
+    let is_full = |row: &Row| columns(&row.bytes) == width || row.bytes.len() == width;
+    let goes_on = |pair: &[Row]| {
+        let word = pair[1].bytes.iter().take_while(|byte| **byte != b' ').count();
+        let breaks_at_space = pair[0].bytes.ends_with(b" ") && pair[0].bytes.len() + word >= width;
+        (is_full(&pair[0]) || breaks_at_space)
+            && pair[1].number == pair[0].number.wrapping_add(1)
+            && !begins(&pair[1], &rows[0])
+    };
+    let joins: Vec<bool> = rows.windows(2).map(goes_on).collect();
+    let joined = joins.iter().filter(|joins| **joins).count();
+    let full = rows.iter().filter(|row| is_full(row)).count();
+    if joined >= 2 && joined * 2 > full {
+        let mut joins = joins.into_iter();
+        rows.dedup_by(|next, row| {
+            let joins = joins.next() == Some(true) && row.bytes.len() < super::rows::LONGEST / 2;
+            if joins {
+                row.bytes.append(&mut next.bytes);
+            }
+            joins
+        });
+        return;
+    }
+    // Repetitions of one message have the same length without any pager.
+    let letters = |row: &Row| row.bytes.iter().copied().filter(|c| matches!(c, b'g'..=b'z')).collect::<Vec<u8>>();
+    let messages: BTreeSet<Vec<u8>> = rows.iter().filter(|row| is_full(row)).map(letters).collect();
+    let is_marked = rows.iter().filter(|row| is_full(row)).all(|row| row.bytes.ends_with(b">"));
+    let is_open = |row: &Row| row.bytes.iter().filter(|byte| **byte == b'"').count() % 2 == 1;
+    if is_marked || messages.len() >= 4 || rows.iter().any(|row| is_full(row) && is_open(row)) && messages.len() >= 2 {
+        for row in rows.iter_mut().filter(|row| is_full(row) && !row.bytes.ends_with(b"\"}")) {
+            row.is_cut = true;
+        }
+    }
+}
+
+/// Returns the number of columns that a line takes.
+fn columns(line: &[u8]) -> usize {
+    line.iter().fold(0, |at, byte| match byte {
+        b'\t' => at / 8 * 8 + 8,
+        0x80..0xc0 => at,
+        _ => at + 1,
+    })
+}
+
+/// Whether a row begins a line: with a program's form, with a time, or like the first row.
+fn begins(row: &Row, first: &Row) -> bool {
+    let (text, first) = (String::from_utf8_lossy(&row.bytes), String::from_utf8_lossy(&first.bytes));
+    let start: String = first.trim_start().chars().take(16).collect();
+    let envelope = &text[..envelope::length(&text)];
+    let is_own = |start: usize| {
+        text[..start].trim().is_empty() && (start > 0 || !text.starts_with("{\"") || text.contains("level\""))
+    };
+    like(&text, &start).is_some()
+        || envelope.len() >= 15
+            && envelope::Envelope::read(envelope).stamp.is_some()
+            && text.starts_with(char::is_alphabetic)
+        || forms::find(&text).is_some_and(|(start, _)| is_own(start) || text[start..].starts_with("{\"level\""))
+        || text.starts_with("panic: ")
+        || text.starts_with("==> ")
+}

@@ -1,0 +1,141 @@
+//! Takes a line out of its envelopes, however many there are.
+
+use std::borrow::Cow;
+
+use super::envelope::{self, Envelope};
+use super::forms::{self, Found};
+use super::line::{Level, Line};
+
+/// The number of envelopes around each other that are opened.
+const DEPTH: usize = 6;
+/// The number of different envelopes that are remembered.
+const SHAPES: usize = 32;
+
+/// A text after the search for the program's line.
+pub(super) enum Peeled<'a> {
+    Line(Line<'a>),
+    /// It has no known form, so its envelope can only be told from that of other lines.
+    Bare(Cow<'a, str>, Envelope),
+}
+
+/// Remembers the envelopes of a file.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Peeler {
+    shapes: Vec<String>,
+}
+
+impl Peeler {
+    /// Calls `take` with each line in `text`. A collector can keep several lines in one value.
+    pub(super) fn peel<'a>(&mut self, text: &'a str, outer: &Envelope, take: &mut dyn FnMut(Peeled<'a>)) {
+        self.open(text, outer, 0, take);
+    }
+
+    fn open<'a>(&mut self, text: &'a str, outer: &Envelope, depth: usize, take: &mut dyn FnMut(Peeled<'a>)) {
+        let text = text.trim_start_matches('\u{feff}').trim_end();
+        let Some((start, found)) = forms::find(text).filter(|_| depth < DEPTH) else {
+            return take(Peeled::Bare(text.into(), outer.clone()));
+        };
+        let before = &text[..start];
+        let envelope = if before.trim().is_empty() {
+            outer.clone()
+        } else {
+            if self.shapes.len() < SHAPES && !self.shapes.iter().any(|shape| like(before, shape) == Some(start)) {
+                self.shapes.push(before.to_owned());
+            }
+            Envelope::read(before).inside(outer)
+        };
+        let (envelope, inside) = match found {
+            Found::Inside(inner, inside) => (inner.inside(&envelope), inside),
+            // k3s and some collectors log the lines of etcd as their own messages.
+            Found::Line(line) if holds_line(&line.text) => {
+                let source = line.source.map(Cow::into_owned);
+                let inner = Envelope { source, stamp: line.stamp, is_cut: line.is_cut, ..Envelope::default() };
+                (inner.inside(&envelope), line.text.into_owned())
+            }
+            Found::Line(line) => return take(Peeled::Line(wrapped(line, envelope))),
+        };
+        for part in inside.trim_end().split('\n') {
+            self.open(&printable(part), &envelope, depth + 1, &mut |peeled| {
+                take(match peeled {
+                    Peeled::Line(line) => Peeled::Line(line.into_owned()),
+                    Peeled::Bare(text, envelope) => Peeled::Bare(text.into_owned().into(), envelope),
+                });
+            });
+        }
+    }
+
+    /// Returns the line, and the level in the envelope of a bare one. Call it after all envelopes are known.
+    pub(super) fn finish<'a>(&self, peeled: Peeled<'a>) -> (Line<'a>, Option<Level>) {
+        match peeled {
+            Peeled::Line(line) => (line, None),
+            Peeled::Bare(Cow::Borrowed(text), outer) => self.bare(text, &outer),
+            Peeled::Bare(Cow::Owned(text), outer) => {
+                let (line, level) = self.bare(&text, &outer);
+                (line.into_owned(), level)
+            }
+        }
+    }
+
+    fn bare<'a>(&self, text: &'a str, outer: &Envelope) -> (Line<'a>, Option<Level>) {
+        let learnt = self.shapes.iter().filter_map(|shape| like(text, shape)).max().unwrap_or(0);
+        let mut start = learnt.max(envelope::length(text));
+        if start == 0 && forms::grave(text.trim_start()).is_none() {
+            // One word before a panic is an envelope. Docker Compose names a container that has ended.
+            let word = text.find(' ').map_or(0, |end| end + 1);
+            let is_label = text[..word].ends_with([' ']) && text[..word].trim_end().ends_with([':', ']', '|']);
+            let is_panic = is_label && forms::grave(&text[word..]) == Some(Level::Fatal);
+            start = if is_panic || text[word..].starts_with("exited with code ") { word } else { 0 };
+        }
+        let envelope = Envelope::read(&text[..start]).inside(outer);
+        let level = envelope.level;
+        (wrapped(forms::bare(&text[start..], envelope.style), envelope), level)
+    }
+}
+
+fn wrapped(mut line: Line<'_>, envelope: Envelope) -> Line<'_> {
+    line.source = line.source.or(envelope.source.map(Cow::Owned));
+    line.outer = envelope.stamp.or(line.outer);
+    line.is_cut |= envelope.is_cut;
+    line
+}
+
+fn holds_line(message: &str) -> bool {
+    ["{\"", "20", "raft20"].iter().any(|start| message.starts_with(start))
+        && matches!(forms::find(message), Some((0, Found::Line(_))))
+}
+
+/// Returns the length of the start of `text` that equals `shape`, apart from numbers and the amount of space.
+pub(super) fn like(text: &str, shape: &str) -> Option<usize> {
+    let (bytes, mut shape) = (text.as_bytes(), shape.as_bytes().trim_ascii_start());
+    let mut at = bytes.len() - bytes.trim_ascii_start().len();
+    while let Some(first) = shape.first() {
+        let kind = [u8::is_ascii_digit, u8::is_ascii_whitespace].into_iter().find(|kind| kind(first));
+        let run = |bytes: &[u8]| match kind {
+            Some(kind) => bytes.iter().take_while(|byte| kind(byte)).count(),
+            None => usize::from(bytes.first() == Some(first)),
+        };
+        let length = run(&bytes[at..]);
+        shape = &shape[run(shape)..];
+        // An empty line has no space after its envelope.
+        if length == 0 && !(at == bytes.len() && first.is_ascii_whitespace()) {
+            return None;
+        }
+        at += length;
+    }
+    Some(at)
+}
+
+/// Removes the colours of a terminal, and replaces other control characters, which a terminal would obey.
+pub(super) fn printable(text: &str) -> Cow<'_, str> {
+    let text = text.trim_end_matches('\r');
+    // The second range of control characters begins with this byte. Without an early exit, the loop is much faster.
+    if !text.bytes().fold(false, |any, byte| any | (byte < b' ' && byte != b'\t') | (byte == 0x7f) | (byte == 0xc2)) {
+        return text.into();
+    }
+    let mut parts = text.split('\u{1b}');
+    let mut plain = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        plain += &part[part.find(|c: char| c.is_ascii_alphabetic()).map_or(part.len(), |end| end + 1)..];
+    }
+    plain.replace(|c: char| c.is_control() && c != '\t', "\u{fffd}").into()
+}

@@ -1,0 +1,62 @@
+//! Tells the program from the form and the module of a line, even if its message is unknown.
+
+use std::collections::BTreeMap;
+
+use super::line::{Form, Line};
+use crate::explain::systems::System;
+
+/// The packages of etcd that write to its log.
+const ETCD: &str = "etcdserver etcdmain embed rafthttp raft wal snap mvcc backend v3rpc membership etcdhttp osutil \
+                    fileutil netutil traceutil v3compactor compactor lease etcd-client pkg schema";
+
+/// Words in banners, in errors at the start, and in stack traces.
+const SIGNS: [(&str, System); 17] = [
+    ("go.etcd.io/etcd", System::Etcd),
+    ("coreos/etcd", System::Etcd),
+    ("go.etcd.io/raft", System::Etcd),
+    ("Was the raft log corrupted", System::Etcd),
+    ("See 'etcd --help'", System::Etcd),
+    ("github.com/hashicorp/consul/", System::Consul),
+    ("Consul agent", System::Consul),
+    ("github.com/hashicorp/vault/", System::Vault),
+    ("==> Vault ", System::Vault),
+    ("Error initializing storage of type", System::Vault),
+    ("Error initializing core", System::Vault),
+    ("Error initializing listener of type", System::Vault),
+    ("github.com/hashicorp/nomad/", System::Nomad),
+    ("Nomad agent", System::Nomad),
+    ("github.com/rqlite/", System::Rqlite),
+    ("github.com/hashicorp/raft", System::HashiCorp),
+    ("==> Error starting agent", System::HashiCorp),
+];
+
+/// Returns the program that a line shows.
+pub(super) fn of(line: &Line<'_>) -> Option<System> {
+    if line.form == Form::Bare {
+        return SIGNS.iter().find(|(sign, _)| line.written.contains(sign)).map(|(_, system)| *system);
+    }
+    let package = line.module.split(['/', '@']).next().unwrap_or_default();
+    // k3s writes about its etcd in its own lines.
+    let is_etcd = ETCD.split(' ').any(|known| known == package)
+        || line.fields.contains_key("local-member-id")
+        || line.fields.get("logger").is_some_and(|logger| logger == "etcd-client" || logger == "raft")
+        || line.text.contains("etcd");
+    is_etcd.then_some(System::Etcd)
+}
+
+/// The number of lines that show each program.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Votes(BTreeMap<System, u64>);
+
+impl Votes {
+    pub(super) fn add(&mut self, system: System) {
+        *self.0.entry(system).or_default() += 1;
+    }
+
+    /// Returns the program of the file. Nomad has modules of Consul, and all of them have HashiCorp's Raft.
+    pub(super) fn winner(&self) -> Option<System> {
+        let named = || self.0.iter().filter(|(system, _)| **system != System::HashiCorp);
+        let most = named().map(|(_, count)| *count).max().unwrap_or(0);
+        named().rfind(|(_, count)| **count * 10 >= most).or(self.0.last_key_value()).map(|(system, _)| *system)
+    }
+}

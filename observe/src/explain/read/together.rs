@@ -1,0 +1,100 @@
+//! Relates the files to each other: their years, their zones, and the servers that have several files.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::log::{Log, Writer};
+use super::names;
+use super::writers::JUMP;
+use crate::explain::fact::Name;
+
+/// Finishes all logs, puts them on the clock of the first one, and names their servers.
+pub(crate) fn settle(logs: &mut [Log]) {
+    logs.iter_mut().for_each(Log::finish);
+    if let Some(dated) = logs.iter().filter_map(|log| log.dated).max() {
+        logs.iter_mut().for_each(|log| log.date(dated));
+    }
+    let first = logs.iter().filter(|log| log.system.is_some()).find_map(|log| log.entries.clock.zone);
+    for log in logs.iter_mut() {
+        if let Some((first, own)) = first.zip(log.entries.clock.zone).filter(|(first, own)| first != own) {
+            log.move_times(|at| at.0 += first - own);
+        }
+    }
+    // The output of a crash is usually the last thing that people have.
+    if let Some(end) = logs.iter().filter_map(|log| log.span).map(|(_, last)| last).max() {
+        for log in logs.iter_mut().filter(|log| log.span.is_none() && log.records() > 0) {
+            log.move_times(|at| *at = end);
+            log.reading.lacks_times = true;
+        }
+    }
+    shorten_sources(logs);
+    share_ids(logs);
+    name_after_paths(logs);
+}
+
+/// Keeps only the words that tell servers apart: `etcd-0` of `kube-system etcd-0 etcd`.
+fn shorten_sources(logs: &mut [Log]) {
+    let writers = logs.iter().flat_map(|log| &log.writers).filter(|writer| !writer.is_unknown);
+    let sources: BTreeSet<Name> = writers.filter_map(|writer| writer.source.clone()).collect();
+    let is_common = |word: &&str| sources.iter().all(|source| source.split(' ').any(|other| other == *word));
+    for writer in logs.iter_mut().flat_map(|log| &mut log.writers).filter(|writer| !writer.is_unknown) {
+        if let Some(source) = writer.source.as_ref().filter(|source| source.contains(' ')) {
+            let own: Vec<&str> = source.split(' ').filter(|word| !is_common(word)).collect();
+            writer.source =
+                if own.is_empty() { source.split(' ').next().map(Name::from) } else { Some(own.join("/").into()) };
+        }
+    }
+}
+
+/// Returns the only server of a file, if nothing stands before its lines.
+fn lone(log: &mut Log) -> Option<&mut Writer> {
+    match &mut log.writers[..] {
+        [writer] if writer.source.is_none() => Some(writer),
+        _ => None,
+    }
+}
+
+/// Rotated files belong to one server, although only some of them have its id.
+fn share_ids(logs: &mut [Log]) {
+    let mut families: BTreeMap<(String, String), Vec<&mut Writer>> = BTreeMap::new();
+    for log in logs {
+        let (folder, name) = names::family(&log.name);
+        // The kubelet numbers the runs of a container.
+        let is_run = !folder.is_empty() && name.parse::<u32>().is_ok();
+        let file = (folder.to_owned(), if is_run { "0" } else { name }.to_owned());
+        let is_lone = log.writers.len() == 1;
+        for writer in log.writers.iter_mut().filter(|writer| !writer.is_unknown) {
+            let source = writer.source.as_ref().map(|source| (source.to_string(), String::new()));
+            if let Some(family) = source.or_else(|| is_lone.then(|| file.clone())) {
+                families.entry(family).or_default().push(writer);
+            }
+        }
+    }
+    for writers in families.values_mut() {
+        writers.sort_by_key(|writer| writer.span);
+        let follows =
+            |pair: &[&mut Writer]| pair[0].span.zip(pair[1].span).is_none_or(|(one, two)| one.1.0 <= two.0.0 + JUMP);
+        let ids: BTreeSet<Name> = writers.iter().filter_map(|writer| writer.id.clone()).collect();
+        if ids.len() == 1 && writers.windows(2).all(follows) {
+            writers.iter_mut().for_each(|writer| writer.id = ids.first().cloned());
+        }
+    }
+}
+
+/// Names a server after its folder, if the name of its file doesn't tell it from others.
+fn name_after_paths(logs: &mut [Log]) {
+    let mut folders: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    for (folder, name) in logs.iter().map(|log| names::family(&log.name)) {
+        folders.entry(name.to_owned()).or_default().insert(folder.to_owned());
+    }
+    for log in logs {
+        let (folder, name) = names::family(&log.name);
+        let others: Vec<&str> = folders[name].iter().map(String::as_str).collect();
+        let server = names::own_folder(folder, &others).map(str::to_owned).or_else(|| names::server(&log.name));
+        let server = server.unwrap_or_else(|| name.to_owned());
+        // Without a source, a server has the name of its file, up to the first dot.
+        let is_plain = log.name.rsplit('/').next().and_then(|file| file.split('.').next()) == Some(&server);
+        if let Some(writer) = lone(log).filter(|_| !is_plain && !server.is_empty()) {
+            writer.source = Some(server.into());
+        }
+    }
+}

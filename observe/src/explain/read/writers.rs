@@ -1,0 +1,139 @@
+//! Finds the server that wrote each line of one source. A file can have several servers without any prefix.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use super::entries::Entry;
+use super::line::{Line, Style};
+use crate::explain::fact::{Fact, Name};
+use crate::explain::systems::Facts;
+use crate::moment::{Moment, SECOND};
+
+/// If the time goes back further, another file begins.
+pub(super) const JUMP: i64 = 2 * SECOND;
+
+/// The writer of a line.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Author {
+    /// The only server of the source, which hasn't named itself so far.
+    Only,
+    Named(Name),
+    Unknown,
+}
+
+/// The lines with the same host, pod or container in front of them, or with none.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Source {
+    pub(super) name: Option<Name>,
+    /// The time of the last line.
+    pub(super) last: Option<Moment>,
+    /// The last id of a writer.
+    id: Option<Name>,
+    /// Whether the lines of several servers alternate.
+    is_mixed: bool,
+}
+
+/// Returns the id by which a line names its own writer. One server always has the same one while it runs.
+pub(super) fn id(line: &Line<'_>, facts: &mut Facts) -> Option<Name> {
+    if line.style == Style::Other {
+        // The id is 0 until etcd has read its data.
+        let field = || line.fields.get("local-member-id")?.as_str().map(Name::from);
+        return facts.writer.take().or_else(field).filter(|id| &**id != "0");
+    }
+    let id = facts.writer.take()?;
+    if line.says("Node at ") {
+        return Some(id);
+    }
+    // Other lines of HashiCorp use another name for the same server.
+    facts.add(Fact::Is(id));
+    None
+}
+
+impl Source {
+    pub(super) fn new(name: Option<Name>) -> Self {
+        Self { name, ..Self::default() }
+    }
+
+    /// Returns the writer of each entry. `read` has the facts and the id of each.
+    pub(super) fn authors(&mut self, entries: &[Entry<'_>], read: &[(Facts, Option<Name>)]) -> Vec<Author> {
+        let parts = parts(entries);
+        let span = |part: &Range<usize>| {
+            let times = entries[part.clone()].iter().filter_map(|entry| entry.at);
+            times.clone().min().zip(times.max())
+        };
+        let spans: Vec<_> = parts.iter().map(span).collect();
+        let all: BTreeSet<&Name> = read.iter().filter_map(|(_, id)| id.as_ref()).chain(&self.id).collect();
+        let only = (all.len() <= 1).then(|| all.first().map_or(Author::Only, |id| Author::Named(Name::clone(id))));
+        let mut authors = Vec::with_capacity(entries.len());
+        for (index, part) in parts.iter().enumerate() {
+            let continues =
+                index == 0 && spans[0].zip(self.last).is_none_or(|((first, _), last)| first.0 + JUMP >= last.0);
+            let before = self.id.clone().filter(|_| continues);
+            let lives = self.lives(&read[part.clone()], before);
+            self.is_mixed |= lives.is_none();
+            let lives = lives.unwrap_or_default();
+            if lives.is_empty() {
+                // Rotated files of one server don't overlap.
+                let overlaps = |other: usize| {
+                    let both = spans[index].zip(spans.get(other).copied().flatten());
+                    both.is_some_and(|(one, two)| one.0.0 + JUMP < two.1.0 && two.0.0 + JUMP < one.1.0)
+                };
+                let is_first = index == 0 && only == Some(Author::Only);
+                let is_same =
+                    self.name.is_some() || is_first || !overlaps(index.wrapping_sub(1)) && !overlaps(index + 1);
+                authors.resize(part.end, only.clone().filter(|_| is_same).unwrap_or(Author::Unknown));
+            }
+            for (place, (_, id)) in lives.iter().enumerate() {
+                let end = lives.get(place + 1).map_or(part.end, |(next, _)| part.start + next);
+                authors.resize(end, Author::Named(id.clone()));
+            }
+        }
+        self.id = read.iter().rev().find_map(|(_, id)| id.clone()).or(self.id.take());
+        self.last = entries.last().and_then(|entry| entry.at).or(self.last);
+        if self.is_mixed {
+            return read.iter().map(|(_, id)| id.clone().map_or(Author::Unknown, Author::Named)).collect();
+        }
+        authors
+    }
+
+    /// Returns the ids in a part, each with its first line. `None` unless each writer starts after the end of the last.
+    fn lives(&self, read: &[(Facts, Option<Name>)], before: Option<Name>) -> Option<Vec<(usize, Name)>> {
+        let mut lives: Vec<(usize, Name)> = before.map(|id| (0, id)).into_iter().collect();
+        let (mut start, mut has_ended) = (None, false);
+        for (index, (facts, id)) in read.iter().enumerate() {
+            if facts.facts.contains(&Fact::Starts) {
+                start.get_or_insert(index);
+            } else if start.is_none() {
+                has_ended |= facts.facts.iter().any(|fact| matches!(fact, Fact::Stops | Fact::Crashes | Fact::Killed));
+            }
+            let Some(id) = id else { continue };
+            match lives.last() {
+                None => lives.push((0, id.clone())),
+                Some((_, last)) if last == id => has_ended &= start.is_none(),
+                // A host or pod has one server at a time, which gets a new id or address when it is set up again.
+                Some(_) if self.name.is_some() || has_ended => {
+                    lives.push((start?, id.clone()));
+                    has_ended = false;
+                }
+                Some(_) => return None,
+            }
+            start = None;
+        }
+        Some(lives)
+    }
+}
+
+/// Splits the entries where the time jumps back. A banner belongs to the lines after it.
+fn parts(entries: &[Entry<'_>]) -> Vec<Range<usize>> {
+    let (mut parts, mut start, mut last) = (Vec::new(), 0, None::<Moment>);
+    for (index, entry) in entries.iter().enumerate() {
+        let Some(at) = entry.at.filter(|_| entry.is_exact) else { continue };
+        if last.replace(at).is_some_and(|last| at.0 + JUMP < last.0) {
+            let end = index - entries[start..index].iter().rev().take_while(|entry| entry.opens).count();
+            parts.push(start..end);
+            start = end;
+        }
+    }
+    parts.push(start..entries.len());
+    parts
+}
