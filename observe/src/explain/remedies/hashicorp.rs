@@ -62,9 +62,7 @@ impl Program for HashiCorp {
             }
             System::Consul | System::Nomad => {
                 plan.start(&[member], "", "Its bootstrap_expect must not be 1.");
-                let line = if cluster.system == System::Consul { "consul join" } else { "nomad server join" };
-                let text = format!("On {name}, join the cluster, unless retry_join does it.");
-                plan.run(&[member], text, [sh(line, &[]).and(" LEADER_GOSSIP_ADDRESS", &[])]);
+                gossip(plan, &[member]);
             }
             // Older releases join at the HTTP address.
             System::Rqlite if cluster.is_at_least([8, 0, 0]) == Some(true) => {
@@ -174,7 +172,17 @@ fn peers(plan: &mut Plan<'_>, members: &[&Member]) {
         }
     }
     plan.resume(members, "");
+    if members.len() > 1 && matches!(cluster.system, System::Consul | System::Nomad) {
+        gossip(plan, members);
+    }
     plan.run(members, "Wait until the cluster has a leader.", HashiCorp.list(cluster, None));
+}
+
+/// Consul and Nomad find the leader by gossip, which has its own list of addresses.
+fn gossip(plan: &mut Plan<'_>, members: &[&Member]) {
+    let line = if plan.cluster.system == System::Consul { "consul join" } else { "nomad server join" };
+    let text = format!("On {}, join the other servers, unless retry_join does it.", names(members));
+    plan.run(members, text, [sh(line, &[]).and(" OTHER_HOST", &[])]);
 }
 
 fn raft(cluster: &Cluster<'_>, member: &Member) -> Word {

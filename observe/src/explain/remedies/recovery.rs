@@ -22,7 +22,7 @@ pub(super) trait Program {
     /// Moves a member's data aside, and lets it join the `present` ones. `None` in place of a member that the logs
     /// don't name. This needs a majority.
     fn join(&self, plan: &mut Plan<'_>, member: &Member, present: &[Option<&Member>], loses: &str);
-    /// Makes a stopped member the only one of its cluster, and starts it.
+    /// Starts a stopped member as a cluster of one, with its own data.
     fn force(&self, plan: &mut Plan<'_>, member: &Member, loses: &str);
     /// Starts a stopped member as a cluster of one from a snapshot, and keeps its data.
     fn restore(&self, plan: &mut Plan<'_>, member: &Member);

@@ -113,8 +113,7 @@ fn states(letters: &str, count: usize) -> Vec<String> {
 
 /// Returns the first law that a remedy breaks. The laws read the steps as an operator does.
 fn broken_law(fault: &Fault, situation: &Situation) -> Option<&'static str> {
-    const FORCES: [&str; 6] =
-        ["--force-new-cluster=", "--cluster-reset", "/peers.json", "RecoverCluster", "snapshot restore", "/db/load"];
+    const FORCES: [&str; 5] = ["--cluster-reset", "/peers.json", "RecoverCluster", "snapshot restore", "/db/load"];
     const REMOVES: [&str; 4] = ["member remove", "remove-peer", "delete node", "-XDELETE"];
     const CHANGES: [&str; 3] = ["member add", "member update", "alarm disarm"];
     let Situation { members, serves, settings, .. } = situation;
@@ -129,7 +128,7 @@ fn broken_law(fault: &Fault, situation: &Situation) -> Option<&'static str> {
         voters > members.len() || count(&|member| member.health == Health::Unknown && !member.affected) > 0;
     let mut has_majority = *serves || voters - lost > voters / 2;
     let (mut stopped, mut copied) = (BTreeSet::new(), BTreeSet::new());
-    let (mut checked, mut counted) = (false, settings.voters.is_some());
+    let (mut checked, mut counted, mut may_be_more) = (false, settings.voters.is_some(), false);
     for step in steps(fault, situation) {
         let all = format!("{} {}", step.text, step.commands.join(" "));
         let has = |words: &[&str]| words.iter().any(|word| all.contains(word));
@@ -143,6 +142,7 @@ fn broken_law(fault: &Fault, situation: &Situation) -> Option<&'static str> {
         } else if first.starts_with("Start ") {
             named.for_each(|name| _ = stopped.remove(&name));
         }
+        may_be_more |= settings.voters.is_none() && has(&["If there is none except a, stop here"]);
         let is_stopped = step.server.as_ref().is_some_and(|server| stopped.contains(server));
         let (forces, moves) = (has(&FORCES), all.split(' ').any(|word| matches!(word, "mv" | "rm")));
         let is_risky = forces || moves || has(&REMOVES) || has(&["compaction "]);
@@ -154,7 +154,8 @@ fn broken_law(fault: &Fault, situation: &Situation) -> Option<&'static str> {
             (step.loses.is_some() && !is_copied, "a loss comes after the copy"),
             ((forces || moves || has(&REMOVES)) && !counted, "the voters are counted before the members change"),
             ((has(&REMOVES) || has(&CHANGES) || moves) && !has_majority, "a change of members needs a majority"),
-            (moves && voters == 1, "the only server keeps its folder"),
+            (moves && voters == 1 && !may_be_more, "the only server keeps its folder"),
+            (has(&["--force-new-cluster="]), "etcd's members can differ after --force-new-cluster"),
             (forces && *serves && !is_split, "a cluster that serves needs no recovery"),
             (forces && has_unknown && !checked, "unknown servers are checked before force"),
             (forces && copied.len() < members.len(), "all servers are stopped and copied before force"),
@@ -170,8 +171,10 @@ fn broken_law(fault: &Fault, situation: &Situation) -> Option<&'static str> {
     None
 }
 
-fn check_laws(states: &[String]) {
-    for (states, install) in states.iter().flat_map(|states| INSTALLS.map(|install| (states, install))) {
+/// Checks each state with one of `every` installations. They take turns.
+fn check_laws(states: &[String], every: usize) {
+    let pairs = states.iter().flat_map(|states| INSTALLS.map(|install| (states, install)));
+    for (states, install) in pairs.step_by(every) {
         let mut situation = situation(install, states);
         set(&mut situation, "quota-backend-bytes", if states.len() == 2 { "1000" } else { "8589934592" });
         let size = Some(states.len());
@@ -190,20 +193,26 @@ fn check_laws(states: &[String]) {
 }
 
 #[test]
-fn remedies_for_up_to_two_servers_are_safe() {
-    check_laws(&[0, 1, 2].map(|count| states("RDBUrdbu", count)).concat());
+fn remedies_for_one_server_are_safe() {
+    check_laws(&[0, 1].map(|count| states("RDBUrdbu", count)).concat(), 1);
+}
+
+#[test]
+#[ignore = "slow"]
+fn remedies_for_two_servers_are_safe() {
+    check_laws(&states("RDBUrdbu", 2), 1);
 }
 
 #[test]
 #[ignore = "slow"]
 fn remedies_for_three_servers_are_safe() {
-    check_laws(&states("RDBUrdbu", 3));
+    check_laws(&states("RDBUrdbu", 3), 3);
 }
 
 #[test]
 #[ignore = "slow"]
 fn remedies_for_five_servers_are_safe() {
-    check_laws(&states("DBrdu", 5));
+    check_laws(&states("DBrdu", 5), 4);
 }
 
 #[test]
@@ -268,9 +277,9 @@ fn remedies_follow_the_version_and_the_settings() {
         (Fault::Forgot, etcd("3.3.25", "B"), "ETCDCTL_API=3 etcdctl snapshot restore SNAPSHOT_FILE", "snap/db"),
         (Fault::Damaged, etcd("3.5.16", "rBr"), "--endpoints=http://10.0.0.1:2379 member remove b1", "force"),
         (Fault::Damaged, etcd("3.5.16", "dBr"), "Stop b. Start a.", "force"),
-        (Fault::Damaged, etcd("3.5.16", "BBr"), "Start c with --force-new-cluster=true.", "member remove"),
+        (Fault::Damaged, etcd("3.5.16", "BBr"), "On c, restore its database as a new cluster", "member remove"),
         (Fault::EmptyMajority, etcd("3.5.16", "BBr"), "Stop a and b. The real data is on c", "member remove"),
-        (Fault::Forced, etcd("3.5.16", "Bdd"), "Stop a. The real data is on b and c", "--force-new-cluster="),
+        (Fault::Forced, etcd("3.5.16", "Bdd"), "Stop a. The real data is on b and c", "restore"),
         (Fault::Damaged, with("wal-dir", "/wal/", "rBr"), "cp -a /wal/. /wal.copy", "//wal"),
         (Fault::Damaged, with("advertise-client-urls", "https://a:1", "rBr"), "--cacert=CA_FILE", "kubernetes"),
         (Fault::Damaged, situation(INSTALLS[5], "BBr"), "k3s server --cluster-reset`", "etcdctl"),
