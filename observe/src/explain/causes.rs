@@ -62,10 +62,12 @@ const SOURCES: [for<'a> fn(&Case<'a>) -> Vec<Candidate<'a>>; 5] =
 const CLOSE: i32 = 20;
 
 /// Finds the causes of a trouble.
+#[rustfmt::skip] // DBG
 pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
     let mut all: Vec<Candidate<'a>> = SOURCES.iter().flat_map(|source| source(case)).collect();
     explain_symptoms(&mut all);
     all.sort_by_cached_key(|candidate| (-score(case, candidate), candidate.fault.code(), candidate.servers.clone()));
+    if std::env::var("DBG").is_ok() { eprintln!("== {:?} {:?}..{:?} leader {:?} voters {} T {}", case.trouble.effect, case.trouble.start.map(|s| s.best.clock()), case.trouble.to.map(|t| t.clock()), case.leader().map(|l| case.label(l)), case.voters(), case.cluster.timeout()); for a in &case.absent { eprintln!("  absent {} {:?} {}..{:?} own {:?} missed {:?}", case.label(a.server), a.away, a.from.clock(), a.to.map(|t| t.clock()), a.own.first().map(|r| (r.at.clock(), &r.fact)), a.missed.first().map(|r| (r.1.at.clock(), &r.1.fact))); } for c in &all { eprintln!("  cand {:?} {:?} {} on {} against {} | {:?}", c.fault, c.proof, score(case, c), case.names(&c.servers), c.against.len(), c.lines.first().map(|r| crate::explain::words::message(&r.text).chars().take(150).collect::<String>())); } } // DBG
     let holds = |candidate: &Candidate<'_>| candidate.proof > Proof::Hinted && case.can_be_caused_by(candidate);
     let best = all.iter().position(holds).map_or_else(|| case.unknown(), |place| all.remove(place));
     let is_apart = |other: &Candidate<'_>| {

@@ -43,7 +43,10 @@ impl Failure {
     /// Reads an error of Go's network library.
     pub(crate) fn of(error: &str) -> Self {
         let has = |words: &[&str]| words.iter().any(|word| error.contains(word));
-        if has(&["has expired", "is not yet valid"]) {
+        // Vault answers so while it is sealed, or changes its role.
+        if has(&["tls: internal error", "tls: unrecognized name", "tls: no application protocol"]) {
+            Self::Other
+        } else if has(&["has expired", "is not yet valid"]) {
             Self::Expired
         } else if has(&[
             "certificate is valid for",
@@ -264,6 +267,7 @@ impl Fact {
                 | Self::Reachable(_)
                 | Self::Member { .. }
                 | Self::Majority(_)
+                | Self::Empty
                 | Self::Setting { .. }
         )
     }

@@ -59,7 +59,8 @@ impl Records {
         place: Place,
         text: &Arc<str>,
     ) {
-        if let (true, Some(before)) = (facts.contains(&Fact::Starts), before) {
+        // The lines just before this one already belong to the start.
+        if let (true, Some(before)) = (facts.contains(&Fact::Starts), before.filter(|before| now.0 - before.0 > 2 * SECOND)) {
             self.all.push(Record {
                 at: before,
                 until: before,

@@ -252,8 +252,10 @@ impl Servers {
             }
         }
         for server in &mut servers.all {
-            if server.label.is_empty() {
-                server.label = short_name(&server.names);
+            let name = short_name(&server.names);
+            let is_plain = |name: &str| !name.is_empty() && !name.contains(':') && !is_id(name) && !server.names.is_empty();
+            if server.label.is_empty() || is_plain(&name) && !(is_plain(&server.label) && server.names.contains(&*server.label)) {
+                server.label = name;
             }
         }
         servers

@@ -135,11 +135,13 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
     });
     let acts: Vec<&Record> = mine.filter(|record| is_sign_of_life(record, first)).collect();
     let wakes = me.between(first.0, case.trouble.window.1.0).first();
+    let restarts = me.between(first.0, i64::MAX).iter().find(|record| record.fact == Fact::Starts);
     (absence.away, absence.own) = match (stalls, wakes) {
         (Some(late), _) => (Away::Slept, vec![late]),
         _ if refused.is_some_and(|refused| ends.0 < refused.0 - SECOND || ends.0 < first.0 + SECOND / 2) => {
             (Away::Vanished, Vec::new())
         }
+        (_, Some(wakes)) if acts.is_empty() && restarts.is_some_and(|start| start.at.0 - wakes.at.0 < 10 * SECOND) => (Away::Vanished, restarts.into_iter().collect()),
         _ if !acts.is_empty() => (Away::Awake, acts),
         (_, Some(wakes)) => (Away::Slept, vec![wakes]),
         _ if refused.is_some() => (Away::Refuses, Vec::new()),
@@ -185,7 +187,9 @@ fn down<'a>(case: &Case<'a>, server: usize, missed: &[Said<'a>]) -> Option<Absen
     let start = if case.trouble.is_outage() { case.trouble.times(case.cluster).0 } else { case.core.0 };
     let is_down = |place: &usize| {
         let span = spans[*place];
-        span.state == State::Down && span.from <= case.core.1 && (span.to > start || place + 1 == spans.len())
+        // Vault is sealed when its log begins, and nobody misses it yet.
+        let is_new = *place <= 2 && *place + 1 < spans.len() && missed.is_empty() && me.span.is_some_and(|(first, _)| span.from.0 - first.0 < SECOND);
+        span.state == State::Down && !is_new && span.from <= case.core.1 && (span.to > start || place + 1 == spans.len())
     };
     let place = (0..spans.len()).find(is_down)?;
     // A server that ends again at each start is away all the time.

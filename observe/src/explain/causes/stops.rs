@@ -211,7 +211,9 @@ fn ended<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<Candidate<'a>> {
         }
         _ => return None,
     };
-    let candidate = about(case, &[absence], Fault::Unknown, Proof::Shown, text);
+    // If too many are away, one of them is only a part of the story.
+    let is_part = case.voters() > 1 && together(case).len() >= case.too_many();
+    let candidate = about(case, &[absence], Fault::Unknown, if is_part { Proof::Hinted } else { Proof::Shown }, text);
     if !case.server(absence.server).has_log {
         return Some(Candidate { checks: case.missing_logs(), ..candidate });
     }

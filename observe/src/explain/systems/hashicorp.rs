@@ -245,6 +245,24 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         facts.facts.extend([Fact::Starts, Fact::Sealed]);
         return true;
     }
+    if text.starts_with("security barrier not initialized") {
+        facts.add(Fact::Empty);
+        return true;
+    }
+    // After `vault operator init`, the first leader steps down once.
+    if text.starts_with("root token generated") || text.starts_with("stepping down from active operation") {
+        facts.add(Fact::HandsOver);
+        return true;
+    }
+    if text.starts_with("creating Raft") {
+        let time = text.split_once("ElectionTimeout:").map(|(_, rest)| rest.to_owned());
+        let time = time.or_else(|| Some(line.field("config")?.split_once("ElectionTimeout:")?.1.to_owned()));
+        // At a restart, Vault begins with three times the timeout. The leader's lease is half of the lasting one.
+        let lease = time.and_then(|rest| number(rest.split_once("LeaderLeaseTimeout:")?.1));
+        let election = lease.and_then(|lease| i64::try_from(lease / 500).ok());
+        facts.add(Fact::Settings { heartbeat: election.map(|time| time / 10), election });
+        return true;
+    }
     if text.starts_with("vault is sealed") {
         facts.add(Fact::Sealed);
         return true;
@@ -335,7 +353,8 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
     }
     let connection = [text, &*error].into_iter().find_map(|text| text.split_once("failed to get conn: dial tcp "));
     if let Some([peer, why]) = connection.and_then(|(_, rest)| scan(rest, "{}: {}")) {
-        facts.unreachable(Some(peer), why);
+        // Consul also names its own end: `10.0.0.1:0->10.0.0.2:8300`.
+        facts.unreachable(peer.rsplit('>').next(), why);
         return true;
     }
     if text.starts_with("no preexisting node state detected") {
