@@ -27,7 +27,7 @@ pub use encoding::decode;
 pub use explain::answer::{Certainty, Code};
 pub use explain::incident::{Diagnosis, Effect, Incident, Mark, Rival, Settings};
 pub use explain::read::line::Level;
-pub use explain::read::{Log, Reading};
+pub use explain::read::{BadFile, Files, Log, Reading};
 pub use explain::remedies::Step;
 pub use explain::report::{Doing, Event, Lane, Outage, Quote, Report, Stretch, UnknownLogs, Why, explain};
 pub use explain::warnings::Warning;

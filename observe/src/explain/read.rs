@@ -1,13 +1,15 @@
 //! Finds the program's lines in a file, and the server that wrote each of them.
 //!
-//! `rows` splits the bytes, with `table` and `document` for exports. `pager` repairs copies from a screen. `peel` searches
+//! `files` opens archives, within a `budget`. `rows` splits the bytes, with `table` and `document` for exports. `pager` repairs copies from a screen. `peel` searches
 //! each row for one of the `forms`, and reads the text before it as an `envelope`. `entries` orders the lines and gives
 //! them times from the `clock`. `writers` finds their servers, and `together` relates the files.
 
+mod budget;
 mod clock;
 mod document;
 mod entries;
 mod envelope;
+mod files;
 mod forms;
 mod json;
 pub(crate) mod line;
@@ -22,6 +24,7 @@ mod table;
 mod together;
 mod writers;
 
+pub use files::{BadFile, Files};
 pub use log::Log;
 use serde::ser::SerializeStruct;
 pub(crate) use together::settle;
@@ -40,7 +43,7 @@ pub struct Reading {
     pub cut: u64,
     /// The number of understood lines that can be of any server.
     pub without_server: u64,
-    /// The number of files beside this one, in the same archive or folder, that are no logs.
+    /// The number of files in archives and folders that are no logs. The first log counts them.
     pub skipped: u64,
     /// Whether the last line is cut.
     ends_early: bool,
@@ -56,6 +59,8 @@ pub struct Reading {
     lacks_times: bool,
     /// Whether the oldest facts were dropped.
     is_too_long: bool,
+    /// A skipped member that may be a log, in a format that only another program unpacks.
+    packed: Option<String>,
 }
 
 impl Reading {
@@ -63,7 +68,9 @@ impl Reading {
     pub fn doubt(&self) -> Option<String> {
         let file = &self.file;
         let lines = |count: u64| if count == 1 { "1 line".to_owned() } else { format!("{count} lines") };
-        Some(if self.understood == 0 && self.pieces == 0 {
+        Some(if let Some(packed) = &self.packed {
+            format!("{packed} is compressed in another way, and was skipped. Unpack it, if it is a log.")
+        } else if self.understood == 0 && self.pieces == 0 {
             return None;
         } else if self.cut > u64::from(self.ends_early) {
             format!("The end of {} in {file} is missing. Save the log to a file, without a pager.", lines(self.cut))
@@ -88,6 +95,10 @@ impl Reading {
     /// Changes each text that can contain a name.
     pub(crate) fn hide(&mut self, hide: &dyn Fn(&mut String)) {
         hide(&mut self.file);
+        // No other part of the report has this name.
+        if let Some(packed) = &mut self.packed {
+            *packed = "A file".to_owned();
+        }
     }
 }
 

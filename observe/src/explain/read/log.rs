@@ -51,6 +51,8 @@ pub(crate) struct Writer {
 #[derive(Clone, Debug)]
 pub struct Log {
     pub(crate) name: String,
+    /// The name with all its folders.
+    pub(super) path: String,
     pub(crate) writers: Vec<Writer>,
     pub(crate) system: Option<System>,
     /// The first lines that say nothing about a server.
@@ -78,8 +80,10 @@ pub struct Log {
 impl Log {
     /// Returns an empty log. Its name is in the answer: `a.log:12`. It can be a path, such as `node-a/etcd.log`.
     pub fn new(name: impl Into<String>) -> Self {
+        let name = super::peel::printable(&name.into()).into_owned();
         Self {
-            name: super::peel::printable(&name.into()).into_owned(),
+            path: name.clone(),
+            name,
             writers: Vec::new(),
             system: None,
             odd: Vec::new(),
@@ -138,6 +142,10 @@ impl Log {
             writer.records.all = parts.into_iter().flatten().collect();
         }
         self.writers.sort_by_key(|writer| writer.is_unknown);
+        // The warnings of another program say nothing about a server.
+        if self.system.is_none() && self.records() == 0 {
+            self.writers.clear();
+        }
     }
 
     /// Moves times without a year to the year of another time.

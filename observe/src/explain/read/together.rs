@@ -57,7 +57,7 @@ fn lone(log: &mut Log) -> Option<&mut Writer> {
 fn share_ids(logs: &mut [Log]) {
     let mut families: BTreeMap<(String, String), Vec<&mut Writer>> = BTreeMap::new();
     for log in logs {
-        let (folder, name) = names::family(&log.name);
+        let (folder, name) = names::family(&log.path);
         // The kubelet numbers the runs of a container.
         let is_run = !folder.is_empty() && name.parse::<u32>().is_ok();
         let file = (folder.to_owned(), if is_run { "0" } else { name }.to_owned());
@@ -83,13 +83,17 @@ fn share_ids(logs: &mut [Log]) {
 /// Names a server after its folder, if the name of its file doesn't tell it from others.
 fn name_after_paths(logs: &mut [Log]) {
     let mut folders: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
-    for (folder, name) in logs.iter().map(|log| names::family(&log.name)) {
+    for (folder, name) in logs.iter().map(|log| names::family(&log.path)) {
         folders.entry(name.to_owned()).or_default().insert(folder.to_owned());
     }
+    // The folder of all files says nothing about one server.
+    let has_folders = folders.values().flatten().collect::<BTreeSet<_>>().len() > 1;
     for log in logs {
-        let (folder, name) = names::family(&log.name);
+        let (folder, name) = names::family(&log.path);
         let others: Vec<&str> = folders[name].iter().map(String::as_str).collect();
-        let server = names::own_folder(folder, &others).map(str::to_owned).or_else(|| names::server(&log.name));
+        let server = names::own_folder(folder, &others)
+            .map(str::to_owned)
+            .or_else(|| names::server(&log.path).filter(|_| has_folders));
         let server = server.unwrap_or_else(|| name.to_owned());
         // Without a source, a server has the name of its file, up to the first dot.
         let is_plain = log.name.rsplit('/').next().and_then(|file| file.split('.').next()) == Some(&server);

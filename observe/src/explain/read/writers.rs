@@ -41,7 +41,8 @@ pub(super) fn id(line: &Line<'_>, facts: &mut Facts) -> Option<Name> {
         return facts.writer.take().or_else(field).filter(|id| &**id != "0");
     }
     let id = facts.writer.take()?;
-    if line.says("Node at ") {
+    // While Vault sets up a new cluster, it writes its id in place of its address.
+    if line.says("Node at ") && id.contains(':') {
         return Some(id);
     }
     // Other lines of HashiCorp use another name for the same server.
