@@ -1,19 +1,20 @@
 //! `explain`: tells why a real cluster had no leader, from its logs.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
-use raftarium_observe::Log;
+use raftarium_observe::{Effect, Files, Report};
 
 use crate::error::{Error, Exit};
-use crate::io::{cores, input, interrupt, say};
+use crate::io::{cores, interrupt, logs, say};
 use crate::{help, values};
 
 const DETAILS: &str = "\
-Reads the logs of etcd, Consul, Vault, Nomad and rqlite. Exits with 0 if there was no outage, with 1 after an \
-outage, and with 3 if no file is a log of a known system.";
+Reads the logs of etcd, Consul, Vault, Nomad and rqlite. Exits with 1 if the cluster had no leader, took no writes \
+or split, and otherwise with 0. Exits with 3 if a file can't be read, or if none is a log of a known system.";
 
 const EXAMPLES: &[(&str, &str)] = &[
     ("Explain the logs of three servers", "raftarium explain a.log b.log c.log"),
+    ("Explain a folder, or the bundle of `consul debug`", "raftarium explain logs consul-debug.tar.gz"),
     ("Follow a server, and press Ctrl-C for the answer", "kubectl logs -f etcd-0 | raftarium explain -"),
 ];
 
@@ -21,13 +22,13 @@ const EXAMPLES: &[(&str, &str)] = &[
 #[derive(clap::Args)]
 #[command(before_help = DETAILS, after_help = help::examples(EXAMPLES))]
 pub(crate) struct Options {
-    /// The logs of the servers, or - for a stream. A file can be of one server or several, and compressed with gzip
+    /// The logs of the servers, or - for a stream. Folders, .gz, .tar.gz, .zip and exports in CSV or JSON work, too
     #[arg(value_name = "FILE", required = true, value_parser = values::path())]
     files: Vec<PathBuf>,
     /// Leave names and addresses out of the answer
     #[arg(long)]
     hide_names: bool,
-    /// Print one JSON object per line
+    /// Print one JSON object, also for a refusal
     #[arg(long)]
     json: bool,
 }
@@ -40,12 +41,14 @@ pub(crate) struct Options {
 pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
     // In `kubectl logs -f etcd-0 | raftarium explain -`, Ctrl-C ends the stream, and the answer follows.
     interrupt::watch();
-    let logs = cores::map(&options.files, |path| read_one(path)).into_iter().collect::<Result<_, _>>()?;
-    let report = raftarium_observe::explain(logs).map_err(|unknown| {
-        let lines: Vec<String> = unknown.lines.iter().map(|line| format!("\n    {line}")).collect();
-        let given = options.files.iter().map(|file| file.display().to_string()).collect::<Vec<_>>().join(", ");
-        let first = if lines.is_empty() { ". There is no text" } else { ". It begins with" };
-        Error::Malformed { given, reason: format!("{unknown}{first}{}", lines.concat()) }
+    let report = explain(&options.files).map_err(|(error, lines)| {
+        if options.json {
+            let code = if lines.is_some() { "unknown_logs" } else { "unreadable" };
+            let refusal =
+                serde_json::json!({ "code": code, "message": error.to_string(), "lines": lines.unwrap_or_default() });
+            say::json(&serde_json::json!({ "error": refusal }));
+        }
+        error
     })?;
     let report = if options.hide_names { report.without_names() } else { report };
     if options.json {
@@ -53,14 +56,20 @@ pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
     } else {
         say::text(&report.text());
     }
-    Ok(if report.gaps.is_empty() { Exit::Fine } else { Exit::Found })
+    let is_harmed = report.incidents.iter().any(|incident| incident.effect != Effect::SomeServers);
+    Ok(if report.gaps.is_empty() && !is_harmed { Exit::Fine } else { Exit::Found })
 }
 
-fn read_one(path: &Path) -> Result<Log, Error> {
-    // The answer names lines by their file. People know its folder.
-    let name =
-        if path == Path::new("-") { "stdin".into() } else { path.file_name().unwrap_or_default().to_string_lossy() };
-    let mut log = Log::new(name);
-    input::read(path, |bytes| log.read(bytes))?;
-    Ok(log)
+/// Returns the report. An error about unknown logs comes with their first lines.
+fn explain(paths: &[PathBuf]) -> Result<Report, (Error, Option<Vec<String>>)> {
+    let mut files = Files::default();
+    for found in cores::map(paths, |path| logs::read(path)) {
+        files.join(found.map_err(|error| (error, None))?);
+    }
+    raftarium_observe::explain(files.into_logs()).map_err(|unknown| {
+        let lines: Vec<String> = unknown.lines.iter().map(|line| format!("\n    {line}")).collect();
+        let given = paths.iter().map(|file| file.display().to_string()).collect::<Vec<_>>().join(", ");
+        let first = if lines.is_empty() { ". There is no text" } else { ". It begins with" };
+        (Error::Malformed { given, reason: format!("{unknown}{first}{}", lines.concat()) }, Some(unknown.lines))
+    })
 }
