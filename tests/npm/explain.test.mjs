@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
+import { gzipSync } from "node:zlib";
 
 import { explain, RaftariumError } from "raftarium/explain";
 
@@ -21,6 +22,20 @@ test("the logs of an outage get the right answer, in all forms", async () => {
   assert.equal((await explain([one, two])).cause.code, "network");
   assert.equal((await explain(one)).cause.code, "network");
   assert.doesNotMatch((await explain([one, two], { hideNames: true })).text, /etcd1|172\.|10\.\d/);
+});
+
+test("bytes can be a log or an archive", async () => {
+  const text = log("etcd1.log");
+  const plain = await explain({ "etcd1.log": text });
+  assert.deepEqual(await explain({ "etcd1.log": new TextEncoder().encode(text) }), plain);
+  const packed = await explain({ "etcd1.log.gz": gzipSync(text) });
+  assert.deepEqual([packed.cause, packed.gaps], [plain.cause, plain.gaps]);
+  assert.deepEqual([packed.files[0].file, packed.files[0].doubt], ["etcd1.log.gz", null]);
+  await assert.rejects(explain({ "a.gz": gzipSync(text).subarray(0, 200) }), {
+    code: "unreadable-file",
+    given: "a.gz",
+    message: /cut off/,
+  });
 });
 
 test("other texts and values are refused", async () => {

@@ -13,23 +13,26 @@ export { RaftariumError };
 let loading;
 
 const refuse = (/** @type {unknown} */ given) => {
-  const allowed = "a text, a list of texts, or an object with texts by their names";
+  const allowed = "a text, a list of texts, or an object with texts by their names; a Uint8Array can replace a text";
   throw new RaftariumError({ code: "invalid-argument", message: `the logs must be ${allowed}`, given, allowed }, undefined);
 };
 
+/** @type {(value: unknown) => value is import("./explain.js").LogFile} */
+const isFile = (value) => typeof value === "string" || value instanceof Uint8Array;
+
 /**
- * Returns pairs of a name and a text.
+ * Returns pairs of a name and a file.
  *
  * @param {import("./explain.js").Logs} logs
- * @returns {[string, string][]}
+ * @returns {[string, import("./explain.js").LogFile][]}
  */
 function named(logs) {
-  if (typeof logs === "string") return [["log", logs]];
+  if (isFile(logs)) return [["log", logs]];
   if (typeof logs !== "object" || logs === null) return refuse(logs);
   const pairs = Array.isArray(logs)
-    ? logs.map((text, at) => /** @type {[string, string]} */ ([`log ${at + 1}`, text]))
+    ? logs.map((file, at) => /** @type {[string, import("./explain.js").LogFile]} */ ([`log ${at + 1}`, file]))
     : Object.entries(logs);
-  return pairs.every(([, text]) => typeof text === "string") ? pairs : refuse(logs);
+  return pairs.every(([, file]) => isFile(file)) ? pairs : refuse(logs);
 }
 
 /** @type {typeof import("./explain.js").explain} */
@@ -37,8 +40,19 @@ export async function explain(logs, { hideNames = false } = {}) {
   const pairs = named(logs);
   await (loading ??= load(generated, unpack(wasm), undefined));
   const names = pairs.map(([name]) => name);
-  const texts = pairs.map(([, text]) => text);
-  const report = JSON.parse(generated.explain(names, texts, hideNames));
+  const files = pairs.map(([, file]) => (typeof file === "string" ? new TextEncoder().encode(file) : file));
+  const lengths = Uint32Array.from(files, (file) => file.length);
+  const bytes = new Uint8Array(lengths.reduce((sum, length) => sum + length, 0));
+  let end = 0;
+  for (const file of files) {
+    bytes.set(file, end);
+    end += file.length;
+  }
+  const report = JSON.parse(generated.explain(names, bytes, lengths, hideNames));
+  if (report.unreadable) {
+    const { file, message } = report.unreadable;
+    throw new RaftariumError({ code: "unreadable-file", message, given: file, allowed: undefined }, undefined);
+  }
   if (report.unknown) {
     const message = "this is no log of etcd, Consul, Vault, Nomad or rqlite";
     throw new RaftariumError({ code: "unknown-logs", message, given: report.unknown, allowed: undefined }, undefined);

@@ -1,27 +1,45 @@
 //! `raftarium/explain`: the npm package explains why a real cluster had no leader. `web/js/explain.js` wraps this crate.
 
-use raftarium_observe::{Log, explain as answer};
+use std::io::Cursor;
+
+use raftarium_observe::{Files, Log, explain as answer};
+use serde_json::{Value, json};
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Explains the logs `texts` with these `names`. Returns the report as JSON, with its text for people in `text`. For
-/// unknown logs, returns `{"unknown": […]}` with their first lines.
+/// Explains the files with these `names`. `bytes` has all of them in a row, and `lengths` has their sizes.
+///
+/// Returns the report as JSON, with its text for people in `text`. For unknown logs, returns `{"unknown": […]}` with their
+/// first lines, and for a damaged archive `{"unreadable": {"file": …, "message": …}}`.
 #[wasm_bindgen]
-pub fn explain(names: Vec<String>, texts: Vec<String>, hide_names: bool) -> String {
-    let logs = names.into_iter().zip(texts).map(|(name, text)| {
-        let mut log = Log::new(name);
-        log.read(text.as_bytes());
-        log
-    });
-    let result = match answer(logs.collect()) {
+pub fn explain(names: Vec<String>, bytes: &[u8], lengths: &[u32], hide_names: bool) -> String {
+    report(names, bytes, lengths, hide_names).to_string()
+}
+
+fn report(names: Vec<String>, mut bytes: &[u8], lengths: &[u32], hide_names: bool) -> Value {
+    let mut logs = Vec::new();
+    for (name, length) in names.into_iter().zip(lengths) {
+        let file;
+        (file, bytes) = bytes.split_at(bytes.len().min(*length as usize));
+        if Files::is_packed(&file[..file.len().min(512)]) {
+            let mut files = Files::default();
+            if let Err(bad) = files.read(&name, Cursor::new(file)) {
+                return json!({ "unreadable": { "file": bad.file, "message": bad.to_string() } });
+            }
+            logs.extend(files.into_named_logs());
+        } else {
+            let mut log = Log::new(name);
+            log.read(file);
+            logs.push(log);
+        }
+    }
+    match answer(logs) {
         Ok(report) => {
             let report = if hide_names { report.without_names() } else { report };
             let text = report.text();
-            serde_json::to_value(report).map(|mut report| {
-                report["text"] = text.into();
-                report
-            })
+            let mut report = serde_json::to_value(report).unwrap_or_default();
+            report["text"] = text.into();
+            report
         }
-        Err(unknown) => Ok(serde_json::json!({ "unknown": unknown.lines })),
-    };
-    result.map(|value| value.to_string()).unwrap_or_default()
+        Err(unknown) => json!({ "unknown": unknown.lines }),
+    }
 }
