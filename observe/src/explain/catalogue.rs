@@ -127,7 +127,7 @@ pub(crate) fn entry(line: &Line<'_>) -> Option<Entry> {
         _ if row.is_some_and(|row| !row.is_open()) => None,
         About::Other => None,
         // The rest of the line can have a client's key or path.
-        About::Client => error(line).and_then(|error| cause(&cut(&error).to_ascii_lowercase(), about)),
+        About::Client => error(line).and_then(|error| cause(&cut(&error, LONGEST).to_ascii_lowercase(), about)),
         _ => cause(&whole, about),
     };
     match cause {
@@ -156,9 +156,9 @@ fn rows<'l>(line: &'l Line<'_>) -> impl Iterator<Item = &'static Row> + 'l {
         let (word, rest) = text.split_once(' ')?;
         (word.ends_with(':') || matches!(word, "==>" | "*")).then(|| rest.trim_start())
     };
-    std::iter::successors(Some(cut(line.text.trim_start())), inner).take(4).flat_map(move |text| {
+    std::iter::successors(Some(cut(line.text.trim_start(), LONGEST)), inner).take(4).flat_map(move |text| {
         let unindexed = if is_plain { &[][..] } else { &TABLE.unindexed };
-        TABLE.starting_like(text).iter().chain(unindexed).filter(could_write).filter(move |row| row.fits(text))
+        TABLE.starting_like(text).chain(unindexed).filter(move |row| row.fits(text)).filter(could_write)
     })
 }
 
@@ -170,16 +170,17 @@ fn cause(text: &str, about: About) -> Option<Meaning> {
 
 /// Returns the message and its fields as `key=value`, in small letters.
 fn whole(line: &Line<'_>) -> String {
-    let mut whole = cut(&line.text).to_owned();
+    let mut whole = cut(&line.text, LONGEST).to_owned();
     for (key, value) in &line.fields {
         if let (Value::String(value), false) = (value, UNREAD.contains(&key.as_str())) {
-            whole.extend([" ", key, "=", cut(value)]);
+            whole.extend([" ", key, "=", cut(value, LONGEST)]);
         }
     }
     whole.make_ascii_lowercase();
     whole
 }
 
-fn cut(text: &str) -> &str {
-    (0..=LONGEST).rev().find_map(|end| text.get(..end.min(text.len()))).unwrap_or_default()
+/// Returns the first `most` bytes of a text, without half a character.
+pub(crate) fn cut(text: &str, most: usize) -> &str {
+    (0..=most).rev().find_map(|end| text.get(..end.min(text.len()))).unwrap_or_default()
 }

@@ -41,7 +41,7 @@ pub struct Warning {
     pub first: Option<Moment>,
     /// The time of the last line, if it has one.
     pub last: Option<Moment>,
-    /// The first line. Its text has up to 1,000 characters.
+    /// The first line. Its text has up to 1,000 bytes.
     pub example: Quote,
     /// The message and the fields of the first line, without its time and level.
     pub message: String,

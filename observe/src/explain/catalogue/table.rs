@@ -9,11 +9,13 @@ use super::{About, Meaning};
 static TEXT: LazyLock<String> = LazyLock::new(|| include_str!("messages.tsv").to_ascii_lowercase());
 pub(super) static TABLE: LazyLock<Table> = LazyLock::new(Table::new);
 
-/// The first bytes of a message.
-type Start = [u8; 4];
+/// The first bytes of a message, as a number.
+type Start = u128;
+/// The lengths of a start. Hundreds of messages begin with "failed to", and some have a value after their first word.
+const LENGTHS: [usize; 2] = [12, 4];
 
 /// A message, or an error that can stand in many messages.
-#[derive(Clone, Copy, Debug)]
+#[derive(Debug)]
 pub(super) struct Row {
     pub(super) program: &'static str,
     /// `None` if only an error in the line can have a meaning.
@@ -23,8 +25,10 @@ pub(super) struct Row {
     #[cfg_attr(not(test), expect(dead_code, reason = "tests compare them with the recordings"))]
     pub(super) versions: [&'static str; 2],
     pub(super) pattern: &'static str,
-    /// Conditions with tabs between them. Each has alternatives with `|` between them.
-    contains: &'static str,
+    /// The texts between the values of the pattern.
+    parts: Vec<&'static str>,
+    /// The line must contain one text of each list.
+    conditions: Vec<Vec<&'static str>>,
 }
 
 #[derive(Default)]
@@ -40,64 +44,60 @@ impl Table {
     fn new() -> Self {
         let mut table = Self::default();
         for row in all().flatten() {
-            match start(row.pattern) {
+            let fixed = row.pattern.split(['{', '$']).next().unwrap_or_default();
+            match starts(fixed).next() {
                 _ if row.pattern == "*" => table.errors.push(row),
-                Some(start) if !start.contains(&b'{') => table.messages.entry(start).or_default().push(row),
-                _ => table.unindexed.push(row),
+                Some(start) => table.messages.entry(start).or_default().push(row),
+                None => table.unindexed.push(row),
             }
         }
         table
     }
 
     /// Returns the messages with the same first bytes as `text`.
-    pub(super) fn starting_like(&self, text: &str) -> &[Row] {
-        start(text).and_then(|start| self.messages.get(&start)).map_or(&[], Vec::as_slice)
+    pub(super) fn starting_like(&self, text: &str) -> impl Iterator<Item = &Row> {
+        starts(text).filter_map(|start| self.messages.get(&start)).flatten()
     }
 }
 
 impl Row {
     /// Whether the message begins with the pattern.
     pub(super) fn fits(&self, message: &str) -> bool {
-        // Most rows differ early.
-        let fixed = self.pattern.bytes().take_while(|byte| !matches!(byte, b'{' | b'$'));
-        if fixed.zip(message.bytes()).any(|(wanted, found)| wanted != found.to_ascii_lowercase()) {
+        let Some((first, parts)) = self.parts.split_first() else { return false };
+        // A leading value is one word, such as an id.
+        let is_leading = self.pattern.starts_with('{');
+        let message = if is_leading { message.find(' ').map_or("", |end| &message[end..]) } else { message };
+        let Some((start, rest)) = message.split_at_checked(first.len()) else { return false };
+        if !start.eq_ignore_ascii_case(first) {
             return false;
         }
-        // A leading value is one word, such as an id.
-        let (pattern, message) = match self.pattern.strip_prefix("{} ") {
-            Some(pattern) => (pattern, message.split_once(' ').map_or("", |(_, rest)| rest)),
-            None => (self.pattern, message),
-        };
-        let mut parts = pattern.trim_end_matches('$').split("{}");
-        let first = parts.next().unwrap_or_default();
-        let Some((_, rest)) =
-            message.split_at_checked(first.len()).filter(|(start, _)| start.eq_ignore_ascii_case(first))
-        else {
-            return false;
-        };
         let rest = rest.to_ascii_lowercase();
-        let rest = parts.try_fold(rest.as_str(), |rest, part| Some(rest.split_once(part)?.1));
-        rest.is_some_and(|rest| !pattern.ends_with('$') || rest.is_empty() || rest.starts_with(':'))
+        let rest = parts.iter().try_fold(rest.as_str(), |rest, part| Some(rest.split_once(part)?.1));
+        rest.is_some_and(|rest| !self.pattern.ends_with('$') || rest.is_empty() || rest.starts_with(':'))
     }
 
     /// Whether the row has no conditions.
     pub(super) fn is_open(&self) -> bool {
-        self.contains.is_empty()
+        self.conditions.is_empty()
     }
 
     /// Whether a text of small letters meets all conditions.
     pub(super) fn is_in(&self, text: &str) -> bool {
-        self.contains.split('\t').all(|condition| condition.split('|').any(|part| text.contains(part)))
+        // The search for up to 32 bytes is several times as fast.
+        let has = |part: &&str| part.get(..32).is_none_or(|start| text.contains(start)) && text.contains(part);
+        self.conditions.iter().all(|alternatives| alternatives.iter().any(has))
     }
 
     /// Of several rows that fit, the one with the most conditions counts, and then the longest one.
     pub(super) fn rank(&self) -> (usize, usize) {
-        (self.contains.split_terminator('\t').count(), self.pattern.len())
+        (self.conditions.len(), self.pattern.len())
     }
 }
 
-fn start(text: &str) -> Option<Start> {
-    Some(text.as_bytes().first_chunk()?.map(|byte| byte.to_ascii_lowercase()))
+/// Returns the starts of a text, the longest first.
+fn starts(text: &str) -> impl Iterator<Item = Start> {
+    let number = |bytes: &[u8]| bytes.iter().fold(0, |start, byte| start << 8 | Start::from(byte.to_ascii_lowercase()));
+    LENGTHS.into_iter().filter_map(|length| text.as_bytes().get(..length)).map(number)
 }
 
 /// Returns all rows, with `None` for a malformed one.
@@ -119,7 +119,17 @@ pub(super) fn all() -> impl Iterator<Item = Option<Row>> {
             "any" => About::Any,
             _ => return None,
         };
-        (!pattern.is_empty()).then_some(Row { program, meaning, about, versions: [first, last], pattern, contains })
+        let parts = pattern.trim_start_matches("{}").trim_end_matches('$').split("{}").collect();
+        let conditions = contains.split_terminator('\t').map(|condition| condition.split('|').collect()).collect();
+        (!pattern.is_empty()).then_some(Row {
+            program,
+            meaning,
+            about,
+            versions: [first, last],
+            pattern,
+            parts,
+            conditions,
+        })
     })
 }
 

@@ -12,7 +12,7 @@ use crate::moment::Moment;
 pub(super) const TEXTS: usize = 200;
 /// The number of bursts in all groups. Up to this number, each line is a burst of its own.
 pub(super) const BURSTS: usize = 4096;
-/// The stored part of a line, in characters. etcd writes the error at the end.
+/// The stored part of a line, in bytes. etcd writes the error at the end.
 const SHOWN: usize = 1000;
 
 /// The lines of a group agree in all of this.
@@ -67,7 +67,7 @@ impl Warnings {
         let group = self.groups.entry(key).or_default();
         let span = at.map(|at| (at, at));
         let burst = || {
-            let text = text.trim().chars().take(SHOWN).collect();
+            let text = catalogue::cut(text.trim(), SHOWN).to_owned();
             Burst { span, count: 1, place, line: text, message: words::message(line) }
         };
         if let (Some(width), Some(last)) = (group.width, group.bursts.last_mut())

@@ -41,7 +41,7 @@ pub(crate) fn text(warnings: &[Warning]) -> String {
     text
 }
 
-/// Returns `error, 3 times on a, b, 19:18:06.113 to 19:18:09.200, first at a.log:12`.
+/// Returns `ERROR 3 times on a, b, 19:18:06.113 to 19:18:09.200 (a.log:12)`.
 fn heading(warning: &Warning) -> String {
     let level = match warning.level {
         Level::Fatal => "FATAL",

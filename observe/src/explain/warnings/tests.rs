@@ -146,7 +146,7 @@ Warnings and errors that this answer doesn't explain:
     assert_eq!(text(&listed(noted(lines), &[])), wanted);
     assert_eq!(text(&[]), "");
 
-    let long = format!(r#"{{"level":"error","msg":"{}\u001b[2J"}}"#, "ö".repeat(200));
+    let long = format!(r#"{{"level":"error","msg":"{}\u001b[2J"}}"#, "ö".repeat(150));
     let text = text(&listed(noted((0..20).map(|number| (number, unique(number))).chain([(0, long)])), &[]));
     assert!(text.lines().all(|line| line.chars().count() <= 80 && !line.contains(char::is_control)), "{text}");
     assert!(text.ends_with("  … and 9 more groups with 9 lines. --json lists all.\n"), "{text}");

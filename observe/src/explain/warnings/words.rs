@@ -2,12 +2,12 @@
 
 use serde_json::Value;
 
-use crate::explain::catalogue;
+use crate::explain::catalogue::{self, cut};
 use crate::explain::read::line::{Line, Style};
 
-/// The longest text of a group, in characters.
+/// The longest text of a group, in bytes.
 const GROUP: usize = 200;
-/// The longest message for people, in characters.
+/// The longest message for people, in bytes.
 const MESSAGE: usize = 400;
 /// It stands for a value.
 const VALUE: &str = "…";
@@ -45,8 +45,8 @@ pub(super) fn message(line: &Line<'_>) -> String {
 
 /// Cuts a text, and replaces the control characters that JSON can hide. A terminal would obey them.
 fn shortened(mut text: String, most: usize) -> String {
-    if let Some((end, _)) = text.char_indices().nth(most) {
-        text.truncate(end);
+    if text.len() > most {
+        text.truncate(cut(&text, most).len());
         text += VALUE;
     }
     if text.contains(char::is_control) { text.replace(char::is_control, " ") } else { text }
@@ -55,8 +55,8 @@ fn shortened(mut text: String, most: usize) -> String {
 /// Removes the fields from `message: key=value`.
 fn without_fields(text: &str) -> &str {
     let is_key = |key: &str| key.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
-    let start = text.split_once('=').and_then(|(start, _)| start.rsplit_once(": "));
-    start.filter(|(_, key)| is_key(key)).map_or(text, |(message, _)| message)
+    let start = text.split_once('=').and_then(|(start, _)| start.rsplit_once(' '));
+    start.filter(|(_, key)| is_key(key)).and_then(|(message, _)| message.strip_suffix(':')).unwrap_or(text)
 }
 
 fn add_general(text: &mut String, mut rest: &str) {
@@ -69,7 +69,7 @@ fn add_general(text: &mut String, mut rest: &str) {
         } else {
             rest.split_at(between.trim_end_matches(['/', '\\', '-']).len())
         };
-        text.extend(between.chars().take(GROUP));
+        *text += cut(between, GROUP);
         let word = after[..after.find(|c| !in_word(c)).unwrap_or(after.len())].trim_end_matches([':', '.']);
         rest = &after[word.len()..];
         let is_quoted = between.ends_with(['"', '\'']) && rest.starts_with(['"', '\'']);
@@ -80,14 +80,14 @@ fn add_general(text: &mut String, mut rest: &str) {
                 None => *text += VALUE,
             }
         } else {
-            text.extend(word.chars().take(GROUP));
+            *text += cut(word, GROUP);
         }
     }
 }
 
 fn is_value(word: &str) -> bool {
     let is_id = word.len() >= 8 && word.bytes().all(|byte| byte.is_ascii_hexdigit());
-    let is_path = word.starts_with('/') || word.matches('/').nth(1).is_some();
+    let is_path = word.starts_with('/') || word.bytes().filter(|byte| *byte == b'/').count() > 1;
     let has_sign = word.bytes().any(|byte| byte.is_ascii_digit() || matches!(byte, b'.' | b'\\' | b'@'));
     (is_id || is_path || has_sign) && !WORDS.contains(&word)
 }
