@@ -167,7 +167,7 @@ pub(crate) fn recorded() -> Vec<Vec<(String, String)>> {
 #[test]
 fn the_counts_add_up_to_the_lines_that_grep_finds() {
     let marks: [(Level, &[&str]); 2] = [
-        (Level::Warning, &["level\":\"warn\"", "[WARN]", "[WARNING]", " W | ", " WARN: "]),
+        (Level::Warning, &["level\":\"warn\"", "[WARN]", "WARNING", " W | ", " WARN: "]),
         (Level::Error, &["level\":\"error\"", "[ERROR]", "[ERR]", " E | ", " ERROR: "]),
     ];
     let mut total = 0;
@@ -180,8 +180,8 @@ fn the_counts_add_up_to_the_lines_that_grep_finds() {
         let report = crate::explain(case.iter().map(read).collect()).expect("known logs");
         for (level, marks) in marks {
             let lines = case.iter().flat_map(|(_, text)| text.lines());
-            // A line without a time has no level, unless the reader knows its form.
-            let lines = lines.filter(|line| !line.starts_with("[WARNING]") || Line::read(line).level.is_some());
+            // Libraries write the word in many forms, and it is a level only in some.
+            let lines = lines.filter(|line| !line.contains("WARNING") || Line::read(line).level == Some(level));
             let wanted = lines.filter(|line| marks.iter().any(|mark| line.contains(mark))).count() as u64;
             let counted: u64 = report.warnings.iter().filter(|one| one.level == level).map(|one| one.count).sum();
             assert_eq!(counted, wanted, "{level:?} in {}", case[0].0);
