@@ -61,7 +61,7 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
         Fault::DiskError => {
             plan.run(
                 &affected,
-                format!("On {who}, read what the kernel says about the disk."),
+                format!("On {who}, read the kernel's messages about the disk."),
                 [sh("journalctl -k", &[])],
             );
             if !cluster.serves || affected.iter().any(|member| member.health != Health::Runs) {
@@ -75,7 +75,9 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
                 cluster.members.iter().find_map(|member| member.address.as_ref()?.rsplit_once(':')?.1.parse().ok());
             let port = port.map_or("Raft's port".to_owned(), |port: u16| format!("Raft's port (TCP {port})"));
             if cluster.serves {
-                plan.say(format!("Find out what cut off {who}: a firewall, a changed route, or a broken link."));
+                plan.say(format!(
+                    "Find the reason why {who} lost contact: a firewall, a changed route, or a broken link."
+                ));
             } else {
                 plan.say(format!("Look for a firewall, a changed route, or a broken link in front of {who}."));
             }
@@ -177,7 +179,7 @@ fn down(plan: &mut Plan<'_>) {
     } else if !cluster.serves {
         plan.resume(&away, "Use the same data folder and address as before.");
     }
-    plan.say(format!("Find out what stopped {}.", names(&cluster.affected())));
+    plan.say(format!("Find out why {} stopped.", names(&cluster.affected())));
     if !cluster.serves && cluster.left(&away) > 0 && !cluster.has_majority(&away) {
         let guide =
             if cluster.system == System::Etcd { "etcd's disaster recovery" } else { "a recovery with peers.json" };

@@ -102,7 +102,7 @@ fn remedy(fault: Fault, situation: &Situation) -> String {
     paragraph(&steps(&fault, situation))
 }
 
-/// Returns each choice of letters, whatever their order.
+/// Returns each choice of letters, in one order only.
 fn states(letters: &str, count: usize) -> Vec<String> {
     if count == 0 {
         return vec![String::new()];

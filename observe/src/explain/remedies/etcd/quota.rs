@@ -51,5 +51,7 @@ pub(in crate::explain::remedies) fn quota(plan: &mut Plan<'_>) {
     let with = flags(cluster, &[("quota-backend-bytes", Word::or(higher.as_deref(), "QUOTA_BYTES"))]);
     plan.restart_all(&with, "The quota must be well above that size, and fit on the disk.");
     disarm(plan);
-    plan.say("Find out what fills the database. If old revisions do, take a snapshot, then compact and defragment it.");
+    plan.say(
+        "Find out why the database grew. If old revisions fill it, take a snapshot, then compact and defragment it.",
+    );
 }
