@@ -16,6 +16,7 @@ use crate::explain::answer::{Certainty, Code};
 use crate::explain::fault::Fault;
 use crate::explain::incident::Mark;
 use crate::explain::record::Record;
+use crate::moment::Moment;
 
 /// How directly the lines show a cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -45,6 +46,8 @@ pub(crate) struct Candidate<'a> {
     pub(crate) marks: Vec<Mark>,
     /// Its size in microseconds.
     pub(crate) measured: Option<i64>,
+    /// The time that its lines cover.
+    pub(crate) lasts: Option<(Moment, Moment)>,
 }
 
 /// The result of the competition.
@@ -52,6 +55,8 @@ pub(crate) struct Verdict<'a> {
     /// The best cause, and perhaps a second fault at the same time.
     pub(crate) causes: Vec<(Candidate<'a>, Certainty)>,
     pub(crate) rival: Option<Candidate<'a>>,
+    /// The time in which the causes left no majority, even if a leader went on.
+    pub(crate) without_majority: Option<(Moment, Moment)>,
 }
 
 /// The sources of candidates. Their order decides nothing.
@@ -73,10 +78,11 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
     let is_apart = |other: &Candidate<'_>| {
         let is_fault = !matches!(other.fault, Fault::Planned | Fault::Passed | Fault::Unknown);
         let is_new = other.fault.code() != best.fault.code() && other.against.is_empty();
-        is_fault && is_new && holds(other) && (!other.servers.is_subset(&best.servers) || other.depth() > best.depth())
+        is_fault && is_new && holds(other) && (!other.servers.is_subset(&best.servers) || other.depth() > best.depth() || other.fault == Fault::Disruptive)
     };
     let is_second = |other: &Candidate<'_>| is_apart(other) && (other.proof == Proof::Shown || !case.suffices(&best));
     let second = all.iter().position(is_second).map(|place| all.remove(place));
+    let second = second.or_else(|| stops::also_down(case, &best));
     let least = if best.fault == Fault::Unknown { i32::MIN } else { score(case, &best) - CLOSE };
     let rival = all.into_iter().find(|other| {
         let is_fault = !matches!(other.fault, Fault::Planned | Fault::Passed | Fault::Unknown);
@@ -84,6 +90,8 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
     });
     let certainty = |candidate: &Candidate<'_>| match candidate.fault.code() {
         Code::NotInLog => Certainty::Unknown,
+        // A missing log can have a deeper cause.
+        _ if (candidate.depth() < 2 || candidate.fault.code() == Code::Sealed) && !case.is_complete() => Certainty::Likely,
         _ if candidate.proof == Proof::Shown
             && candidate.against.is_empty()
             && rival.is_none()
@@ -93,8 +101,14 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
         }
         _ => Certainty::Likely,
     };
-    let causes = [best].into_iter().chain(second).map(|candidate| (certainty(&candidate), candidate));
-    Verdict { causes: causes.map(|(certainty, candidate)| (candidate, certainty)).collect(), rival }
+    // "Too few servers run" is only the symptom of a fault on one of them.
+    let mut causes: Vec<Candidate<'a>> = [best].into_iter().chain(second).collect();
+    if matches!(&causes[..], [best, second] if best.fault.code() == Code::NoMajority && second.depth() > best.depth() && second.fault.code() != Code::NotInLog) {
+        causes.reverse();
+    }
+    let without_majority = case.without_majority(&causes);
+    let causes = causes.into_iter().map(|candidate| (certainty(&candidate), candidate));
+    Verdict { causes: causes.map(|(certainty, candidate)| (candidate, certainty)).collect(), rival, without_majority }
 }
 
 /// A server with a full disk ends, and one with a slow disk seems frozen. So the line that names a deeper cause counts
@@ -107,7 +121,16 @@ fn explain_symptoms(all: &mut [Candidate<'_>]) {
             other.depth() > symptom.depth() && other.proof > Proof::Hinted && other.against.is_empty() && overlaps
         });
         let is_covered = |server: &usize| deeper.clone().any(|other| other.hits_all || other.servers.contains(server));
-        if symptom.servers.iter().all(is_covered) {
+        // Any fault on a link looks like lost packets from the other end.
+        if symptom.fault == Fault::Blocked && symptom.proof < Proof::Shown {
+            let named = all.iter().filter(|other| other.depth() > 1 && other.proof == Proof::Shown && other.against.is_empty() && other.is_on_links());
+            let lines: Vec<&Record> = named.filter_map(|other| other.lines.first().copied()).collect();
+            if !lines.is_empty() {
+                all[place].against.extend(lines);
+                continue;
+            }
+        }
+        if symptom.fault != Fault::Disruptive && symptom.servers.iter().all(is_covered) {
             let lines: Vec<&Record> = deeper.filter_map(|other| other.lines.first().copied()).collect();
             all[place].against.extend(lines);
         }
@@ -116,7 +139,10 @@ fn explain_symptoms(all: &mut [Candidate<'_>]) {
 
 fn score(case: &Case<'_>, candidate: &Candidate<'_>) -> i32 {
     let proof = match candidate.proof {
+        Proof::Shown if candidate.fault == Fault::Unknown => 36,
+        Proof::Shown if candidate.fault == Fault::Disruptive => 62,
         Proof::Shown => 50,
+        Proof::Implied if candidate.fault == Fault::Passed => 25,
         Proof::Implied => 35,
         Proof::Hinted => 0,
     };
@@ -129,7 +155,10 @@ impl<'a> Candidate<'a> {
     /// Returns a candidate with one line for each place and kind.
     fn new(fault: Fault, proof: Proof, text: String, lines: impl IntoIterator<Item = &'a Record>) -> Self {
         let mut shown: Vec<&Record> = Vec::new();
+        let mut lasts: Option<(Moment, Moment)> = None;
         for record in lines {
+            let (from, to) = lasts.unwrap_or((record.since(), record.until));
+            lasts = Some((from.min(record.since()), to.max(record.until)));
             let again = |known: &&Record| {
                 known.place == record.place
                     || known.place.file == record.place.file && known.fact.repeated_by(&record.fact)
@@ -139,7 +168,7 @@ impl<'a> Candidate<'a> {
             }
         }
         let (servers, against, checks, marks) = Default::default();
-        Self { fault, proof, text, servers, hits_all: false, lines: shown, against, checks, marks, measured: None }
+        Self { fault, proof, text, servers, hits_all: false, lines: shown, against, checks, marks, measured: None, lasts }
     }
 
     fn on(self, servers: impl IntoIterator<Item = usize>) -> Self {
@@ -174,13 +203,17 @@ impl<'a> Candidate<'a> {
         self
     }
 
+    pub(crate) fn is_on_links(&self) -> bool {
+        matches!(self.fault, Fault::NameResolution | Fault::Certificate(_) | Fault::OtherCluster | Fault::Moved | Fault::LocalAddress)
+    }
+
     /// Returns how far the fault is from the symptoms. A deeper fault explains a shallower one on the same server.
     fn depth(&self) -> i32 {
         match self.fault {
             Fault::Unknown | Fault::Passed | Fault::Planned => 0,
             Fault::Down | Fault::Blocked | Fault::Stalled(_) | Fault::Disruptive => 1,
-            Fault::Removed | Fault::Sealed | Fault::Latency(_) | Fault::NameResolution => 2,
-            Fault::DiskFull | Fault::DiskError | Fault::EmptyMajority | Fault::Forced => 4,
+            Fault::Removed | Fault::Sealed | Fault::TooManySealed | Fault::Latency(_) | Fault::NameResolution => 2,
+            Fault::DiskFull | Fault::DiskError | Fault::EmptyMajority | Fault::Forced | Fault::OtherCluster => 4,
             _ => 3,
         }
     }

@@ -272,6 +272,14 @@ impl Fact {
         )
     }
 
+    /// Whether the fact describes a server, as the lines at its start do, and reports no event.
+    pub(crate) fn describes(&self) -> bool {
+        matches!(
+            self,
+            Self::Is(_) | Self::Version(_) | Self::Listens(_) | Self::Settings { .. } | Self::Setting { .. } | Self::Member { .. } | Self::Voters(_) | Self::Says(_)
+        )
+    }
+
     /// Returns the duration that the line reports, in microseconds.
     pub(crate) fn duration(&self) -> Option<i64> {
         match *self {

@@ -1,6 +1,7 @@
 //! Gives each trouble its causes, and decides on the answer for the whole logs.
 
 use crate::explain::answer::{Certainty, Code};
+use crate::explain::catalogue::Meaning;
 use crate::explain::causes::{self, Candidate, Case, Verdict};
 use crate::explain::cluster::Cluster;
 use crate::explain::fact::{Fact, Role};
@@ -9,6 +10,7 @@ use crate::explain::incident::{Diagnosis, Effect, Incident, Rival};
 use crate::explain::read::line::Level;
 use crate::explain::record::Record;
 use crate::explain::report::Quote;
+use crate::explain::systems::System;
 use crate::explain::troubles::{self, Start, Trouble};
 use crate::explain::warnings::{self, Explained, Warning};
 use crate::explain::words::{count, headline, list};
@@ -31,7 +33,7 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
     let verdicts: Vec<Verdict<'_>> =
         troubles.iter().map(|trouble| causes::judge(&Case::new(cluster, *trouble))).collect();
     let troubles: Vec<Trouble> =
-        troubles.iter().zip(&verdicts).map(|(trouble, verdict)| widened(cluster, *trouble, verdict)).collect();
+        troubles.iter().zip(&verdicts).map(|(trouble, verdict)| widened(cluster, *trouble, verdict, &troubles)).collect();
     let explained: Vec<Explained> =
         troubles.iter().zip(&verdicts).flat_map(|(trouble, verdict)| explained(cluster, trouble, verdict)).collect();
     let warnings = warnings::list(&cluster.servers, files, &explained);
@@ -39,9 +41,13 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
     let serves = !is_open && cluster.history.leaders.last().is_some_and(|last| !last.ended);
     let is_news = |(trouble, verdict): &(&Trouble, &Verdict<'_>)| {
         let (cause, _) = &verdict.causes[0];
-        trouble.is_outage()
-            || !cause.marks.is_empty()
-            || !matches!(cause.fault, Fault::Passed) && !cause.lines.is_empty()
+        // The fault of an outage often goes on when the others have a leader again.
+        let goes_on = troubles.iter().zip(&verdicts).any(|(outage, other)| {
+            let is_same = |(other, _): &(Candidate<'_>, Certainty)| other.fault.code() == cause.fault.code() && !other.servers.is_disjoint(&cause.servers);
+            let pause = trouble.times(cluster).0.0 - outage.times(cluster).1.0;
+            outage.is_outage() && (0..60 * SECOND).contains(&pause) && other.causes.iter().any(is_same)
+        });
+        trouble.is_outage() || !goes_on && (!cause.marks.is_empty() || cause.fault != Fault::Passed && !cause.lines.is_empty())
     };
     let writer = Writer { cluster, files, serves, has_doubts: !doubts.is_empty() };
     let incidents: Vec<Incident> = troubles
@@ -59,38 +65,40 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
 }
 
 /// A fault comes before a planned stop, an outage before trouble on some servers, and a known cause before an unknown one
-/// of a similar length.
+/// of a similar length. A needless election often only follows from the end of another fault.
 fn gravity(cluster: &Cluster, incident: &Incident) -> (bool, u8, i64) {
     let code = incident.causes[0].code;
-    let length =
-        incident.to.map_or(cluster.span.1.0 + 60 * SECOND, |to| to.0) - incident.from.unwrap_or(cluster.span.0).0;
+    let length = incident.to.unwrap_or(cluster.span.1).0 - incident.from.unwrap_or(cluster.span.0).0;
+    let length = if incident.to.is_none() { 4 * length } else { length };
     let rank = match (incident.effect, code) {
         (Effect::Split, _) => 3,
         (Effect::SomeServers, Code::NotInLog) => 0,
         (Effect::SomeServers, _) => 1,
         _ => 2,
     };
-    (code != Code::NoFault, rank, if code == Code::NotInLog { length / 8 } else { length })
+    (code != Code::NoFault, rank, if matches!(code, Code::NotInLog | Code::DisruptiveMember) { length / 8 } else { length })
 }
 
 /// Some causes stop writes although there is a leader.
-fn widened(cluster: &Cluster, trouble: Trouble, verdict: &Verdict<'_>) -> Trouble {
+fn widened(cluster: &Cluster, trouble: Trouble, verdict: &Verdict<'_>, all: &[Trouble]) -> Trouble {
     let (cause, _) = &verdict.causes[0];
-    let voters = cluster.voters(trouble.times(cluster).0);
-    let is_majority = voters.is_some_and(|voters| cause.servers.len() >= voters - voters / 2);
     let since = cause.lines.iter().map(|record| record.since()).min().map(Start::exactly);
-    let is_recent = |to: &Moment| cluster.span.1.0 - to.0 < 15 * SECOND;
-    match cause.fault {
-        Fault::Forced | Fault::EmptyMajority => Trouble { effect: Effect::Split, to: None, ..trouble },
-        _ if trouble.is_outage() => trouble,
-        Fault::Quota => {
-            let disarmed =
-                cluster.servers.records().find(|record| record.fact == Fact::Disarmed && Some(record.at) >= trouble.to);
-            Trouble { effect: Effect::NoWrites, start: since, to: disarmed.map(|record| record.at), ..trouble }
+    let end = |to: Moment| (cluster.span.1.0 - to.0 > 5 * SECOND).then_some(to);
+    let is_known = |from: Moment, to: Moment| all.iter().any(|other| other.is_outage() && other.times(cluster).0 <= to && from <= other.times(cluster).1);
+    match (&cause.fault, verdict.without_majority) {
+        (Fault::Forced | Fault::EmptyMajority, _) => Trouble { effect: Effect::Split, start: if trouble.is_outage() { trouble.start } else { since }, to: None, ..trouble },
+        (Fault::Quota, _) => {
+            let disarmed = cluster.servers.records().find(|record| record.fact == Fact::Disarmed && Some(record.at) >= since.map(|since| since.best));
+            Trouble { effect: Effect::NoWrites, start: if trouble.is_outage() { trouble.start } else { since }, to: disarmed.map(|record| record.at), ..trouble }
         }
-        Fault::SlowDisk(_) if is_majority => Trouble { effect: Effect::NoWrites, start: since, ..trouble },
-        Fault::Planned | Fault::Passed | Fault::Unknown => trouble,
-        _ if is_majority => Trouble { effect: Effect::NoWrites, to: trouble.to.filter(|to| !is_recent(to)), ..trouble },
+        // These faults leave a server in the cluster, where it answers heartbeats and stores nothing.
+        (Fault::SlowDisk(_) | Fault::DiskFull | Fault::DiskError, Some((_, to))) if trouble.is_outage() && trouble.to.is_some_and(|known| known.0 + 3 * SECOND < to.0) => {
+            Trouble { effect: Effect::NoWrites, to: end(to), ..trouble }
+        }
+        (Fault::Planned | Fault::Passed | Fault::Unknown, _) => trouble,
+        (_, Some((from, to))) if !is_known(from, to) && !trouble.is_outage() && !cause.is_on_links() && cause.fault != Fault::Blocked => {
+            Trouble { effect: Effect::NoWrites, start: Some(Start::exactly(from)), to: end(to), ..trouble }
+        }
         _ => trouble,
     }
 }
@@ -107,6 +115,11 @@ fn explained(cluster: &Cluster, trouble: &Trouble, verdict: &Verdict<'_>) -> Vec
         Explained { from: Moment(from.0 - 2 * SECOND), to: Moment(to.0 + margin), code: cause.fault.code(), lines }
     };
     verdict.causes.iter().map(window).collect()
+}
+
+/// Whether a mere warning with this meaning rules out that all is well.
+fn is_alarming(meaning: Meaning) -> bool {
+    !matches!(meaning, Meaning::Harmless | Meaning::Transient | Meaning::Clock)
 }
 
 /// Turns verdicts into the parts of a report.
@@ -166,7 +179,7 @@ impl Writer<'_> {
         let leads = leads.max_by_key(|record| (record.at, record.place));
         let errors: u64 = warnings
             .iter()
-            .filter(|group| !group.explained && (group.level > Level::Warning))
+            .filter(|group| !group.explained && (group.level > Level::Warning || group.meaning.is_some_and(is_alarming)))
             .map(|group| group.count)
             .sum();
         let missing: Vec<&str> =
@@ -190,7 +203,7 @@ impl Writer<'_> {
                 count(errors, "error or warning", "errors or warnings")
             )),
             (_, Some(doubt), _) => Some(doubt.clone()),
-            (.., None) if !was_planned => Some("No line shows that the cluster had a leader.".to_owned()),
+            (.., None) if harmless.is_none() => Some("No line shows that the cluster had a leader.".to_owned()),
             _ => None,
         };
         if let Some(flaw) = flaw {
@@ -206,15 +219,17 @@ impl Writer<'_> {
                 vec!["a write to the cluster, and the logs of all servers from the time of the trouble".to_owned()];
             return answer;
         }
+        let is_whole = missing.is_empty() && cluster.voters(cluster.span.1).is_some();
         if harmless.is_none() {
-            answer.text = format!(
-                "Nothing is wrong up to the last line, at {}: the cluster had a leader, and no error is unexplained.",
-                cluster.span.1.clock()
-            );
-        } else if was_planned {
+            let unseen = if cluster.system == System::Etcd { "" } else { " Slow writes leave no line." };
+            answer.text = format!("The cluster had a leader, and the logs show no fault up to their last line, at {}.{unseen}", cluster.span.1.clock());
+        } else if was_planned && is_whole {
             answer.text = format!("Nothing is wrong. {}", answer.text);
         }
-        if !missing.is_empty() || warnings.iter().any(|group| !group.explained) {
+        if !is_whole {
+            answer.text += " The logs of other servers may show more.";
+        }
+        if !is_whole || warnings.iter().any(|group| !group.explained) {
             answer.certainty = Certainty::Likely;
         }
         if !missing.is_empty() {

@@ -13,6 +13,8 @@ pub(crate) const HANDOVER: i64 = SECOND / 10;
 const NOTICE: i64 = 6 * SECOND;
 /// After a stall of up to this length, the leader writes a line about it.
 const LONGEST_STALL: i64 = 600 * SECOND;
+/// A server without a leader fails a request at least this often.
+const REQUESTS: i64 = 40 * SECOND;
 /// Clusters that are new have seen few terms.
 const FIRST_TERMS: u64 = 2;
 
@@ -71,8 +73,9 @@ pub(crate) struct History {
 
 impl History {
     pub(crate) fn new(servers: &Servers) -> Self {
-        let spans: Vec<Vec<Span>> =
+        let mut spans: Vec<Vec<Span>> =
             servers.all.iter().enumerate().map(|(me, server)| spans(servers, me, server)).collect();
+        spans.iter_mut().enumerate().for_each(|(me, spans)| date_ends(servers, me, spans));
         let mut leaders = leaders(&spans);
         cut(&mut leaders, &spans, servers);
         let gaps = gaps(&leaders, &spans, servers);
@@ -90,7 +93,14 @@ fn spans(servers: &Servers, me: usize, server: &Server) -> Vec<Span> {
     let Some((start, end)) = server.span else { return Vec::new() };
     let mut spans = vec![Span { from: start, to: end, state: State::Unknown, term: None, place: None }];
     let (mut seen, mut lived, mut stopped) = (start, false, None);
+    let mut is_sealed = false;
+    // The last failed request, if only such requests say that the server has no leader.
+    let mut fails: Option<&Record> = None;
     for record in &server.records {
+        let names_leader = matches!(record.fact, Fact::Lost { leader: Some(_) });
+        if let Some(last) = fails.take_if(|last| names_leader || record.at.0 - last.until.0 > REQUESTS) {
+            begin(&mut spans, last, last.until.min(record.at), State::Unknown, None);
+        }
         let now = spans.last().copied().unwrap_or(spans[0]);
         // After its own leadership, the next name is the one of a new leader.
         let known = spans.iter().rev().find(|span| !matches!(span.state, State::Unknown | State::Without));
@@ -104,6 +114,8 @@ fn spans(servers: &Servers, me: usize, server: &Server) -> Vec<Span> {
             begin(&mut spans, record, at, state, term);
         };
         match &record.fact {
+            // Raft writes its last lines while Vault seals.
+            Fact::Role { role: Role::Follower, .. } | Fact::Lost { .. } | Fact::NoLeader if is_sealed => {}
             Fact::Role { role: Role::Leader, term } => change(record.at, State::Leads, *term),
             Fact::Role { role: Role::Candidate, term } => change(record.at, State::Without, *term),
             Fact::Role { role: Role::Follower, term } => match now.state {
@@ -164,12 +176,24 @@ fn spans(servers: &Servers, me: usize, server: &Server) -> Vec<Span> {
             record.fact,
             Fact::Starts | Fact::Role { .. } | Fact::Follows { .. } | Fact::Leads | Fact::Late(_)
         );
-        seen = seen.max(record.until);
+        is_sealed = record.fact == Fact::Sealed || is_sealed && !matches!(record.fact, Fact::Unsealed | Fact::Role { role: Role::Leader | Role::Candidate, .. });
+        let is_alone = spans.last().is_some_and(|span| span.state == State::Without);
+        fails = match record.fact {
+            Fact::NoLeader if fails.is_some() || now.state == State::Unknown => Some(record),
+            Fact::Lost { .. } | Fact::Role { .. } => None,
+            _ => fails.filter(|_| is_alone),
+        };
+        if !record.fact.describes() {
+            seen = seen.max(record.until);
+        }
         match record.fact {
             Fact::Stops => stopped = stopped.or(Some(record.at)),
             Fact::Starts | Fact::Unsealed => stopped = None,
             _ => {}
         }
+    }
+    if let Some(last) = fails.filter(|last| end.0 - last.until.0 > REQUESTS) {
+        begin(&mut spans, last, last.until, State::Unknown, None);
     }
     // A program that is told to stop can still hand over its leadership.
     let stop = server.records.iter().rfind(|record| record.fact == Fact::Stops);
@@ -181,6 +205,26 @@ fn spans(servers: &Servers, me: usize, server: &Server) -> Vec<Span> {
     }
     spans.retain(|span| span.to >= span.from);
     spans
+}
+
+/// A program that ends without a word does so at some time after its last line. The others notice it at once.
+fn date_ends(servers: &Servers, me: usize, spans: &mut [Span]) {
+    let others = || servers.all.iter().enumerate().filter(|(other, _)| *other != me);
+    for place in 1..spans.len() {
+        let span = spans[place];
+        let says_so = |record: &Record| matches!(record.fact, Fact::Stops | Fact::Crashes | Fact::Killed | Fact::Sealed);
+        if span.state != State::Down || servers.all[me].between(span.from.0 - 15 * SECOND, span.from.0).iter().any(says_so) {
+            continue;
+        }
+        let misses = |record: &&Record| match &record.fact {
+            Fact::Unreachable { peer, .. } | Fact::Lost { leader: Some(peer) } => servers.find(peer) == Some(me),
+            _ => false,
+        };
+        let noticed = others().filter_map(|(_, other)| other.between(span.from.0, span.to.0).iter().find(misses));
+        if let Some(noticed) = noticed.map(|record| record.at).min() {
+            (spans[place - 1].to, spans[place].from) = (noticed, noticed);
+        }
+    }
 }
 
 /// Ends the last span, and begins a new one that lasts until the end of the log.
@@ -279,12 +323,18 @@ fn cut(leaders: &mut [Leadership], spans: &[Vec<Span>], servers: &Servers) {
             .iter()
             .filter_map(|spans| spans.last())
             .any(|span| span.state == State::Follows(led.leader) && span.to >= end);
-        if next.is_none() && followed {
+        // It goes on after a follower has lost it, and would step down without a majority.
+        let lost = spans.iter().filter_map(|spans| alone_at_end(spans)).map(|(from, _)| from).max();
+        let goes_on = !led.ended && leader.span.zip(lost).is_some_and(|((_, last), lost)| last > lost);
+        if goes_on && next.is_none() {
+            leaders[index].to = servers.all.iter().filter_map(|server| server.span).map(|span| span.1).fold(end, Moment::max);
+        }
+        if next.is_none() && (followed || goes_on) {
             continue;
         }
         // Frozen leaders and slow disks: the heartbeats stopped before the line.
         let stall =
-            leader.between(end.0 - SECOND, end.0 + LONGEST_STALL).iter().filter_map(|record| match record.fact {
+            leader.between(end.0 - NOTICE, end.0 + LONGEST_STALL).iter().filter_map(|record| match record.fact {
                 Fact::Late(time) | Fact::SlowDisk(time) if time >= SECOND / 2 => Some(record.since()),
                 _ => None,
             });
@@ -367,6 +417,7 @@ fn gaps(leaders: &[Leadership], spans: &[Vec<Span>], servers: &Servers) -> Vec<G
         let missed = before.leader != led.leader
             || before.ended
             || alone().any(|span| span.from < led.from && span.to > end && span.to > span.from);
+        let is_other = before.leader != led.leader;
         before = *led;
         if !missed {
             end = end.max(led.to);
@@ -374,9 +425,10 @@ fn gaps(leaders: &[Leadership], spans: &[Vec<Span>], servers: &Servers) -> Vec<G
         }
         // In logs with whole seconds, an election can seem to take no time.
         let near = servers.all.iter().flat_map(|server| server.between(end.0 - 2 * SECOND, end.0 + 2 * SECOND));
-        let planned = near.into_iter().any(|record| record.fact == Fact::HandsOver);
-        if led.from > end && (led.from.0 - end.0 >= HANDOVER || !planned) {
-            gaps.push(Gap { from: Some(end), to: Some(led.from) });
+        // After `vault operator init`, the first leader steps down once.
+        let planned = near.into_iter().any(|record| matches!(record.fact, Fact::HandsOver | Fact::Unsealed));
+        if led.from >= end && (led.from.0 - end.0 >= HANDOVER || !planned && (led.from > end || is_other)) {
+            gaps.push(Gap { from: Some(end.min(Moment(led.from.0 - 1))), to: Some(led.from) });
         }
         end = end.max(led.to);
     }

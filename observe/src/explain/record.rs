@@ -77,6 +77,12 @@ impl Records {
             };
             let fact = match fact {
                 Fact::Follows { leader, term: None } if self.all.iter().rev().take(NEAR).any(leads) => Fact::Is(leader),
+                // Serf's first member is the server itself.
+                Fact::Called { name, address } if self.awaits_own_name(now) => {
+                    let own = [Fact::Is(name.clone()), Fact::Setting { key: "host", value: address.clone() }];
+                    self.all.extend(own.map(|fact| Record { at: now, until: now, count: 1, fact, place, text: Arc::clone(text) }));
+                    Fact::Called { name, address }
+                }
                 fact => fact,
             };
             self.add(Record { at: now, until: now, count: 1, fact, place, text: Arc::clone(text) });
@@ -117,6 +123,12 @@ impl Records {
         self.all.push(record);
     }
 
+    /// Whether the program has just started, and has named no member of its gossip pool so far.
+    fn awaits_own_name(&self, now: Moment) -> bool {
+        let last = self.all.iter().rev().take(NEAR).find(|known| matches!(known.fact, Fact::Starts | Fact::Called { .. }));
+        last.is_some_and(|last| last.fact == Fact::Starts && now.0 - last.at.0 < TOGETHER)
+    }
+
     /// Whether the program has just started. It writes several lines that say so.
     fn is_starting(&self, now: Moment) -> bool {
         let ends = |fact: &Fact| matches!(fact, Fact::Role { .. } | Fact::Crashes | Fact::Stops | Fact::Killed);
@@ -155,10 +167,8 @@ impl Records {
         let (mut place, mut kept) = (0, 0);
         self.all.retain(|record| {
             place += 1;
-            let names = matches!(record.fact, Fact::Is(_) | Fact::Member { .. } | Fact::Voters(_) | Fact::Version(_));
-            let tells = matches!(record.fact, Fact::Says(_) | Fact::Settings { .. } | Fact::Setting { .. });
-            kept += usize::from(names || tells);
-            place > MOST / 2 || (names || tells) && kept <= MOST / 8
+            kept += usize::from(record.fact.describes());
+            place > MOST / 2 || record.fact.describes() && kept <= MOST / 8
         });
         self.thinned = true;
     }

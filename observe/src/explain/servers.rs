@@ -49,6 +49,8 @@ pub(crate) struct Servers {
 
 /// Leaders notice a silent follower after 0.5 to 2.5 seconds.
 const STALL: i64 = 5 * SECOND;
+/// This time is a multiple of half a second, and a leader that runs is punctual.
+const LEASES: i64 = SECOND / 2;
 
 /// Sets of names, in which each name is in one set.
 #[derive(Default)]
@@ -131,9 +133,12 @@ impl Servers {
         let addresses: BTreeSet<Name> = members.iter().map(|(_, address)| address.clone()).chain(writers).collect();
         for (name, address) in &called {
             // Serf knows only the host.
-            let whole =
-                addresses.iter().find(|known| known.rsplit_once(':').is_some_and(|(host, _)| *host == **address));
-            aliases.join(name, whole.unwrap_or(address));
+            let mut here = addresses.iter().filter(|known| known.rsplit_once(':').is_some_and(|(host, _)| *host == **address));
+            match (here.next(), here.next()) {
+                (None, _) if is_local(address) && !address.contains(':') => {}
+                (whole, None) => aliases.join(name, whole.unwrap_or(address)),
+                _ => {}
+            }
         }
         let mut servers: Vec<Server> = Vec::new();
         for (file, log) in logs.into_iter().enumerate() {
@@ -253,9 +258,11 @@ impl Servers {
         }
         for server in &mut servers.all {
             let name = short_name(&server.names);
-            let is_plain = |name: &str| !name.is_empty() && !name.contains(':') && !is_id(name) && !server.names.is_empty();
-            if server.label.is_empty() || is_plain(&name) && !(is_plain(&server.label) && server.names.contains(&*server.label)) {
+            let is_plain = |name: &str| name.contains(char::is_alphabetic) && !name.contains(':') && !is_id(name) && !server.names.is_empty();
+            if server.label.is_empty() || is_plain(&name) && (server.label.starts_with(&name) || !is_plain(&server.label) || !server.names.contains(&*server.label)) {
                 server.label = name;
+            } else if let Some(short) = server.label.strip_suffix(".global") {
+                server.label = short.to_owned();
             }
         }
         servers
@@ -299,7 +306,7 @@ fn stalls(records: &mut Vec<Record>, span: Option<(Moment, Moment)>) {
         let before = known.insert(peer.clone(), record.until);
         let is_first = before.is_none_or(|before| before.0 < record.at.0 - time);
         let log_begins = span.map_or(record.at, |(first, _)| first);
-        if is_first && *time >= STALL && log_begins.0 < record.at.0 - time / 4 {
+        if is_first && (*time >= STALL || *time > LEASES + LEASES / 2 && *time % LEASES >= LEASES / 5) && log_begins.0 < record.at.0 - time / 4 {
             found.push(Record { fact: Fact::Late(*time), ..record.clone() });
         }
     }
@@ -315,5 +322,5 @@ pub(crate) fn is_id(name: &str) -> bool {
 /// Chooses the name that says most to people: a host name before an address before an id.
 fn short_name(names: &BTreeSet<Name>) -> String {
     let rank = |name: &&Name| (is_id(name), name.contains(':'), name.len());
-    names.iter().min_by_key(rank).map_or_else(|| "the server".to_owned(), |name| name.to_string())
+    names.iter().min_by_key(rank).map_or_else(|| "the server".to_owned(), |name| name.trim_end_matches(".global").to_owned())
 }

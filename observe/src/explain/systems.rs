@@ -38,6 +38,9 @@ impl fmt::Display for System {
 /// The names of their processes, as the kernel writes them.
 const PROCESSES: [&str; 7] = ["(etcd)", "(consul)", "(vault)", "(nomad)", "(rqlited)", "(k3s", "(k0s"];
 
+/// A program ends after these messages, although their level is lower.
+const GIVES_UP: [&str; 3] = ["Error starting agent", "failed to verify flags", "error verifying flags"];
+
 /// The facts in a line.
 #[derive(Debug, Default)]
 pub(crate) struct Facts {
@@ -70,7 +73,7 @@ impl Facts {
             Some(Meaning::Forced) => facts.add(Fact::Forced),
             Some(meaning) => facts.add(Fact::Says(meaning)),
         }
-        if line.level == Some(Level::Fatal) {
+        if line.level == Some(Level::Fatal) || GIVES_UP.iter().any(|start| line.text.starts_with(start)) {
             facts.add(Fact::Crashes);
         }
         facts
@@ -101,7 +104,13 @@ fn banner(text: &str, facts: &mut Facts) {
             );
         }
         "Node name" => facts.add(Fact::Is(value.into())),
-        "Cluster Address" => facts.facts.extend(value.split_once("://").map(|(_, address)| Fact::Is(address.into()))),
+        "Cluster Address" | "Advertise Addrs" => {
+            let address = value.split_once("RPC: ").or_else(|| value.split_once("://")).and_then(|(_, rest)| rest.split(';').next());
+            if let Some(address) = address {
+                facts.add(Fact::Is(address.into()));
+                facts.setting("initial-advertise-peer-urls", address);
+            }
+        }
         "Vault shutdown triggered" => facts.add(Fact::Stops),
         _ => {}
     }

@@ -6,6 +6,8 @@ use crate::explain::fact::{Fact, Role};
 use crate::explain::incident::Effect;
 use crate::explain::leadership::Gap;
 use crate::explain::record::Record;
+use crate::explain::servers::Server;
+use crate::explain::systems::System;
 use crate::moment::{Moment, SECOND};
 
 /// The cause of an outage is at most this long before it.
@@ -60,21 +62,26 @@ pub(crate) fn start(cluster: &Cluster, gap: &Gap) -> Option<Start> {
     let Some(last) = cluster.history.before(from) else { return Some(Start::exactly(from)) };
     let (soon, late) = cluster.notice();
     let servers = &cluster.servers;
-    let own = servers.all[last.leader].between(from.0 - SECOND / 20, from.0 + SECOND / 20);
+    let own = servers.all[last.leader].between(from.0 - SECOND / 20, from.0);
     let says_so = |record: &Record| match record.fact {
-        Fact::NoQuorum | Fact::NewerTerm { .. } | Fact::Stops | Fact::HandsOver | Fact::Sealed => true,
-        Fact::Crashes | Fact::Killed => true,
+        Fact::NewerTerm { .. } | Fact::Stops | Fact::HandsOver | Fact::Sealed => true,
+        Fact::Crashes | Fact::Killed | Fact::Role { role: Role::Follower, .. } => true,
         _ => false,
     };
     let stalls = |record: &Record| matches!(record.fact, Fact::Late(_) | Fact::SlowDisk(_)) && record.since() == from;
     let others = servers.all.iter().enumerate().filter(|(other, _)| *other != last.leader);
     let end = gap.to.map_or(i64::MAX, |to| to.0);
-    let near = others.flat_map(|(_, server)| server.between((from.0 - late).max(last.from.0 + 1), end));
+    let began = if last.open { Moment(i64::MIN / 2) } else { last.from };
+    let near = others.flat_map(|(_, server)| server.between((from.0 - late).max(began.0 + 1), end));
     let misses = |record: &&Record| matches!(record.fact, Fact::Lost { .. } | Fact::Role { role: Role::Candidate, .. });
     let noticed = near.clone().filter(misses).map(|record| record.at).min();
-    let breaks = near.clone().any(|record| matches!(record.fact, Fact::Unreachable { .. }) && record.at == from);
-    let is_first = noticed.is_none_or(|noticed| from <= noticed);
-    if own.iter().any(says_so) && is_first || breaks || servers.all[last.leader].records.iter().any(stalls) {
+    let breaks = near.clone().any(|record| matches!(record.fact, Fact::Unreachable { why, .. } if !why.is_silent()) && record.at == from);
+    // The leader steps down only after it has missed the others for a while.
+    if own.iter().any(|record| record.fact == Fact::NoQuorum) {
+        let lease = if cluster.system == System::Etcd { late } else { cluster.timeout() / 2 };
+        return Some(Start { earliest: Moment(from.0 - lease).max(began), ..Start::exactly(from) });
+    }
+    if own.iter().any(says_so) || breaks || servers.all[last.leader].records.iter().any(stalls) {
         return Some(Start::exactly(from));
     }
     let Some(noticed) = noticed else {
@@ -82,7 +89,7 @@ pub(crate) fn start(cluster: &Cluster, gap: &Gap) -> Option<Start> {
         let starts = servers.all[last.leader].between(from.0, end).iter().find(|record| record.fact == Fact::Starts);
         return Some(Start { latest: starts.map_or(from, |record| record.at), ..Start::exactly(from) });
     };
-    let earliest = Moment(noticed.0 - late).max(last.from);
+    let earliest = Moment(noticed.0 - late).max(began);
     let failed = near.filter(|record| matches!(record.fact, Fact::WriteFails(_))).map(Record::since);
     let failed = failed.filter(|at| *at >= earliest).min().unwrap_or(noticed);
     let latest = Moment(noticed.0 - soon).min(failed).max(earliest);
@@ -132,6 +139,16 @@ fn outages(cluster: &Cluster) -> Vec<Trouble> {
             }
         }
     }
+    // A leader that stands still takes no writes, even if nobody can replace it.
+    for (me, server) in cluster.servers.all.iter().enumerate() {
+        let is_long = |record: &&Record| matches!(record.fact, Fact::Late(time) if time >= LASTING.max(cluster.notice().1));
+        for record in server.records.iter().filter(is_long) {
+            let leads = |at: Moment| cluster.history.before(at).is_some_and(|led| led.leader == me);
+            if leads(record.since()) && leads(record.at) {
+                parts.push(trouble(Effect::NoWrites, Some(Start::exactly(record.since())), Some(record.at)));
+            }
+        }
+    }
     parts.sort_by_key(|part| part.times(cluster));
     let length = |trouble: &Trouble| trouble.times(cluster).1.0 - trouble.times(cluster).0.0;
     let mut joined: Vec<Trouble> = Vec::new();
@@ -152,6 +169,12 @@ fn outages(cluster: &Cluster) -> Vec<Trouble> {
 /// Groups the odd lines that belong to no outage.
 fn episodes(cluster: &Cluster, outages: &[Trouble]) -> Vec<Trouble> {
     let (_, late) = cluster.notice();
+    // A server stays away until it is reached again.
+    let lasts = |server: &Server, record: &Record| {
+        let Fact::Unreachable { peer, .. } = &record.fact else { return record.until };
+        let is_back = |later: &&Record| matches!(&later.fact, Fact::Reachable(back) if cluster.servers.find(back) == cluster.servers.find(peer));
+        server.between(record.until.0, record.until.0 + 10 * BEFORE).iter().take(1000).find(is_back).map_or(record.until, |back| back.at)
+    };
     let belongs = |record: &Record| {
         outages.iter().any(|outage| {
             let (from, to) = outage.times(cluster);
@@ -159,8 +182,9 @@ fn episodes(cluster: &Cluster, outages: &[Trouble]) -> Vec<Trouble> {
             record.until.0 >= from.0 - late - LASTING && record.at <= after && record.since().0 <= to.0 + late + LASTING
         })
     };
-    let odd = cluster.servers.records().filter(|record| is_odd(&record.fact) && !belongs(record));
-    let mut times: Vec<(Moment, Moment)> = odd.map(|record| (record.since(), record.until)).collect();
+    let all = cluster.servers.all.iter().flat_map(|server| server.records.iter().map(move |record| (server, record)));
+    let odd = all.filter(|(_, record)| is_odd(&record.fact) && !belongs(record));
+    let mut times: Vec<(Moment, Moment)> = odd.map(|(server, record)| (record.since(), lasts(server, record))).collect();
     times.sort();
     let mut episodes: Vec<(Moment, Moment)> = Vec::new();
     for (from, to) in times {

@@ -17,7 +17,7 @@ pub(super) enum Away {
     /// Its log has a new start, or ends, without a word before it.
     Vanished,
     Sealed,
-    /// Its host refuses connections, and its log is missing.
+    /// Its host closes or refuses connections, and its log is missing.
     Refuses,
     /// It wrote nothing while the others missed it, and then went on.
     Slept,
@@ -52,6 +52,13 @@ impl<'a> Absence<'a> {
         self.away != Away::Awake
     }
 
+    /// Whether its log ends, although its host goes on accepting connections. A server that is cut off would complain.
+    pub(super) fn is_frozen(&self, case: &Case<'_>) -> bool {
+        let waited = case.cluster.span.1.0 - self.from.0 > 3 * case.cluster.notice().1;
+        let accepts = self.fails(|why| why == Failure::Silent).next().is_some() && self.fails(|why| matches!(why, Failure::NoConnect | Failure::NoHost)).next().is_none();
+        self.away == Away::Silent && self.to.is_none() && case.server(self.server).has_log && waited && accepts
+    }
+
     pub(super) fn fails(&self, wanted: impl Fn(Failure) -> bool) -> impl Iterator<Item = Said<'a>> {
         let fits = move |(_, record): &Said<'a>| matches!(record.fact, Fact::Unreachable { why, .. } if wanted(why));
         self.missed.iter().copied().filter(fits)
@@ -69,7 +76,7 @@ pub(super) fn find<'a>(case: &Case<'a>) -> Vec<Absence<'a>> {
     let all = 0..case.cluster.servers.all.len().min(64);
     let mut found: Vec<Absence<'a>> = all.clone().filter_map(|server| of(case, server, &[])).collect();
     // A server that wakes up, or stops, misses the others through its own fault.
-    let unfit: Vec<(usize, Moment, Moment)> = found
+    let mut unfit: Vec<(usize, Moment, Moment)> = found
         .iter()
         .filter(|absence| matches!(absence.away, Away::Slept | Away::Stopped | Away::Sealed))
         .map(|absence| match (absence.away, absence.to) {
@@ -77,6 +84,8 @@ pub(super) fn find<'a>(case: &Case<'a>) -> Vec<Absence<'a>> {
             _ => (absence.server, absence.from, absence.to.unwrap_or(case.cluster.span.1)),
         })
         .collect();
+    let stalls = case.around().filter(|(_, record)| matches!(record.fact, Fact::Late(time) if time >= case.cluster.notice().0 / 2));
+    unfit.extend(stalls.map(|(me, record)| (me, record.since(), Moment(record.until.0 + SECOND / 2))));
     if !unfit.is_empty() {
         found = all.filter_map(|server| of(case, server, &unfit)).collect();
     }
@@ -86,11 +95,19 @@ pub(super) fn find<'a>(case: &Case<'a>) -> Vec<Absence<'a>> {
 fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> Option<Absence<'a>> {
     let is_me = |name: &str| case.named(name) == Some(server);
     let is_leader = case.leader() == Some(server);
+    // A follower that is cut off misses its leader, too. And after a leader has stepped down, all followers do.
+    let since = case.trouble.start.map_or(i64::MIN, |start| start.earliest.0);
+    let steps_down = |(me, record): Said<'a>| {
+        let at_start = case.trouble.start.is_some_and(|start| record.at == start.latest);
+        me == server && at_start && matches!(record.fact, Fact::NewerTerm { .. } | Fact::NoQuorum | Fact::HandsOver)
+    };
+    let is_replaced = is_leader && case.trouble.is_outage() && !case.during().any(steps_down);
     let misses = |(other, record): &Said<'a>| {
         let is_unfit = unfit.iter().any(|(who, from, to)| who == other && *from <= record.at && record.until <= *to);
         let is_about_me = match &record.fact {
             Fact::Unreachable { peer, .. } | Fact::NoContact { peer, .. } => is_me(peer),
-            Fact::Lost { leader } => leader.as_ref().map_or(is_leader, |leader| is_me(leader)),
+            Fact::Lost { leader } => is_replaced && record.at.0 >= since && leader.as_ref().is_none_or(|leader| is_me(leader)),
+            Fact::NoQuorum => case.server(server).has_log && case.leader() == Some(*other),
             _ => false,
         };
         *other != server && is_about_me && !is_unfit
@@ -107,7 +124,7 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
     if let Some(down) = down(case, server, &missed) {
         return Some(down);
     }
-    let first = missed.iter().map(|(_, record)| record.at).min()?;
+    let Some(first) = missed.iter().map(|(_, record)| record.at).min() else { return alone(case, server) };
     let from = missed.iter().map(|(_, record)| record.since()).min()?;
     let to = back(case, server, first, &missed);
     if case.trouble.is_outage() && to.is_some_and(|to| to < case.trouble.times(case.cluster).0) {
@@ -115,10 +132,13 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
     }
     let mut absence = Absence { server, away: Away::Silent, from, to, own: Vec::new(), missed };
     let refused = absence.fails(|why| why == Failure::Refused).map(|(_, record)| record.until).max();
+    // The kernel closes the connections of a program that ends.
+    let closed = absence.fails(|why| why == Failure::Broken).next().map(|(_, record)| record.at);
+    let closed = closed.filter(|closed| to.is_none_or(|to| to.0 - closed.0 > 5 * SECOND) && absence.fails(|why| !matches!(why, Failure::Broken | Failure::Other)).next().is_none());
     let me = case.server(server);
     let (soon, late) = case.cluster.notice();
     let Some((_, ends)) = me.span.filter(|(begins, _)| begins.0 <= first.0 + late) else {
-        absence.away = if refused.is_some() { Away::Refuses } else { Away::Silent };
+        absence.away = if refused.or(closed).is_some() { Away::Refuses } else { Away::Silent };
         return Some(absence);
     };
     // A running server notices the same fault within its own timeout.
@@ -127,6 +147,8 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
         _ if is_leader => SECOND / 2,
         _ => late,
     };
+    // Some lines have only whole seconds.
+    let slack = slack + if first.0 % SECOND == 0 { SECOND } else { 0 };
     let mine = me.records.iter().filter(|record| record.until.0 >= first.0 - late && record.at.0 <= first.0 + slack);
     let stalls = me.records.iter().find(|record| {
         matches!(record.fact, Fact::Late(time) if time >= soon / 2)
@@ -134,15 +156,18 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
             && record.until.0 >= first.0 - late
     });
     let acts: Vec<&Record> = mine.filter(|record| is_sign_of_life(record, first)).collect();
-    let wakes = me.between(first.0, case.trouble.window.1.0).first();
+    let wakes = me.between(first.0, i64::MAX).iter().find(|record| !record.fact.describes() && record.fact != Fact::Ran);
+    let wakes = wakes.filter(|wakes| wakes.at <= case.trouble.window.1 || to.is_some_and(|to| wakes.at.0 < to.0 + late));
     let restarts = me.between(first.0, i64::MAX).iter().find(|record| record.fact == Fact::Starts);
     (absence.away, absence.own) = match (stalls, wakes) {
         (Some(late), _) => (Away::Slept, vec![late]),
+        _ if closed.is_some_and(|closed| ends.0 < closed.0 + SECOND / 10) => (Away::Vanished, Vec::new()),
         _ if refused.is_some_and(|refused| ends.0 < refused.0 - SECOND || ends.0 < first.0 + SECOND / 2) => {
             (Away::Vanished, Vec::new())
         }
         (_, Some(wakes)) if acts.is_empty() && restarts.is_some_and(|start| start.at.0 - wakes.at.0 < 10 * SECOND) => (Away::Vanished, restarts.into_iter().collect()),
         _ if !acts.is_empty() => (Away::Awake, acts),
+        (_, Some(wakes)) if wakes.at.0 - first.0 < soon / 2 || wakes.fact == Fact::Unsealed => return None,
         (_, Some(wakes)) => (Away::Slept, vec![wakes]),
         _ if refused.is_some() => (Away::Refuses, Vec::new()),
         _ => (Away::Silent, Vec::new()),
@@ -151,6 +176,19 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
         (absence.from, absence.to) = (from.min(wakes.since()), Some(wakes.at));
     }
     Some(absence)
+}
+
+/// Returns the time in which a server looked for a leader in vain, while the others had one.
+fn alone<'a>(case: &Case<'a>, server: usize) -> Option<Absence<'a>> {
+    let asks = |(me, record): &Said<'a>| *me == server && matches!(record.fact, Fact::Role { role: Role::Candidate, .. });
+    let has_leader = |record: &&Record| {
+        let led = case.cluster.history.before(record.at);
+        led.is_some_and(|led| led.leader != server && led.from.0 + 2 * SECOND < record.at.0 && (record.at < led.to || !led.ended && case.cluster.history.gaps.iter().all(|gap| gap.from < Some(led.from))))
+    };
+    let own: Vec<&Record> = case.during().filter(asks).map(|(_, record)| record).filter(has_leader).collect();
+    let (first, last) = (own.first()?.at, own.last()?.at);
+    let to = back(case, server, last, &[]);
+    (own.len() > 1).then_some(Absence { server, away: Away::Awake, from: first, to, own, missed: Vec::new() })
 }
 
 /// Whether a server was at work when it wrote this line, around the time at which the others first missed it.
@@ -188,8 +226,8 @@ fn down<'a>(case: &Case<'a>, server: usize, missed: &[Said<'a>]) -> Option<Absen
     let is_down = |place: &usize| {
         let span = spans[*place];
         // Vault is sealed when its log begins, and nobody misses it yet.
-        let is_new = *place <= 2 && *place + 1 < spans.len() && missed.is_empty() && me.span.is_some_and(|(first, _)| span.from.0 - first.0 < SECOND);
-        span.state == State::Down && !is_new && span.from <= case.core.1 && (span.to > start || place + 1 == spans.len())
+        let is_new = *place <= 2 && *place + 1 < spans.len() && !case.trouble.is_outage() && me.span.is_some_and(|(first, _)| span.from.0 - first.0 < SECOND);
+        span.state == State::Down && !is_new && span.from.0 <= case.core.1.0 + SECOND && (span.to > start || place + 1 == spans.len())
     };
     let place = (0..spans.len()).find(is_down)?;
     // A server that ends again at each start is away all the time.

@@ -44,10 +44,13 @@ impl<'a> Case<'a> {
             cluster,
             trouble,
             core: if trouble.is_outage() { (early, to) } else { (from, to) },
-            led: trouble.start.and_then(|start| cluster.history.before(start.best)),
+            led: trouble.start.and_then(|start| cluster.history.before(start.best)).or_else(|| {
+                // Trouble can begin with the first start.
+                cluster.history.before(to).filter(|_| !trouble.is_outage())
+            }),
             absent: Vec::new(),
             records,
-            voters: cluster.voters(Moment(from.0 + SECOND).min(to)),
+            voters: cluster.voters(if trouble.is_outage() { Moment(from.0 + SECOND).min(to) } else { to }),
         };
         case.absent = absence::find(&case);
         case
@@ -115,6 +118,25 @@ impl<'a> Case<'a> {
     /// Whether this server has no leader at the end of its log.
     pub(super) fn ends_alone(&self, server: usize) -> bool {
         self.cluster.history.spans[server].last().is_some_and(|span| span.state == State::Without)
+    }
+
+    /// Whether the logs of all voters are there. Without them, a server's own reason can be missing.
+    pub(super) fn is_complete(&self) -> bool {
+        self.cluster.servers.all.iter().filter(|server| server.has_log).count() >= self.voters() && self.knows_voters()
+    }
+
+    /// Returns the time in which these faults, and the servers that were away, left no majority.
+    pub(super) fn without_majority(&self, causes: &[Candidate<'_>]) -> Option<(Moment, Moment)> {
+        let faults = causes.iter().filter(|cause| cause.depth() > 0).flat_map(|cause| cause.servers.iter().filter_map(|server| Some((*server, cause.lasts?))));
+        let away = self.absent.iter().filter(|absence| absence.is_out());
+        let away = away.map(|absence| (absence.server, (absence.from, absence.to.unwrap_or(self.cluster.span.1))));
+        let all: Vec<(usize, (Moment, Moment))> = faults.chain(away).collect();
+        let is_lost = |at: &Moment| {
+            let lost: BTreeSet<usize> = all.iter().filter(|(_, (from, to))| from <= at && at <= to).map(|(server, _)| *server).collect();
+            lost.len() >= self.too_many()
+        };
+        let times = all.iter().flat_map(|(_, (from, to))| [*from, *to]).filter(is_lost);
+        times.clone().min().zip(times.max()).filter(|(from, to)| self.knows_voters() && to.0 - from.0 >= SECOND)
     }
 
     /// Whether the candidate is enough for the trouble, together with the servers that were away.

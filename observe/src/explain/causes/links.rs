@@ -38,11 +38,10 @@ fn culprits(case: &Case<'_>, mut links: BTreeSet<(usize, usize)>) -> BTreeSet<us
     }
 }
 
-/// Returns a candidate for lines in which servers can't talk to their peers.
+/// Returns a candidate for lines in which servers can't talk to their peers. `links` are further broken ones.
 fn between<'a>(
     case: &Case<'a>,
-    found: &[Said<'a>],
-    label: &str,
+    found: &[Said<'a>], mut links: BTreeSet<(usize, usize)>, label: &str,
     make: impl FnOnce(&str) -> Candidate<'a>,
 ) -> Candidate<'a> {
     let peer = |record: &Record| match &record.fact {
@@ -51,7 +50,7 @@ fn between<'a>(
         Fact::Lost { leader } => leader.as_ref().map_or(case.leader(), |leader| case.named(leader)),
         _ => None,
     };
-    let links: BTreeSet<_> = found.iter().filter_map(|&(me, record)| Some((me, peer(record)?))).collect();
+    links.extend(found.iter().filter_map(|&(me, record)| Some((me, peer(record)?))));
     let writers: BTreeSet<usize> = found.iter().map(|said| said.0).collect();
     let peers: BTreeSet<usize> = links.iter().map(|link| link.1).collect();
     let servers = if links.is_empty() { writers.clone() } else { culprits(case, links) };
@@ -69,14 +68,15 @@ fn between<'a>(
 /// Servers run, and don't reach each other.
 fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let (mut found, mut own, mut proof) = (Vec::new(), Vec::new(), Proof::Hinted);
-    let mut one_way = false;
+    let (mut one_way, mut links) = (false, BTreeSet::new());
     for absence in case.absent.iter().filter(|absence| matches!(absence.away, Away::Awake | Away::Silent)) {
         let silent: Vec<Said<'a>> = absence.fails(Failure::is_silent).collect();
         let is_leader = case.leader() == Some(absence.server);
         let this = match absence.away {
             Away::Awake if !silent.is_empty() => Proof::Shown,
             Away::Awake if absence.fails(|why| why == Failure::Refused).next().is_some() => Proof::Hinted,
-            Away::Awake if is_leader && case.trouble.is_outage() => Proof::Implied,
+            Away::Awake if case.trouble.is_outage() && !absence.missed.is_empty() => Proof::Implied,
+            Away::Awake if absence.missed.is_empty() && case.leader().is_some_and(|leader| case.server(leader).has_log) => Proof::Implied,
             Away::Awake if absence.missed.iter().any(|said| matches!(said.1.fact, Fact::NoContact { .. })) => {
                 Proof::Implied
             }
@@ -86,11 +86,15 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         };
         let hears = |record: &&&Record| matches!(record.fact, Fact::Denied { why: Denial::HasLeader, .. });
         one_way |= is_leader && silent.is_empty() && absence.own.iter().any(|record| hears(&record));
+        if this > Proof::Hinted {
+            links.extend(absence.missed.iter().map(|said| (said.0, absence.server)));
+        }
         if this > proof {
             (found, own, proof) = (Vec::new(), Vec::new(), this);
         }
         if this == proof {
             found.extend(if silent.is_empty() { absence.missed.clone() } else { silent });
+            found.extend(absence.own.first().filter(|_| absence.missed.is_empty()).map(|record| (absence.server, *record)));
             own.extend(absence.own.first());
         }
     }
@@ -99,7 +103,7 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     }
     let has_logs = !own.is_empty();
     let lines: Vec<&Record> = found.iter().map(|said| said.1).take(4).chain(own).collect();
-    let candidate = between(case, &found, "cut off", |names| {
+    let candidate = between(case, &found, links, "cut off", |names| {
         let text = match (has_logs, one_way) {
             (true, true) => format!(
                 "{names} ran and heard the others, but they didn't hear it. So its packets were lost or held back on the way."
@@ -119,7 +123,10 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     } else {
         case.missing_logs()
     };
-    Some(Candidate { checks, measured, ..candidate })
+    let stalls = case.find(|fact| matches!(fact, Fact::Late(time) | Fact::SlowDisk(time) if *time >= case.cluster.notice().0 / 2));
+    let against = stalls.into_iter().filter(|said| proof < Proof::Shown || candidate.servers.contains(&said.0));
+    let against: Vec<&Record> = against.map(|said| said.1).collect();
+    Some(Candidate { checks, measured, ..candidate.against(against) })
 }
 
 /// Servers refuse each other's certificates.
@@ -155,7 +162,7 @@ fn certificate<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         Failure::OtherName => "is for another name or address",
         _ => "isn't accepted",
     };
-    let candidate = between(case, &found, "certificate refused", |names| {
+    let candidate = between(case, &found, BTreeSet::new(), "certificate refused", |names| {
         let text = format!("Connections of {names} fail, because a certificate {reason}.");
         Candidate::new(Fault::Certificate(why), proof, text, found.iter().map(|said| said.1))
     });
@@ -186,9 +193,9 @@ fn name<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let is_down = |server: &usize| {
         case.absent
             .iter()
-            .find(|absence| absence.server == *server && absence.is_down() && absence.away != Away::Refuses)
+            .find(|absence| absence.server == *server && absence.is_down() && absence.away != Away::Refuses && absence.to.is_none_or(|to| found.iter().all(|said| said.1.until.0 < to.0 + SECOND)))
     };
-    let candidate = between(case, &found, "name not found", |_| {
+    let candidate = between(case, &found, BTreeSet::new(), "name not found", |_| {
         let text = format!("The name of {whose} can't be resolved to an address.");
         Candidate::new(Fault::NameResolution, proof, text, found.iter().map(|said| said.1))
     });
@@ -206,7 +213,7 @@ fn name<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 fn other_cluster<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let found = case.find(|fact| matches!(fact, Fact::OtherCluster(_) | Fact::Says(Meaning::OtherCluster)));
     found.first()?;
-    let candidate = between(case, &found, "other cluster", |names| {
+    let candidate = between(case, &found, BTreeSet::new(), "other cluster", |names| {
         let text = format!(
             "The others refuse {names} as part of another cluster: the cluster ID or the key differs. This follows from another token or list of members at the first start, or from an old data folder."
         );
@@ -229,7 +236,7 @@ fn disruptive<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     // If the newer term has a majority, the others had lost the leader before.
     let elected = case.during().filter(|(me, record)| {
         let wins = matches!(record.fact, Fact::Role { role: Role::Leader, .. });
-        let misses = matches!(record.fact, Fact::Lost { .. } | Fact::Gave { .. }) && Some(*me) != by && *me != leader;
+        let misses = matches!(record.fact, Fact::Gave { .. }) && Some(*me) != by && *me != leader;
         (wins || misses) && record.at < newer.at && record.at > case.led.map_or(record.at, |led| led.from)
     });
     let stalls = case.find(|fact| matches!(fact, Fact::Late(time) | Fact::SlowDisk(time) if *time >= SECOND / 2));
@@ -237,7 +244,8 @@ fn disruptive<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         elected.chain(stalls.into_iter().filter(|said| said.0 == leader)).map(|said| said.1).collect();
     let follows_at_once = case.trouble.to.is_none_or(|to| to <= newer.at);
     let has_pre_vote = case.cluster.settings().pre_vote == Some(true);
-    let proof = match (follows_at_once && denied.is_empty() || has_pre_vote || !against.is_empty(), denied.is_empty()) {
+    let is_unseen = denied.is_empty() && by.is_none_or(|by| !case.server(by).has_log);
+    let proof = match (is_unseen || follows_at_once && denied.is_empty() || has_pre_vote || !against.is_empty(), denied.is_empty()) {
         (true, _) => Proof::Hinted,
         (false, true) => Proof::Implied,
         (false, false) => Proof::Shown,

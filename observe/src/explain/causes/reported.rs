@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use super::absence::Away;
 use super::case::Said;
 use super::{Candidate, Case, Proof};
 use crate::explain::catalogue::Meaning;
 use crate::explain::fact::{Fact, Role};
 use crate::explain::fault::Fault;
 use crate::explain::record::Record;
+use crate::explain::systems::System;
 use crate::explain::words::message;
 use crate::moment::SECOND;
 
@@ -105,7 +105,7 @@ fn reported<'a>(
     let line = if text.contains("{line}") { message(&found.first()?.1.text) } else { String::new() };
     let text = before.replace("{names}", &case.names(&servers)) + &line + after;
     // Some faults matter only if the server ends because of them.
-    let ends = case.absent.iter().any(|absence| servers.contains(&absence.server) && absence.away == Away::Crashed);
+    let ends = case.absent.iter().any(|absence| servers.contains(&absence.server) && absence.is_down());
     let is_grave = matches!(
         fault,
         Fault::DiskFull | Fault::DiskError | Fault::Quota | Fault::Removed | Fault::NoMemory | Fault::NoDescriptors
@@ -132,10 +132,13 @@ fn emptied<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         let knows = |record: &&Record| {
             matches!(
                 record.fact,
-                Fact::Follows { .. } | Fact::Leads | Fact::Healthy | Fact::Role { role: Role::Leader, .. }
-            )
+                Fact::Follows { .. } | Fact::Leads | Fact::Healthy | Fact::Unsealed | Fact::Role { role: Role::Leader, .. })
         };
-        earlier.rev().find(knows)
+        // HashiCorp's followers write nothing about their leader, but the leader writes about them.
+        let replicated = |record: &&Record| {
+            case.cluster.system != System::Etcd && record.at.0 < start.at.0 - SECOND && matches!(&record.fact, Fact::Reachable(peer) if case.named(peer) == Some(server))
+        };
+        earlier.rev().find(knows).or_else(|| case.cluster.servers.records().find(replicated))
     };
     // A server that was removed and added again has to start empty.
     let was_removed = |(server, start): Said<'a>| {

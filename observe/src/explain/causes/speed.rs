@@ -8,7 +8,7 @@ use super::{Candidate, Case, Proof};
 use crate::explain::catalogue::Meaning;
 use crate::explain::fact::Fact;
 use crate::explain::fault::Fault;
-use crate::explain::incident::Mark;
+use crate::explain::incident::{Effect, Mark};
 use crate::explain::record::Record;
 use crate::explain::words::length;
 use crate::moment::SECOND;
@@ -50,11 +50,13 @@ fn slow_disk<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 
 /// The leader's program stood still.
 fn stalled<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
-    let leader = case.leader().filter(|_| case.trouble.is_outage())?;
+    // etcd blames its disk only for a write of more than a second.
+    let least = if case.trouble.is_outage() { case.cluster.notice().0 / 2 } else { 3 * SECOND / 2 };
+    let mut late = longest(case, |fact| matches!(fact, Fact::Late(time) if *time >= least));
+    let leader = case.leader().filter(|_| case.trouble.is_outage()).or(late.first().map(|said| said.0))?;
     let name = case.label(leader);
-    let mut late = longest(case, |fact| matches!(fact, Fact::Late(time) if *time >= case.cluster.notice().0 / 2));
     late.retain(|said| said.0 == leader);
-    let absence = case.absent.iter().find(|absence| absence.server == leader);
+    let absence = case.absent.iter().find(|absence| absence.server == leader && case.trouble.is_outage());
     let (from, to, lines, proof): (_, _, Vec<&Record>, _) = match (late.first(), absence) {
         (Some((_, first)), _) => (first.since(), first.at, late.iter().map(|said| said.1).collect(), Proof::Implied),
         (None, Some(absence)) if absence.away == Away::Slept => (
@@ -63,6 +65,13 @@ fn stalled<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
             absence.lines().collect(),
             Proof::Implied,
         ),
+        (None, Some(absence)) if absence.is_frozen(case) => {
+            let text = format!("{name}, the leader, answers nobody and writes nothing, but its host accepts connections. So its program stands still.");
+            let (from, to) = (absence.from, case.cluster.span.1);
+            let candidate = Candidate::new(Fault::Stalled(to.0 - from.0), Proof::Implied, text, absence.lines()).on([leader]);
+            let marks = vec![Mark { server: leader, from, to, label: "stands still".to_owned() }];
+            return Some(Candidate { marks, ..candidate.measuring(to.0 - from.0).check(format!("the state of the process on {name} (ps, top)")) });
+        }
         (None, Some(absence)) if absence.away == Away::Silent => {
             let text = format!(
                 "{name}, the leader, may have stood still: a paused machine, or a program without processor time."
@@ -89,7 +98,7 @@ fn stalled<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 /// Heartbeats were late, but not late enough for an election.
 fn late<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let found = longest(case, |fact| matches!(fact, Fact::Late(_)));
-    let &(server, first) = found.first()?;
+    let &(server, first) = found.first().filter(|said| case.trouble.effect != Effect::NoLeader && said.1.fact.duration() >= Some(SECOND / 10))?;
     let (name, time) = (case.label(server), length(first.fact.duration()?));
     let text = format!(
         "{name} sends its heartbeats up to {time} late. The log doesn't name the reason: the disk, the processor, or the machine below."
@@ -132,8 +141,9 @@ fn latency<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let timeout = case.cluster.timeout();
     let delays = delays(case);
     let both = delays.iter().filter_map(|(&(one, two), &(there, first))| {
-        let &(back, second) = delays.get(&(two, one))?;
-        let is_even = there.min(back) > there.max(back) / 3;
+        let &(back, second) = delays.get(&(two, one)).filter(|_| one != two)?;
+        // Retries after lost packets also delay messages, but each one by another time.
+        let is_even = delays.values().all(|(delay, _)| (delay - there).abs() < there / 4);
         is_even.then(|| (there + back, [first, second].concat(), vec![one, two]))
     });
     let probed = longest(case, |fact| matches!(fact, Fact::Trip(_)));
@@ -145,9 +155,9 @@ fn latency<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         length(trip),
         length(timeout)
     );
-    let quick = delays.values().filter(|(delay, _)| *delay < trip / 20).map(|(_, lines)| lines[1]);
     let waits = case.find(|fact| matches!(fact, Fact::Late(time) | Fact::SlowDisk(time) if *time >= trip / 3));
-    let against: Vec<&Record> = waits.into_iter().map(|said| said.1).chain(quick).collect();
+    let against: Vec<&Record> = waits.into_iter().map(|said| said.1).collect();
+    let proof = if delays.len() > 2 && ends.len() > 1 { Proof::Shown } else { Proof::Implied };
     let marks = ends.iter().map(|&server| Mark {
         server,
         from: lines[0].since(),
@@ -156,7 +166,7 @@ fn latency<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     });
     let marks = marks.collect();
     let candidate =
-        Candidate::new(Fault::Latency(trip), Proof::Implied, text, lines).on(ends).on_all().against(against);
+        Candidate::new(Fault::Latency(trip), proof, text, lines).on(ends).on_all().against(against);
     Some(Candidate { marks, ..candidate.measuring(trip).check("ping between the servers") })
 }
 

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::absence::{Absence, Away};
 use super::{Candidate, Case, Proof};
+use crate::explain::answer::Code;
 use crate::explain::fact::{Fact, Failure, Role};
 use crate::explain::fault::Fault;
 use crate::explain::incident::Mark;
@@ -14,8 +15,9 @@ use crate::moment::SECOND;
 const OFTEN: usize = 2;
 
 pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
-    let mut all: Vec<Candidate<'a>> =
-        [too_few(case), all_sealed(case), planned(case), first_start(case)].into_iter().flatten().collect();
+    let planned = planned(case);
+    let too_few = too_few(case).filter(|_| case.voters() > 1 || planned.as_ref().is_none_or(|planned| planned.fault != Fault::Unknown));
+    let mut all: Vec<Candidate<'a>> = [too_few, sealed(case), planned, first_start(case)].into_iter().flatten().collect();
     all.extend(case.absent.iter().filter_map(|absence| ended(case, absence)));
     all.extend(passed(case));
     all
@@ -60,19 +62,30 @@ fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let down: Vec<&Absence<'a>> = out.iter().copied().filter(|absence| absence.is_down()).collect();
     let lost = if down.len() >= case.too_many() { down.clone() } else { out };
     let is_one_of_many = !case.knows_voters() && case.voters() < 3 && !case.trouble.is_outage();
-    if lost.is_empty() || lost.len() < case.too_many() || is_one_of_many {
+    let from = lost.iter().map(|absence| absence.from).max()?;
+    let to = lost.iter().filter_map(|absence| absence.to).min();
+    // A leader that goes on has a majority.
+    let leads = case.cluster.history.before(from).is_some_and(|led| !led.ended && !lost.iter().any(|absence| absence.server == led.leader));
+    let is_shutdown = to.is_none() && lost.iter().all(|absence| absence.away == Away::Stopped) && case.cluster.span.1.0 - from.0 < 10 * SECOND;
+    if lost.len() < case.too_many() || is_one_of_many || !case.trouble.is_outage() && (leads || is_shutdown) {
         return None;
     }
+    // If the outage goes on long after their return, it has another cause.
+    let end = case.trouble.times(case.cluster).1;
+    let is_early = to.is_some_and(|to| end.0 - to.0 > 2 * case.cluster.notice().1 + 2 * SECOND && lost.iter().all(|absence| absence.to.is_some_and(|to| end.0 - to.0 > 2 * case.cluster.notice().1)));
     let no_host = |absence: &&Absence<'a>| absence.fails(|why| why == Failure::NoHost).next().is_some();
-    let proof = if lost.iter().all(|absence| absence.is_down() && absence.away != Away::Refuses) && case.knows_voters()
-    {
+    // Without a line about a missing leader, the others may be only a part of the cluster.
+    let is_unseen = !case.trouble.is_outage() && lost.iter().any(|absence| !case.server(absence.server).has_log);
+    let proof = if is_early || is_unseen {
+        Proof::Hinted
+    } else if lost.iter().all(|absence| matches!(absence.away, Away::Stopped | Away::Vanished | Away::Sealed)) && case.knows_voters() {
         Proof::Shown
-    } else if !down.is_empty() || lost.iter().all(|absence| absence.away == Away::Slept) || lost.iter().all(no_host) {
+    } else if lost.iter().all(|absence| absence.away != Away::Silent || absence.is_frozen(case) || no_host(absence)) {
         Proof::Implied
     } else {
         Proof::Hinted
     };
-    let (count, voters, is_over) = (lost.len(), case.voters(), case.trouble.to.is_some() && case.trouble.is_outage());
+    let (count, voters, is_over) = (lost.len(), case.voters().max(lost.len()), case.trouble.to.is_some() && case.trouble.is_outage());
     let sealed: Vec<&Absence<'a>> = lost.iter().copied().filter(|absence| absence.away == Away::Sealed).collect();
     let verb = match (sealed.len() == count, down.len() >= count, is_over, count) {
         (true, _, true, 1) => "was sealed",
@@ -94,6 +107,9 @@ fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     if !sealed.is_empty() && sealed.len() < count {
         text += &format!(" Sealed: {}.", case.names(&servers(&sealed)));
     }
+    if sealed.len() == case.cluster.servers.all.iter().filter(|server| server.has_log).count() {
+        return None;
+    }
     let fault = if sealed.len() == count { Fault::TooManySealed } else { Fault::Down };
     let crashed = lost.iter().filter(|absence| absence.away == Away::Crashed).find_map(|absence| absence.own.first());
     if let Some(crash) = crashed {
@@ -107,17 +123,29 @@ fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     (voters > 1 || case.knows_voters() || case.trouble.is_outage()).then_some(candidate)
 }
 
-/// Every server in the logs is sealed, so nobody even looks for a leader.
-fn all_sealed<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+/// Returns the servers that didn't run, if a fault on the others stopped the cluster only together with them.
+pub(super) fn also_down<'a>(case: &Case<'a>, first: &Candidate<'a>) -> Option<Candidate<'a>> {
+    let down: Vec<&Absence<'a>> = case.absent.iter().filter(|absence| absence.is_down() && !first.servers.contains(&absence.server)).collect();
+    let is_alone = first.servers.len() >= case.too_many() || first.fault.code() == Code::NoMajority;
+    if first.depth() == 0 || down.is_empty() || is_alone || first.servers.len() + down.len() < case.too_many() {
+        return None;
+    }
+    let text = format!("{} didn't run, so the cluster had no server to spare.", case.names(&servers(&down)));
+    Some(about(case, &down, Fault::Down, Proof::Implied, text))
+}
+
+/// A minority is sealed, or every server, so that nobody even looks for a leader.
+fn sealed<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let sealed: Vec<&Absence<'a>> = case.absent.iter().filter(|absence| absence.away == Away::Sealed).collect();
     let logs = case.cluster.servers.all.iter().filter(|server| server.has_log).count();
-    let stay = sealed.iter().all(|absence| absence.to.is_none());
-    if sealed.is_empty() || sealed.len() < logs && (case.trouble.is_outage() || !stay) {
+    let is_leader = sealed.iter().any(|absence| Some(absence.server) == case.leader());
+    let is_part = case.trouble.is_outage() && (!is_leader || together(case).len() >= case.too_many());
+    if sealed.is_empty() || sealed.len() < logs && is_part {
         return None;
     }
     let names = case.names(&servers(&sealed));
     let text = format!("Vault is sealed on {names}. A sealed server takes no requests, and doesn't vote.");
-    let is_all = sealed.len() >= case.voters() && case.knows_voters();
+    let is_all = sealed.len() >= case.voters() && case.knows_voters() || logs > sealed.len();
     let candidate = about(case, &sealed, Fault::Sealed, if is_all { Proof::Shown } else { Proof::Implied }, text);
     let candidate = candidate.check("vault status on each server");
     Some(if sealed.len() == logs && case.trouble.is_outage() { candidate.on_all() } else { candidate })
@@ -204,7 +232,7 @@ fn ended<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<Candidate<'a>> {
             format!("The program of {who} ended without a word, and started again. These logs can't show who ended it.")
         }
         Away::Vanished | Away::Refuses if case.trouble.is_outage() || !is_over && is_member(case, absence.server) => {
-            format!("{who} didn't run any more: its host refused connections. These logs don't show what ended it.")
+            format!("{who} didn't run any more: its host closed or refused the connections. These logs don't show what ended it.")
         }
         Away::Silent | Away::Awake if !case.trouble.is_outage() && !is_over && is_member(case, absence.server) => {
             format!("{who} doesn't answer. These logs don't show why.")
@@ -212,7 +240,7 @@ fn ended<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<Candidate<'a>> {
         _ => return None,
     };
     // If too many are away, one of them is only a part of the story.
-    let is_part = case.voters() > 1 && together(case).len() >= case.too_many();
+    let is_part = case.voters() > 1 && case.trouble.is_outage() && together(case).len() >= case.too_many();
     let candidate = about(case, &[absence], Fault::Unknown, if is_part { Proof::Hinted } else { Proof::Shown }, text);
     if !case.server(absence.server).has_log {
         return Some(Candidate { checks: case.missing_logs(), ..candidate });

@@ -337,6 +337,12 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         facts.add(Fact::Listens(port(url)));
         return true;
     }
+    if text.starts_with("starting with peer TLS") || text.starts_with("peerTLS: ") {
+        let files = line.field("tls-info").unwrap_or(text.into());
+        let file = files.split_once("trusted-ca = ").and_then(|(_, rest)| rest.split(',').next());
+        file.into_iter().for_each(|file| facts.setting("trusted-ca-file", file));
+        return true;
+    }
     let old = OLD_SETTINGS.iter().find_map(|(start, key)| Some((*key, text.strip_prefix(start)?)));
     if let Some((key, value)) = old {
         facts.setting(key, value);
@@ -382,12 +388,13 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         facts.facts.extend(text.starts_with("starting").then_some(Fact::Empty));
         return true;
     }
-    if let Some([id, addresses]) = scan(text, "added member {} [{}]") {
+    if let Some([id, addresses]) = scan(text, "added member {} [{}]").or_else(|| scan(text, "updated member {} [{}]")) {
         facts.add(Fact::Member { id: id.into(), address: address(addresses) });
         return true;
     }
-    if text == "added member" {
-        if let (Some(id), Some(addresses)) = (field("added-peer-id"), field("added-peer-peer-urls")) {
+    if text == "added member" || text == "updated member" {
+        let id = field("added-peer-id").or_else(|| field("updated-remote-peer-id"));
+        if let (Some(id), Some(addresses)) = (id, field("added-peer-peer-urls").or_else(|| field("updated-remote-peer-urls"))) {
             facts.add(Fact::Member { id, address: address(&addresses) });
         }
         return true;

@@ -220,6 +220,10 @@ fn replication(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         }
         let list = line.field("servers").map(Cow::into_owned).unwrap_or_else(|| text.to_owned());
         facts.configuration(&list);
+        // A server that joins isn't a voter yet, and doesn't log the later lists.
+        if text.starts_with("initial") && list.contains("Nonvoter") {
+            facts.facts.retain(|fact| !matches!(fact, Fact::Voters(_)));
+        }
         return true;
     }
     if ["pipelining replication", "added peer"].iter().any(|start| text.starts_with(start)) {
@@ -249,9 +253,13 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         facts.add(Fact::Empty);
         return true;
     }
-    // After `vault operator init`, the first leader steps down once.
-    if text.starts_with("root token generated") || text.starts_with("stepping down from active operation") {
+    if text.starts_with("stepping down from active operation") {
         facts.add(Fact::HandsOver);
+        return true;
+    }
+    if let Some(address) = line.field("cluster_listen_address") {
+        let port = address.split_once("\"Port\":").or_else(|| address.rsplit_once(':')).and_then(|(_, port)| number(port));
+        facts.facts.extend(port.map(|port| Fact::Listens(port.to_string().into())));
         return true;
     }
     if text.starts_with("creating Raft") {
@@ -263,7 +271,7 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         facts.add(Fact::Settings { heartbeat: election.map(|time| time / 10), election });
         return true;
     }
-    if text.starts_with("vault is sealed") {
+    if text.starts_with("vault is sealed") || text.starts_with("marked as sealed") {
         facts.add(Fact::Sealed);
         return true;
     }
@@ -295,6 +303,11 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         return true;
     }
     if text.to_ascii_lowercase().contains("adding ") && text.contains("server") {
+        if let (Some(name), Some(address)) = (field("name"), line.field("addr")) {
+            // In JSON, an address is an object.
+            let parts = scan(&address, "{\"IP\":\"{}\",\"Port\":{},").map(|[host, port]| format!("{host}:{port}"));
+            facts.add(Fact::Called { name, address: parts.as_deref().unwrap_or(&address).into() });
+        }
         let server = line.field("server").map(Cow::into_owned).unwrap_or_else(|| text.to_owned());
         if let Some((_, address)) = server.split_once("(Addr: ") {
             let address = address.split(')').next().unwrap_or_default().trim_start_matches("tcp/");
@@ -340,7 +353,6 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         return true;
     }
     if text.to_ascii_lowercase().contains("no cluster leader")
-        || text.starts_with("no known peers")
         || text.contains("no path to leader")
     {
         facts.add(Fact::NoLeader);
