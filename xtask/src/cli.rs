@@ -49,6 +49,16 @@ pub(crate) enum Command {
     Screenshots(ScreenshotOptions),
     /// Record the animation of the README from a real run
     Animation(PageOptions),
+    /// Record outages of real etcd, Consul, Vault and Nomad clusters, for the tests of `raftarium explain`
+    #[command(disable_help_flag = true)]
+    Outages(OutageOptions),
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct OutageOptions {
+    /// Arguments for the program in tests/outages, which prints its own help
+    #[arg(allow_hyphen_values = true)]
+    pub(crate) arguments: Vec<OsString>,
 }
 
 #[derive(Debug, Args)]
@@ -129,6 +139,14 @@ mod tests {
             panic!("the line is valid");
         };
         assert_eq!((options.port, options.trunk_arguments), (Some(9000), vec!["--verbose".into(), "--port".into()]));
+    }
+
+    #[test]
+    fn outages_hands_all_arguments_to_its_program() {
+        let Ok(Some(Command::Outages(options))) = parse("outages --help --jobs 2") else {
+            panic!("the line is valid");
+        };
+        assert_eq!(options.arguments, ["--help", "--jobs", "2"]);
     }
 
     #[test]

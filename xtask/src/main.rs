@@ -50,5 +50,9 @@ fn run(command: Option<Command>) -> Result<()> {
         Some(Command::Measure(options)) => look::measure(&options),
         Some(Command::Screenshots(options)) => look::screenshots(&options),
         Some(Command::Animation(page)) => look::animation(&page),
+        Some(Command::Outages(options)) => {
+            let mut cargo = std::process::Command::new("cargo");
+            process::become_program(cargo.args(["run", "--package", "raftarium-outages", "--"]).args(options.arguments))
+        }
     }
 }

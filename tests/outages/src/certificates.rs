@@ -1,0 +1,50 @@
+//! Issues certificates with `openssl`.
+
+use std::path::Path;
+
+use anyhow::Result;
+
+use crate::cluster::Cluster;
+use crate::machine::ROOT;
+use crate::shell::sh;
+
+const NEW_KEY: &str = "-newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Certificate {
+    Valid,
+    Expired,
+    WrongName,
+    OtherAuthority,
+}
+
+/// Writes `ca.crt`, `peer.crt` and `peer.key` into the server's folder `/var/lib/pki`.
+pub(crate) fn issue(cluster: &Cluster, server: usize, certificate: Certificate) -> Result<()> {
+    let trusted = authority("cluster-ca")?;
+    let signer = if certificate == Certificate::OtherAuthority { authority("staging-ca")? } else { trusted.clone() };
+    let days = if certificate == Certificate::Expired { 0 } else { 365 };
+    let name = &cluster.plan.names[server];
+    let names = if certificate == Certificate::WrongName {
+        "DNS:old-host.example,IP:192.0.2.7".to_owned()
+    } else {
+        let (domain, address) = (cluster.plan.settings.domain.unwrap_or("internal"), cluster.network.address(server));
+        format!("DNS:{name}.{domain},IP:{address},DNS:server.dc1.consul,DNS:server.global.nomad")
+    };
+    sh(&format!(
+        "cd {}/pki; cp {trusted}.crt ca.crt
+         printf 'subjectAltName={names}\\nextendedKeyUsage=serverAuth,clientAuth\\n' > extensions
+         openssl req {NEW_KEY} -subj /CN={name} -keyout peer.key -out peer.csr
+         openssl x509 -req -in peer.csr -CA {signer}.crt -CAkey {signer}.key -CAcreateserial -days {days} \
+           -extfile extensions -out peer.crt",
+        cluster.servers[server].machine.folder
+    ))
+}
+
+/// Returns the path of an authority's files without their ending. Creates the files at the first call.
+fn authority(name: &str) -> Result<String> {
+    let path = format!("{ROOT}/{name}");
+    if !Path::new(&format!("{path}.crt")).exists() {
+        sh(&format!("openssl req -x509 {NEW_KEY} -subj /CN={name} -days 365 -keyout {path}.key -out {path}.crt"))?;
+    }
+    Ok(path)
+}

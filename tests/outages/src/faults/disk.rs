@@ -1,0 +1,142 @@
+//! Slows, fills, empties and damages the servers' disks.
+
+use std::fs;
+use std::os::unix::fs::FileExt;
+use std::path::PathBuf;
+use std::process::{Command, Stdio};
+
+use anyhow::{Context, Result, ensure};
+use rustix::process::{Pid, Signal};
+use serde_json::json;
+
+use super::{Injected, await_exit};
+use crate::cluster::Cluster;
+use crate::shell::{retry, sh, signal};
+use crate::systems::{System, etcd};
+
+/// Delays each `fsync` and `fdatasync` of the victims.
+pub(crate) fn slow(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let seconds = cluster.between(2.2, 6.0);
+    let delay = format!("inject=fsync,fdatasync:delay_enter={}", (seconds * 1e6) as u64);
+    let mut tracers = Vec::new();
+    for &victim in victims {
+        let pid = cluster.pid(victim)?.as_raw_nonzero().to_string();
+        let options = ["-f", "-o", "/dev/null", "-e", "trace=fsync,fdatasync", "-e", &delay, "-p", &pid];
+        tracers.push(Command::new("strace").args(options).stderr(Stdio::null()).spawn()?);
+        retry(5.0, || {
+            let status = fs::read_to_string(format!("/proc/{pid}/status"))?;
+            ensure!(!status.contains("TracerPid:\t0\n"), "strace can't attach");
+            Ok(())
+        })?;
+    }
+    let heal = move |_: &mut Cluster, _: &[usize]| {
+        tracers.iter().for_each(|tracer| signal(Pid::from_child(tracer), Signal::TERM));
+        tracers.iter_mut().try_for_each(|tracer| Ok(tracer.wait().map(drop)?))
+    };
+    Ok(Injected::healed_by(heal).with("delay_s", seconds))
+}
+
+/// Writes large values until a write fails. Returns whether one failed.
+fn write_ballast(cluster: &Cluster, count: usize) -> Result<bool> {
+    let (api, value) = (cluster.api(cluster.leader_among(&cluster.all())?), "x".repeat(40_000));
+    Ok((0..count).any(|number| cluster.system().write(&api, &format!("large/{number}"), &value).is_err()))
+}
+
+/// Shrinks the disks to their content, and lets the data grow.
+pub(crate) fn fill(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let resize = |cluster: &Cluster, victims: &[usize], size: &str| {
+        victims.iter().try_for_each(|&victim| {
+            let script = format!("cd {}; mount -o remount,size={size} \"$PWD\"", cluster.servers[victim].machine.data);
+            retry(3.0, || sh(&script))
+        })
+    };
+    resize(cluster, victims, "$(df -k --output=used . | tail -1 | tr -d ' ')k")?;
+    write_ballast(cluster, 25)?;
+    Ok(Injected::healed_by(move |cluster, victims| {
+        resize(cluster, victims, "1g")?;
+        cluster.start(victims)
+    }))
+}
+
+pub(crate) fn exceed_quota(cluster: &mut Cluster, _: &[usize]) -> Result<Injected> {
+    ensure!(write_ballast(cluster, 400)?, "the quota refused no write");
+    Ok(Injected::healed_by(|cluster, _| {
+        let running: Vec<_> = cluster.all().into_iter().filter(|&server| cluster.runs(server)).collect();
+        let api = cluster.api(cluster.leader_among(&running)?).with_timeout(10);
+        api.post("/v3/kv/deleterange", &json!({"key": etcd::bytes("large/"), "range_end": etcd::bytes("large0")}))?;
+        etcd::compact(&api)?;
+        running.iter().try_for_each(|&server| etcd::defragment(&cluster.api(server)))?;
+        etcd::disarm_alarms(&api)
+    }))
+}
+
+/// Kills the victims, and empties their data folders.
+pub(super) fn erase(cluster: &mut Cluster, victims: &[usize]) -> Result<()> {
+    cluster.end(victims, Signal::KILL);
+    for &victim in victims {
+        cluster.note("empty the folder of", victim);
+        sh(&format!("find {} -mindepth 1 -delete", cluster.servers[victim].machine.data))?;
+    }
+    Ok(())
+}
+
+pub(crate) fn empty(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    erase(cluster, victims)?;
+    cluster.start(victims)?;
+    Ok(Injected::default())
+}
+
+/// Copies the victim's folder, and puts the copy back some seconds later.
+pub(crate) fn restore_old_copy(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let (machine, pid) = (&cluster.servers[victims[0]].machine, cluster.pid(victims[0])?);
+    let (data, copy) = (machine.data.clone(), format!("{}/copy", machine.folder));
+    signal(pid, Signal::STOP);
+    sh(&format!("cp -a {data} {copy}"))?;
+    signal(pid, Signal::CONT);
+    let age = cluster.between(3.0, 7.0);
+    cluster.pass(age)?;
+    erase(cluster, victims)?;
+    cluster.note("put an old copy into the folder of", victims[0]);
+    sh(&format!("cp -a {copy}/. {data}"))?;
+    cluster.start(victims)?;
+    Ok(Injected::default().with("age_s", age))
+}
+
+/// Damages etcd's WAL, or the others' `raft.db`.
+pub(crate) fn damage_log(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let system = cluster.system();
+    let file = if system == System::Etcd { "0000000000000000-0000000000000000.wal" } else { "raft.db" };
+    damage(cluster, victims, &format!("{}/{file}", system.raft_folder()))
+}
+
+pub(crate) fn damage_database(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    damage(cluster, victims, if cluster.system() == System::Etcd { "member/snap/db" } else { "vault.db" })
+}
+
+fn damage(cluster: &mut Cluster, victims: &[usize], file: &str) -> Result<Injected> {
+    const BOLT_HEADERS: usize = 2 * 4096;
+    cluster.end(victims, Signal::KILL);
+    for &victim in victims {
+        let path = PathBuf::from(&cluster.servers[victim].machine.data).join(file);
+        let handle =
+            fs::File::options().read(true).write(true).open(&path).with_context(|| format!("opening {file}"))?;
+        // The files begin with their content, and end with reserved space.
+        let mut start = vec![0; 1 << 20];
+        _ = handle.read_at(&mut start, 0)?;
+        let used = start.iter().rposition(|byte| *byte != 0).context("the file is empty")?;
+        let random = &mut cluster.plan.random;
+        let range = if file.ends_with(".wal") {
+            let from = used * random.usize(30..80) / 100;
+            from..from + 48
+        } else if random.bool() {
+            0..BOLT_HEADERS
+        } else {
+            BOLT_HEADERS..used
+        };
+        handle.write_all_at(&range.clone().map(|_| random.u8(1..)).collect::<Vec<_>>(), range.start as u64)?;
+        cluster.note(&format!("overwrite the bytes {range:?} in {file} of"), victim);
+    }
+    cluster.start(victims)?;
+    await_exit(cluster, victims)?;
+    Ok(Injected::default().with("file", file))
+}

@@ -1,0 +1,56 @@
+//! Cuts, delays and thins out the traffic between servers. The client always reaches every server.
+
+use std::time::Duration;
+
+use anyhow::Result;
+
+use super::Injected;
+use crate::cluster::Cluster;
+use crate::network::Link;
+
+/// Changes the links for which `chosen(from, to)` holds.
+fn change(cluster: &Cluster, link: Link, chosen: impl Fn(&usize, &usize) -> bool) -> Injected {
+    let pairs = cluster.all().into_iter().flat_map(|from| cluster.all().into_iter().map(move |to| (from, to)));
+    let pairs: Vec<_> = pairs.filter(|(from, to)| chosen(from, to)).collect();
+    pairs.iter().for_each(|&(from, to)| cluster.network.set_link(from, to, link));
+    Injected::healed_by(move |cluster, _| {
+        pairs.iter().for_each(|&(from, to)| cluster.network.set_link(from, to, Link::default()));
+        Ok(())
+    })
+}
+
+/// Separates the victims from the other servers.
+pub(crate) fn isolate(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    Ok(change(cluster, Link::CUT, |from, to| victims.contains(from) != victims.contains(to)))
+}
+
+/// Separates the victims from each other.
+pub(crate) fn cut_between(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    Ok(change(cluster, Link::CUT, |from, to| victims.contains(from) && victims.contains(to)))
+}
+
+pub(crate) fn block_one_way(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let outgoing = cluster.plan.random.bool();
+    let injected = change(cluster, Link::CUT, |from, to| victims.contains(if outgoing { from } else { to }));
+    Ok(injected.with("direction", if outgoing { "outgoing" } else { "incoming" }))
+}
+
+pub(crate) fn delay_much(cluster: &mut Cluster, _: &[usize]) -> Result<Injected> {
+    let timeout = cluster.plan.election_seconds();
+    let seconds = cluster.between(timeout * 0.8, timeout * 1.8);
+    Ok(delay(cluster, seconds))
+}
+
+pub(crate) fn delay_little(cluster: &mut Cluster, _: &[usize]) -> Result<Injected> {
+    let seconds = cluster.between(0.01, 0.03);
+    Ok(delay(cluster, seconds))
+}
+
+fn delay(cluster: &Cluster, seconds: f64) -> Injected {
+    change(cluster, Link { delay: Duration::from_secs_f64(seconds), loss: 0.0 }, |_, _| true).with("delay_s", seconds)
+}
+
+pub(crate) fn lose(cluster: &mut Cluster, _: &[usize]) -> Result<Injected> {
+    let loss = cluster.between(0.35, 0.7);
+    Ok(change(cluster, Link { delay: Duration::ZERO, loss }, |_, _| true).with("loss", loss))
+}

@@ -1,0 +1,71 @@
+//! Kills, stops, freezes and seals servers.
+
+use std::sync::mpsc::{self, RecvTimeoutError};
+use std::thread;
+use std::time::Duration;
+
+use anyhow::Result;
+use rustix::process::Signal;
+use serde_json::json;
+
+use super::Injected;
+use crate::cluster::Cluster;
+use crate::shell::{signal, sleep};
+
+pub(crate) fn kill(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    end_in_turn(cluster, victims, Signal::KILL)
+}
+
+pub(crate) fn stop(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    end_in_turn(cluster, victims, Signal::TERM)
+}
+
+fn end_in_turn(cluster: &mut Cluster, victims: &[usize], signal: Signal) -> Result<Injected> {
+    let pause = cluster.between(-2.0, 2.0).max(0.0);
+    for victim in victims {
+        cluster.end(&[*victim], signal);
+        sleep(pause);
+    }
+    Ok(Injected::healed_by(Cluster::start))
+}
+
+pub(crate) fn freeze(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let send = |cluster: &mut Cluster, victims: &[usize], which| {
+        victims.iter().try_for_each(|&victim| cluster.pid(victim).map(|pid| signal(pid, which)))
+    };
+    send(cluster, victims, Signal::STOP)?;
+    Ok(Injected::healed_by(move |cluster, victims| send(cluster, victims, Signal::CONT)))
+}
+
+/// Lets the victim run only in short bursts.
+pub(crate) fn starve(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let pid = cluster.pid(victims[0])?;
+    let timeout = cluster.plan.election_seconds();
+    let (pause, burst) = (cluster.between(timeout * 0.8, timeout * 2.6), cluster.between(0.05, 0.4));
+    let (healed, wait) = mpsc::channel::<()>();
+    thread::spawn(move || {
+        loop {
+            signal(pid, Signal::STOP);
+            let result = wait.recv_timeout(Duration::from_secs_f64(pause));
+            signal(pid, Signal::CONT);
+            if result != Err(RecvTimeoutError::Timeout) {
+                break;
+            }
+            sleep(burst);
+        }
+    });
+    Ok(Injected::healed_by(move |_, _| Ok(healed.send(())?)).with("pause_s", pause).with("burst_s", burst))
+}
+
+/// Restarts Vault, and doesn't unseal it.
+pub(crate) fn restart_sealed(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    cluster.end(victims, Signal::TERM);
+    cluster.spawn(victims)?;
+    Ok(Injected::healed_by(Cluster::start))
+}
+
+/// Seals the active Vault, as `vault operator seal` does.
+pub(crate) fn seal(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    cluster.api(victims[0]).with_timeout(10).put("/v1/sys/seal", &json!({}))?;
+    Ok(Injected::healed_by(Cluster::start))
+}

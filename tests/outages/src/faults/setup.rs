@@ -1,0 +1,194 @@
+//! Restarts servers with wrong settings, certificates, addresses or programs.
+
+use std::fs;
+use std::net::Ipv4Addr;
+use std::process::Stdio;
+
+use anyhow::{Context, Result};
+use rustix::process::Signal;
+use serde_json::{Value, json};
+
+use super::{Injected, await_exit, disk};
+use crate::certificates::{self, Certificate};
+use crate::cluster::Cluster;
+use crate::shell::{retry, sh, sleep};
+use crate::systems::{System, config, etcd};
+
+/// Stops the victims, changes each, and starts them again.
+fn restart(
+    cluster: &mut Cluster,
+    victims: &[usize],
+    mut change: impl FnMut(&mut Cluster, usize) -> Result<()>,
+) -> Result<()> {
+    cluster.end(victims, Signal::TERM);
+    victims.iter().try_for_each(|&victim| change(cluster, victim))?;
+    cluster.start(victims)
+}
+
+/// Restarts the victims with other settings. Healing restores the usual ones.
+fn reconfigure(cluster: &mut Cluster, victims: &[usize], changes: &Value) -> Result<Injected> {
+    let apply = |cluster: &mut Cluster, victims: &[usize], changes: &Value| {
+        restart(cluster, victims, |cluster, victim| {
+            cluster.servers[victim].changes = changes.clone();
+            Ok(())
+        })
+    };
+    apply(cluster, victims, changes)?;
+    let injected = Injected::healed_by(move |cluster, victims| apply(cluster, victims, &Value::Null));
+    Ok(injected.with("settings", changes.clone()))
+}
+
+pub(crate) fn certificate(cluster: &mut Cluster, victims: &[usize], wrong: Certificate) -> Result<Injected> {
+    let install = |cluster: &mut Cluster, victims: &[usize], certificate| {
+        restart(cluster, victims, |cluster, victim| certificates::issue(cluster, victim, certificate))
+    };
+    install(cluster, victims, wrong)?;
+    Ok(Injected::healed_by(move |cluster, victims| install(cluster, victims, Certificate::Valid)))
+}
+
+/// Removes all names. Open connections need no names, so the victims restart.
+pub(crate) fn lose_names(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    cluster.publish_names(&[])?;
+    // Go remembers /etc/hosts for five seconds.
+    cluster.pass(5.0)?;
+    restart(cluster, victims, |_, _| Ok(()))?;
+    Ok(Injected::healed_by(|cluster, _| cluster.publish_names(&cluster.all())))
+}
+
+/// Sets up the victims anew, each with a token of its own.
+pub(crate) fn wrong_token(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    disk::erase(cluster, victims)?;
+    // An etcd that can ask a peer refuses to start as a known member. So the victims come up before their network.
+    let isolation = super::links::isolate(cluster, victims)?;
+    for &victim in victims {
+        cluster.servers[victim].changes = json!({"initial-cluster-token": format!("other-{victim}")});
+    }
+    cluster.start(victims)?;
+    let has_log = |&victim: &usize| fs::metadata(format!("{}/member/wal", cluster.servers[victim].machine.data));
+    retry(30.0, || Ok(victims.iter().map(has_log).collect::<Result<Vec<_>, _>>()?))?;
+    isolation.heal.map_or(Ok(()), |heal| heal(cluster, victims))?;
+    Ok(Injected::default())
+}
+
+pub(crate) fn wrong_gossip_key(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let install = |cluster: &mut Cluster, victims: &[usize], number| {
+        let key = json!({"encrypt": config::gossip_key(number)});
+        let changes = if cluster.system() == System::Nomad { json!({"server": key}) } else { key };
+        restart(cluster, victims, |cluster, victim| {
+            cluster.servers[victim].changes = changes.clone();
+            sh(&format!("find {} -name '*.keyring' -delete", cluster.servers[victim].machine.data))
+        })
+    };
+    let seed = cluster.plan.seed;
+    install(cluster, victims, seed + 1)?;
+    Ok(Injected::healed_by(move |cluster, victims| install(cluster, victims, seed)))
+}
+
+/// Makes the victim a cluster of its own, with `--force-new-cluster` or `peers.json`.
+pub(crate) fn force_new_cluster(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    restart(cluster, victims, |cluster, victim| {
+        let (system, data) = (cluster.system(), cluster.servers[victim].machine.data.clone());
+        let id = match system {
+            System::Etcd => {
+                cluster.servers[victim].changes = json!({"force-new-cluster": true});
+                return Ok(());
+            }
+            System::Consul => fs::read_to_string(format!("{data}/node-id"))?,
+            System::Nomad => fs::read_to_string(format!("{data}/server/node-id"))?,
+            System::Vault => cluster.plan.names[victim].clone(),
+        };
+        let peers = json!([{"id": id.trim(), "address": format!("{}:{}", cluster.host(victim), system.peer_port())}]);
+        Ok(fs::write(format!("{data}/{}/peers.json", system.raft_folder()), peers.to_string())?)
+    })?;
+    Ok(Injected::default())
+}
+
+/// Gives the victims new addresses, as a restart does to pods.
+pub(crate) fn change_address(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let shift = |cluster: &mut Cluster, victims: &[usize], offset| {
+        restart(cluster, victims, |cluster, victim| {
+            let address = Ipv4Addr::from_bits(cluster.plan.addresses[victim].to_bits() + offset);
+            cluster.note(&format!("give the address {address} to"), victim);
+            cluster.network.set_address(victim, address);
+            cluster.servers[victim].machine.set_address(address)
+        })
+    };
+    shift(cluster, victims, 120)?;
+    Ok(Injected::healed_by(move |cluster, victims| shift(cluster, victims, 0)))
+}
+
+/// Moves the peer port away from the registered one.
+pub(crate) fn change_port(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let changes = match cluster.system() {
+        System::Etcd => json!({"listen-peer-urls": format!("{}://0.0.0.0:2390", config::peer_scheme(cluster))}),
+        _ => json!({"listener": {"tcp": {"cluster_address": "0.0.0.0:8211"}}}),
+    };
+    reconfigure(cluster, victims, &changes)
+}
+
+/// Registers each victim at a loopback address.
+pub(crate) fn register_loopback(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let leader = cluster.leader_among(&cluster.all())?;
+    // Each change needs a majority, which lasts as long as the others reach the leader.
+    let followers = victims.iter().filter(|victim| **victim != leader);
+    for (number, &victim) in followers.chain([&leader]).enumerate() {
+        let host = if number == 0 { "localhost".to_owned() } else { format!("127.0.0.{number}") };
+        let request =
+            json!({"ID": etcd::member_id(&cluster.api(victim))?, "peerURLs": [format!("http://{host}:2380")]});
+        cluster.note(&format!("register {host} as the address of"), victim);
+        retry(10.0, || cluster.api(leader).post("/v3/cluster/member/update", &request))?;
+    }
+    Ok(Injected::default())
+}
+
+pub(crate) fn downgrade(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let older = cluster.plan.older.clone().context("no older release is installed")?;
+    let install = |cluster: &mut Cluster, victims: &[usize], path: std::path::PathBuf| {
+        restart(cluster, victims, |cluster, victim| {
+            cluster.servers[victim].program.clone_from(&path);
+            Ok(())
+        })
+    };
+    install(cluster, victims, older.path.clone())?;
+    await_exit(cluster, victims)?;
+    let newer = cluster.plan.program.path.clone();
+    Ok(Injected::healed_by(move |cluster, victims| install(cluster, victims, newer))
+        .with("older", older.version_text()))
+}
+
+/// Sets a heartbeat interval that is too long for the election timeout.
+pub(crate) fn contradict_timeouts(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let interval = cluster.plan.settings.election_timeout_ms / cluster.plan.random.u32(1..5);
+    let injected = reconfigure(cluster, victims, &json!({"heartbeat-interval": interval}))?;
+    await_exit(cluster, victims).map(|()| injected)
+}
+
+pub(crate) fn invalid_setting(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let changes = match cluster.system() {
+        System::Etcd => json!({"initial-cluster-state": "exists"}),
+        System::Consul => json!({"bootstrap_expected": 3}),
+        System::Vault => json!({"storage": {"raft": {"performance_multiplier": "fast"}}}),
+        System::Nomad => json!({"server": {"bootstrap_expected": 3}}),
+    };
+    let injected = reconfigure(cluster, victims, &changes)?;
+    await_exit(cluster, victims).map(|()| injected)
+}
+
+/// Lets another program listen on the client port while the victims restart.
+pub(crate) fn take_port(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let port = cluster.system().client_port();
+    let mut listeners = Vec::new();
+    restart(cluster, victims, |cluster, victim| {
+        let mut listener = cluster.servers[victim].machine.command("openssl");
+        listener.args(["s_server", "-nocert", "-www", "-accept", &format!("0.0.0.0:{port}")]);
+        listeners.push(listener.stdout(Stdio::null()).stderr(Stdio::null()).spawn()?);
+        sleep(0.5);
+        Ok(())
+    })?;
+    await_exit(cluster, victims)?;
+    let heal = move |cluster: &mut Cluster, victims: &[usize]| {
+        listeners.iter_mut().try_for_each(|listener| listener.kill().and_then(|()| listener.wait().map(drop)))?;
+        cluster.start(victims)
+    };
+    Ok(Injected::healed_by(heal).with("port", port))
+}

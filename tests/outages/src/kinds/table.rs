@@ -1,0 +1,120 @@
+//! One row for each kind of fault.
+
+use super::Effect::{Damage, Open, Outage, Planned, Unnoticed};
+use super::Order::{InTurn, Together};
+use super::Victims::{
+    All, Follower, Followers, Leader, LeaderAndFollower, Majority, MajorityOfFollowers, Nobody, OneOrMajority, Spare,
+};
+use super::{Effect, Kind, Need, Order, Victims};
+use crate::certificates::Certificate::{Expired, OtherAuthority, WrongName};
+use crate::faults::{Inject, disk, links, planned, process, setup};
+use crate::systems::System::{self, Consul, Etcd, Nomad, Vault};
+
+const ANY_SIZE: &[usize] = &[1, 2, 3, 5];
+const SEVERAL: &[usize] = &[2, 3, 5];
+/// Vault makes its peers' certificates itself.
+const WITH_CERTIFICATES: &[System] = &[Etcd, Consul, Nomad];
+
+#[rustfmt::skip]
+pub(super) fn kinds() -> Vec<Kind> {
+    vec![
+        kind("healthy", "no_fault", Unnoticed, Nobody, planned::nothing).sizes(ANY_SIZE),
+        kind("rolling-restart", "no_fault", Planned, All, planned::rolling_restart).sizes(&[3]),
+        kind("handover", "no_fault", Planned, Follower, planned::hand_over).only(&[Etcd, Vault, Nomad]),
+        kind("snapshot", "no_fault", Unnoticed, Leader, planned::snapshot).sizes(ANY_SIZE),
+        kind("member-added", "no_fault", Planned, Spare, planned::add_member).sizes(&[2, 3]).needs(&[Need::Spare]),
+        kind("member-removed", "no_fault", Unnoticed, Follower, planned::remove_member).only(&[Etcd, Vault]).also(&["other_cluster", "cannot_start"]),
+        kind("slight-latency", "no_fault", Unnoticed, All, links::delay_little),
+
+        kind("follower-killed", "no_fault", Unnoticed, Follower, process::kill),
+        kind("follower-stopped", "no_fault", Unnoticed, Follower, process::stop),
+        kind("follower-frozen", "no_fault", Unnoticed, Follower, process::freeze),
+        kind("leader-stopped", "no_fault", Planned, Leader, process::stop),
+        kind("leader-killed", "not_in_log", Outage, Leader, process::kill),
+        kind("leader-frozen", "leader_stalled", Outage, Leader, process::freeze).needs(&[Need::Healing]),
+        kind("leader-starved", "leader_stalled", Open, Leader, process::starve),
+        kind("majority-killed", "no_majority", Outage, Majority, process::kill).sizes(SEVERAL),
+        kind("majority-stopped", "no_majority", Outage, Majority, process::stop).sizes(SEVERAL),
+        kind("majority-frozen", "no_majority", Outage, MajorityOfFollowers, process::freeze).sizes(SEVERAL),
+
+        kind("follower-sealed", "sealed", Unnoticed, Follower, process::restart_sealed).only(&[Vault]),
+        kind("leader-sealed", "sealed", Open, Leader, process::seal).only(&[Vault]).sizes(&[1, 3]),
+        kind("majority-sealed", "no_majority", Outage, Majority, process::restart_sealed).only(&[Vault]),
+        kind("all-sealed", "sealed", Outage, All, process::restart_sealed).only(&[Vault]).sizes(ANY_SIZE),
+
+        kind("slow-disk-leader", "slow_disk", Open, Leader, disk::slow).sizes(ANY_SIZE),
+        kind("slow-disk-follower", "slow_disk", Open, Follower, disk::slow),
+        kind("slow-disk-followers", "slow_disk", Outage, Followers, disk::slow).sizes(SEVERAL),
+        kind("disk-full-leader", "disk_full", Open, Leader, disk::fill).sizes(ANY_SIZE),
+        kind("disk-full", "disk_full", Open, OneOrMajority, disk::fill),
+        kind("quota", "quota", Outage, All, disk::exceed_quota).only(&[Etcd]).sizes(ANY_SIZE).needs(&[Need::Quota]),
+        kind("folder-emptied", "data_lost", Open, Follower, disk::empty),
+        kind("folders-emptied", "data_lost", Damage, Majority, disk::empty),
+        kind("old-copy", "data_lost", Open, Follower, disk::restore_old_copy),
+        kind("log-damaged-single", "data_lost", Outage, All, disk::damage_log).sizes(&[1]),
+        kind("log-damaged-follower", "data_lost", Open, Follower, disk::damage_log),
+        kind("log-damaged-majority", "data_lost", Outage, Majority, disk::damage_log),
+        kind("database-damaged", "data_lost", Open, OneOrMajority, disk::damage_database).only(&[Etcd, Vault]).sizes(ANY_SIZE),
+
+        kind("leader-isolated", "network", Outage, Leader, links::isolate),
+        kind("follower-isolated", "network", Open, Follower, links::isolate).needs(&[Need::PreVote]).only(&[Etcd, Vault, Nomad]),
+        kind("follower-isolated-no-pre-vote", "disruptive_member", Outage, Follower, links::isolate).needs(&[Need::NoPreVote, Need::Healing]).only(&[Etcd, Consul]).also(&["network"]),
+        kind("leader-in-minority", "network", Outage, LeaderAndFollower, links::isolate).sizes(&[5]),
+        kind("one-link-cut", "network", Open, LeaderAndFollower, links::cut_between),
+        kind("one-way-block", "network", Outage, Leader, links::block_one_way),
+        kind("all-cut", "network", Outage, All, links::cut_between).sizes(SEVERAL),
+        kind("latency", "timeouts", Open, All, links::delay_much).also(&["network"]),
+        kind("loss", "network", Open, All, links::lose),
+
+        kind("names-lost", "name_resolution", Open, OneOrMajority, setup::lose_names).only(&[Etcd, Vault]).needs(&[Need::Names]),
+        kind("addresses-changed", "wrong_address", Outage, All, setup::change_address).only(&[Etcd, Vault]).needs(&[Need::PlainAddresses]),
+        kind("port-changed", "wrong_address", Outage, All, setup::change_port).only(&[Etcd, Vault]),
+        kind("loopback-registered", "wrong_address", Outage, All, setup::register_loopback).only(&[Etcd]).sizes(&[2, 3]).needs(&[Need::PlainAddresses]),
+        kind("certificate-expired", "certificate", Open, OneOrMajority, |c, v| setup::certificate(c, v, Expired)).only(WITH_CERTIFICATES).needs(&[Need::Tls]),
+        kind("certificate-wrong-name", "certificate", Open, OneOrMajority, |c, v| setup::certificate(c, v, WrongName)).only(WITH_CERTIFICATES).needs(&[Need::Tls]),
+        kind("certificate-other-authority", "certificate", Open, OneOrMajority, |c, v| setup::certificate(c, v, OtherAuthority)).only(WITH_CERTIFICATES).needs(&[Need::Tls]),
+        kind("wrong-token", "other_cluster", Open, OneOrMajority, setup::wrong_token).only(&[Etcd]).sizes(&[3]),
+        kind("wrong-gossip-key", "other_cluster", Open, Follower, setup::wrong_gossip_key).only(&[Consul, Nomad]),
+        kind("forced-cluster", "forced_cluster", Damage, Follower, setup::force_new_cluster),
+        kind("older-release", "mixed_versions", Open, OneOrMajority, setup::downgrade).only(&[Etcd]).sizes(ANY_SIZE).needs(&[Need::OlderRelease]),
+        kind("timeouts-contradict", "timeouts", Open, OneOrMajority, setup::contradict_timeouts).only(&[Etcd]).also(&["cannot_start"]),
+        kind("setting-invalid", "cannot_start", Open, OneOrMajority, setup::invalid_setting).sizes(ANY_SIZE),
+        kind("port-taken", "cannot_start", Open, OneOrMajority, setup::take_port).sizes(ANY_SIZE),
+    ]
+}
+
+/// Two kinds in one case, and the codes that are right because they meet.
+pub(super) const PAIRS: [(&str, Order, &str, &[&str]); 9] = [
+    ("follower-killed", Together, "slow-disk-follower", &[]),
+    ("follower-stopped", Together, "follower-isolated", &["no_majority"]),
+    ("follower-killed", Together, "quota", &[]),
+    ("log-damaged-follower", Together, "leader-frozen", &["no_majority"]),
+    ("slow-disk-follower", Together, "disk-full-leader", &[]),
+    ("leader-frozen", InTurn, "majority-killed", &[]),
+    ("slow-disk-followers", InTurn, "all-cut", &[]),
+    ("leader-isolated", InTurn, "quota", &[]),
+    ("leader-killed", InTurn, "slow-disk-leader", &[]),
+];
+
+/// Returns a kind for all systems, with three or five servers.
+fn kind(name: &'static str, code: &'static str, effect: Effect, victims: Victims, inject: Inject) -> Kind {
+    Kind { name, code, also: &[], effect, victims, inject, systems: &System::ALL, sizes: &[3, 5], needs: &[] }
+}
+
+impl Kind {
+    fn only(self, systems: &'static [System]) -> Self {
+        Self { systems, ..self }
+    }
+
+    fn sizes(self, sizes: &'static [usize]) -> Self {
+        Self { sizes, ..self }
+    }
+
+    fn needs(self, needs: &'static [Need]) -> Self {
+        Self { needs, ..self }
+    }
+
+    fn also(self, also: &'static [&'static str]) -> Self {
+        Self { also, ..self }
+    }
+}
