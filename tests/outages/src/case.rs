@@ -2,6 +2,7 @@
 
 use std::fs;
 use std::path::Path;
+use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
@@ -14,6 +15,8 @@ use crate::plan::Plan;
 use crate::repair;
 use crate::systems::{System, vault};
 use crate::truth::Moment;
+
+const MAX_STALL: Duration = Duration::from_millis(200);
 
 struct Case {
     cluster: Cluster,
@@ -29,9 +32,12 @@ pub(crate) fn record(plan: Plan, out: &Path, repair: Option<&Path>) -> Result<()
     let draft = out.join(".discarded").join(&name);
     let played = case.play(repair.is_none());
     let end = case.collect(&draft)?;
+    let stall = case.cluster.journal.lock().longest_stall;
+    ensure!(stall <= MAX_STALL, "this machine stalled for {} ms. Try fewer --jobs", stall.as_millis());
     played?;
     let gaps = case.cluster.journal.lock().gaps(end);
-    let expected = label::expected(&case.cluster.plan, &case.faults, &gaps, end)?;
+    let mut expected = label::expected(&case.cluster.plan, &case.faults, &gaps, end)?;
+    expected["longest_stall_s"] = (stall.as_millis() as f64 / 1000.0).into();
     write_json(&draft.join("expected.json"), &expected)?;
     if let Some(program) = repair {
         write_json(&draft.join("repair.json"), &repair::run(&mut case.cluster, program, &draft)?)?;
@@ -89,6 +95,7 @@ impl Case {
         }
         self.cluster.await_health(&members, 60.0)?;
         let leader = self.cluster.leader_among(&members)?;
+        self.cluster.journal.watch_for_stalls();
         members.iter().for_each(|&server| self.cluster.client.watch(server, self.cluster.plan.names[server].clone()));
         self.pass_between(6.0, 12.0)?;
         ensure!(self.cluster.journal.lock().writes.iter().all(|write| write.result.is_ok()), "a write failed");

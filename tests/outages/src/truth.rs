@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};
+use std::thread;
 use std::time::{Duration, SystemTime};
 
 use serde::{Serialize, Serializer};
@@ -52,6 +53,8 @@ pub(crate) struct Gap {
 pub(crate) struct Truth {
     pub(crate) events: Vec<(Moment, String)>,
     pub(crate) writes: Vec<Write>,
+    /// The longest time for which this machine kept a thread of the case waiting.
+    pub(crate) longest_stall: Duration,
 }
 
 /// The truth, shared between threads.
@@ -61,6 +64,21 @@ pub(crate) struct Journal(Arc<Mutex<Truth>>);
 impl Journal {
     pub(crate) fn lock(&self) -> MutexGuard<'_, Truth> {
         self.0.lock().expect("no thread panics with the lock")
+    }
+
+    /// Begins to measure stalls. An overloaded machine causes faults that nobody injected.
+    pub(crate) fn watch_for_stalls(&self) {
+        const PAUSE: Duration = Duration::from_millis(40);
+        let journal = self.clone();
+        thread::spawn(move || {
+            loop {
+                let before = Moment::now();
+                thread::sleep(PAUSE);
+                let stall = Moment::now().since(before).saturating_sub(PAUSE);
+                let mut truth = journal.lock();
+                truth.longest_stall = truth.longest_stall.max(stall);
+            }
+        });
     }
 
     pub(crate) fn note(&self, text: impl Into<String>) {
@@ -123,7 +141,7 @@ pub(crate) mod tests {
             sent: at(sent),
             result: confirmed.map(at).ok_or("refused".to_owned()),
         };
-        Truth { events: Vec::new(), writes: writes.iter().map(write).collect() }
+        Truth { writes: writes.iter().map(write).collect(), ..Truth::default() }
     }
 
     #[test]

@@ -126,8 +126,10 @@ fn damage(cluster: &mut Cluster, victims: &[usize], file: &str) -> Result<Inject
         let used = start.iter().rposition(|byte| *byte != 0).context("the file is empty")?;
         let random = &mut cluster.plan.random;
         let range = if file.ends_with(".wal") {
-            let from = used * random.usize(30..80) / 100;
-            from..from + 48
+            // etcd takes a damaged length for a torn write, and cuts its log there. A damaged key fails the checksum.
+            let skipped = used * random.usize(30..80) / 100;
+            let key = start[skipped..].windows(4).position(|bytes| bytes == b"app/").context("the WAL has no key")?;
+            skipped + key..skipped + key + 4
         } else if random.bool() {
             0..BOLT_HEADERS
         } else {

@@ -126,7 +126,7 @@ pub(crate) fn change_port(cluster: &mut Cluster, victims: &[usize]) -> Result<In
     reconfigure(cluster, victims, &changes)
 }
 
-/// Registers each victim at a loopback address.
+/// Registers each victim at a loopback address. Open connections outlast the change, so the victims restart.
 pub(crate) fn register_loopback(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     let leader = cluster.leader_among(&cluster.all())?;
     // Each change needs a majority, which lasts as long as the others reach the leader.
@@ -138,6 +138,7 @@ pub(crate) fn register_loopback(cluster: &mut Cluster, victims: &[usize]) -> Res
         cluster.note(&format!("register {host} as the address of"), victim);
         retry(10.0, || cluster.api(leader).post("/v3/cluster/member/update", &request))?;
     }
+    restart(cluster, victims, |_, _| Ok(()))?;
     Ok(Injected::default())
 }
 
