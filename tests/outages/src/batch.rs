@@ -1,4 +1,4 @@
-//! Chooses the cases, and runs each in a process with namespaces of its own.
+//! Chooses the cases, and runs each in a process with new namespaces.
 //!
 //! That process is the first one of its PID namespace. When it ends, the kernel ends its servers and frees their mounts
 //! and devices. It ends at the latest when the batch closes its stdin, even if the batch is killed.
@@ -20,6 +20,7 @@ use crate::{Options, case};
 const PRIORITY: i32 = -15;
 
 pub(crate) fn run(options: &Options) -> Result<()> {
+    ensure!(rustix::process::geteuid().is_root(), "recording needs root, for namespaces and network devices");
     programs::check_tools()?;
     let programs = programs::discover(options.programs.as_deref())?;
     for system in System::ALL.iter().filter(|system| programs.iter().all(|program| program.system != **system)) {
@@ -76,9 +77,6 @@ fn plans(options: &Options, all: &[Program]) -> Result<Vec<Plan>> {
 fn spawn(plan: &Plan, options: &Options) -> Result<()> {
     let mut command = Command::new("setsid");
     command.args(["--wait", "unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc"]);
-    if !rustix::process::geteuid().is_root() {
-        command.arg("--map-root-user");
-    }
     command.arg(env::current_exe()?).arg("--out").arg(&options.out);
     command.args(["--system", &plan.program.to_string(), "--kind", &plan.scenario.name()]);
     command.args(["--seed", &plan.seed.to_string(), "--count", "1", "--inside"]);
@@ -101,7 +99,7 @@ pub(crate) fn run_inside(options: &Options, programs: &str) -> Result<()> {
         _ = io::stdin().read(&mut [0]);
         process::exit(1);
     });
-    // Other work on this machine must cause no elections. Only root may raise the priority.
+    // Other work on this machine must cause no elections. A container may forbid a higher priority.
     _ = rustix::process::setpriority_process(None, PRIORITY);
     _ = fs::write("/proc/self/autogroup", PRIORITY.to_string());
     let programs: Vec<Program> = serde_json::from_str(programs)?;

@@ -12,7 +12,7 @@ use crate::shell::sleep;
 use crate::systems::System;
 use crate::truth::{Journal, Moment, Write};
 
-const PACE_SECONDS: f64 = 0.3;
+pub(crate) const PACE: Duration = Duration::from_millis(300);
 const TIMEOUT: Duration = Duration::from_secs(2);
 
 #[derive(Clone, Debug)]
@@ -42,7 +42,7 @@ impl Client {
                 // A write that hangs must not delay the next one, or a gap would seem longer than it was.
                 let client = writer.clone();
                 thread::spawn(move || client.write(server, format!("app/s{server}-{number}")));
-                sleep(PACE_SECONDS);
+                thread::sleep(PACE);
             }
         });
         thread::spawn(move || {

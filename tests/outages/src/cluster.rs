@@ -51,7 +51,7 @@ pub(crate) struct Cluster {
 }
 
 impl Cluster {
-    /// Builds the machines. This process must have network and mount namespaces of its own.
+    /// Builds the machines. This process must have its own network and mount namespaces.
     pub(crate) fn new(plan: Plan) -> Result<Self> {
         // On some systems, /etc/resolv.conf is a link into /run, and a mount needs its target.
         let resolver = fs::canonicalize("/etc/resolv.conf").context("reading /etc/resolv.conf")?;

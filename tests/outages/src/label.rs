@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use anyhow::{Result, ensure};
 use serde_json::{Map, Value, json};
 
-use crate::kinds::{Effect, Kind, Order};
+use crate::client::PACE;
+use crate::kinds::{Effect, Kind, Order, Victims};
 use crate::plan::Plan;
 use crate::truth::{Gap, Moment};
 
@@ -27,11 +28,17 @@ pub(crate) struct Fault {
 pub(crate) fn expected(plan: &Plan, faults: &[Fault], gaps: &[Gap], end: Moment) -> Result<Value> {
     let lost = lost_seconds(plan.scenario.order, faults, gaps, end);
     ensure!(gaps.iter().all(|gap| gap.to.is_none_or(|to| to > faults[0].from)), "writes stopped before the fault");
+    // Without pre-vote, a server that returns from any fault can depose the leader.
+    let follows_healing = |gap: &Gap| faults[faults.len() - 1].to.is_some_and(|to| to.since(gap.from) < PACE);
+    let disrupted = !plan.has_pre_vote() && gaps.iter().all(follows_healing);
     for (fault, &seconds) in faults.iter().zip(&lost) {
         let name = fault.kind.name;
         match fault.kind.effect {
             Effect::Outage => ensure!(seconds > 0.0, "{name} stopped no writes"),
-            Effect::Unnoticed if faults.len() == 1 => ensure!(gaps.is_empty(), "{name} stopped writes"),
+            Effect::Unnoticed if faults.len() == 1 => ensure!(
+                gaps.is_empty() || (disrupted && fault.kind.victims == Victims::Follower),
+                "{name} stopped writes"
+            ),
             Effect::Planned => ensure!(gaps.iter().all(|gap| gap.to.is_some()), "writes never resumed after {name}"),
             _ => {}
         }
@@ -54,14 +61,21 @@ pub(crate) fn expected(plan: &Plan, faults: &[Fault], gaps: &[Gap], end: Moment)
         also.extend(plan.scenario.also);
         also.remove("no_fault");
     }
-    also.remove(main.kind.code);
+    let mut code = main.kind.code;
+    if disrupted && !harmless {
+        also.insert("disruptive_member");
+        if code == "no_fault" {
+            code = "disruptive_member";
+        }
+    }
+    also.remove(code);
     let files: Map<_, _> = plan.names.iter().zip(&plan.files).map(|(name, file)| (name.clone(), json!(file))).collect();
     Ok(json!({
         "system": format!("{} {}", plan.program.system, plan.program.version_text()),
         "servers": plan.names.len(),
         "seed": plan.seed,
         "kind": plan.scenario.name(),
-        "cause": {"code": main.kind.code, "text": Vec::from_iter(faults.iter().map(|fault| text(plan, fault))).join(" ")},
+        "cause": {"code": code, "text": Vec::from_iter(faults.iter().map(|fault| text(plan, fault))).join(" ")},
         "also_accept": also,
         "harmless": harmless,
         "faults": Vec::from_iter(faults.iter().map(|fault| fields(plan, fault))),
@@ -137,6 +151,21 @@ mod tests {
         ];
         for (name, gaps, want) in cases {
             assert_eq!(label(name, gaps).unwrap(), want, "{name} with {gaps:?}");
+        }
+    }
+
+    #[test]
+    fn a_returning_server_counts_only_without_pre_vote() {
+        let scenario = scenarios().into_iter().find(|scenario| scenario.name() == "one-link-cut").unwrap();
+        let (kind, all) = (scenario.kinds[0], some_programs());
+        let faults = [Fault { kind, victims: vec![0], from: at(10_000), to: Some(at(20_000)), size: Map::new() }];
+        for (pre_vote, from, also) in
+            [(false, 21_000, json!(["disruptive_member"])), (false, 11_000, json!([])), (true, 21_000, json!([]))]
+        {
+            let mut plan = Plan::new(1, &all[1], &scenario, &all);
+            plan.settings.pre_vote = Some(pre_vote);
+            let label = expected(&plan, &faults, &[Gap { from: at(from), to: Some(at(24_000)) }], at(60_000)).unwrap();
+            assert_eq!(label["also_accept"], also, "pre-vote {pre_vote}, from {from}");
         }
     }
 

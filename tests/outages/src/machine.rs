@@ -1,9 +1,10 @@
 //! Gives a server its own network device, host name, `/etc/hosts` and disk.
 
-use std::ffi::OsStr;
-use std::fs;
+use std::ffi::OsString;
 use std::net::Ipv4Addr;
+use std::path::Path;
 use std::process::{Child, Command, Stdio};
+use std::{env, fs};
 
 use anyhow::{Result, ensure};
 
@@ -19,7 +20,7 @@ pub(crate) struct Machine {
     holder: Child,
     /// The machine sees this folder as `/var/lib`.
     pub(crate) folder: String,
-    /// The data folder, as seen from outside. It is a file system of its own.
+    /// The data folder, as seen from outside. It is a separate file system.
     pub(crate) data: String,
 }
 
@@ -57,11 +58,18 @@ impl Machine {
     }
 
     /// Returns a command that runs on this machine, without the variables of the caller.
-    pub(crate) fn command(&self, program: impl AsRef<OsStr>) -> Command {
+    pub(crate) fn command(&self, program: impl AsRef<Path>) -> Command {
+        // etcd logs its command line, which must have no path of the recording machine.
+        let program = program.as_ref();
+        let mut path = OsString::new();
+        if let Some(folder) = program.parent().filter(|_| program.is_absolute()) {
+            path.extend([folder.as_os_str(), ":".as_ref()]);
+        }
+        path.push(env::var_os("PATH").unwrap_or_default());
         let [nsenter, options @ ..] = self.enter();
         let mut command = Command::new(nsenter);
-        command.args(options).arg(program).stdin(Stdio::null()).env_clear();
-        command.env("PATH", std::env::var_os("PATH").unwrap_or_default()).env("HOME", "/var/lib");
+        command.args(options).args(program.file_name()).stdin(Stdio::null()).env_clear();
+        command.env("PATH", path).env("HOME", "/var/lib");
         command.env("TZ", "UTC").env("CHECKPOINT_DISABLE", "1").env("AWS_EC2_METADATA_DISABLED", "true");
         command
     }

@@ -90,6 +90,16 @@ impl Plan {
         Ipv4Addr::new(a, b, c, 2)
     }
 
+    pub(crate) fn has_pre_vote(&self) -> bool {
+        let default_since = match self.program.system {
+            System::Etcd => [3, 5, 0],
+            System::Consul => [1, 20, 0],
+            System::Vault => [1, 18, 0],
+            System::Nomad => [1, 9, 0],
+        };
+        self.settings.pre_vote.unwrap_or(self.program.version >= default_since)
+    }
+
     pub(crate) fn election_seconds(&self) -> f64 {
         f64::from(self.settings.election_timeout_ms) / 1000.0
     }

@@ -55,7 +55,7 @@ pub(crate) fn lose_names(cluster: &mut Cluster, victims: &[usize]) -> Result<Inj
     Ok(Injected::healed_by(|cluster, _| cluster.publish_names(&cluster.all())))
 }
 
-/// Sets up the victims anew, each with a token of its own.
+/// Sets up the victims anew, each with a different token.
 pub(crate) fn wrong_token(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     disk::erase(cluster, victims)?;
     // An etcd that can ask a peer refuses to start as a known member. So the victims come up before their network.
@@ -84,7 +84,7 @@ pub(crate) fn wrong_gossip_key(cluster: &mut Cluster, victims: &[usize]) -> Resu
     Ok(Injected::healed_by(move |cluster, victims| install(cluster, victims, seed)))
 }
 
-/// Makes the victim a cluster of its own, with `--force-new-cluster` or `peers.json`.
+/// Makes the victim a separate cluster, with `--force-new-cluster` or `peers.json`.
 pub(crate) fn force_new_cluster(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     restart(cluster, victims, |cluster, victim| {
         let (system, data) = (cluster.system(), cluster.servers[victim].machine.data.clone());
@@ -168,7 +168,7 @@ pub(crate) fn invalid_setting(cluster: &mut Cluster, victims: &[usize]) -> Resul
     let changes = match cluster.system() {
         System::Etcd => json!({"initial-cluster-state": "exists"}),
         System::Consul => json!({"bootstrap_expected": 3}),
-        System::Vault => json!({"storage": {"raft": {"performance_multiplier": "fast"}}}),
+        System::Vault => json!({"max_lease_ttl": "one month"}),
         System::Nomad => json!({"server": {"bootstrap_expected": 3}}),
     };
     let injected = reconfigure(cluster, victims, &changes)?;

@@ -49,7 +49,7 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("disk-full", "disk_full", Open, OneOrMajority, disk::fill),
         kind("quota", "quota", Outage, All, disk::exceed_quota).only(&[Etcd]).sizes(ANY_SIZE).needs(&[Need::Quota]),
         kind("folder-emptied", "data_lost", Open, Follower, disk::empty),
-        kind("folders-emptied", "data_lost", Damage, Majority, disk::empty),
+        kind("folders-emptied", "data_lost", Open, Majority, disk::empty),
         kind("old-copy", "data_lost", Open, Follower, disk::restore_old_copy),
         kind("log-damaged-single", "data_lost", Outage, All, disk::damage_log).sizes(&[1]),
         kind("log-damaged-follower", "data_lost", Open, Follower, disk::damage_log),
