@@ -532,6 +532,24 @@ fn logs_of_a_real_cluster_are_explained() {
 }
 
 #[test]
+#[cfg(unix)]
+fn a_folder_is_explained_despite_loops_and_sockets() {
+    let folder = Folder::new("logs");
+    for server in ["a", "b"] {
+        fs::create_dir(folder.join(server)).expect("our folder");
+        let line = "2025-08-15T03:44:31.486Z [INFO]  core: vault is unsealed\n";
+        fs::write(folder.join(server).join("vault.log"), line).expect("our folder");
+    }
+    std::os::unix::fs::symlink("..", folder.join("a/up")).expect("our folder");
+    std::os::unix::net::UnixListener::bind(folder.join("a/socket")).expect("our folder");
+    let output = raftarium(&folder, &["explain", "--json", "."]);
+    let files = &output.objects()[0]["files"];
+    assert_eq!([&files[0]["file"], &files[1]["file"]], ["a/vault.log", "b/vault.log"]);
+    assert_eq!(files[0]["skipped"], 2);
+    assert!(output.stderr.contains("a/up, because a link") && output.stderr.contains("a socket"), "{}", output.stderr);
+}
+
+#[test]
 fn other_texts_are_no_logs() {
     let folder = Folder::new("no-log");
     fs::write(folder.join("letter.txt"), "Dear \u{1b}[31mlandlord\n").expect("our folder");
@@ -542,6 +560,10 @@ fn other_texts_are_no_logs() {
         let output = raftarium(&folder, &["explain", name]);
         assert_eq!((output.code, output.stdout.as_str()), (Some(3), ""), "{name}");
         assert!(output.stderr.contains(reason), "{name}: {}", output.stderr);
+    }
+    for (name, code) in [("letter.txt", "unknown_logs"), ("none.log", "unreadable")] {
+        let output = raftarium(&folder, &["explain", "--json", name]);
+        assert_eq!((output.code, &output.objects()[0]["error"]["code"]), (Some(3), &code.into()), "{name}");
     }
     let output = raftarium(&folder, &["explain"]);
     assert_eq!(output.code, Some(2), "{}", output.stderr);

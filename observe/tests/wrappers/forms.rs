@@ -69,7 +69,7 @@ impl Recording {
                 // A banner is printed when the program starts.
                 let opens = text.starts_with("==> ")
                     && ["Starting", "configuration", "WARNING"].iter().any(|word| text.contains(word));
-                at = at.max(
+                at = (at + 1).max(
                     texts[index..].iter().take(if opens { 100 } else { 1 }).find_map(|text| time(text)).unwrap_or(at),
                 );
                 Line { host: host.to_owned(), number: index + 1, at, text: (*text).to_owned() }

@@ -68,6 +68,13 @@ fn lines_between_those_of_two_servers_have_no_writer() {
 }
 
 #[test]
+fn the_place_in_the_sources_is_no_module() {
+    let line = "2025-08-15T03:44:31.486Z [WARN]  raft@v1.7.3/raft.go:265: nomad.raft: heartbeat timeout reached, starting election";
+    let report = report(&[line]);
+    assert_eq!((&*report.system, report.events.len()), ("Nomad", 1));
+}
+
+#[test]
 fn only_cuts_before_the_last_line_raise_a_doubt() {
     let cut = &SLOW[..SLOW.len() - 8];
     let reading = |lines: [&str; 2]| report(&[&lines.join("\n")]).files.remove(0);
@@ -89,6 +96,6 @@ fn other_lines_and_empty_files_raise_no_doubt() {
 fn endless_prefixes_and_pieces_of_json_are_no_servers() {
     let numbered: String = (0..300).map(|number| format!("request-x{number} {SLOW}\n")).collect();
     assert_eq!(report(&[&numbered]).servers.len(), 1);
-    let report = report(&[&format!("ok\":true}} {LEADS}\n\"a\":\"b\"}} {SLOW}\n")]);
+    let report = report(&[&format!("ok\":true}} {SLOW}\n\"a\":\"b\"}} {SLOW}\n")]);
     assert_eq!(report.servers.iter().map(|server| &*server.name).collect::<Vec<_>>(), ["a"]);
 }

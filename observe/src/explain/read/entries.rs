@@ -176,6 +176,8 @@ pub(super) fn fill_times(entries: &mut [Entry<'_>], mut last: Option<Moment>) {
         entry.at = match (entry.at, last) {
             // Some lines have no fractions of a second.
             (Some(at), Some(last)) if at < last && last.0 - at.0 < SECOND && is_coarse(entry) => Some(last),
+            // A collector notes a line a moment after the program has written it.
+            (Some(at), Some(last)) if !entry.is_exact && !opens && (at.0 - last.0).abs() < SECOND => Some(last),
             (None, _) if !opens => last,
             (at, _) => at,
         };
@@ -193,7 +195,7 @@ pub(super) fn fill_times(entries: &mut [Entry<'_>], mut last: Option<Moment>) {
 }
 
 fn is_coarse(entry: &Entry<'_>) -> bool {
-    !entry.is_exact || entry.line.stamp.or(entry.line.outer).is_some_and(|stamp| stamp.digits == 0)
+    entry.line.stamp.or(entry.line.outer).is_some_and(|stamp| stamp.digits == 0)
 }
 
 fn is_banner(line: &Line<'_>) -> bool {

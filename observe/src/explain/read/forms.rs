@@ -238,6 +238,9 @@ fn old_etcd<'a>(text: &'a str, line: &mut Line<'a>) {
 }
 
 fn module_and_text<'a>(text: &'a str, line: &mut Line<'a>) {
+    // In a bundle, Nomad writes the place in its sources first: `agent/http.go:567: `.
+    let is_place = |(place, _): &(&str, &str)| place.contains(".go:") && !place.contains(' ');
+    let text = text.split_once(": ").filter(is_place).map_or(text, |(_, rest)| rest);
     // Nomad 0.9 writes `nomad: raft: `.
     let text = text.strip_prefix("nomad: ").filter(|text| text.starts_with("raft: ")).unwrap_or(text);
     let parts = text.split_once(": ").filter(|(module, _)| !module.contains([' ', '=']) && *module != "panic");

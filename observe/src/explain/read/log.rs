@@ -38,6 +38,8 @@ pub(crate) struct Writer {
     pub(crate) warnings: Warnings,
     /// Whether these lines can be of any server. Then it is no server of its own, and has no facts about roles.
     pub(crate) is_unknown: bool,
+    /// A number that the rotated files of one server share, even if none of them has an id.
+    pub(crate) family: Option<usize>,
     /// The time of the program's last line.
     last: Option<Moment>,
     /// The records before each jump back in time.

@@ -66,14 +66,11 @@ fn begins(row: &Row, first: &Row) -> bool {
     let (text, first) = (String::from_utf8_lossy(&row.bytes), String::from_utf8_lossy(&first.bytes));
     let start: String = first.trim_start().chars().take(16).collect();
     let envelope = &text[..envelope::length(&text)];
-    let is_own = |start: usize| {
-        text[..start].trim().is_empty() && (start > 0 || !text.starts_with("{\"") || text.contains("level\""))
-    };
     like(&text, &start).is_some()
         || envelope.len() >= 15
             && envelope::Envelope::read(envelope).stamp.is_some()
             && text.starts_with(char::is_alphabetic)
-        || forms::find(&text).is_some_and(|(start, _)| is_own(start) || text[start..].starts_with("{\"level\""))
+        || forms::find(&text).is_some()
         || text.starts_with("panic: ")
         || text.starts_with("==> ")
 }

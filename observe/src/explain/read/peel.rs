@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use super::envelope::{self, Envelope};
 use super::forms::{self, Found};
-use super::line::{Level, Line};
+use super::line::{Level, Line, quoted};
 
 /// The number of envelopes around each other that are opened.
 const DEPTH: usize = 6;
@@ -88,6 +88,9 @@ impl Peeler {
         }
         let envelope = Envelope::read(&text[..start]).inside(outer);
         let level = envelope.level;
+        if let Some(value) = quoted(&text[start..]).filter(|_| text[..start].ends_with('=')) {
+            return (wrapped(forms::bare(&printable(&value), envelope.style).into_owned(), envelope), level);
+        }
         (wrapped(forms::bare(&text[start..], envelope.style), envelope), level)
     }
 }

@@ -69,13 +69,13 @@ fn share_ids(logs: &mut [Log]) {
             }
         }
     }
-    for writers in families.values_mut() {
+    for (family, writers) in families.values_mut().enumerate() {
         writers.sort_by_key(|writer| writer.span);
         let follows =
             |pair: &[&mut Writer]| pair[0].span.zip(pair[1].span).is_none_or(|(one, two)| one.1.0 <= two.0.0 + JUMP);
         let ids: BTreeSet<Name> = writers.iter().filter_map(|writer| writer.id.clone()).collect();
-        if ids.len() == 1 && writers.windows(2).all(follows) {
-            writers.iter_mut().for_each(|writer| writer.id = ids.first().cloned());
+        if ids.len() <= 1 && writers.windows(2).all(follows) {
+            writers.iter_mut().for_each(|writer| (writer.id, writer.family) = (ids.first().cloned(), Some(family)));
         }
     }
 }
@@ -86,14 +86,14 @@ fn name_after_paths(logs: &mut [Log]) {
     for (folder, name) in logs.iter().map(|log| names::family(&log.path)) {
         folders.entry(name.to_owned()).or_default().insert(folder.to_owned());
     }
-    // The folder of all files says nothing about one server.
+    // The folder of all files says nothing about one server, except in Nomad's bundle: `server/NAME/monitor.log`.
     let has_folders = folders.values().flatten().collect::<BTreeSet<_>>().len() > 1;
     for log in logs {
         let (folder, name) = names::family(&log.path);
         let others: Vec<&str> = folders[name].iter().map(String::as_str).collect();
         let server = names::own_folder(folder, &others)
             .map(str::to_owned)
-            .or_else(|| names::server(&log.path).filter(|_| has_folders));
+            .or_else(|| names::server(&log.path).filter(|_| has_folders || name == "monitor"));
         let server = server.unwrap_or_else(|| name.to_owned());
         // Without a source, a server has the name of its file, up to the first dot.
         let is_plain = log.name.rsplit('/').next().and_then(|file| file.split('.').next()) == Some(&server);

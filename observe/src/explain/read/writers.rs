@@ -6,7 +6,7 @@ use std::ops::Range;
 use super::entries::Entry;
 use super::line::{Line, Style};
 use crate::explain::fact::{Fact, Name};
-use crate::explain::systems::Facts;
+use crate::explain::systems::{Facts, System};
 use crate::moment::{Moment, SECOND};
 
 /// If the time goes back further, another file begins.
@@ -71,7 +71,7 @@ impl Source {
                 index == 0 && spans[0].zip(self.last).is_none_or(|((first, _), last)| first.0 + JUMP >= last.0);
             let before = self.id.clone().filter(|_| continues);
             let lives = self.lives(&read[part.clone()], before);
-            self.is_mixed |= lives.is_none();
+            self.is_mixed |= lives.is_none() || has_echo(&entries[part.clone()]);
             let lives = lives.unwrap_or_default();
             if lives.is_empty() {
                 // Rotated files of one server don't overlap.
@@ -112,7 +112,8 @@ impl Source {
                 None => lives.push((0, id.clone())),
                 Some((_, last)) if last == id => has_ended &= start.is_none(),
                 // A host or pod has one server at a time, which gets a new id or address when it is set up again.
-                Some(_) if self.name.is_some() || has_ended => {
+                // etcd names itself so often that a second server would show.
+                Some(_) if self.name.is_some() || has_ended || facts.system == Some(System::Etcd) => {
                     lives.push((start?, id.clone()));
                     has_ended = false;
                 }
@@ -122,6 +123,17 @@ impl Source {
         }
         Some(lives)
     }
+}
+
+/// Whether a new leader is announced twice at once. Each server of Consul does that once.
+fn has_echo(entries: &[Entry<'_>]) -> bool {
+    let announcements: Vec<_> =
+        entries.iter().filter(|entry| entry.line.text.starts_with("New leader elected")).collect();
+    announcements.windows(2).any(|pair| {
+        let apart = pair[0].at.zip(pair[1].at).map_or(0, |(one, two)| (two.0 - one.0).abs());
+        // A collector can repeat a line, but not with another time.
+        pair[0].line.text == pair[1].line.text && (1..SECOND / 2).contains(&apart)
+    })
 }
 
 /// Splits the entries where the time jumps back. A banner belongs to the lines after it.

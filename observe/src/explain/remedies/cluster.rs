@@ -1,10 +1,10 @@
 //! The questions that remedies ask about a cluster.
 
 use super::shell::Word;
-use crate::explain::words::list;
 use crate::explain::fault::{Fault, Health, Member, Situation};
 use crate::explain::incident::Settings;
 use crate::explain::systems::System;
+use crate::explain::words::list;
 
 /// The program around etcd.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,8 +4,8 @@ use super::cluster::{Cluster, names};
 use super::etcd::flags;
 use super::plan::Plan;
 use super::shell::Word;
-use crate::explain::words::length;
 use crate::explain::systems::System;
+use crate::explain::words::length;
 use crate::moment::SECOND;
 
 const MILLISECOND: i64 = SECOND / 1000;
