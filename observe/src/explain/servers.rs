@@ -19,6 +19,8 @@ pub(crate) struct Server {
     pub(crate) warnings: Warnings,
     /// Whether one of the logs comes from this server.
     pub(crate) has_log: bool,
+    /// The number that its rotated files share.
+    pub(crate) family: Option<usize>,
     /// The times of the first and the last line of its logs.
     pub(crate) span: Option<(Moment, Moment)>,
 }
@@ -184,6 +186,7 @@ impl Servers {
                     records: writer.records.all,
                     warnings: writer.warnings.in_file(file as u32),
                     has_log: true,
+                    family: writer.family,
                     span: writer.span,
                 });
             }
@@ -197,7 +200,8 @@ impl Servers {
         for server in found {
             let roots: BTreeSet<Name> = server.names.iter().map(|name| aliases.root(name)).collect();
             let known = roots.iter().find_map(|root| servers.index.get(root).copied());
-            let place = known.unwrap_or_else(|| {
+            let is_kin = |known: &Server| known.family.is_some() && known.family == server.family;
+            let place = known.or_else(|| servers.all.iter().position(is_kin)).unwrap_or_else(|| {
                 servers.all.push(Server::default());
                 servers.all.len() - 1
             });
@@ -210,6 +214,7 @@ impl Servers {
             into.records.extend(server.records);
             into.warnings.join(server.warnings);
             into.has_log = true;
+            into.family = into.family.or(server.family);
             let both = into.span.zip(server.span).map(|(one, two)| (one.0.min(two.0), one.1.max(two.1)));
             into.span = both.or(into.span).or(server.span);
         }
