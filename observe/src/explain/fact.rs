@@ -276,7 +276,14 @@ impl Fact {
     pub(crate) fn describes(&self) -> bool {
         matches!(
             self,
-            Self::Is(_) | Self::Version(_) | Self::Listens(_) | Self::Settings { .. } | Self::Setting { .. } | Self::Member { .. } | Self::Voters(_) | Self::Says(_)
+            Self::Is(_)
+                | Self::Version(_)
+                | Self::Listens(_)
+                | Self::Settings { .. }
+                | Self::Setting { .. }
+                | Self::Member { .. }
+                | Self::Voters(_)
+                | Self::Says(_)
         )
     }
 

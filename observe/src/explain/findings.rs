@@ -179,7 +179,9 @@ impl Writer<'_> {
         let leads = leads.max_by_key(|record| (record.at, record.place));
         let errors: u64 = warnings
             .iter()
-            .filter(|group| !group.explained && (group.level > Level::Warning || group.meaning.is_some_and(is_alarming)))
+            .filter(|group| {
+                !group.explained && (group.level > Level::Warning || group.meaning.is_some_and(is_alarming))
+            })
             .map(|group| group.count)
             .sum();
         let missing: Vec<&str> =

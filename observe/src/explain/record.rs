@@ -60,7 +60,9 @@ impl Records {
         text: &Arc<str>,
     ) {
         // The lines just before this one already belong to the start.
-        if let (true, Some(before)) = (facts.contains(&Fact::Starts), before.filter(|before| now.0 - before.0 > 2 * SECOND)) {
+        if let (true, Some(before)) =
+            (facts.contains(&Fact::Starts), before.filter(|before| now.0 - before.0 > 2 * SECOND))
+        {
             self.all.push(Record {
                 at: before,
                 until: before,
@@ -80,7 +82,14 @@ impl Records {
                 // Serf's first member is the server itself.
                 Fact::Called { name, address } if self.awaits_own_name(now) => {
                     let own = [Fact::Is(name.clone()), Fact::Setting { key: "host", value: address.clone() }];
-                    self.all.extend(own.map(|fact| Record { at: now, until: now, count: 1, fact, place, text: Arc::clone(text) }));
+                    self.all.extend(own.map(|fact| Record {
+                        at: now,
+                        until: now,
+                        count: 1,
+                        fact,
+                        place,
+                        text: Arc::clone(text),
+                    }));
                     Fact::Called { name, address }
                 }
                 fact => fact,
@@ -125,7 +134,8 @@ impl Records {
 
     /// Whether the program has just started, and has named no member of its gossip pool so far.
     fn awaits_own_name(&self, now: Moment) -> bool {
-        let last = self.all.iter().rev().take(NEAR).find(|known| matches!(known.fact, Fact::Starts | Fact::Called { .. }));
+        let last =
+            self.all.iter().rev().take(NEAR).find(|known| matches!(known.fact, Fact::Starts | Fact::Called { .. }));
         last.is_some_and(|last| last.fact == Fact::Starts && now.0 - last.at.0 < TOGETHER)
     }
 

@@ -22,7 +22,8 @@ pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situ
             Fact::Setting { key, value } => Some((*key, value.to_string())),
             _ => None,
         });
-        let is_emptied = affected && matches!(cause.fault, Fault::Forgot | Fault::EmptyMajority | Fault::Forced | Fault::OtherCluster);
+        let is_emptied = affected
+            && matches!(cause.fault, Fault::Forgot | Fault::EmptyMajority | Fault::Forced | Fault::OtherCluster);
         Member {
             name: server.label.clone(),
             id: with_id

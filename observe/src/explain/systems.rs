@@ -105,7 +105,10 @@ fn banner(text: &str, facts: &mut Facts) {
         }
         "Node name" => facts.add(Fact::Is(value.into())),
         "Cluster Address" | "Advertise Addrs" => {
-            let address = value.split_once("RPC: ").or_else(|| value.split_once("://")).and_then(|(_, rest)| rest.split(';').next());
+            let address = value
+                .split_once("RPC: ")
+                .or_else(|| value.split_once("://"))
+                .and_then(|(_, rest)| rest.split(';').next());
             if let Some(address) = address {
                 facts.add(Fact::Is(address.into()));
                 facts.setting("initial-advertise-peer-urls", address);

@@ -75,7 +75,9 @@ pub(crate) fn start(cluster: &Cluster, gap: &Gap) -> Option<Start> {
     let near = others.flat_map(|(_, server)| server.between((from.0 - late).max(began.0 + 1), end));
     let misses = |record: &&Record| matches!(record.fact, Fact::Lost { .. } | Fact::Role { role: Role::Candidate, .. });
     let noticed = near.clone().filter(misses).map(|record| record.at).min();
-    let breaks = near.clone().any(|record| matches!(record.fact, Fact::Unreachable { why, .. } if !why.is_silent()) && record.at == from);
+    let breaks = near
+        .clone()
+        .any(|record| matches!(record.fact, Fact::Unreachable { why, .. } if !why.is_silent()) && record.at == from);
     // The leader steps down only after it has missed the others for a while.
     if own.iter().any(|record| record.fact == Fact::NoQuorum) {
         let lease = if cluster.system == System::Etcd { late } else { cluster.timeout() / 2 };

@@ -142,6 +142,8 @@ impl Recording {
 
 /// Returns the first time in a line.
 fn time(text: &str) -> Option<i64> {
+    // The banner of Vault has the time of its build.
+    let text = text.split(", built ").next()?;
     text.match_indices("20").take_while(|(at, _)| *at < 200).find_map(|(at, _)| {
         let text = &text[at..];
         let number = |from: usize, to: usize| text.get(from..to)?.parse::<u32>().ok().map(i64::from);

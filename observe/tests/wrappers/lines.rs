@@ -75,6 +75,14 @@ fn the_place_in_the_sources_is_no_module() {
 }
 
 #[test]
+fn the_error_of_a_failed_start_of_vault_follows_its_first_lines() {
+    let text = "2025-08-15T03:44:31.486Z [INFO]  core: vault is unsealed\n\
+                Error initializing storage of type raft: invalid database\n\
+                2025-08-15T03:50:00.123Z [INFO]  proxy environment: http_proxy=\"\"\n";
+    assert_eq!(report(&[text]).warnings[0].first.map(|at| at.clock()).as_deref(), Some("03:50:00.123"));
+}
+
+#[test]
 fn only_cuts_before_the_last_line_raise_a_doubt() {
     let cut = &SLOW[..SLOW.len() - 8];
     let reading = |lines: [&str; 2]| report(&[&lines.join("\n")]).files.remove(0);

@@ -139,17 +139,26 @@ fn moved<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let mut found = Vec::new();
     for (me, server) in case.cluster.servers.all.iter().enumerate() {
         let starts = server.between(i64::MIN, case.core.1.0).iter().filter_map(|record| match &record.fact {
-            Fact::Setting { key: key @ ("initial-advertise-peer-urls" | "host"), value } => Some((*key, plain(value), record)),
+            Fact::Setting { key: key @ ("initial-advertise-peer-urls" | "host"), value } => {
+                Some((*key, plain(value), record))
+            }
             _ => None,
         });
         let mut starts: Vec<(&str, String, &Record)> = starts.collect();
         let key = starts.iter().map(|start| start.0).max();
         starts.retain(|start| Some(start.0) == key);
-        let Some(change) = starts.windows(2).find(|pair| pair[0].1 != pair[1].1 && pair[1].2.at >= case.core.0) else { continue };
+        let Some(change) = starts.windows(2).find(|pair| pair[0].1 != pair[1].1 && pair[1].2.at >= case.core.0) else {
+            continue;
+        };
         let [(_, old, before), (_, new, after)] = change else { continue };
-        let is_registered = case.cluster.servers.records().any(|record| matches!(&record.fact, Fact::Member { address, .. } if address.starts_with(new.as_str())));
+        let is_registered =
+            case.cluster.servers.records().any(
+                |record| matches!(&record.fact, Fact::Member { address, .. } if address.starts_with(new.as_str())),
+            );
         let fails = case.around().find(|(other, record)| {
-            *other != me && record.until > after.at && matches!(&record.fact, Fact::Unreachable { peer, .. } if case.named(peer) == Some(me))
+            *other != me
+                && record.until > after.at
+                && matches!(&record.fact, Fact::Unreachable { peer, .. } if case.named(peer) == Some(me))
         });
         let lasts = case.trouble.is_outage() && case.core.1.0 - after.at.0 > 2 * case.cluster.notice().1;
         if !is_registered && (fails.is_some() || lasts) {
@@ -157,8 +166,10 @@ fn moved<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
             found.push((me, text, [*after, *before].into_iter().chain(fails.map(|said| said.1))));
         }
     }
-    let more = if found.len() > 1 { format!(" In all, {} servers have new addresses.", found.len()) } else { String::new() };
-    let (text, servers): (_, Vec<usize>) = (found.first()?.1.clone() + &more, found.iter().map(|found| found.0).collect());
+    let more =
+        if found.len() > 1 { format!(" In all, {} servers have new addresses.", found.len()) } else { String::new() };
+    let (text, servers): (_, Vec<usize>) =
+        (found.first()?.1.clone() + &more, found.iter().map(|found| found.0).collect());
     Some(Candidate::new(Fault::Moved, Proof::Shown, text, found.into_iter().flat_map(|found| found.2)).on(servers))
 }
 

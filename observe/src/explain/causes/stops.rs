@@ -65,14 +65,23 @@ fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let from = lost.iter().map(|absence| absence.from).max()?;
     let to = lost.iter().filter_map(|absence| absence.to).min();
     // A leader that goes on has a majority.
-    let leads = case.cluster.history.before(from).is_some_and(|led| !led.ended && !lost.iter().any(|absence| absence.server == led.leader));
-    let is_shutdown = to.is_none() && lost.iter().all(|absence| absence.away == Away::Stopped) && case.cluster.span.1.0 - from.0 < 10 * SECOND;
+    let leads = case
+        .cluster
+        .history
+        .before(from)
+        .is_some_and(|led| !led.ended && !lost.iter().any(|absence| absence.server == led.leader));
+    let is_shutdown = to.is_none()
+        && lost.iter().all(|absence| absence.away == Away::Stopped)
+        && case.cluster.span.1.0 - from.0 < 10 * SECOND;
     if lost.len() < case.too_many() || is_one_of_many || !case.trouble.is_outage() && (leads || is_shutdown) {
         return None;
     }
     // If the outage goes on long after their return, it has another cause.
     let end = case.trouble.times(case.cluster).1;
-    let is_early = to.is_some_and(|to| end.0 - to.0 > 2 * case.cluster.notice().1 + 2 * SECOND && lost.iter().all(|absence| absence.to.is_some_and(|to| end.0 - to.0 > 2 * case.cluster.notice().1)));
+    let is_early = to.is_some_and(|to| {
+        end.0 - to.0 > 2 * case.cluster.notice().1 + 2 * SECOND
+            && lost.iter().all(|absence| absence.to.is_some_and(|to| end.0 - to.0 > 2 * case.cluster.notice().1))
+    });
     let no_host = |absence: &&Absence<'a>| absence.fails(|why| why == Failure::NoHost).next().is_some();
     // Without a line about a missing leader, the others may be only a part of the cluster.
     let is_unseen = !case.trouble.is_outage() && lost.iter().any(|absence| !case.server(absence.server).has_log);
@@ -85,7 +94,8 @@ fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     } else {
         Proof::Hinted
     };
-    let (count, voters, is_over) = (lost.len(), case.voters().max(lost.len()), case.trouble.to.is_some() && case.trouble.is_outage());
+    let (count, voters, is_over) =
+        (lost.len(), case.voters().max(lost.len()), case.trouble.to.is_some() && case.trouble.is_outage());
     let sealed: Vec<&Absence<'a>> = lost.iter().copied().filter(|absence| absence.away == Away::Sealed).collect();
     let verb = match (sealed.len() == count, down.len() >= count, is_over, count) {
         (true, _, true, 1) => "was sealed",

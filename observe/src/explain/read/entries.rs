@@ -65,6 +65,7 @@ impl Entries {
                 _ => sources[place].push(entry),
             }
         }
+        sources.iter_mut().for_each(|entries| postpone_errors(entries));
         sources
     }
 
@@ -165,6 +166,25 @@ fn append(first: &mut Line<'_>, next: &Line<'_>) {
         text.to_mut().push_str(&next.written);
     }
     first.is_cut |= next.is_cut;
+}
+
+/// Vault holds its first lines back. If its start fails, it prints the error, and only then these lines.
+fn postpone_errors(entries: &mut [Entry<'_>]) {
+    for index in (1..entries.len()).rev() {
+        let (error, first) = (&entries[index - 1].line, &entries[index]);
+        if (error.form, error.level) == (Form::Bare, Some(Level::Fatal))
+            && error.text.starts_with("Error ")
+            && first.line.text.starts_with("proxy environment")
+        {
+            let is_held = |entry: &&Entry<'_>| {
+                entry.line.form == Form::Logged
+                    && entry.at.zip(first.at).is_some_and(|(at, first)| at.0 - first.0 < SECOND)
+            };
+            let held = entries[index..].iter().take_while(is_held).count();
+            entries[index - 1].at = None;
+            entries[index - 1..index + held].rotate_left(1);
+        }
+    }
 }
 
 /// Gives lines without a time that of their neighbours. A panic follows the last line, and a banner precedes the next.

@@ -160,8 +160,10 @@ fn grep(text: &str) -> Option<(&str, &str)> {
     }
     let word = text.split([' ', '\t', '"', '{', '[', ',']).next()?;
     let context = word.find(".log-").map(|at| at + ".log".len());
-    let colon = word.find(':').filter(|at| !word[..*at].contains(".log-") || !word[..*at].contains('T'));
-    let (file, rest) = text.split_at(colon.or(context)?);
+    // After the name of a rotated file, such as `a.log-20250311`, the digits are a date.
+    let is_rotated = |at: &usize| word[at + 1..].bytes().take_while(u8::is_ascii_digit).count() >= 8;
+    let context = context.filter(|at| !is_rotated(at));
+    let (file, rest) = text.split_at(word.find(':').into_iter().chain(context).min()?);
     let rest = &rest[1..];
     // A colon and a space follow the address that talosctl writes.
     let is_file = file.contains(char::is_alphabetic) && !starts_with_digits_of_time(text) && !rest.starts_with(':');
@@ -212,7 +214,7 @@ fn is_program(word: &str) -> bool {
 
 /// Whether a word differs between the lines of one server, or says nothing about it.
 fn is_noise(word: &str) -> bool {
-    let is_number = !word.contains(char::is_alphabetic) && word.parse::<IpAddr>().is_err();
+    let is_number = !word.contains(char::is_alphabetic) && word.matches('.').count() != 3 && !word.contains("::");
     let is_zone = (3..=4).contains(&word.len()) && word.ends_with('T') && word.bytes().all(|c| c.is_ascii_uppercase());
     let is_level = word.len() > 1 && Level::read(word).is_some();
     is_number || is_zone || is_level || matches!(word, "stdout" | "stderr" | "F" | "P" | "AM" | "PM" | "UTC")

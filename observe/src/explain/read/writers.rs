@@ -1,11 +1,12 @@
 //! Finds the server that wrote each line of one source. A file can have several servers without any prefix.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use super::entries::Entry;
 use super::line::{Line, Style};
 use crate::explain::fact::{Fact, Name};
+use crate::explain::servers::is_any;
 use crate::explain::systems::{Facts, System};
 use crate::moment::{Moment, SECOND};
 
@@ -72,6 +73,10 @@ impl Source {
             let before = self.id.clone().filter(|_| continues);
             let lives = self.lives(&read[part.clone()], before);
             self.is_mixed |= lives.is_none() || has_echo(&entries[part.clone()]);
+            // Servers that listen on all addresses write the same one.
+            if self.name.is_none() && all.iter().all(|id| is_any(id)) {
+                self.is_mixed |= has_two_names(&entries[part.clone()], &read[part.clone()]);
+            }
             let lives = lives.unwrap_or_default();
             if lives.is_empty() {
                 // Rotated files of one server don't overlap.
@@ -92,7 +97,10 @@ impl Source {
         self.id = read.iter().rev().find_map(|(_, id)| id.clone()).or(self.id.take());
         self.last = entries.last().and_then(|entry| entry.at).or(self.last);
         if self.is_mixed {
-            return read.iter().map(|(_, id)| id.clone().map_or(Author::Unknown, Author::Named)).collect();
+            return read
+                .iter()
+                .map(|(_, id)| id.clone().filter(|id| !is_any(id)).map_or(Author::Unknown, Author::Named))
+                .collect();
         }
         authors
     }
@@ -133,6 +141,15 @@ fn has_echo(entries: &[Entry<'_>]) -> bool {
         let apart = pair[0].at.zip(pair[1].at).map_or(0, |(one, two)| (two.0 - one.0).abs());
         // A collector can repeat a line, but not with another time.
         pair[0].line.text == pair[1].line.text && (1..SECOND / 2).contains(&apart)
+    })
+}
+
+/// Whether the same message gives its writer different names.
+fn has_two_names(entries: &[Entry<'_>], read: &[(Facts, Option<Name>)]) -> bool {
+    let mut names = BTreeMap::new();
+    entries.iter().zip(read).any(|(entry, (facts, _))| {
+        let name = facts.facts.iter().find(|fact| matches!(fact, Fact::Is(_)));
+        name.is_some_and(|name| *names.entry(entry.line.text.split(':').next()).or_insert(name) != name)
     })
 }
 
