@@ -68,6 +68,7 @@ impl Recording {
             let line = |(index, text): (usize, &&str)| {
                 // A banner is printed when the program starts.
                 let opens = text.starts_with("==> ")
+                    && !text.starts_with("==> Error")
                     && ["Starting", "configuration", "WARNING"].iter().any(|word| text.contains(word));
                 at = (at + 1).max(
                     texts[index..].iter().take(if opens { 100 } else { 1 }).find_map(|text| time(text)).unwrap_or(at),

@@ -57,9 +57,10 @@ impl Budget {
         Metered(input, |count| self.spend(&self.unpacked, count, FREE_BYTES))
     }
 
-    /// Limits the text that is read as a log.
-    pub(super) fn text(&self, input: impl Read) -> impl Read {
-        Metered(input, |count| self.spend(&self.text, count, FREE_TEXT))
+    /// Counts text that is read as a log. A line takes as much time as 32 further bytes.
+    pub(super) fn text(&self, bytes: &[u8]) -> io::Result<()> {
+        let lines = memchr::memchr_iter(b'\n', bytes).count();
+        self.spend(&self.text, (bytes.len() + 32 * lines) as u64, FREE_TEXT)
     }
 
     /// Limits the input to `left` bytes, which the caller sets before each header.

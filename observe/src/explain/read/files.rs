@@ -1,9 +1,9 @@
 //! Finds the logs in files, folders and archives, such as the bundles of `consul debug`.
 
 use std::collections::BTreeMap;
-use std::io::{self, Cursor, Read, Seek, SeekFrom};
+use std::io::{self, BufReader, Cursor, Read, Seek, SeekFrom};
 
-use flate2::read::MultiGzDecoder;
+use flate2::bufread::MultiGzDecoder;
 use zip::ZipArchive;
 use zip::result::ZipError;
 
@@ -196,7 +196,8 @@ impl Files {
                 Err(bad(name)(format!("there are more than {DEPTH} archives inside each other")))
             }
             Kind::Gzip => {
-                let mut inside = budget.unpacked(MultiGzDecoder::new(input));
+                // The budget grows with each byte that is read ahead.
+                let mut inside = budget.unpacked(MultiGzDecoder::new(BufReader::with_capacity(2048, input)));
                 self.any(name, &mut inside, origin, depth + 1, budget)?;
                 // The checksum comes last.
                 io::copy(&mut inside, &mut io::sink()).map(drop).map_err(bad(name))
@@ -217,17 +218,20 @@ impl Files {
                 self.skipped += 1;
                 Ok(())
             }
-            Kind::Text | Kind::Binary => self.text(name, &mut budget.text(input), origin),
+            Kind::Text | Kind::Binary => self.text(name, &mut input, origin, budget),
         }
     }
 
-    fn text(&mut self, name: &str, input: &mut dyn Read, origin: Origin) -> Result<(), BadFile> {
+    fn text(&mut self, name: &str, input: &mut dyn Read, origin: Origin, budget: &Budget) -> Result<(), BadFile> {
         let mut log = Log::new(name);
         let mut bytes = vec![0; 64 * 1024];
         loop {
             match input.read(&mut bytes) {
                 Ok(0) => break,
-                Ok(count) => log.read(&bytes[..count]),
+                Ok(count) => {
+                    budget.text(&bytes[..count]).map_err(bad(name))?;
+                    log.read(&bytes[..count]);
+                }
                 Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
                 Err(error) => return Err(bad(name)(error)),
             }

@@ -29,6 +29,18 @@ pub(crate) fn settle(logs: &mut [Log]) {
     shorten_sources(logs);
     share_ids(logs);
     name_after_paths(logs);
+    oldest_first(logs);
+}
+
+/// Orders the rotated files of each server, because lines with the same time can lie on both sides of a rotation.
+fn oldest_first(logs: &mut [Log]) {
+    let family = |log: &Log| log.writers.first().and_then(|writer| writer.family);
+    for index in 0..logs.len() {
+        let Some(own) = family(&logs[index]) else { continue };
+        let kin = (index..logs.len()).filter(|other| family(&logs[*other]) == Some(own));
+        let oldest = kin.min_by_key(|other| logs[*other].span).unwrap_or(index);
+        logs.swap(index, oldest);
+    }
 }
 
 /// Keeps only the words that tell servers apart: `etcd-0` of `kube-system etcd-0 etcd`.
