@@ -2,12 +2,22 @@
 
 /// Returns the parts of `text` in the places of `{}` in `pattern`. The text may continue after the pattern.
 pub(crate) fn scan<'t, const N: usize>(text: &'t str, pattern: &str) -> Option<[&'t str; N]> {
-    let mut words = pattern.split("{}");
+    // Each line meets dozens of patterns, and `split` with a text takes long to prepare its search.
+    let mut left = Some(pattern);
+    let mut words = std::iter::from_fn(|| {
+        let all = left?;
+        let end = all.as_bytes().windows(2).position(|pair| pair == b"{}");
+        left = end.map(|end| &all[end + 2..]);
+        Some(&all[..end.unwrap_or(all.len())])
+    });
+    if pattern.as_bytes().first().is_some_and(|first| *first != b'{' && text.as_bytes().first() != Some(first)) {
+        return None;
+    }
     let mut rest = text.strip_prefix(words.next()?)?;
     let mut found = [""; N];
     for place in &mut found {
         let next = words.next()?;
-        let end = if next.is_empty() { rest.len() } else { rest.find(next)? };
+        let end = if next.is_empty() { rest.len() } else { rest.contains(next).then(|| rest.find(next))?? };
         *place = &rest[..end];
         rest = &rest[end + next.len()..];
     }
