@@ -53,7 +53,7 @@ impl Envelope {
     pub(super) fn read(text: &str) -> Self {
         let (mut envelope, mut labels, mut words) = (Self::default(), Labels::default(), Vec::new());
         let (file, mut rest) = grep(text.trim_start()).unwrap_or(("", text));
-        let mut has_time = false;
+        let (mut has_time, mut is_json) = (false, false);
         loop {
             rest = rest.trim_start_matches(SEPARATORS);
             if rest.is_empty() {
@@ -71,6 +71,7 @@ impl Envelope {
             }
             let word;
             (word, rest) = rest.split_at(rest.find(SEPARATORS).unwrap_or(rest.len()));
+            is_json |= word.contains(['{', '}']) || rest.starts_with("\":");
             if let Some((key, value)) = word.split_once('=') {
                 let value = match rest.strip_prefix('"').and_then(|rest| rest.split_once('"')) {
                     Some((value, after)) => {
@@ -91,7 +92,7 @@ impl Envelope {
                 words.extend(Some(word).filter(|word| !is_noise(word)));
             }
         }
-        let own = (1..=4).contains(&words.len()).then(|| words.join(" ")).filter(|name| is_name(name));
+        let own = (1..=4).contains(&words.len()).then(|| words.join(" ")).filter(|name| !is_json && is_name(name));
         let file = || names::server(file).filter(|name| is_name(name));
         let labels = labels.envelope();
         envelope.source = labels.source.or(own.filter(|name| name != "localhost")).or_else(file);
