@@ -123,7 +123,9 @@ fn explain_symptoms(all: &mut [Candidate<'_>]) {
         let is_covered = |server: &usize| deeper.clone().any(|other| other.hits_all || other.servers.contains(server));
         // Any fault on a link looks like lost packets from the other end.
         if symptom.fault == Fault::Blocked && symptom.proof < Proof::Shown {
-            let named = all.iter().filter(|other| other.depth() > 1 && other.proof == Proof::Shown && other.against.is_empty() && other.is_on_links());
+            let named = all.iter().filter(|other| {
+                other.depth() > 1 && other.proof == Proof::Shown && other.against.is_empty() && other.is_on_links()
+            });
             let lines: Vec<&Record> = named.filter_map(|other| other.lines.first().copied()).collect();
             if !lines.is_empty() {
                 all[place].against.extend(lines);
@@ -168,7 +170,19 @@ impl<'a> Candidate<'a> {
             }
         }
         let (servers, against, checks, marks) = Default::default();
-        Self { fault, proof, text, servers, hits_all: false, lines: shown, against, checks, marks, measured: None, lasts }
+        Self {
+            fault,
+            proof,
+            text,
+            servers,
+            hits_all: false,
+            lines: shown,
+            against,
+            checks,
+            marks,
+            measured: None,
+            lasts,
+        }
     }
 
     fn on(self, servers: impl IntoIterator<Item = usize>) -> Self {
@@ -204,7 +218,10 @@ impl<'a> Candidate<'a> {
     }
 
     pub(crate) fn is_on_links(&self) -> bool {
-        matches!(self.fault, Fault::NameResolution | Fault::Certificate(_) | Fault::OtherCluster | Fault::Moved | Fault::LocalAddress)
+        matches!(
+            self.fault,
+            Fault::NameResolution | Fault::Certificate(_) | Fault::OtherCluster | Fault::Moved | Fault::LocalAddress
+        )
     }
 
     /// Returns how far the fault is from the symptoms. A deeper fault explains a shallower one on the same server.

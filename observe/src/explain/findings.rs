@@ -7,9 +7,11 @@ use crate::explain::cluster::Cluster;
 use crate::explain::fact::{Fact, Role};
 use crate::explain::fault::Fault;
 use crate::explain::incident::{Diagnosis, Effect, Incident, Rival};
+use crate::explain::leadership::Leadership;
 use crate::explain::read::line::Level;
 use crate::explain::record::Record;
 use crate::explain::report::Quote;
+use crate::explain::scan::duration;
 use crate::explain::systems::System;
 use crate::explain::troubles::{self, Start, Trouble};
 use crate::explain::warnings::{self, Explained, Warning};
@@ -32,8 +34,11 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
     let troubles = troubles::find(cluster);
     let verdicts: Vec<Verdict<'_>> =
         troubles.iter().map(|trouble| causes::judge(&Case::new(cluster, *trouble))).collect();
-    let troubles: Vec<Trouble> =
-        troubles.iter().zip(&verdicts).map(|(trouble, verdict)| widened(cluster, *trouble, verdict, &troubles)).collect();
+    let troubles: Vec<Trouble> = troubles
+        .iter()
+        .zip(&verdicts)
+        .map(|(trouble, verdict)| widened(cluster, *trouble, verdict, &troubles))
+        .collect();
     let explained: Vec<Explained> =
         troubles.iter().zip(&verdicts).flat_map(|(trouble, verdict)| explained(cluster, trouble, verdict)).collect();
     let warnings = warnings::list(&cluster.servers, files, &explained);
@@ -43,19 +48,23 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
         let (cause, _) = &verdict.causes[0];
         // The fault of an outage often goes on when the others have a leader again.
         let goes_on = troubles.iter().zip(&verdicts).any(|(outage, other)| {
-            let is_same = |(other, _): &(Candidate<'_>, Certainty)| other.fault.code() == cause.fault.code() && !other.servers.is_disjoint(&cause.servers);
+            let is_same = |(other, _): &(Candidate<'_>, Certainty)| {
+                other.fault.code() == cause.fault.code() && !other.servers.is_disjoint(&cause.servers)
+            };
             let pause = trouble.times(cluster).0.0 - outage.times(cluster).1.0;
             outage.is_outage() && (0..60 * SECOND).contains(&pause) && other.causes.iter().any(is_same)
         });
-        trouble.is_outage() || !goes_on && (!cause.marks.is_empty() || cause.fault != Fault::Passed && !cause.lines.is_empty())
+        trouble.is_outage()
+            || !goes_on && (!cause.marks.is_empty() || cause.fault != Fault::Passed && !cause.lines.is_empty())
     };
     let writer = Writer { cluster, files, serves, has_doubts: !doubts.is_empty() };
-    let incidents: Vec<Incident> = troubles
+    let mut incidents: Vec<Incident> = troubles
         .iter()
         .zip(&verdicts)
         .filter(is_news)
         .map(|(trouble, verdict)| writer.incident(trouble, verdict))
         .collect();
+    incidents.sort_by_key(|incident| incident.from);
     let main = (0..incidents.len()).rev().max_by_key(|&place| gravity(cluster, &incidents[place]));
     let answer = match main.map(|place| &incidents[place].causes[0]) {
         Some(cause) if cause.code != Code::NoFault => cause.clone(),
@@ -76,7 +85,11 @@ fn gravity(cluster: &Cluster, incident: &Incident) -> (bool, u8, i64) {
         (Effect::SomeServers, _) => 1,
         _ => 2,
     };
-    (code != Code::NoFault, rank, if matches!(code, Code::NotInLog | Code::DisruptiveMember) { length / 8 } else { length })
+    (
+        code != Code::NoFault,
+        rank,
+        if matches!(code, Code::NotInLog | Code::DisruptiveMember) { length / 8 } else { length },
+    )
 }
 
 /// Some causes stop writes although there is a leader.
@@ -84,19 +97,38 @@ fn widened(cluster: &Cluster, trouble: Trouble, verdict: &Verdict<'_>, all: &[Tr
     let (cause, _) = &verdict.causes[0];
     let since = cause.lines.iter().map(|record| record.since()).min().map(Start::exactly);
     let end = |to: Moment| (cluster.span.1.0 - to.0 > 5 * SECOND).then_some(to);
-    let is_known = |from: Moment, to: Moment| all.iter().any(|other| other.is_outage() && other.times(cluster).0 <= to && from <= other.times(cluster).1);
+    let is_known = |from: Moment, to: Moment| {
+        all.iter().any(|other| other.is_outage() && other.times(cluster).0 <= to && from <= other.times(cluster).1)
+    };
     match (&cause.fault, verdict.without_majority) {
-        (Fault::Forced | Fault::EmptyMajority, _) => Trouble { effect: Effect::Split, start: if trouble.is_outage() { trouble.start } else { since }, to: None, ..trouble },
+        (Fault::Forced | Fault::EmptyMajority, _) => Trouble {
+            effect: Effect::Split,
+            start: if trouble.is_outage() { trouble.start } else { since },
+            to: None,
+            ..trouble
+        },
         (Fault::Quota, _) => {
-            let disarmed = cluster.servers.records().find(|record| record.fact == Fact::Disarmed && Some(record.at) >= since.map(|since| since.best));
-            Trouble { effect: Effect::NoWrites, start: if trouble.is_outage() { trouble.start } else { since }, to: disarmed.map(|record| record.at), ..trouble }
+            let disarmed = cluster
+                .servers
+                .records()
+                .find(|record| record.fact == Fact::Disarmed && Some(record.at) >= since.map(|since| since.best));
+            Trouble {
+                effect: Effect::NoWrites,
+                start: if trouble.is_outage() { trouble.start } else { since },
+                to: disarmed.map(|record| record.at),
+                ..trouble
+            }
         }
         // These faults leave a server in the cluster, where it answers heartbeats and stores nothing.
-        (Fault::SlowDisk(_) | Fault::DiskFull | Fault::DiskError, Some((_, to))) if trouble.is_outage() && trouble.to.is_some_and(|known| known.0 + 3 * SECOND < to.0) => {
+        (Fault::SlowDisk(_) | Fault::DiskFull | Fault::DiskError, Some((_, to)))
+            if trouble.is_outage() && trouble.to.is_some_and(|known| known.0 + 3 * SECOND < to.0) =>
+        {
             Trouble { effect: Effect::NoWrites, to: end(to), ..trouble }
         }
         (Fault::Planned | Fault::Passed | Fault::Unknown, _) => trouble,
-        (_, Some((from, to))) if !is_known(from, to) && !trouble.is_outage() && !cause.is_on_links() && cause.fault != Fault::Blocked => {
+        (_, Some((from, to)))
+            if !is_known(from, to) && !trouble.is_outage() && !cause.is_on_links() && cause.fault != Fault::Blocked =>
+        {
             Trouble { effect: Effect::NoWrites, start: Some(Start::exactly(from)), to: end(to), ..trouble }
         }
         _ => trouble,
@@ -112,14 +144,37 @@ fn explained(cluster: &Cluster, trouble: &Trouble, verdict: &Verdict<'_>) -> Vec
         let times = times.chain(cause.marks.iter().map(|mark| (mark.from, mark.to)));
         let (from, to) = times.fold((from, to), |(from, to), (since, until)| (from.min(since), to.max(until)));
         let lines = cause.lines.iter().map(|record| record.place).collect();
-        Explained { from: Moment(from.0 - 2 * SECOND), to: Moment(to.0 + margin), code: cause.fault.code(), lines }
+        Explained {
+            from: Moment(from.0 - 2 * SECOND),
+            to: Moment(to.0 + margin),
+            code: cause.fault.code(),
+            lines,
+            is_election: false,
+        }
     };
-    verdict.causes.iter().map(window).collect()
+    // Requests fail for a moment around each start or change of a leader.
+    let planned = verdict.causes.iter().filter(|(cause, _)| cause.fault.code() == Code::NoFault);
+    let leaders = planned
+        .flat_map(|_| cluster.history.leaders.iter().filter(|led| from <= led.from && led.from.0 <= to.0 + margin));
+    let election = |led: &Leadership| {
+        let from = if trouble.is_outage() { from } else { Moment(led.from.0 - cluster.notice().1) };
+        let (from, to) = (Moment(from.0 - SECOND), Moment(led.from.0 + 3 * SECOND));
+        Explained { from, to, code: Code::NoFault, lines: Vec::new(), is_election: true }
+    };
+    verdict.causes.iter().map(window).chain(leaders.map(election)).collect()
 }
 
-/// Whether a mere warning with this meaning rules out that all is well.
-fn is_alarming(meaning: Meaning) -> bool {
-    !matches!(meaning, Meaning::Harmless | Meaning::Transient | Meaning::Clock)
+/// Whether a mere warning rules out that all is well.
+fn is_alarming(group: &Warning) -> bool {
+    // Heartbeats that are late by a relevant time have an incident.
+    let is_late = ["heartbeat on time", "server is likely overloaded"].iter().any(|words| group.text.contains(words));
+    let took = group.message.split_once("took=").and_then(|(_, rest)| duration(rest.split(' ').next()?));
+    let is_rare = group.meaning == Some(Meaning::Slow) && group.count < 10 && took.is_some_and(|took| took < SECOND);
+    !is_late
+        && !is_rare
+        && group
+            .meaning
+            .is_some_and(|meaning| !matches!(meaning, Meaning::Harmless | Meaning::Transient | Meaning::Clock))
 }
 
 /// Turns verdicts into the parts of a report.
@@ -179,9 +234,7 @@ impl Writer<'_> {
         let leads = leads.max_by_key(|record| (record.at, record.place));
         let errors: u64 = warnings
             .iter()
-            .filter(|group| {
-                !group.explained && (group.level > Level::Warning || group.meaning.is_some_and(is_alarming))
-            })
+            .filter(|group| !group.explained && (group.level > Level::Warning || is_alarming(group)))
             .map(|group| group.count)
             .sum();
         let missing: Vec<&str> =
@@ -201,7 +254,7 @@ impl Writer<'_> {
         let was_planned = answer.certainty == Certainty::Proved;
         let flaw = match (errors, doubts.first(), leads) {
             (1.., ..) => Some(format!(
-                "They have {} that no cause explains.",
+                "The logs have {} that no cause explains.",
                 count(errors, "error or warning", "errors or warnings")
             )),
             (_, Some(doubt), _) => Some(doubt.clone()),
@@ -224,7 +277,10 @@ impl Writer<'_> {
         let is_whole = missing.is_empty() && cluster.voters(cluster.span.1).is_some();
         if harmless.is_none() {
             let unseen = if cluster.system == System::Etcd { "" } else { " Slow writes leave no line." };
-            answer.text = format!("The cluster had a leader, and the logs show no fault up to their last line, at {}.{unseen}", cluster.span.1.clock());
+            answer.text = format!(
+                "The cluster had a leader, and the logs show no fault up to their last line, at {}.{unseen}",
+                cluster.span.1.clock()
+            );
         } else if was_planned && is_whole {
             answer.text = format!("Nothing is wrong. {}", answer.text);
         }

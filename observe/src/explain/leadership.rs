@@ -176,7 +176,9 @@ fn spans(servers: &Servers, me: usize, server: &Server) -> Vec<Span> {
             record.fact,
             Fact::Starts | Fact::Role { .. } | Fact::Follows { .. } | Fact::Leads | Fact::Late(_)
         );
-        is_sealed = record.fact == Fact::Sealed || is_sealed && !matches!(record.fact, Fact::Unsealed | Fact::Role { role: Role::Leader | Role::Candidate, .. });
+        is_sealed = record.fact == Fact::Sealed
+            || is_sealed
+                && !matches!(record.fact, Fact::Unsealed | Fact::Role { role: Role::Leader | Role::Candidate, .. });
         let is_alone = spans.last().is_some_and(|span| span.state == State::Without);
         fails = match record.fact {
             Fact::NoLeader if fails.is_some() || now.state == State::Unknown => Some(record),
@@ -212,8 +214,11 @@ fn date_ends(servers: &Servers, me: usize, spans: &mut [Span]) {
     let others = || servers.all.iter().enumerate().filter(|(other, _)| *other != me);
     for place in 1..spans.len() {
         let span = spans[place];
-        let says_so = |record: &Record| matches!(record.fact, Fact::Stops | Fact::Crashes | Fact::Killed | Fact::Sealed);
-        if span.state != State::Down || servers.all[me].between(span.from.0 - 15 * SECOND, span.from.0).iter().any(says_so) {
+        let says_so =
+            |record: &Record| matches!(record.fact, Fact::Stops | Fact::Crashes | Fact::Killed | Fact::Sealed);
+        if span.state != State::Down
+            || servers.all[me].between(span.from.0 - 15 * SECOND, span.from.0).iter().any(says_so)
+        {
             continue;
         }
         let misses = |record: &&Record| match &record.fact {
@@ -327,7 +332,8 @@ fn cut(leaders: &mut [Leadership], spans: &[Vec<Span>], servers: &Servers) {
         let lost = spans.iter().filter_map(|spans| alone_at_end(spans)).map(|(from, _)| from).max();
         let goes_on = !led.ended && leader.span.zip(lost).is_some_and(|((_, last), lost)| last > lost);
         if goes_on && next.is_none() {
-            leaders[index].to = servers.all.iter().filter_map(|server| server.span).map(|span| span.1).fold(end, Moment::max);
+            leaders[index].to =
+                servers.all.iter().filter_map(|server| server.span).map(|span| span.1).fold(end, Moment::max);
         }
         if next.is_none() && (followed || goes_on) {
             continue;

@@ -21,6 +21,8 @@ pub(crate) struct Server {
     pub(crate) has_log: bool,
     /// The number that its rotated files share.
     pub(crate) family: Option<usize>,
+    /// Whether this stands for the lines whose writer is unknown, and is no further server.
+    pub(crate) is_unknown: bool,
     /// The times of the first and the last line of its logs.
     pub(crate) span: Option<(Moment, Moment)>,
 }
@@ -135,7 +137,8 @@ impl Servers {
         let addresses: BTreeSet<Name> = members.iter().map(|(_, address)| address.clone()).chain(writers).collect();
         for (name, address) in &called {
             // Serf knows only the host.
-            let mut here = addresses.iter().filter(|known| known.rsplit_once(':').is_some_and(|(host, _)| *host == **address));
+            let mut here =
+                addresses.iter().filter(|known| known.rsplit_once(':').is_some_and(|(host, _)| *host == **address));
             match (here.next(), here.next()) {
                 (None, _) if is_local(address) && !address.contains(':') => {}
                 (whole, None) => aliases.join(name, whole.unwrap_or(address)),
@@ -144,7 +147,7 @@ impl Servers {
         }
         let mut servers: Vec<Server> = Vec::new();
         for (file, log) in logs.into_iter().enumerate() {
-            let lone = log.writers.len() == 1;
+            let lone = log.writers.iter().filter(|writer| !writer.is_unknown).count() == 1;
             for mut writer in log.writers {
                 let stem = log.name.rsplit('/').next().unwrap_or_default().split('.').next().unwrap_or_default();
                 // People name a file after its server, and Docker Compose a container: `consul-b-1`.
@@ -186,6 +189,7 @@ impl Servers {
                     records: writer.records.all,
                     warnings: writer.warnings.in_file(file as u32),
                     has_log: true,
+                    is_unknown: writer.is_unknown,
                     family: writer.family,
                     span: writer.span,
                 });
@@ -214,6 +218,7 @@ impl Servers {
             into.records.extend(server.records);
             into.warnings.join(server.warnings);
             into.has_log = true;
+            into.is_unknown = server.is_unknown;
             into.family = into.family.or(server.family);
             let both = into.span.zip(server.span).map(|(one, two)| (one.0.min(two.0), one.1.max(two.1)));
             into.span = both.or(into.span).or(server.span);
@@ -222,7 +227,7 @@ impl Servers {
         for server in &mut servers.all {
             server.records.sort_by_key(|record| record.at);
             // Files can overlap.
-            server.records.dedup_by(|later, earlier| later.at == earlier.at && later.fact == earlier.fact);
+            without_copies(&mut server.records);
             stalls(&mut server.records, server.span);
             for record in &server.records {
                 match &record.fact {
@@ -263,8 +268,15 @@ impl Servers {
         }
         for server in &mut servers.all {
             let name = short_name(&server.names);
-            let is_plain = |name: &str| name.contains(char::is_alphabetic) && !name.contains(':') && !is_id(name) && !server.names.is_empty();
-            if server.label.is_empty() || is_plain(&name) && (server.label.starts_with(&name) || !is_plain(&server.label) || !server.names.contains(&*server.label)) {
+            let is_plain = |name: &str| {
+                name.contains(char::is_alphabetic) && !name.contains(':') && !is_id(name) && !server.names.is_empty()
+            };
+            if server.label.is_empty()
+                || is_plain(&name)
+                    && (server.label.starts_with(&name)
+                        || !is_plain(&server.label)
+                        || !server.names.contains(&*server.label))
+            {
                 server.label = name;
             } else if let Some(short) = server.label.strip_suffix(".global") {
                 server.label = short.to_owned();
@@ -280,7 +292,8 @@ impl Servers {
 
     /// Returns the number of servers. A log without a name is probably from a server that the others name.
     pub(crate) fn count(&self) -> usize {
-        let (with, without): (Vec<&Server>, Vec<&Server>) = self.all.iter().partition(|server| server.has_log);
+        let (with, without): (Vec<&Server>, Vec<&Server>) =
+            self.all.iter().filter(|server| !server.is_unknown).partition(|server| server.has_log);
         let (named, nameless): (Vec<&Server>, Vec<&Server>) = with.iter().partition(|server| !server.names.is_empty());
         let labels: BTreeSet<&str> = nameless.iter().map(|server| server.label.as_str()).collect();
         named.len() + labels.len().max(without.len())
@@ -301,6 +314,21 @@ impl Servers {
     }
 }
 
+/// Removes the records that an earlier file has, too. The records are sorted by time.
+fn without_copies(records: &mut Vec<Record>) {
+    /// The number of records of one moment that are compared.
+    const NEAR: usize = 200;
+    let mut kept: Vec<Record> = Vec::with_capacity(records.len());
+    for record in records.drain(..) {
+        let mut same_time = kept.iter().rev().take(NEAR).take_while(|known| known.at == record.at);
+        let is_repeated = kept.last().is_some_and(|last| last.at == record.at && last.fact == record.fact);
+        if !is_repeated && !same_time.any(|known| known.fact == record.fact && known.place.file != record.place.file) {
+            kept.push(record);
+        }
+    }
+    *records = kept;
+}
+
 /// A leader checks its followers several times per second. If it notices only now that a follower has been silent for long,
 /// it stood still itself.
 fn stalls(records: &mut Vec<Record>, span: Option<(Moment, Moment)>) {
@@ -311,7 +339,10 @@ fn stalls(records: &mut Vec<Record>, span: Option<(Moment, Moment)>) {
         let before = known.insert(peer.clone(), record.until);
         let is_first = before.is_none_or(|before| before.0 < record.at.0 - time);
         let log_begins = span.map_or(record.at, |(first, _)| first);
-        if is_first && (*time >= STALL || *time > LEASES + LEASES / 2 && *time % LEASES >= LEASES / 5) && log_begins.0 < record.at.0 - time / 4 {
+        if is_first
+            && (*time >= STALL || *time > LEASES + LEASES / 2 && *time % LEASES >= LEASES / 5)
+            && log_begins.0 < record.at.0 - time / 4
+        {
             found.push(Record { fact: Fact::Late(*time), ..record.clone() });
         }
     }
@@ -327,5 +358,8 @@ pub(crate) fn is_id(name: &str) -> bool {
 /// Chooses the name that says most to people: a host name before an address before an id.
 fn short_name(names: &BTreeSet<Name>) -> String {
     let rank = |name: &&Name| (is_id(name), name.contains(':'), name.len());
-    names.iter().min_by_key(rank).map_or_else(|| "the server".to_owned(), |name| name.trim_end_matches(".global").to_owned())
+    names
+        .iter()
+        .min_by_key(rank)
+        .map_or_else(|| "the server".to_owned(), |name| name.trim_end_matches(".global").to_owned())
 }

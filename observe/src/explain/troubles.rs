@@ -143,7 +143,8 @@ fn outages(cluster: &Cluster) -> Vec<Trouble> {
     }
     // A leader that stands still takes no writes, even if nobody can replace it.
     for (me, server) in cluster.servers.all.iter().enumerate() {
-        let is_long = |record: &&Record| matches!(record.fact, Fact::Late(time) if time >= LASTING.max(cluster.notice().1));
+        let is_long =
+            |record: &&Record| matches!(record.fact, Fact::Late(time) if time >= LASTING.max(cluster.notice().1));
         for record in server.records.iter().filter(is_long) {
             let leads = |at: Moment| cluster.history.before(at).is_some_and(|led| led.leader == me);
             if leads(record.since()) && leads(record.at) {
@@ -175,7 +176,12 @@ fn episodes(cluster: &Cluster, outages: &[Trouble]) -> Vec<Trouble> {
     let lasts = |server: &Server, record: &Record| {
         let Fact::Unreachable { peer, .. } = &record.fact else { return record.until };
         let is_back = |later: &&Record| matches!(&later.fact, Fact::Reachable(back) if cluster.servers.find(back) == cluster.servers.find(peer));
-        server.between(record.until.0, record.until.0 + 10 * BEFORE).iter().take(1000).find(is_back).map_or(record.until, |back| back.at)
+        server
+            .between(record.until.0, record.until.0 + 10 * BEFORE)
+            .iter()
+            .take(1000)
+            .find(is_back)
+            .map_or(record.until, |back| back.at)
     };
     let belongs = |record: &Record| {
         outages.iter().any(|outage| {
@@ -186,7 +192,8 @@ fn episodes(cluster: &Cluster, outages: &[Trouble]) -> Vec<Trouble> {
     };
     let all = cluster.servers.all.iter().flat_map(|server| server.records.iter().map(move |record| (server, record)));
     let odd = all.filter(|(_, record)| is_odd(&record.fact) && !belongs(record));
-    let mut times: Vec<(Moment, Moment)> = odd.map(|(server, record)| (record.since(), lasts(server, record))).collect();
+    let mut times: Vec<(Moment, Moment)> =
+        odd.map(|(server, record)| (record.since(), lasts(server, record))).collect();
     times.sort();
     let mut episodes: Vec<(Moment, Moment)> = Vec::new();
     for (from, to) in times {

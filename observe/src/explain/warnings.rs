@@ -70,6 +70,8 @@ pub(crate) struct Explained {
     pub(crate) code: Code,
     /// The lines that the answer quotes for it.
     pub(crate) lines: Vec<Place>,
+    /// Whether the cluster waits for a leader, so that requests fail even without a fault.
+    pub(crate) is_election: bool,
 }
 
 impl Explained {
@@ -82,6 +84,9 @@ impl Explained {
             (_, Some(Entry { meaning: Meaning::Transient, .. })) => true,
             (Code::NotInLog, _) => false,
             (Code::NoFault, Some(Entry { meaning: Meaning::Effect, about: About::Peer })) => true,
+            (Code::NoFault, Some(Entry { meaning: Meaning::Effect | Meaning::WriteFails, .. })) if self.is_election => {
+                true
+            }
             (Code::NoFault, _) => key.entry.is_some() && is_quoted(),
             (_, Some(Entry { meaning: Meaning::Effect | Meaning::WriteFails | Meaning::Slow, .. })) => true,
             (cause, _) => key.entry.is_some_and(|entry| code(entry.meaning) == Some(cause)) || is_quoted(),

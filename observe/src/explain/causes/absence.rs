@@ -55,7 +55,8 @@ impl<'a> Absence<'a> {
     /// Whether its log ends, although its host goes on accepting connections. A server that is cut off would complain.
     pub(super) fn is_frozen(&self, case: &Case<'_>) -> bool {
         let waited = case.cluster.span.1.0 - self.from.0 > 3 * case.cluster.notice().1;
-        let accepts = self.fails(|why| why == Failure::Silent).next().is_some() && self.fails(|why| matches!(why, Failure::NoConnect | Failure::NoHost)).next().is_none();
+        let accepts = self.fails(|why| why == Failure::Silent).next().is_some()
+            && self.fails(|why| matches!(why, Failure::NoConnect | Failure::NoHost)).next().is_none();
         self.away == Away::Silent && self.to.is_none() && case.server(self.server).has_log && waited && accepts
     }
 
@@ -84,7 +85,9 @@ pub(super) fn find<'a>(case: &Case<'a>) -> Vec<Absence<'a>> {
             _ => (absence.server, absence.from, absence.to.unwrap_or(case.cluster.span.1)),
         })
         .collect();
-    let stalls = case.around().filter(|(_, record)| matches!(record.fact, Fact::Late(time) if time >= case.cluster.notice().0 / 2));
+    let stalls = case
+        .around()
+        .filter(|(_, record)| matches!(record.fact, Fact::Late(time) if time >= case.cluster.notice().0 / 2));
     unfit.extend(stalls.map(|(me, record)| (me, record.since(), Moment(record.until.0 + SECOND / 2))));
     if !unfit.is_empty() {
         found = all.filter_map(|server| of(case, server, &unfit)).collect();
@@ -106,7 +109,9 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
         let is_unfit = unfit.iter().any(|(who, from, to)| who == other && *from <= record.at && record.until <= *to);
         let is_about_me = match &record.fact {
             Fact::Unreachable { peer, .. } | Fact::NoContact { peer, .. } => is_me(peer),
-            Fact::Lost { leader } => is_replaced && record.at.0 >= since && leader.as_ref().is_none_or(|leader| is_me(leader)),
+            Fact::Lost { leader } => {
+                is_replaced && record.at.0 >= since && leader.as_ref().is_none_or(|leader| is_me(leader))
+            }
             Fact::NoQuorum => case.server(server).has_log && case.leader() == Some(*other),
             _ => false,
         };
@@ -134,7 +139,10 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
     let refused = absence.fails(|why| why == Failure::Refused).map(|(_, record)| record.until).max();
     // The kernel closes the connections of a program that ends.
     let closed = absence.fails(|why| why == Failure::Broken).next().map(|(_, record)| record.at);
-    let closed = closed.filter(|closed| to.is_none_or(|to| to.0 - closed.0 > 5 * SECOND) && absence.fails(|why| !matches!(why, Failure::Broken | Failure::Other)).next().is_none());
+    let closed = closed.filter(|closed| {
+        to.unwrap_or(case.cluster.span.1).0 - closed.0 > 3 * SECOND
+            && absence.fails(|why| !matches!(why, Failure::Broken | Failure::Other)).next().is_none()
+    });
     let me = case.server(server);
     let (soon, late) = case.cluster.notice();
     let Some((_, ends)) = me.span.filter(|(begins, _)| begins.0 <= first.0 + late) else {
@@ -149,15 +157,21 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
     };
     // Some lines have only whole seconds.
     let slack = slack + if first.0 % SECOND == 0 { SECOND } else { 0 };
-    let mine = me.records.iter().filter(|record| record.until.0 >= first.0 - late && record.at.0 <= first.0 + slack);
+    let elected = case.led.filter(|led| !led.open && led.from < first).map_or(i64::MIN, |led| led.from.0 + 1);
+    let mine = me
+        .records
+        .iter()
+        .filter(|record| record.until.0 >= (first.0 - late).max(elected) && record.at.0 <= first.0 + slack);
     let stalls = me.records.iter().find(|record| {
         matches!(record.fact, Fact::Late(time) if time >= soon / 2)
             && record.since() <= first
             && record.until.0 >= first.0 - late
     });
     let acts: Vec<&Record> = mine.filter(|record| is_sign_of_life(record, first)).collect();
-    let wakes = me.between(first.0, i64::MAX).iter().find(|record| !record.fact.describes() && record.fact != Fact::Ran);
-    let wakes = wakes.filter(|wakes| wakes.at <= case.trouble.window.1 || to.is_some_and(|to| wakes.at.0 < to.0 + late));
+    let wakes =
+        me.between(first.0, i64::MAX).iter().find(|record| !record.fact.describes() && record.fact != Fact::Ran);
+    let wakes =
+        wakes.filter(|wakes| wakes.at <= case.trouble.window.1 || to.is_some_and(|to| wakes.at.0 < to.0 + late));
     let restarts = me.between(first.0, i64::MAX).iter().find(|record| record.fact == Fact::Starts);
     (absence.away, absence.own) = match (stalls, wakes) {
         (Some(late), _) => (Away::Slept, vec![late]),
@@ -165,7 +179,9 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
         _ if refused.is_some_and(|refused| ends.0 < refused.0 - SECOND || ends.0 < first.0 + SECOND / 2) => {
             (Away::Vanished, Vec::new())
         }
-        (_, Some(wakes)) if acts.is_empty() && restarts.is_some_and(|start| start.at.0 - wakes.at.0 < 10 * SECOND) => (Away::Vanished, restarts.into_iter().collect()),
+        (_, Some(wakes)) if acts.is_empty() && restarts.is_some_and(|start| start.at.0 - wakes.at.0 < 10 * SECOND) => {
+            (Away::Vanished, restarts.into_iter().collect())
+        }
         _ if !acts.is_empty() => (Away::Awake, acts),
         (_, Some(wakes)) if wakes.at.0 - first.0 < soon / 2 || wakes.fact == Fact::Unsealed => return None,
         (_, Some(wakes)) => (Away::Slept, vec![wakes]),
@@ -180,10 +196,16 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
 
 /// Returns the time in which a server looked for a leader in vain, while the others had one.
 fn alone<'a>(case: &Case<'a>, server: usize) -> Option<Absence<'a>> {
-    let asks = |(me, record): &Said<'a>| *me == server && matches!(record.fact, Fact::Role { role: Role::Candidate, .. });
+    let asks =
+        |(me, record): &Said<'a>| *me == server && matches!(record.fact, Fact::Role { role: Role::Candidate, .. });
     let has_leader = |record: &&Record| {
         let led = case.cluster.history.before(record.at);
-        led.is_some_and(|led| led.leader != server && led.from.0 + 2 * SECOND < record.at.0 && (record.at < led.to || !led.ended && case.cluster.history.gaps.iter().all(|gap| gap.from < Some(led.from))))
+        led.is_some_and(|led| {
+            led.leader != server
+                && led.from.0 + 2 * SECOND < record.at.0
+                && (record.at < led.to
+                    || !led.ended && case.cluster.history.gaps.iter().all(|gap| gap.from < Some(led.from)))
+        })
     };
     let own: Vec<&Record> = case.during().filter(asks).map(|(_, record)| record).filter(has_leader).collect();
     let (first, last) = (own.first()?.at, own.last()?.at);
@@ -226,14 +248,27 @@ fn down<'a>(case: &Case<'a>, server: usize, missed: &[Said<'a>]) -> Option<Absen
     let is_down = |place: &usize| {
         let span = spans[*place];
         // Vault is sealed when its log begins, and nobody misses it yet.
-        let is_new = *place <= 2 && *place + 1 < spans.len() && !case.trouble.is_outage() && me.span.is_some_and(|(first, _)| span.from.0 - first.0 < SECOND);
-        span.state == State::Down && !is_new && span.from.0 <= case.core.1.0 + SECOND && (span.to > start || place + 1 == spans.len())
+        let is_new = *place <= 2
+            && *place + 1 < spans.len()
+            && !case.trouble.is_outage()
+            && me.span.is_some_and(|(first, _)| span.from.0 - first.0 < SECOND);
+        span.state == State::Down
+            && !is_new
+            && span.from.0 <= case.core.1.0 + SECOND
+            && (span.to > start || place + 1 == spans.len())
     };
     let place = (0..spans.len()).find(is_down)?;
     // A server that ends again at each start is away all the time.
     let last =
         (place..spans.len()).take_while(|later| is_down(later) || spans[*later].to.0 - spans[*later].from.0 < SECOND);
     let last = last.filter(is_down).last().unwrap_or(place);
+    let mut place = place;
+    while place >= 2
+        && spans[place - 2].state == State::Down
+        && spans[place - 1].to.0 - spans[place - 1].from.0 < SECOND
+    {
+        place -= 2;
+    }
     let (mut from, to) = (spans[place].from, (last + 1 < spans.len()).then_some(spans[last].to));
     let lines = me.between(from.0 - 10 * SECOND, to.map_or(i64::MAX, |to| to.0));
     let ended =

@@ -122,17 +122,22 @@ impl<'a> Case<'a> {
 
     /// Whether the logs of all voters are there. Without them, a server's own reason can be missing.
     pub(super) fn is_complete(&self) -> bool {
-        self.cluster.servers.all.iter().filter(|server| server.has_log).count() >= self.voters() && self.knows_voters()
+        self.cluster.servers.all.iter().filter(|server| server.has_log && !server.is_unknown).count() >= self.voters()
+            && self.knows_voters()
     }
 
     /// Returns the time in which these faults, and the servers that were away, left no majority.
     pub(super) fn without_majority(&self, causes: &[Candidate<'_>]) -> Option<(Moment, Moment)> {
-        let faults = causes.iter().filter(|cause| cause.depth() > 0).flat_map(|cause| cause.servers.iter().filter_map(|server| Some((*server, cause.lasts?))));
+        let faults = causes
+            .iter()
+            .filter(|cause| cause.depth() > 0)
+            .flat_map(|cause| cause.servers.iter().filter_map(|server| Some((*server, cause.lasts?))));
         let away = self.absent.iter().filter(|absence| absence.is_out());
         let away = away.map(|absence| (absence.server, (absence.from, absence.to.unwrap_or(self.cluster.span.1))));
         let all: Vec<(usize, (Moment, Moment))> = faults.chain(away).collect();
         let is_lost = |at: &Moment| {
-            let lost: BTreeSet<usize> = all.iter().filter(|(_, (from, to))| from <= at && at <= to).map(|(server, _)| *server).collect();
+            let lost: BTreeSet<usize> =
+                all.iter().filter(|(_, (from, to))| from <= at && at <= to).map(|(server, _)| *server).collect();
             lost.len() >= self.too_many()
         };
         let times = all.iter().flat_map(|(_, (from, to))| [*from, *to]).filter(is_lost);

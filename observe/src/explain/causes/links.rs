@@ -41,7 +41,9 @@ fn culprits(case: &Case<'_>, mut links: BTreeSet<(usize, usize)>) -> BTreeSet<us
 /// Returns a candidate for lines in which servers can't talk to their peers. `links` are further broken ones.
 fn between<'a>(
     case: &Case<'a>,
-    found: &[Said<'a>], mut links: BTreeSet<(usize, usize)>, label: &str,
+    found: &[Said<'a>],
+    mut links: BTreeSet<(usize, usize)>,
+    label: &str,
     make: impl FnOnce(&str) -> Candidate<'a>,
 ) -> Candidate<'a> {
     let peer = |record: &Record| match &record.fact {
@@ -72,11 +74,19 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     for absence in case.absent.iter().filter(|absence| matches!(absence.away, Away::Awake | Away::Silent)) {
         let silent: Vec<Said<'a>> = absence.fails(Failure::is_silent).collect();
         let is_leader = case.leader() == Some(absence.server);
+        // The servers that are out already explain why the leader stepped down.
+        let is_bystander = absence.missed.iter().all(|said| said.1.fact == Fact::NoQuorum)
+            && case.absent.iter().filter(|other| other.is_out()).count() >= case.too_many();
         let this = match absence.away {
+            Away::Awake if is_bystander && case.trouble.is_outage() => continue,
             Away::Awake if !silent.is_empty() => Proof::Shown,
             Away::Awake if absence.fails(|why| why == Failure::Refused).next().is_some() => Proof::Hinted,
             Away::Awake if case.trouble.is_outage() && !absence.missed.is_empty() => Proof::Implied,
-            Away::Awake if absence.missed.is_empty() && case.leader().is_some_and(|leader| case.server(leader).has_log) => Proof::Implied,
+            Away::Awake
+                if absence.missed.is_empty() && case.leader().is_some_and(|leader| case.server(leader).has_log) =>
+            {
+                Proof::Implied
+            }
             Away::Awake if absence.missed.iter().any(|said| matches!(said.1.fact, Fact::NoContact { .. })) => {
                 Proof::Implied
             }
@@ -94,7 +104,9 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         }
         if this == proof {
             found.extend(if silent.is_empty() { absence.missed.clone() } else { silent });
-            found.extend(absence.own.first().filter(|_| absence.missed.is_empty()).map(|record| (absence.server, *record)));
+            found.extend(
+                absence.own.first().filter(|_| absence.missed.is_empty()).map(|record| (absence.server, *record)),
+            );
             own.extend(absence.own.first());
         }
     }
@@ -123,7 +135,8 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     } else {
         case.missing_logs()
     };
-    let stalls = case.find(|fact| matches!(fact, Fact::Late(time) | Fact::SlowDisk(time) if *time >= case.cluster.notice().0 / 2));
+    let stalls = case
+        .find(|fact| matches!(fact, Fact::Late(time) | Fact::SlowDisk(time) if *time >= case.cluster.notice().0 / 2));
     let against = stalls.into_iter().filter(|said| proof < Proof::Shown || candidate.servers.contains(&said.0));
     let against: Vec<&Record> = against.map(|said| said.1).collect();
     Some(Candidate { checks, measured, ..candidate.against(against) })
@@ -191,9 +204,12 @@ fn name<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     };
     // In Kubernetes, a pod that doesn't run has no name.
     let is_down = |server: &usize| {
-        case.absent
-            .iter()
-            .find(|absence| absence.server == *server && absence.is_down() && absence.away != Away::Refuses && absence.to.is_none_or(|to| found.iter().all(|said| said.1.until.0 < to.0 + SECOND)))
+        case.absent.iter().find(|absence| {
+            absence.server == *server
+                && absence.is_down()
+                && absence.away != Away::Refuses
+                && absence.to.is_none_or(|to| found.iter().all(|said| said.1.until.0 < to.0 + SECOND))
+        })
     };
     let candidate = between(case, &found, BTreeSet::new(), "name not found", |_| {
         let text = format!("The name of {whose} can't be resolved to an address.");
@@ -245,7 +261,10 @@ fn disruptive<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let follows_at_once = case.trouble.to.is_none_or(|to| to <= newer.at);
     let has_pre_vote = case.cluster.settings().pre_vote == Some(true);
     let is_unseen = denied.is_empty() && by.is_none_or(|by| !case.server(by).has_log);
-    let proof = match (is_unseen || follows_at_once && denied.is_empty() || has_pre_vote || !against.is_empty(), denied.is_empty()) {
+    let proof = match (
+        is_unseen || follows_at_once && denied.is_empty() || has_pre_vote || !against.is_empty(),
+        denied.is_empty(),
+    ) {
         (true, _) => Proof::Hinted,
         (false, true) => Proof::Implied,
         (false, false) => Proof::Shown,

@@ -132,11 +132,18 @@ fn emptied<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         let knows = |record: &&Record| {
             matches!(
                 record.fact,
-                Fact::Follows { .. } | Fact::Leads | Fact::Healthy | Fact::Unsealed | Fact::Role { role: Role::Leader, .. })
+                Fact::Follows { .. }
+                    | Fact::Leads
+                    | Fact::Healthy
+                    | Fact::Unsealed
+                    | Fact::Role { role: Role::Leader, .. }
+            )
         };
         // HashiCorp's followers write nothing about their leader, but the leader writes about them.
         let replicated = |record: &&Record| {
-            case.cluster.system != System::Etcd && record.at.0 < start.at.0 - SECOND && matches!(&record.fact, Fact::Reachable(peer) if case.named(peer) == Some(server))
+            case.cluster.system != System::Etcd
+                && record.at.0 < start.at.0 - SECOND
+                && matches!(&record.fact, Fact::Reachable(peer) if case.named(peer) == Some(server))
         };
         earlier.rev().find(knows).or_else(|| case.cluster.servers.records().find(replicated))
     };

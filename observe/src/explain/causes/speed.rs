@@ -66,11 +66,17 @@ fn stalled<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
             Proof::Implied,
         ),
         (None, Some(absence)) if absence.is_frozen(case) => {
-            let text = format!("{name}, the leader, answers nobody and writes nothing, but its host accepts connections. So its program stands still.");
+            let text = format!(
+                "{name}, the leader, answers nobody and writes nothing, but its host accepts connections. So its program stands still."
+            );
             let (from, to) = (absence.from, case.cluster.span.1);
-            let candidate = Candidate::new(Fault::Stalled(to.0 - from.0), Proof::Implied, text, absence.lines()).on([leader]);
+            let candidate =
+                Candidate::new(Fault::Stalled(to.0 - from.0), Proof::Implied, text, absence.lines()).on([leader]);
             let marks = vec![Mark { server: leader, from, to, label: "stands still".to_owned() }];
-            return Some(Candidate { marks, ..candidate.measuring(to.0 - from.0).check(format!("the state of the process on {name} (ps, top)")) });
+            return Some(Candidate {
+                marks,
+                ..candidate.measuring(to.0 - from.0).check(format!("the state of the process on {name} (ps, top)"))
+            });
         }
         (None, Some(absence)) if absence.away == Away::Silent => {
             let text = format!(
@@ -98,7 +104,9 @@ fn stalled<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 /// Heartbeats were late, but not late enough for an election.
 fn late<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let found = longest(case, |fact| matches!(fact, Fact::Late(_)));
-    let &(server, first) = found.first().filter(|said| case.trouble.effect != Effect::NoLeader && said.1.fact.duration() >= Some(SECOND / 10))?;
+    let &(server, first) = found.first().filter(|said| {
+        case.trouble.effect != Effect::NoLeader && said.1.fact.duration() >= Some(case.cluster.timeout() / 4)
+    })?;
     let (name, time) = (case.label(server), length(first.fact.duration()?));
     let text = format!(
         "{name} sends its heartbeats up to {time} late. The log doesn't name the reason: the disk, the processor, or the machine below."
@@ -165,8 +173,7 @@ fn latency<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         label: format!("round trip of {}", length(trip)),
     });
     let marks = marks.collect();
-    let candidate =
-        Candidate::new(Fault::Latency(trip), proof, text, lines).on(ends).on_all().against(against);
+    let candidate = Candidate::new(Fault::Latency(trip), proof, text, lines).on(ends).on_all().against(against);
     Some(Candidate { marks, ..candidate.measuring(trip).check("ping between the servers") })
 }
 

@@ -16,8 +16,10 @@ const OFTEN: usize = 2;
 
 pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
     let planned = planned(case);
-    let too_few = too_few(case).filter(|_| case.voters() > 1 || planned.as_ref().is_none_or(|planned| planned.fault != Fault::Unknown));
-    let mut all: Vec<Candidate<'a>> = [too_few, sealed(case), planned, first_start(case)].into_iter().flatten().collect();
+    let too_few = too_few(case)
+        .filter(|_| case.voters() > 1 || planned.as_ref().is_none_or(|planned| planned.fault != Fault::Unknown));
+    let mut all: Vec<Candidate<'a>> =
+        [too_few, sealed(case), planned, first_start(case)].into_iter().flatten().collect();
     all.extend(case.absent.iter().filter_map(|absence| ended(case, absence)));
     all.extend(passed(case));
     all
@@ -65,11 +67,10 @@ fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let from = lost.iter().map(|absence| absence.from).max()?;
     let to = lost.iter().filter_map(|absence| absence.to).min();
     // A leader that goes on has a majority.
-    let leads = case
-        .cluster
-        .history
-        .before(from)
-        .is_some_and(|led| !led.ended && !lost.iter().any(|absence| absence.server == led.leader));
+    let leads = case.cluster.history.before(from).is_some_and(|led| {
+        (!led.ended || led.to.0 > from.0 + 2 * case.cluster.notice().1)
+            && !lost.iter().any(|absence| absence.server == led.leader)
+    });
     let is_shutdown = to.is_none()
         && lost.iter().all(|absence| absence.away == Away::Stopped)
         && case.cluster.span.1.0 - from.0 < 10 * SECOND;
@@ -85,9 +86,16 @@ fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let no_host = |absence: &&Absence<'a>| absence.fails(|why| why == Failure::NoHost).next().is_some();
     // Without a line about a missing leader, the others may be only a part of the cluster.
     let is_unseen = !case.trouble.is_outage() && lost.iter().any(|absence| !case.server(absence.server).has_log);
+    // At the edge of the logs, the reason for a stop can be just outside.
+    let is_seen = case.knows_voters()
+        && case.led.is_some()
+        && case.trouble.is_outage()
+        && (to.is_some() && case.trouble.to.is_some() || to.is_none() && end.0 - from.0 > 10 * SECOND);
     let proof = if is_early || is_unseen {
         Proof::Hinted
-    } else if lost.iter().all(|absence| matches!(absence.away, Away::Stopped | Away::Vanished | Away::Sealed)) && case.knows_voters() {
+    } else if lost.iter().all(|absence| matches!(absence.away, Away::Stopped | Away::Vanished | Away::Sealed))
+        && is_seen
+    {
         Proof::Shown
     } else if lost.iter().all(|absence| absence.away != Away::Silent || absence.is_frozen(case) || no_host(absence)) {
         Proof::Implied
@@ -135,7 +143,8 @@ fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 
 /// Returns the servers that didn't run, if a fault on the others stopped the cluster only together with them.
 pub(super) fn also_down<'a>(case: &Case<'a>, first: &Candidate<'a>) -> Option<Candidate<'a>> {
-    let down: Vec<&Absence<'a>> = case.absent.iter().filter(|absence| absence.is_down() && !first.servers.contains(&absence.server)).collect();
+    let down: Vec<&Absence<'a>> =
+        case.absent.iter().filter(|absence| absence.is_down() && !first.servers.contains(&absence.server)).collect();
     let is_alone = first.servers.len() >= case.too_many() || first.fault.code() == Code::NoMajority;
     if first.depth() == 0 || down.is_empty() || is_alone || first.servers.len() + down.len() < case.too_many() {
         return None;
@@ -150,7 +159,13 @@ fn sealed<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let logs = case.cluster.servers.all.iter().filter(|server| server.has_log).count();
     let is_leader = sealed.iter().any(|absence| Some(absence.server) == case.leader());
     let is_part = case.trouble.is_outage() && (!is_leader || together(case).len() >= case.too_many());
-    if sealed.is_empty() || sealed.len() < logs && is_part {
+    // Each start begins sealed.
+    let is_fresh = |absence: &&Absence<'a>| {
+        absence.to.is_none()
+            && absence.own.first().is_some_and(|line| case.cluster.span.1.0 - line.at.0 < 2 * SECOND)
+            && logs > sealed.len()
+    };
+    if sealed.is_empty() || sealed.len() < logs && is_part || sealed.iter().all(is_fresh) {
         return None;
     }
     let names = case.names(&servers(&sealed));
@@ -242,7 +257,9 @@ fn ended<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<Candidate<'a>> {
             format!("The program of {who} ended without a word, and started again. These logs can't show who ended it.")
         }
         Away::Vanished | Away::Refuses if case.trouble.is_outage() || !is_over && is_member(case, absence.server) => {
-            format!("{who} didn't run any more: its host closed or refused the connections. These logs don't show what ended it.")
+            format!(
+                "{who} didn't run any more: its host closed or refused the connections. These logs don't show what ended it."
+            )
         }
         Away::Silent | Away::Awake if !case.trouble.is_outage() && !is_over && is_member(case, absence.server) => {
             format!("{who} doesn't answer. These logs don't show why.")

@@ -394,7 +394,9 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
     }
     if text == "added member" || text == "updated member" {
         let id = field("added-peer-id").or_else(|| field("updated-remote-peer-id"));
-        if let (Some(id), Some(addresses)) = (id, field("added-peer-peer-urls").or_else(|| field("updated-remote-peer-urls"))) {
+        if let (Some(id), Some(addresses)) =
+            (id, field("added-peer-peer-urls").or_else(|| field("updated-remote-peer-urls")))
+        {
             facts.add(Fact::Member { id, address: address(&addresses) });
         }
         return true;

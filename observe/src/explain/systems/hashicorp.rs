@@ -205,7 +205,10 @@ fn replication(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         facts.add(Fact::NewerTerm { peer: "".into(), vote: true, term: None });
         return true;
     }
-    if text.starts_with("starting leadership transfer") || text.starts_with("transferring leadership") {
+    if text.starts_with("starting leadership transfer")
+        || text.starts_with("transferring leadership")
+        || text.contains("transferred leadership")
+    {
         facts.add(Fact::HandsOver);
         return true;
     }
@@ -258,7 +261,8 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         return true;
     }
     if let Some(address) = line.field("cluster_listen_address") {
-        let port = address.split_once("\"Port\":").or_else(|| address.rsplit_once(':')).and_then(|(_, port)| number(port));
+        let port =
+            address.split_once("\"Port\":").or_else(|| address.rsplit_once(':')).and_then(|(_, port)| number(port));
         facts.facts.extend(port.map(|port| Fact::Listens(port.to_string().into())));
         return true;
     }
@@ -352,9 +356,7 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         facts.add(Fact::Starts);
         return true;
     }
-    if text.to_ascii_lowercase().contains("no cluster leader")
-        || text.contains("no path to leader")
-    {
+    if text.to_ascii_lowercase().contains("no cluster leader") || text.contains("no path to leader") {
         facts.add(Fact::NoLeader);
         return true;
     }
@@ -366,7 +368,7 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
     let connection = [text, &*error].into_iter().find_map(|text| text.split_once("failed to get conn: dial tcp "));
     if let Some([peer, why]) = connection.and_then(|(_, rest)| scan(rest, "{}: {}")) {
         // Consul also names its own end: `10.0.0.1:0->10.0.0.2:8300`.
-        facts.unreachable(peer.rsplit('>').next(), why);
+        facts.unreachable(peer.rsplit('>').next(), &format!("dial tcp: {why}"));
         return true;
     }
     if text.starts_with("no preexisting node state detected") {

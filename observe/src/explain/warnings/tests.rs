@@ -31,7 +31,7 @@ fn listed(warnings: Warnings, explained: &[Explained]) -> Vec<Warning> {
 }
 
 fn time(code: Code, from: i64, to: i64) -> Explained {
-    Explained { from: Moment(from * SECOND), to: Moment(to * SECOND), code, lines: Vec::new() }
+    Explained { from: Moment(from * SECOND), to: Moment(to * SECOND), code, lines: Vec::new(), is_election: false }
 }
 
 /// Returns a warning whose text no other number has.

@@ -1,0 +1,274 @@
+//! Known outages get the right answer.
+
+use std::env;
+use std::path::Path;
+
+use raftarium_kit::{Random, skip};
+use raftarium_observe::{Code, Effect, Log, Moment, Report, explain};
+use serde_json::Value;
+
+use crate::cases::{self, Case, report, seconds};
+
+/// The allowed difference between times, in seconds, unless a case has its own.
+const TOLERANCE: f64 = 1.5;
+
+fn is_close(wanted: &Value, found: Option<Moment>, tolerance: f64) -> bool {
+    let Some(wanted) = wanted.as_str() else { return true };
+    found.is_some_and(|found| (seconds(wanted) - seconds(&found.to_string())).abs() <= tolerance)
+}
+
+/// Returns what is wrong with an answer.
+fn mistakes(expected: &Value, report: &Report) -> Vec<String> {
+    let code = serde_json::to_value(report.cause.code).expect("a name");
+    let accepted = || expected["also_accept"].as_array().into_iter().flatten().chain([&expected["cause"]["code"]]);
+    let mut wrong = Vec::new();
+    if !accepted().any(|one| *one == code) {
+        wrong.push(format!("the cause is {code}, not {}", expected["cause"]["code"]));
+    }
+    let mut left = report.gaps.clone();
+    for gap in expected["gaps"].as_array().expect("a list") {
+        let tolerance = gap["tolerance_s"].as_f64().unwrap_or(TOLERANCE);
+        let same = left.iter().position(|found| {
+            is_close(&gap["from"], found.from, tolerance)
+                && is_close(&gap["to"], found.to, tolerance)
+                && (!gap["to"].is_null() || found.to.is_none())
+        });
+        match same {
+            Some(place) => _ = left.remove(place),
+            None if gap["optional"] == true => {}
+            None => wrong.push(format!("no gap from {} to {}", gap["from"], gap["to"])),
+        }
+    }
+    // Elections of milliseconds don't matter.
+    let matters =
+        |gap: &&raftarium_observe::Outage| gap.from.zip(gap.to).is_none_or(|(from, to)| to.0 - from.0 >= 100_000);
+    wrong.extend(left.iter().filter(matters).map(|gap| format!("invented {gap:?}")));
+    wrong
+}
+
+fn check(cases: &[Case]) {
+    assert!(!cases.is_empty());
+    let wrong = |case: &Case| {
+        mistakes(&case.expected, &report(&case.files))
+            .into_iter()
+            .map(|wrong| format!("{}: {wrong}", case.name))
+            .collect::<Vec<_>>()
+    };
+    let failures: Vec<String> = cases.iter().flat_map(wrong).collect();
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+fn known() -> Vec<Case> {
+    cases::in_folder("").into_iter().chain(cases::in_folder("rewritten")).collect()
+}
+
+#[test]
+fn known_outages_get_the_right_answer() {
+    check(&known());
+}
+
+#[test]
+fn outages_in_another_folder_get_the_right_answer() {
+    match env::var_os("RAFTARIUM_OUTAGES") {
+        Some(folder) => check(&cases::in_folder(Path::new(&folder))),
+        None => skip("the outages in another folder", "RAFTARIUM_OUTAGES is not set"),
+    }
+}
+
+#[test]
+fn recorded_outages_get_their_cause() {
+    let wrong = |case: &Case| {
+        let report = case.report();
+        let named = || report.incidents.iter().flat_map(|incident| &incident.causes).map(|cause| cause.code);
+        // A server that returns can depose the leader. Then the injected fault has an incident of its own.
+        let is_named = report.cause.code == Code::DisruptiveMember
+            && case.allows(Code::DisruptiveMember)
+            && named().any(|code| case.is_labelled(code));
+        let is_honest =
+            report.cause.code == Code::NotInLog || report.cause.code == Code::NoFault && !case.shows_outage(report);
+        let is_right = case.is_labelled(report.cause.code) || is_named || case.is_hidden() && is_honest;
+        (!is_right).then(|| format!("{}: {:?}. {}", case.name, report.cause.code, report.cause.text))
+    };
+    let failures: Vec<String> = cases::recorded().iter().filter_map(wrong).collect();
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+#[test]
+fn the_length_of_an_outage_is_near_the_time_without_writes() {
+    let kinds = [
+        "leader-killed-",
+        "leader-frozen-",
+        "majority-killed-",
+        "majority-stopped-",
+        "all-cut-",
+        "slow-disk-followers-",
+    ];
+    let mut compared = 0;
+    for case in
+        cases::recorded().iter().filter(|case| kinds.contains(&&*format!("{}-", case.kind())) && !case.is_hidden())
+    {
+        let Some((from, Some(to))) = case.no_writes().next() else { continue };
+        let report = case.report();
+        let main = report.main_incident().expect(&case.name);
+        let length = |start: Option<Moment>| Some(seconds(&main.to?.to_string()) - seconds(&start?.to_string()));
+        let (Some(least), Some(most)) = (length(main.latest), length(main.earliest)) else {
+            panic!("{}: {main:?}", case.name)
+        };
+        // The client waits 2 s for a write, and Vault's leader needs a moment to begin its work.
+        assert!(
+            least - 1.0 <= to - from && to - from <= most + 3.0,
+            "{}: {least} to {most}, not {}",
+            case.name,
+            to - from
+        );
+        compared += 1;
+    }
+    assert!(compared >= 15, "{compared}");
+}
+
+#[test]
+fn each_outage_gets_its_own_cause_and_two_faults_are_both_named() {
+    let codes = |kind: &str| -> Vec<(Effect, Vec<Code>)> {
+        let case =
+            cases::recorded().iter().find(|case| case.name.starts_with("etcd-3.5") && case.kind() == kind).expect(kind);
+        let outages = case.report().incidents.iter().filter(|incident| incident.effect != Effect::SomeServers);
+        outages.map(|incident| (incident.effect, incident.causes.iter().map(|cause| cause.code).collect())).collect()
+    };
+    assert_eq!(
+        codes("leader-isolated-then-quota"),
+        [(Effect::NoLeader, vec![Code::Network]), (Effect::NoWrites, vec![Code::Quota])]
+    );
+    assert_eq!(
+        codes("follower-stopped-and-follower-isolated"),
+        [(Effect::NoLeader, vec![Code::Network, Code::NoMajority])]
+    );
+}
+
+#[test]
+fn one_silent_leader_has_rivals_and_no_cause() {
+    let case = cases::recorded()
+        .iter()
+        .find(|case| case.name.starts_with("etcd-3.5") && case.kind() == "leader-frozen")
+        .expect("a case");
+    let leader = case.expected["files"][case.expected["faults"][0]["victims"][0].as_str().expect("a name")].as_str();
+    let others: Vec<_> = case.files.iter().filter(|(name, _)| Some(&**name) != leader).cloned().collect();
+    let report = report(&others);
+    assert_eq!(report.cause.code, Code::NotInLog, "{}", report.text());
+    let rival = report.main_incident().and_then(|main| main.rival.as_ref()).expect("a rival");
+    assert!(rival.decides.starts_with("the log of "), "{rival:?}");
+}
+
+#[test]
+fn an_unknown_error_rules_out_that_nothing_is_wrong() {
+    let case = cases::recorded()
+        .iter()
+        .find(|case| case.name.starts_with("etcd-3.5") && case.kind() == "rolling-restart")
+        .expect("a case");
+    assert_eq!(case.report().cause.code, Code::NoFault);
+    let mut files = case.files.clone();
+    let end = case.expected["end"].as_str().expect("a time");
+    files[0].1.extend(
+        format!(
+            "{{\"level\":\"error\",\"ts\":\"{end}\",\"caller\":\"etcdserver/new.go:1\",\"msg\":\"something new\"}}\n"
+        )
+        .bytes(),
+    );
+    let report = report(&files);
+    assert_eq!(report.cause.code, Code::NotInLog);
+    assert!(report.text().contains("something new"), "{}", report.text());
+}
+
+fn one_of_two_is_back() -> Case {
+    cases::in_folder("").into_iter().find(|case| case.name == "recorded-one-of-two-is-back").expect("a case")
+}
+
+#[test]
+fn advice_after_an_outage_is_about_the_servers_that_are_still_away() {
+    let report = report(&one_of_two_is_back().files);
+    assert!(report.remedy.starts_with("Start node-b. The cluster takes writes, but"), "{}", report.remedy);
+    let start = report.events.iter().find(|event| (&*event.line.file, event.line.line) == ("c.log", 74));
+    assert_eq!(start.expect("the start of node-c").line.at.clock(), "19:31:06.896");
+}
+
+#[test]
+fn a_hidden_report_names_no_server_file_or_address() {
+    let rename = |(name, bytes): (String, Vec<u8>)| (format!("node-{}.example.com.log", &name[..1]), bytes);
+    let mut files: Vec<_> = one_of_two_is_back().files.into_iter().map(rename).collect();
+    files.push(("letter to example.com.txt".into(), b"Dear landlord\n".into()));
+    let report = report(&files);
+    assert!(report.text().contains("Nothing about Raft is in letter to example.com.txt."), "{}", report.text());
+    let hidden = report.without_names();
+    let all = hidden.text() + &serde_json::to_string(&hidden).expect("JSON");
+    assert!(all.contains("log-2:"), "{all}");
+    for secret in ["node-", "example.com", "127.0.0.1", "landlord", "2601944baba3aaba"] {
+        assert!(!all.contains(secret), "{secret}: {all}");
+    }
+}
+
+#[test]
+fn no_recording_keeps_a_name_or_an_address_when_they_are_hidden() {
+    for case in cases::recorded() {
+        let hidden = case.report().clone().without_names();
+        let all = hidden.text() + &serde_json::to_string(&hidden).expect("JSON");
+        let words: Vec<&str> = all.split(|c: char| !c.is_alphanumeric() && c != '-').collect();
+        let names = case.expected["files"].as_object().expect("the files").keys();
+        for name in names.filter(|name| name.len() > 1) {
+            assert!(!words.contains(&&**name), "{}: {name} in {all}", case.name);
+        }
+    }
+}
+
+#[test]
+fn the_order_and_the_number_of_files_do_not_matter() {
+    for Case { name, mut files, .. } in known() {
+        let once = report(&files);
+        let twice = report(&[&files[..], &files[..]].concat());
+        assert_eq!((once.cause.code, once.gaps), (twice.cause.code, twice.gaps), "{name}: twice");
+        files.reverse();
+        assert_eq!(once.cause.code, report(&files).cause.code, "{name}: reversed");
+    }
+}
+
+#[test]
+fn logs_from_windows_get_the_same_answer() {
+    for Case { name, files, .. } in cases::in_folder("rewritten") {
+        let save = |(name, bytes): &(String, Vec<u8>)| {
+            let text = String::from_utf8_lossy(bytes).replace('\n', "\r\n");
+            (name.clone(), format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect())
+        };
+        let (plain, again) = (report(&files), report(&files.iter().map(save).collect::<Vec<_>>()));
+        assert_eq!((plain.cause.text, plain.gaps), (again.cause.text, again.gaps), "{name}");
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn damaged_logs_are_read_without_a_panic() {
+    for (seed, case) in known().iter().enumerate() {
+        let mut random = Random::new(seed as u64);
+        for _ in 0..10 {
+            let damaged = case.files.iter().map(|(_, bytes)| {
+                let mut bytes = bytes.clone();
+                for _ in 0..random.index(40) {
+                    let at = random.index(bytes.len().max(1));
+                    if bytes.is_empty() {
+                        break;
+                    }
+                    match random.index(3) {
+                        0 => bytes[at] = random.index(256) as u8,
+                        1 => _ = bytes.drain(at..(at + random.index(200)).min(bytes.len())),
+                        _ => bytes.insert(at, b'\n'),
+                    }
+                }
+                let mut log = Log::new("damaged");
+                // The pieces don't end with the lines.
+                bytes.chunks(1 + random.index(300)).for_each(|piece| log.read(piece));
+                log
+            });
+            if let Ok(report) = explain(damaged.collect()) {
+                assert!(!report.text().contains('\u{1b}'), "seed {seed}");
+                let _hidden = report.without_names().text();
+            }
+        }
+    }
+}

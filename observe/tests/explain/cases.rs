@@ -1,0 +1,131 @@
+//! Loads the cases, and reads their truth.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::io::{Cursor, Read as _};
+use std::path::Path;
+use std::sync::{LazyLock, OnceLock};
+
+use raftarium_observe::{BadFile, Code, Files, Log, Report, explain};
+use serde_json::Value;
+
+const OUTAGES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/outages");
+
+/// The name and the bytes of a file.
+pub(crate) type File = (String, Vec<u8>);
+
+/// The logs of a cluster with the right answer.
+#[derive(Default)]
+pub(crate) struct Case {
+    pub(crate) name: String,
+    pub(crate) files: Vec<File>,
+    pub(crate) expected: Value,
+    report: OnceLock<Report>,
+}
+
+pub(crate) fn logs(files: &[File]) -> Result<Vec<Log>, BadFile> {
+    let mut all = Files::default();
+    files.iter().try_for_each(|(name, bytes)| all.read(name, Cursor::new(bytes)))?;
+    Ok(all.into_logs())
+}
+
+pub(crate) fn report(files: &[File]) -> Report {
+    explain(logs(files).expect("readable files")).expect("known logs")
+}
+
+/// Groups files by their case.
+fn group(files: impl Iterator<Item = (String, File)>) -> Vec<Case> {
+    let mut cases: BTreeMap<String, Case> = BTreeMap::new();
+    for (case, (name, bytes)) in files {
+        let case = cases.entry(case.clone()).or_insert_with(|| Case { name: case, ..Case::default() });
+        if name == "expected.json" {
+            case.expected = serde_json::from_slice(&bytes).expect("JSON");
+        } else if name.ends_with(".log") {
+            case.files.push((name, bytes));
+            case.files.sort();
+        }
+    }
+    cases.into_values().collect()
+}
+
+/// Returns the cases in a folder. A relative path begins in `tests/outages`.
+pub(crate) fn in_folder(folder: impl AsRef<Path>) -> Vec<Case> {
+    let inside = |folder: &Path| fs::read_dir(folder).expect("a folder").map(|entry| entry.expect("readable").path());
+    let name = |path: &Path| path.file_name().expect("a name").to_string_lossy().into_owned();
+    let cases = inside(&Path::new(OUTAGES).join(folder)).filter(|case| case.join("expected.json").exists());
+    group(cases.flat_map(|case| {
+        inside(&case).map(move |file| (name(&case), (name(&file), fs::read(file).expect("readable"))))
+    }))
+}
+
+/// Returns the recordings of `cargo xtask outages`.
+pub(crate) fn recorded() -> &'static [Case] {
+    static CASES: LazyLock<Vec<Case>> = LazyLock::new(|| {
+        let packed = fs::File::open(Path::new(OUTAGES).join("recorded.tar.gz")).expect("the archive");
+        let mut archive = tar::Archive::new(flate2::read::GzDecoder::new(packed));
+        group(archive.entries().expect("an archive").filter_map(|entry| {
+            let (mut entry, mut bytes) = (entry.expect("a file"), Vec::new());
+            entry.read_to_end(&mut bytes).expect("readable");
+            let path = entry.path().expect("a path").to_string_lossy().into_owned();
+            path.split_once('/').map(|(case, name)| (case.to_owned(), (name.to_owned(), bytes)))
+        }))
+    });
+    &CASES
+}
+
+/// Returns the seconds of a time. Years don't count, because some logs have none.
+pub(crate) fn seconds(time: &str) -> f64 {
+    let time = time.trim_end_matches('Z');
+    let number =
+        |range| time.get(range).and_then(|part: &str| part.parse::<f64>().ok()).unwrap_or_else(|| panic!("{time}"));
+    let day = number(5..7) * 31.0 + number(8..10);
+    ((day * 24.0 + number(11..13)) * 60.0 + number(14..16)) * 60.0 + number(17..time.len().min(26))
+}
+
+impl Case {
+    pub(crate) fn report(&self) -> &Report {
+        self.report.get_or_init(|| report(&self.files))
+    }
+
+    pub(crate) fn kind(&self) -> &str {
+        self.expected["kind"].as_str().expect("a kind")
+    }
+
+    /// Whether the logs can't show the injected fault. HashiCorp's servers don't time their disks, and etcd 3.4 names its
+    /// advertised address only at its first start.
+    pub(crate) fn is_hidden(&self) -> bool {
+        !self.name.starts_with("etcd") && self.kind().contains("slow-disk")
+            || self.name.starts_with("etcd-3.4") && self.kind() == "addresses-changed"
+    }
+
+    /// Whether this code is the label of the case, or accepted beside it.
+    pub(crate) fn is_labelled(&self, code: Code) -> bool {
+        let code = serde_json::to_value(code).expect("a name");
+        self.expected["cause"]["code"] == code
+            || self.expected["also_accept"].as_array().is_some_and(|all| all.contains(&code))
+    }
+
+    /// Whether the recording really has a fault with this code: an injected one, or one that follows from it.
+    pub(crate) fn allows(&self, code: Code) -> bool {
+        let faults = || self.expected["faults"].as_array().expect("a list").iter();
+        let is_injected = faults().any(|fault| fault["code"] == serde_json::to_value(code).expect("a name"));
+        let returns = self.expected["settings"]["pre_vote"] != true && faults().any(|fault| !fault["to"].is_null());
+        self.is_labelled(code) || is_injected || code == Code::DisruptiveMember && returns
+    }
+
+    /// Returns the times in which no server took a write, in seconds.
+    pub(crate) fn no_writes(&self) -> impl Iterator<Item = (f64, Option<f64>)> {
+        let times = self.expected["no_writes"].as_array().expect("a list").iter();
+        times.map(|time| (seconds(time["from"].as_str().expect("a time")), time["to"].as_str().map(seconds)))
+    }
+
+    /// Whether the logs of this report go on while a fault stops all writes.
+    pub(crate) fn shows_outage(&self, report: &Report) -> bool {
+        let stretches = || report.servers.iter().filter(|lane| lane.has_log).flat_map(|lane| &lane.stretches);
+        let time = |at: Option<raftarium_observe::Moment>| at.map_or(0.0, |at| seconds(&at.to_string()));
+        let (first, last) = (time(stretches().map(|one| one.from).min()), time(stretches().map(|one| one.to).max()));
+        // Servers need a few seconds to notice anything.
+        let shows = |(from, to): (f64, Option<f64>)| last.min(to.unwrap_or(last)) - first.max(from) > 5.0;
+        self.expected["harmless"] != true && self.no_writes().any(shows)
+    }
+}

@@ -1,0 +1,110 @@
+//! Laws that hold for every recording, and for each part of one.
+
+use raftarium_kit::Random;
+use raftarium_observe::{Certainty, Code, Report, explain};
+
+use crate::cases::{self, Case, File, logs};
+
+fn rank(certainty: Certainty) -> u8 {
+    match certainty {
+        Certainty::Unknown => 0,
+        Certainty::Likely => 1,
+        Certainty::Proved => 2,
+    }
+}
+
+fn lines(bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
+    bytes.split_inclusive(|byte| *byte == b'\n')
+}
+
+/// Returns the time of day of a line, in milliseconds. A line without one belongs to the line before.
+fn clock(line: &[u8]) -> Option<u64> {
+    let text = std::str::from_utf8(line).ok().filter(|text| !text.contains("built"))?;
+    let text = text.split_once("\"@timestamp\":").map_or(text, |(_, rest)| rest);
+    let start = text
+        .as_bytes()
+        .windows(8)
+        .take(60)
+        .position(|part| part[2] == b':' && part[5] == b':' && part[7].is_ascii_digit())?;
+    let number = |at: usize, digits: usize| text.get(start + at..start + at + digits)?.parse::<u64>().ok();
+    Some(((number(0, 2)? * 60 + number(3, 2)?) * 60 + number(6, 2)?) * 1000 + number(9, 3).unwrap_or(0))
+}
+
+/// Returns some of the logs, or a shorter time of all of them, with words for this choice.
+fn part(case: &Case, random: &mut Random) -> (String, Vec<File>) {
+    if case.files.len() > 1 && random.index(2) == 0 {
+        let mut files = case.files.clone();
+        for _ in 0..=random.index(files.len() - 1) {
+            files.remove(random.index(files.len()));
+        }
+        return (format!("only {:?}", files.iter().map(|(name, _)| name).collect::<Vec<_>>()), files);
+    }
+    let times: Vec<u64> = case.files.iter().flat_map(|(_, bytes)| lines(bytes)).filter_map(clock).collect();
+    let (first, last) = (*times.iter().min().expect("a time"), *times.iter().max().expect("a time"));
+    let cut = first + random.index((last - first + 1) as usize) as u64;
+    let window = if random.index(2) == 0 { 0..cut } else { cut..u64::MAX };
+    let shorten = |(name, bytes): &File| {
+        let mut now = 0;
+        let inside = |line: &&[u8]| {
+            now = clock(line).unwrap_or(now);
+            window.contains(&now)
+        };
+        (name.clone(), lines(bytes).filter(inside).collect::<Vec<_>>().concat())
+    };
+    (format!("only {window:?} ms"), case.files.iter().map(shorten).collect())
+}
+
+/// Returns the proved cause that the recording doesn't have, if there is one.
+fn wrongly_proved(case: &Case, report: &Report) -> Option<Code> {
+    let causes = report.incidents.iter().flat_map(|incident| &incident.causes);
+    let mut proved = causes.filter(|cause| cause.certainty == Certainty::Proved).map(|cause| cause.code);
+    // Many faults begin with a planned stop, and take so many servers away that no majority is left.
+    let is_true = |code: &Code| {
+        case.allows(*code) || *code == Code::NoFault || *code == Code::NoMajority && case.no_writes().next().is_some()
+    };
+    let is_all_clear = (report.cause.code, report.cause.certainty) == (Code::NoFault, Certainty::Proved);
+    proved.find(|code| !is_true(code)).or((is_all_clear && case.shows_outage(report)).then_some(Code::NoFault))
+}
+
+#[test]
+fn nothing_wrong_is_called_proved() {
+    let wrong = |case: &Case| Some(format!("{}: {:?}", case.name, wrongly_proved(case, case.report())?));
+    let failures: Vec<String> = cases::recorded().iter().filter_map(wrong).collect();
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+fn check_parts(seeds: std::ops::Range<u64>) {
+    let mut failures = Vec::new();
+    for (case, seed) in cases::recorded().iter().flat_map(|case| seeds.clone().map(move |seed| (case, seed))) {
+        let whole = case.report();
+        let (words, files) =
+            part(case, &mut Random::new(case.expected["seed"].as_u64().expect("a seed") * 1000 + seed));
+        let Ok(less) = explain(logs(&files).expect("readable files")) else { continue };
+        let (code, certainty) = (less.cause.code, less.cause.certainty);
+        let mut causes = whole.incidents.iter().flat_map(|incident| &incident.causes).map(|cause| cause.code);
+        let is_same = code == whole.cause.code || causes.any(|known| known == code);
+        // A part can lack the trouble, or show a fault that the whole explains further.
+        let is_true = if code == Code::NoFault { !case.shows_outage(&less) } else { case.allows(code) };
+        let is_less_sure = certainty == Certainty::Unknown || rank(certainty) < rank(whole.cause.certainty);
+        if !(is_same || is_true || is_less_sure || case.is_hidden() && certainty != Certainty::Proved) {
+            failures.push(format!(
+                "{}, seed {seed}, {words}: {code:?} is {certainty:?}, beside {:?}",
+                case.name, whole.cause.code
+            ));
+        }
+        let proved = wrongly_proved(case, &less);
+        failures.extend(proved.map(|code| format!("{}, seed {seed}, {words}: {code:?} is wrongly proved", case.name)));
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+#[test]
+fn less_input_gives_the_same_cause_or_less_certainty() {
+    check_parts(0..1);
+}
+
+#[test]
+#[ignore = "slow"]
+fn less_input_gives_the_same_cause_or_less_certainty_with_more_seeds() {
+    check_parts(1..3);
+}

@@ -1,0 +1,6 @@
+//! Tests of `explain` on the logs in `tests/outages`. The README there says where they come from.
+
+mod answers;
+mod cases;
+mod laws;
+mod wrappers;

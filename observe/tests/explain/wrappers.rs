@@ -1,0 +1,135 @@
+//! A wrapper never changes the answer: recordings are put into the forms in which people have their logs.
+
+mod archives;
+mod forms;
+mod lines;
+mod packing;
+
+use forms::{FORMS, Form, Keeps};
+use raftarium_kit::Random;
+use raftarium_observe::{Certainty, Code, Files, Log, Outage, Report, explain};
+
+use crate::cases::{self, File, logs, report};
+
+/// Returns the recordings with their names.
+fn cases() -> Vec<(String, Vec<File>)> {
+    cases::in_folder("").into_iter().map(|case| (case.name, case.files)).collect()
+}
+
+fn size(files: &[File]) -> usize {
+    files.iter().map(|(_, bytes)| bytes.len()).sum()
+}
+
+/// The part of a report that no wrapper may change.
+#[derive(Debug, PartialEq)]
+struct Answer {
+    system: String,
+    gaps: Vec<Outage>,
+    code: Code,
+    certainty: Certainty,
+    warnings: u64,
+    servers: usize,
+    doubts: Vec<String>,
+}
+
+impl Answer {
+    fn of(report: Report) -> Self {
+        Self {
+            system: report.system,
+            gaps: report.gaps,
+            code: report.cause.code,
+            certainty: report.cause.certainty,
+            warnings: report.warnings.iter().map(|warning| warning.count).sum(),
+            servers: report.servers.iter().filter(|server| server.has_log).count(),
+            doubts: report.files.iter().filter_map(|file| file.doubt()).collect(),
+        }
+    }
+}
+
+/// Returns the mistake, if this form changes the answer for a recording.
+fn mistake((case, files): &(String, Vec<File>), plain: &Answer, form: &Form, seed: u64) -> Option<String> {
+    let wrapped = (form.wrap)(&forms::Recording::new(files), &mut Random::new(seed));
+    let found = explain(logs(&wrapped).expect(form.name)).map(Answer::of);
+    let is_honest = |found: &Answer| {
+        form.keeps == Keeps::Less
+            && !found.doubts.is_empty()
+            && (found.code == plain.code || found.certainty != Certainty::Proved)
+    };
+    let is_right = found.as_ref().is_ok_and(|found| found == plain || is_honest(found));
+    (!is_right).then(|| format!("{case} as {}, seed {seed}:\n  {found:?}\n  is not {plain:?}", form.name))
+}
+
+#[test]
+fn no_form_changes_the_answer() {
+    let mut cases = cases();
+    cases.sort_by_key(|(_, files)| size(files));
+    cases.truncate(cases.len().div_ceil(2).min(8));
+    let plain: Vec<Answer> = cases.iter().map(|(_, files)| Answer::of(report(files))).collect();
+    let mut random = Random::new(1);
+    let check = |form| {
+        let case = random.index(cases.len());
+        mistake(&cases[case], &plain[case], form, random.bits())
+    };
+    let mistakes: Vec<String> = FORMS.iter().filter_map(check).collect();
+    assert!(mistakes.is_empty(), "{}", mistakes.join("\n"));
+}
+
+/// Each recording gets as many forms as the time allows. They take turns, so all forms are used.
+#[test]
+#[ignore = "slow"]
+fn no_recording_gets_another_answer_in_a_wrapper() {
+    const BYTES: usize = 20 << 20;
+    let mut cases = cases();
+    cases.extend(cases::recorded().iter().map(|case| (case.name.clone(), case.files.clone())));
+    let count = (BYTES / cases.iter().map(|(_, files)| size(files)).sum::<usize>()).clamp(1, FORMS.len());
+    let mut forms = FORMS.iter().cycle().zip(0..);
+    let mut mistakes = Vec::new();
+    for case in &cases {
+        let plain = Answer::of(report(&case.1));
+        assert_eq!(plain.doubts, [""; 0], "{}", case.0);
+        mistakes.extend(forms.by_ref().take(count).filter_map(|(form, seed)| mistake(case, &plain, form, seed)));
+    }
+    assert!(mistakes.is_empty(), "{}", mistakes.join("\n"));
+}
+
+/// Returns the first lines of the smallest recording, in each form.
+fn samples(random: &mut Random) -> Vec<File> {
+    let (_, mut files) = cases().into_iter().min_by_key(|(_, files)| size(files)).expect("a recording");
+    for (_, bytes) in &mut files {
+        *bytes = bytes.split_inclusive(|byte| *byte == b'\n').take(8).flatten().copied().collect();
+    }
+    FORMS.iter().map(|form| (form.wrap)(&forms::Recording::new(&files), random).swap_remove(0)).collect()
+}
+
+#[test]
+fn the_size_of_the_pieces_does_not_matter() {
+    let mut random = Random::new(2);
+    for (name, bytes) in samples(&mut random).into_iter().filter(|(_, bytes)| !Files::is_packed(bytes)) {
+        let [whole, pieces] = [bytes.len(), 1 + random.index(7)].map(|size| {
+            let mut log = Log::new(&name);
+            bytes.chunks(size).for_each(|piece| log.read(piece));
+            explain(vec![log]).map(|report| serde_json::to_string(&report).expect("JSON"))
+        });
+        assert_eq!(whole, pieces, "{name}");
+    }
+}
+
+#[test]
+fn damaged_forms_are_read_without_a_panic() {
+    let signs = ["\"", "{", "}", "[", "]", "\n", "\\", ",", ":", " ", "\t", "é", "\u{1b}", "99999999999999999999"];
+    let samples = samples(&mut Random::new(3));
+    for seed in 0..1000 {
+        let mut random = Random::new(seed);
+        let (name, mut bytes) = random.choose(&samples);
+        for _ in 0..=random.index(12) {
+            let at = random.index(bytes.len() + 1);
+            let end = (at + random.index(3) * random.index(40)).min(bytes.len());
+            let new = if random.one_in(3) { vec![random.bits() as u8] } else { random.choose(&signs).into() };
+            bytes.splice(at..end, new);
+        }
+        if let Ok(Ok(report)) = logs(&[(name, bytes)]).map(explain) {
+            assert!(!report.text().contains('\u{1b}'), "seed {seed}");
+            assert!(report.lines.iter().all(|line| line.text.chars().count() <= 400), "seed {seed}");
+        }
+    }
+}
