@@ -2,7 +2,9 @@
 // "Your cluster": the page explains logs, and keeps them on the computer.
 
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
+import { cp, mkdir, mkdtemp, readFile, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import path from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
@@ -13,17 +15,32 @@ import { startVisit } from "./harness.mjs";
 /** @type {Awaited<ReturnType<typeof startVisit>>} */
 let visit;
 before(async () => {
-  visit = await startVisit();
+  visit = await startVisit({ hasTouch: true, permissions: ["clipboard-read", "clipboard-write"] });
 });
 after(() => visit?.close());
 
-/** Reads the logs of a known outage: a network that was away for 24 seconds. */
-async function logs() {
-  const folder = new URL("../../observe/tests/outages/switch-port-off/", import.meta.url);
-  const names = ["etcd1.log", "etcd2.log"];
-  return Promise.all(names.map(async (name) => ({ name, buffer: await readFile(fileURLToPath(new URL(name, folder))) })));
+const NAMES = ["a.log", "b.log", "c.log"];
+const recorded = (/** @type {string} */ name) => fileURLToPath(new URL(`../../observe/tests/outages/recorded-${name}/`, import.meta.url));
+
+/** Reads the logs of a recorded outage. By default, the leader is cut off for 10 seconds. */
+function logs(outage = "leader-cut-off-10s") {
+  return Promise.all(NAMES.map(async (name) => ({ name, mimeType: "text/plain", buffer: await readFile(path.join(recorded(outage), name)) })));
 }
 
+/** Opens the page with the answer for these files. */
+async function explained(/** @type {Awaited<ReturnType<typeof logs>>} */ files, options = {}) {
+  const opened = await visit.open("#your-cluster", options);
+  await field(opened.page).setInputFiles(files);
+  await opened.page.getByRole("button", { name: "Copy as text" }).waitFor();
+  return opened;
+}
+
+/** Returns a line of etcd during the recorded slow disk. */
+const line = (/** @type {string} */ level, /** @type {string} */ msg, second = 12) =>
+  `${JSON.stringify({ level, ts: `2026-12-21T19:33:${second}.000Z`, caller: "etcdserver/server.go:1", msg })}\n`;
+
+const part = (/** @type {Page} */ page, /** @type {string} */ name) =>
+  page.locator("section").filter({ has: page.getByRole("heading", { name }) });
 const field = (/** @type {Page} */ page) => page.getByLabel("Logs to explain");
 const heading = (/** @type {Page} */ page) => page.getByRole("main").getByRole("heading", { level: 2 });
 const moment = (/** @type {Page} */ page) => page.getByRole("slider");
@@ -33,7 +50,7 @@ test("an example is one click away from the lab", async () => {
   await page.getByRole("button", { name: "Your cluster" }).click();
   assert.equal(new URL(page.url()).hash, "#your-cluster");
   await page.getByRole("button", { name: "Show an example" }).click();
-  await page.getByText(/^No leader for/).waitFor();
+  await heading(page).filter({ hasText: /^No leader for/ }).waitFor();
   await page.getByText(/One write to the disk of node-c took 3\.0 s/).waitFor();
   assert.deepEqual(problems, []);
   await page.close();
@@ -44,11 +61,9 @@ test("chosen files are explained, also compressed ones, and no byte leaves the c
   /** @type {string[]} */
   const asked = [];
   page.on("request", (request) => asked.push(request.url()));
-  const [one, two] = await logs();
-  const mimeType = "text/plain";
-  await field(page).setInputFiles([{ ...one, mimeType }, { name: `${two.name}.gz`, mimeType, buffer: gzipSync(two.buffer) }]);
-  await page.getByText("No leader for 24.1 s.").waitFor();
-  await page.getByText(/packets vanish on the way/).waitFor();
+  const [one, two, three] = await logs("slow-disk");
+  await field(page).setInputFiles([one, two, { ...three, name: "c.log.gz", buffer: gzipSync(three.buffer) }]);
+  await page.getByText(/One write to the disk of node-c took 3\.0 s/).waitFor();
   assert.deepEqual(asked.filter((url) => !url.startsWith("blob:")), []);
   assert.deepEqual(problems, []);
   await page.close();
@@ -62,7 +77,7 @@ test("pasted lines are explained, and other texts are refused with their first l
   await page.getByText(/This is no log of etcd/).waitFor();
   await page.getByText("<b>about the rent</b>").waitFor();
   await paste.fill(one.buffer.toString());
-  await page.getByText(/^No leader/).waitFor();
+  await heading(page).filter({ hasText: /no leader/i }).waitFor();
   await page.close();
 });
 
@@ -86,12 +101,12 @@ test("the keyboard moves through time, and zooms", async () => {
 test("the answer is still there after a look at the lab, and Back returns to the lab", async () => {
   const { page } = await visit.open("#your-cluster");
   await page.getByRole("button", { name: "Show an example" }).click();
-  await page.getByText(/^No leader for/).waitFor();
+  await heading(page).filter({ hasText: /^No leader for/ }).waitFor();
   await page.getByRole("button", { name: "Lab", exact: true }).click();
   await page.getByRole("button", { name: "New run" }).waitFor();
   for (const ways of [["Your cluster"], ["New run", "Explain the logs of a real cluster…"]]) {
     for (const name of ways) await page.getByRole("button", { name }).click();
-    await page.getByText(/^No leader for/).waitFor();
+    await heading(page).filter({ hasText: /^No leader for/ }).waitFor();
     await page.waitForURL(/#your-cluster$/);
     await page.goBack();
     await page.getByRole("button", { name: "New run" }).waitFor();
@@ -104,19 +119,118 @@ test("people can hide the names of their servers, and see what they copy", async
   await page.getByRole("button", { name: "Show an example" }).click();
   await page.getByLabel("Hide names").check();
   await page.getByText(/the disk of server-3 took/).waitFor();
-  assert.equal(await page.getByRole("main").getByText("node-c").count(), 0);
+  // This includes tooltips and folded parts.
+  assert.doesNotMatch(await page.getByRole("main").innerHTML(), /node-[abc]|127\.0\.0\.1/);
   await page.getByLabel("Hide names").uncheck();
   await page.getByText(/the disk of node-c took/).waitFor();
   await page.close();
 });
 
-test("the same situation plays in the lab, beside a cluster that survives it", async () => {
-  const { page, problems } = await visit.open("#your-cluster");
-  await page.getByRole("button", { name: "Show an example" }).click();
-  await page.getByRole("button", { name: "Play this in the lab" }).click();
-  await page.getByText(/Longest election timeout: 2000 ms/).waitFor();
-  assert.equal(await heading(page).filter({ hasText: "Cluster B" }).count(), 1);
-  assert.equal(await page.getByRole("button", { name: /^S3/ }).count() > 0, true);
+test("the picture has the cause on its server's lane, and the lines have names in place of ids", async () => {
+  const { page } = await explained(await logs("slow-disk"));
+  const names = await page.locator(".picture .name").allTextContents();
+  const labels = await page.locator(".picture .lane").nth(names.indexOf("node-c")).locator(".cause").allTextContents();
+  assert.ok(labels.includes("write of 3.0 s"), labels.join());
+  const [mark, hole] = await Promise.all([".picture .fault", ".picture .hole"].map((it) => page.locator(it).first().boundingBox()));
+  assert.ok(mark && hole && mark.x < hole.x + hole.width && hole.x < mark.x + mark.width, "the write overlaps the outage");
+  await part(page, "Proved by these lines").getByText("slow fdatasync").first().waitFor();
+  await moment(page).click();
+  const near = await page.getByRole("region", { name: "Log lines around the moment" }).innerText();
+  assert.match(near, /node-[abc] became/);
+  assert.doesNotMatch(near, /\b[0-9a-f]{16} became/);
+  await page.close();
+});
+
+test("each incident has its own cause, and a finger chooses one", async () => {
+  const { page } = await explained(await logs(), { size: { width: 375, height: 812 } });
+  const incidents = page.getByRole("group", { name: "Incidents" }).getByRole("button");
+  const causes = new Set();
+  for (const incident of await incidents.all()) {
+    await incident.tap();
+    await incident.and(page.getByRole("button", { pressed: true })).waitFor();
+    assert.ok((await incident.innerText()).includes((await heading(page).innerText()).slice(0, -1)));
+    causes.add(await page.locator(".finding p:has(.sure)").first().innerText());
+  }
+  assert.ok(causes.size > 1, [...causes].join("\n"));
+  await page.close();
+});
+
+test("unexplained warnings are listed as text, the fatal one first", async () => {
+  const files = await logs("slow-disk");
+  const odd = line("warn", "<img src=x> is odd", 30) + line("warn", "<img src=x> is odd", 31) + line("fatal", "out of luck", 32);
+  files[0].buffer = Buffer.concat([files[0].buffer, Buffer.from(odd)]);
+  const { page, problems } = await explained(files);
+  const warnings = part(page, "Warnings that this answer doesn't explain").getByRole("listitem");
+  assert.match(await warnings.first().innerText(), /^Fatal\s+out of luck\s+1 line · node-a · 19:33:32/);
+  assert.match(await warnings.filter({ hasText: "<img src=x> is odd" }).innerText(), /2 lines · node-a · 19:33:30 to 19:33:31/);
+  assert.equal(await page.getByRole("main").locator("img").count(), 0);
+  const shown = await warnings.count();
+  await page.getByText(/^Explained or harmless/).click();
+  assert.ok((await warnings.count()) > shown);
   assert.deepEqual(problems, []);
+  await page.close();
+});
+
+test("a step names its loss, and its commands can be copied", async () => {
+  const { page } = await explained(await logs("emptied-folder-state-new"));
+  const steps = part(page, "What to do").getByRole("listitem");
+  await steps.getByText("You lose").first().waitFor();
+  const step = steps.filter({ has: page.locator("pre") }).first();
+  await step.getByRole("button", { name: /^Copy the commands/ }).click();
+  await page.getByRole("status").filter({ hasText: "The commands were copied." }).first().waitFor();
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), await step.locator("pre").textContent());
+  await page.close();
+});
+
+test("a folder can be chosen or dropped, and its files keep their paths", async (t) => {
+  const root = await mkdtemp(path.join(tmpdir(), "raftarium-logs-"));
+  t.after(() => rm(root, { recursive: true }));
+  const [folder, empty] = ["logs", "empty"].map((name) => path.join(root, name));
+  await mkdir(empty);
+  for (const name of NAMES) await cp(path.join(recorded("slow-disk"), name), path.join(folder, name[0], "etcd.log"));
+  const { page, problems } = await visit.open("#your-cluster");
+  const proof = part(page, "Proved by these lines").getByText(/^c\/etcd\.log:\d+$/).first();
+  await page.getByLabel("Folder to explain").setInputFiles(folder);
+  await proof.waitFor();
+  await page.getByRole("button", { name: "Other logs" }).click();
+  await page.getByRole("button", { name: "Choose a folder" }).waitFor();
+  const devtools = await page.context().newCDPSession(page);
+  const drop = async (/** @type {string} */ dropped) => {
+    const data = { items: [], files: [dropped], dragOperationsMask: 1 };
+    for (const type of /** @type {const} */ (["dragEnter", "dragOver", "drop"])) {
+      await devtools.send("Input.dispatchDragEvent", { type, x: 600, y: 600, data });
+    }
+  };
+  await drop(empty);
+  await page.getByRole("main").getByText("The folder has no files.").waitFor();
+  await drop(folder);
+  await proof.waitFor();
+  assert.deepEqual(problems, []);
+  await page.close();
+});
+
+test("the lab plays the write of 3 s, without a remedy that doesn't help", async () => {
+  const { page, problems } = await explained(await logs("slow-disk"));
+  assert.match(await part(page, "In the lab").innerText(), /S3 is node-c[^]*also tried an election timeout of 6\.0 s/);
+  await page.getByRole("button", { name: "Play this in the lab" }).click();
+  await page.getByRole("button", { name: /^S3/ }).first().waitFor();
+  await page.getByText("A write to the disk of S3 takes 3.0 s.").first().waitFor();
+  assert.equal(await heading(page).filter({ hasText: "Cluster B" }).count(), 0);
+  assert.deepEqual(problems, []);
+  await page.close();
+});
+
+test("a remedy that helps plays beside the cluster", async () => {
+  const { page, problems } = await explained(await logs());
+  await page.getByRole("button", { name: "Play this in the lab" }).click();
+  await page.getByText("PreVote on").waitFor();
+  assert.equal(await heading(page).filter({ hasText: "Cluster B" }).count(), 1);
+  assert.deepEqual(problems, []);
+  await page.close();
+});
+
+test("there is no button for the lab without a fault", async () => {
+  const { page } = await explained(await logs("healthy-hour"));
+  assert.equal(await page.getByRole("button", { name: "Play this in the lab" }).count(), 0);
   await page.close();
 });

@@ -9,7 +9,7 @@ use raftarium_sim::{World, chart};
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::browser::{clipboard, document, element, files, location, on_event, window};
+use crate::browser::{clipboard, document, element, files, folders, location, on_event, window};
 use crate::state::address::{Parsed, parse_file};
 use crate::state::attack::OpenedLevel;
 use crate::state::{About, Action, Dispatch, Opened, Shelf, State, latest, on, recorded};
@@ -217,7 +217,11 @@ pub(crate) fn use_drop(dispatch: &Dispatch) {
         let over = on_event(document(), "dragover", |event| event.prevent_default());
         let drop_ = on_event(document(), "drop", move |event| {
             event.prevent_default();
-            take_all(&dispatch, files::all_dropped(&event));
+            let dispatch = dispatch.clone();
+            folders::all_dropped(&event, move |files| match files {
+                Ok(files) => take_all(&dispatch, files),
+                Err(error) => dispatch.emit(Action::Complain(About::Address, error)),
+            });
         });
         move || {
             drop(over);

@@ -4,6 +4,7 @@ pub(crate) mod black_box;
 pub(crate) mod clipboard;
 pub(crate) mod fetch;
 pub(crate) mod files;
+pub(crate) mod folders;
 pub(crate) mod frames;
 pub(crate) mod location;
 pub(crate) mod picture;

@@ -1,28 +1,34 @@
-//! "Your cluster": people drop the logs of a real cluster, and the page tells why it had no leader.
+//! "Your cluster": people drop the logs of a real cluster, and the page tells why it took no writes.
 
+mod answer;
+mod details;
 pub(crate) mod finding;
 mod lanes;
+mod picture;
 mod reading;
 mod replay;
+mod window;
 
 use std::cell::RefCell;
 use std::rc::Rc;
+use std::time::Duration;
 
-use raftarium_observe::{Certainty, Code, Log, Report, explain};
+use raftarium_observe::{Log, explain};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::app::top_bar::brand;
-use crate::browser::{clipboard, element, fetch, files};
+use crate::browser::{element, fetch, folders};
 use crate::state::learning::Turn;
 use crate::state::{About, Action, Dispatch, Notice, Shelf, latest, on, use_dispatch};
-use crate::yours::lanes::Lanes;
+use crate::yours::answer::{Answer, Answered};
 
 /// The logs of an example, next to the page.
 const EXAMPLE: [&str; 3] = ["node-a.log", "node-b.log", "node-c.log"];
-/// The id of the field for files.
+/// The ids of the fields for files and for a folder.
 const FILES: &str = "log-files";
+const FOLDER: &str = "log-folder";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -39,13 +45,6 @@ enum Phase {
     /// The logs are of an unknown system, with their first lines.
     Unknown(Vec<String>),
     Answer(Answer),
-}
-
-#[derive(Clone)]
-struct Answer {
-    report: Rc<Report>,
-    /// The same report without names, if the person wants it.
-    hidden: Option<Rc<Report>>,
 }
 
 thread_local! {
@@ -69,7 +68,7 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
         let phase = phase.setter();
         Callback::from(move |logs: Vec<Log>| {
             phase.set(match explain(logs) {
-                Ok(report) => Phase::Answer(Answer { report: Rc::new(report), hidden: None }),
+                Ok(report) => Phase::Answer(Answer::new(report)),
                 Err(unknown) => Phase::Unknown(unknown.lines),
             });
         })
@@ -83,9 +82,8 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
                 let told = phase.clone();
                 match reading::read(&files, move |part| told.set(Phase::Reading(part))).await {
                     Ok(logs) => show.emit(logs),
-                    Err(name) => {
+                    Err(words) => {
                         phase.set(Phase::Start);
-                        let words = format!("“{name}” can't be read.");
                         dispatch.emit(Action::Complain(About::Address, words));
                     }
                 }
@@ -100,16 +98,24 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
             }
         });
     }
+    let leave = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |_: MouseEvent| to_lab(&dispatch))
+    };
     let again = {
         let phase = phase.setter();
         Callback::from(move |_: MouseEvent| phase.set(Phase::Start))
+    };
+    let onchange = {
+        let phase = phase.setter();
+        Callback::from(move |answer| phase.set(Phase::Answer(answer)))
     };
     html! {
         <>
             <header class="bar yours-bar">
                 { brand() }
                 <button type="button" class="button" onclick={on(&dispatch, Action::ShowLibrary(Some(Shelf::Lessons)))}>{ "Learn" }</button>
-                <button type="button" class="button" onclick={to_lab(&dispatch)}>{ "Lab" }</button>
+                <button type="button" class="button" onclick={leave}>{ "Lab" }</button>
                 <button type="button" class="button current" aria-current="page" onclick={again.clone()}>{ "Your cluster" }</button>
             </header>
             <main class="yours" id="yours" tabindex="-1">
@@ -130,7 +136,7 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
                             { start(&open, &show) }
                         </>
                     },
-                    Phase::Answer(given) => answer(&dispatch, given, &phase, &again),
+                    Phase::Answer(given) => html! { <Answered answer={given.clone()} {onchange} {again} /> },
                 } }
                 if let Some(notice) = &props.notice {
                     <p class="notice" role="status">{ &notice.text }</p>
@@ -141,27 +147,36 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
 }
 
 /// Returns to the lab, or to the lesson that was open.
-fn to_lab(dispatch: &Dispatch) -> Callback<MouseEvent> {
-    let dispatch = dispatch.clone();
-    Callback::from(move |_| {
-        dispatch.emit(Action::ShowYours(None));
-        if latest().learning.is_some() {
-            dispatch.emit(Action::Learn(Turn::Lab));
-        }
-    })
+fn to_lab(dispatch: &Dispatch) {
+    dispatch.emit(Action::ShowYours(None));
+    if latest().learning.is_some() {
+        dispatch.emit(Action::Learn(Turn::Lab));
+    }
+}
+
+/// Returns a duration as the answer writes it.
+fn length(time: Duration) -> String {
+    match time.as_secs_f64() {
+        seconds if seconds < 1.0 => format!("{} ms", time.as_millis()),
+        seconds if seconds < 90.0 => format!("{seconds:.1} s"),
+        seconds if seconds < 5400.0 => format!("{:.0} min", seconds / 60.0),
+        seconds => format!("{:.1} h", seconds / 3600.0),
+    }
 }
 
 /// Asks for logs.
 fn start(open: &Callback<Vec<File>>, show: &Callback<Vec<Log>>) -> Html {
-    let choose = Callback::from(|_: MouseEvent| {
-        if let Some(input) = element(FILES) {
-            wasm_bindgen::JsCast::unchecked_into::<HtmlInputElement>(input).click();
-        }
-    });
+    let choose = |field: &'static str| {
+        Callback::from(move |_: MouseEvent| {
+            if let Some(input) = element(field) {
+                wasm_bindgen::JsCast::unchecked_into::<HtmlInputElement>(input).click();
+            }
+        })
+    };
     let onchange = {
         let open = open.clone();
         Callback::from(move |event: Event| {
-            let files = files::all_chosen(&event.target_unchecked_into());
+            let files = folders::all_chosen(&event.target_unchecked_into());
             if !files.is_empty() {
                 open.emit(files);
             }
@@ -185,12 +200,16 @@ fn start(open: &Callback<Vec<File>>, show: &Callback<Vec<Log>>) -> Html {
     };
     html! {
         <section>
-            <h2>{ "Why did your cluster have no leader?" }</h2>
+            <h2>{ "Why was your cluster down?" }</h2>
             <p>{ "Drop the logs of its servers here: etcd, Consul, Vault, Nomad or rqlite. One server is enough to begin, and more servers tell more." }</p>
+            <p class="small">{ "Files, folders, .zip and .tar.gz all work. So do CSV and JSON exports, and the debug bundles of Consul, Vault and Nomad." }</p>
             <div class="ways">
-                <button type="button" class="button primary" onclick={choose}>{ "Choose logs" }</button>
+                <button type="button" class="button primary" onclick={choose(FILES)}>{ "Choose logs" }</button>
+                <button type="button" class="button" onclick={choose(FOLDER)}>{ "Choose a folder" }</button>
                 <button type="button" class="button" onclick={example}>{ "Show an example" }</button>
-                <input id={FILES} type="file" multiple=true aria-label="Logs to explain" hidden=true {onchange} />
+                // Logs have any ending or none, such as `etcd.log.1` and `messages`. So the field accepts all types.
+                <input id={FILES} type="file" multiple=true aria-label="Logs to explain" hidden=true onchange={onchange.clone()} />
+                <input id={FOLDER} type="file" webkitdirectory=true aria-label="Folder to explain" hidden=true {onchange} />
             </div>
             <textarea rows="5" spellcheck="false" aria-label="Log lines" placeholder="Or paste log lines here" {oninput} />
             <p class="small">{ "Your logs stay on this computer. The page reads them without a server. In a terminal: " }<code>{ "raftarium explain a.log b.log c.log" }</code></p>
@@ -212,82 +231,4 @@ fn fetch_example(show: Callback<Vec<Log>>) {
         });
     }
     next(Vec::new(), show);
-}
-
-/// Shows the answer, with its proof.
-fn answer(dispatch: &Dispatch, given: &Answer, phase: &UseStateHandle<Phase>, again: &Callback<MouseEvent>) -> Html {
-    let report = given.hidden.as_ref().unwrap_or(&given.report);
-    let copy = {
-        let (dispatch, report) = (dispatch.clone(), Rc::clone(report));
-        Callback::from(move |_: MouseEvent| {
-            let dispatch = dispatch.clone();
-            clipboard::copy(&report.text(), move |done| {
-                dispatch.emit(if done {
-                    Action::Tell("The answer was copied as text.".to_owned())
-                } else {
-                    Action::Complain(About::Command, "The browser does not allow copying here.".to_owned())
-                });
-            });
-        })
-    };
-    let onhide = {
-        let (phase, report) = (phase.setter(), Rc::clone(&given.report));
-        Callback::from(move |event: Event| {
-            let hides = event.target_unchecked_into::<HtmlInputElement>().checked();
-            let hidden = hides.then(|| Rc::new(Report::clone(&report).without_names()));
-            phase.set(Phase::Answer(Answer { report: Rc::clone(&report), hidden }));
-        })
-    };
-    let proof = match (report.cause.certainty, report.evidence.is_empty()) {
-        (_, true) => String::new(),
-        (Certainty::Proved, _) => format!("Proved by {}", report.evidence.join(", ")),
-        (Certainty::Likely, _) => format!("Likely, because of {}", report.evidence.join(", ")),
-        (Certainty::Unknown, _) => format!("Known from {}", report.evidence.join(", ")),
-    };
-    html! {
-        <>
-            <section class="finding">
-                <h2 class={(!report.gaps.is_empty()).then_some("out")}>{ format!("{}.", report.headline) }</h2>
-                if let [gap] = &report.gaps[..] {
-                    <p class="small">{ report.when(gap) }</p>
-                }
-                <p>{ &report.cause.text }</p>
-                if !report.remedy.is_empty() && report.cause.code != Code::NoFault {
-                    <p><strong>{ "What to do: " }</strong>{ &report.remedy }</p>
-                }
-                if !report.collect_next.is_empty() {
-                    <p><strong>{ "Look at this next: " }</strong>{ report.collect_next.join("; ") }{ "." }</p>
-                }
-                <div class="ways">
-                    if let Some(replay) = replay::replay(report) {
-                        <button type="button" class="button primary" title="The same number of servers, with the same fault" onclick={play(dispatch, replay)}>{ "Play this in the lab" }</button>
-                    }
-                    <button type="button" class="button" onclick={copy}>{ "Copy as text" }</button>
-                    <label><input type="checkbox" checked={given.hidden.is_some()} onchange={onhide} />{ " Hide names" }</label>
-                    <button type="button" class="button" onclick={again.clone()}>{ "Other logs" }</button>
-                </div>
-                <p class="small">{ format!("{} · {proof} · Your logs stay on this computer.", report.system) }</p>
-                if !report.unused.is_empty() {
-                    <p class="small">{ format!("Nothing about Raft is in {}.", report.unused.join(", ")) }</p>
-                }
-            </section>
-            <Lanes report={Rc::clone(report)} />
-        </>
-    }
-}
-
-/// Opens the same situation in the lab, and a better cluster beside it.
-fn play(dispatch: &Dispatch, replay: replay::Replay) -> Callback<MouseEvent> {
-    let dispatch = dispatch.clone();
-    Callback::from(move |_| {
-        dispatch.emit(Action::ShowYours(None));
-        if latest().learning.is_some() {
-            dispatch.emit(Action::Learn(Turn::Lab));
-        }
-        dispatch.emit(Action::Open(Box::new(replay.run.clone().into()), Vec::new()));
-        if let Some(better) = &replay.better {
-            dispatch.emit(Action::Compare(better.clone()));
-        }
-        dispatch.emit(Action::PlayOrPause);
-    })
 }
