@@ -10,7 +10,7 @@ use std::io;
 
 use walrus::ir::{Value, Visitor, dfs_in_order};
 use walrus::{
-    ConstExpr, ElementItems, ElementKind, ExportItem, FunctionBuilder, FunctionId, FunctionKind, GlobalKind,
+    ConstExpr, DataKind, ElementItems, ElementKind, ExportItem, FunctionBuilder, FunctionId, FunctionKind, GlobalKind,
     ImportKind, LocalFunction, Module, ModuleConfig, RefType, TableId,
 };
 
@@ -24,17 +24,25 @@ const FIRST: &str = "first";
 const TABLE: &str = "table";
 /// Parts of names. Functions with such a name are in the last part, and so are functions that only these call.
 const LOGS: &[&str] = &[
+    "crc32fast",
+    "csv_core",
+    "flate2",
     "raftarium_core::node::checkpoint",
     "raftarium_flight",
     "raftarium_observe",
     "raftarium_sim::world::recorded",
     "raftarium_sim::world::server::recorded",
     "raftarium_sim::world::script",
+    "raftarium_ui::browser::folders::walk",
     "raftarium_ui::facts::script",
     "raftarium_ui::state::State>::open_recordings",
     "raftarium_ui::state::foreign",
     "raftarium_ui::yours",
+    "tar::archive",
+    "zip::read",
 ];
+/// Only functions of the last part read these bytes, so that part brings them.
+const CATALOGUE: &[u8] = include_bytes!("../../../observe/src/explain/catalogue/messages.tsv");
 /// The same for the second part.
 const LATER: &[&str] = &[
     "miniz_oxide",
@@ -134,6 +142,9 @@ pub(crate) fn split(program: &[u8]) -> walrus::Result<Option<Parts>> {
         let of_part = |id: &FunctionId| twin[id.index()];
         let slots: Vec<FunctionId> = slots.iter().map(of_part).collect();
         keep_only(&mut part, number, &later.iter().map(of_part).collect(), slots);
+        if number + 1 == groups.len() {
+            move_data(CATALOGUE, &mut first, &mut part)?;
+        }
         export_what_a_part_needs(&mut first, &part);
         others.push(part.emit_wasm());
     }
@@ -285,6 +296,22 @@ fn keep_only(module: &mut Module, part: usize, later: &BTreeSet<FunctionId>, slo
     let filled = module.elements.add(ElementKind::Active { table, offset }, ElementItems::Functions(slots));
     module.tables.get_mut(table).elem_segments.insert(filled);
     walrus::passes::gc::run(module);
+}
+
+/// Moves `bytes` from the data of `first` to that of `part`. Zeros stay in their place, and compress to nothing.
+fn move_data(bytes: &[u8], first: &mut Module, part: &mut Module) -> io::Result<()> {
+    let found = first.data.iter().find_map(|data| {
+        let DataKind::Active { offset: ConstExpr::Value(Value::I32(start)), .. } = data.kind else { return None };
+        Some((data.id(), start, data.value.windows(bytes.len()).position(|window| window == bytes)?))
+    });
+    let (Some((id, start, at)), Some(memory)) = (found, part.memories.iter().next().map(|memory| memory.id())) else {
+        return Err(io::Error::other("the program lacks the data that web/finish/src/split.rs moves"));
+    };
+    first.data.get_mut(id).value[at..at + bytes.len()].fill(0);
+    let offset = ConstExpr::Value(Value::I32(start + at as i32));
+    let moved = part.data.add(DataKind::Active { memory, offset }, bytes.to_vec());
+    part.memories.get_mut(memory).data_segments.insert(moved);
+    Ok(())
 }
 
 /// Exports from `first` what `part` imports. Both have the same items in the same order.
