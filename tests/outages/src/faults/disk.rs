@@ -3,7 +3,7 @@
 use std::fs;
 use std::os::unix::fs::FileExt;
 use std::path::PathBuf;
-use std::process::{Command, Stdio};
+use std::process::{Child, Command, Stdio};
 
 use anyhow::{Context, Result, ensure};
 use rustix::process::{Pid, Signal};
@@ -14,21 +14,28 @@ use crate::cluster::Cluster;
 use crate::shell::{retry, sh, signal};
 use crate::systems::{System, etcd};
 
+/// Attaches `strace` to the victims, with an `injection` for `fsync` and `fdatasync`.
+pub(super) fn trace_syncs(cluster: &Cluster, victims: &[usize], injection: &str) -> Result<Vec<Child>> {
+    let mut tracers = Vec::new();
+    for &victim in victims {
+        let pid = cluster.pid(victim)?.as_raw_nonzero().to_string();
+        let options = ["-f", "-o", "/dev/null", "-e", "trace=fsync,fdatasync", "-e", injection, "-p", &pid];
+        tracers.push(Command::new("strace").args(options).stderr(Stdio::null()).spawn()?);
+        retry(5.0, || {
+            let status = fs::read_to_string(format!("/proc/{pid}/status"))?;
+            // An injected error can end the victim at once.
+            ensure!(!status.contains("TracerPid:\t0\n") || status.contains("State:\tZ"), "strace can't attach");
+            Ok(())
+        })?;
+    }
+    Ok(tracers)
+}
+
 /// Delays each `fsync` and `fdatasync` of the victims.
 pub(crate) fn slow(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     let seconds = cluster.between(2.2, 6.0);
     let delay = format!("inject=fsync,fdatasync:delay_enter={}", (seconds * 1e6) as u64);
-    let mut tracers = Vec::new();
-    for &victim in victims {
-        let pid = cluster.pid(victim)?.as_raw_nonzero().to_string();
-        let options = ["-f", "-o", "/dev/null", "-e", "trace=fsync,fdatasync", "-e", &delay, "-p", &pid];
-        tracers.push(Command::new("strace").args(options).stderr(Stdio::null()).spawn()?);
-        retry(5.0, || {
-            let status = fs::read_to_string(format!("/proc/{pid}/status"))?;
-            ensure!(!status.contains("TracerPid:\t0\n"), "strace can't attach");
-            Ok(())
-        })?;
-    }
+    let mut tracers = trace_syncs(cluster, victims, &delay)?;
     let heal = move |_: &mut Cluster, _: &[usize]| {
         tracers.iter().for_each(|tracer| signal(Pid::from_child(tracer), Signal::TERM));
         tracers.iter_mut().try_for_each(|tracer| Ok(tracer.wait().map(drop)?))

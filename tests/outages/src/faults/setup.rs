@@ -15,7 +15,7 @@ use crate::shell::{retry, sh, sleep};
 use crate::systems::{System, config, etcd};
 
 /// Stops the victims, changes each, and starts them again.
-fn restart(
+pub(super) fn restart(
     cluster: &mut Cluster,
     victims: &[usize],
     mut change: impl FnMut(&mut Cluster, usize) -> Result<()>,

@@ -7,7 +7,7 @@ use super::Victims::{
 };
 use super::{Effect, Kind, Need, Order, Victims};
 use crate::certificates::Certificate::{Expired, OtherAuthority, WrongName};
-use crate::faults::{Inject, disk, links, planned, process, setup};
+use crate::faults::{Inject, disk, host, links, planned, process, setup};
 use crate::systems::System::{self, Consul, Etcd, Nomad, Vault};
 
 const ANY_SIZE: &[usize] = &[1, 2, 3, 5];
@@ -80,6 +80,12 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("timeouts-contradict", "timeouts", Open, OneOrMajority, setup::contradict_timeouts).only(&[Etcd]).also(&["cannot_start"]),
         kind("setting-invalid", "cannot_start", Open, OneOrMajority, setup::invalid_setting).sizes(ANY_SIZE),
         kind("port-taken", "cannot_start", Open, OneOrMajority, setup::take_port).sizes(ANY_SIZE),
+
+        kind("disk-errors", "disk_error", Open, OneOrMajority, host::fail_disk).sizes(ANY_SIZE),
+        kind("descriptors-exhausted", "out_of_resources", Outage, All, host::exhaust_descriptors).sizes(ANY_SIZE),
+        kind("folder-closed", "cannot_start", Open, OneOrMajority, host::close_folder).sizes(ANY_SIZE),
+        kind("folder-locked", "cannot_start", Open, OneOrMajority, host::lock_folder).sizes(ANY_SIZE),
+        kind("routes-rejected", "network", Outage, Leader, host::reject_routes),
     ]
 }
 

@@ -1,0 +1,118 @@
+//! Takes away the disk, descriptors, folder, lock or routes of a server.
+
+use std::fs::{self, File};
+use std::os::unix::fs::PermissionsExt;
+
+use anyhow::{Context, Result, ensure};
+use rustix::process::{Resource, Rlimit, Signal, getrlimit, prlimit};
+
+use super::setup::restart;
+use super::{Injected, await_exit, disk};
+use crate::cluster::Cluster;
+use crate::plan::pick;
+use crate::shell::{output, sh};
+use crate::systems::System;
+
+/// Puts `words` before the victim's command at its next starts.
+fn wrap(cluster: &mut Cluster, victim: usize, words: &str) -> Result<()> {
+    let (program, server) = (&cluster.plan.program.path, &mut cluster.servers[victim]);
+    let (folder, name) = program.parent().zip(program.file_name()).context("the program has no folder")?;
+    server.program = format!("{}/wrapper", server.machine.folder).into();
+    let script = format!("#!/bin/sh\nPATH='{}':$PATH exec {words} {} \"$@\"\n", folder.display(), name.display());
+    fs::write(&server.program, script)?;
+    Ok(fs::set_permissions(&server.program, fs::Permissions::from_mode(0o755))?)
+}
+
+fn unwrap(cluster: &mut Cluster, victim: usize) -> Result<()> {
+    cluster.servers[victim].program.clone_from(&cluster.plan.program.path);
+    Ok(())
+}
+
+/// Fails each `fsync` and `fdatasync` of the victims with EIO, even after a restart.
+pub(crate) fn fail_disk(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    const ERROR: &str = "inject=fsync,fdatasync:error=EIO";
+    for &victim in victims {
+        wrap(cluster, victim, &format!("strace -D -f -qq -o /dev/null -e trace=fsync,fdatasync -e {ERROR}"))?;
+    }
+    let mut tracers = disk::trace_syncs(cluster, victims, ERROR)?;
+    Ok(Injected::healed_by(move |cluster, victims| {
+        cluster.end(victims, Signal::KILL);
+        tracers.iter_mut().try_for_each(|tracer| tracer.wait().map(drop))?;
+        restart(cluster, victims, unwrap)
+    }))
+}
+
+/// Lowers the victims' limit of open files below the number that they use.
+pub(crate) fn exhaust_descriptors(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let maximum = getrlimit(Resource::Nofile).maximum;
+    for &victim in victims {
+        let pid = cluster.pid(victim)?;
+        let open = fs::read_dir(format!("/proc/{}/fd", pid.as_raw_nonzero()))?.count() as u64;
+        prlimit(Some(pid), Resource::Nofile, Rlimit { current: Some(open / 2), maximum })?;
+    }
+    Ok(Injected::healed_by(move |cluster, victims| {
+        for &victim in victims {
+            if cluster.runs(victim) {
+                prlimit(Some(cluster.pid(victim)?), Resource::Nofile, Rlimit { current: maximum, maximum })?;
+            }
+        }
+        cluster.start(victims)
+    }))
+}
+
+/// Gives the victims' data to another user, as a careless restore does.
+pub(crate) fn close_folder(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let give = |cluster: &Cluster, victim: usize, user: u32| {
+        sh(&format!("chown -R {user}:{user} {}/*", cluster.servers[victim].machine.data))
+    };
+    restart(cluster, victims, |cluster, victim| {
+        give(cluster, victim, 1000)?;
+        // In a new user namespace, root can't open other users' files.
+        wrap(cluster, victim, "unshare --map-root-user")
+    })?;
+    await_exit(cluster, victims)?;
+    Ok(Injected::healed_by(move |cluster, victims| {
+        restart(cluster, victims, |cluster, victim| give(cluster, victim, 0).and_then(|()| unwrap(cluster, victim)))
+    }))
+}
+
+/// Holds the lock of the victims' database while they restart, as a leftover process does.
+pub(crate) fn lock_folder(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let system = cluster.system();
+    let file = match system {
+        System::Etcd => "member/snap/db".to_owned(),
+        System::Vault => "vault.db".to_owned(),
+        System::Consul | System::Nomad => format!("{}/raft.db", system.raft_folder()),
+    };
+    let mut locks = Vec::new();
+    restart(cluster, victims, |cluster, victim| {
+        let lock = File::open(format!("{}/{file}", cluster.servers[victim].machine.data))?;
+        lock.try_lock()?;
+        locks.push(lock);
+        Ok(())
+    })?;
+    cluster.pass(3.0)?;
+    let writes = |&victim: &usize| system.write(&cluster.api(victim), "health", "1").is_ok();
+    ensure!(!victims.iter().any(writes), "a victim takes writes in spite of the lock");
+    let heal = move |cluster: &mut Cluster, victims: &[usize]| {
+        drop(locks);
+        cluster.start(victims)
+    };
+    Ok(Injected::healed_by(heal).with("file", file))
+}
+
+/// Rejects the traffic between the victims and the others. Unlike with a cut link, a new connection fails at once.
+pub(crate) fn reject_routes(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let route = pick(&mut cluster.plan.random, &["unreachable", "prohibit"]);
+    let change = move |cluster: &Cluster, victims: &[usize], verb| {
+        for from in cluster.all() {
+            for to in cluster.all().into_iter().filter(|to| victims.contains(to) != victims.contains(&from)) {
+                let address = cluster.network.address(to).to_string();
+                output(cluster.servers[from].machine.command("ip").args(["route", verb, route, &address]))?;
+            }
+        }
+        Ok(())
+    };
+    change(cluster, victims, "add")?;
+    Ok(Injected::healed_by(move |cluster, victims| change(cluster, victims, "del")).with("route", route))
+}
