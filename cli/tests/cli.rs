@@ -511,20 +511,20 @@ fn logs_of_a_real_cluster_are_explained() {
     let folder = Folder::new("explain");
     let known = Path::new(env!("CARGO_MANIFEST_DIR")).join("../observe/tests/outages");
     let file = |case: &str, name: &str| known.join(case).join(name).display().to_string();
-    let outage = [file("switch-port-off", "etcd1.log"), file("switch-port-off", "etcd2.log")];
+    let outage = ["a.log", "c.log"].map(|name| file("recorded-one-of-two-is-back", name));
 
     let output = raftarium(&folder, &["explain", &outage[0], &outage[1]]);
     assert_eq!(output.code, Some(1), "{}", output.stderr);
-    assert!(output.stdout.starts_with("No leader for 24.1 s. "), "{}", output.stdout);
-    let drawn = output.stdout.lines().filter(|line| line.starts_with("etcd")).count();
+    assert!(output.stdout.starts_with("No leader for 19.2 s. "), "{}", output.stdout);
+    let drawn = output.stdout.lines().filter(|line| line.starts_with("node-")).count();
     assert_eq!(drawn, 2, "a lane for each server: {}", output.stdout);
 
     let hidden = raftarium(&folder, &["explain", "--hide-names", &outage[0], &outage[1]]);
-    assert!(!hidden.stdout.contains("etcd1"), "{}", hidden.stdout);
+    assert!(!hidden.stdout.contains("node-a"), "{}", hidden.stdout);
 
     let output = raftarium(&folder, &["explain", "--json", &outage[0]]);
     let report = &output.objects()[0];
-    assert_eq!((&report["cause"]["code"], &report["gaps"][0]["from"].is_string()), (&"network".into(), &true));
+    assert_eq!((&report["cause"]["code"], &report["gaps"][0]["from"].is_string()), (&"no_majority".into(), &true));
 
     let healthy = ["a.log", "b.log", "c.log"].map(|name| file("recorded-healthy-hour", name));
     let output = raftarium(&folder, &["explain", &healthy[0], &healthy[1], &healthy[2]]);

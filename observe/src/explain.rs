@@ -18,6 +18,7 @@ pub(crate) mod report;
 mod scan;
 mod servers;
 mod situation;
+mod states;
 mod systems;
 mod text;
 mod troubles;

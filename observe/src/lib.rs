@@ -1,4 +1,4 @@
-//! Explains why a Raft cluster had no leader, from the logs of its servers.
+//! Explains why a Raft cluster had no leader or took no writes, from the logs of its servers.
 //!
 //! ```
 //! use raftarium_observe::{Code, Log, explain};
@@ -13,8 +13,8 @@
 //! # Ok::<(), raftarium_observe::UnknownLogs>(())
 //! ```
 //!
-//! It reads the logs of etcd from 3.0, Consul, Vault, Nomad and rqlite. The lines can have prefixes of journald, Docker,
-//! Kubernetes and k3s. The crate has no I/O.
+//! It reads the logs of etcd from 3.0, Consul, Vault, Nomad and rqlite, inside any prefix or export. [`Files`] also opens
+//! archives. The crate has no I/O.
 //!
 //! [`check`] finds the first impossible step in a recording of messages.
 

@@ -10,27 +10,27 @@ import { explain, RaftariumError } from "raftarium/explain";
 
 import { repository } from "./harness.mjs";
 
-const log = (name) => readFileSync(path.join(repository, "observe/tests/outages/switch-port-off", name), "utf8");
+const log = (name) => readFileSync(path.join(repository, "observe/tests/outages/recorded-one-of-two-is-back", name), "utf8");
 
 test("the logs of an outage get the right answer, in all forms", async () => {
-  const [one, two] = ["etcd1.log", "etcd2.log"].map(log);
-  const report = await explain({ "etcd1.log": one, "etcd2.log": two });
-  assert.equal(report.headline, "No leader for 24.1 s");
-  assert.deepEqual([report.cause.code, report.cause.certainty], ["network", "proved"]);
-  assert.match(report.evidence[0], /^etcd\d\.log:\d+$/);
-  assert.match(report.text, /^No leader for 24\.1 s\. /);
-  assert.equal((await explain([one, two])).cause.code, "network");
-  assert.equal((await explain(one)).cause.code, "network");
-  assert.doesNotMatch((await explain([one, two], { hideNames: true })).text, /etcd1|172\.|10\.\d/);
+  const [one, two] = ["a.log", "c.log"].map(log);
+  const report = await explain({ "a.log": one, "c.log": two });
+  assert.equal(report.headline, "No leader for 19.2 s");
+  assert.deepEqual([report.cause.code, report.cause.certainty], ["no_majority", "likely"]);
+  assert.match(report.evidence[0], /^[ac]\.log:\d+$/);
+  assert.match(report.text, /^No leader for 19\.2 s\. /);
+  assert.equal((await explain([one, two])).cause.code, "no_majority");
+  assert.equal((await explain(one)).cause.code, "no_majority");
+  assert.doesNotMatch((await explain([one, two], { hideNames: true })).text, /node-|127\.0/);
 });
 
 test("bytes can be a log or an archive", async () => {
-  const text = log("etcd1.log");
-  const plain = await explain({ "etcd1.log": text });
-  assert.deepEqual(await explain({ "etcd1.log": new TextEncoder().encode(text) }), plain);
-  const packed = await explain({ "etcd1.log.gz": gzipSync(text) });
+  const text = log("a.log");
+  const plain = await explain({ "a.log": text });
+  assert.deepEqual(await explain({ "a.log": new TextEncoder().encode(text) }), plain);
+  const packed = await explain({ "a.log.gz": gzipSync(text) });
   assert.deepEqual([packed.cause, packed.gaps], [plain.cause, plain.gaps]);
-  assert.deepEqual([packed.files[0].file, packed.files[0].doubt], ["etcd1.log.gz", null]);
+  assert.deepEqual([packed.files[0].file, packed.files[0].doubt], ["a.log.gz", null]);
   await assert.rejects(explain({ "a.gz": gzipSync(text).subarray(0, 200) }), {
     code: "unreadable-file",
     given: "a.gz",

@@ -133,7 +133,7 @@ export interface Reading {
 export interface Report {
   /** The program that wrote the logs: `etcd 3.4.23`. */
   system: string;
-  /** How long there was no leader. */
+  /** The gravest outage with its length. */
   headline: string;
   /** The times without a leader. An end that is not in the logs is `null`. */
   gaps: { from: LogTime | null; to: LogTime | null }[];
@@ -165,6 +165,8 @@ export interface Report {
   has_year: boolean;
   /** Each outage with its own cause, and other trouble, in order of time. */
   incidents: Incident[];
+  /** The place of the gravest incident. `cause` and `remedy` are about it. */
+  main_incident: number | null;
   /** The cluster's size and timeouts, as far as the logs show them. Times are in microseconds. */
   settings: { voters: number | null; heartbeat: number | null; election: number | null; pre_vote: boolean | null };
   /** All warnings, errors and panics, grouped by their text. The unexplained ones come first, the gravest on top. */

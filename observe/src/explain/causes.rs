@@ -67,18 +67,21 @@ const SOURCES: [for<'a> fn(&Case<'a>) -> Vec<Candidate<'a>>; 5] =
 const CLOSE: i32 = 20;
 
 /// Finds the causes of a trouble.
-#[rustfmt::skip] // DBG
 pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
     let mut all: Vec<Candidate<'a>> = SOURCES.iter().flat_map(|source| source(case)).collect();
     explain_symptoms(&mut all);
     all.sort_by_cached_key(|candidate| (-score(case, candidate), candidate.fault.code(), candidate.servers.clone()));
-    if std::env::var("DBG").is_ok() { eprintln!("== {:?} {:?}..{:?} leader {:?} voters {} T {}", case.trouble.effect, case.trouble.start.map(|s| s.best.clock()), case.trouble.to.map(|t| t.clock()), case.leader().map(|l| case.label(l)), case.voters(), case.cluster.timeout()); for a in &case.absent { eprintln!("  absent {} {:?} {}..{:?} own {:?} missed {:?}", case.label(a.server), a.away, a.from.clock(), a.to.map(|t| t.clock()), a.own.first().map(|r| (r.at.clock(), &r.fact)), a.missed.first().map(|r| (r.1.at.clock(), &r.1.fact))); } for c in &all { eprintln!("  cand {:?} {:?} {} on {} against {} | {:?}", c.fault, c.proof, score(case, c), case.names(&c.servers), c.against.len(), c.lines.first().map(|r| crate::explain::words::message(&r.text).chars().take(150).collect::<String>())); } } // DBG
     let holds = |candidate: &Candidate<'_>| candidate.proof > Proof::Hinted && case.can_be_caused_by(candidate);
     let best = all.iter().position(holds).map_or_else(|| case.unknown(), |place| all.remove(place));
     let is_apart = |other: &Candidate<'_>| {
         let is_fault = !matches!(other.fault, Fault::Planned | Fault::Passed | Fault::Unknown);
         let is_new = other.fault.code() != best.fault.code() && other.against.is_empty();
-        is_fault && is_new && holds(other) && (!other.servers.is_subset(&best.servers) || other.depth() > best.depth() || other.fault == Fault::Disruptive)
+        is_fault
+            && is_new
+            && holds(other)
+            && (!other.servers.is_subset(&best.servers)
+                || other.depth() > best.depth()
+                || other.fault == Fault::Disruptive)
     };
     let is_second = |other: &Candidate<'_>| is_apart(other) && (other.proof == Proof::Shown || !case.suffices(&best));
     let second = all.iter().position(is_second).map(|place| all.remove(place));
@@ -91,7 +94,9 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
     let certainty = |candidate: &Candidate<'_>| match candidate.fault.code() {
         Code::NotInLog => Certainty::Unknown,
         // A missing log can have a deeper cause.
-        _ if (candidate.depth() < 2 || candidate.fault.code() == Code::Sealed) && !case.is_complete() => Certainty::Likely,
+        _ if (candidate.depth() < 2 || candidate.fault.code() == Code::Sealed) && !case.is_complete() => {
+            Certainty::Likely
+        }
         _ if candidate.proof == Proof::Shown
             && candidate.against.is_empty()
             && rival.is_none()
@@ -103,7 +108,8 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
     };
     // "Too few servers run" is only the symptom of a fault on one of them.
     let mut causes: Vec<Candidate<'a>> = [best].into_iter().chain(second).collect();
-    if matches!(&causes[..], [best, second] if best.fault.code() == Code::NoMajority && second.depth() > best.depth() && second.fault.code() != Code::NotInLog) {
+    if matches!(&causes[..], [best, second] if best.fault.code() == Code::NoMajority && second.depth() > best.depth() && second.fault.code() != Code::NotInLog)
+    {
         causes.reverse();
     }
     let without_majority = case.without_majority(&causes);

@@ -1,5 +1,7 @@
 //! The whole cluster as the logs show it: its servers, their leaders and their settings.
 
+use std::collections::BTreeSet;
+
 use crate::explain::fact::Fact;
 use crate::explain::incident::Settings;
 use crate::explain::leadership::History;
@@ -17,6 +19,10 @@ pub(crate) struct Cluster {
     pub(crate) span: (Moment, Moment),
     /// The shortest election timeout, if the logs show it.
     election: Option<i64>,
+    /// The lines about members, in order of time. Each address is there once, with its last line.
+    pub(crate) membership: Vec<Record>,
+    /// The sizes of the lists of voters, and the sizes of majorities, in order of time.
+    sizes: [Vec<(Moment, usize)>; 2],
 }
 
 impl Cluster {
@@ -25,7 +31,16 @@ impl Cluster {
         let (first, last) = (spans().map(|span| span.0).min(), spans().map(|span| span.1).max());
         let span = first.zip(last).unwrap_or((Moment(0), Moment(0)));
         let election = election(&servers);
-        Self { history: History::new(&servers), servers, system, span, election }
+        let sizes = |size: fn(&Fact) -> Option<usize>| {
+            let mut all: Vec<_> =
+                servers.records().filter_map(|record| Some((record.at, size(&record.fact)?))).collect();
+            all.sort();
+            all
+        };
+        let listed = sizes(|fact| if let Fact::Voters(voters) = fact { Some(voters.len()) } else { None });
+        let needed = sizes(|fact| if let Fact::Majority(needed) = fact { Some(*needed) } else { None });
+        let (history, membership) = (History::new(&servers), membership(&servers));
+        Self { history, membership, sizes: [listed, needed], servers, system, span, election }
     }
 
     /// Returns the shortest election timeout: the one in the logs, or else the program's default.
@@ -45,12 +60,11 @@ impl Cluster {
 
     /// Returns the number of voters at this time, if a line shows it.
     pub(crate) fn voters(&self, at: Moment) -> Option<usize> {
-        let latest = |count: fn(&Fact) -> Option<usize>| {
-            let said = self.servers.records().filter_map(|record| Some((record.at, count(&record.fact)?)));
-            said.clone().filter(|(time, _)| *time <= at).max().or_else(|| said.min())
+        let latest = |sizes: &Vec<(Moment, usize)>| {
+            let before = &sizes[..sizes.partition_point(|(time, _)| *time <= at)];
+            before.last().or_else(|| sizes.iter().max_by_key(|(_, size)| *size)).copied()
         };
-        let listed = latest(|fact| if let Fact::Voters(voters) = fact { Some(voters.len()) } else { None });
-        let needed = latest(|fact| if let Fact::Majority(needed) = fact { Some(*needed) } else { None });
+        let [listed, needed] = self.sizes.each_ref().map(latest);
         match (listed, needed) {
             (Some((time, voters)), needed)
                 if needed.is_none_or(|(later, needed)| later < time || voters / 2 + 1 == needed) =>
@@ -74,19 +88,22 @@ impl Cluster {
         self.history.leaders.last().is_none_or(|last| last.to < self.span.1)
     }
 
+    /// Returns whether pre-vote is on. One server without it is enough to disturb the others.
+    pub(crate) fn pre_vote(&self) -> Option<bool> {
+        self.servers.all.iter().filter_map(|server| server.setting("pre-vote")).map(|value| value == "true").min()
+    }
+
     /// Returns the settings at the end of the logs.
     pub(crate) fn settings(&self) -> Settings {
         let heartbeats = self.servers.records().filter_map(|record| match record.fact {
             Fact::Settings { heartbeat, .. } => Some((record.at, heartbeat?)),
             _ => None,
         });
-        let pre_vote = self.servers.all.iter().filter_map(|server| server.setting("pre-vote"));
         Settings {
             voters: self.voters(self.span.1),
             heartbeat: heartbeats.max().map(|(_, heartbeat)| heartbeat),
             election: self.election,
-            // One server without it is enough to disturb the others.
-            pre_vote: pre_vote.map(|value| value == "true").min(),
+            pre_vote: self.pre_vote(),
         }
     }
 
@@ -98,6 +115,20 @@ impl Cluster {
         });
         versions.max().map(|(_, version)| version.to_string())
     }
+}
+
+fn membership(servers: &Servers) -> Vec<Record> {
+    let mut all: Vec<&Record> = servers.records().collect();
+    all.sort_by_key(|record| record.at);
+    let mut seen = BTreeSet::new();
+    let is_wanted = |record: &&Record| match &record.fact {
+        Fact::Member { id, address } => seen.insert((Some(id.clone()), address.clone())),
+        Fact::Seen(host) => seen.insert((None, host.clone())),
+        fact => matches!(fact, Fact::Voters(_) | Fact::Removed(_) | Fact::Left(_)),
+    };
+    let mut kept: Vec<Record> = all.into_iter().rev().filter(is_wanted).cloned().collect();
+    kept.reverse();
+    kept
 }
 
 fn election(servers: &Servers) -> Option<i64> {

@@ -55,7 +55,13 @@ impl Failure {
             "not valid for any names",
         ]) {
             Self::OtherName
-        } else if has(&["x509:", "tls:", "certificate", "first record does not look like"]) {
+        } else if has(&[
+            "x509:",
+            "certificate",
+            "first record does not look like",
+            "tls: handshake failure",
+            "tls: oversized",
+        ]) {
             Self::Certificate
         } else if has(&[
             "no such host",
@@ -81,7 +87,14 @@ impl Failure {
             "did not properly respond",
         ]) {
             Self::Silent
-        } else if has(&["reset by peer", "broken pipe", "EOF", "closed network connection", "forcibly closed"]) {
+        } else if has(&[
+            "reset by peer",
+            "broken pipe",
+            "EOF",
+            "closed network connection",
+            "closed connection",
+            "forcibly closed",
+        ]) {
             Self::Broken
         } else {
             Self::Other

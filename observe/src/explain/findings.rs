@@ -1,5 +1,8 @@
 //! Gives each trouble its causes, and decides on the answer for the whole logs.
 
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+
 use crate::explain::answer::{Certainty, Code};
 use crate::explain::catalogue::Meaning;
 use crate::explain::causes::{self, Candidate, Case, Verdict};
@@ -10,6 +13,7 @@ use crate::explain::incident::{Diagnosis, Effect, Incident, Rival};
 use crate::explain::leadership::Leadership;
 use crate::explain::read::line::Level;
 use crate::explain::record::Record;
+use crate::explain::remedies::Step;
 use crate::explain::report::Quote;
 use crate::explain::scan::duration;
 use crate::explain::systems::System;
@@ -57,7 +61,7 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
         trouble.is_outage()
             || !goes_on && (!cause.marks.is_empty() || cause.fault != Fault::Passed && !cause.lines.is_empty())
     };
-    let writer = Writer { cluster, files, serves, has_doubts: !doubts.is_empty() };
+    let writer = Writer { cluster, files, serves, has_doubts: !doubts.is_empty(), remedies: RefCell::default() };
     let mut incidents: Vec<Incident> = troubles
         .iter()
         .zip(&verdicts)
@@ -184,11 +188,27 @@ struct Writer<'a> {
     /// Whether the cluster takes writes at the end of the logs.
     serves: bool,
     has_doubts: bool,
+    remedies: RefCell<Vec<Remedy>>,
 }
+
+/// The steps against a fault on these servers.
+type Remedy = (Fault, BTreeSet<usize>, Vec<Step>);
 
 impl Writer<'_> {
     fn quotes(&self, lines: &[&Record]) -> Vec<Quote> {
         lines.iter().map(|record| Quote::of(record, self.files)).collect()
+    }
+
+    /// Returns the remedy. Long logs have the same fault many times.
+    fn steps(&self, cause: &Candidate<'_>) -> Vec<Step> {
+        let mut known = self.remedies.borrow_mut();
+        let is_same = |(fault, servers, _): &&Remedy| *fault == cause.fault && *servers == cause.servers;
+        if let Some((.., steps)) = known.iter().find(is_same) {
+            return steps.clone();
+        }
+        let steps = remedies::steps(&cause.fault, &situation::of(self.cluster, cause, self.serves));
+        known.push((cause.fault.clone(), cause.servers.clone(), steps.clone()));
+        steps
     }
 
     fn incident(&self, trouble: &Trouble, verdict: &Verdict<'_>) -> Incident {
@@ -200,7 +220,7 @@ impl Writer<'_> {
             measured: cause.measured,
             lines: self.quotes(&cause.lines),
             against: self.quotes(&cause.against),
-            steps: remedies::steps(&cause.fault, &situation::of(self.cluster, cause, self.serves)),
+            steps: self.steps(cause),
             marks: cause.marks.clone(),
             collect_next: if *certainty == Certainty::Proved { Vec::new() } else { cause.checks.clone() },
         };

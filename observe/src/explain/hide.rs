@@ -21,6 +21,10 @@ impl Report {
             lane.name.clone_from(&new);
             lane.names.clear();
         }
+        // The names of files can tell much, too.
+        let files: BTreeSet<String> = self.files.iter().map(|file| file.file.clone()).collect();
+        let with_ending = files.iter().zip(1..).filter(|(file, _)| file.contains(['.', '/']));
+        names.extend(with_ending.map(|(file, number)| (file.clone(), format!("log-{number}"))));
         // Long names first, because they can contain short ones.
         names.sort_by_key(|(name, _)| std::cmp::Reverse(name.len()));
         let hide = |text: &mut String| {
@@ -29,8 +33,6 @@ impl Report {
             }
             *text = without_addresses(text);
         };
-        // The names of files can tell much, too.
-        let files: BTreeSet<String> = self.files.iter().map(|file| file.file.clone()).collect();
         let number = |file: &mut String| *file = format!("log-{}", files.range(..=file.clone()).count());
         let quote = |line: &mut Quote| {
             hide(&mut line.text);

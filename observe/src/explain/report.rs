@@ -6,10 +6,11 @@ use crate::explain::answer::{Certainty, Code};
 use crate::explain::cluster::Cluster;
 use crate::explain::fact::Fact;
 use crate::explain::incident::{Effect, Incident, Settings};
-use crate::explain::leadership::{Leadership, State};
+use crate::explain::leadership::Leadership;
 use crate::explain::read::{Log, Reading};
 use crate::explain::record::Record;
 use crate::explain::servers::Servers;
+use crate::explain::states::State;
 use crate::explain::warnings::Warning;
 use crate::explain::{clocks, findings, remedies, troubles};
 use crate::moment::Moment;
@@ -198,7 +199,7 @@ pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
         .map(|gap| Outage { from: troubles::start(&cluster, gap).map(|start| start.best), to: gap.to });
     let outages = incidents.iter().filter(|incident| incident.effect != Effect::SomeServers).count();
     let headline = match main.map(|main| &incidents[main]).filter(|main| main.effect != Effect::SomeServers) {
-        Some(main) if outages > 1 => format!("{}, the worst of {outages} outages", main.headline),
+        Some(main) if outages > 1 => format!("{}, in one of {outages} outages", main.headline),
         Some(main) => main.headline.clone(),
         None => "These logs show no time without a leader".to_owned(),
     };

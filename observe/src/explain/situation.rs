@@ -5,8 +5,8 @@ use crate::explain::causes::Candidate;
 use crate::explain::cluster::Cluster;
 use crate::explain::fact::Fact;
 use crate::explain::fault::{Fault, Health, Member, Situation};
-use crate::explain::leadership::State;
 use crate::explain::servers::is_id;
+use crate::explain::states::State;
 use crate::moment::SECOND;
 
 /// Returns the situation for a cause. `serves` tells whether the cluster takes writes again.

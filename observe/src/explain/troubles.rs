@@ -63,10 +63,12 @@ pub(crate) fn start(cluster: &Cluster, gap: &Gap) -> Option<Start> {
     let (soon, late) = cluster.notice();
     let servers = &cluster.servers;
     let own = servers.all[last.leader].between(from.0 - SECOND / 20, from.0);
-    let says_so = |record: &Record| match record.fact {
-        Fact::NewerTerm { .. } | Fact::Stops | Fact::HandsOver | Fact::Sealed => true,
-        Fact::Crashes | Fact::Killed | Fact::Role { role: Role::Follower, .. } => true,
-        _ => false,
+    let says_so = |record: &Record| {
+        let ends = matches!(record.fact, Fact::Stops | Fact::Sealed | Fact::Crashes | Fact::Killed);
+        ends || matches!(
+            record.fact,
+            Fact::NewerTerm { .. } | Fact::HandsOver | Fact::Role { role: Role::Follower, .. }
+        )
     };
     let stalls = |record: &Record| matches!(record.fact, Fact::Late(_) | Fact::SlowDisk(_)) && record.since() == from;
     let others = servers.all.iter().enumerate().filter(|(other, _)| *other != last.leader);

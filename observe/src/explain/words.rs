@@ -6,6 +6,19 @@ use crate::explain::read::line::{Line, quoted};
 use crate::explain::troubles::Trouble;
 use crate::moment::SECOND;
 
+/// The fields of a line in JSON that show a cause.
+const TELLING: [&str; 9] = [
+    "took",
+    "exceeded-duration",
+    "time spent",
+    "alarm",
+    "remote-peer-id",
+    "peer-id",
+    "peer",
+    "server-id",
+    "last-leader-addr",
+];
+
 /// Joins names: `a, b and c`.
 pub(crate) fn list(names: impl IntoIterator<Item = impl AsRef<str>>) -> String {
     match &names.into_iter().map(|name| name.as_ref().to_owned()).collect::<Vec<_>>()[..] {
@@ -46,6 +59,8 @@ pub(crate) fn headline(cluster: &Cluster, trouble: &Trouble) -> String {
     match (trouble.start, trouble.to) {
         (Some(start), Some(to)) => {
             let (least, most) = ((to.0 - start.latest.0).max(0), to.0 - start.earliest.0);
+            // Some lines have only whole seconds.
+            let most = most + if to.0 % SECOND == 0 { SECOND } else { 0 };
             let range = if most - least > most / 5 {
                 format!("{} to {}", length(least), length(most))
             } else {
@@ -63,8 +78,10 @@ pub(crate) fn headline(cluster: &Cluster, trouble: &Trouble) -> String {
 pub(crate) fn message(text: &str) -> String {
     let line = Line::read(text);
     if line.stamp.is_some() && !line.text.starts_with('{') {
-        let error = line.fields.get("error").and_then(serde_json::Value::as_str);
-        return error.map_or_else(|| line.text.to_string(), |error| format!("{}: {error}", line.text));
+        let text_of = |key: &str| line.fields.get(key).and_then(serde_json::Value::as_str);
+        let telling = TELLING.iter().filter_map(|key| Some(format!(" {key}={}", text_of(key)?)));
+        let error = text_of("error").map(|error| format!(": {error}"));
+        return telling.chain(error).fold(line.text.trim_end().to_owned(), |text, part| text + &part);
     }
     let value = |keys: [&str; 2]| {
         let (_, rest) = keys.iter().find_map(|key| text.split_once(&format!("\"{key}\":")))?;

@@ -2,8 +2,8 @@
 
 use super::case::{Case, Said};
 use crate::explain::fact::{Fact, Failure, Role};
-use crate::explain::leadership::State;
 use crate::explain::record::Record;
+use crate::explain::states::State;
 use crate::explain::systems::System;
 use crate::moment::{Moment, SECOND};
 
@@ -286,7 +286,9 @@ fn down<'a>(case: &Case<'a>, server: usize, missed: &[Said<'a>]) -> Option<Absen
     let crash = lines.iter().find(|record| matches!(record.fact, Fact::Crashes | Fact::Killed) && record.at >= from);
     let (away, own) = match (crash, ended(Fact::Stops).next_back()) {
         (Some(crash), _) => (Away::Crashed, Some(crash)),
-        _ if is_sealed => (Away::Sealed, waits),
+        _ if is_sealed => {
+            (Away::Sealed, lines.iter().find(|record| record.fact == Fact::Sealed && record.at >= from).or(waits))
+        }
         (_, Some(stop)) => (Away::Stopped, Some(stop)),
         _ => (Away::Vanished, starts),
     };

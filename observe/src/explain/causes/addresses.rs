@@ -52,7 +52,7 @@ fn outsider<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         let name = case.server(me).names.iter().find(|name| name.contains(':'))?;
         let is_later = |later: &Record| later.at > record.at && matches!(later.fact, Fact::Voters(_));
         let is_member = voters.iter().any(|voter| case.named(voter) == Some(me));
-        if is_member || !case.ends_alone(me) || case.cluster.servers.records().any(is_later) {
+        if is_member || !case.ends_alone(me) || case.cluster.membership.iter().any(is_later) {
             return None;
         }
         let voters: Vec<String> = voters.iter().map(|voter| case.name(voter)).collect();
@@ -99,8 +99,8 @@ fn calls_itself_any<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 fn old_addresses<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let seen: BTreeSet<&str> = case
         .cluster
-        .servers
-        .records()
+        .membership
+        .iter()
         .filter_map(|record| if let Fact::Seen(host) = &record.fact { Some(&**host) } else { None })
         .collect();
     let old = |record: &'a Record| match &record.fact {
@@ -118,7 +118,7 @@ fn old_addresses<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 
 /// One member is registered at a loopback address, and others aren't.
 fn registered_locally<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
-    let members = case.cluster.servers.records().filter_map(|record| match &record.fact {
+    let members = case.cluster.membership.iter().filter_map(|record| match &record.fact {
         Fact::Member { id, address } => Some((id, address, record)),
         _ => None,
     });
@@ -152,7 +152,7 @@ fn moved<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         };
         let [(_, old, before), (_, new, after)] = change else { continue };
         let is_registered =
-            case.cluster.servers.records().any(
+            case.cluster.membership.iter().any(
                 |record| matches!(&record.fact, Fact::Member { address, .. } if address.starts_with(new.as_str())),
             );
         let fails = case.around().find(|(other, record)| {

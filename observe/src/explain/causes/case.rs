@@ -7,9 +7,10 @@ use super::{Candidate, Proof};
 use crate::explain::cluster::Cluster;
 use crate::explain::fact::Fact;
 use crate::explain::fault::Fault;
-use crate::explain::leadership::{Leadership, State};
+use crate::explain::leadership::Leadership;
 use crate::explain::record::Record;
 use crate::explain::servers::Server;
+use crate::explain::states::State;
 use crate::explain::troubles::Trouble;
 use crate::explain::words::list;
 use crate::moment::{Moment, SECOND};
@@ -43,7 +44,12 @@ impl<'a> Case<'a> {
         let mut case = Self {
             cluster,
             trouble,
-            core: if trouble.is_outage() { (early, to) } else { (from, to) },
+            // Some lines have only whole seconds.
+            core: if trouble.is_outage() {
+                (early, Moment(to.0 + if to.0 % SECOND == 0 { SECOND } else { 0 }))
+            } else {
+                (from, to)
+            },
             led: trouble.start.and_then(|start| cluster.history.before(start.best)).or_else(|| {
                 // Trouble can begin with the first start.
                 cluster.history.before(to).filter(|_| !trouble.is_outage())

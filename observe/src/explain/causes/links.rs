@@ -10,7 +10,7 @@ use crate::explain::fact::{Denial, Fact, Failure, Role};
 use crate::explain::fault::Fault;
 use crate::explain::incident::Mark;
 use crate::explain::record::Record;
-use crate::moment::SECOND;
+use crate::moment::{Moment, SECOND};
 
 pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
     [blocked(case), certificate(case), name(case), other_cluster(case), disruptive(case)]
@@ -115,7 +115,7 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     }
     let has_logs = !own.is_empty();
     let lines: Vec<&Record> = found.iter().map(|said| said.1).take(4).chain(own).collect();
-    let candidate = between(case, &found, links, "cut off", |names| {
+    let mut candidate = between(case, &found, links, "cut off", |names| {
         let text = match (has_logs, one_way) {
             (true, true) => format!(
                 "{names} ran and heard the others, but they didn't hear it. So its packets were lost or held back on the way."
@@ -129,6 +129,17 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         };
         Candidate::new(Fault::Blocked, proof, text, lines)
     });
+    for mark in &mut candidate.marks {
+        let awake = case.absent.iter().filter(|absence| absence.away == Away::Awake);
+        let waits = case.server(mark.server).records.iter().filter(|record| {
+            matches!(record.fact, Fact::WriteFails(_)) && record.since() <= case.core.1 && record.until >= case.core.0
+        });
+        mark.to =
+            awake.filter_map(|absence| absence.to).chain(waits.map(|record| record.until)).fold(mark.to, Moment::max);
+        mark.from = mark
+            .from
+            .min(case.trouble.start.filter(|_| case.trouble.is_outage()).map_or(mark.from, |start| start.best));
+    }
     let measured = candidate.marks.first().map(|mark| mark.to.0 - mark.from.0);
     let checks = if has_logs {
         vec!["a connection from each server to Raft's port on each other one (nc -vz)".to_owned()]
@@ -259,7 +270,7 @@ fn disruptive<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let against: Vec<&Record> =
         elected.chain(stalls.into_iter().filter(|said| said.0 == leader)).map(|said| said.1).collect();
     let follows_at_once = case.trouble.to.is_none_or(|to| to <= newer.at);
-    let has_pre_vote = case.cluster.settings().pre_vote == Some(true);
+    let has_pre_vote = case.cluster.pre_vote() == Some(true);
     let is_unseen = denied.is_empty() && by.is_none_or(|by| !case.server(by).has_log);
     let proof = match (
         is_unseen || follows_at_once && denied.is_empty() || has_pre_vote || !against.is_empty(),

@@ -111,7 +111,7 @@ fn reported<'a>(
         Fault::DiskFull | Fault::DiskError | Fault::Quota | Fault::Removed | Fault::NoMemory | Fault::NoDescriptors
     );
     let works = |said: &Said<'_>| {
-        let later = case.server(said.0).between(said.1.until.0 + 1, said.1.until.0 + 30 * SECOND).iter();
+        let later = case.server(said.0).between(said.1.until.0 + 1, said.1.until.0 + 5 * SECOND).iter();
         let mut same_run = later.take_while(|record| record.fact != Fact::Starts);
         same_run.any(|record| matches!(record.fact, Fact::Healthy | Fact::Role { role: Role::Leader, .. }))
     };
@@ -149,7 +149,7 @@ fn emptied<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     };
     // A server that was removed and added again has to start empty.
     let was_removed = |(server, start): Said<'a>| {
-        let mut lines = case.cluster.servers.records().filter(|record| record.at <= start.at);
+        let mut lines = case.cluster.membership.iter().filter(|record| record.at <= start.at);
         lines.any(|record| matches!(&record.fact, Fact::Removed(name) if case.named(name) == Some(server)))
     };
     let later = |record: &Record| record.at >= case.core.0 && record.at.0 <= case.core.1.0 + 5 * SECOND;

@@ -7,7 +7,7 @@ use super::{Candidate, Case, Proof};
 use crate::explain::answer::Code;
 use crate::explain::fact::{Fact, Failure, Role};
 use crate::explain::fault::Fault;
-use crate::explain::incident::Mark;
+use crate::explain::incident::{Effect, Mark};
 use crate::explain::words::{length, message};
 use crate::moment::SECOND;
 
@@ -75,6 +75,13 @@ fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         && lost.iter().all(|absence| absence.away == Away::Stopped)
         && case.cluster.span.1.0 - from.0 < 10 * SECOND;
     if lost.len() < case.too_many() || is_one_of_many || !case.trouble.is_outage() && (leads || is_shutdown) {
+        return None;
+    }
+    // An election shows that a majority ran.
+    if case.trouble.effect == Effect::NoLeader
+        && case.trouble.to.is_some_and(|end| to.is_none_or(|to| to.0 > end.0 + 2 * SECOND))
+        && lost.iter().all(|absence| absence.is_down() && absence.away != Away::Refuses)
+    {
         return None;
     }
     // If the outage goes on long after their return, it has another cause.
@@ -280,7 +287,7 @@ fn ended<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<Candidate<'a>> {
 fn is_member(case: &Case<'_>, server: usize) -> bool {
     let is_it = |name: &str| case.named(name) == Some(server);
     let mut lists = Vec::new();
-    for record in case.cluster.servers.records() {
+    for record in case.cluster.membership.iter() {
         match &record.fact {
             Fact::Removed(name) if is_it(name) => return false,
             Fact::Left(name) if case.server(server).names.iter().any(|known| known.split(':').next() == Some(name)) => {

@@ -139,5 +139,5 @@ pub(super) fn names(members: &[&Member]) -> String {
     if names.is_empty() {
         return "the affected servers".to_owned();
     }
-    list(&names.iter().map(String::as_str).collect::<Vec<_>>())
+    list(names)
 }
