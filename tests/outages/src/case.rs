@@ -40,7 +40,12 @@ pub(crate) fn record(plan: Plan, out: &Path, repair: Option<&Path>) -> Result<()
     expected["longest_stall_s"] = (stall.as_millis() as f64 / 1000.0).into();
     write_json(&draft.join("expected.json"), &expected)?;
     if let Some(program) = repair {
-        write_json(&draft.join("repair.json"), &repair::run(&mut case.cluster, program, &draft)?)?;
+        let heal = |cluster: &mut Cluster, kind: &str| {
+            let found = case.active.iter_mut().find(|(index, _)| case.faults[*index].kind.name == kind);
+            let (index, injected) = found.with_context(|| format!("no fault `{kind}` is in place"))?;
+            injected.heal.take().map_or(Ok(()), |heal| heal(cluster, &case.faults[*index].victims))
+        };
+        write_json(&draft.join("repair.json"), &repair::run(&mut case.cluster, program, &draft, heal)?)?;
     }
     fs::rename(&draft, out.join(&name)).with_context(|| format!("moving {name} into {}", out.display()))
 }

@@ -9,17 +9,34 @@ use serde_json::{Value, json};
 
 use crate::cluster::Cluster;
 use crate::machine::ROOT;
-use crate::shell::retry;
+use crate::shell::{retry, sleep};
 use crate::systems::config;
 
 /// Runs `program RECORDING CLUSTER.json`, and returns the content of `repair.json`.
-pub(crate) fn run(cluster: &mut Cluster, program: &Path, recording: &Path) -> Result<Value> {
+/// `heal` ends the fault of a kind, when the program asks for it.
+pub(crate) fn run(
+    cluster: &mut Cluster,
+    program: &Path,
+    recording: &Path,
+    mut heal: impl FnMut(&mut Cluster, &str) -> Result<()>,
+) -> Result<Value> {
     let description = format!("{ROOT}/cluster.json");
     fs::write(&description, describe(cluster)?.to_string())?;
     let output = File::create(recording.join("repair.txt"))?;
     let mut command = Command::new(program);
-    command.arg(recording).arg(description).stdin(Stdio::null()).stdout(output.try_clone()?).stderr(output);
-    let status = command.status().with_context(|| format!("starting {}", program.display()))?;
+    command.arg(recording).arg(&description).stdin(Stdio::null()).stdout(output.try_clone()?).stderr(output);
+    let mut child = command.spawn().with_context(|| format!("starting {}", program.display()))?;
+    let status = loop {
+        if let Some(status) = child.try_wait()? {
+            break status;
+        }
+        if let Some(kind) = fs::read_to_string(heal_file()).ok().filter(|line| line.ends_with('\n')) {
+            heal(cluster, kind.trim())?;
+            fs::write(&description, describe(cluster)?.to_string())?;
+            fs::remove_file(heal_file())?;
+        }
+        sleep(0.1);
+    };
 
     let (system, journal) = (cluster.system(), cluster.journal.lock().clone());
     let confirmed: Vec<_> =
@@ -33,6 +50,10 @@ pub(crate) fn run(cluster: &mut Cluster, program: &Path, recording: &Path) -> Re
         servers[&cluster.plan.names[server]] = json!({"takes_writes": takes_writes, "lost": lost.ok()});
     }
     Ok(json!({"exit_code": status.code(), "confirmed": confirmed.len(), "servers": servers}))
+}
+
+fn heal_file() -> String {
+    format!("{ROOT}/heal")
 }
 
 fn describe(cluster: &mut Cluster) -> Result<Value> {
@@ -51,5 +72,7 @@ fn describe(cluster: &mut Cluster) -> Result<Value> {
             "log": cluster.log(index),
         });
     }
-    Ok(json!({"servers": servers, "token": cluster.client.token, "unseal_key": cluster.unseal_key}))
+    Ok(
+        json!({"servers": servers, "heal": heal_file(), "token": cluster.client.token, "unseal_key": cluster.unseal_key}),
+    )
 }
