@@ -134,4 +134,6 @@ pub(crate) struct Situation {
     pub(crate) members: Vec<Member>,
     /// Whether lines show that the cluster takes writes again.
     pub(crate) serves: bool,
+    /// Whether the cause is etcd's alarm CORRUPT. All servers log it, whichever has the bad data.
+    pub(crate) is_corrupt: bool,
 }

@@ -5,14 +5,16 @@ use crate::explain::causes::Candidate;
 use crate::explain::cluster::Cluster;
 use crate::explain::fact::Fact;
 use crate::explain::fault::{Fault, Health, Member, Situation};
+use crate::explain::record::Record;
 use crate::explain::servers::is_id;
 use crate::explain::states::State;
-use crate::moment::SECOND;
+use crate::moment::{Moment, SECOND};
 
 /// Returns the situation for a cause. `serves` tells whether the cluster takes writes again.
 pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situation {
+    let emptied = if cause.fault == Fault::OtherCluster { emptied(cluster, cause) } else { Vec::new() };
     let member = |(place, server): (usize, &crate::explain::servers::Server)| {
-        let affected = cause.servers.contains(&place);
+        let affected = if emptied.is_empty() { cause.servers.contains(&place) } else { emptied.contains(&place) };
         let registered = cluster.servers.records().filter_map(|record| match &record.fact {
             Fact::Member { id, address } if cluster.servers.find(id) == Some(place) => Some((record.at, id, address)),
             _ => None,
@@ -44,13 +46,34 @@ pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situ
             affected,
         }
     };
+    let mut settings = cluster.settings();
+    if cause.fault == Fault::Forced {
+        // The forced server lists only itself.
+        let forced = cause.lines.iter().find(|record| record.fact == Fact::Forced);
+        let before = forced.and_then(|record| cluster.voters(Moment(record.at.0 - SECOND)));
+        settings.voters = before.max(settings.voters).filter(|voters| *voters > 1);
+    }
+    let is_alarm = |record: &&Record| record.fact == Fact::Says(Meaning::Diverged) && record.text.contains("alarm");
     Situation {
         system: cluster.system,
         version: cluster.version(),
-        settings: cluster.settings(),
+        settings,
         members: cluster.servers.all.iter().enumerate().map(member).collect(),
         serves,
+        is_corrupt: cause.lines.iter().any(is_alarm),
     }
+}
+
+/// Returns the servers that had data, and started without it just before the cause. Two clusters refuse each other
+/// alike, so only this tells which one is new.
+fn emptied(cluster: &Cluster, cause: &Candidate<'_>) -> Vec<usize> {
+    let since = cause.lines.iter().map(|record| record.at.0 - 60 * SECOND).min();
+    let is_emptied = |place: &usize| {
+        let records = cluster.servers.all[*place].records.iter();
+        let mut later = records.skip_while(|record| !matches!(record.fact, Fact::Follows { .. } | Fact::Leads));
+        later.any(|record| record.fact == Fact::Empty && Some(record.at.0) >= since)
+    };
+    (0..cluster.servers.all.len()).filter(is_emptied).collect()
 }
 
 fn health(cluster: &Cluster, place: usize) -> Health {
@@ -58,12 +81,17 @@ fn health(cluster: &Cluster, place: usize) -> Health {
     let last = |wanted: fn(&Fact) -> bool| {
         server.records.iter().rev().find(|record| wanted(&record.fact)).map(|record| record.until)
     };
-    let bad = last(|fact| {
-        matches!(fact, Fact::Says(Meaning::Damaged | Meaning::Forgot | Meaning::Diverged | Meaning::Removed))
-    });
+    let bad = last(|fact| matches!(fact, Fact::Says(Meaning::Damaged | Meaning::Forgot | Meaning::Diverged)));
     let works = last(|fact| matches!(fact, Fact::Healthy | Fact::Leads));
     if bad > works {
         return Health::BadData;
+    }
+    let removed = last(|fact| *fact == Fact::Says(Meaning::Removed));
+    if removed > works {
+        // A forced server tells the others that they are removed. They end, but their data stays as it was.
+        let is_forced =
+            cluster.servers.records().any(|record| record.fact == Fact::Forced && Some(record.at) <= removed);
+        return if is_forced { Health::Down } else { Health::BadData };
     }
     // The others have the last word on a log that simply ends.
     let own = server.span.map(|(_, last)| last.0 + SECOND);

@@ -3,4 +3,5 @@
 mod answers;
 mod cases;
 mod laws;
+mod remedies;
 mod wrappers;

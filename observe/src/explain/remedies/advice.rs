@@ -16,6 +16,8 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
     match *cluster.fault {
         Fault::Unknown => {}
         Fault::Planned | Fault::Passed => plan.say("There is nothing to do."),
+        Fault::Damaged if cluster.is_corrupt => etcd::corruption(plan),
+        Fault::OtherCluster if matches!(cluster.system, System::Consul | System::Nomad) => hashicorp::strangers(plan),
         Fault::Damaged
         | Fault::Forgot
         | Fault::EmptyMajority
@@ -174,13 +176,21 @@ fn down(plan: &mut Plan<'_>) {
         Health::Unknown => member.affected,
         Health::Runs | Health::BadData => false,
     });
-    if cluster.serves && !away.is_empty() {
+    let affected = cluster.affected();
+    // A start doesn't help these servers.
+    let is_data = !affected.is_empty() && affected.iter().all(|member| member.health == Health::BadData);
+    if cluster.serves && !away.is_empty() && !cluster.has_majority(&away) {
+        plan.say("The cluster takes writes again. Check that all servers run.");
+    } else if cluster.serves && !away.is_empty() {
         plan.resume(&away, "The cluster takes writes, but the next failure can stop it.");
-    } else if !cluster.serves {
+    } else if !cluster.serves && !(is_data && away.is_empty()) {
         plan.resume(&away, "Use the same data folder and address as before.");
     }
-    plan.say(format!("Find out why {} stopped.", names(&cluster.affected())));
-    if !cluster.serves && cluster.left(&away) > 0 && !cluster.has_majority(&away) {
+    if !cluster.serves && away.iter().any(|member| member.health == Health::Unknown) {
+        plan.say("If a server runs but doesn't answer, resume its machine or process, or check its network.");
+    }
+    plan.say(format!("Find out why {} stopped.", names(&affected)));
+    if !cluster.serves && !is_data && cluster.left(&away) > 0 && !cluster.has_majority(&away) {
         let guide =
             if cluster.system == System::Etcd { "etcd's disaster recovery" } else { "a recovery with peers.json" };
         plan.say(format!(

@@ -1,5 +1,7 @@
 //! The questions that remedies ask about a cluster.
 
+use std::collections::BTreeMap;
+
 use super::shell::Word;
 use crate::explain::fault::{Fault, Health, Member, Situation};
 use crate::explain::incident::Settings;
@@ -28,6 +30,7 @@ pub(super) struct Cluster<'a> {
     pub(super) host: Host,
     /// Whether the cluster with the real data takes writes.
     pub(super) serves: bool,
+    pub(super) is_corrupt: bool,
     version: Option<[u32; 3]>,
 }
 
@@ -44,6 +47,7 @@ impl<'a> Cluster<'a> {
             members,
             host: if situation.system == System::Etcd { host(members) } else { Host::Plain },
             serves: situation.serves && !is_split,
+            is_corrupt: situation.is_corrupt,
             version: situation.version.as_deref().and_then(version),
         }
     }
@@ -123,6 +127,12 @@ pub(super) fn wal(member: &Member) -> Option<Word> {
     setting(member, "wal-dir")?;
     let wal = folder(member, "wal-dir").unwrap_or_else(|| Word::own("WAL_DIR"));
     (folder(member, "data-dir").map(|data| data.plus("/member/wal")).as_ref() != Some(&wal)).then_some(wal)
+}
+
+/// Returns a member that the operator has to choose.
+pub(super) fn placeholder(name: &str) -> Member {
+    let (name, settings) = (name.to_owned(), BTreeMap::new());
+    Member { name, id: None, address: None, settings, health: Health::Unknown, affected: false }
 }
 
 pub(super) fn has(members: &[&Member], member: &Member) -> bool {

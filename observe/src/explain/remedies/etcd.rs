@@ -6,7 +6,7 @@ mod values;
 pub(super) use self::quota::quota;
 pub(super) use self::values::flags;
 use self::values::{client, entry, etcdctl, id, own_name, peer_url, registered};
-use super::cluster::{Cluster, Host, name, names, wal};
+use super::cluster::{Cluster, Host, name, names, placeholder, wal};
 use super::plan::Plan;
 use super::recovery::{self, Program, SINCE_SNAPSHOT};
 use super::shell::{Command, Word, sh};
@@ -121,6 +121,23 @@ fn unforce(cluster: &Cluster<'_>, member: &Member) -> &'static str {
     if is_forced { "Take --force-new-cluster out of its settings first." } else { "" }
 }
 
+/// Adds the steps against the alarm CORRUPT, after etcd's guide "Data Corruption".
+pub(super) fn corruption(plan: &mut Plan<'_>) {
+    let cluster = plan.cluster;
+    let (program, odd) = (recovery::program(cluster), placeholder("ODD_SERVER"));
+    let ctl = |rest| etcdctl(cluster, None).and(rest, &[]);
+    let text = "Compare the servers' data. The alarm can name the wrong server, if the leader has the bad copy.";
+    plan.run(&[], text, [ctl(" endpoint hashkv --cluster")]);
+    plan.say(
+        "Choose the server whose hash differs from that of the majority. These steps call it ODD_SERVER, and CLIENT_URL is another server's. If all hashes agree, go to the last step. If no majority agrees, stop here: only a snapshot helps.",
+    );
+    plan.copy(&[&odd]);
+    plan.run(&[], "Read the id of ODD_SERVER.", program.list(cluster, None));
+    program.remove(plan, &odd, None);
+    program.join(plan, &odd, &[None], "the old data of ODD_SERVER. It gets the cluster's data when it joins");
+    plan.run(&[], "When all hashes agree, clear the alarm.", [ctl(" endpoint hashkv --cluster"), ctl(" alarm disarm")]);
+}
+
 /// Adds the steps for members that are registered at a wrong address.
 pub(super) fn address(plan: &mut Plan<'_>) {
     let cluster = plan.cluster;
@@ -131,7 +148,10 @@ pub(super) fn address(plan: &mut Plan<'_>) {
     // The only member needs no peer address to lead.
     let away = if cluster.size() == 1 { &[][..] } else { &moved };
     if cluster.serves || cluster.has_majority(away) {
-        let others = cluster.intact(away);
+        let mut others = cluster.intact(away);
+        if others.is_empty() {
+            others = cluster.intact(&[]);
+        }
         recovery::require_majority(plan, &others);
         for member in moved {
             register(plan, member, others.first().copied());

@@ -102,6 +102,19 @@ impl Program for HashiCorp {
     }
 }
 
+/// Adds the steps for servers that the gossip of Consul or Nomad refuses. Their data is intact.
+pub(super) fn strangers(plan: &mut Plan<'_>) {
+    let (settings, folder) = match plan.cluster.system {
+        System::Consul => ("encrypt and datacenter", "serf"),
+        _ => ("server.encrypt and region", "server"),
+    };
+    plan.say(format!("Compare {settings} on all servers. Don't change the data of Raft."));
+    plan.say(format!(
+        "If a server differs from the majority, correct its settings, and restart it. A saved key overrides the setting, so rename the files *.keyring in its folder {folder} first."
+    ));
+    plan.say("If the refused server belongs to another cluster, take this cluster's addresses out of its retry_join.");
+}
+
 /// Adds the steps for members that are registered at a wrong address.
 pub(super) fn address(plan: &mut Plan<'_>) {
     let cluster = plan.cluster;
@@ -124,8 +137,9 @@ pub(super) fn address(plan: &mut Plan<'_>) {
     if cluster.has_majority(&moved) && !matches!(cluster.system, System::Consul | System::Nomad) {
         recovery::replace(plan, &moved);
     } else if cluster.has_majority(&moved) || cluster.serves {
-        let text = format!("Restart {}. Check that the list of members shows the new address.", names(&moved));
-        plan.run(&moved, text, HashiCorp.list(cluster, None));
+        plan.say("Restart each server that got a new setting, one at a time.");
+        plan.unseal(&moved);
+        plan.run(&[], "Check that the list of members shows the right addresses.", HashiCorp.list(cluster, None));
     } else if cluster.settings.voters == Some(cluster.members.len()) && cluster.left(&[]) == cluster.members.len() {
         let unknown = cluster.those(|member| member.health == Health::Unknown);
         if !unknown.is_empty() {

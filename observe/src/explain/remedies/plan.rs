@@ -74,6 +74,7 @@ impl<'a> Plan<'a> {
         for member in members {
             let data = self.cluster.data(member);
             let hint = match folder(member, "data-dir") {
+                _ if !self.copied.is_empty() => "",
                 None if self.cluster.system == System::Etcd => " Treat its --wal-dir alike, if it has one.",
                 Some(_) if !data.raw().starts_with('/') => " Paths start in the server's working folder.",
                 _ => "",

@@ -1,8 +1,6 @@
 //! Chooses the way back from bad data: replace members, force a new cluster, or restore a snapshot.
 
-use std::collections::BTreeMap;
-
-use super::cluster::{Cluster, Host, has, name, names};
+use super::cluster::{Cluster, Host, has, name, names, placeholder};
 use super::etcd::Etcd;
 use super::hashicorp::HashiCorp;
 use super::k3s::K3s;
@@ -51,13 +49,18 @@ pub(super) fn recover(plan: &mut Plan<'_>) {
     if cluster.serves && (bad.is_empty() || !has_majority) {
         return plan.say("The cluster takes writes again. Check that it has your data, and keep all old data folders.");
     }
-    if bad.is_empty() {
+    // These faults need a second server, so one server alone isn't the whole cluster.
+    let is_partial = matches!(cluster.fault, Fault::OtherCluster | Fault::Forced) && cluster.size() == 1;
+    if bad.is_empty() || is_partial {
         return plan.say("Change no data folder yet. Run raftarium explain with the logs of all servers.");
     }
     let real = if intact.is_empty() { "the other servers".to_owned() } else { names(&intact) };
     match cluster.fault {
         Fault::Removed => {
             plan.stop(&bad, "If the removal was intended, you are done.");
+            if cluster.system == System::Etcd {
+                plan.say("Check that no server ran with --force-new-cluster, which removes all others. If one did, stop here, and run raftarium explain with its log.");
+            }
             if !has_majority {
                 return plan.say("Before a removed server can join again, the others need a leader.");
             }
@@ -69,6 +72,9 @@ pub(super) fn recover(plan: &mut Plan<'_>) {
             let text = "If you forced the new cluster on purpose, keep it instead, and add the others as new members.";
             plan.stop(&bad, &format!("The real data is on {real}. {text}"));
         }
+        Fault::OtherCluster if cluster.left(&bad) > 0 => plan.say(format!(
+            "Check that your real data is on {real}: even a majority can be the wrong cluster. If it isn't, stop here."
+        )),
         _ => {}
     }
     if matches!(cluster.fault, Fault::Forgot | Fault::EmptyMajority) && !has_majority {
@@ -140,14 +146,7 @@ fn join<'a>(plan: &mut Plan<'_>, members: &[&'a Member], mut present: Vec<Option
 pub(super) fn rebuild(plan: &mut Plan<'_>, bad: &[&Member]) {
     let cluster = plan.cluster;
     let (program, intact) = (program(cluster), cluster.intact(bad));
-    let unnamed = Member {
-        name: "OTHER_SERVER".to_owned(),
-        id: None,
-        address: None,
-        settings: BTreeMap::new(),
-        health: Health::Unknown,
-        affected: false,
-    };
+    let unnamed = placeholder("OTHER_SERVER");
     let has_survivor = cluster.left(bad) > 0;
     let kept = if has_survivor { intact.first() } else { bad.first() }.copied().unwrap_or(&unnamed);
     let others = cluster.those(|member| !has(&[kept], member));

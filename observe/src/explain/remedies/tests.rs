@@ -91,6 +91,7 @@ fn situation((system, version, data): Install, states: &str) -> Situation {
         settings: Settings { voters: Some(states.len()), ..Settings::default() },
         members: states.chars().zip(('a'..).zip(1..)).map(member).collect(),
         serves: false,
+        is_corrupt: false,
     }
 }
 
@@ -285,6 +286,14 @@ fn remedies_follow_the_version_and_the_settings() {
         (Fault::Damaged, situation(INSTALLS[5], "BBr"), "k3s server --cluster-reset`", "etcdctl"),
         (Fault::Damaged, situation(INSTALLS[7], "BBr"), "> /data/raft/peers.json", "remove-peer"),
         (Fault::Removed, Situation { serves: true, ..etcd("3.5.16", "rD") }, "member add b", "member remove"),
+        (Fault::OtherCluster, etcd("3.5.16", "B"), "Change no data folder yet", "restore"),
+        (Fault::OtherCluster, etcd("3.5.16", "Brr"), "Check that your real data is on b and c", "restore"),
+        (Fault::Removed, etcd("3.5.16", "Brr"), "no server ran with --force-new-cluster", "restore"),
+        (Fault::LocalAddress, Situation { serves: true, ..etcd("3.5.16", "RRR") }, "member update a1", "CLIENT_URL"),
+        (Fault::Down, etcd("3.5.16", "rBB"), "Find out why b and c stopped", "Start"),
+        (Fault::Down, etcd("3.5.16", "rUU"), "runs but doesn't answer", "You lose"),
+        (Fault::Down, Situation { serves: true, ..etcd("3.5.16", "rDD") }, "Check that all servers run", "Start"),
+        (Fault::Moved, Situation { serves: true, ..situation(INSTALLS[7], "RRR") }, "unseal Vault", "You lose"),
         (Fault::Sealed, situation(INSTALLS[7], "DDr"), "On a and b, unseal", "peers.json"),
         (Fault::Quota, with("quota-backend-bytes", "1000", "Rrr"), "--quota-backend-bytes=2000", "You lose"),
         (Fault::Quota, with("quota-backend-bytes", "8589934592", "Rrr"), "compaction", "--quota-backend-bytes"),

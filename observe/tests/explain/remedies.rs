@@ -1,0 +1,69 @@
+//! The remedies for real logs keep the real data. `tests/outages/follow-remedy.mjs` carries them out.
+
+use std::slice;
+
+use raftarium_observe::{Report, Step};
+
+use crate::cases::{Case, recorded, report};
+
+fn of_kind(kind: &str) -> impl Iterator<Item = &'static Case> {
+    let cases: Vec<_> = recorded().iter().filter(|case| case.kind() == kind).collect();
+    assert!(!cases.is_empty(), "no recording of {kind}");
+    cases.into_iter()
+}
+
+fn steps(report: &Report) -> impl Iterator<Item = &Step> {
+    report.incidents.iter().flat_map(|incident| &incident.causes).flat_map(|cause| &cause.steps)
+}
+
+fn text(report: &Report) -> String {
+    steps(report).map(|step| format!("{} {}\n", step.text, step.commands.join(" "))).collect()
+}
+
+/// Returns the reports for all logs, and for each log alone.
+fn reports(case: &Case) -> impl Iterator<Item = Report> {
+    case.files.iter().map(slice::from_ref).chain([&case.files[..]]).map(report)
+}
+
+#[test]
+fn a_forced_server_never_replaces_the_majority() {
+    for case in of_kind("forced-cluster") {
+        let victim = case.expected["faults"][0]["victims"][0].as_str();
+        let forces =
+            |step: &&Step| step.commands.iter().any(|line| line.contains("restore") || line.contains("peers.json"));
+        for report in reports(case) {
+            let is_kept = steps(&report).filter(forces).any(|step| step.server.as_deref() == victim);
+            assert!(!is_kept, "{}: {}", case.name, text(&report));
+        }
+        let mut risky = steps(case.report()).filter(|step| step.loses.is_some());
+        assert!(risky.all(|step| step.server.as_deref() == victim), "{}: {}", case.name, text(case.report()));
+    }
+}
+
+#[test]
+fn a_wrong_gossip_key_costs_no_data() {
+    for case in of_kind("wrong-gossip-key") {
+        assert!(text(case.report()).contains("encrypt"), "{}", case.name);
+        assert!(reports(case).all(|report| steps(&report).all(|step| step.loses.is_none())), "{}", case.name);
+    }
+}
+
+#[test]
+fn the_server_that_logs_the_alarm_corrupt_is_not_taken_for_the_damaged_one() {
+    let line = r#"{"level":"warn","ts":"2026-12-26T02:23:08.199978Z","caller":"etcdserver/apply.go:753","msg":"alarm raised","alarm":"CORRUPT","from":"0"}"#;
+    let report = report(&[("b.log".to_owned(), line.into())]);
+    let text = text(&report);
+    assert!(text.contains("endpoint hashkv --cluster") && text.contains("alarm disarm"), "{text}");
+    assert!(steps(&report).filter(|step| step.loses.is_some()).all(|step| step.text.contains("ODD_SERVER")), "{text}");
+}
+
+#[test]
+fn servers_with_a_wrong_token_never_replace_the_real_data() {
+    for case in of_kind("wrong-token") {
+        let victims = case.expected["faults"][0]["victims"].as_array().expect("a list");
+        let moved = steps(case.report()).filter(|step| step.text.contains("move the old data"));
+        let moved: Vec<_> = moved.filter_map(|step| step.server.as_deref()).collect();
+        let is_right = moved.len() == victims.len() && victims.iter().all(|one| moved.iter().any(|name| one == name));
+        assert!(is_right, "{}: {}", case.name, text(case.report()));
+    }
+}
