@@ -159,9 +159,9 @@ fn cut(leaders: &mut [Leadership], spans: &[Vec<Span>], servers: &Servers) {
         }
         // The others notice a dead connection before they miss the heartbeats.
         let others = servers.all.iter().enumerate().filter(|&(other, _)| other != led.leader);
-        let lost = others.flat_map(|(_, server)| server.between(end.0 - NOTICE, end.0)).find(
+        let lost = others.flat_map(|(_, server)| server.between(end.0 - NOTICE, end.0)).filter(
             |record| matches!(&record.fact, Fact::Unreachable { peer, .. } if servers.find(peer) == Some(led.leader)),
-        );
+        ).min_by_key(|record| record.at);
         // Without a next leader, the others must have searched one for a while.
         let searched = |spans: &Vec<Span>| alone_at_end(spans).is_some_and(|(from, to)| to.0 - from.0 >= SECOND);
         if let Some(first) = lost.filter(|_| next.is_some() || spans.iter().any(searched)) {

@@ -205,6 +205,10 @@ impl Servers {
             let roots: BTreeSet<Name> = server.names.iter().map(|name| aliases.root(name)).collect();
             let known = roots.iter().find_map(|root| servers.index.get(root).copied());
             let is_kin = |known: &Server| known.family.is_some() && known.family == server.family;
+            // A file without any name can be given twice.
+            let is_copy =
+                |other: &Server| server.names.is_empty() && other.label == server.label && other.span == server.span;
+            let known = known.or_else(|| servers.all.iter().position(is_copy));
             let place = known.or_else(|| servers.all.iter().position(is_kin)).unwrap_or_else(|| {
                 servers.all.push(Server::default());
                 servers.all.len() - 1

@@ -3,6 +3,7 @@
 use crate::explain::cluster::Cluster;
 use crate::explain::incident::Effect;
 use crate::explain::read::line::{Line, quoted};
+use crate::explain::states::{Span, State};
 use crate::explain::troubles::Trouble;
 use crate::moment::SECOND;
 
@@ -49,6 +50,11 @@ pub(crate) fn headline(cluster: &Cluster, trouble: &Trouble) -> String {
     let mut logs = cluster.servers.all.iter().filter(|server| server.has_log);
     // Others may have had a leader.
     let alone = logs.next().filter(|_| logs.next().is_none() && cluster.voters(cluster.span.1) != Some(1));
+    // The leader and the other followers write nothing, so they may go on.
+    let goes_on = trouble.to.is_none() && cluster.history.leaders.last().is_some_and(|led| !led.ended);
+    let is_alone = |(_, spans): &(_, &Vec<Span>)| spans.last().is_some_and(|span| span.state == State::Without);
+    let mut seekers = cluster.servers.all.iter().zip(&cluster.history.spans).filter(is_alone).map(|(server, _)| server);
+    let alone = alone.or(seekers.next().filter(|_| goes_on && seekers.next().is_none()));
     let harm = match (trouble.effect, alone) {
         (Effect::SomeServers, _) => return "No outage of the whole cluster is in these logs".to_owned(),
         (Effect::Split, _) => "The servers have different data".to_owned(),

@@ -1,4 +1,4 @@
-//! Finds the servers that the others missed, and asks their own logs what they did meanwhile.
+//! Finds the servers that the others missed, and reads their own logs of that time.
 
 use super::case::{Case, Said};
 use crate::explain::fact::{Fact, Failure, Role};
@@ -50,6 +50,14 @@ impl<'a> Absence<'a> {
     /// Whether it couldn't vote, wherever the fault was.
     pub(super) fn is_out(&self) -> bool {
         self.away != Away::Awake
+    }
+
+    /// Whether its own log says why it was away. A start alone doesn't say that Vault stayed sealed.
+    pub(super) fn is_shown(&self) -> bool {
+        match self.away {
+            Away::Sealed => self.own.iter().any(|line| line.text.contains("sealed")),
+            away => matches!(away, Away::Stopped | Away::Vanished),
+        }
     }
 
     /// Whether its log ends, although its host goes on accepting connections. A server that is cut off would complain.
@@ -245,11 +253,13 @@ fn back(case: &Case<'_>, server: usize, first: Moment, missed: &[Said<'_>]) -> O
 fn down<'a>(case: &Case<'a>, server: usize, missed: &[Said<'a>]) -> Option<Absence<'a>> {
     let (spans, me) = (&case.cluster.history.spans[server], case.server(server));
     let start = if case.trouble.is_outage() { case.trouble.times(case.cluster).0 } else { case.core.0 };
+    let is_joining = case.cluster.span.1.0 - case.cluster.span.0.0 < 60 * SECOND
+        && me.records.iter().any(|record| record.fact == Fact::Empty);
     let is_down = |place: &usize| {
         let span = spans[*place];
         // Vault is sealed when its log begins, and nobody misses it yet.
         let is_new = *place <= 2
-            && *place + 1 < spans.len()
+            && (*place + 1 < spans.len() || is_joining)
             && !case.trouble.is_outage()
             && me.span.is_some_and(|(first, _)| span.from.0 - first.0 < SECOND);
         span.state == State::Down

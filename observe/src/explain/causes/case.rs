@@ -182,7 +182,7 @@ impl<'a> Case<'a> {
                 )
             }
             (Some(old), None) => {
-                format!("{} was the last leader. These logs don't show what went wrong.", self.label(old))
+                format!("{} was the last leader. These logs don't show the cause.", self.label(old))
             }
             _ => "These logs don't show the cause.".to_owned(),
         };

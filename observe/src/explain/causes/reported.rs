@@ -50,7 +50,7 @@ const REPORTED: [(Meaning, Fault, &str, &str); 17] = [
         Meaning::Removed,
         Fault::Removed,
         "removed",
-        "The others have removed {} from the cluster. These logs don't tell who did it.",
+        "The others have removed {} from the cluster. These logs don't show the reason.",
     ),
     (
         Meaning::WrongAddress,

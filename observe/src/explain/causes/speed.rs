@@ -67,12 +67,12 @@ fn stalled<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         ),
         (None, Some(absence)) if absence.is_frozen(case) => {
             let text = format!(
-                "{name}, the leader, answers nobody and writes nothing, but its host accepts connections. So its program stands still."
+                "{name}, the leader, answers nobody and writes nothing, but its host accepts connections. So its program is frozen."
             );
             let (from, to) = (absence.from, case.cluster.span.1);
             let candidate =
                 Candidate::new(Fault::Stalled(to.0 - from.0), Proof::Implied, text, absence.lines()).on([leader]);
-            let marks = vec![Mark { server: leader, from, to, label: "stands still".to_owned() }];
+            let marks = vec![Mark { server: leader, from, to, label: "frozen".to_owned() }];
             return Some(Candidate {
                 marks,
                 ..candidate.measuring(to.0 - from.0).check(format!("the state of the process on {name} (ps, top)"))
@@ -117,7 +117,7 @@ fn late<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     Some(candidate.check("its stolen processor time and its waiting time for the disk"))
 }
 
-/// Returns, for each sender and receiver, the shortest time that a request for a vote took, with both lines. Requests are
+/// Returns, for each sender and receiver, the time that a request for a vote took, with both lines. Requests are
 /// repeated, so an arrival belongs to the last request before it, or to an earlier one.
 fn delays<'a>(case: &Case<'a>) -> BTreeMap<(usize, usize), (i64, [&'a Record; 2])> {
     let mut asked: BTreeMap<(usize, usize), Vec<&Record>> = BTreeMap::new();
@@ -136,10 +136,16 @@ fn delays<'a>(case: &Case<'a>) -> BTreeMap<(usize, usize), (i64, [&'a Record; 2]
     let mut delays = BTreeMap::new();
     for (link, arrivals) in arrived {
         let (Some(sent), Some(first)) = (asked.get(&link), arrivals.first()) else { continue };
-        // If as many arrive as were sent, none was lost, and they arrive in their order.
-        let is_whole = arrivals.len() == sent.len();
-        let request = if is_whole { sent.first() } else { sent.iter().rfind(|request| request.at <= first.at) };
-        delays.extend(request.map(|request| (link, (first.at.0 - request.at.0, [*request, *first]))));
+        // If none was lost, most take the same time. The last ones can still be on their way.
+        let time = |[sent, arrived]: &[&Record; 2]| arrived.at.0 - sent.at.0;
+        let mut pairs: Vec<[&Record; 2]> =
+            sent.iter().zip(&arrivals).take(5).map(|(sent, arrived)| [*sent, *arrived]).collect();
+        pairs.sort_by_key(time);
+        let Some(&middle) = pairs.get(pairs.len().saturating_sub(1) / 2) else { continue };
+        let alike = pairs.iter().filter(|pair| (time(pair) - time(&middle)).abs() < time(&middle) / 8).count();
+        let is_whole = alike > 1 && 2 * alike > pairs.len() || arrivals.len() == 1 && sent.len() == 1;
+        let latest = sent.iter().rfind(|request| request.at <= first.at).map(|request| [*request, *first]);
+        delays.extend(if is_whole { Some(middle) } else { latest }.map(|pair| (link, (time(&pair), pair))));
     }
     delays
 }
@@ -151,7 +157,9 @@ fn latency<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let both = delays.iter().filter_map(|(&(one, two), &(there, first))| {
         let &(back, second) = delays.get(&(two, one)).filter(|_| one != two)?;
         // Retries after lost packets also delay messages, but each one by another time.
-        let is_even = delays.values().all(|(delay, _)| (delay - there).abs() < there / 4);
+        let is_alike = |delay: i64| (delay - there).abs() < there / 4;
+        let is_even =
+            is_alike(back) && 3 * delays.values().filter(|(delay, _)| is_alike(*delay)).count() >= 2 * delays.len();
         is_even.then(|| (there + back, [first, second].concat(), vec![one, two]))
     });
     let probed = longest(case, |fact| matches!(fact, Fact::Trip(_)));

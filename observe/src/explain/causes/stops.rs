@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::absence::{Absence, Away};
 use super::{Candidate, Case, Proof};
 use crate::explain::answer::Code;
-use crate::explain::fact::{Fact, Failure, Role};
+use crate::explain::fact::{Fact, Role};
 use crate::explain::fault::Fault;
 use crate::explain::incident::{Effect, Mark};
 use crate::explain::words::{length, message};
@@ -90,7 +90,6 @@ fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         end.0 - to.0 > 2 * case.cluster.notice().1 + 2 * SECOND
             && lost.iter().all(|absence| absence.to.is_some_and(|to| end.0 - to.0 > 2 * case.cluster.notice().1))
     });
-    let no_host = |absence: &&Absence<'a>| absence.fails(|why| why == Failure::NoHost).next().is_some();
     // Without a line about a missing leader, the others may be only a part of the cluster.
     let is_unseen = !case.trouble.is_outage() && lost.iter().any(|absence| !case.server(absence.server).has_log);
     // At the edge of the logs, the reason for a stop can be just outside.
@@ -100,11 +99,9 @@ fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         && (to.is_some() && case.trouble.to.is_some() || to.is_none() && end.0 - from.0 > 10 * SECOND);
     let proof = if is_early || is_unseen {
         Proof::Hinted
-    } else if lost.iter().all(|absence| matches!(absence.away, Away::Stopped | Away::Vanished | Away::Sealed))
-        && is_seen
-    {
+    } else if lost.iter().all(|absence| absence.is_shown()) && is_seen {
         Proof::Shown
-    } else if lost.iter().all(|absence| absence.away != Away::Silent || absence.is_frozen(case) || no_host(absence)) {
+    } else if lost.iter().all(|absence| absence.away != Away::Silent || absence.is_frozen(case)) {
         Proof::Implied
     } else {
         Proof::Hinted
@@ -178,7 +175,13 @@ fn sealed<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let names = case.names(&servers(&sealed));
     let text = format!("Vault is sealed on {names}. A sealed server takes no requests, and doesn't vote.");
     let is_all = sealed.len() >= case.voters() && case.knows_voters() || logs > sealed.len();
-    let candidate = about(case, &sealed, Fault::Sealed, if is_all { Proof::Shown } else { Proof::Implied }, text);
+    let candidate = about(
+        case,
+        &sealed,
+        Fault::Sealed,
+        if is_all && sealed.iter().all(|absence| absence.is_shown()) { Proof::Shown } else { Proof::Implied },
+        text,
+    );
     let candidate = candidate.check("vault status on each server");
     Some(if sealed.len() == logs && case.trouble.is_outage() { candidate.on_all() } else { candidate })
 }
@@ -265,7 +268,7 @@ fn ended<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<Candidate<'a>> {
         }
         Away::Vanished | Away::Refuses if case.trouble.is_outage() || !is_over && is_member(case, absence.server) => {
             format!(
-                "{who} didn't run any more: its host closed or refused the connections. These logs don't show what ended it."
+                "{who} didn't run any more: its host closed or refused the connections. These logs don't show the reason."
             )
         }
         Away::Silent | Away::Awake if !case.trouble.is_outage() && !is_over && is_member(case, absence.server) => {

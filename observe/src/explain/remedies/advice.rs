@@ -183,7 +183,7 @@ fn down(plan: &mut Plan<'_>) {
         plan.say("The cluster takes writes again. Check that all servers run.");
     } else if cluster.serves && !away.is_empty() {
         plan.resume(&away, "The cluster takes writes, but the next failure can stop it.");
-    } else if !cluster.serves && !(is_data && away.is_empty()) {
+    } else if !(cluster.serves || is_data && away.is_empty()) {
         plan.resume(&away, "Use the same data folder and address as before.");
     }
     if !cluster.serves && away.iter().any(|member| member.health == Health::Unknown) {

@@ -61,7 +61,7 @@ impl Program for Etcd {
 
     fn restore(&self, plan: &mut Plan<'_>, member: &Member) {
         if *plan.cluster.fault == Fault::Damaged {
-            let text = "restore its database into a new folder. If the database is damaged, too, name your newest snapshot or backup in its place";
+            let text = "restore its database into a new folder. If this fails, the database is damaged, too: rename the new folder, and restore your newest snapshot or backup instead";
             let loses = "the last writes, which only the write-ahead log has, and all keys of the v2 API. With a snapshot, you lose all later writes";
             restore(plan, member, Source::Database, text, loses);
         } else {

@@ -275,6 +275,7 @@ fn remedies_follow_the_version_and_the_settings() {
     let cases = [
         (Fault::Damaged, etcd("3.5.16", "B"), "etcdutl snapshot restore /data.copy/member/snap/db", "member remove"),
         (Fault::Damaged, etcd("3.4.23", "B"), "`etcdctl snapshot restore", "etcdutl"),
+        (Fault::Damaged, etcd("3.4.23", "B"), "If this fails, the database is damaged, too: rename", "member remove"),
         (Fault::Forgot, etcd("3.3.25", "B"), "ETCDCTL_API=3 etcdctl snapshot restore SNAPSHOT_FILE", "snap/db"),
         (Fault::Damaged, etcd("3.5.16", "rBr"), "--endpoints=http://10.0.0.1:2379 member remove b1", "force"),
         (Fault::Damaged, etcd("3.5.16", "dBr"), "Stop b. Start a.", "force"),
