@@ -178,6 +178,8 @@ impl Reducible for State {
             Action::OpenLesson(opened) => state.open_lesson(*opened),
             Action::TakeOffer => state.take_offer(),
             Action::ShowSaving(open) => state.saving = open,
+            // The library closes after a choice, while the story still loads.
+            Action::ShowLibrary(None) => state.library_open = None,
             Action::ShowLibrary(shelf) => (state.library_open, state.wanted) = (shelf, None),
             Action::Tell(text) => {
                 state.complain(About::Success, text.clone());
