@@ -6,6 +6,8 @@ import path from "node:path";
 import ts from "typescript";
 
 const OBJECTS = ts.TypeFlags.Object | ts.TypeFlags.Intersection;
+/** The compiler compares bytes with other objects, because their generic methods never end. @param {ts.Type} type */
+const isBytes = (type) => type.symbol?.name === "Uint8Array";
 
 const { config } = ts.readConfigFile(path.join(import.meta.dirname, "tsconfig.json"), ts.sys.readFile);
 const { options } = ts.parseJsonConfigFileContent(config, ts.sys, import.meta.dirname);
@@ -123,7 +125,7 @@ class Comparison {
     if (left?.target && left.target === right?.target) {
       const types = this.checker.getTypeArguments(right);
       this.checker.getTypeArguments(left).forEach((type, place) => this.#fits(type, types[place] ?? type, `${at}[]`, way));
-    } else if (wanted.flags & OBJECTS && given.flags & OBJECTS) {
+    } else if (wanted.flags & OBJECTS && given.flags & OBJECTS && isBytes(wanted) === isBytes(given)) {
       this.#objects(wanted, given, at, way);
     } else if (!this.checker.isTypeAssignableTo(given, wanted)) {
       this.found.push(`${at} is ${this.checker.typeToString(given)}, and not ${this.checker.typeToString(wanted)}`);
