@@ -83,7 +83,13 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
                 || other.depth() > best.depth()
                 || other.fault == Fault::Disruptive)
     };
-    let is_second = |other: &Candidate<'_>| is_apart(other) && (other.proof == Proof::Shown || !case.suffices(&best));
+    let needs_help = case.trouble.is_outage()
+        && !best.hits_all
+        && best.servers.len() < case.too_many()
+        && case.leader().is_none_or(|leader| !best.servers.contains(&leader));
+    let is_second = |other: &Candidate<'_>| {
+        is_apart(other) && (other.proof == Proof::Shown || needs_help && other.fault != Fault::Down)
+    };
     let second = all.iter().position(is_second).map(|place| all.remove(place));
     let second = second.or_else(|| stops::also_down(case, &best));
     let least = if best.fault == Fault::Unknown { i32::MIN } else { score(case, &best) - CLOSE };

@@ -37,7 +37,16 @@ impl Cluster {
             all.sort();
             all
         };
-        let listed = sizes(|fact| if let Fact::Voters(voters) = fact { Some(voters.len()) } else { None });
+        let mut listed = sizes(|fact| if let Fact::Voters(voters) = fact { Some(voters.len()) } else { None });
+        // At its start, a server repeats its old lists, and may crash before the last one.
+        let starts = sizes(|fact| (*fact == Fact::Starts).then_some(0));
+        let is_old = |at: Moment| {
+            starts[..starts.partition_point(|start| start.0 <= at)]
+                .last()
+                .is_some_and(|start| at.0 - start.0.0 < 3 * SECOND)
+        };
+        let is_forced = servers.records().any(|record| record.fact == Fact::Forced);
+        listed.dedup_by(|later, earlier| later.1 < earlier.1 && is_old(later.0) && !is_forced);
         let needed = sizes(|fact| if let Fact::Majority(needed) = fact { Some(*needed) } else { None });
         let (history, membership) = (History::new(&servers), membership(&servers));
         Self { history, membership, sizes: [listed, needed], servers, system, span, election }

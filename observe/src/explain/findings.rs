@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use crate::explain::answer::{Certainty, Code};
 use crate::explain::catalogue::Meaning;
-use crate::explain::causes::{self, Candidate, Case, Verdict};
+use crate::explain::causes::{self, Candidate, Case, Proof, Verdict};
 use crate::explain::cluster::Cluster;
 use crate::explain::fact::{Fact, Role};
 use crate::explain::fault::Fault;
@@ -38,13 +38,18 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
     let troubles = troubles::find(cluster);
     let verdicts: Vec<Verdict<'_>> =
         troubles.iter().map(|trouble| causes::judge(&Case::new(cluster, *trouble))).collect();
-    let troubles: Vec<Trouble> = troubles
+    let wide: Vec<Trouble> = troubles
         .iter()
         .zip(&verdicts)
         .map(|(trouble, verdict)| widened(cluster, *trouble, verdict, &troubles))
         .collect();
-    let explained: Vec<Explained> =
-        troubles.iter().zip(&verdicts).flat_map(|(trouble, verdict)| explained(cluster, trouble, verdict)).collect();
+    let explained: Vec<Explained> = troubles
+        .iter()
+        .zip(&verdicts)
+        .chain(wide.iter().zip(&verdicts))
+        .flat_map(|(trouble, verdict)| explained(cluster, trouble, verdict))
+        .collect();
+    let troubles = wide;
     let warnings = warnings::list(&cluster.servers, files, &explained);
     let is_open = troubles.iter().any(|trouble| trouble.is_outage() && trouble.to.is_none());
     let serves = !is_open && cluster.history.leaders.last().is_some_and(|last| !last.ended);
@@ -105,6 +110,8 @@ fn widened(cluster: &Cluster, trouble: Trouble, verdict: &Verdict<'_>, all: &[Tr
         all.iter().any(|other| other.is_outage() && other.times(cluster).0 <= to && from <= other.times(cluster).1)
     };
     match (&cause.fault, verdict.without_majority) {
+        // Without a line of the others, this can be a recovery after their loss.
+        (Fault::Forced, _) if cause.proof < Proof::Shown => trouble,
         (Fault::Forced | Fault::EmptyMajority, _) => Trouble {
             effect: Effect::Split,
             start: if trouble.is_outage() { trouble.start } else { since },
@@ -135,6 +142,8 @@ fn widened(cluster: &Cluster, trouble: Trouble, verdict: &Verdict<'_>, all: &[Tr
         {
             Trouble { effect: Effect::NoWrites, start: Some(Start::exactly(from)), to: end(to), ..trouble }
         }
+        // The odd lines of a start can come shortly before the fault.
+        _ if !trouble.is_outage() => Trouble { start: since.or(trouble.start), ..trouble },
         _ => trouble,
     }
 }

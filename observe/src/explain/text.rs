@@ -16,6 +16,7 @@ use crate::moment::{Moment, SECOND};
 const WIDTH: usize = 80;
 /// The longest name in the timeline.
 const NAME: usize = 14;
+const NO_LEADER: &str = "no leader";
 /// The number of further incidents that the text lists.
 const OTHERS: usize = 8;
 
@@ -140,7 +141,8 @@ impl Report {
 
     fn timeline(&self) -> String {
         let Some((from, to)) = self.shown().filter(|(from, to)| from < to) else { return String::new() };
-        let name = self.servers.iter().map(|lane| lane.name.chars().count()).max().unwrap_or(0).min(NAME);
+        let name =
+            self.servers.iter().map(|lane| lane.name.chars().count()).max().unwrap_or(0).clamp(NO_LEADER.len(), NAME);
         let columns = WIDTH - name - 2;
         let at = |column: usize| Moment(from.0 + (to.0 - from.0) / columns as i64 * column as i64);
         let (start, end) = (from.clock(), to.clock());
@@ -159,19 +161,20 @@ impl Report {
         };
         if !self.gaps.is_empty() {
             let marks: String = (0..columns).map(|column| if without(column) { '^' } else { ' ' }).collect();
-            let _ = writeln!(text, "{:name$}  {}", "no leader", marks.trim_end(), name = name.max(9).min(name + 2));
+            let _ = writeln!(text, "{:name$}  {}", NO_LEADER, marks.trim_end());
         }
         let legend = [
             ('#', "leads"),
             ('=', "thinks that it leads"),
             ('-', "follows"),
             ('?', "has no leader"),
-            ('x', "doesn't run"),
+            ('x', if self.system.starts_with("Vault") { "is down or sealed" } else { "doesn't run" }),
+            ('.', "unknown"),
         ];
         let legend =
             legend.iter().filter(|(mark, _)| used.contains(mark)).map(|(mark, words)| format!("{mark} {words}"));
-        let legend = legend.collect::<Vec<_>>().join("   ");
-        if legend.is_empty() { text } else { text + &format!("{:name$}  {legend}\n", "") }
+        let legend = legend.collect::<Vec<_>>().join("  ");
+        if legend.is_empty() { text } else { text + &legend + "\n" }
     }
 }
 

@@ -4,7 +4,7 @@ use std::env;
 use std::path::Path;
 
 use raftarium_kit::{Random, skip};
-use raftarium_observe::{Code, Effect, Log, Moment, Report, explain};
+use raftarium_observe::{Certainty, Code, Effect, Log, Moment, Report, explain};
 use serde_json::Value;
 
 use crate::cases::{self, Case, report, seconds};
@@ -142,6 +142,38 @@ fn each_outage_gets_its_own_cause_and_two_faults_are_both_named() {
         codes("follower-stopped-and-follower-isolated"),
         [(Effect::NoLeader, vec![Code::Network, Code::NoMajority])]
     );
+}
+
+#[test]
+fn a_fault_on_one_follower_is_not_the_whole_cause() {
+    let has_kind =
+        |case: &&Case| case.name.starts_with("etcd") && case.kind() == "log-damaged-follower-and-leader-frozen";
+    let cases: Vec<&Case> = cases::recorded().iter().filter(has_kind).collect();
+    assert!(!cases.is_empty());
+    for case in cases {
+        let causes = &case.report().main_incident().expect("an outage").causes;
+        let codes: Vec<Code> = causes.iter().map(|cause| cause.code).collect();
+        assert!(codes.contains(&Code::DataLost) && codes.contains(&Code::LeaderStalled), "{}: {codes:?}", case.name);
+    }
+}
+
+#[test]
+fn a_fault_on_a_minority_that_stops_no_write_is_no_outage() {
+    let has_kind = |case: &&Case| ["old-copy", "log-damaged-follower", "wrong-gossip-key"].contains(&case.kind());
+    for case in cases::recorded().iter().filter(has_kind).filter(|case| case.no_writes().next().is_none()) {
+        let (report, victims) = (case.report(), case.expected["faults"][0]["victims"].as_array().expect("a list"));
+        for incident in &report.incidents {
+            assert_ne!(incident.effect, Effect::NoWrites, "{}", case.name);
+            let is_blamed =
+                incident.causes[0].certainty == Certainty::Proved && incident.causes[0].code != Code::NoFault;
+            assert!(
+                !is_blamed || incident.causes[0].servers.len() <= victims.len(),
+                "{}: {}",
+                case.name,
+                incident.causes[0].text
+            );
+        }
+    }
 }
 
 #[test]

@@ -184,6 +184,9 @@ impl<'a> Case<'a> {
             (Some(old), None) => {
                 format!("{} was the last leader. These logs don't show the cause.", self.label(old))
             }
+            _ if !self.trouble.is_outage() => {
+                "A server missed its leader or another server. These logs don't show the cause.".to_owned()
+            }
             _ => "These logs don't show the cause.".to_owned(),
         };
         let tells = |fact: &Fact| {

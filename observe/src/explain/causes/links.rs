@@ -10,6 +10,7 @@ use crate::explain::fact::{Denial, Fact, Failure, Role};
 use crate::explain::fault::Fault;
 use crate::explain::incident::Mark;
 use crate::explain::record::Record;
+use crate::explain::systems::System;
 use crate::moment::{Moment, SECOND};
 
 pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
@@ -49,6 +50,7 @@ fn between<'a>(
     let peer = |record: &Record| match &record.fact {
         Fact::Unreachable { peer, .. } | Fact::NoContact { peer, .. } | Fact::OtherCluster(peer) => case.named(peer),
         Fact::Refuses { from, .. } => case.cluster.servers.at_host(from),
+        Fact::Says(_) => case.cluster.servers.at_host(record.text.split_once("from=")?.1.split([' ', '"']).next()?),
         Fact::Lost { leader } => leader.as_ref().map_or(case.leader(), |leader| case.named(leader)),
         _ => None,
     };
@@ -77,9 +79,15 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         // The servers that are out already explain why the leader stepped down.
         let is_bystander = absence.missed.iter().all(|said| said.1.fact == Fact::NoQuorum)
             && case.absent.iter().filter(|other| other.is_out()).count() >= case.too_many();
+        let is_unconnected = absence.fails(|why| matches!(why, Failure::NoConnect | Failure::NoHost)).next().is_some();
+        let misses = |(me, record): Said<'_>| {
+            me == absence.server && matches!(record.fact, Fact::Unreachable { why, .. } if why.is_silent())
+        };
         let this = match absence.away {
             Away::Awake if is_bystander && case.trouble.is_outage() => continue,
-            Away::Awake if !silent.is_empty() => Proof::Shown,
+            Away::Awake if !silent.is_empty() && (is_unconnected || case.around().any(misses)) => Proof::Shown,
+            // A server that waits for its disk also leaves open connections without an answer.
+            Away::Awake if !silent.is_empty() => Proof::Implied,
             Away::Awake if absence.fails(|why| why == Failure::Refused).next().is_some() => Proof::Hinted,
             Away::Awake if case.trouble.is_outage() && !absence.missed.is_empty() => Proof::Implied,
             Away::Awake
@@ -241,9 +249,15 @@ fn other_cluster<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let found = case.find(|fact| matches!(fact, Fact::OtherCluster(_) | Fact::Says(Meaning::OtherCluster)));
     found.first()?;
     let candidate = between(case, &found, BTreeSet::new(), "other cluster", |names| {
-        let text = format!(
-            "The others refuse {names} as part of another cluster: the cluster ID or the key differs. This follows from another token or list of members at the first start, or from an old data folder."
-        );
+        let text = if case.cluster.system == System::Etcd {
+            format!(
+                "{names} and the others have different cluster IDs. This follows from another token or list of members at the first start, or from another cluster's data folder."
+            )
+        } else {
+            format!(
+                "{names} and the others refuse each other as parts of different clusters. Usually their gossip keys differ."
+            )
+        };
         Candidate::new(Fault::OtherCluster, Proof::Shown, text, found.iter().map(|said| said.1))
     });
     Some(candidate.check("the cluster ID and the list of members on each server"))

@@ -100,10 +100,9 @@ fn reported<'a>(
         found.retain(|said| stays(said.0));
     }
     let servers: BTreeSet<usize> = found.iter().map(|said| said.0).collect();
-    let text = text.replacen("{}", "{names}", 1);
-    let (before, after) = text.split_once("{line}").unwrap_or((&text, ""));
+    let (before, after) = text.split_once("{line}").unwrap_or((text, ""));
     let line = if text.contains("{line}") { message(&found.first()?.1.text) } else { String::new() };
-    let text = before.replace("{names}", &case.names(&servers)) + &line + after;
+    let text = before.replace("{}", &case.names(&servers)) + &line + after;
     // Some faults matter only if the server ends because of them.
     let ends = case.absent.iter().any(|absence| servers.contains(&absence.server) && absence.is_down());
     let is_grave = matches!(
