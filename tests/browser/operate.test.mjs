@@ -102,7 +102,10 @@ test("in a healthy run, nothing went wrong", async (t) => {
 });
 
 test("a measurement can be cancelled while its worker still loads", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#servers=3");
+  // The service worker would answer from its cache.
+  const first = await startVisit({ serviceWorkers: "block" });
+  t.after(() => first.close());
+  const { page, person, problems } = await meet(first, t, "#servers=3");
   const panel = await operate(person);
   const program = /raftarium-rest-.*\.wasm$/;
   // The first request of the worker gets no answer.
@@ -115,5 +118,5 @@ test("a measurement can be cancelled while its worker still loads", async (t) =>
   assert.equal((await ended).failure().errorText, "net::ERR_ABORTED");
   await panel.getByRole("button", { name: "Writes" }).click();
   await panel.getByRole("img", { name: "Throughput and latency" }).waitFor();
-  assert.deepEqual(problems, []);
+  assert.deepEqual(problems.filter((problem) => !problem.includes("blocked by Playwright")), []);
 });

@@ -195,7 +195,10 @@ test("the first answer that is not linearizable is marked, and the list of rules
 });
 
 test("Back works while the next story still loads", async (t) => {
-  const { page, problems } = await meet(visit, t, "#scenario=1", STILL);
+  // The service worker would answer from its cache.
+  const first = await startVisit({ serviceWorkers: "block" });
+  t.after(() => first.close());
+  const { page, problems } = await meet(first, t, "#scenario=1", STILL);
   await eventually("the address names the story", async () => (await hash(page)).startsWith("#scenario=01-first-election"));
   let held;
   await page.route(/02-leader-crash/, (route) => (held = route));
@@ -209,5 +212,5 @@ test("Back works while the next story still loads", async (t) => {
   await late;
   await painted(page);
   assert.match(await hash(page), /^#scenario=01-first-election/);
-  assert.deepEqual(problems, []);
+  assert.deepEqual(problems.filter((problem) => !problem.includes("blocked by Playwright")), []);
 });
