@@ -156,6 +156,28 @@ test("the help is a dialog, and returns the focus when it closes", async (t) => 
   assert.deepEqual(problems, []);
 });
 
+test("a key works at once after a dialog has closed", async (t) => {
+  const { page, problems } = await meet(visit, t);
+  const search = page.getByRole("combobox", { name: "Search all actions" });
+  // The browser reports a closed dialog in a later task. On a busy machine, the next key comes first.
+  const closeAndSearch = async (dialog, how) => {
+    if (how === "escape") dialog.dispatchEvent(new Event("cancel", { cancelable: true }));
+    else dialog.click();
+    for (let turn = 0; turn < 100; turn++) await null;
+    document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "k", ctrlKey: true, bubbles: true }));
+  };
+  for (const [key, how] of [["/", "backdrop"], ["/", "escape"], ["?", "backdrop"], ["a", "escape"]]) {
+    await page.keyboard.press(key);
+    const old = await page.getByRole("dialog").elementHandle();
+    await old.evaluate(closeAndSearch, how);
+    assert.equal(await old.evaluate((dialog) => dialog.isConnected), false, `${key} ${how}`);
+    await search.waitFor();
+    await page.keyboard.press("Escape");
+    await search.waitFor({ state: "detached" });
+  }
+  assert.deepEqual(problems, []);
+});
+
 test("on a phone, every control is as large as a finger", async (t) => {
   const { page, person, problems } = await meet(visit, t, undefined, { size: { width: 375, height: 812 } });
   const found = [];

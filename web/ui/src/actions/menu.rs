@@ -22,7 +22,7 @@ pub(crate) fn VerbMenu(props: &Props) -> Html {
     let dispatch = use_dispatch();
     // The run stops while a menu is open.
     let state = latest();
-    let modal = use_modal();
+    let modal = use_modal(on(&dispatch, Action::ShowMenu(None)));
     let node = modal.node.clone();
     let open = use_state_eq(|| None::<Group>);
     let hint = use_state_eq(String::new);
@@ -116,7 +116,6 @@ pub(crate) fn VerbMenu(props: &Props) -> Html {
             class="menu"
             style={format!("--x:{x}px;--y:{y}px")}
             aria-label={format!("Actions for {name}")}
-            onclose={on(&dispatch, Action::ShowMenu(None))}
             onclick={modal.beside()}
             {oncontextmenu}
             {onkeydown}

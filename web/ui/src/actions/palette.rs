@@ -23,7 +23,7 @@ pub(crate) fn Palette() -> Html {
     let dispatch = use_dispatch();
     // The run stops while the palette is open.
     let state = latest();
-    let modal = use_modal();
+    let modal = use_modal(on(&dispatch, Action::ShowPalette(false)));
     let finder = use_finder("verb");
     // The name of an action whose object is still open.
     let of = use_state_eq(|| None::<String>);
@@ -100,7 +100,7 @@ pub(crate) fn Palette() -> Html {
         }
     });
     html! {
-        <dialog ref={modal.node.clone()} class="palette" aria-label="Search" onclose={on(&dispatch, Action::ShowPalette(false))} onclick={modal.beside()} {onkeydown}>
+        <dialog ref={modal.node.clone()} class="palette" aria-label="Search" onclick={modal.beside()} {onkeydown}>
             { finder.field(if of.is_some() { &WHICH } else { &WORDS }, count, take.clone()) }
             <ul id="verbs" role="listbox" aria-label="Matching actions" tabindex="-1">{ for groups }</ul>
             if count == 0 {

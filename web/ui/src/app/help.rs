@@ -4,20 +4,14 @@ use yew::prelude::*;
 
 use crate::actions::verbs::{On, VERBS};
 use crate::app::keys::KEYS;
-use crate::state::{Action, Shelf, use_dispatch};
+use crate::state::{Action, Shelf, on, use_dispatch};
 use crate::widgets::dialog::use_modal;
-
-#[derive(Properties, PartialEq)]
-pub(crate) struct Props {
-    /// Called after the dialog has closed.
-    pub(crate) onclose: Callback<Event>,
-}
 
 /// The help dialog.
 #[component]
-pub(crate) fn Help(props: &Props) -> Html {
+pub(crate) fn Help() -> Html {
     let dispatch = use_dispatch();
-    let modal = use_modal();
+    let modal = use_modal(on(&dispatch, Action::ShowHelp(false)));
     let keys = KEYS.iter().map(|(key, what)| {
         html! { <><dt><kbd>{ key }</kbd></dt><dd>{ what }</dd></> }
     });
@@ -55,7 +49,7 @@ pub(crate) fn Help(props: &Props) -> Html {
         })
     };
     html! {
-        <dialog ref={modal.node.clone()} class="help" aria-labelledby="help-title" onclose={props.onclose.clone()} onclick={modal.beside()}>
+        <dialog ref={modal.node.clone()} class="help" aria-labelledby="help-title" onclick={modal.beside()}>
             <div class="head">
                 <h2 id="help-title">{ "Help" }</h2>
                 { modal.close_button() }

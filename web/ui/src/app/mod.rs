@@ -192,7 +192,7 @@ pub(crate) fn App() -> Html {
                 <ExamResult progress={Rc::clone(&state.progress)} />
             }
             if state.help_open {
-                <Help onclose={on(&dispatch, Action::ShowHelp(false))} />
+                <Help />
             }
         </ContextProvider<Instant>></ContextProvider<Dispatch>>
     }

@@ -38,7 +38,7 @@ const ALL: [(What, &str, &str); 5] = [
 #[component]
 pub(crate) fn Saving() -> Html {
     let dispatch = use_dispatch();
-    let modal = use_modal();
+    let modal = use_modal(on(&dispatch, Action::ShowSaving(false)));
     let choices = ALL.map(|(what, name, says)| {
         let (dispatch, modal) = (dispatch.clone(), modal.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
@@ -52,7 +52,7 @@ pub(crate) fn Saving() -> Html {
         }
     });
     html! {
-        <dialog ref={modal.node.clone()} class="palette saving" aria-labelledby="saving-title" onclose={on(&dispatch, Action::ShowSaving(false))} onclick={modal.beside()}>
+        <dialog ref={modal.node.clone()} class="palette saving" aria-labelledby="saving-title" onclick={modal.beside()}>
             <div class="shelves">
                 <h2 id="saving-title">{ "Save as" }</h2>
                 { modal.close_button() }

@@ -46,7 +46,8 @@ pub(crate) fn Warning(props: &Props) -> Html {
 /// The dialog with the events in the file of a trace. It opens at the first one that does not happen now.
 #[component]
 pub(crate) fn SavedEvents(props: &Props) -> Html {
-    let (dispatch, modal, marked) = (use_dispatch(), use_modal(), use_node_ref());
+    let (dispatch, marked) = (use_dispatch(), use_node_ref());
+    let modal = use_modal(on(&dispatch, Action::ShowSavedEvents(false)));
     let (messages, before, after) = (use_state(|| false), use_state(|| PAGE), use_state(|| PAGE));
     use_effect_with((marked.clone(), *messages), |(marked, _)| {
         if let Some(marked) = marked.cast::<Element>() {
@@ -88,7 +89,7 @@ pub(crate) fn SavedEvents(props: &Props) -> Html {
         Callback::from(move |_: Event| messages.set(!*messages))
     };
     html! {
-        <dialog ref={modal.node.clone()} class="palette saved" aria-labelledby="saved-title" onclose={on(&dispatch, Action::ShowSavedEvents(false))} onclick={modal.beside()}>
+        <dialog ref={modal.node.clone()} class="palette saved" aria-labelledby="saved-title" onclick={modal.beside()}>
             <div class="shelves">
                 <h2 id="saved-title">{ format!("{} in the file", count(records.len() as u64, "saved event", "saved events")) }</h2>
                 { modal.close_button() }

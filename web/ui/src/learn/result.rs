@@ -22,7 +22,7 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn ExamResult(props: &Props) -> Html {
     let dispatch = use_dispatch();
-    let modal = use_modal();
+    let modal = use_modal(on(&dispatch, Action::ShowResult(false)));
     let exercises = use_state_eq(Vec::<Card>::new);
     {
         let exercises = exercises.setter();
@@ -88,7 +88,7 @@ pub(crate) fn ExamResult(props: &Props) -> Html {
         })
     };
     html! {
-        <dialog ref={modal.node.clone()} class="help result" aria-labelledby="result-title" onclose={on(&dispatch, Action::ShowResult(false))} onclick={modal.beside()}>
+        <dialog ref={modal.node.clone()} class="help result" aria-labelledby="result-title" onclick={modal.beside()}>
             <div class="head">
                 <h2 id="result-title">{ "Raft exam: " }{ score }</h2>
                 { modal.close_button() }

@@ -25,7 +25,7 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn Library(props: &Props) -> Html {
     let dispatch = use_dispatch();
-    let modal = use_modal();
+    let modal = use_modal(on(&dispatch, Action::ShowLibrary(None)));
     let finder = use_finder("story");
     let cards = use_state_eq(|| None::<Result<Rc<Cards>, String>>);
     {
@@ -59,7 +59,7 @@ pub(crate) fn Library(props: &Props) -> Html {
         Some(Ok(_)) => None,
     };
     html! {
-        <dialog ref={modal.node.clone()} class="palette library" aria-label="Lessons, scenarios and broken rules" onclose={on(&dispatch, Action::ShowLibrary(None))} onclick={modal.beside()}>
+        <dialog ref={modal.node.clone()} class="palette library" aria-label="Lessons, scenarios and broken rules" onclick={modal.beside()}>
             <div class="shelves">
                 { tabs(&dispatch, props.shelf) }
                 { modal.close_button() }

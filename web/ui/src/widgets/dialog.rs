@@ -4,30 +4,45 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlDialogElement};
 use yew::prelude::*;
 
+use crate::browser::on_event;
 use crate::widgets::icon::{Picture, icon};
 
 /// Controls a `<dialog>` element.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Modal {
     pub(crate) node: NodeRef,
+    closed: Callback<()>,
 }
 
 /// Opens a dialog when the page draws it. Its `<dialog>` element must use the returned `node` as `ref`.
+///
+/// `closed` is called as soon as the dialog closes. The browser's own event comes later, possibly after the next key.
 #[hook]
-pub(crate) fn use_modal() -> Modal {
-    let node = use_node_ref();
-    use_effect_with(node.clone(), |node| {
-        if let Some(dialog) = node.cast::<HtmlDialogElement>() {
+pub(crate) fn use_modal(closed: Callback<()>) -> Modal {
+    let modal = Modal { node: use_node_ref(), closed };
+    let own = modal.clone();
+    use_effect_with((), move |()| {
+        let listeners = own.node.cast::<HtmlDialogElement>().map(|dialog| {
             let _ = dialog.show_modal();
-        }
+            let closed = own.closed.clone();
+            // The event of a cancelled file chooser rises to the dialog. The dialog's own event doesn't rise.
+            let escape = on_event(dialog.clone(), "cancel", move |event| {
+                if !event.bubbles() {
+                    own.close();
+                }
+            });
+            [escape, on_event(dialog, "close", move |_| closed.emit(()))]
+        });
+        move || drop(listeners)
     });
-    Modal { node }
+    modal
 }
 
 impl Modal {
     pub(crate) fn close(&self) {
         if let Some(dialog) = self.node.cast::<HtmlDialogElement>() {
             dialog.close();
+            self.closed.emit(());
         }
     }
 
