@@ -41,7 +41,8 @@ impl Ended {
 /// Returns the program, which starts in `folder`. The user's settings don't reach it.
 pub(crate) fn command(folder: &Path, arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_raftarium"));
-    for variable in ["RAFTARIUM_PAGE", "NO_COLOR", "CLICOLOR", "CLICOLOR_FORCE", "COLUMNS"] {
+    // With `CI`, even a dumb terminal gets colours.
+    for variable in ["RAFTARIUM_PAGE", "CI", "NO_COLOR", "CLICOLOR", "CLICOLOR_FORCE", "COLUMNS"] {
         command.env_remove(variable);
     }
     command.current_dir(folder).args(arguments);
