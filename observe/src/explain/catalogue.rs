@@ -10,6 +10,7 @@ use serde_json::Value;
 
 use self::table::{Row, TABLE};
 use crate::explain::read::line::{Level, Line, Style};
+use crate::explain::scan::Haystack;
 
 /// The meaning of a warning, an error or a panic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -101,12 +102,7 @@ const UNREAD: [&str; 5] = ["request", "request content", "response", "stack", "s
 /// Only this many bytes of a message or a field are compared.
 const LONGEST: usize = 1024;
 
-/// Returns the meaning of a line, from its message and its fields.
-pub(crate) fn meaning(line: &Line<'_>) -> Option<Meaning> {
-    entry(line).map(|entry| entry.meaning)
-}
-
-/// Returns the meaning and the subject of a line.
+/// Returns the meaning and the subject of a line, from its message and its fields.
 pub(crate) fn entry(line: &Line<'_>) -> Option<Entry> {
     if line.style == Style::HashiCorp && FOREIGN.iter().any(|start| line.module.starts_with(start)) {
         return None;
@@ -127,7 +123,9 @@ pub(crate) fn entry(line: &Line<'_>) -> Option<Entry> {
         _ if row.is_some_and(|row| !row.is_open()) => None,
         About::Other => None,
         // The rest of the line can have a client's key or path.
-        About::Client => error(line).and_then(|error| cause(&cut(&error, LONGEST).to_ascii_lowercase(), about)),
+        About::Client => {
+            error(line).and_then(|error| cause(&Haystack::new(cut(&error, LONGEST).to_ascii_lowercase()), about))
+        }
         _ => cause(&whole, about),
     };
     match cause {
@@ -163,13 +161,13 @@ fn rows<'l>(line: &'l Line<'_>) -> impl Iterator<Item = &'static Row> + 'l {
 }
 
 /// Returns the meaning of the first known error in a text of small letters.
-fn cause(text: &str, about: About) -> Option<Meaning> {
+fn cause(text: &Haystack, about: About) -> Option<Meaning> {
     let counts = |row: &&Row| row.about == About::Any || row.about == about;
     TABLE.errors.iter().filter(counts).find(|row| row.is_in(text))?.meaning
 }
 
 /// Returns the message and its fields as `key=value`, in small letters.
-fn whole(line: &Line<'_>) -> String {
+fn whole(line: &Line<'_>) -> Haystack {
     let mut whole = cut(&line.text, LONGEST).to_owned();
     for (key, value) in &line.fields {
         if let (Value::String(value), false) = (value, UNREAD.contains(&key.as_str())) {
@@ -177,7 +175,7 @@ fn whole(line: &Line<'_>) -> String {
         }
     }
     whole.make_ascii_lowercase();
-    whole
+    Haystack::new(whole)
 }
 
 /// Returns the first `most` bytes of a text, without half a character.

@@ -136,7 +136,8 @@ fn widened(cluster: &Cluster, trouble: Trouble, verdict: &Verdict<'_>, all: &[Tr
         {
             Trouble { effect: Effect::NoWrites, to: end(to), ..trouble }
         }
-        (Fault::Planned | Fault::Passed | Fault::Unknown, _) => trouble,
+        // A removed server is no voter.
+        (Fault::Planned | Fault::Passed | Fault::Unknown | Fault::Removed, _) => trouble,
         (_, Some((from, to)))
             if !is_known(from, to) && !trouble.is_outage() && !cause.is_on_links() && cause.fault != Fault::Blocked =>
         {

@@ -13,6 +13,8 @@ pub(crate) const HANDOVER: i64 = SECOND / 10;
 const NOTICE: i64 = 6 * SECOND;
 /// After a stall of up to this length, the leader writes a line about it.
 const LONGEST_STALL: i64 = 600 * SECOND;
+/// The largest number of elections in a row that are followed back to their start.
+const RUN: usize = 1000;
 /// Clusters that are new have seen few terms.
 const FIRST_TERMS: u64 = 2;
 
@@ -57,6 +59,30 @@ impl History {
     /// Returns the last leadership that had begun by this time.
     pub(crate) fn before(&self, at: Moment) -> Option<Leadership> {
         self.leaders[..self.leaders.partition_point(|led| led.from <= at)].last().copied()
+    }
+
+    /// Returns the times in which a leader went on, although too few servers followed it. It probably stood still.
+    pub(crate) fn deserted(&self) -> impl Iterator<Item = (Moment, Moment)> {
+        let ends = self.spans.iter().flat_map(|spans| spans.chunk_by(|one, two| one.state == two.state));
+        let ends = ends.filter_map(<[Span]>::last).filter(|span| span.state == State::Without);
+        ends.filter_map(|span| {
+            let led = self.before(Moment(span.to.0 - NOTICE))?;
+            let end = span.to.min(led.to);
+            let away_since = |spans: &Vec<Span>| {
+                let before = &spans[..spans.partition_point(|span| span.from < end)];
+                // A server that ends at each start is away all the time.
+                let is_away = |span: &&Span| {
+                    matches!(span.state, State::Without | State::Down) || span.to.0 - span.from.0 < HANDOVER
+                };
+                let last = before.last().filter(|last| last.state == State::Down || last.to.0 + NOTICE > end.0)?;
+                before.iter().rev().take(RUN).take_while(is_away).last().map(|first| (first.from, last.state))
+            };
+            let others = self.spans.iter().enumerate().filter(|(other, _)| *other != led.leader);
+            let mut away: Vec<_> = others.filter_map(|(_, spans)| away_since(spans)).collect();
+            away.sort_by_key(|(from, _)| *from);
+            let &(from, state) = away.get((self.spans.len() - 1) / 2)?;
+            (state == State::Without && from > led.from && end.0 - from.0 > NOTICE).then_some((from, end))
+        })
     }
 }
 

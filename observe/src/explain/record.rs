@@ -1,5 +1,6 @@
 //! Keeps the facts about one server, and folds their repetitions.
 
+use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
 use crate::explain::fact::{Fact, Role};
@@ -79,8 +80,8 @@ impl Records {
             };
             let fact = match fact {
                 Fact::Follows { leader, term: None } if self.all.iter().rev().take(NEAR).any(leads) => Fact::Is(leader),
-                // Serf's first member is the server itself.
-                Fact::Called { name, address } if self.awaits_own_name(now) => {
+                // Serf's first member is the server itself, unless another one joins it in the same moment.
+                Fact::Called { name, address } if self.awaits_own_name(now) && !self.is_elsewhere(&address) => {
                     let own = [Fact::Is(name.clone()), Fact::Setting { key: "host", value: address.clone() }];
                     self.all.extend(own.map(|fact| Record {
                         at: now,
@@ -104,6 +105,16 @@ impl Records {
             change(&mut record.at);
             change(&mut record.until);
         }
+    }
+
+    /// Whether the server has just written an IP address of its own on another host.
+    fn is_elsewhere(&self, address: &str) -> bool {
+        let host = |address: &str| address.parse().ok().or_else(|| Some(address.parse::<SocketAddr>().ok()?.ip()));
+        let own = self.all.iter().rev().take(NEAR).find_map(|record| match &record.fact {
+            Fact::Is(name) => host(name).filter(|own: &IpAddr| !own.is_unspecified()),
+            _ => None,
+        });
+        own.zip(host(address)).is_some_and(|(own, other)| own != other)
     }
 
     fn add(&mut self, record: Record) {

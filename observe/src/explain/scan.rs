@@ -2,7 +2,9 @@
 
 /// Returns the parts of `text` in the places of `{}` in `pattern`. The text may continue after the pattern.
 pub(crate) fn scan<'t, const N: usize>(text: &'t str, pattern: &str) -> Option<[&'t str; N]> {
-    // Each line meets dozens of patterns, and `split` with a text takes long to prepare its search.
+    if pattern.as_bytes().first().is_some_and(|first| *first != b'{' && text.as_bytes().first() != Some(first)) {
+        return None;
+    }
     let mut left = Some(pattern);
     let mut words = std::iter::from_fn(|| {
         let all = left?;
@@ -10,18 +12,46 @@ pub(crate) fn scan<'t, const N: usize>(text: &'t str, pattern: &str) -> Option<[
         left = end.map(|end| &all[end + 2..]);
         Some(&all[..end.unwrap_or(all.len())])
     });
-    if pattern.as_bytes().first().is_some_and(|first| *first != b'{' && text.as_bytes().first() != Some(first)) {
-        return None;
-    }
     let mut rest = text.strip_prefix(words.next()?)?;
     let mut found = [""; N];
     for place in &mut found {
         let next = words.next()?;
-        let end = if next.is_empty() { rest.len() } else { rest.contains(next).then(|| rest.find(next))?? };
-        *place = &rest[..end];
-        rest = &rest[end + next.len()..];
+        (*place, rest) = if next.is_empty() { (rest, "") } else { split(rest, next)? };
     }
     Some(found)
+}
+
+/// Like `text.split_once(words)`, which takes longer to prepare its search than to read a line.
+pub(crate) fn split<'t>(text: &'t str, words: &str) -> Option<(&'t str, &'t str)> {
+    let Some(&first) = words.as_bytes().first() else { return Some(("", text)) };
+    let fits = |at: &usize| text.as_bytes()[*at..].starts_with(words.as_bytes());
+    let at = memchr::memchr_iter(first, text.as_bytes()).find(fits)?;
+    Some((&text[..at], &text[at + words.len()..]))
+}
+
+/// A text in which many parts are sought, most of them in vain.
+pub(crate) struct Haystack {
+    text: String,
+    /// One bit for each hash of three bytes in the text.
+    seen: [u64; 64],
+}
+
+impl Haystack {
+    pub(crate) fn new(text: String) -> Self {
+        let mut seen = [0; 64];
+        hashes(&text).for_each(|hash| seen[hash / 64] |= 1 << (hash % 64));
+        Self { text, seen }
+    }
+
+    pub(crate) fn contains(&self, part: &str) -> bool {
+        hashes(part).all(|hash| self.seen[hash / 64] >> (hash % 64) & 1 == 1) && split(&self.text, part).is_some()
+    }
+}
+
+/// Returns a number below 4,096 for each three bytes in a row.
+fn hashes(text: &str) -> impl Iterator<Item = usize> {
+    let hash = |three: &[u8]| usize::from(three[0]) << 8 ^ usize::from(three[1]) << 4 ^ usize::from(three[2]);
+    text.as_bytes().windows(3).map(move |three| hash(three) % 4096)
 }
 
 /// Returns the number at the start of `text`.
@@ -63,6 +93,17 @@ mod tests {
         assert_eq!(scan("lost it at once, again", "lost {} at"), Some(["it"]));
         assert_eq!(scan::<1>("lost it", "lost {} at"), None);
         assert_eq!(scan::<0>("starting now", "starting"), Some([]));
+    }
+
+    #[test]
+    fn searches_agree_with_the_standard_library() {
+        let text = "größe: a::b: = größer";
+        let ends = || text.char_indices().map(|(at, _)| at).chain([text.len()]);
+        let parts = ends().flat_map(|from| ends().filter_map(move |to| text.get(from..to)));
+        for part in parts.chain(["ü", "a: ", "größere"]) {
+            assert_eq!(split(text, part), text.split_once(part), "{part}");
+            assert_eq!(Haystack::new(text.to_owned()).contains(part), text.contains(part), "{part}");
+        }
     }
 
     #[test]

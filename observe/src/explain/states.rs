@@ -124,7 +124,9 @@ fn spans(servers: &Servers, me: usize, server: &Server) -> Vec<Span> {
                 }
                 begin(&mut spans, record, record.at, State::Without, now.term);
             }
-            Fact::NewerTerm { .. } if now.state == State::Leads => change(record.at, State::Without, None),
+            Fact::NewerTerm { .. } if now.state == State::Leads && !is_stale(server, record) => {
+                change(record.at, State::Without, None)
+            }
             Fact::NoQuorum => {
                 leads_until_now(&mut spans);
                 begin(&mut spans, record, record.at, State::Without, now.term);
@@ -176,6 +178,13 @@ fn spans(servers: &Servers, me: usize, server: &Server) -> Vec<Span> {
     }
     spans.retain(|span| span.to >= span.from);
     spans
+}
+
+/// Whether a line about a newer term belongs to an earlier leadership. A leader that steps down says so at once.
+fn is_stale(server: &Server, record: &Record) -> bool {
+    let soon = record.at.0 + SECOND;
+    server.span.is_some_and(|(_, end)| end.0 > soon)
+        && !server.between(record.at.0, soon).iter().any(|next| matches!(next.fact, Fact::Role { .. }))
 }
 
 /// A program that ends without a word does so at some time after its last line. The others notice it at once.

@@ -5,10 +5,10 @@ mod hashicorp;
 
 use std::fmt;
 
-use crate::explain::catalogue::{self, Meaning};
+use crate::explain::catalogue::{self, Entry, Meaning};
 use crate::explain::fact::Fact;
 use crate::explain::read::line::{Level, Line, Style};
-use crate::explain::scan::number;
+use crate::explain::scan::{number, split};
 
 /// A program that uses Raft.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -48,6 +48,7 @@ pub(crate) struct Facts {
     /// The server that the line itself names as its writer.
     pub(crate) writer: Option<crate::explain::fact::Name>,
     pub(crate) facts: Vec<Fact>,
+    pub(crate) entry: Option<Entry>,
 }
 
 impl Facts {
@@ -61,12 +62,13 @@ impl Facts {
         banner(&line.text, &mut facts);
         // The kernel also writes about other programs.
         let ours = |(_, process): (&str, &str)| PROCESSES.iter().any(|name| process.contains(name));
-        let killed = line.text.split_once("Out of memory: Killed process ").is_some_and(ours);
+        let killed = split(&line.text, "Out of memory: Killed process ").is_some_and(ours);
         if killed || line.text == "Killed" || line.text.contains("exited with code 137") {
             facts.add(Fact::Killed);
             facts.facts.extend(killed.then_some(Fact::Says(Meaning::NoMemory)));
         }
-        match catalogue::meaning(line) {
+        facts.entry = catalogue::entry(line);
+        match facts.entry.map(|entry| entry.meaning) {
             None | Some(Meaning::Harmless | Meaning::Transient | Meaning::Effect) => {}
             Some(Meaning::WriteFails) if facts.facts.iter().any(|fact| matches!(fact, Fact::WriteFails(_))) => {}
             Some(Meaning::WriteFails) => facts.add(Fact::WriteFails(0)),
@@ -91,7 +93,7 @@ impl Facts {
 /// Reads the table that HashiCorp's programs print at their start. Its lines have neither a time nor a level.
 fn banner(text: &str, facts: &mut Facts) {
     let text = text.trim_start_matches(['=', '>', ' ']);
-    let Some((key, value)) = text.split_once(": ").or_else(|| text.starts_with("Vault shutdown").then_some((text, "")))
+    let Some((key, value)) = split(text, ": ").or_else(|| text.starts_with("Vault shutdown").then_some((text, "")))
     else {
         return;
     };

@@ -154,6 +154,10 @@ fn outages(cluster: &Cluster) -> Vec<Trouble> {
             }
         }
     }
+    for (from, to) in cluster.history.deserted() {
+        let start = Start { earliest: Moment(from.0 - cluster.notice().1), ..Start::exactly(from) };
+        parts.push(trouble(Effect::NoWrites, Some(start), (cluster.span.1.0 - to.0 >= LASTING).then_some(to)));
+    }
     parts.sort_by_key(|part| part.times(cluster));
     let length = |trouble: &Trouble| trouble.times(cluster).1.0 - trouble.times(cluster).0.0;
     let mut joined: Vec<Trouble> = Vec::new();

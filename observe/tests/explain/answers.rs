@@ -102,6 +102,7 @@ fn the_length_of_an_outage_is_near_the_time_without_writes() {
         "majority-stopped-",
         "all-cut-",
         "slow-disk-followers-",
+        "log-damaged-follower-and-leader-frozen-",
     ];
     let mut compared = 0;
     for case in
@@ -210,6 +211,13 @@ fn an_unknown_error_rules_out_that_nothing_is_wrong() {
     assert!(report.text().contains("something new"), "{}", report.text());
 }
 
+#[test]
+fn a_peer_that_ends_at_each_start_is_not_back() {
+    let case = cases::recorded().iter().find(|case| case.name.ends_with("old-copy-7014")).expect("a case");
+    let report = report(&case.files[..1]);
+    assert!(report.cause.text.starts_with("cp-b didn't run any more"), "{}", report.text());
+}
+
 fn one_of_two_is_back() -> Case {
     cases::in_folder("").into_iter().find(|case| case.name == "recorded-one-of-two-is-back").expect("a case")
 }
@@ -270,6 +278,24 @@ fn logs_from_windows_get_the_same_answer() {
         };
         let (plain, again) = (report(&files), report(&files.iter().map(save).collect::<Vec<_>>()));
         assert_eq!((plain.cause.text, plain.gaps), (again.cause.text, again.gaps), "{name}");
+    }
+}
+
+#[test]
+fn line_ends_change_neither_the_answer_nor_the_numbers_of_lines() {
+    let files = one_of_two_is_back().files;
+    for (end, piece) in [("\r", 1), ("\r", 4096), ("\r\n", 1), ("\r\r\n", 1), ("\r\r\n", 4096)] {
+        let read = |(name, bytes): &(String, Vec<u8>)| {
+            let mut log = Log::new(name);
+            String::from_utf8_lossy(bytes)
+                .replace('\n', end)
+                .as_bytes()
+                .chunks(piece)
+                .for_each(|piece| log.read(piece));
+            log
+        };
+        let found = explain(files.iter().map(read).collect()).expect("known logs");
+        assert_eq!(found.text(), report(&files).text(), "{end:?} in pieces of {piece}");
     }
 }
 

@@ -1,9 +1,9 @@
 //! Laws that hold for every recording, and for each part of one.
 
 use raftarium_kit::Random;
-use raftarium_observe::{Certainty, Code, Report, explain};
+use raftarium_observe::{Certainty, Code, Effect, Incident, Moment, Report, explain};
 
-use crate::cases::{self, Case, File, logs};
+use crate::cases::{self, Case, File, logs, seconds};
 
 fn rank(certainty: Certainty) -> u8 {
     match certainty {
@@ -71,6 +71,33 @@ fn nothing_wrong_is_called_proved() {
     let wrong = |case: &Case| Some(format!("{}: {:?}", case.name, wrongly_proved(case, case.report())?));
     let failures: Vec<String> = cases::recorded().iter().filter_map(wrong).collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+#[test]
+fn no_long_outage_is_invented() {
+    let mut failures = Vec::new();
+    for case in cases::recorded() {
+        let end = seconds(case.expected["end"].as_str().expect("a time"));
+        let time = |at: Option<Moment>| at.map_or(end, |at| seconds(&at.to_string()));
+        let stops_writes = |incident: &&Incident| matches!(incident.effect, Effect::NoLeader | Effect::NoWrites);
+        for incident in case.report().incidents.iter().filter(stops_writes) {
+            let (from, to) = (time(incident.latest), time(incident.to));
+            let failed: f64 =
+                case.no_writes().map(|real| (to.min(real.1.unwrap_or(end)) - from.max(real.0)).max(0.0)).sum();
+            if to - from > 2.0 * failed + 6.0 {
+                failures.push(format!("{}: {} But writes failed for {failed:.1} s.", case.name, incident.headline));
+            }
+        }
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+#[test]
+fn each_log_keeps_its_own_server() {
+    for case in cases::recorded() {
+        let servers = case.report().servers.iter().filter(|server| server.has_log);
+        assert_eq!(servers.count(), case.files.len(), "{}", case.name);
+    }
 }
 
 fn check_parts(seeds: std::ops::Range<u64>) {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use super::{About, Meaning};
+use crate::explain::scan::{Haystack, split};
 
 /// The table in small letters. Releases differ in their capitals.
 static TEXT: LazyLock<String> = LazyLock::new(|| include_str!("messages.tsv").to_ascii_lowercase());
@@ -66,13 +67,17 @@ impl Row {
         let Some((first, parts)) = self.parts.split_first() else { return false };
         // A leading value is one word, such as an id.
         let is_leading = self.pattern.starts_with('{');
-        let message = if is_leading { message.find(' ').map_or("", |end| &message[end..]) } else { message };
+        let message = if is_leading {
+            message.bytes().position(|byte| byte == b' ').map_or("", |end| &message[end..])
+        } else {
+            message
+        };
         let Some((start, rest)) = message.split_at_checked(first.len()) else { return false };
         if !start.eq_ignore_ascii_case(first) {
             return false;
         }
-        let rest = rest.to_ascii_lowercase();
-        let rest = parts.iter().try_fold(rest.as_str(), |rest, part| Some(rest.split_once(part)?.1));
+        let small = (!parts.is_empty()).then(|| rest.to_ascii_lowercase());
+        let rest = parts.iter().try_fold(small.as_deref().unwrap_or(rest), |rest, part| Some(split(rest, part)?.1));
         rest.is_some_and(|rest| !self.pattern.ends_with('$') || rest.is_empty() || rest.starts_with(':'))
     }
 
@@ -82,10 +87,8 @@ impl Row {
     }
 
     /// Whether a text of small letters meets all conditions.
-    pub(super) fn is_in(&self, text: &str) -> bool {
-        // The search for up to 32 bytes is several times as fast.
-        let has = |part: &&str| part.get(..32).is_none_or(|start| text.contains(start)) && text.contains(part);
-        self.conditions.iter().all(|alternatives| alternatives.iter().any(has))
+    pub(super) fn is_in(&self, text: &Haystack) -> bool {
+        self.conditions.iter().all(|alternatives| alternatives.iter().any(|part| text.contains(part)))
     }
 
     /// Of several rows that fit, the one with the most conditions counts, and then the longest one.

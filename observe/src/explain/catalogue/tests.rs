@@ -18,6 +18,10 @@ fn is_listed(line: &Line<'_>, program: &str, version: &str) -> bool {
     spans.is_empty() || spans.iter().any(|[first, last]| (release(first)..=release(last)).contains(&release(version)))
 }
 
+fn meaning(line: &Line<'_>) -> Option<Meaning> {
+    entry(line).map(|entry| entry.meaning)
+}
+
 #[test]
 fn each_row_is_well_formed_and_found_by_its_own_text() {
     for (row, number) in table::all().zip(2..) {

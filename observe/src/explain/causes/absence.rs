@@ -246,7 +246,10 @@ fn back(case: &Case<'_>, server: usize, first: Moment, missed: &[Said<'_>]) -> O
     let refused =
         missed.iter().filter(|(_, record)| matches!(record.fact, Fact::Unreachable { why: Failure::Refused, .. }));
     let refused = refused.map(|(_, record)| record.until.0 - 6 * SECOND).max().unwrap_or(i64::MIN);
-    let since = (last.0 - 12 * SECOND).max(refused).max(first.0 + 1);
+    // A server that ends at each start breaks its new connections again.
+    let broken = missed.iter().filter(|said| matches!(said.1.fact, Fact::Unreachable { why: Failure::Broken, .. }));
+    let broken = broken.map(|(_, record)| record.until.0).filter(|_| refused > i64::MIN).max().unwrap_or(i64::MIN);
+    let since = (last.0 - 12 * SECOND).max(refused).max(broken).max(first.0 + 1);
     let all =
         servers.flat_map(|(me, of)| of.between(since, i64::MAX).iter().map(move |record| (me, record)).find(is_back));
     all.map(|(_, record)| record.at).min()

@@ -136,7 +136,8 @@ impl<'a> Case<'a> {
     pub(super) fn without_majority(&self, causes: &[Candidate<'_>]) -> Option<(Moment, Moment)> {
         let faults = causes
             .iter()
-            .filter(|cause| cause.depth() > 0)
+            // The lines about lost data begin while the server still had it.
+            .filter(|cause| cause.depth() > 0 && cause.fault != Fault::Forgot)
             .flat_map(|cause| cause.servers.iter().filter_map(|server| Some((*server, cause.lasts?))));
         let away = self.absent.iter().filter(|absence| absence.is_out());
         let away = away.map(|absence| (absence.server, (absence.from, absence.to.unwrap_or(self.cluster.span.1))));

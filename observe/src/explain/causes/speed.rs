@@ -13,6 +13,11 @@ use crate::explain::record::Record;
 use crate::explain::words::length;
 use crate::moment::SECOND;
 
+/// The number of requests for votes on each link from which the latency is measured.
+const REQUESTS: usize = 12;
+/// Messages with the same latency differ by this many microseconds.
+const JITTER: i64 = 10_000;
+
 pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
     [slow_disk(case), stalled(case), late(case), latency(case), settings(case)].into_iter().flatten().collect()
 }
@@ -117,8 +122,8 @@ fn late<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     Some(candidate.check("its stolen processor time and its waiting time for the disk"))
 }
 
-/// Returns, for each sender and receiver, the time that a request for a vote took, with both lines. Requests are
-/// repeated, so an arrival belongs to the last request before it, or to an earlier one.
+/// Returns, for each sender and receiver, the time that a request for a vote took, with both lines. Only a time
+/// that repeats counts: retries after lost packets also delay messages, but each one by another time.
 fn delays<'a>(case: &Case<'a>) -> BTreeMap<(usize, usize), (i64, [&'a Record; 2])> {
     let mut asked: BTreeMap<(usize, usize), Vec<&Record>> = BTreeMap::new();
     let mut arrived: BTreeMap<(usize, usize), Vec<&Record>> = BTreeMap::new();
@@ -133,21 +138,28 @@ fn delays<'a>(case: &Case<'a>) -> BTreeMap<(usize, usize), (i64, [&'a Record; 2]
             _ => {}
         }
     }
-    let mut delays = BTreeMap::new();
-    for (link, arrivals) in arrived {
-        let (Some(sent), Some(first)) = (asked.get(&link), arrivals.first()) else { continue };
-        // If none was lost, most take the same time. The last ones can still be on their way.
-        let time = |[sent, arrived]: &[&Record; 2]| arrived.at.0 - sent.at.0;
-        let mut pairs: Vec<[&Record; 2]> =
-            sent.iter().zip(&arrivals).take(5).map(|(sent, arrived)| [*sent, *arrived]).collect();
-        pairs.sort_by_key(time);
-        let Some(&middle) = pairs.get(pairs.len().saturating_sub(1) / 2) else { continue };
-        let alike = pairs.iter().filter(|pair| (time(pair) - time(&middle)).abs() < time(&middle) / 8).count();
-        let is_whole = alike > 1 && 2 * alike > pairs.len() || arrivals.len() == 1 && sent.len() == 1;
-        let latest = sent.iter().rfind(|request| request.at <= first.at).map(|request| [*request, *first]);
-        delays.extend(if is_whole { Some(middle) } else { latest }.map(|pair| (link, (time(&pair), pair))));
-    }
-    delays
+    arrived.into_iter().filter_map(|(link, arrivals)| Some((link, steady(asked.get(&link)?, &arrivals)?))).collect()
+}
+
+/// Returns the delay that most requests have. Requests are repeated, so an arrival can belong to any earlier one.
+fn steady<'a>(sent: &[&'a Record], arrivals: &[&'a Record]) -> Option<(i64, [&'a Record; 2])> {
+    // Lines with the same time are one measurement. Some logs have only whole seconds.
+    let [sent, arrivals] = [sent, arrivals].map(|lines| {
+        let times = lines.chunk_by(|one, two| two.at.0 - one.at.0 <= JITTER);
+        times.map(|same| same[0]).take(REQUESTS).collect::<Vec<_>>()
+    });
+    let count = |delay: i64| {
+        let arrives = |request: &&&Record| {
+            arrivals.iter().any(|arrival| (arrival.at.0 - request.at.0 - delay).abs() <= JITTER.max(delay / 32))
+        };
+        sent.iter().filter(arrives).count()
+    };
+    let pairs = sent.iter().flat_map(|request| arrivals.iter().map(|arrival| [*request, *arrival]));
+    let timed = pairs.map(|pair| (pair[1].at.0 - pair[0].at.0, pair)).filter(|(delay, _)| *delay >= -JITTER);
+    let (delay, pair) = timed.max_by_key(|(delay, _)| (count(*delay), -delay))?;
+    // The last ones can still be on their way.
+    let most = sent.len().min(arrivals.len());
+    (count(delay) > 1 && 2 * count(delay) >= most || sent.len() + arrivals.len() == 2).then_some((delay, pair))
 }
 
 /// Messages take too long. A sum of both directions doesn't depend on the clocks.
@@ -156,7 +168,6 @@ fn latency<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let delays = delays(case);
     let both = delays.iter().filter_map(|(&(one, two), &(there, first))| {
         let &(back, second) = delays.get(&(two, one)).filter(|_| one != two)?;
-        // Retries after lost packets also delay messages, but each one by another time.
         let is_alike = |delay: i64| (delay - there).abs() < there / 4;
         let is_even =
             is_alike(back) && 3 * delays.values().filter(|(delay, _)| is_alike(*delay)).count() >= 2 * delays.len();

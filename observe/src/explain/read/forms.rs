@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use super::envelope::Envelope;
 use super::json::{self, Object};
 use super::line::{Form, Level, Line, Style, quoted};
+use crate::explain::scan::split;
 use crate::moment::{NO_YEAR, on_day, stamp};
 
 /// The longest envelope, in bytes. Loki's labels can be long.
@@ -233,17 +234,17 @@ pub(super) fn grave(text: &str) -> Option<Level> {
 
 /// Until 2.2, etcd wrote no level.
 fn old_etcd<'a>(text: &'a str, line: &mut Line<'a>) {
-    let (module, text) = text.split_once(": ").filter(|(module, _)| ETCD.contains(module)).unwrap_or(("", text));
+    let (module, text) = split(text, ": ").filter(|(module, _)| ETCD.contains(module)).unwrap_or(("", text));
     (line.module, line.text) = (module.into(), text.into());
 }
 
 fn module_and_text<'a>(text: &'a str, line: &mut Line<'a>) {
     // In a bundle, Nomad writes the place in its sources first: `agent/http.go:567: `.
     let is_place = |(place, _): &(&str, &str)| place.contains(".go:") && !place.contains(' ');
-    let text = text.split_once(": ").filter(is_place).map_or(text, |(_, rest)| rest);
+    let text = split(text, ": ").filter(is_place).map_or(text, |(_, rest)| rest);
     // Nomad 0.9 writes `nomad: raft: `.
     let text = text.strip_prefix("nomad: ").filter(|text| text.starts_with("raft: ")).unwrap_or(text);
-    let parts = text.split_once(": ").filter(|(module, _)| !module.contains([' ', '=']) && *module != "panic");
+    let parts = split(text, ": ").filter(|(module, _)| !module.contains([' ', '=']) && *module != "panic");
     let (module, text) = parts.unwrap_or(("", text));
     (line.module, line.text) = (Cow::Borrowed(module), text.into());
 }

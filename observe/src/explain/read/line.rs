@@ -105,18 +105,14 @@ impl<'a> Line<'a> {
                 other => other.to_string().into(),
             });
         }
-        let mut rest = &*self.text;
-        loop {
-            let start = rest.find(key)?;
-            let free = rest[..start].ends_with([' ', ':']) || start == 0;
-            rest = &rest[start + key.len()..];
-            if let Some(value) = rest.strip_prefix('=').filter(|_| free) {
-                // A value of several lines has a bar before each of them. A cut value lacks its second quotation mark.
-                let open = || value.strip_prefix(" | ").or_else(|| value.strip_prefix('"'));
-                let word = || value.split(' ').next().unwrap_or_default();
-                return Some(quoted(value).unwrap_or_else(|| open().unwrap_or_else(word).into()));
-            }
-        }
+        let is_key = |at: &usize| {
+            self.text[..*at].strip_suffix(key).is_some_and(|before| before.is_empty() || before.ends_with([' ', ':']))
+        };
+        let value = &self.text[memchr::memchr_iter(b'=', self.text.as_bytes()).find(is_key)? + 1..];
+        // A value of several lines has a bar before each of them. A cut value lacks its second quotation mark.
+        let open = || value.strip_prefix(" | ").or_else(|| value.strip_prefix('"'));
+        let word = || value.split(' ').next().unwrap_or_default();
+        Some(quoted(value).unwrap_or_else(|| open().unwrap_or_else(word).into()))
     }
 
     pub(super) fn into_owned(self) -> Line<'static> {

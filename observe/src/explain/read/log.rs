@@ -221,7 +221,7 @@ impl Log {
             let author = if is_stray && author == Author::Only { Author::Unknown } else { author };
             if is_ours || has_server && author != Author::Unknown {
                 let writer = self.writer(name.as_ref(), author);
-                self.note(writer, entry, facts.facts, is_ours);
+                self.note(writer, entry, facts, is_ours);
             }
         }
     }
@@ -253,7 +253,8 @@ impl Log {
         }
     }
 
-    fn note(&mut self, writer: usize, entry: &Entry<'_>, mut facts: Vec<Fact>, is_ours: bool) {
+    fn note(&mut self, writer: usize, entry: &Entry<'_>, facts: Facts, is_ours: bool) {
+        let Facts { mut facts, entry: listed, .. } = facts;
         let writer = &mut self.writers[writer];
         writer.span = entry.at.map(|at| widened(writer.span, at)).or(writer.span);
         let warns = entry.line.level >= Some(Level::Warning);
@@ -276,7 +277,7 @@ impl Log {
         if warns || !facts.is_empty() {
             let (place, text) = (Place { file: 0, line: entry.number }, quote(&entry.line));
             if warns {
-                writer.warnings.note(&entry.line, entry.at, place, &text);
+                writer.warnings.note(&entry.line, listed, entry.at, place, &text);
             }
             if !facts.is_empty() {
                 let now = entry.at.unwrap_or(Moment::new(NO_YEAR, 1, 1, 0, 0));

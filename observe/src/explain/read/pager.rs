@@ -18,7 +18,7 @@ pub(super) fn repair(rows: &mut Vec<Row>) {
         return;
     };
     // Some programs count bytes.
-    let is_full = |row: &Row| columns(&row.bytes) == width || row.bytes.len() == width;
+    let is_full = |row: &Row| row.bytes.len() == width || columns(&row.bytes) == width;
     let goes_on = |pair: &[Row]| {
         let word = pair[1].bytes.iter().take_while(|byte| **byte != b' ').count();
         let breaks_at_space = pair[0].bytes.ends_with(b" ") && pair[0].bytes.len() + word >= width;
@@ -54,6 +54,9 @@ pub(super) fn repair(rows: &mut Vec<Row>) {
 
 /// Returns the number of columns that a line takes.
 fn columns(line: &[u8]) -> usize {
+    if line.is_ascii() && memchr::memchr(b'\t', line).is_none() {
+        return line.len();
+    }
     line.iter().fold(0, |at, byte| match byte {
         b'\t' => at / 8 * 8 + 8,
         0x80..0xc0 => at,

@@ -47,10 +47,11 @@ impl Batch {
     pub(super) fn add(&mut self, number: u32, line: &[u8], envelope: Option<Box<Envelope>>) {
         let line = line.strip_suffix(b"\r").unwrap_or(line);
         let head = &line[..line.len().min(256)];
-        let tag = memchr::memchr(b' ', head).and_then(|_| memchr::memmem::find(head, b" std")).and_then(|at| {
-            let (stream, tag) = line.get(at + 4..at + 10)?.split_at(3);
-            (matches!(stream, b"out" | b"err") && matches!(tag, b" P " | b" F ")).then(|| (tag[1], at + 10))
-        });
+        let is_tag = |at: &usize| {
+            [b" stdout ", b" stderr "].iter().any(|stream| line[..*at].ends_with(*stream))
+                && line.get(at + 1) == Some(&b' ')
+        };
+        let tag = memchr::memchr2_iter(b'P', b'F', head).find(is_tag).map(|at| (line[at], at + 2));
         self.bytes += line.len().min(LONGEST);
         let rest = match tag {
             Some((_, start)) if self.is_open => &line[start..],
@@ -85,6 +86,10 @@ pub(super) struct Rows {
     unfinished: Vec<u8>,
     /// Whether the start of this line went to the document already.
     is_long: bool,
+    /// Whether the file has a line feed. Until the first one, a carriage return ends a line, too.
+    has_feed: bool,
+    /// The number of carriage returns that have just ended lines.
+    returns: u32,
     /// The number of records that were damaged beyond use.
     pub(super) lost: u64,
 }
@@ -93,7 +98,15 @@ impl Rows {
     /// Reads bytes up to the end of a line, but no more than [`LONGEST`]. Returns the others.
     pub(super) fn read<'b>(&mut self, bytes: &'b [u8], batch: &mut Batch) -> &'b [u8] {
         let start = &bytes[..bytes.len().min(LONGEST)];
-        let end = memchr::memchr(b'\n', start);
+        if self.returns > 0 && start.starts_with(b"\n") {
+            self.lines -= std::mem::take(&mut self.returns) - 1;
+            self.has_feed = true;
+            return &bytes[1..];
+        }
+        let end = memchr::memchr2(b'\n', if self.has_feed { b'\n' } else { b'\r' }, start);
+        let is_return = end.is_some_and(|end| start[end] == b'\r');
+        self.has_feed |= end.is_some() && !is_return;
+        self.returns = if is_return && end == Some(0) { self.returns.saturating_add(1) } else { is_return.into() };
         let piece = &start[..end.unwrap_or(start.len())];
         if self.unfinished.is_empty() && end.is_some() {
             self.line(piece, batch);

@@ -4,7 +4,7 @@
 use super::{Facts, System};
 use crate::explain::fact::{Denial, Fact, Failure, Name, Role};
 use crate::explain::read::line::Line;
-use crate::explain::scan::{duration, number, scan};
+use crate::explain::scan::{duration, number, scan, split};
 use crate::moment::SECOND;
 
 /// The fields of etcd's first line that remedies need.
@@ -64,7 +64,7 @@ fn raft(text: &str, facts: &mut Facts) -> bool {
     let says = match says.strip_prefix('[') {
         // `[logterm: 31, index: 4820160, vote: 0] `, `[term 4] `
         Some(state) if state.starts_with("quorum:") => says,
-        Some(state) => state.split_once("] ").map_or(says, |(_, says)| says),
+        Some(state) => split(state, "] ").map_or(says, |(_, says)| says),
         None => says,
     };
     let Some(found) = of_server(says) else { return false };
@@ -195,7 +195,7 @@ fn network(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         "peer {} became inactive{}",
     ] {
         if let Some([peer, error]) = scan(text, pattern) {
-            let end = text.find("became inactive").is_some() || pattern.starts_with("lost");
+            let end = text.contains("became inactive") || pattern.starts_with("lost");
             let why = Failure::of(error);
             facts.add(Fact::Unreachable {
                 peer: peer.into(),
@@ -257,7 +257,7 @@ fn network(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         return true;
     }
     if text.contains("cluster ID mismatch") {
-        let old = text.split_once("peer[").or_else(|| text.split_once("remote["));
+        let old = split(text, "peer[").or_else(|| split(text, "remote["));
         let old = old.and_then(|(_, rest)| rest.split_once(']')).map(|(peer, _)| peer.into());
         facts.facts.extend(field("remote-peer-id").or(old).map(Fact::OtherCluster));
         return true;
@@ -323,7 +323,7 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         return true;
     }
     // k3s compares its own address with the list of members.
-    if let Some((_, rest)) = text.split_once("not a member of the etcd cluster. Found [")
+    if let Some((_, rest)) = split(text, "not a member of the etcd cluster. Found [")
         && let Some([found, expected]) = scan(rest, "{}], expect: {}")
     {
         facts.add(Fact::Unlisted { me: expected.into(), members: found.into() });

@@ -6,15 +6,19 @@ use std::borrow::Cow;
 use super::{Facts, System};
 use crate::explain::fact::{Denial, Fact, Failure, Name, Role};
 use crate::explain::read::line::Line;
-use crate::explain::scan::{duration, number, scan};
+use crate::explain::scan::{duration, number, scan, split};
 
 /// Reads a line of a program of HashiCorp.
 pub(super) fn read(line: &Line<'_>, facts: &mut Facts) {
     facts.system = Some(system(line));
     let text = small_start(&line.text);
-    for part in text.split("{Voter ").skip(1).chain(text.split("{Nonvoter ").skip(1)) {
-        if let Some([id, address]) = scan(part, "{} {}}") {
-            facts.add(Fact::Member { id: id.into(), address: address.into() });
+    for suffrage in ["{Voter ", "{Nonvoter "] {
+        let mut rest = &*text;
+        while let Some((_, part)) = split(rest, suffrage) {
+            if let Some([id, address]) = scan(part, "{} {}}") {
+                facts.add(Fact::Member { id: id.into(), address: address.into() });
+            }
+            rest = part;
         }
     }
     let _known = role(line, &text, facts)
@@ -56,11 +60,11 @@ fn role(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         Some([me, _, rest]) => (Some(Name::from(me)), rest.to_ascii_lowercase().into()),
         None => (None, Cow::Borrowed(text)),
     };
+    let Some(rest) = text.strip_prefix("entering ") else { return false };
     let named = ["follower", "node", "leader"].iter().find_map(|key| {
         let node = line.field(key)?;
         scan(&node, "Node at {} [").map(|[address]| Name::from(address))
     });
-    let Some(rest) = text.strip_prefix("entering ") else { return false };
     facts.writer = me.or(named);
     let term = line
         .field("term")
@@ -301,12 +305,12 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
     }
     let serf = text.strip_prefix("serf: ").unwrap_or(text);
     // The small first letter comes from `small_start`.
-    let serf = serf.strip_prefix("eventMember").map_or(serf.into(), |rest| format!("EventMember{rest}"));
+    let serf = serf.strip_prefix("eventMember").map_or(Cow::from(serf), |rest| format!("EventMember{rest}").into());
     if let Some([host]) = scan(&serf, "EventMemberLeave: {}") {
         facts.facts.extend(host.split(' ').map(|name| Fact::Left(name.into())));
         return true;
     }
-    if text.to_ascii_lowercase().contains("adding ") && text.contains("server") {
+    if text.contains("server") && text.to_ascii_lowercase().contains("adding ") {
         if let (Some(name), Some(address)) = (field("name"), line.field("addr")) {
             // In JSON, an address is an object.
             let parts = scan(&address, "{\"IP\":\"{}\",\"Port\":{},").map(|[host, port]| format!("{host}:{port}"));
@@ -365,7 +369,7 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         facts.unreachable(Some(peer), why);
         return true;
     }
-    let connection = [text, &*error].into_iter().find_map(|text| text.split_once("failed to get conn: dial tcp "));
+    let connection = [text, &*error].into_iter().find_map(|text| split(text, "failed to get conn: dial tcp "));
     if let Some([peer, why]) = connection.and_then(|(_, rest)| scan(rest, "{}: {}")) {
         // Consul also names its own end: `10.0.0.1:0->10.0.0.2:8300`.
         facts.unreachable(peer.rsplit('>').next(), &format!("dial tcp: {why}"));
@@ -423,7 +427,7 @@ impl Facts {
 
     /// Returns the address of a server. In JSON, a server is an object that also has its id.
     fn peer(&mut self, text: &str) -> Name {
-        let value = |key: &str| text.split_once(key).and_then(|(_, rest)| rest.split('"').next()).map(Name::from);
+        let value = |key: &str| split(text, key).and_then(|(_, rest)| rest.split('"').next()).map(Name::from);
         let (Some(id), Some(address)) = (value("\"ID\":\""), value("\"Address\":\"")) else { return server_name(text) };
         self.add(Fact::Member { id, address: address.clone() });
         address

@@ -53,9 +53,9 @@ pub(crate) struct Warnings {
 
 impl Warnings {
     /// Adds a line with the level of a warning or above. `text` is the whole line.
-    pub(crate) fn note(&mut self, line: &Line<'_>, at: Option<Moment>, place: Place, text: &str) {
+    pub(crate) fn note(&mut self, line: &Line<'_>, entry: Option<Entry>, at: Option<Moment>, place: Place, text: &str) {
         let level = line.level.unwrap_or(Level::Warning);
-        let mut key = Key { level, text: Some(words::general(line)), entry: catalogue::entry(line) };
+        let mut key = Key { level, text: Some(words::general(line)), entry };
         if !self.groups.contains_key(&key) {
             let texts = self.texts.entry(level).or_default();
             if *texts < TEXTS {

@@ -19,7 +19,14 @@ fn noted<T: AsRef<str>>(lines: impl IntoIterator<Item = (i64, T)>) -> Warnings {
     let mut warnings = Warnings::default();
     for (line, (second, text)) in (1..).zip(lines) {
         let text = text.as_ref();
-        warnings.note(&Line::read(text), Some(Moment(second * SECOND)), Place { file: 0, line }, text);
+        let read = Line::read(text);
+        warnings.note(
+            &read,
+            crate::explain::catalogue::entry(&read),
+            Some(Moment(second * SECOND)),
+            Place { file: 0, line },
+            text,
+        );
     }
     warnings
 }
