@@ -45,6 +45,8 @@ pub(crate) struct History {
     pub(crate) spans: Vec<Vec<Span>>,
     pub(crate) leaders: Vec<Leadership>,
     pub(crate) gaps: Vec<Gap>,
+    /// The times in which a leader went on, although too few servers followed it. So it stood still.
+    pub(crate) deserted: Vec<(Moment, Moment)>,
 }
 
 impl History {
@@ -53,7 +55,8 @@ impl History {
         let mut leaders = leaders(&spans);
         cut(&mut leaders, &spans, servers);
         let gaps = gaps(&leaders, &spans, servers);
-        Self { spans, leaders, gaps }
+        let history = Self { spans, leaders, gaps, deserted: Vec::new() };
+        Self { deserted: history.desertions().collect(), ..history }
     }
 
     /// Returns the last leadership that had begun by this time.
@@ -61,8 +64,7 @@ impl History {
         self.leaders[..self.leaders.partition_point(|led| led.from <= at)].last().copied()
     }
 
-    /// Returns the times in which a leader went on, although too few servers followed it. It probably stood still.
-    pub(crate) fn deserted(&self) -> impl Iterator<Item = (Moment, Moment)> {
+    fn desertions(&self) -> impl Iterator<Item = (Moment, Moment)> {
         let ends = self.spans.iter().flat_map(|spans| spans.chunk_by(|one, two| one.state == two.state));
         let ends = ends.filter_map(<[Span]>::last).filter(|span| span.state == State::Without);
         ends.filter_map(|span| {

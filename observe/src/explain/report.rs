@@ -11,6 +11,7 @@ use crate::explain::read::{Log, Reading};
 use crate::explain::record::Record;
 use crate::explain::servers::Servers;
 use crate::explain::states::State;
+use crate::explain::systems::System;
 use crate::explain::warnings::Warning;
 use crate::explain::{clocks, findings, remedies, troubles};
 use crate::moment::Moment;
@@ -176,7 +177,10 @@ impl Serialize for Moment {
 /// [`UnknownLogs`] if no line says anything about Raft.
 pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
     crate::explain::read::settle(&mut logs);
-    let Some(system) = logs.iter().filter_map(|log| log.system).max() else {
+    // A short file may show only the library.
+    let Some(system) =
+        logs.iter().filter_map(|log| log.system).max_by_key(|&system| (system != System::HashiCorp, system))
+    else {
         return Err(UnknownLogs { lines: logs.into_iter().flat_map(|log| log.odd).take(3).collect() });
     };
     let names: Vec<String> = logs.iter().map(|log| log.name.clone()).collect();

@@ -154,7 +154,7 @@ fn outages(cluster: &Cluster) -> Vec<Trouble> {
             }
         }
     }
-    for (from, to) in cluster.history.deserted() {
+    for &(from, to) in &cluster.history.deserted {
         let start = Start { earliest: Moment(from.0 - cluster.notice().1), ..Start::exactly(from) };
         parts.push(trouble(Effect::NoWrites, Some(start), (cluster.span.1.0 - to.0 >= LASTING).then_some(to)));
     }
@@ -193,7 +193,12 @@ fn episodes(cluster: &Cluster, outages: &[Trouble]) -> Vec<Trouble> {
         outages.iter().any(|outage| {
             let (from, to) = outage.times(cluster);
             let after = if record.fact.duration().is_some() { outage.window.1 } else { Moment(to.0 + late + LASTING) };
-            record.until.0 >= from.0 - late - LASTING && record.at <= after && record.since().0 <= to.0 + late + LASTING
+            // Certificates can go on failing after an outage that had another cause.
+            let outlasts = matches!(record.fact, Fact::Refuses { .. }) && record.until.0 > to.0 + 2 * LASTING;
+            !outlasts
+                && record.until.0 >= from.0 - late - LASTING
+                && record.at <= after
+                && record.since().0 <= to.0 + late + LASTING
         })
     };
     let all = cluster.servers.all.iter().flat_map(|server| server.records.iter().map(move |record| (server, record)));

@@ -80,10 +80,13 @@ fn recorded_outages_get_their_cause() {
     let wrong = |case: &Case| {
         let report = case.report();
         let named = || report.incidents.iter().flat_map(|incident| &incident.causes).map(|cause| cause.code);
-        // A server that returns can depose the leader. Then the injected fault has an incident of its own.
-        let is_named = report.cause.code == Code::DisruptiveMember
-            && case.allows(Code::DisruptiveMember)
-            && named().any(|code| case.is_labelled(code));
+        // A server that returns can depose the leader, and new certificates need a restart of the majority. If only this
+        // stops writes, the injected fault has an incident of its own.
+        let follows = match report.cause.code {
+            Code::DisruptiveMember => case.allows(Code::DisruptiveMember),
+            code => code == Code::NoMajority && case.kind() == "certificate-server-only",
+        };
+        let is_named = follows && named().any(|code| case.is_labelled(code));
         let is_honest =
             report.cause.code == Code::NotInLog || report.cause.code == Code::NoFault && !case.shows_outage(report);
         let is_right = case.is_labelled(report.cause.code) || is_named || case.is_hidden() && is_honest;

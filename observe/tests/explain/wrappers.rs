@@ -7,7 +7,7 @@ mod packing;
 
 use forms::{FORMS, Form, Keeps};
 use raftarium_kit::Random;
-use raftarium_observe::{Certainty, Code, Files, Log, Outage, Report, explain};
+use raftarium_observe::{Certainty, Code, Files, Log, Report, explain};
 
 use crate::cases::{self, File, logs, report};
 
@@ -24,7 +24,8 @@ fn size(files: &[File]) -> usize {
 #[derive(Debug, PartialEq)]
 struct Answer {
     system: String,
-    gaps: Vec<Outage>,
+    /// In milliseconds.
+    gaps: Vec<[Option<i64>; 2]>,
     code: Code,
     certainty: Certainty,
     warnings: u64,
@@ -36,7 +37,8 @@ impl Answer {
     fn of(report: Report) -> Self {
         Self {
             system: report.system,
-            gaps: report.gaps,
+            // A line without a time gets that of its neighbour or of its envelope, which can have other digits.
+            gaps: report.gaps.iter().map(|gap| [gap.from, gap.to].map(|at| at.map(|at| at.0 / 1000))).collect(),
             code: report.cause.code,
             certainty: report.cause.certainty,
             warnings: report.warnings.iter().map(|warning| warning.count).sum(),
@@ -81,7 +83,9 @@ fn no_recording_gets_another_answer_in_a_wrapper() {
     const BYTES: usize = 20 << 20;
     let mut cases = cases();
     cases.extend(cases::recorded().iter().map(|case| (case.name.clone(), case.files.clone())));
-    let count = (BYTES / cases.iter().map(|(_, files)| size(files)).sum::<usize>()).clamp(1, FORMS.len());
+    let count = std::env::var("RAFTARIUM_WRAPPERS").ok().map(|count| count.parse().expect("a number"));
+    let count =
+        count.unwrap_or(BYTES / cases.iter().map(|(_, files)| size(files)).sum::<usize>()).clamp(1, FORMS.len());
     let mut forms = FORMS.iter().cycle().zip(0..);
     let mut mistakes = Vec::new();
     for case in &cases {

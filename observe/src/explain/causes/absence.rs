@@ -181,7 +181,10 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
     let wakes =
         wakes.filter(|wakes| wakes.at <= case.trouble.window.1 || to.is_some_and(|to| wakes.at.0 < to.0 + late));
     let restarts = me.between(first.0, i64::MAX).iter().find(|record| record.fact == Fact::Starts);
-    (absence.away, absence.own) = match (stalls, wakes) {
+    // A leader that runs steps down soon after it has lost its majority.
+    let deserted = case.cluster.history.deserted.iter().find(|(from, to)| is_leader && *from <= first && first < *to);
+    let goes_on = deserted.and_then(|(_, to)| me.between(to.0 - SECOND, to.0 + SECOND).first());
+    (absence.away, absence.own) = match (stalls.or(goes_on), wakes) {
         (Some(late), _) => (Away::Slept, vec![late]),
         _ if closed.is_some_and(|closed| ends.0 < closed.0 + SECOND / 10) => (Away::Vanished, Vec::new()),
         _ if refused.is_some_and(|refused| ends.0 < refused.0 - SECOND || ends.0 < first.0 + SECOND / 2) => {

@@ -132,6 +132,25 @@ impl<'a> Case<'a> {
             && self.knows_voters()
     }
 
+    /// Whether the cluster still counts on this server at the end of the logs.
+    pub(super) fn is_member(&self, server: usize) -> bool {
+        let is_it = |name: &str| self.named(name) == Some(server);
+        let mut lists = Vec::new();
+        for record in self.cluster.membership.iter() {
+            match &record.fact {
+                Fact::Removed(name) if is_it(name) => return false,
+                Fact::Left(name)
+                    if self.server(server).names.iter().any(|known| known.split(':').next() == Some(name)) =>
+                {
+                    return false;
+                }
+                Fact::Voters(voters) => lists.push((record.at, voters)),
+                _ => {}
+            }
+        }
+        lists.into_iter().max().is_none_or(|(_, voters)| voters.iter().any(|voter| is_it(voter)))
+    }
+
     /// Returns the time in which these faults, and the servers that were away, left no majority.
     pub(super) fn without_majority(&self, causes: &[Candidate<'_>]) -> Option<(Moment, Moment)> {
         let faults = causes
@@ -141,7 +160,8 @@ impl<'a> Case<'a> {
             .flat_map(|cause| cause.servers.iter().filter_map(|server| Some((*server, cause.lasts?))));
         let away = self.absent.iter().filter(|absence| absence.is_out());
         let away = away.map(|absence| (absence.server, (absence.from, absence.to.unwrap_or(self.cluster.span.1))));
-        let all: Vec<(usize, (Moment, Moment))> = faults.chain(away).collect();
+        let all: Vec<(usize, (Moment, Moment))> =
+            faults.chain(away).filter(|(server, _)| self.is_member(*server)).collect();
         let is_lost = |at: &Moment| {
             let lost: BTreeSet<usize> =
                 all.iter().filter(|(_, (from, to))| from <= at && at <= to).map(|(server, _)| *server).collect();

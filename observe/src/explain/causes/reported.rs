@@ -127,7 +127,9 @@ fn reported<'a>(
 /// Servers that had data start without any.
 fn emptied<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let before = |(server, start): Said<'a>| -> Option<&'a Record> {
-        let earlier = case.server(server).between(i64::MIN, start.at.0 - 1).iter();
+        // Only an earlier run of the program can have had data.
+        let run = case.server(server).between(i64::MIN, start.at.0).iter().rfind(|record| record.fact == Fact::Starts);
+        let earlier = case.server(server).between(i64::MIN, run.map_or(i64::MIN, |run| run.at.0 - 1)).iter();
         let knows = |record: &&Record| {
             matches!(
                 record.fact,

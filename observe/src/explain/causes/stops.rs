@@ -96,6 +96,10 @@ fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let is_seen = case.knows_voters()
         && case.led.is_some()
         && case.trouble.is_outage()
+        && lost
+            .iter()
+            .filter(|absence| absence.away == Away::Vanished)
+            .all(|absence| case.server(absence.server).span.is_some_and(|(first, _)| first < absence.from))
         && (to.is_some() && case.trouble.to.is_some() || to.is_none() && end.0 - from.0 > 10 * SECOND);
     let proof = if is_early || is_unseen {
         Proof::Hinted
@@ -266,12 +270,12 @@ fn ended<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<Candidate<'a>> {
         Away::Vanished if !absence.own.is_empty() => {
             format!("The program of {who} ended without a word, and started again. These logs can't show who ended it.")
         }
-        Away::Vanished | Away::Refuses if case.trouble.is_outage() || !is_over && is_member(case, absence.server) => {
+        Away::Vanished | Away::Refuses if case.trouble.is_outage() || !is_over && case.is_member(absence.server) => {
             format!(
                 "{who} didn't run any more: its host closed or refused the connections. These logs don't show the reason."
             )
         }
-        Away::Silent | Away::Awake if !case.trouble.is_outage() && !is_over && is_member(case, absence.server) => {
+        Away::Silent | Away::Awake if !case.trouble.is_outage() && !is_over && case.is_member(absence.server) => {
             format!("{who} doesn't answer. These logs don't show why.")
         }
         _ => return None,
@@ -286,27 +290,10 @@ fn ended<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<Candidate<'a>> {
     Some(candidate.check(format!("the exit code of {name} (137 means killed)")).check(kernel))
 }
 
-/// Whether the cluster still counts on this server at the end of the logs.
-fn is_member(case: &Case<'_>, server: usize) -> bool {
-    let is_it = |name: &str| case.named(name) == Some(server);
-    let mut lists = Vec::new();
-    for record in case.cluster.membership.iter() {
-        match &record.fact {
-            Fact::Removed(name) if is_it(name) => return false,
-            Fact::Left(name) if case.server(server).names.iter().any(|known| known.split(':').next() == Some(name)) => {
-                return false;
-            }
-            Fact::Voters(voters) => lists.push((record.at, voters)),
-            _ => {}
-        }
-    }
-    lists.into_iter().max().is_none_or(|(_, voters)| voters.iter().any(|voter| is_it(voter)))
-}
-
 /// A minority was away, and is back or has left.
 fn passed<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let absent: Vec<&Absence<'a>> = case.absent.iter().filter(|absence| absence.is_out()).collect();
-    let is_over = |absence: &&Absence<'a>| absence.to.is_some() || !is_member(case, absence.server);
+    let is_over = |absence: &&Absence<'a>| absence.to.is_some() || !case.is_member(absence.server);
     let leader = case.leader().filter(|_| !case.trouble.is_outage())?;
     if absent.is_empty() || !absent.iter().all(is_over) || absent.iter().any(|absence| absence.server == leader) {
         return None;

@@ -10,6 +10,8 @@ use crate::moment::{NO_YEAR, on_day, stamp};
 
 /// The longest envelope, in bytes. Loki's labels can be long.
 const ENVELOPE: usize = 2000;
+/// The levels of gRPC.
+const GRPC: [&str; 3] = ["INFO", "WARNING", "ERROR"];
 /// The levels of HashiCorp's lines.
 const LEVELS: [&str; 7] = ["TRACE", "DEBUG", "INFO", "WARN", "ERROR", "ERR", "FATAL"];
 /// The parts of early releases of etcd.
@@ -90,6 +92,11 @@ fn timed(text: &str, at: usize) -> Option<(usize, Line<'_>)> {
     let is_go = text.as_bytes()[at + 4] == b'/';
     let mut line = Line { stamp: Some(time), form: Form::Logged, ..Line::default() };
     let rest = rest.trim_start();
+    // This time is the envelope of a line of gRPC, which writes its level first.
+    if GRPC.iter().filter_map(|level| rest.strip_prefix(level)?.strip_prefix(": ")).any(|after| stamp(after).is_some())
+    {
+        return None;
+    }
     let has_level = levelled(rest, &mut line) || console(rest, &mut line);
     if !has_level {
         if !is_go {
@@ -115,9 +122,11 @@ fn timed(text: &str, at: usize) -> Option<(usize, Line<'_>)> {
         if line.module.is_empty() {
             line.module = part.into();
         }
-    } else if let Some(level) = ["INFO:", "WARNING:", "ERROR:"].into_iter().find(|level| word.ends_with(level)) {
+    } else if let Some(level) =
+        GRPC.into_iter().find(|level| word.strip_suffix(':').is_some_and(|word| word.ends_with(level)))
+    {
         // gRPC writes its level first.
-        (start, line.level) = (at - level.len() - 1, Level::read(level));
+        (start, line.level) = (at - level.len() - 2, Level::read(level));
     }
     line.written = text[start..].into();
     Some((start, line))

@@ -231,7 +231,10 @@ impl Log {
         self.reading.lines += 1;
         self.reading.understood += u64::from(is_ours);
         self.reading.cut += u64::from(line.is_cut);
-        self.reading.stripped += u64::from(entry.is_exported && line.form == Form::Bare && facts.system.is_some());
+        // A stack trace has no fields to lose.
+        let is_trace = program::is_in_trace(line);
+        self.reading.stripped +=
+            u64::from(entry.is_exported && line.form == Form::Bare && facts.system.is_some() && !is_trace);
         self.reading.logged += u64::from(line.form == Form::Logged);
         // A cut or wrapped line of JSON that nothing could be saved of.
         let is_piece = line.form == Form::Bare && (line.written.contains("\":\"") && line.written.contains("\",\""));

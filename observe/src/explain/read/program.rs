@@ -44,6 +44,12 @@ pub(super) fn of(line: &Line<'_>) -> Option<System> {
     is_etcd.then_some(System::Etcd)
 }
 
+/// Whether a line without a form is a function or a file in a stack trace of Go.
+pub(super) fn is_in_trace(line: &Line<'_>) -> bool {
+    let text = line.written.trim_start_matches("created by ");
+    text.split(' ').next().is_some_and(|word| word.contains('/') && word.contains('.'))
+}
+
 /// The number of lines that show each program.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Votes(BTreeMap<System, u64>);

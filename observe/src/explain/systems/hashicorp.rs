@@ -396,7 +396,8 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         || text.contains("remote error: tls")
     {
         let why = Failure::of(if error.is_empty() { text } else { &error });
-        let from = field("from").or_else(|| field("conn")).unwrap_or_else(|| "".into());
+        let from = ["from", "conn", "remote_addr"].into_iter().find_map(field).unwrap_or_default();
+        let from = from.strip_prefix("from=").map_or(from.clone(), Name::from);
         facts.add(Fact::Refuses { from, why });
         return true;
     }
