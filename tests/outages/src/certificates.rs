@@ -16,6 +16,8 @@ pub(crate) enum Certificate {
     Expired,
     WrongName,
     OtherAuthority,
+    /// The certificate lacks the usage `clientAuth`, as those for web servers do.
+    ServerOnly,
 }
 
 /// Writes `ca.crt`, `peer.crt` and `peer.key` into the server's folder `/var/lib/pki`.
@@ -23,6 +25,7 @@ pub(crate) fn issue(cluster: &Cluster, server: usize, certificate: Certificate) 
     let trusted = authority("cluster-ca")?;
     let signer = if certificate == Certificate::OtherAuthority { authority("staging-ca")? } else { trusted.clone() };
     let days = if certificate == Certificate::Expired { 0 } else { 365 };
+    let usages = if certificate == Certificate::ServerOnly { "serverAuth" } else { "serverAuth,clientAuth" };
     let name = &cluster.plan.names[server];
     let names = if certificate == Certificate::WrongName {
         "DNS:old-host.example,IP:192.0.2.7".to_owned()
@@ -32,7 +35,7 @@ pub(crate) fn issue(cluster: &Cluster, server: usize, certificate: Certificate) 
     };
     sh(&format!(
         "cd {}/pki; cp {trusted}.crt ca.crt
-         printf 'subjectAltName={names}\\nextendedKeyUsage=serverAuth,clientAuth\\n' > extensions
+         printf 'subjectAltName={names}\\nextendedKeyUsage={usages}\\n' > extensions
          openssl req {NEW_KEY} -subj /CN={name} -keyout peer.key -out peer.csr
          openssl x509 -req -in peer.csr -CA {signer}.crt -CAkey {signer}.key -CAcreateserial -days {days} \
            -extfile extensions -out peer.crt",

@@ -18,10 +18,19 @@ pub(crate) struct Link {
     pub(crate) delay: Duration,
     /// The share of lost packets, from 0 to 1.
     pub(crate) loss: f64,
+    /// TCP packets from or to this port are lost.
+    pub(crate) blocked_port: Option<u16>,
 }
 
 impl Link {
-    pub(crate) const CUT: Self = Self { delay: Duration::ZERO, loss: 1.0 };
+    pub(crate) const CUT: Self = Self { delay: Duration::ZERO, loss: 1.0, blocked_port: None };
+
+    fn blocks(self, packet: &[u8]) -> bool {
+        const TCP: u8 = 6;
+        let header = usize::from(packet[0] & 0xf) * 4;
+        let (Some(port), Some(ports)) = (self.blocked_port, packet.get(header..header + 4)) else { return false };
+        packet[9] == TCP && [&ports[..2], &ports[2..]].contains(&port.to_be_bytes().as_slice())
+    }
 }
 
 #[derive(Debug)]
@@ -82,7 +91,7 @@ impl Network {
         while let Ok(length) = devices[from].recv(&mut buffer) {
             let packet = &buffer[..length];
             let Some((to, link)) = self.route(from, packet) else { continue };
-            if random.f64() < link.loss {
+            if random.f64() < link.loss || link.blocks(packet) {
                 continue;
             }
             if link.delay.is_zero() {

@@ -11,9 +11,10 @@ use crate::shell::{find, output};
 use crate::systems::System;
 
 /// The tools that a recording needs, with their Debian packages.
-const TOOLS: [(&str, &str); 7] = [
+const TOOLS: [(&str, &str); 8] = [
     ("unshare", "util-linux"),
     ("nsenter", "util-linux"),
+    ("prlimit", "util-linux"),
     ("setsid", "util-linux"),
     ("mount", "mount"),
     ("ip", "iproute2"),

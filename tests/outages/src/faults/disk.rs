@@ -44,7 +44,7 @@ pub(crate) fn slow(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected>
 }
 
 /// Writes large values until a write fails. Returns whether one failed.
-fn write_ballast(cluster: &Cluster, count: usize) -> Result<bool> {
+pub(super) fn write_ballast(cluster: &Cluster, count: usize) -> Result<bool> {
     let (api, value) = (cluster.api(cluster.leader_among(&cluster.all())?), "x".repeat(40_000));
     Ok((0..count).any(|number| cluster.system().write(&api, &format!("large/{number}"), &value).is_err()))
 }
@@ -117,7 +117,19 @@ pub(crate) fn damage_log(cluster: &mut Cluster, victims: &[usize]) -> Result<Inj
 }
 
 pub(crate) fn damage_database(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
-    damage(cluster, victims, if cluster.system() == System::Etcd { "member/snap/db" } else { "vault.db" })
+    damage(cluster, victims, &cluster.system().database())
+}
+
+/// Cuts off the end of the victims' database, as an interrupted copy does.
+pub(crate) fn truncate_database(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let (file, bytes) = (cluster.system().database(), cluster.plan.random.u64(5_000..16_000));
+    cluster.end(victims, Signal::TERM);
+    for &victim in victims {
+        sh(&format!("truncate --no-create --size={bytes} {}/{file}", cluster.servers[victim].machine.data))?;
+    }
+    cluster.start(victims)?;
+    await_exit(cluster, victims)?;
+    Ok(Injected::default().with("file", file).with("bytes", bytes))
 }
 
 fn damage(cluster: &mut Cluster, victims: &[usize], file: &str) -> Result<Injected> {

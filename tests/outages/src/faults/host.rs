@@ -1,17 +1,16 @@
-//! Takes away the disk, descriptors, folder, lock or routes of a server.
+//! Takes away the disk, memory, descriptors, folder, lock or routes of a server.
 
 use std::fs::{self, File};
 use std::os::unix::fs::PermissionsExt;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, bail, ensure};
 use rustix::process::{Resource, Rlimit, Signal, getrlimit, prlimit};
 
 use super::setup::restart;
 use super::{Injected, await_exit, disk};
 use crate::cluster::Cluster;
 use crate::plan::pick;
-use crate::shell::{output, sh};
-use crate::systems::System;
+use crate::shell::{output, retry, sh};
 
 /// Puts `words` before the victim's command at its next starts.
 fn wrap(cluster: &mut Cluster, victim: usize, words: &str) -> Result<()> {
@@ -40,6 +39,38 @@ pub(crate) fn fail_disk(cluster: &mut Cluster, victims: &[usize]) -> Result<Inje
         tracers.iter_mut().try_for_each(|tracer| tracer.wait().map(drop))?;
         restart(cluster, victims, unwrap)
     }))
+}
+
+/// Restarts the victims with read-only disks, as after a failed check of the file system.
+pub(crate) fn mount_read_only(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let remount = |cluster: &mut Cluster, victims: &[usize], mode: &str| {
+        restart(cluster, victims, |cluster, victim| {
+            retry(3.0, || sh(&format!("mount -o remount,{mode} {}", cluster.servers[victim].machine.data)))
+        })
+    };
+    remount(cluster, victims, "ro")?;
+    await_exit(cluster, victims)?;
+    Ok(Injected::healed_by(move |cluster, victims| remount(cluster, victims, "rw")))
+}
+
+/// Limits the victims' memory to half of their use, even after a restart, and lets the data grow.
+pub(crate) fn exhaust_memory(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    for &victim in victims {
+        let pid = cluster.pid(victim)?;
+        let status = fs::read_to_string(format!("/proc/{}/status", pid.as_raw_nonzero()))?;
+        let used = status.lines().find_map(|line| line.strip_prefix("VmData:")?.strip_suffix("kB"));
+        let limit = used.context("the status has no VmData")?.trim().parse::<u64>()? * 1024 / 2;
+        wrap(cluster, victim, &format!("prlimit --data={limit}"))?;
+        prlimit(Some(pid), Resource::Data, Rlimit { current: Some(limit), maximum: Some(limit) })?;
+    }
+    retry(20.0, || {
+        if victims.iter().any(|&victim| cluster.runs(victim)) {
+            disk::write_ballast(cluster, 25)?;
+            bail!("a victim runs in spite of the limit");
+        }
+        Ok(())
+    })?;
+    Ok(Injected::healed_by(|cluster, victims| restart(cluster, victims, unwrap)))
 }
 
 /// Lowers the victims' limit of open files below the number that they use.
@@ -79,11 +110,7 @@ pub(crate) fn close_folder(cluster: &mut Cluster, victims: &[usize]) -> Result<I
 /// Holds the lock of the victims' database while they restart, as a leftover process does.
 pub(crate) fn lock_folder(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     let system = cluster.system();
-    let file = match system {
-        System::Etcd => "member/snap/db".to_owned(),
-        System::Vault => "vault.db".to_owned(),
-        System::Consul | System::Nomad => format!("{}/raft.db", system.raft_folder()),
-    };
+    let file = system.database();
     let mut locks = Vec::new();
     restart(cluster, victims, |cluster, victim| {
         let lock = File::open(format!("{}/{file}", cluster.servers[victim].machine.data))?;

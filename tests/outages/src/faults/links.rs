@@ -35,6 +35,13 @@ pub(crate) fn block_one_way(cluster: &mut Cluster, victims: &[usize]) -> Result<
     Ok(injected.with("direction", if outgoing { "outgoing" } else { "incoming" }))
 }
 
+/// Drops the packets of the victims' Raft port, as a wrong firewall rule does. Gossip still passes.
+pub(crate) fn block_peer_port(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let port = cluster.system().peer_port();
+    let link = Link { blocked_port: Some(port), ..Link::default() };
+    Ok(change(cluster, link, |from, to| victims.contains(from) || victims.contains(to)).with("port", port))
+}
+
 pub(crate) fn delay_much(cluster: &mut Cluster, _: &[usize]) -> Result<Injected> {
     let timeout = cluster.plan.election_seconds();
     let seconds = cluster.between(timeout * 0.8, timeout * 1.8);
@@ -47,10 +54,11 @@ pub(crate) fn delay_little(cluster: &mut Cluster, _: &[usize]) -> Result<Injecte
 }
 
 fn delay(cluster: &Cluster, seconds: f64) -> Injected {
-    change(cluster, Link { delay: Duration::from_secs_f64(seconds), loss: 0.0 }, |_, _| true).with("delay_s", seconds)
+    change(cluster, Link { delay: Duration::from_secs_f64(seconds), ..Link::default() }, |_, _| true)
+        .with("delay_s", seconds)
 }
 
 pub(crate) fn lose(cluster: &mut Cluster, _: &[usize]) -> Result<Injected> {
     let loss = cluster.between(0.35, 0.7);
-    Ok(change(cluster, Link { delay: Duration::ZERO, loss }, |_, _| true).with("loss", loss))
+    Ok(change(cluster, Link { loss, ..Link::default() }, |_, _| true).with("loss", loss))
 }

@@ -6,7 +6,7 @@ use super::Victims::{
     All, Follower, Followers, Leader, LeaderAndFollower, Majority, MajorityOfFollowers, Nobody, OneOrMajority, Spare,
 };
 use super::{Effect, Kind, Need, Order, Victims};
-use crate::certificates::Certificate::{Expired, OtherAuthority, WrongName};
+use crate::certificates::Certificate::{Expired, OtherAuthority, ServerOnly, WrongName};
 use crate::faults::{Inject, disk, host, links, planned, process, setup};
 use crate::systems::System::{self, Consul, Etcd, Nomad, Vault};
 
@@ -55,6 +55,7 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("log-damaged-follower", "data_lost", Open, Follower, disk::damage_log),
         kind("log-damaged-majority", "data_lost", Outage, Majority, disk::damage_log),
         kind("database-damaged", "data_lost", Open, OneOrMajority, disk::damage_database).only(&[Etcd, Vault]).sizes(ANY_SIZE),
+        kind("database-truncated", "data_lost", Open, OneOrMajority, disk::truncate_database).sizes(ANY_SIZE),
 
         kind("leader-isolated", "network", Outage, Leader, links::isolate),
         kind("follower-isolated", "network", Open, Follower, links::isolate).needs(&[Need::PreVote]).only(&[Etcd, Vault, Nomad]),
@@ -63,6 +64,7 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("one-link-cut", "network", Open, LeaderAndFollower, links::cut_between),
         kind("one-way-block", "network", Outage, Leader, links::block_one_way),
         kind("all-cut", "network", Outage, All, links::cut_between).sizes(SEVERAL),
+        kind("peer-port-blocked", "network", Outage, Majority, links::block_peer_port).sizes(SEVERAL),
         kind("latency", "timeouts", Open, All, links::delay_much).also(&["network"]),
         kind("loss", "network", Open, All, links::lose),
 
@@ -73,6 +75,7 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("certificate-expired", "certificate", Open, OneOrMajority, |c, v| setup::certificate(c, v, Expired)).only(WITH_CERTIFICATES).needs(&[Need::Tls]),
         kind("certificate-wrong-name", "certificate", Open, OneOrMajority, |c, v| setup::certificate(c, v, WrongName)).only(WITH_CERTIFICATES).needs(&[Need::Tls]),
         kind("certificate-other-authority", "certificate", Open, OneOrMajority, |c, v| setup::certificate(c, v, OtherAuthority)).only(WITH_CERTIFICATES).needs(&[Need::Tls]),
+        kind("certificate-server-only", "certificate", Open, Majority, |c, v| setup::certificate(c, v, ServerOnly)).only(WITH_CERTIFICATES).needs(&[Need::Tls]),
         kind("wrong-token", "other_cluster", Open, OneOrMajority, setup::wrong_token).only(&[Etcd]).sizes(&[3]),
         kind("wrong-gossip-key", "other_cluster", Open, Follower, setup::wrong_gossip_key).only(&[Consul, Nomad]),
         kind("forced-cluster", "forced_cluster", Damage, Follower, setup::force_new_cluster),
@@ -82,6 +85,8 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("port-taken", "cannot_start", Open, OneOrMajority, setup::take_port).sizes(ANY_SIZE),
 
         kind("disk-errors", "disk_error", Open, OneOrMajority, host::fail_disk).sizes(ANY_SIZE),
+        kind("disk-read-only", "disk_error", Open, OneOrMajority, host::mount_read_only).sizes(ANY_SIZE),
+        kind("memory-exhausted", "out_of_resources", Open, Majority, host::exhaust_memory).sizes(ANY_SIZE),
         kind("descriptors-exhausted", "out_of_resources", Outage, All, host::exhaust_descriptors).sizes(ANY_SIZE),
         kind("folder-closed", "cannot_start", Open, OneOrMajority, host::close_folder).sizes(ANY_SIZE),
         kind("folder-locked", "cannot_start", Open, OneOrMajority, host::lock_folder).sizes(ANY_SIZE),

@@ -56,6 +56,15 @@ impl System {
         }
     }
 
+    /// Returns the path of the main database, within the data folder.
+    pub(crate) fn database(self) -> String {
+        match self {
+            Self::Etcd => "member/snap/db".to_owned(),
+            Self::Vault => "vault.db".to_owned(),
+            Self::Consul | Self::Nomad => format!("{}/raft.db", self.raft_folder()),
+        }
+    }
+
     pub(crate) fn write(self, api: &Api, key: &str, value: &str) -> Result<()> {
         let answer = match self {
             Self::Etcd => api.post("/v3/kv/put", &json!({"key": etcd::bytes(key), "value": etcd::bytes(value)})),
