@@ -36,13 +36,19 @@ impl<T> Call<T> {
     ///
     /// If there is no answer. [`Error`] says whether the call can have taken effect.
     pub fn wait(self) -> Result<T, Error> {
+        #[cfg(feature = "testing")]
+        if crate::sys::simulated::is_running() {
+            return crate::sys::simulated::block_on(&mut { self }, None).unwrap_or_else(|| Err(ended()));
+        }
         self.0.recv().unwrap_or_else(|_| Err(ended()))
     }
-}
 
-impl<T> Call<T> {
     /// Waits for the result, but not longer than `longest`.
-    pub(crate) fn wait_for(&self, longest: Duration) -> Option<Result<T, Error>> {
+    pub(crate) fn wait_for(&mut self, longest: Duration) -> Option<Result<T, Error>> {
+        #[cfg(feature = "testing")]
+        if crate::sys::simulated::is_running() {
+            return crate::sys::simulated::block_on(self, Some(longest));
+        }
         match self.0.recv_timeout(longest) {
             Ok(result) => Some(result),
             Err(oneshot::RecvTimeoutError::Timeout) => None,

@@ -1,22 +1,22 @@
 //! The two clocks of a host. Do not confuse them.
 
-#![expect(clippy::disallowed_types, reason = "the host provides the time")]
-
-use std::time::{Duration, Instant as Monotonic, SystemTime};
+use std::time::Duration;
 
 use raftarium_core::Instant;
 
+use crate::sys::system;
+
 /// The monotonic clock, for all timers of a node. It never goes back, and its times mean nothing to other processes.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Clock(Monotonic);
+pub(crate) struct Clock(Duration);
 
 impl Clock {
     pub(crate) fn start() -> Self {
-        Self(Monotonic::now())
+        Self(system().now())
     }
 
     pub(crate) fn elapsed(self) -> Duration {
-        self.0.elapsed()
+        system().now().saturating_sub(self.0)
     }
 
     pub(crate) fn now(self) -> Instant {
@@ -25,7 +25,7 @@ impl Clock {
 
     /// Returns the wall-clock time, for log entries. It means the same on all machines, but may go back.
     pub(crate) fn wall() -> Instant {
-        instant(SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default())
+        instant(system().wall())
     }
 }
 

@@ -8,6 +8,12 @@ use serde::{Deserialize, Serialize};
 /// The result of a service's own functions. Every error fits into it.
 pub type Result<T, E = Box<dyn std::error::Error + Send + Sync>> = std::result::Result<T, E>;
 
+/// Returns the message of a panic.
+pub(crate) fn panic_text(panic: &(dyn std::any::Any + Send)) -> &str {
+    let owned = || panic.downcast_ref::<String>().map(String::as_str);
+    panic.downcast_ref::<&str>().copied().or_else(owned).unwrap_or("it has no message")
+}
+
 /// Why a call has no answer.
 //
 // Servers of different versions exchange it, so new variants come last.

@@ -38,42 +38,32 @@
 //! `tracing`. The protocol itself is in the crate `raftarium-core`.
 
 mod address;
-mod applier;
-mod backup;
+mod admin;
 mod call;
 mod clock;
-mod commands;
-mod connection;
-mod disk;
 mod error;
-mod files;
-mod flight;
-mod keys;
-mod later;
-mod links;
-mod listener;
-mod log_file;
 mod machine;
+mod net;
 mod options;
-mod orders;
 mod peer;
 mod raft;
-mod request;
 mod server;
-mod setup;
-mod snapshot_file;
 mod state;
 mod status;
 mod storage;
-#[cfg(feature = "rustls")]
-mod tls;
+mod sys;
+#[cfg(feature = "testing")]
+pub mod testing;
 pub mod wire;
 
 pub use address::Address;
+pub use admin::commands::{start, start_with};
+pub use admin::setup::{create, join, key, recover, restore};
 pub use call::Call;
-pub use commands::{start, start_with};
 pub use error::{Error, Result};
 pub use machine::{At, StateMachine};
+#[cfg(feature = "rustls")]
+pub use net::tls::Tls;
 pub use options::Options;
 pub use peer::Peer;
 pub use raft::{Changed, Raft};
@@ -81,7 +71,4 @@ pub use raftarium_core::Role;
 pub use raftarium_core::sessions::{SessionError, SessionLimits};
 pub use raftarium_ops::Agreement;
 pub use raftarium_secure::PublicKey;
-pub use setup::{create, join, key, recover, restore};
 pub use status::{Member, Status};
-#[cfg(feature = "rustls")]
-pub use tls::Tls;

@@ -4,27 +4,26 @@ use std::fmt;
 use std::num::NonZeroU64;
 use std::path::Path;
 use std::sync::Arc;
-use std::thread;
 use std::time::Duration;
 
 use raftarium_core::{ClusterId, Config, Node, Settings};
 use raftarium_flight::Commands;
 
 use crate::address::{Address, Addresses};
-use crate::applier::Facts;
+use crate::admin::setup::latest;
 use crate::clock::Clock;
-use crate::connection::COMMAND_MAX;
 use crate::error::{Error, Result};
-use crate::flight::Flight;
-use crate::keys::Identity;
-use crate::later::Later;
-use crate::links::Links;
-use crate::listener::{self, Serve};
 use crate::machine::StateMachine;
+use crate::net::connection::COMMAND_MAX;
+use crate::net::keys::Identity;
+use crate::net::links::Links;
+use crate::net::listener::{self, Serve};
 use crate::peer::{Peer, Servers};
 use crate::raft::{About, End, Raft};
+use crate::server::applier::Facts;
+use crate::server::flight::Flight;
 use crate::server::{Parts, Server};
-use crate::setup::latest;
+use crate::storage::later::Later;
 use crate::storage::{SERVERS, Storage};
 
 /// The options of a server. All of them can differ between the servers of a cluster, and change with each start.
@@ -197,7 +196,7 @@ impl<M: StateMachine> Options<M> {
         let about = Arc::new(About { id, me, clock, patience, facts, end: End::default() });
         let raft = Raft::new(inputs.clone(), Arc::clone(&about));
         let listening = listener::listen(listeners, inputs, raft.weak(), identity, self.clients)?;
-        thread::Builder::new().name("raft".into()).spawn(move || {
+        crate::sys::spawn("raft", move || {
             let result = server.run().map_err(|error| Error::Stopped(error.to_string().into()));
             if let Err(error) = &result {
                 tracing::error!("{id}: {error}");

@@ -1,7 +1,6 @@
 //! The description of a server for the others: its address, its key, and a text of the service.
 
 use std::fmt;
-use std::fs;
 use std::io::ErrorKind;
 use std::path::Path;
 use std::str::FromStr;
@@ -11,7 +10,7 @@ use raftarium_secure::PublicKey;
 use serde::{Deserialize, Serialize};
 
 use crate::address::Address;
-use crate::keys;
+use crate::net::keys;
 
 /// A server, as the others know it. As a text, it is the address, the key and the info, with spaces between them.
 ///
@@ -147,7 +146,7 @@ impl fmt::Display for Servers {
 impl Servers {
     /// Reads the list in a folder of a server. The folders of some programs have none.
     pub(crate) fn read(path: &Path) -> Result<Self, String> {
-        let text = match fs::read_to_string(path) {
+        let text = match crate::sys::read_text(path) {
             Ok(text) => text,
             Err(error) if error.kind() == ErrorKind::NotFound => return Ok(Self::default()),
             Err(error) => return Err(format!("{}: {error}", path.display())),

@@ -1,9 +1,7 @@
 //! A running server, as the service sees it.
 
 use std::path::Path;
-use std::sync::mpsc::SyncSender;
-use std::sync::{Arc, Condvar, Mutex};
-use std::thread;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use raftarium_core::sessions::{Request as SessionRequest, Sequence, SessionError, SessionId};
@@ -11,18 +9,20 @@ use raftarium_core::{LogIndex, NodeId, Settings};
 use raftarium_ops::{Agreement, StateHash};
 use serde::Serialize;
 
-use crate::applier::{Facts, Job, MARK};
 use crate::call::{Answer, Call};
 use crate::clock::Clock;
 use crate::error::{Error, Result};
 use crate::machine::{At, StateMachine};
 use crate::options::Options;
 use crate::peer::Peer;
-use crate::request::{Reply, Request};
 use crate::server::Input;
+use crate::server::applier::{Facts, Job, MARK};
 use crate::server::asks::{Command, Read, Then, applied, propose};
+use crate::server::request::{Reply, Request};
 use crate::state::Applied;
 use crate::status::Status;
+use crate::sys::channel::{self, Sender};
+use crate::sys::{self, Locked, system};
 
 /// The time in which all servers must report the hash of their data.
 const COMPARE_MAX: Duration = Duration::from_secs(10);
@@ -34,7 +34,7 @@ const COMPARE_MAX: Duration = Duration::from_secs(10);
 /// begun, and can be awaited or waited for.
 #[derive(Debug)]
 pub struct Raft<M: StateMachine> {
-    inputs: SyncSender<Input<M>>,
+    inputs: Sender<Input<M>>,
     server: Arc<About>,
     /// `None` for the threads of the server itself.
     guard: Option<Arc<Guard<M>>>,
@@ -58,28 +58,35 @@ pub(crate) struct About {
 
 /// The end of a server, and its reason.
 #[derive(Debug, Default)]
-pub(crate) struct End(Mutex<Option<std::result::Result<(), Error>>>, Condvar);
+pub(crate) struct End(Mutex<Ending>);
+
+#[derive(Debug, Default)]
+struct Ending {
+    result: Option<std::result::Result<(), Error>>,
+    /// Dropping a sender wakes its thread.
+    waiting: Vec<Sender<()>>,
+}
 
 impl End {
     pub(crate) fn set(&self, result: std::result::Result<(), Error>) {
-        *self.0.lock().expect("no thread panics here") = Some(result);
-        self.1.notify_all();
+        *self.0.locked() = Ending { result: Some(result), waiting: vec![] };
     }
 
     fn wait(&self) -> std::result::Result<(), Error> {
-        let mut end = self.0.lock().expect("no thread panics here");
         loop {
-            if let Some(end) = &*end {
-                return end.clone();
+            let (sender, woken) = channel::unbounded();
+            match &mut *self.0.locked() {
+                Ending { result: Some(result), .. } => return result.clone(),
+                Ending { waiting, .. } => waiting.push(sender),
             }
-            end = self.1.wait(end).expect("no thread panics here");
+            let _ = woken.recv();
         }
     }
 }
 
 /// Stops the server when its last user drops it.
 #[derive(Debug)]
-struct Guard<M: StateMachine>(SyncSender<Input<M>>);
+struct Guard<M: StateMachine>(Sender<Input<M>>);
 
 impl<M: StateMachine> Drop for Guard<M> {
     fn drop(&mut self) {
@@ -99,7 +106,7 @@ pub struct Changed {
 }
 
 impl<M: StateMachine> Raft<M> {
-    pub(crate) fn new(inputs: SyncSender<Input<M>>, server: Arc<About>) -> Self {
+    pub(crate) fn new(inputs: Sender<Input<M>>, server: Arc<About>) -> Self {
         let guard = Some(Arc::new(Guard(inputs.clone())));
         Self { inputs, server, guard }
     }
@@ -308,7 +315,7 @@ impl<M: StateMachine> Raft<M> {
             if !matches!(agreement, Agreement::CannotTell(_)) || clock.elapsed() > longest {
                 return Ok(agreement);
             }
-            thread::sleep(Duration::from_millis(50));
+            system().sleep(Duration::from_millis(50));
         }
     }
 
@@ -324,7 +331,7 @@ impl<M: StateMachine> Raft<M> {
                 let _ = answer.send(state);
             }))));
             let (last, state) = call.wait()?;
-            crate::backup::write(last, &state).map_err(|error| Error::Refused(error.to_string().into()))
+            crate::storage::backup::write(last, &state).map_err(|error| Error::Refused(error.to_string().into()))
         })
     }
 
@@ -355,7 +362,7 @@ impl<M: StateMachine> Raft<M> {
 
     /// Returns the next step of a change of the members, or why it has to wait.
     pub(crate) fn step(&self) -> String {
-        self.server.facts.step.lock().expect("no thread panics here").clone()
+        self.server.facts.step.locked().clone()
     }
 
     /// Runs several steps on a thread.
@@ -365,7 +372,7 @@ impl<M: StateMachine> Raft<M> {
     ) -> Call<T> {
         let ((answer, call), raft) = (Call::new(), self.weak());
         // Without a thread, the caller learns that the call was dropped.
-        let _ = thread::Builder::new().name("raft-call".into()).spawn(move || answer.send(run(raft)));
+        let _ = sys::spawn("raft-call", move || answer.send(run(raft)));
         call
     }
 

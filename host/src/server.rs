@@ -1,17 +1,18 @@
 //! A server: the loop that connects the node, the disk, the state machine and the network. It never waits for any of them.
 
+pub(crate) mod applier;
 pub(crate) mod asks;
 mod events;
+pub(crate) mod flight;
 mod gather;
 mod members;
 mod report;
+pub(crate) mod request;
 mod stop;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
-use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, SyncSender, sync_channel};
-use std::thread::JoinHandle;
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -21,22 +22,25 @@ use raftarium_core::{
     ProposeError, Resolution, Settings, Term,
 };
 
-use crate::applier::{self, Facts, Job, Waiter};
 use crate::call::Answer;
 use crate::clock::{Clock, LeaderClock};
-use crate::disk::{self, Report, Task};
 use crate::error::{Error, Result};
-use crate::flight::{Flight, RecordedNode};
-use crate::later::Later;
-use crate::links::{Links, Parcel};
 use crate::machine::StateMachine;
-use crate::request::{Reply, Request};
+use crate::net::links::{Links, Parcel};
+use crate::server::applier::{Facts, Job, Waiter};
 use crate::server::asks::{Asks, Command, Read, Then};
+use crate::server::flight::{Flight, RecordedNode};
 use crate::server::gather::Gather;
+use crate::server::request::{Reply, Request};
 use crate::server::stop::Stop;
 use crate::state::{Applied, Frozen};
 use crate::status::Status;
+use crate::storage::disk::{self, Report, Task};
+use crate::storage::later::Later;
 use crate::storage::{Storage, Update};
+use crate::sys::Locked;
+use crate::sys::Thread;
+use crate::sys::channel::{self, Receiver, RecvTimeoutError, Sender};
 
 pub(crate) enum Input<M: StateMachine> {
     Peer(Message),
@@ -85,14 +89,14 @@ pub(crate) struct Server<M: StateMachine> {
     disk: Sender<Task<M>>,
     applier: Sender<Job<M>>,
     /// The threads of the state machine and of the disk.
-    threads: [JoinHandle<()>; 2],
+    threads: [Thread<()>; 2],
     /// Whether a snapshot is under way.
     compacting: bool,
     later: Later,
     links: Arc<Links>,
     facts: Arc<Facts>,
     inputs: Receiver<Input<M>>,
-    own_inputs: SyncSender<Input<M>>,
+    own_inputs: Sender<Input<M>>,
     clock: Clock,
     leader_clock: LeaderClock,
     /// The messages that wait until a write is durable.
@@ -122,9 +126,9 @@ pub(crate) struct Parts<M: StateMachine> {
 
 impl<M: StateMachine> Server<M> {
     /// Starts the threads of a server. Returns the server, and the sender for its inputs.
-    pub(crate) fn start(parts: Parts<M>) -> Result<(Self, SyncSender<Input<M>>)> {
+    pub(crate) fn start(parts: Parts<M>) -> Result<(Self, Sender<Input<M>>)> {
         let Parts { mut node, state, storage, later, links, clock, patience, facts, flight } = parts;
-        let (sender, inputs) = sync_channel(INPUTS_MAX);
+        let (sender, inputs) = channel::bounded(INPUTS_MAX);
         let (applied, boot) = (node.applied_index(), node.boot());
         let (applier, states) =
             applier::start(state, applied, Arc::clone(&facts), sender.clone(), Arc::clone(&links), later.clone())?;
@@ -158,7 +162,7 @@ impl<M: StateMachine> Server<M> {
     /// Runs the server until it stops.
     pub(crate) fn run(&mut self) -> Result<()> {
         loop {
-            if self.threads[0].is_finished() {
+            if self.threads[0].has_ended() {
                 return Err("the state machine has panicked".into());
             }
             self.notice_removal();
@@ -384,7 +388,7 @@ impl<M: StateMachine> Server<M> {
             }
             Request::Propose(_) => Some(Reply::Again("this server does not lead".into())),
             Request::ChangeMembers { old, new } => Some(self.change_members(now, old, new)),
-            Request::Hash => Some(Reply::Hash(*self.facts.marked.lock().expect("no thread panics here"))),
+            Request::Hash => Some(Reply::Hash(*self.facts.marked.locked())),
         }
     }
 

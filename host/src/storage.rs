@@ -19,24 +19,26 @@
 //! Each start writes a new log. After a failed sync, the system can still return data that is not on the disk, and a
 //! later sync does not save it. The new log makes all data durable that the server has read.
 
-use std::fs::{self, File, TryLockError};
-use std::io::{Read, Seek, SeekFrom};
 use std::path::{Path, PathBuf};
-use std::thread;
 
 use raftarium_core::{Boot, ChunkRequest, DurableState, Entry, EntryId, HardState, NodeId, Persist, ReceivedChunk};
 use serde::{Deserialize, Serialize};
 
 use crate::Result;
-use crate::files;
-use crate::later::Later;
-use crate::log_file::{Corrupt, Found, LogFile};
 use crate::machine::StateMachine;
-use crate::snapshot_file;
 use crate::state::State;
+use crate::storage::later::Later;
+use crate::storage::log_file::{Corrupt, Found, LogFile};
+use crate::sys::{File, system};
 
+pub(crate) mod backup;
+pub(crate) mod disk;
+pub(crate) mod files;
+pub(crate) mod later;
+mod log_file;
 #[cfg(test)]
 mod power_cuts;
+mod snapshot_file;
 #[cfg(test)]
 mod tests;
 
@@ -63,16 +65,16 @@ pub(crate) struct Storage {
     /// The last entry before the log.
     base: EntryId,
     /// The newest complete snapshot, and the last entry that it covers.
-    snapshot: Option<(EntryId, File)>,
-    incoming: Option<(File, usize)>,
+    snapshot: Option<(EntryId, Box<dyn File>)>,
+    incoming: Option<(Box<dyn File>, usize)>,
     later: Later,
-    _lock: File,
+    _lock: Box<dyn File>,
 }
 
 impl Storage {
     /// Whether there are files of a server.
     pub(crate) fn exists(dir: &Path) -> bool {
-        dir.join("log").exists()
+        system().exists(&dir.join("log"))
     }
 
     /// Creates the files of a new server that begins with this state. A server that joins a cluster starts from
@@ -107,20 +109,21 @@ impl Storage {
         if let Some(expected) = expected.filter(|expected| *expected != id) {
             return Err(format!("{}/log: belongs to {id}, and this is {expected}", dir.display()).into());
         }
-        while state.base != EntryId::ZERO && !snapshot_path(dir, state.base).exists() {
+        while state.base != EntryId::ZERO && !system().exists(&snapshot_path(dir, state.base)) {
             state = with_previous_log(dir, state)?;
         }
         let (boot, base) = (Boot(boot + 1), state.base);
         let path = snapshot_path(dir, base);
         let has_snapshot = base != EntryId::ZERO;
         // Both take long if they are large.
-        let (machine, log) = thread::scope(|scope| {
-            let machine = scope.spawn(|| if has_snapshot { snapshot_file::read(&path) } else { Ok(State::default()) });
-            let log = start_log(dir, id, boot, &state);
-            (machine.join().unwrap_or_else(|_| Err("the state machine cannot read it".into())), log)
-        });
+        let reading = crate::sys::spawn("raft-read", {
+            let path = path.clone();
+            move || if has_snapshot { snapshot_file::read(&path) } else { Ok(State::default()) }
+        })?;
+        let log = start_log(dir, id, boot, &state);
+        let machine = reading.join().unwrap_or_else(|| Err("the state machine cannot read it".into()));
         let machine = machine.map_err(|found| Corrupt { file: path.clone(), record: 0, at: 0, found })?;
-        let (log, snapshot) = (log?, if has_snapshot { Some((base, File::open(&path)?)) } else { None });
+        let (log, snapshot) = (log?, if has_snapshot { Some((base, system().open(&path)?)) } else { None });
         let storage = Self { dir: dir.into(), id, boot, log, base, snapshot, incoming: None, later, _lock: lock };
         storage.remove_obsolete()?;
         Ok((storage, state, machine))
@@ -143,7 +146,7 @@ impl Storage {
     /// Starts a new log. Returns the file for the snapshot at its start.
     pub(crate) fn begin_compaction(&mut self, state: &DurableState) -> Result<PathBuf> {
         let previous = previous_path(&self.dir, state.base);
-        files::link(&self.dir.join("log"), &previous)?;
+        system().link(&self.dir.join("log"), &previous)?;
         files::sync_folder(&previous)?;
         self.start(state)?;
         Ok(snapshot_path(&self.dir, state.base).with_extension("new"))
@@ -156,7 +159,7 @@ impl Storage {
             return Ok(false);
         }
         let path = snapshot_path(&self.dir, base);
-        files::rename(&path.with_extension("new"), &path)?;
+        system().rename(&path.with_extension("new"), &path)?;
         files::sync_folder(&path)?;
         self.use_snapshot()?;
         Ok(true)
@@ -168,10 +171,10 @@ impl Storage {
             self.incoming = Some((files::create(&self.dir.join("incoming"), files::ALL)?, 0));
         }
         let (file, unsynced) = self.incoming.as_mut().ok_or("the start of a snapshot is missing")?;
-        files::write(file, &chunk.data)?;
+        file.append(&chunk.data)?;
         *unsynced += chunk.data.len();
         if *unsynced >= UNSYNCED {
-            files::sync(file)?;
+            file.sync()?;
             *unsynced = 0;
         }
         Ok(())
@@ -180,11 +183,11 @@ impl Storage {
     /// Installs the received snapshot, and starts a new log from it. Returns the new state machine.
     pub(crate) fn install<M: StateMachine>(&mut self, state: &DurableState) -> Result<State<M>> {
         let (file, _) = self.incoming.take().ok_or("no snapshot has arrived")?;
-        files::sync(&file)?;
+        file.sync()?;
         let incoming = self.dir.join("incoming");
         let machine = snapshot_file::read(&incoming).map_err(|found| format!("the leader's snapshot: {found}"))?;
         let path = snapshot_path(&self.dir, state.base);
-        files::rename(&incoming, &path)?;
+        system().rename(&incoming, &path)?;
         files::sync_folder(&path)?;
         self.start(state)?;
         self.use_snapshot()?;
@@ -195,12 +198,7 @@ impl Storage {
     /// request is for an older snapshot.
     pub(crate) fn read_chunk(&self, request: &ChunkRequest) -> Result<Option<(Vec<u8>, u64)>> {
         let Some((_, file)) = self.snapshot.as_ref().filter(|(last, _)| *last == request.last) else { return Ok(None) };
-        let mut part = file;
-        part.seek(SeekFrom::Start(request.offset))?;
-        let mut data = vec![];
-        part.take(CHUNK).read_to_end(&mut data)?;
-        let total = file.metadata()?.len();
-        Ok(Some((data, total)))
+        Ok(Some((file.read_at(request.offset, CHUNK)?, file.len()?)))
     }
 
     /// Replaces the list of servers.
@@ -219,7 +217,7 @@ impl Storage {
 
     /// Switches to the snapshot at the start of the log, when its file is complete.
     fn use_snapshot(&mut self) -> Result<()> {
-        let file = File::open(snapshot_path(&self.dir, self.base))?;
+        let file = system().open(&snapshot_path(&self.dir, self.base))?;
         let old = self.snapshot.replace((self.base, file));
         self.later.drop(old);
         self.remove_obsolete()
@@ -227,8 +225,7 @@ impl Storage {
 
     /// Removes previous logs and snapshots, and all incomplete files of a crash.
     fn remove_obsolete(&self) -> Result<()> {
-        for file in fs::read_dir(&self.dir)? {
-            let path = file?.path();
+        for path in system().list(&self.dir)? {
             let is_obsolete = match path.file_name().and_then(|name| name.to_str()) {
                 Some("incoming") => self.incoming.is_none(),
                 Some("log.new") => true,
@@ -237,8 +234,8 @@ impl Storage {
             };
             if is_obsolete {
                 // Freeing the blocks of a large file takes time. It happens when the other thread closes the file.
-                let file = File::open(&path)?;
-                files::remove(&path)?;
+                let file = system().open(&path)?;
+                system().remove(&path)?;
                 self.later.drop(file);
             }
         }
@@ -247,12 +244,13 @@ impl Storage {
 }
 
 /// Locks the files of the server. The operating system releases the lock when the process ends, even after a crash.
-fn lock(dir: &Path) -> Result<File> {
-    let file = File::create(dir.join("lock"))?;
-    match file.try_lock() {
-        Ok(()) => Ok(file),
-        Err(TryLockError::WouldBlock) => Err(format!("{}/lock: this server runs already", dir.display()).into()),
-        Err(TryLockError::Error(error)) => Err(format!("{}/lock: {error}", dir.display()).into()),
+fn lock(dir: &Path) -> Result<Box<dyn File>> {
+    let path = dir.join("lock");
+    let file = system().create(&path, files::ALL).or_else(|_| system().open(&path))?;
+    match file.lock() {
+        Ok(true) => Ok(file),
+        Ok(false) => Err(format!("{}: this server runs already", path.display()).into()),
+        Err(error) => Err(format!("{}: {error}", path.display()).into()),
     }
 }
 
@@ -311,7 +309,7 @@ fn with_previous_log(dir: &Path, state: DurableState) -> Result<DurableState> {
     // Earlier versions of this program call it `log.old`. A file of that name can also be a person's copy.
     let (own, old) = (previous_path(dir, state.base), dir.join("log.old"));
     let missing = || format!("{}: not found", snapshot_path(dir, state.base).display());
-    let path = [&own, &old].into_iter().find(|path| path.exists()).ok_or_else(missing)?;
+    let path = [&own, &old].into_iter().find(|path| system().exists(path)).ok_or_else(missing)?;
     let (_, _, mut previous) = replay(path)?;
     previous.entries.retain(|entry| entry.id.index <= state.base.index);
     if previous.entries.last().map(|entry| entry.id) != Some(state.base) {
@@ -319,7 +317,7 @@ fn with_previous_log(dir: &Path, state: DurableState) -> Result<DurableState> {
     }
     previous.entries.extend(state.entries);
     if path == &old {
-        files::rename(&old, &own)?;
+        system().rename(&old, &own)?;
     }
     Ok(DurableState { hard_state: state.hard_state, ..previous })
 }

@@ -4,7 +4,7 @@
 //! in [`Options::clients`](crate::Options::clients). A service can as well listen at another address, with any protocol.
 
 pub use crate::address::{Addresses, addresses};
-pub use crate::connection::{ANSWER_MAX, COMMAND_MAX, Connection, Hello, encode};
-pub use crate::keys::{CLIENT, Created, Identity};
-pub use crate::listener::{Client, Serve};
-pub use crate::setup::create_files;
+pub use crate::admin::setup::create_files;
+pub use crate::net::connection::{ANSWER_MAX, COMMAND_MAX, Connection, Hello, encode};
+pub use crate::net::keys::{CLIENT, Created, Identity};
+pub use crate::net::listener::{Client, Serve};

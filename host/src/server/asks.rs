@@ -9,12 +9,13 @@ use raftarium_core::sessions::{Envelope, Request as SessionRequest, Sequence, Se
 use raftarium_core::{Boot, Instant, NodeId, ReadId, ReadMode};
 
 use super::{Input, Origin, Server};
-use crate::applier::{Job, Reader};
 use crate::error::Error;
-use crate::links::Parcel;
 use crate::machine::StateMachine;
-use crate::request::{Reply, Request};
+use crate::net::links::Parcel;
+use crate::server::applier::{Job, Reader};
+use crate::server::request::{Reply, Request};
 use crate::state::Applied;
+use crate::sys::Locked;
 
 /// The time after which a request is sent again to the same server.
 const REPEAT: Duration = Duration::from_millis(500);
@@ -214,7 +215,7 @@ impl<M: StateMachine> Server<M> {
     pub(super) fn ask_again(&mut self, id: u64, why: String) {
         if let Some(ask) = self.asks.all.get_mut(&id) {
             if matches!(ask.request, Request::ChangeMembers { .. }) {
-                self.facts.step.lock().expect("no thread panics here").clone_from(&why);
+                self.facts.step.locked().clone_from(&why);
             }
             (ask.sent, ask.failure) = (None, why);
         }

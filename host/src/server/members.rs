@@ -8,7 +8,7 @@ use raftarium_ops::{ClusterStatus, ServerStatus, Step};
 use super::Server;
 use crate::machine::StateMachine;
 use crate::peer::{Peer, Servers};
-use crate::request::Reply;
+use crate::server::request::Reply;
 
 /// A follower that has not answered for this long counts as dead. It misses 13 heartbeats in this time.
 pub(super) const SILENCE_MAX: Duration = Duration::from_secs(1);

@@ -5,10 +5,9 @@ use std::time::Duration;
 use raftarium_core::{Instant, NodeId};
 
 use super::Server;
-use crate::applier::Job;
-use crate::disk::Task;
 use crate::error::Error;
 use crate::machine::StateMachine;
+use crate::storage::disk::Task;
 
 /// The time between two looks at a stop.
 const PAUSE: Duration = Duration::from_millis(10);
@@ -66,11 +65,10 @@ impl<M: StateMachine> Server<M> {
         // Errors mean that the threads have already ended.
         let _ = self.disk.send(Task::Stop);
         let Self { applier, threads, inputs, .. } = self;
-        drop::<std::sync::mpsc::Sender<Job<M>>>(applier);
+        drop(applier);
         drop(inputs);
         for thread in threads {
-            // An error means that the state machine has panicked, and the thread has said so.
-            let _ = thread.join();
+            thread.join();
         }
     }
 }

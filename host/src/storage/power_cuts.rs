@@ -4,15 +4,14 @@
 //! `RAFTARIUM_POWER_CUTS=0..100000 cargo test -p raftarium --lib power_cuts` runs more of them.
 
 use std::ops::Range;
-use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use raftarium_core::{HardState, LogIndex, Membership, Payload};
 use raftarium_kit::Random;
 
 use super::*;
-use crate::files::power::{self, Failure, scratch};
 use crate::machine::tests::Pairs;
 use crate::state::Frozen;
+use crate::sys::simulated::disk::{Failure, tests as power};
 
 /// The power cuts for each seed. Each one leaves files for the next.
 const POWER_CUTS: usize = 10;
@@ -73,7 +72,7 @@ struct Server {
 impl Server {
     /// Runs the server until it ends, with an error or without one.
     fn live(&mut self) -> Result<()> {
-        if !self.dir.join("log").exists() {
+        if !Storage::exists(&self.dir) {
             assert_eq!(self.boot, None, "the log is lost");
             Storage::create(&self.dir, NodeId(1), &DurableState::new(membership()))?;
             self.boot = Some(Boot(0));
@@ -135,7 +134,9 @@ impl Server {
         match self.dice.index(4) {
             0 => vec![0; length],
             1 => vec![0xff; length],
-            2 => fs::read(self.dir.join("log")).expect("it is open").into_iter().rev().take(length).rev().collect(),
+            2 => {
+                system().read(&self.dir.join("log")).expect("it is open").into_iter().rev().take(length).rev().collect()
+            }
             _ => self.dice.clone().bits().to_le_bytes().into_iter().cycle().take(length).collect(),
         }
     }
@@ -158,11 +159,10 @@ impl Server {
     }
 }
 
-fn run(seed: u64, root: &Path, later: &Later) {
-    power::follow(root, seed);
-    let (later, acknowledged) = (later.clone(), History::default());
+fn run(seed: u64) {
+    let (later, acknowledged) = (Later::start().expect("a thread"), History::default());
     let mut server = Server {
-        dir: root.join("S1"),
+        dir: "/S1".into(),
         dice: Random::chained(!seed),
         later,
         boot: None,
@@ -192,10 +192,8 @@ fn seeds() -> Range<u64> {
 
 #[test]
 fn a_server_keeps_all_that_it_has_acknowledged() {
-    let root = scratch("power-cuts");
-    let later = Later::start().expect("a thread");
     let fails = |&seed: &u64| {
-        let failed = catch_unwind(AssertUnwindSafe(|| run(seed, &root, &later))).is_err();
+        let failed = crate::sys::simulated::run(seed, move || run(seed)).is_err();
         if failed {
             let next = seed + 1;
             eprintln!("replay it: RAFTARIUM_POWER_CUTS={seed}..{next} cargo test -p raftarium --lib power_cuts");

@@ -1,10 +1,10 @@
+use std::fs;
 use std::time::Duration;
 
 use raftarium_core::{LogIndex, Membership, Payload, Term};
-use raftarium_kit::processor_time;
+use raftarium_kit::{Folder, processor_time};
 
 use super::*;
-use crate::files::power::scratch;
 use crate::machine::tests::Pairs;
 
 fn update(index: u64) -> Update {
@@ -14,7 +14,9 @@ fn update(index: u64) -> Update {
 
 /// Returns the shortest of several processor times to read a log with this many records.
 fn replay_time(records: u64) -> Duration {
-    let dir = scratch("replay");
+    // Syncs are fast in memory.
+    let memory = Path::new("/dev/shm");
+    let dir = if memory.is_dir() { Folder::inside(memory, "replay") } else { Folder::new("replay") };
     let state = DurableState::new(Membership::new([NodeId(1)]).expect("a voter"));
     let mut log = start_log(&dir, NodeId(1), Boot(1), &state).expect("a log");
     for index in 1..=records {
@@ -39,7 +41,7 @@ fn the_time_to_read_a_log_grows_like_its_length() {
 /// A crash of an earlier version during a compaction leaves the previous log under the name `log.old`.
 #[test]
 fn a_compaction_of_an_earlier_version_is_undone() {
-    let (id, dir) = (NodeId(1), scratch("old-compaction"));
+    let (id, dir) = (NodeId(1), Folder::new("old-compaction"));
     Storage::create(&dir, id, &DurableState::new(Membership::new([id]).expect("a voter"))).expect("a new folder");
     let later = Later::start().expect("a thread");
     let (mut storage, mut whole, _) = Storage::open::<Pairs>(&dir, None, later.clone()).expect("a new server");

@@ -1,0 +1,232 @@
+//! The commands that every program of a service gets.
+
+use std::io::Write;
+use std::path::{Path, PathBuf};
+use std::str::FromStr;
+use std::sync::{Arc, OnceLock};
+use std::{env, fmt, io, process, thread};
+
+use tracing_subscriber::filter::LevelFilter;
+
+use crate::admin::orders::{Answer, Order, give};
+use crate::error::Result;
+use crate::machine::StateMachine;
+use crate::net::keys::Identity;
+use crate::options::Options;
+use crate::peer::{Peer, Servers};
+use crate::raft::Raft;
+use crate::storage::files;
+use crate::sys::{self, system};
+use crate::{create, join, key, recover, restore};
+
+const HELP: &str = "\
+A replicated service. Create a cluster of three servers:
+
+    PROGRAM key FOLDER ID ADDRESS [INFO]     create the key of a server, and print its line for the list of servers
+    PROGRAM create FOLDER SERVERS            create the files of a server. SERVERS is a file with the lines of all of them
+    PROGRAM serve FOLDER                     run a server. Ctrl-C or SIGTERM hands over its leadership, and ends it
+
+ADDRESS is for the other servers, like 10.0.0.1:7101. INFO is a text that the service uses, often its address for clients.
+
+Options of `serve`:
+
+    --listen ADDRESS          listen at another address than the one that the others know
+    --record DIRECTORY        keep the last inputs of the server, for `raftarium replay`
+    --record-hidden DIRECTORY the same without the commands of users
+
+With the folder of any server that runs:
+
+    PROGRAM status FOLDER                    show the cluster; also with --json, --prometheus or --servers
+    PROGRAM backup FOLDER FILE               save the data
+    PROGRAM remove FOLDER ID                 remove a server, whether it runs or not
+    PROGRAM add FOLDER SERVER                add a server. SERVER is a file with its line
+    PROGRAM replace FOLDER ID SERVER         replace a server by a new one
+
+Before `add` and `replace`, run the new server:
+
+    PROGRAM status FOLDER --servers > SERVERS
+    PROGRAM key NEW-FOLDER ID ADDRESS [INFO] > SERVER
+    PROGRAM join NEW-FOLDER SERVERS
+    PROGRAM serve NEW-FOLDER
+
+After a disaster:
+
+    PROGRAM restore FOLDER SERVERS FILE      like `create`, with the data of a backup
+    PROGRAM recover FOLDER                   go on with one server, if the majority is lost for good
+";
+
+/// Runs the command that the arguments of this process name. For `serve`, it returns the running server, and the service can begin
+/// its work. For all other commands, it returns `None`, and the program should end.
+///
+/// The process logs to its standard error output, from the level in `RUST_LOG` on (`info`), unless it already has a `tracing`
+/// subscriber. If the server fails, for example because the disk is full, the process ends with the status 1. SIGTERM and Ctrl-C
+/// end it with a handover.
+///
+/// # Errors
+///
+/// If the command is unknown or fails.
+pub fn start<M: StateMachine>() -> Result<Option<Raft<M>>> {
+    start_with(Options::default())
+}
+
+/// Does the same as [`start`], with other options for `serve`.
+///
+/// # Errors
+///
+/// If the command is unknown or fails.
+pub fn start_with<M: StateMachine>(options: Options<M>) -> Result<Option<Raft<M>>> {
+    run(options).map_err(|error| Plain(error.to_string()).into())
+}
+
+/// An error that `main` can return: Rust prints its `Debug` form, which would have quotes around a text.
+#[derive(thiserror::Error)]
+#[error("{0}")]
+struct Plain(String);
+
+impl fmt::Debug for Plain {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+fn run<M: StateMachine>(options: Options<M>) -> Result<Option<Raft<M>>> {
+    let words: Vec<String> = env::args().skip(1).collect();
+    let words: Vec<&str> = words.iter().map(String::as_str).collect();
+    if let ["serve", words @ ..] = &words[..] {
+        let (folder, options) = serve_options(options, words)?;
+        return serve(options, Path::new(folder)).map(Some);
+    }
+    let program = env::args().next().map(PathBuf::from);
+    let program = program.as_deref().and_then(Path::file_name).map_or("PROGRAM".into(), |name| name.to_string_lossy());
+    let text = carry_out(&options, &program, &words, &|step| _ = writeln!(io::stderr(), "{step}"))?;
+    io::stdout().write_all(text.as_bytes())?;
+    Ok(None)
+}
+
+/// Carries out any command except `serve`, and returns its output. `tell` gets the steps of a long one.
+pub(crate) fn carry_out<M: StateMachine>(
+    options: &Options<M>,
+    program: &str,
+    words: &[&str],
+    tell: &dyn Fn(&str),
+) -> Result<String> {
+    let secure = options.security();
+    let text = |folder: &str, order| text(folder, &secure, &order, tell);
+    let change = |folder, old, new| text(folder, Order::Change(old, new)).map(|text| text + "\n");
+    let status = |folder: &str| status(folder, &secure);
+    let nothing = |()| String::new();
+    Ok(match words[..] {
+        [] | ["help" | "--help" | "-h"] => HELP.replace("PROGRAM", program),
+        ["key", folder, id, address] => key(folder, number(id)?, address.parse()?, "")? + "\n",
+        ["key", folder, id, address, info] => key(folder, number(id)?, address.parse()?, info)? + "\n",
+        ["create", folder, servers] => create(folder, &read(servers)?).map(nothing)?,
+        ["join", folder, servers] => join(folder, &read(servers)?).map(nothing)?,
+        ["restore", folder, servers, backup] => {
+            let backup = system().read(Path::new(backup)).map_err(|error| format!("{backup}: {error}"))?;
+            restore::<M>(folder, &read(servers)?, &backup).map(nothing)?
+        }
+        ["recover", folder] => recover::<M>(folder)? + "\n",
+        ["status", folder] => status(folder)?.to_string(),
+        ["status", folder, "--json"] => serde_json::to_string(&status(folder)?)? + "\n",
+        ["status", folder, "--prometheus"] => status(folder)?.prometheus(),
+        ["status", folder, "--servers"] => text(folder, Order::Servers)?,
+        ["add", folder, server] => change(folder, None, Some(line(server)?))?,
+        ["remove", folder, id] => change(folder, Some(number(id)?), None)?,
+        ["replace", folder, id, server] => change(folder, Some(number(id)?), Some(line(server)?))?,
+        ["backup", folder, file] => {
+            let mut bytes = vec![];
+            give(Path::new(folder), &secure, &Order::Backup, tell, |answer| match answer {
+                Answer::Part(part) => {
+                    bytes.extend(&part);
+                    Ok(part.is_empty().then_some(()))
+                }
+                _ => Err("the server has sent no backup".into()),
+            })?;
+            files::replace(Path::new(file), files::OWNER, &bytes)?;
+            format!("{file} has {} bytes\n", bytes.len())
+        }
+        _ => return Err(format!("`{}` is not a command; try `{program} help`", words.join(" ").escape_debug()).into()),
+    })
+}
+
+/// Returns the folder of the server, and the options with those of the command line.
+fn serve_options<'a, M: StateMachine>(mut options: Options<M>, words: &[&'a str]) -> Result<(&'a str, Options<M>)> {
+    let (mut folder, mut words) = (None, words.iter().copied());
+    while let Some(word) = words.next() {
+        let mut value = || words.next().ok_or_else(|| format!("{word} needs a value"));
+        options = match word {
+            "--listen" => options.listen(value()?.parse()?),
+            "--record" => options.record(value()?),
+            "--record-hidden" => options.record_hidden(value()?),
+            _ if word.starts_with('-') || folder.is_some() => {
+                return Err(format!("`{}` is no option of `serve`", word.escape_debug()).into());
+            }
+            _ => {
+                folder = Some(word);
+                options
+            }
+        };
+    }
+    Ok((folder.ok_or("`serve` needs the folder of a server")?, options))
+}
+
+fn serve<M: StateMachine>(options: Options<M>, folder: &Path) -> Result<Raft<M>> {
+    let level = env::var("RUST_LOG").ok().and_then(|level| LevelFilter::from_str(&level).ok());
+    // An error means that the program has its own subscriber.
+    let _ = tracing_subscriber::fmt()
+        .with_writer(io::stderr)
+        .with_max_level(level.unwrap_or(LevelFilter::INFO))
+        .with_target(false)
+        .try_init();
+    let running = Arc::new(OnceLock::<Raft<M>>::new());
+    let stopping = Arc::clone(&running);
+    // A signal can arrive while the server starts. An error means that the program handles its signals itself.
+    let _ = ctrlc::set_handler(move || {
+        let status = stopping.get().map_or(0, |raft| i32::from(raft.stop().wait().is_err()));
+        process::exit(status);
+    });
+    let raft = options.open(folder)?;
+    let failing = raft.weak();
+    let _ = running.set(raft.weak());
+    thread::Builder::new().spawn(move || {
+        if let Err(error) = failing.ended() {
+            eprintln!("{error}");
+            process::exit(1);
+        }
+    })?;
+    Ok(raft)
+}
+
+fn number(word: &str) -> Result<u64> {
+    let digits = word.strip_prefix('S').unwrap_or(word);
+    Ok(digits.parse().map_err(|_| format!("`{}` is not the number of a server", word.escape_debug()))?)
+}
+
+/// Reads a file, or the standard input for `-`.
+fn read(path: &str) -> Result<String> {
+    let text = if path == "-" { io::read_to_string(io::stdin()) } else { sys::read_text(Path::new(path)) };
+    Ok(text.map_err(|error| format!("{path}: {error}"))?)
+}
+
+/// Reads a file with the line of a server.
+fn line(path: &str) -> Result<(u64, Peer)> {
+    let servers: Servers = read(path)?.parse().map_err(|error| format!("{path}: {error}"))?;
+    match <[_; 1]>::try_from(servers.peers) {
+        Ok([(id, peer)]) => Ok((id.0, peer)),
+        Err(peers) => Err(format!("{path}: has {} servers, but must have one", peers.len()).into()),
+    }
+}
+
+fn status(folder: &str, secure: impl Fn(Identity) -> Identity) -> Result<crate::Status> {
+    give(Path::new(folder), secure, &Order::Status, &|_| (), |answer| match answer {
+        Answer::Status(status) => Ok(Some(status)),
+        _ => Err("the server has sent no status".into()),
+    })
+}
+
+fn text(folder: &str, secure: impl Fn(Identity) -> Identity, order: &Order, tell: &dyn Fn(&str)) -> Result<String> {
+    give(Path::new(folder), secure, order, tell, |answer| match answer {
+        Answer::Text(text) => Ok(Some(text)),
+        _ => Err("the server has sent no text".into()),
+    })
+}

@@ -1,0 +1,8 @@
+//! The connections of a server: keys, encryption, and the threads that send and receive.
+
+pub(crate) mod connection;
+pub(crate) mod keys;
+pub(crate) mod links;
+pub(crate) mod listener;
+#[cfg(feature = "rustls")]
+pub(crate) mod tls;

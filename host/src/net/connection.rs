@@ -1,0 +1,294 @@
+//! Connections between servers, and between clients and servers. No other file sends or receives bytes.
+//!
+//! Each connection carries frames: a length, followed by that many bytes. `raftarium-secure` encrypts them, and checks the
+//! key of the other side. Frames arrive complete and in their order, or the connection fails. An attacker can still end a
+//! connection after any frame, so the last frames can get lost, like in a crash.
+//!
+//! No server knows the secret key of another one. But Raft trusts its members, so an attacker who controls one server can
+//! still stop the cluster.
+
+use std::io::{self, BufRead, BufReader, ErrorKind, Read};
+use std::net::ToSocketAddrs;
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use raftarium_core::NodeId;
+use raftarium_secure::{Channel, RECORD_MAX};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+
+use crate::net::keys::Identity;
+use crate::sys::{Locked, Stream, system};
+
+/// The length of the longest command, in bytes. The server refuses longer ones, because it could not replicate them.
+pub const COMMAND_MAX: usize = 8 << 20;
+/// The length of the longest frame, in bytes. It has enough space for the longest command and the leader's additions.
+const FRAME_MAX: usize = COMMAND_MAX + (1 << 20);
+
+/// The longest time that the opening side waits for the connection, for each address of the server.
+const OPEN_MAX: Duration = Duration::from_millis(500);
+/// The longest time that a client waits for an answer. Its request may still take effect later.
+pub const ANSWER_MAX: Duration = Duration::from_secs(2);
+/// The accepting side closes a connection on which nothing arrives for this time.
+pub(crate) const IDLE_MAX: Duration = Duration::from_secs(20);
+
+/// The first frame of a connection.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub enum Hello {
+    /// The connection is from another server, and carries its messages.
+    Peer,
+    /// The connection is from a client, and carries its requests and their answers.
+    Client,
+    /// The connection is from another server, and carries requests and answers of its clients.
+    Server,
+    /// The connection is from an operator with the key of a server, and carries requests and their answers.
+    Operator,
+}
+
+/// An encrypted connection to another process.
+#[derive(Debug)]
+pub struct Connection {
+    way: Way,
+    /// The other side.
+    pub(crate) other: NodeId,
+}
+
+#[derive(Debug)]
+enum Way {
+    Pinned(Pinned),
+    #[cfg(feature = "rustls")]
+    Tls(crate::net::tls::Stream),
+}
+
+/// A connection between two processes that know each other's keys.
+#[derive(Debug)]
+struct Pinned {
+    stream: Arc<dyn Stream>,
+    /// Reads several small records with one call to the system. `None` after an error in the middle of a frame. Otherwise,
+    /// the rest of that frame could be taken for the next one.
+    reader: Mutex<Option<BufReader<Incoming>>>,
+    channel: Mutex<Channel>,
+}
+
+/// The incoming bytes of a stream.
+#[derive(Debug)]
+pub(crate) struct Incoming(Arc<dyn Stream>);
+
+#[cfg(feature = "rustls")]
+impl io::Write for Incoming {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.0.write_all(bytes).map(|()| bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}
+
+impl Read for Incoming {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        self.0.read(buffer)
+    }
+}
+
+/// The number of bytes of the length before each frame.
+const LENGTH: usize = 4;
+/// The longest greeting or record, in bytes.
+const BLOCK_MAX: usize = 1 << 16 | 0xff;
+
+impl Connection {
+    /// Connects to a server, and sends the first frame. If a name has several addresses, it tries them in their order.
+    ///
+    /// # Errors
+    ///
+    /// If the name of the server has no address, the server accepts no connection, or one of the two sides refuses the
+    /// other's key.
+    pub fn open(address: impl ToSocketAddrs, to: NodeId, identity: &Identity, hello: Hello) -> io::Result<Self> {
+        let stream = connect(address)?;
+        stream.set_timeout(ANSWER_MAX)?;
+        #[cfg(feature = "rustls")]
+        if let Some((tls, host)) = identity.tls().zip(identity.host(to)) {
+            let way =
+                crate::net::tls::Stream::open(tls, Incoming(stream), &host, [identity.id(), to], identity.cluster())?;
+            let connection = Self { way: Way::Tls(way), other: to };
+            connection.send(&encode(&hello)?)?;
+            return Ok(connection);
+        }
+        let (opening, greeting) = identity.party()?.connect(to.0, system().random()?).map_err(io::Error::other)?;
+        write_blocks(&*stream, [&greeting[..]])?;
+        let mut reader = BufReader::new(Incoming(Arc::clone(&stream)));
+        wait(&mut reader)?;
+        let channel = opening.finish(&read_block(&mut reader)?).map_err(io::Error::other)?;
+        let way = Way::Pinned(Pinned { stream, reader: Some(reader).into(), channel: channel.into() });
+        let connection = Self { way, other: to };
+        connection.send(&encode(&hello)?)?;
+        Ok(connection)
+    }
+
+    /// Accepts a connection, and waits for its first frame.
+    pub(crate) fn accept(stream: Arc<dyn Stream>, identity: &Identity) -> io::Result<(Self, Hello)> {
+        stream.set_timeout(IDLE_MAX)?;
+        #[cfg(feature = "rustls")]
+        if let Some(tls) = identity.tls() {
+            let (id, cluster, host) = (identity.id(), identity.cluster(), |other| identity.host(other));
+            let (way, other) = crate::net::tls::Stream::accept(tls, Incoming(stream), id, cluster, host)?;
+            let connection = Self { way: Way::Tls(way), other };
+            let hello = connection.receive()?;
+            return Ok((connection, hello));
+        }
+        let mut reader = BufReader::new(Incoming(Arc::clone(&stream)));
+        let greeting = read_block(&mut reader)?;
+        let (channel, from, answer) =
+            identity.party()?.accept(&greeting, system().random()?).map_err(io::Error::other)?;
+        write_blocks(&*stream, [&answer[..]])?;
+        let way = Way::Pinned(Pinned { stream, reader: Some(reader).into(), channel: channel.into() });
+        let connection = Self { way, other: NodeId(from) };
+        let hello = connection.receive()?;
+        Ok((connection, hello))
+    }
+
+    /// Sends an [encoded](encode) value as a frame.
+    ///
+    /// # Errors
+    ///
+    /// If the connection is closed, or the other side is too slow.
+    pub fn send(&self, bytes: &[u8]) -> io::Result<()> {
+        match &self.way {
+            Way::Pinned(way) => way.send(bytes),
+            #[cfg(feature = "rustls")]
+            Way::Tls(way) => way.send(bytes),
+        }
+    }
+
+    /// Waits for the next frame, and decodes it.
+    ///
+    /// # Errors
+    ///
+    /// If the connection is closed, nothing arrives in time, or the frame is invalid. [`ErrorKind::UnexpectedEof`] means that
+    /// the connection ended between two frames.
+    pub fn receive<T: DeserializeOwned>(&self) -> io::Result<T> {
+        match &self.way {
+            Way::Pinned(way) => decode(&way.receive()?[LENGTH..]),
+            #[cfg(feature = "rustls")]
+            Way::Tls(way) => decode(&way.receive()?),
+        }
+    }
+}
+
+impl Pinned {
+    fn send(&self, bytes: &[u8]) -> io::Result<()> {
+        let length = u32::try_from(bytes.len()).map_err(io::Error::other)?.to_le_bytes();
+        let frame = [&length, bytes].concat();
+        let mut channel = self.channel.locked();
+        let records = frame.chunks(RECORD_MAX).map(|part| channel.seal(part));
+        let records = records.collect::<Result<Vec<_>, _>>().map_err(io::Error::other)?;
+        write_blocks(&*self.stream, records.iter().map(|record| &record[..]))
+    }
+
+    /// Waits for the next frame, and returns it with its length.
+    fn receive(&self) -> io::Result<Vec<u8>> {
+        let mut place = self.reader.locked();
+        let reader = place.as_mut().ok_or_else(|| io::Error::other("the connection has failed in an earlier frame"))?;
+        wait(reader)?;
+        self.frame(reader).inspect_err(|_| *place = None)
+    }
+
+    /// Reads a frame with its length.
+    fn frame(&self, reader: &mut impl Read) -> io::Result<Vec<u8>> {
+        let mut record = || {
+            let sealed = read_block(reader).map_err(|error| match error.kind() {
+                ErrorKind::UnexpectedEof => {
+                    io::Error::new(ErrorKind::ConnectionAborted, "the connection ended in a frame")
+                }
+                _ => error,
+            })?;
+            self.channel.locked().open_next(&sealed).map_err(io::Error::other)
+        };
+        let (mut part, mut frame) = (record()?, vec![]);
+        let length = part.first_chunk::<LENGTH>().ok_or_else(|| io::Error::other("the frame has no length"))?;
+        let end = LENGTH + allowed(usize::try_from(u32::from_le_bytes(*length)).map_err(io::Error::other)?)?;
+        loop {
+            // The sender fills all records of a frame except the last one.
+            let expected = RECORD_MAX.min(end - frame.len());
+            if part.len() != expected {
+                return Err(io::Error::other(format!("the record has {} bytes instead of {expected}", part.len())));
+            }
+            frame.append(&mut part);
+            if frame.len() == end {
+                return Ok(frame);
+            }
+            part = record()?;
+        }
+    }
+}
+
+/// Connects to the first address that answers.
+fn connect(address: impl ToSocketAddrs) -> io::Result<Arc<dyn Stream>> {
+    let mut last = io::Error::other("the name has no address");
+    for address in address.to_socket_addrs()? {
+        match system().connect(address, OPEN_MAX) {
+            Ok(stream) => return Ok(stream),
+            Err(error) => last = error,
+        }
+    }
+    Err(last)
+}
+
+/// Waits until bytes arrive. After a timeout, the caller can wait again.
+pub(crate) fn wait(reader: &mut impl BufRead) -> io::Result<()> {
+    loop {
+        match reader.fill_buf() {
+            Ok([]) => return Err(io::Error::new(ErrorKind::UnexpectedEof, "the other side has closed the connection")),
+            Ok(_) => return Ok(()),
+            Err(error) if error.kind() == ErrorKind::Interrupted => {}
+            Err(error) => return Err(error),
+        }
+    }
+}
+
+/// Writes blocks of bytes, each with its length.
+fn write_blocks<'a>(stream: &dyn Stream, blocks: impl IntoIterator<Item = &'a [u8]>) -> io::Result<()> {
+    let mut bytes = vec![];
+    for block in blocks {
+        bytes.extend(u32::try_from(block.len()).map_err(io::Error::other)?.to_le_bytes());
+        bytes.extend(block);
+    }
+    stream.write_all(&bytes)
+}
+
+fn read_block(stream: &mut impl Read) -> io::Result<Vec<u8>> {
+    let mut length = [0; 4];
+    stream.read_exact(&mut length)?;
+    let length = usize::try_from(u32::from_le_bytes(length)).map_err(io::Error::other)?;
+    if length > BLOCK_MAX {
+        return Err(io::Error::other(format!("the block has {length} bytes, but the limit is {BLOCK_MAX}")));
+    }
+    let mut bytes = vec![0; length];
+    stream.read_exact(&mut bytes)?;
+    Ok(bytes)
+}
+
+/// Encodes a value for [`Connection::send`].
+///
+/// # Errors
+///
+/// If the value is too long for a frame.
+pub fn encode<T: Serialize>(value: &T) -> io::Result<Vec<u8>> {
+    let bytes = postcard::to_allocvec(value).map_err(io::Error::other)?;
+    allowed(bytes.len())?;
+    Ok(bytes)
+}
+
+pub(crate) fn decode<T: DeserializeOwned>(frame: &[u8]) -> io::Result<T> {
+    postcard::from_bytes(frame).map_err(io::Error::other)
+}
+
+pub(crate) fn allowed(length: usize) -> io::Result<usize> {
+    if length > FRAME_MAX {
+        return Err(io::Error::other(format!("the frame has {length} bytes, but the limit is {FRAME_MAX}")));
+    }
+    Ok(length)
+}
+
+#[cfg(test)]
+mod tests;

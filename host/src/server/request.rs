@@ -1,0 +1,43 @@
+//! Requests between servers. The leader answers most of them.
+//!
+//! Servers of different versions work together, so new variants come last.
+
+use bytes::Bytes;
+use raftarium_core::{LogIndex, NodeId};
+use serde::{Deserialize, Serialize};
+
+use crate::error::Error;
+use crate::peer::Peer;
+use crate::state::Applied;
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) enum Request {
+    /// Append this encoded envelope to the log, with the leader's time.
+    Propose(Bytes),
+    /// Take the next step towards a cluster without `old` and with `new`.
+    ChangeMembers { old: Option<NodeId>, new: Option<(NodeId, Peer)> },
+    /// Return the hash of the state at the last [mark](crate::server::applier::MARK).
+    Hash,
+}
+
+impl Request {
+    /// Returns the approximate number of its bytes.
+    pub(crate) const fn len(&self) -> usize {
+        match self {
+            Self::Propose(bytes) => bytes.len(),
+            Self::ChangeMembers { .. } | Self::Hash => 64,
+        }
+    }
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) enum Reply<A> {
+    Applied(Result<Applied<A>, Error>),
+    /// The members are as wanted. These are the voters.
+    Voters(Vec<NodeId>),
+    Hash(Option<(LogIndex, u64)>),
+    /// The server cannot answer now, or cannot tell the outcome. Ask again, here or elsewhere.
+    Again(String),
+    /// The request has failed, and will never take effect.
+    Refused(String),
+}

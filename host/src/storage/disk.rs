@@ -1,0 +1,162 @@
+//! The thread that writes the files, so that the node never waits for a disk.
+
+use std::io;
+
+use raftarium_core::{ChunkRequest, DurableState, EntryId, LogIndex, PersistId, ReceivedChunk};
+
+use crate::Result;
+use crate::machine::StateMachine;
+use crate::server::Input;
+use crate::state::{Frozen, State};
+use crate::storage::later::Later;
+use crate::storage::snapshot_file;
+use crate::storage::{Storage, Update};
+use crate::sys::channel::{self, Receiver, Sender};
+use crate::sys::{self, Thread};
+
+/// A task for the disk thread. Tasks take effect in the order in which they were sent.
+pub(crate) enum Task<M: StateMachine> {
+    Write(PersistId, Update),
+    Keep(ReceivedChunk),
+    /// Installs the leader's snapshot that has arrived.
+    Install(PersistId, DurableState),
+    /// Starts a new log, from a snapshot of this state.
+    Compact(DurableState, Frozen<M>),
+    SnapshotWritten(EntryId, Result<()>),
+    Read(ChunkRequest),
+    /// Replaces the list of servers.
+    Servers(String),
+    Stop,
+}
+
+pub(crate) enum Report<M: StateMachine> {
+    /// This write is durable, and so are all before it.
+    Written(PersistId),
+    Installed(PersistId, State<M>),
+    Compacted(LogIndex),
+    Chunk(ChunkRequest, Vec<u8>, u64),
+    /// The thread has ended, because a write failed.
+    Failed(String),
+}
+
+struct Disk<M: StateMachine> {
+    storage: Storage,
+    later: Later,
+    inputs: Sender<Input<M>>,
+    /// Sends tasks from the disk thread to itself.
+    tasks: Sender<Task<M>>,
+}
+
+/// Starts the disk thread, which reports to the inputs of the server. It ends if a write fails: after that, the content of the
+/// disk is unknown, and a later write may seem to succeed.
+pub(crate) fn start<M: StateMachine>(
+    storage: Storage,
+    later: Later,
+    inputs: Sender<Input<M>>,
+) -> io::Result<(Sender<Task<M>>, Thread<()>)> {
+    let (tasks, queue) = channel::unbounded();
+    let mut disk = Disk { storage, later, inputs, tasks: tasks.clone() };
+    let thread = sys::spawn("raft-disk", move || {
+        if let Err(error) = disk.run(&queue) {
+            disk.report(Report::Failed(error.to_string()));
+        }
+    })?;
+    Ok((tasks, thread))
+}
+
+impl<M: StateMachine> Disk<M> {
+    /// Returns when the server stops.
+    fn run(&mut self, queue: &Receiver<Task<M>>) -> Result<()> {
+        let mut next = None;
+        loop {
+            match next.take().map_or_else(|| queue.recv(), Ok)? {
+                Task::Write(id, update) => next = self.write(id, update, queue)?,
+                Task::Keep(chunk) => self.storage.keep(&chunk)?,
+                Task::Install(id, state) => {
+                    let state = self.storage.install(&state)?;
+                    self.report(Report::Installed(id, state));
+                }
+                Task::Compact(start, state) => {
+                    let (path, base, tasks) = (self.storage.begin_compaction(&start)?, start.base, self.tasks.clone());
+                    let later = self.later.clone();
+                    self.later.run(move || {
+                        let written = snapshot_file::write(&path, &state, &later);
+                        let _ = tasks.send(Task::SnapshotWritten(base, written));
+                    });
+                }
+                Task::SnapshotWritten(base, written) => {
+                    written?;
+                    if self.storage.end_compaction(base)? {
+                        self.report(Report::Compacted(base.index));
+                    }
+                }
+                Task::Read(request) => {
+                    if let Some((data, total)) = self.storage.read_chunk(&request)? {
+                        self.report(Report::Chunk(request, data, total));
+                    }
+                }
+                Task::Servers(list) => self.storage.keep_servers(&list)?,
+                Task::Stop => return Ok(()),
+            }
+        }
+    }
+
+    /// Writes an update together with all others that are already waiting, so that they share one sync. Returns the
+    /// next task if it has taken one from the queue.
+    fn write(&mut self, mut last: PersistId, update: Update, queue: &Receiver<Task<M>>) -> Result<Option<Task<M>>> {
+        let (mut updates, mut next) = (vec![update], None);
+        while let Ok(task) = queue.try_recv() {
+            let Task::Write(id, update) = task else {
+                next = Some(task);
+                break;
+            };
+            last = id;
+            updates.push(update);
+        }
+        self.storage.write(&updates)?;
+        self.report(Report::Written(last));
+        Ok(next)
+    }
+
+    fn report(&self, report: Report<M>) {
+        // An error means that the server has ended.
+        let _ = self.inputs.send(Input::Disk(report));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+
+    use raftarium_core::{Boot, Membership, NodeId, Term};
+    use raftarium_kit::{Folder, LIMIT};
+
+    use super::*;
+    use crate::machine::tests::Pairs;
+
+    /// The thread that writes snapshots is blocked here. A large snapshot would have the same effect.
+    #[test]
+    fn writes_do_not_wait_for_a_snapshot() {
+        let (id, dir) = (NodeId(1), Folder::new("disk"));
+        let membership = Membership::new([id]).expect("a voter");
+        Storage::create(&dir, id, &DurableState::new(membership.clone())).expect("a new folder");
+        let later = Later::start().expect("a thread");
+        let (storage, _, state) = Storage::open::<Pairs>(&dir, None, later.clone()).expect("a new server");
+        let (inputs, reports) = channel::bounded(10);
+        let (disk, thread) = start(storage, later.clone(), inputs).expect("a thread");
+        let (unblock, blocked) = channel::unbounded::<()>();
+        later.run(move || _ = blocked.recv());
+
+        let start = DurableState { base: EntryId::new(LogIndex(1), Term(1)), ..DurableState::new(membership) };
+        disk.send(Task::Compact(start, Frozen::Copy(state))).expect("it runs");
+        // If the disk thread wrote the snapshot itself, its report would come before that of the second write.
+        for sequence in [1, 2] {
+            let write = PersistId { boot: Boot(1), sequence };
+            disk.send(Task::Write(write, Update { hard_state: None, entries: vec![] })).expect("it runs");
+            assert!(matches!(reports.recv_timeout(LIMIT), Ok(Input::Disk(Report::Written(id))) if id == write));
+        }
+        drop(unblock);
+        assert!(matches!(reports.recv_timeout(LIMIT), Ok(Input::Disk(Report::Compacted(LogIndex(1))))));
+        disk.send(Task::Stop).expect("it runs");
+        thread.join().expect("it does not panic");
+    }
+}

@@ -1,0 +1,176 @@
+//! A file of records. Each record holds the writes that share one sync.
+//!
+//! ```text
+//! "raftlog2"  { length: u32 | checksum of the length: u32 | checksum of the bytes: u32 | bytes }*
+//! ```
+//!
+//! The bytes of each record end in the seal of the file: 16 random bytes and 0xfe. When a record is durable, an empty record
+//! follows it, as its receipt. The first record is durable with its receipt before the file gets its name.
+//!
+//! A power cut during a write loses any part of the new record, because the parts reach the disk in any order. In their
+//! place, the file has zeros, or old data of the disk. The server has reported nothing of this torn record, so it may drop
+//! it. Any other damage is in a record that was durable, and the cluster may depend on that record: the server refuses to
+//! start. Only the receipts tell the cases apart, because torn records and damaged ones can have the same content. A record
+//! is torn if no receipt comes after its start. No client can write a receipt, because no client knows the seal.
+//!
+//! A receipt becomes durable with the next record, or when the system writes it, within seconds. If the power fails before
+//! that, and the last record is damaged too, the record counts as torn.
+
+use std::io;
+use std::path::{Path, PathBuf};
+
+use crate::storage::files;
+use crate::sys::{File, system};
+
+#[cfg(test)]
+mod tests;
+
+const MAGIC: &[u8; 8] = b"raftlog2";
+const HEADER: usize = 12;
+/// The last byte of each seal.
+const SEALED: u8 = 0xfe;
+/// The length of a seal.
+const SEAL: usize = 17;
+/// The last byte of each record in the logs of earlier versions, which have neither seals nor receipts.
+const END: u8 = 0xff;
+
+pub(crate) struct LogFile {
+    file: Box<dyn File>,
+    seal: Vec<u8>,
+    /// The length of the file.
+    end: usize,
+}
+
+/// Damage that a crash cannot explain.
+#[derive(Debug, thiserror::Error)]
+#[error(
+    "{}: {}{found}. The cluster may depend on the lost data, so this server does not start. Remove it from the cluster, and \
+     add an empty server under a new id",
+    .file.display(),
+    if *.record > 0 { format!("record {record}, at byte {at}: ") } else { String::new() }
+)]
+pub(crate) struct Corrupt {
+    pub(crate) file: PathBuf,
+    /// Counted from 1; 0 if the damage is in no record.
+    pub(crate) record: usize,
+    pub(crate) at: usize,
+    pub(crate) found: String,
+}
+
+/// The records of a file, each with its position.
+pub(crate) struct Found {
+    pub(crate) records: Vec<(usize, Vec<u8>)>,
+    /// The length of the torn record at the end.
+    pub(crate) torn: usize,
+}
+
+impl LogFile {
+    /// Creates a file with one record. A crash leaves the old file or the new one.
+    pub(crate) fn create(path: &Path, record: &[u8]) -> io::Result<Self> {
+        let seal = [&system().random()?[..SEAL - 1], &[SEALED]].concat();
+        let mut content = Vec::with_capacity(record.len() + 200);
+        content.extend(MAGIC);
+        frame(&mut content, record, &seal);
+        content.extend(receipt(content.len(), &seal));
+        Ok(Self { file: files::replace(path, files::ALL, &content)?, seal, end: content.len() })
+    }
+
+    /// Appends a record. When this returns, the record is durable. After an error, the content of the disk is unknown,
+    /// and the process must end.
+    pub(crate) fn append(&mut self, record: &[u8]) -> io::Result<()> {
+        self.write(&framed(record, &self.seal))?;
+        self.file.sync()?;
+        self.write(&receipt(self.end, &self.seal))
+    }
+
+    fn write(&mut self, bytes: &[u8]) -> io::Result<()> {
+        self.end += bytes.len();
+        self.file.append(bytes)
+    }
+
+    pub(crate) fn read(path: &Path) -> crate::Result<Found> {
+        let bytes = system().read(path).map_err(|error| format!("{}: {error}", path.display()))?;
+        let wrong = |(record, at, found)| Corrupt { file: path.into(), record, at, found };
+        Ok(scan(&bytes).map_err(wrong)?)
+    }
+}
+
+fn framed(record: &[u8], seal: &[u8]) -> Vec<u8> {
+    let mut bytes = Vec::with_capacity(HEADER + record.len() + seal.len());
+    frame(&mut bytes, record, seal);
+    bytes
+}
+
+/// Appends a record with its header.
+fn frame(to: &mut Vec<u8>, record: &[u8], seal: &[u8]) {
+    let length = u32::try_from(record.len() + seal.len()).expect("a write is far smaller than 4 GiB").to_le_bytes();
+    let mut checksum = crc32fast::Hasher::new();
+    checksum.update(record);
+    checksum.update(seal);
+    let checksums = [crc32fast::hash(&length), checksum.finalize()].map(u32::to_le_bytes);
+    [&length[..], &checksums[0], &checksums[1], record, seal].into_iter().for_each(|part| to.extend_from_slice(part));
+}
+
+/// Returns the receipt that starts at this byte of the file. To programs that know no receipts, it is an empty list of
+/// updates. With its position in it, a copy in the value of a client is no receipt.
+fn receipt(at: usize, seal: &[u8]) -> Vec<u8> {
+    framed(&[&[0], &(at as u64).to_le_bytes()[..]].concat(), seal)
+}
+
+/// Whether there is a receipt after the byte `from`.
+fn has_receipt(bytes: &[u8], from: usize, seal: &[u8]) -> bool {
+    let length = receipt(0, seal).len();
+    let is_receipt = |(at, part): (usize, &[u8])| at > from && part.ends_with(seal) && part == receipt(at, seal);
+    bytes.windows(length).enumerate().any(is_receipt)
+}
+
+/// Returns the content of the first record with its seal, and the bytes after it.
+fn unframed(bytes: &[u8]) -> Result<(&[u8], &[u8]), String> {
+    let (header, after) = bytes.split_at_checked(HEADER).ok_or("it is incomplete")?;
+    let number = |at: usize| u32::from_le_bytes(header[at..at + 4].try_into().expect("four bytes"));
+    let computed = crc32fast::hash(&header[..4]);
+    if computed != number(4) {
+        return Err(format!("the checksum of its length is {:08x}, and the length has {computed:08x}", number(4)));
+    }
+    let (record, after) = after.split_at_checked(number(0) as usize).ok_or("it is incomplete")?;
+    let computed = crc32fast::hash(record);
+    if computed != number(8) {
+        return Err(format!("its checksum is {:08x}, and its bytes have {computed:08x}", number(8)));
+    }
+    Ok((record, after))
+}
+
+fn scan(bytes: &[u8]) -> Result<Found, (usize, usize, String)> {
+    let Some(mut rest) = bytes.strip_prefix(MAGIC) else {
+        return Err((0, 0, "it does not begin with \"raftlog2\"".into()));
+    };
+    let (first, _) = unframed(rest).map_err(|found| (1, MAGIC.len(), found))?;
+    let seal = if first.ends_with(&[SEALED]) { &first[first.len().saturating_sub(SEAL)..] } else { &[END] };
+    let mut records = vec![];
+    while !rest.is_empty() {
+        let at = bytes.len() - rest.len();
+        // A lost record can have left an old one of another log in its place.
+        let record = unframed(rest).and_then(|(record, after)| {
+            Ok((record.strip_suffix(seal).ok_or("it is a record of another file")?, after))
+        });
+        match record {
+            Ok((record, after)) => {
+                records.push((at, record.to_vec()));
+                rest = after;
+            }
+            Err(_) if seal == [END] && ends_early(rest) => break,
+            Err(_) if seal != [END] && records.len() > 1 && !has_receipt(bytes, at, seal) => break,
+            Err(found) => return Err((records.len() + 1, at, found)),
+        }
+    }
+    Ok(Found { records, torn: rest.len() })
+}
+
+/// Whether a damaged record of a log without receipts is torn: it is cut off, or its end and all after it are zeros. This
+/// misses some torn records, but never drops a complete one.
+fn ends_early(bytes: &[u8]) -> bool {
+    let Some((length, checksum)) = bytes.first_chunk::<8>().map(|header| header.split_at(4)) else { return true };
+    let is_length = crc32fast::hash(length).to_le_bytes() == *checksum;
+    let length = if is_length { u32::from_le_bytes(length.try_into().expect("four bytes")) as usize } else { 1 };
+    bytes.get(HEADER + length - 1..).is_none_or(|end| end.iter().all(|&byte| byte == 0))
+}

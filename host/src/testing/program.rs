@@ -1,0 +1,193 @@
+//! One version of a service, as the simulated world runs it. Its state machine reports each command to the ledger.
+
+use std::any::{Any, type_name};
+use std::cell::RefCell;
+use std::sync::Arc;
+use std::time::Duration;
+
+use bytes::Bytes;
+use raftarium_core::sessions::SessionLimits;
+use serde::{Deserialize, Serialize};
+
+use super::Dice;
+use super::ledger::{Seen, Ticket, ledger};
+use crate::admin::commands;
+use crate::call::Call;
+use crate::error::{Error, Result};
+use crate::machine::{At, StateMachine};
+use crate::options::Options;
+use crate::raft::Raft;
+use crate::status::Status;
+use crate::sys::{simulated, system};
+use crate::wire::Client;
+
+/// The timeout of all calls.
+pub(super) const PATIENCE: Duration = Duration::from_secs(3);
+/// The folder of each server.
+pub(super) const FOLDER: &str = "/data";
+
+type Invariant<M> = Arc<dyn Fn(&M) -> bool + Send + Sync>;
+type Generator<M> = Arc<dyn Fn(&mut Dice) -> <M as StateMachine>::Command + Send + Sync>;
+
+thread_local! {
+    /// The invariant of the newest version.
+    static INVARIANT: RefCell<Option<Box<dyn Any>>> = const { RefCell::new(None) };
+}
+
+/// A command of a client. The seed decides the command of the user.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(super) struct Wish {
+    pub(super) ticket: Ticket,
+    pub(super) seed: u64,
+    /// The time for which it occupies the state machine.
+    pub(super) slow: Duration,
+    pub(super) ballast: Bytes,
+}
+
+/// A state machine with a hash of its past.
+#[derive(Default, Serialize, Deserialize)]
+struct Watched<M> {
+    past: u64,
+    machine: M,
+}
+
+/// Returns a value as a text, for comparisons and for people.
+fn text(value: &impl Serialize) -> String {
+    // JSON has no maps with other keys than texts and numbers.
+    serde_json::to_string(value).unwrap_or_else(|_| format!("{:?}", postcard::to_allocvec(value).unwrap_or_default()))
+}
+
+impl<M: StateMachine> Watched<M> {
+    fn seen(&self) -> Seen {
+        Seen { past: self.past, program: type_name::<M>(), state: text(&self.machine) }
+    }
+}
+
+impl<M: StateMachine> StateMachine for Watched<M> {
+    type Command = (Wish, M::Command);
+    type Answer = (u64, M::Answer);
+
+    fn apply(&mut self, (wish, command): Self::Command, at: At) -> Self::Answer {
+        if !wish.slow.is_zero() {
+            system().sleep(wish.slow);
+        }
+        let answer = self.machine.apply(command, at);
+        self.past = xxhash_rust::xxh3::xxh3_64(format!("{} {} {}", self.past, wish.ticket, at.index).as_bytes());
+        let holds = INVARIANT.with_borrow(|holds| Some(holds.as_ref()?.downcast_ref::<Invariant<M>>()?(&self.machine)));
+        ledger(|ledger| {
+            ledger.applied(wish.ticket, at, text(&answer), self.seen());
+            if holds == Some(false) {
+                let state: String = text(&self.machine).chars().take(400).collect();
+                ledger.fail(format!("the invariant is false after index {}: {state}", at.index));
+            }
+        });
+        (at.index, answer)
+    }
+
+    fn copy(&self) -> Option<Self> {
+        self.machine.copy().map(|machine| Self { past: self.past, machine })
+    }
+
+    fn session_limits() -> SessionLimits {
+        M::session_limits()
+    }
+
+    fn limit_sessions((_, command): &Self::Command, limits: &mut SessionLimits) {
+        M::limit_sessions(command, limits);
+    }
+}
+
+pub(super) struct Version<M: StateMachine> {
+    command: Generator<M>,
+    pub(super) invariant: Option<Invariant<M>>,
+}
+
+impl<M: StateMachine> Version<M> {
+    pub(super) fn new(command: impl Fn(&mut Dice) -> M::Command + Send + Sync + 'static) -> Self {
+        Self { command: Arc::new(command), invariant: None }
+    }
+}
+
+impl<M: StateMachine> Clone for Version<M> {
+    fn clone(&self) -> Self {
+        Self { command: Arc::clone(&self.command), invariant: self.invariant.clone() }
+    }
+}
+
+/// The program of a service.
+pub(super) trait Program: Send + Sync {
+    /// Makes its invariant the one of this test.
+    fn watch(&self);
+    /// Starts the server of this machine.
+    fn serve(&self, snapshot_after: u64, listen: &str) -> Result<Arc<dyn Served>>;
+    /// Runs a command of the operator.
+    fn run(&self, words: &[&str]) -> Result<String>;
+}
+
+/// Waits for a call, but not longer than this time.
+pub(super) type Pending<T> = Box<dyn FnOnce(Duration) -> Option<Result<T, Error>> + Send>;
+
+/// A running server.
+pub(super) trait Served: Send + Sync {
+    /// Sends a command, with a session and a number or without. Its result has the index and the answer.
+    fn apply(&self, wish: Wish, session: Option<(u64, u64)>) -> Pending<(u64, String)>;
+    fn open_session(&self) -> Pending<u64>;
+    fn read(&self) -> Pending<(At, Seen)>;
+    fn status(&self) -> Call<Status>;
+    fn stop(&self) -> Call<()>;
+}
+
+impl<M: StateMachine> Program for Version<M> {
+    fn watch(&self) {
+        INVARIANT.set(self.invariant.clone().map(|holds| Box::new(holds) as _));
+    }
+
+    fn serve(&self, snapshot_after: u64, listen: &str) -> Result<Arc<dyn Served>> {
+        // These clients wait for a majority, however long that takes.
+        let clients = Arc::new(|raft: &Raft<Watched<M>>, client: &Client<'_>| {
+            while client.receive::<()>().is_ok() {
+                while matches!(raft.read(|_, _| ()).wait(), Err(Error::Unknown(_))) {}
+            }
+        });
+        let options = Options::default().call_timeout(PATIENCE).snapshot_after(snapshot_after).clients(clients);
+        Ok(Arc::new((options.listen(listen.parse()?).open(FOLDER)?, self.clone())))
+    }
+
+    fn run(&self, words: &[&str]) -> Result<String> {
+        commands::carry_out(&Options::<Watched<M>>::default(), "service", words, &|step| tracing::info!("{step}"))
+    }
+}
+
+fn pending<T: Send + 'static, U>(mut call: Call<T>, read: fn(T) -> U) -> Pending<U>
+where
+    U: 'static,
+{
+    Box::new(move |longest| Some(simulated::block_on(&mut call, Some(longest))?.map(read)))
+}
+
+impl<M: StateMachine> Served for (Raft<Watched<M>>, Version<M>) {
+    fn apply(&self, wish: Wish, session: Option<(u64, u64)>) -> Pending<(u64, String)> {
+        let command = (self.1.command)(&mut Dice::new(wish.seed));
+        let call = match session {
+            Some((session, number)) => self.0.apply_once(session, number, (wish, command)),
+            None => self.0.apply((wish, command)),
+        };
+        pending(call, |(index, answer)| (index, text(&answer)))
+    }
+
+    fn open_session(&self) -> Pending<u64> {
+        pending(self.0.open_session(), |session| session)
+    }
+
+    fn read(&self) -> Pending<(At, Seen)> {
+        pending(self.0.read(|watched, at| (at, watched.seen())), |read| read)
+    }
+
+    fn status(&self) -> Call<Status> {
+        self.0.status()
+    }
+
+    fn stop(&self) -> Call<()> {
+        self.0.stop()
+    }
+}
