@@ -32,4 +32,7 @@ pub enum Error {
     /// This server has stopped. The command may have taken effect.
     #[error("this server has stopped: {0}")]
     Stopped(Arc<str>),
+    /// Too many calls wait at this server, so this one has not begun. See [`Options::waiting_max`](crate::Options::waiting_max).
+    #[error("this server is busy: {0}")]
+    Busy(Arc<str>),
 }

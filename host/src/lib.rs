@@ -41,12 +41,15 @@ mod address;
 mod admin;
 mod call;
 mod clock;
+mod encoding;
 mod error;
 mod machine;
 mod net;
 mod options;
 mod peer;
 mod raft;
+mod room;
+mod serve;
 mod server;
 mod state;
 mod status;
@@ -58,10 +61,10 @@ pub mod wire;
 
 pub use address::Address;
 pub use admin::commands::{start, start_with};
-pub use admin::setup::{create, join, key, recover, restore};
+pub use admin::setup::{create, join, key, recover, restore, skip};
 pub use call::Call;
 pub use error::{Error, Result};
-pub use machine::{At, StateMachine};
+pub use machine::{At, Migration, StateMachine};
 #[cfg(feature = "rustls")]
 pub use net::tls::Tls;
 pub use options::Options;

@@ -4,12 +4,14 @@ use raftarium_core::sessions::SessionLimits;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
+use crate::encoding::Encoding;
+use crate::error::Result;
+
 /// The state that all servers share, and the commands that change it.
 ///
 /// Each server applies the same commands in the same order, and must get the same state. So [`apply`](Self::apply) may
 /// depend only on the state, the command and [`At`]: not on clocks, random numbers, hash maps, other files or the server.
-/// Snapshots and commands are stored with `serde`, in the compact format `postcard`. A new version of the program must
-/// read them, so only add variants at the end of an `enum`, and no fields.
+/// The state, the commands and the answers are stored with `serde`. To change them later, see [`VERSION`](Self::VERSION).
 ///
 /// ```
 /// use raftarium::{At, StateMachine};
@@ -32,6 +34,31 @@ pub trait StateMachine: Default + Serialize + DeserializeOwned + Send + 'static 
     type Command: Serialize + DeserializeOwned + Send + 'static;
     /// The result of a command.
     type Answer: Clone + Serialize + DeserializeOwned + Send + 'static;
+
+    /// The version of the service. Raise it with each new command, each change of behaviour, and each change of the state.
+    ///
+    /// Servers are upgraded one at a time. When all voters have a version, the cluster switches to it, at the same index on all
+    /// servers. Until then, [`At::version`] is the old one, and `apply` must behave like the old program. After the switch,
+    /// there is no way back.
+    ///
+    /// Logs and sessions keep old commands and answers. So these types can only gain variants, at the end of an `enum`.
+    const VERSION: u32 = 0;
+
+    /// Returns the first version that knows this command. The command waits until the cluster has switched to it, and is
+    /// refused after the timeout of calls.
+    fn needs(_command: &Self::Command) -> u32 {
+        0
+    }
+
+    /// Reads the state that an earlier version of the program has stored. The result must equal the state that this program
+    /// gets from the same commands.
+    ///
+    /// # Errors
+    ///
+    /// If the stored state has another type. The server then doesn't start.
+    fn migrate(old: &mut Migration<'_>) -> Result<Self> {
+        old.read()
+    }
 
     /// Applies a command.
     fn apply(&mut self, command: Self::Command, at: At) -> Self::Answer;
@@ -59,20 +86,76 @@ pub trait StateMachine: Default + Serialize + DeserializeOwned + Send + 'static 
 #[non_exhaustive]
 pub struct At {
     /// Grows with each command. Two commands never have the same index.
+    ///
+    /// It is smaller than 2<sup>53</sup>. After a restore or a recovery, it jumps past the indexes that were lost.
     pub index: u64,
     /// The time of the cluster, in milliseconds since 1970. It is the same on all servers, and never goes back. Use no other
     /// clock for times to live.
     ///
-    /// The leader writes its clock into each command. If that clock is behind an earlier leader's, the time
-    /// advances slightly slower until both agree. A read gets a time that is at most a second old.
+    /// The leader writes its clock into each command, unless that clock is ahead of those of most servers. If it is behind an
+    /// earlier leader's, the time advances slightly slower until both agree. A jump of a clock counts only after it has lasted
+    /// for a minute. A read gets a time that is about a second old at most.
     pub time_ms: u64,
+    /// The [version](StateMachine::VERSION) whose behaviour is in force.
+    pub version: u32,
 }
 
 impl At {
     /// Returns a position, for tests of a state machine.
     #[must_use]
     pub const fn new(index: u64, time_ms: u64) -> Self {
-        Self { index, time_ms }
+        Self { index, time_ms, version: 0 }
+    }
+
+    /// Returns the same position with another version, for tests of a state machine.
+    #[must_use]
+    pub const fn with_version(self, version: u32) -> Self {
+        Self { version, ..self }
+    }
+}
+
+/// A state that an earlier version of the program has stored, for [`StateMachine::migrate`].
+#[derive(Debug)]
+pub struct Migration<'a> {
+    version: u32,
+    encoding: Encoding,
+    rest: &'a [u8],
+}
+
+impl<'a> Migration<'a> {
+    pub(crate) const fn new(version: u32, encoding: Encoding, rest: &'a [u8]) -> Self {
+        Self { version, encoding, rest }
+    }
+
+    /// Returns the [version](StateMachine::VERSION) of the program that has stored the state.
+    #[must_use]
+    pub const fn version(&self) -> u32 {
+        self.version
+    }
+
+    /// Reads the state, as the type that it had in that version. Call this once.
+    ///
+    /// # Errors
+    ///
+    /// If the state has another type.
+    pub fn read<T: DeserializeOwned>(&mut self) -> Result<T> {
+        Ok(self.take()?)
+    }
+
+    pub(crate) fn take<T: DeserializeOwned>(&mut self) -> Result<T, String> {
+        self.encoding.take(&mut self.rest)
+    }
+
+    /// Takes the first value of a pair. The second one comes next.
+    #[cfg(feature = "testing")]
+    pub(crate) fn take_first<T: DeserializeOwned>(&mut self) -> Result<T, String> {
+        // In CBOR, one byte begins the pair.
+        self.rest = self.rest.get(usize::from(self.encoding == Encoding::Cbor)..).unwrap_or_default();
+        self.take()
+    }
+
+    pub(crate) const fn rest(&self) -> &'a [u8] {
+        self.rest
     }
 }
 

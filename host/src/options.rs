@@ -10,18 +10,21 @@ use raftarium_core::{ClusterId, Config, Node, Settings};
 use raftarium_flight::Commands;
 
 use crate::address::{Address, Addresses};
-use crate::admin::setup::latest;
+use crate::admin::setup::{self, latest};
 use crate::clock::Clock;
 use crate::error::{Error, Result};
 use crate::machine::StateMachine;
 use crate::net::connection::COMMAND_MAX;
 use crate::net::keys::Identity;
 use crate::net::links::Links;
-use crate::net::listener::{self, Serve};
+use crate::net::listener;
 use crate::peer::{Peer, Servers};
 use crate::raft::{About, End, Raft};
-use crate::server::applier::Facts;
+use crate::room::Room;
+use crate::serve::{Reception, Serve};
+use crate::server::facts::Facts;
 use crate::server::flight::Flight;
+use crate::server::roster::Roster;
 use crate::server::{Parts, Server};
 use crate::storage::later::Later;
 use crate::storage::{SERVERS, Storage};
@@ -44,6 +47,7 @@ pub struct Options<M: StateMachine> {
     snapshot_after: u64,
     election_timeout: Duration,
     patience: Duration,
+    waiting_max: (usize, usize),
     listen: Option<Address>,
     identity: Option<(Identity, ClusterId)>,
     addresses: Addresses,
@@ -60,6 +64,7 @@ impl<M: StateMachine> Default for Options<M> {
             // A sync can take long.
             election_timeout: Duration::from_millis(300),
             patience: Duration::from_secs(30),
+            waiting_max: (16_384, 64 << 20),
             listen: None,
             identity: None,
             addresses: Addresses::new(),
@@ -95,6 +100,12 @@ impl<M: StateMachine> Options<M> {
     /// Ends a call without an answer after this time (30 s).
     pub fn call_timeout(self, longest: Duration) -> Self {
         Self { patience: longest, ..self }
+    }
+
+    /// Lets at most this many calls wait (16,384), with at most this many bytes of commands (64 MiB). Further calls fail at once
+    /// with [`Error::Busy`].
+    pub fn waiting_max(self, calls: usize, bytes: usize) -> Self {
+        Self { waiting_max: (calls, bytes), ..self }
     }
 
     /// Listens at this address, instead of the one that the other servers know. A container or a router may need it.
@@ -174,37 +185,64 @@ impl<M: StateMachine> Options<M> {
         let config = Config::new(self.settings(cluster))?;
         let secure = self.security();
         let identity =
-            self.identity.map_or_else(|| secure(Identity::new(folder, cluster, id)), |(identity, _)| identity);
+            secure(self.identity.map_or_else(|| Identity::new(folder, cluster, id), |(identity, _)| identity));
         // Without its key, the server would start and reach nobody.
         identity.party().map_err(|error| format!("the keys of {id}: {error}"))?;
         let links = Arc::new(Links::new(identity.clone(), self.addresses.clone()));
-        for (id, peer) in &known.peers {
-            links.meet(*id, peer);
-        }
+        let (roster, skipped) = (Roster::read(folder, &known)?, setup::skipped(folder)?);
         let context = latest(&durable).context(id);
         let context = context.and_then(|context| std::str::from_utf8(context).ok()?.parse().ok());
-        let listed = known.peers.into_iter().find_map(|(known, peer)| (known == id).then_some(peer));
         let given = self.addresses.get(&id).cloned().map(Peer::from);
-        let me = given.or(context).or(listed).ok_or_else(|| format!("{id} has no address"))?;
+        let me = given.or_else(|| known.get(id).cloned()).or(context).ok_or_else(|| format!("{id} has no address"))?;
         let listeners = listener::bind(self.listen.as_ref().unwrap_or(&me.address))?;
 
         let clock = Clock::start();
         let node = Node::start(id, config, durable, storage.boot(), clock.now())?;
         let (patience, facts, flight) = (self.patience, Arc::<Facts>::default(), self.flight);
-        let parts = Parts { node, state, storage, later, links, clock, patience, facts: Arc::clone(&facts), flight };
+        let room = Room::new(self.waiting_max);
+        let about = Arc::new(About { id, me, clock, patience, facts: Arc::clone(&facts), room, end: End::default() });
+        let parts = Parts { node, state, storage, roster, skipped, later, links, clock, patience, facts, flight };
         let (mut server, inputs) = Server::start(parts)?;
-        let about = Arc::new(About { id, me, clock, patience, facts, end: End::default() });
-        let raft = Raft::new(inputs.clone(), Arc::clone(&about));
-        let listening = listener::listen(listeners, inputs, raft.weak(), identity, self.clients)?;
+        let (raft, facts) = (Raft::new(inputs.clone(), Arc::clone(&about)), Arc::clone(&about.facts));
+        let reception =
+            Reception { inputs, raft: raft.weak(), facts, identity: identity.clone(), clients: self.clients };
+        let listening = listener::listen(listeners, identity, reception)?;
         crate::sys::spawn("raft", move || {
+            let ender = Ender(about);
             let result = server.run().map_err(|error| Error::Stopped(error.to_string().into()));
             if let Err(error) = &result {
                 tracing::error!("{id}: {error}");
             }
             listening.close();
             server.end(result.as_ref().err().unwrap_or(&Error::Stopped("somebody asked for it".into())));
-            about.end.set(result);
+            ender.0.end.set(result);
         })?;
         Ok(raft)
+    }
+}
+
+/// Tells the callers of the end even after a panic, such as one of the subscriber of `tracing`.
+struct Ender(Arc<About>);
+
+impl Drop for Ender {
+    fn drop(&mut self) {
+        self.0.end.set(Err(Error::Stopped("its main thread has panicked".into())));
+    }
+}
+
+impl<M: StateMachine> Raft<M> {
+    /// Starts the server whose files are in `folder`, with the default options. The files come from [`create`](crate::create)
+    /// or [`join`](crate::join).
+    ///
+    /// # Errors
+    ///
+    /// If the folder has no files of a server, or damaged ones, or if the server already runs.
+    pub fn open(folder: impl AsRef<Path>) -> Result<Self> {
+        Options::default().open(folder)
+    }
+
+    /// Returns the options, to change them before [`Options::open`].
+    pub fn options() -> Options<M> {
+        Options::default()
     }
 }

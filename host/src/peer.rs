@@ -33,6 +33,21 @@ pub struct Peer {
 /// Stands for a missing key.
 const NO_KEY: &str = "-";
 
+impl Peer {
+    /// Checks that lists and memberships can store this server.
+    pub(crate) fn check(&self, id: u64) -> Result<(), &'static str> {
+        if id == 0 {
+            Err("the number of a server is at least 1")
+        } else if self.info.contains(['\n', '\r']) || self.info.trim() != self.info {
+            Err("the info of a server is one line, without spaces around it")
+        } else if self.to_string().len() > raftarium_core::CONTEXT_MAX {
+            Err("the address and the info are too long together: 180 bytes are allowed")
+        } else {
+            Ok(())
+        }
+    }
+}
+
 impl FromStr for Peer {
     type Err = String;
 
@@ -152,6 +167,10 @@ impl Servers {
             Err(error) => return Err(format!("{}: {error}", path.display())),
         };
         text.parse().map_err(|error| format!("{}: {error}", path.display()))
+    }
+
+    pub(crate) fn get(&self, id: NodeId) -> Option<&Peer> {
+        self.peers.iter().find_map(|(listed, peer)| (*listed == id).then_some(peer))
     }
 
     /// Returns the number of the cluster that these servers create. It depends on their keys, which are random.

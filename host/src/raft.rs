@@ -1,29 +1,33 @@
 //! A running server, as the service sees it.
 
-use std::path::Path;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use raftarium_core::sessions::{Request as SessionRequest, Sequence, SessionError, SessionId};
 use raftarium_core::{LogIndex, NodeId, Settings};
 use raftarium_ops::{Agreement, StateHash};
-use serde::Serialize;
 
 use crate::call::{Answer, Call};
 use crate::clock::Clock;
-use crate::error::{Error, Result};
+use crate::encoding::{self, Encoding};
+use crate::error::Error;
 use crate::machine::{At, StateMachine};
-use crate::options::Options;
+use crate::net::connection::COMMAND_MAX;
+use crate::net::request::{Reply, Request};
 use crate::peer::Peer;
+use crate::room::{Room, Seat};
 use crate::server::Input;
-use crate::server::applier::{Facts, Job, MARK};
-use crate::server::asks::{Command, Read, Then, applied, propose};
-use crate::server::request::{Reply, Request};
+use crate::server::asks::{Command, Read, Wish, applied, propose};
+use crate::server::facts::Facts;
 use crate::state::Applied;
+use crate::state::control::{self, Control};
 use crate::status::Status;
+use crate::storage::backup;
 use crate::sys::channel::{self, Sender};
 use crate::sys::{self, Locked, system};
 
+/// The most bytes that a session adds to a command.
+const ENVELOPE: usize = 41;
 /// The time in which all servers must report the hash of their data.
 const COMPARE_MAX: Duration = Duration::from_secs(10);
 
@@ -53,6 +57,7 @@ pub(crate) struct About {
     pub(crate) clock: Clock,
     pub(crate) patience: Duration,
     pub(crate) facts: Arc<Facts>,
+    pub(crate) room: Arc<Room>,
     pub(crate) end: End,
 }
 
@@ -62,17 +67,20 @@ pub(crate) struct End(Mutex<Ending>);
 
 #[derive(Debug, Default)]
 struct Ending {
-    result: Option<std::result::Result<(), Error>>,
+    result: Option<Result<(), Error>>,
     /// Dropping a sender wakes its thread.
     waiting: Vec<Sender<()>>,
 }
 
 impl End {
-    pub(crate) fn set(&self, result: std::result::Result<(), Error>) {
-        *self.0.locked() = Ending { result: Some(result), waiting: vec![] };
+    /// Only the first result counts.
+    pub(crate) fn set(&self, result: Result<(), Error>) {
+        let mut ending = self.0.locked();
+        ending.result.get_or_insert(result);
+        ending.waiting.clear();
     }
 
-    fn wait(&self) -> std::result::Result<(), Error> {
+    fn wait(&self) -> Result<(), Error> {
         loop {
             let (sender, woken) = channel::unbounded();
             match &mut *self.0.locked() {
@@ -116,21 +124,6 @@ impl<M: StateMachine> Raft<M> {
         Self { guard: None, ..self.clone() }
     }
 
-    /// Starts the server whose files are in `folder`, with the default options. The files come from [`create`](crate::create)
-    /// or [`join`](crate::join).
-    ///
-    /// # Errors
-    ///
-    /// If the folder has no files of a server, or damaged ones, or if the server already runs.
-    pub fn open(folder: impl AsRef<Path>) -> Result<Self> {
-        Options::default().open(folder)
-    }
-
-    /// Returns the options, to change them before [`Options::open`].
-    pub fn options() -> Options<M> {
-        Options::default()
-    }
-
     /// Returns the number of this server.
     #[must_use]
     pub fn id(&self) -> u64 {
@@ -148,14 +141,30 @@ impl<M: StateMachine> Raft<M> {
     /// If this process ends before the answer, nobody knows whether the command was applied. Clients that must know use
     /// [`apply_once`](Self::apply_once).
     pub fn apply(&self, command: M::Command) -> Call<M::Answer> {
-        let bytes = match encode(&command) {
-            Ok(bytes) => bytes,
+        let (bytes, needs, seat) = match self.prepare(&command) {
+            Ok(prepared) => prepared,
             Err(error) => return Call::failed(error),
         };
         let (answer, call) = Call::new();
-        let tell = Box::new(|result| _ = answer.send(result));
-        self.send(Input::Command(Command { bytes, until: self.until(), tell }));
+        let tell = Box::new(|result| seat.leave(answer, result));
+        self.send(Input::Wish(Wish::Command(Command { bytes, until: self.until(), tell }), needs));
         call
+    }
+
+    /// Returns the bytes of a command, the version that it needs, and its place among the waiting calls.
+    fn prepare(&self, command: &M::Command) -> Result<(bytes::Bytes, u32, Seat), Error> {
+        let refused = |why: String| Err(Error::Refused(why.into()));
+        let (needs, own) = (M::needs(command), M::VERSION);
+        match encoding::encode(command) {
+            Err(why) => refused(format!("the command can't be stored and read back: {why}")),
+            Ok(bytes) if bytes.len() > COMMAND_MAX - ENVELOPE => {
+                refused(format!("the command has {} bytes, but the limit is {}", bytes.len(), COMMAND_MAX - ENVELOPE))
+            }
+            Ok(_) if needs > own => {
+                refused(format!("the command needs version {needs}, and this program has version {own}"))
+            }
+            Ok(bytes) => self.server.room.enter(bytes.len()).map(|seat| (bytes.into(), needs, seat)),
+        }
     }
 
     /// Opens a session for a client. With it, the client can repeat a command at any server, and it is still applied only once.
@@ -184,13 +193,13 @@ impl<M: StateMachine> Raft<M> {
     ///
     /// A repetition gets the answer of the first copy. If the session has expired, the call fails with [`Error::Session`].
     pub fn apply_once(&self, session: u64, number: u64, command: M::Command) -> Call<M::Answer> {
-        let bytes = match encode(&command) {
-            Ok(bytes) => bytes,
+        let (bytes, needs, seat) = match self.prepare(&command) {
+            Ok(prepared) => prepared,
             Err(error) => return Call::failed(error),
         };
         let (session, sequence) = (SessionId(LogIndex(session)), Sequence(number));
         let request = SessionRequest::Command { session, sequence, answered_below: sequence, command: bytes };
-        self.propose(request, move |applied| match applied {
+        self.propose_with(request, needs, Ok(seat), move |applied| match applied {
             Applied::Answered(answer) => Ok(answer),
             Applied::Opened(_) | Applied::Done => {
                 Err(Error::Refused(format!("command {number} is older than the last one of this session").into()))
@@ -201,27 +210,60 @@ impl<M: StateMachine> Raft<M> {
     fn propose<T: Send + 'static>(
         &self,
         request: SessionRequest,
-        read: impl FnOnce(Applied<M::Answer>) -> std::result::Result<T, Error> + Send + 'static,
+        read: impl FnOnce(Applied<M::Answer>) -> Result<T, Error> + Send + 'static,
     ) -> Call<T> {
-        self.ask(propose(request), None, self.until(), |reply| applied(reply).and_then(read))
+        self.propose_with(request, 0, self.server.room.enter(0), read)
+    }
+
+    fn propose_with<T: Send + 'static>(
+        &self,
+        request: SessionRequest,
+        needs: u32,
+        seat: Result<Seat, Error>,
+        read: impl FnOnce(Applied<M::Answer>) -> Result<T, Error> + Send + 'static,
+    ) -> Call<T> {
+        use SessionRequest::{Close, Command, KeepAlive};
+        let seat = match (&request, seat) {
+            (Command { session, .. } | KeepAlive { session } | Close { session }, _)
+                if *session == control::SESSION =>
+            {
+                return Call::failed(Error::Session(SessionError::NotOpen { session: *session }));
+            }
+            (_, Err(busy)) => return Call::failed(busy),
+            (_, Ok(seat)) => seat,
+        };
+        let (answer, call) = Call::new();
+        let tell = Box::new(|reply: Result<_, _>| seat.leave(answer, reply.and_then(applied).and_then(read)));
+        self.send(Input::Wish(Wish::Ask(propose(request), None, self.until(), tell), needs));
+        call
     }
 
     /// Reads the state. It includes every command that was answered before this call, on any server.
     ///
     /// `read` runs on the thread of the state machine, so commands wait for it.
     pub fn read<T: Send + 'static>(&self, read: impl FnOnce(&M, At) -> T + Send + 'static) -> Call<T> {
-        let (answer, call) = Call::new();
-        let reader = Box::new(|state: std::result::Result<(&M, At), Error>| {
-            _ = answer.send(state.map(|(state, at)| read(state, at)));
-        });
-        self.send(Input::Read(Read { reader, until: self.until() }));
-        call
+        self.read_with(Input::Read, read)
     }
 
     /// Reads the state of this server. It may be old. This also works without a leader.
     pub fn read_here<T: Send + 'static>(&self, read: impl FnOnce(&M, At) -> T + Send + 'static) -> Call<T> {
+        self.read_with(Input::ReadHere, read)
+    }
+
+    fn read_with<T: Send + 'static>(
+        &self,
+        input: fn(Read<M>) -> Input<M>,
+        read: impl FnOnce(&M, At) -> T + Send + 'static,
+    ) -> Call<T> {
+        let seat = match self.server.room.enter(0) {
+            Ok(seat) => seat,
+            Err(busy) => return Call::failed(busy),
+        };
         let (answer, call) = Call::new();
-        self.send(Input::Job(Job::Read(Box::new(|state| _ = answer.send(state.map(|(state, at)| read(state, at)))))));
+        let reader = Box::new(|state: Result<(&M, At), Error>| {
+            seat.leave(answer, state.map(|(state, at)| read(state, at)));
+        });
+        self.send(input(Read { reader, until: self.until() }));
         call
     }
 
@@ -243,6 +285,9 @@ impl<M: StateMachine> Raft<M> {
     /// two can be missing. If the call ends before the last step, for example because the new server still gets the log, repeat
     /// it.
     pub fn change_members(&self, old: Option<u64>, new: Option<(u64, Peer)>) -> Call<Vec<u64>> {
+        if let Some(Err(why)) = new.as_ref().map(|(id, peer)| peer.check(*id)) {
+            return Call::failed(Error::Refused(why.into()));
+        }
         let (old, new) = (old.map(NodeId), new.map(|(id, peer)| (NodeId(id), peer)));
         self.ask(Request::ChangeMembers { old, new }, None, self.until(), |reply| match reply {
             Reply::Voters(voters) => Ok(voters.into_iter().map(|id| id.0).collect()),
@@ -285,8 +330,11 @@ impl<M: StateMachine> Raft<M> {
         self.change(None, None)
     }
 
-    fn compare_now(&self, servers: &[u64]) -> std::result::Result<Agreement, Error> {
-        let mark = self.ask(propose(SessionRequest::KeepAlive { session: MARK }), None, self.until(), |reply| {
+    fn compare_now(&self, servers: &[u64]) -> Result<Agreement, Error> {
+        // The servers still have the hashes of earlier comparisons.
+        self.read(|_, _| ()).wait()?;
+        let before = LogIndex(self.status().wait()?.applied);
+        let mark = self.ask(propose(Control::Mark.request()), None, self.until(), |reply| {
             match applied(reply) {
                 // Every server has marked its state.
                 Err(Error::Session(SessionError::NotOpen { .. })) | Ok(_) => Ok(()),
@@ -307,7 +355,7 @@ impl<M: StateMachine> Raft<M> {
             };
             let asked: Vec<_> = servers.iter().map(ask).collect();
             let hash = |(server, hash): (NodeId, Call<Option<(LogIndex, u64)>>)| {
-                let (applied, hash) = hash.wait().ok()??;
+                let (applied, hash) = hash.wait().ok()?.filter(|(applied, _)| *applied > before)?;
                 Some(StateHash { server, applied, hash })
             };
             let hashes: Vec<_> = asked.into_iter().filter_map(hash).collect();
@@ -320,18 +368,20 @@ impl<M: StateMachine> Raft<M> {
     }
 
     /// Returns a backup of the state, including all commands that were answered before this call. [`restore`](crate::restore)
-    /// creates a new cluster from it.
+    /// creates a new cluster from it. The call succeeds only after the backup was read back.
     pub fn backup(&self) -> Call<Vec<u8>> {
         self.in_background(|raft| {
             // The read makes sure that this server is up to date.
             raft.read(|_, _| ()).wait()?;
-            let (answer, call) = Call::new();
-            raft.send(Input::Job(Job::Freeze(Box::new(|last, state| {
-                let state = state.map(|state| (last, state)).map_err(|error| Error::Refused(error.to_string().into()));
-                let _ = answer.send(state);
-            }))));
-            let (last, state) = call.wait()?;
-            crate::storage::backup::write(last, &state).map_err(|error| Error::Refused(error.to_string().into()))
+            let save = |encoding| {
+                let (answer, call) = Call::new();
+                raft.send(Input::Save(encoding, Box::new(|saved| _ = answer.send(Ok(saved)))));
+                call.wait()
+            };
+            let saved = save(Encoding::Postcard)?.map_or_else(|_| save(Encoding::Cbor), |saved| Ok(Ok(saved)))?;
+            let (last, state) =
+                saved.map_err(|why| Error::Refused(format!("the state can't be read back: {why}").into()))?;
+            Ok(backup::write(last, &state))
         })
     }
 
@@ -356,7 +406,7 @@ impl<M: StateMachine> Raft<M> {
     /// # Errors
     ///
     /// If it has stopped because of an error, for example of the disk.
-    pub fn ended(&self) -> std::result::Result<(), Error> {
+    pub fn ended(&self) -> Result<(), Error> {
         self.server.end.wait()
     }
 
@@ -366,10 +416,7 @@ impl<M: StateMachine> Raft<M> {
     }
 
     /// Runs several steps on a thread.
-    fn in_background<T: Send + 'static>(
-        &self,
-        run: impl FnOnce(Self) -> std::result::Result<T, Error> + Send + 'static,
-    ) -> Call<T> {
+    fn in_background<T: Send + 'static>(&self, run: impl FnOnce(Self) -> Result<T, Error> + Send + 'static) -> Call<T> {
         let ((answer, call), raft) = (Call::new(), self.weak());
         // Without a thread, the caller learns that the call was dropped.
         let _ = sys::spawn("raft-call", move || answer.send(run(raft)));
@@ -381,11 +428,11 @@ impl<M: StateMachine> Raft<M> {
         request: Request,
         server: Option<NodeId>,
         until: raftarium_core::Instant,
-        read: impl FnOnce(Reply<M::Answer>) -> std::result::Result<T, Error> + Send + 'static,
+        read: impl FnOnce(Reply<M::Answer>) -> Result<T, Error> + Send + 'static,
     ) -> Call<T> {
         let (answer, call): (Answer<T>, _) = Call::new();
-        let tell = Box::new(|reply: std::result::Result<_, Error>| _ = answer.send(reply.and_then(read)));
-        self.send(Input::Ask(request, server, until, Then::Tell(tell)));
+        let tell = Box::new(|reply: Result<_, Error>| _ = answer.send(reply.and_then(read)));
+        self.send(Input::Wish(Wish::Ask(request, server, until, tell), 0));
         call
     }
 
@@ -397,9 +444,4 @@ impl<M: StateMachine> Raft<M> {
         // After the end of the server, this drops the senders of the answers, and the callers learn of it.
         let _ = self.inputs.send(input);
     }
-}
-
-fn encode<T: Serialize>(command: &T) -> std::result::Result<bytes::Bytes, Error> {
-    let encoded = postcard::to_allocvec(command).map_err(|error| Error::Refused(error.to_string().into()))?;
-    Ok(encoded.into())
 }

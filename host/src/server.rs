@@ -2,69 +2,83 @@
 
 pub(crate) mod applier;
 pub(crate) mod asks;
+mod desk;
 mod events;
+pub(crate) mod facts;
 pub(crate) mod flight;
 mod gather;
 mod members;
+mod proposals;
+mod replies;
 mod report;
-pub(crate) mod request;
+pub(crate) mod roster;
+mod snapshots;
 mod stop;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use bytes::Bytes;
-use raftarium_core::sessions::{Envelope, SessionId};
-use raftarium_core::{
-    DurableState, EntryId, Instant, LogIndex, Membership, Message, Node, NodeId, Outcome, Output, PersistId,
-    ProposeError, Resolution, Settings, Term,
-};
+use raftarium_core::sessions::SessionId;
+use raftarium_core::{Entry, Instant, LogIndex, Message, Node, Outcome, Output, PersistId, Resolution, Settings, Term};
 
+use self::applier::{Applier, Job, Saver, Waiter};
+use self::asks::{Asks, Read, Wish};
+use self::desk::{Desk, Handed};
+use self::facts::Facts;
+use self::flight::{Flight, RecordedNode};
+use self::gather::Gather;
+use self::replies::{Asker, Replies};
+use self::roster::Roster;
+use self::snapshots::Snapshots;
+use self::stop::Stop;
 use crate::call::Answer;
 use crate::clock::{Clock, LeaderClock};
+use crate::encoding::Encoding;
 use crate::error::{Error, Result};
 use crate::machine::StateMachine;
-use crate::net::links::{Links, Parcel};
-use crate::server::applier::{Facts, Job, Waiter};
-use crate::server::asks::{Asks, Command, Read, Then};
-use crate::server::flight::{Flight, RecordedNode};
-use crate::server::gather::Gather;
-use crate::server::request::{Reply, Request};
-use crate::server::stop::Stop;
-use crate::state::{Applied, Frozen};
+use crate::net::letters::Letter;
+use crate::net::links::Links;
+use crate::net::request::{Reply, Request};
+use crate::state::{Applied, State};
 use crate::status::Status;
 use crate::storage::disk::{self, Report, Task};
 use crate::storage::later::Later;
-use crate::storage::{Storage, Update};
-use crate::sys::Locked;
-use crate::sys::Thread;
+use crate::storage::{FAILED, Storage, Update};
 use crate::sys::channel::{self, Receiver, RecvTimeoutError, Sender};
+use crate::sys::{self, Locked, Thread};
 
 pub(crate) enum Input<M: StateMachine> {
     Peer(Message),
+    /// The message of a server that the cluster has removed.
+    Removed(Message),
+    /// Letters about the members, and whether a member has brought them.
+    Letters(Vec<Letter>, bool),
     /// A request of another server.
-    Request(NodeId, u64, Request),
+    Request(Asker, Request),
     /// The reply to a request of this server.
     Reply(u64, Reply<M::Answer>),
     Disk(Report<M>),
     /// The state machine has applied all entries up to this one.
     Applied(LogIndex),
-    /// The state machine for a snapshot, after this entry.
-    Frozen(LogIndex, Result<Frozen<M>, postcard::Error>),
-    /// A request of this program. `None` asks the leader.
-    Ask(Request, Option<NodeId>, Instant, Then<M>),
-    Command(Command<M>),
+    /// The state machine halts, because it can't read this entry.
+    Unreadable(LogIndex),
+    /// The state machine has panicked at this entry, with this message.
+    Panicked(LogIndex, String),
+    /// The state for a snapshot, after this entry.
+    Saved(Result<(LogIndex, Vec<u8>), String>),
+    /// A call of this program, and the version that it needs.
+    Wish(Wish<M>, u32),
     /// A command that was not applied, because this session has expired.
-    Repeat(SessionId, Command<M>),
+    Repeat(SessionId, asks::Command<M>),
     /// The session of this program is open, or could not be opened.
     Session(Option<Applied<M::Answer>>),
     /// An entry has brought a new time.
     Ticked,
     Read(Read<M>),
-    /// Pass this on to the state machine.
-    Job(Job<M>),
+    /// Read the state of this server, even if it is old.
+    ReadHere(Read<M>),
+    Save(Encoding, Saver),
     Status(Answer<Status>),
     /// List the members with their keys.
     Servers(Answer<String>),
@@ -76,25 +90,25 @@ pub(crate) enum Input<M: StateMachine> {
 #[derive(Clone, Copy)]
 enum Origin {
     Here(u64),
-    There(NodeId, u64),
+    There(Asker),
 }
 
 /// The length of the input queue. If it is full, the senders wait.
 const INPUTS_MAX: usize = 1_024;
-/// The time that the loop waits for inputs if the node has no deadline.
-const IDLE: Duration = Duration::from_secs(1);
+/// The time between two looks at versions, the clock and snapshots.
+const CHORES: Duration = Duration::from_millis(250);
 
 pub(crate) struct Server<M: StateMachine> {
     node: RecordedNode,
-    disk: Sender<Task<M>>,
+    disk: Sender<Task>,
     applier: Sender<Job<M>>,
     /// The threads of the state machine and of the disk.
     threads: [Thread<()>; 2],
-    /// Whether a snapshot is under way.
-    compacting: bool,
     later: Later,
     links: Arc<Links>,
     facts: Arc<Facts>,
+    desk: Arc<Desk<M>>,
+    replies: Arc<Replies>,
     inputs: Receiver<Input<M>>,
     own_inputs: Sender<Input<M>>,
     clock: Clock,
@@ -105,6 +119,13 @@ pub(crate) struct Server<M: StateMachine> {
     proposed: BTreeMap<(LogIndex, Term), Origin>,
     asks: Asks<M>,
     gather: Gather,
+    roster: Roster,
+    snapshots: Snapshots,
+    /// The last entry of this leader that switches to a new version.
+    switch: LogIndex,
+    /// Whether this leader has proposed nothing so far.
+    may_be_new: bool,
+    chores_at: Instant,
     /// The longest time that a call waits.
     patience: Duration,
     is_removed: bool,
@@ -114,8 +135,11 @@ pub(crate) struct Server<M: StateMachine> {
 /// The parts from which a server starts.
 pub(crate) struct Parts<M: StateMachine> {
     pub(crate) node: Node,
-    pub(crate) state: crate::state::State<M>,
+    pub(crate) state: State<M>,
     pub(crate) storage: Storage,
+    pub(crate) roster: Roster,
+    /// The entries that an operator has skipped.
+    pub(crate) skipped: BTreeSet<LogIndex>,
     pub(crate) later: Later,
     pub(crate) links: Arc<Links>,
     pub(crate) clock: Clock,
@@ -127,30 +151,49 @@ pub(crate) struct Parts<M: StateMachine> {
 impl<M: StateMachine> Server<M> {
     /// Starts the threads of a server. Returns the server, and the sender for its inputs.
     pub(crate) fn start(parts: Parts<M>) -> Result<(Self, Sender<Input<M>>)> {
-        let Parts { mut node, state, storage, later, links, clock, patience, facts, flight } = parts;
-        let (sender, inputs) = channel::bounded(INPUTS_MAX);
-        let (applied, boot) = (node.applied_index(), node.boot());
-        let (applier, states) =
-            applier::start(state, applied, Arc::clone(&facts), sender.clone(), Arc::clone(&links), later.clone())?;
-        let (disk, writes) = disk::start(storage, later.clone(), sender.clone())?;
+        let Parts { mut node, state, storage, roster, skipped, later, links, clock, patience, facts, flight } = parts;
+        let ((sender, inputs), (applier, jobs)) = (channel::bounded(INPUTS_MAX), channel::unbounded());
+        let (desk, replies) = (Arc::new(Desk::new()), Arc::new(Replies::new(Arc::clone(&links))));
+        facts.note(&state);
+        let mut machine = Applier {
+            state,
+            last: node.applied_index(),
+            skipped,
+            halted: None,
+            facts: Arc::clone(&facts),
+            desk: Arc::clone(&desk),
+            replies: Arc::clone(&replies),
+            inputs: sender.clone(),
+            later: later.clone(),
+        };
+        let states = sys::spawn("raft-state", move || machine.run(&jobs))?;
+        let reports = sender.clone();
+        // An error means that the server has ended.
+        let (disk, writes) = disk::start(storage, later.clone(), move |report| _ = reports.send(Input::Disk(report)))?;
         node.observe();
-        let server = Self {
+        let mut server = Self {
+            asks: Asks::new(node.boot()),
             node: RecordedNode::new(node, flight, clock.now())?,
             disk,
             applier,
             threads: [states, writes],
-            compacting: false,
             later,
             links,
             facts,
+            desk,
+            replies,
             inputs,
             own_inputs: sender.clone(),
             clock,
             leader_clock: LeaderClock::default(),
             held: BTreeMap::new(),
             proposed: BTreeMap::new(),
-            asks: Asks::new(boot),
             gather: Gather::default(),
+            roster,
+            snapshots: Snapshots::default(),
+            switch: LogIndex::ZERO,
+            may_be_new: true,
+            chores_at: Instant::ZERO,
             patience,
             is_removed: false,
             stop: None,
@@ -162,12 +205,10 @@ impl<M: StateMachine> Server<M> {
     /// Runs the server until it stops.
     pub(crate) fn run(&mut self) -> Result<()> {
         loop {
-            if self.threads[0].has_ended() {
-                return Err("the state machine has panicked".into());
-            }
+            self.do_chores()?;
             self.notice_removal();
             self.look_at_asks();
-            self.carry_out()?;
+            self.carry_out();
             if self.has_stopped() {
                 return Ok(());
             }
@@ -192,8 +233,32 @@ impl<M: StateMachine> Server<M> {
     fn wait(&self) -> Duration {
         let (deadline, gathered) = (self.node.deadline(), self.gather.until());
         let deadlines = [deadline.map(|deadline| deadline.at), gathered, self.next_look(), self.next_stop()];
-        let first = deadlines.into_iter().flatten().min();
-        first.map_or(IDLE, |at| at.since(self.clock.now()))
+        deadlines.into_iter().flatten().fold(self.chores_at, Instant::min).since(self.clock.now())
+    }
+
+    fn do_chores(&mut self) -> Result<()> {
+        let now = self.clock.now();
+        if now < self.chores_at {
+            return Ok(());
+        }
+        self.chores_at = now + CHORES;
+        if self.threads[0].has_ended() {
+            // Its last input can name the entry.
+            while let Ok(input) = self.inputs.try_recv() {
+                self.take(input)?;
+            }
+            return Err("the state machine has panicked".into());
+        }
+        // The clock must see whether a jump lasts.
+        self.facts.wall.locked().now();
+        if !self.node.is_leader() {
+            (self.switch, self.may_be_new) = (LogIndex::ZERO, true);
+        } else if self.facts.halted().is_some() {
+            self.hand_over(now, true);
+        }
+        self.raise_version();
+        self.mend_snapshot();
+        Ok(())
     }
 
     fn notice_removal(&mut self) {
@@ -205,7 +270,7 @@ impl<M: StateMachine> Server<M> {
     }
 
     /// Handles all outputs of the node.
-    fn carry_out(&mut self) -> Result<()> {
+    fn carry_out(&mut self) {
         let mut has_new_members = false;
         while let Some(output) = self.node.poll() {
             match output {
@@ -222,32 +287,15 @@ impl<M: StateMachine> Server<M> {
                         }
                     };
                     self.gather.write_begins(id, self.clock.now());
-                    self.send_to_disk(task)?;
+                    self.send_to_disk(task);
                 }
                 Output::Apply { entries, .. } => {
                     let entries = entries.to_vec();
-                    let mut waiters = vec![];
-                    for EntryId { index, term } in entries.iter().map(|entry| entry.id) {
-                        let waiter = self.proposed.remove(&(index, term)).and_then(|from| match from {
-                            Origin::Here(id) => self.asks.take(id).map(|ask| Waiter::Here(Box::new(ask))),
-                            Origin::There(server, id) => Some(Waiter::There(server, id)),
-                        });
-                        waiters.extend(waiter.map(|waiter| (index, waiter)));
-                    }
-                    self.apply(Job::Apply(entries, waiters));
+                    self.apply_entries(entries);
                 }
-                // The node repeats its request if a large snapshot takes long.
-                Output::TakeSnapshot(_) if self.compacting => {}
-                Output::TakeSnapshot(_) => {
-                    self.compacting = true;
-                    let inputs = self.own_inputs.clone();
-                    self.apply(Job::Freeze(Box::new(move |last, state| {
-                        // An error means that the server has ended.
-                        let _ = inputs.send(Input::Frozen(last, state));
-                    })));
-                }
-                Output::ReadSnapshot(request) => self.send_to_disk(Task::Read(request))?,
-                Output::KeepChunk(chunk) => self.send_to_disk(Task::Keep(chunk))?,
+                Output::TakeSnapshot(_) => self.want_snapshot(),
+                Output::ReadSnapshot(request) => self.send_to_disk(Task::Read(request)),
+                Output::KeepChunk(chunk) => self.send_to_disk(Task::Keep(chunk)),
                 Output::Read { id, result } => {
                     let is_confirmed = result.is_ok();
                     self.may_read(id, is_confirmed);
@@ -266,29 +314,28 @@ impl<M: StateMachine> Server<M> {
                 Output::Forwarded { .. } => {}
             }
         }
-        if has_new_members {
-            self.meet_members();
-            let servers = self.servers().to_string();
-            self.send_to_disk(Task::Servers(servers))?;
+        if has_new_members || self.roster.is_unsettled && self.node.hard_state().commit != self.roster.reviewed {
+            self.review_members();
         }
-        Ok(())
     }
 
-    fn send_to_disk(&self, task: Task<M>) -> Result<()> {
+    fn apply_entries(&mut self, entries: Vec<Entry>) {
+        let mut waiter = |entry: &Entry| match self.proposed.remove(&(entry.id.index, entry.id.term))? {
+            Origin::Here(id) => self.asks.take(id).map(|ask| Waiter::Here(self.desk.put(Handed::Ask(ask)))),
+            Origin::There(asker) => Some(Waiter::There(asker)),
+        };
+        let waiters = entries.iter().filter_map(|entry| Some((entry.id.index, waiter(entry)?))).collect();
+        self.apply(Job::Apply(entries, waiters));
+    }
+
+    fn send_to_disk(&self, task: Task) {
         // The thread ends only with a report, which is among the inputs. The loop ends when it takes the report.
         let _ = self.disk.send(task);
-        Ok(())
     }
 
     fn apply(&self, job: Job<M>) {
         // An error means that the state machine has panicked, which ends the loop at its next look.
         let _ = self.applier.send(job);
-    }
-
-    /// Returns the state for a new log that starts after `base`.
-    fn log_after(&self, base: EntryId, membership: Membership) -> DurableState {
-        let entries = self.node.log().between(base.index, self.node.log().last().index).to_vec();
-        DurableState { hard_state: self.node.hard_state(), base, membership, entries, applied: base.index }
     }
 
     /// Handles an input. The node gets the current time. With an earlier time, a follower would promise too little time
@@ -301,8 +348,16 @@ impl<M: StateMachine> Server<M> {
                     tracing::warn!("{}: a message was rejected: {rejection}", self.node.id());
                 }
             }
-            Input::Request(server, id, request) => {
-                let from = Origin::There(server, id);
+            Input::Removed(message) => self.tell_removed(&message),
+            Input::Letters(letters, is_from_member) => {
+                self.take_letters(letters.clone());
+                if is_from_member {
+                    self.file_letters(letters);
+                }
+            }
+            Input::Request(asker, Request::Propose(_)) if !self.replies.begin(asker) => {}
+            Input::Request(asker, request) => {
+                let from = Origin::There(asker);
                 if let Some(reply) = self.serve(now, request, from) {
                     self.reply(from, reply);
                 }
@@ -310,14 +365,20 @@ impl<M: StateMachine> Server<M> {
             Input::Reply(id, reply) => self.replied(id, reply),
             Input::Disk(report) => self.took_disk(now, report)?,
             Input::Applied(index) => self.node.applied(now, index)?,
-            Input::Frozen(last, state) => self.compact(last, state?)?,
-            Input::Ask(request, server, until, then) => self.ask(request, server, until, then),
-            Input::Command(command) => self.command(command),
+            Input::Unreadable(index) => self.send_to_disk(Task::File(FAILED, index.to_string().into())),
+            Input::Panicked(index, why) => {
+                self.send_to_disk(Task::File(FAILED, index.to_string().into()));
+                let remedy = format!("Correct the program, or run `skip FOLDER {index}` for every server");
+                return Err(format!("the state machine has panicked at entry {index}: {why}. {remedy}").into());
+            }
+            Input::Saved(saved) => self.compact(saved),
+            Input::Wish(wish, needs) => self.wish(wish, needs),
             Input::Repeat(session, command) => self.repeat(session, command),
             Input::Session(opened) => self.opened_own(opened),
             Input::Ticked => self.ticked(),
             Input::Read(read) => self.read(read),
-            Input::Job(job) => self.apply(job),
+            Input::ReadHere(read) => self.read_here(read),
+            Input::Save(encoding, save) => self.apply(Job::Save(encoding, save)),
             Input::Status(answer) => _ = answer.send(Ok(self.status())),
             Input::Servers(answer) => _ = answer.send(Ok(self.servers().to_string())),
             Input::Configure(change, answer) => _ = answer.send(self.configure(now, change)),
@@ -330,7 +391,7 @@ impl<M: StateMachine> Server<M> {
         match report {
             Report::Written(id) => self.written(now, id)?,
             Report::Installed(id, state) => {
-                self.compacting = false;
+                (self.snapshots.is_under_way, self.snapshots.is_damaged) = (false, false);
                 self.apply(Job::Replace(self.node.log().snapshot().index, state));
                 self.written(now, id)?;
                 // The entries that the snapshot covers will not be applied here. Their sessions know the answers.
@@ -340,7 +401,7 @@ impl<M: StateMachine> Server<M> {
                 }
             }
             Report::Compacted(index) => {
-                self.compacting = false;
+                (self.snapshots.is_under_way, self.snapshots.is_damaged) = (false, false);
                 // In the meantime, a leader's snapshot may have replaced the log up to a later entry.
                 if index > self.node.log().snapshot().index {
                     self.node.compact(now, index)?;
@@ -350,23 +411,14 @@ impl<M: StateMachine> Server<M> {
                 // The node refuses the chunk if the follower no longer needs it.
                 let _ = self.node.snapshot_chunk(now, request, data.into(), total);
             }
+            Report::Damaged => {
+                if !std::mem::replace(&mut self.snapshots.is_damaged, true) {
+                    tracing::warn!("{}: the disk has damaged the snapshot, so it writes a new one", self.node.id());
+                }
+            }
             Report::Failed(why) => return Err(why.into()),
         }
         Ok(())
-    }
-
-    /// Starts a new log after `last`, for which `state` is the snapshot.
-    fn compact(&mut self, last: LogIndex, state: Frozen<M>) -> Result<()> {
-        // In the meantime, a leader's snapshot may have replaced the log up to a later entry.
-        let is_new = last > self.node.log().snapshot().index;
-        let term = self.node.log().term_at(last).filter(|_| is_new);
-        let membership = self.node.membership_at(last).cloned();
-        let Some((term, membership)) = term.zip(membership) else {
-            self.compacting = false;
-            return Ok(());
-        };
-        let start = self.log_after(EntryId::new(last, term), membership);
-        self.send_to_disk(Task::Compact(start, state))
     }
 
     /// Reports that a write is durable, with all writes before it. Sends the messages that waited for them.
@@ -392,31 +444,10 @@ impl<M: StateMachine> Server<M> {
         }
     }
 
-    fn propose(&mut self, now: Instant, envelope: Bytes, from: Origin) -> Option<Reply<M::Answer>> {
-        let envelope = match Envelope::decode(envelope) {
-            Ok(envelope) => envelope,
-            Err(error) => return Some(Reply::Refused(error.to_string())),
-        };
-        // The leader sets the time, not the client.
-        let seen = Instant::from_micros(self.facts.time.load(Ordering::Relaxed));
-        let at = self.leader_clock.now(&self.clock, seen);
-        match self.node.propose(now, Envelope { at, ..envelope }.encode().into()) {
-            Ok(id) => {
-                self.proposed.insert((id.index, id.term), from);
-                None
-            }
-            Err(error @ ProposeError::CommandTooLarge { .. }) => Some(Reply::Refused(error.to_string())),
-            Err(error) => Some(Reply::Again(error.to_string())),
-        }
-    }
-
     fn reply(&mut self, from: Origin, reply: Reply<M::Answer>) {
         match from {
             Origin::Here(id) => self.replied(id, reply),
-            Origin::There(server, id) => {
-                let reply = postcard::to_allocvec(&reply).unwrap_or_default();
-                self.links.send_parcel(server, Parcel::Reply(id, reply));
-            }
+            Origin::There(asker) => self.replies.send(asker, &reply),
         }
     }
 
@@ -426,11 +457,5 @@ impl<M: StateMachine> Server<M> {
         let refused = |error: String| Error::Refused(error.into());
         let config = raftarium_core::Config::new(settings).map_err(|error| refused(error.to_string()))?;
         self.node.configure(now, config).map_err(|error| refused(error.to_string()))
-    }
-
-    /// Returns whether the time of the cluster is old.
-    fn is_time_old(&self) -> bool {
-        let time = Instant::from_micros(self.facts.time.load(Ordering::Relaxed));
-        Clock::wall().since(time) > Duration::from_secs(1)
     }
 }

@@ -1,25 +1,39 @@
 //! The replicated state: the state machine of the service, the sessions of its clients, and the time of the cluster.
 
-use std::io;
+pub(crate) mod control;
+pub(crate) mod stored;
 
-use raftarium_core::sessions::{Envelope, SessionId, Sessions, Verdict};
+use std::collections::BTreeSet;
+
+use raftarium_core::sessions::{Envelope, Request, SessionId, SessionLimits, Sessions, Verdict};
 use raftarium_core::{Entry, Instant, LogIndex, Payload};
 use serde::{Deserialize, Serialize};
 
+use self::control::Control;
+use crate::encoding;
 use crate::error::Error;
 use crate::machine::{At, StateMachine};
 
+/// A new history begins at least this far after the last index that it knows.
+const GAP: u64 = 1 << 32;
+
 /// All that a snapshot contains.
-///
-/// ```text
-/// the sessions | the state machine | the time
-/// ```
-///
-/// A snapshot can also end before the time, which is 0 then: the snapshots of version 0.1.0 do.
 pub(crate) struct State<M: StateMachine> {
     sessions: Sessions<M::Answer>,
     machine: M,
     time: Instant,
+    era: Era,
+}
+
+/// The part of the state that only the library changes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+struct Era {
+    /// The version whose behaviour is in force.
+    version: u32,
+    /// The indexes of commands and the numbers of sessions are this much larger than the indexes of their entries.
+    offset: u64,
+    /// Whether the next entry begins a new history.
+    is_over: bool,
 }
 
 /// The result of a log entry that a client has proposed.
@@ -31,9 +45,21 @@ pub(crate) enum Applied<A> {
     Done,
 }
 
+/// The result of an entry.
+pub(crate) enum Step<A> {
+    Applied(Result<Applied<A>, Error>),
+    /// All servers hash their state here, so that it can be compared.
+    Mark,
+    /// This program can't read the entry, for this reason. It must apply nothing more.
+    Unreadable(String),
+    /// The cluster goes on with this version, and the program is older.
+    TooNew(u32),
+}
+
 impl<M: StateMachine> Default for State<M> {
     fn default() -> Self {
-        Self { sessions: Sessions::new(M::session_limits()), machine: M::default(), time: Instant::ZERO }
+        let sessions = Sessions::new(M::session_limits());
+        Self { sessions, machine: M::default(), time: Instant::ZERO, era: Era::default() }
     }
 }
 
@@ -52,89 +78,79 @@ impl<M: StateMachine> State<M> {
         self.time
     }
 
-    /// Returns the position after the last applied entry.
-    pub(crate) const fn at(&self, index: LogIndex) -> At {
-        At::new(index.0, self.time.as_micros() / 1_000)
+    pub(crate) const fn version(&self) -> u32 {
+        self.era.version
     }
 
-    /// Applies an entry. The result depends only on the entry and the state, so it is the same on all servers. Returns `None`
-    /// for an entry without a command.
-    pub(crate) fn apply(&mut self, entry: &Entry) -> Option<Result<Applied<M::Answer>, Error>> {
-        let Payload::Command(bytes) = &entry.payload else { return None };
+    pub(crate) const fn limits(&self) -> &SessionLimits {
+        self.sessions.limits()
+    }
+
+    /// Returns the position after the last applied entry.
+    pub(crate) const fn at(&self, index: LogIndex) -> At {
+        At::new(index.0.saturating_add(self.era.offset), self.time.as_micros() / 1_000).with_version(self.era.version)
+    }
+
+    /// Applies an entry. The result depends only on the entry and the state, so it is the same on all servers. The operator
+    /// has told all of them to refuse the entries in `skipped`.
+    pub(crate) fn apply(&mut self, entry: &Entry, skipped: &BTreeSet<LogIndex>) -> Step<M::Answer> {
+        let Payload::Command(bytes) = &entry.payload else { return Step::Applied(Ok(Applied::Done)) };
         let envelope = match Envelope::decode(bytes.clone()) {
             Ok(envelope) => envelope,
-            Err(error) => return Some(Err(Error::Refused(error.to_string().into()))),
+            Err(error) => return Step::Applied(Err(Error::Refused(error.to_string().into()))),
         };
         self.time = self.time.max(envelope.at);
+        if std::mem::take(&mut self.era.is_over) {
+            // The lost history has fewer than one entry per microsecond.
+            self.era.offset = self.time.as_micros().max(self.era.offset.saturating_add(GAP));
+        }
         let at = self.at(entry.id.index);
+        if skipped.contains(&entry.id.index) {
+            self.skip(envelope, LogIndex(at.index));
+            return Step::Applied(Err(Error::Refused("an operator has skipped this command".into())));
+        }
         let mut limits = *self.sessions.limits();
-        let applied = match self.sessions.apply(entry.id.index, &envelope) {
-            Ok(Verdict::Fresh(unanswered)) => match postcard::from_bytes(unanswered.command()) {
+        let applied = match self.sessions.apply(LogIndex(at.index), &envelope) {
+            Ok(Verdict::Fresh(unanswered)) => match encoding::decode(unanswered.command()) {
                 Ok(command) => {
                     M::limit_sessions(&command, &mut limits);
                     Applied::Answered(unanswered.answer(self.machine.apply(command, at)).clone())
                 }
-                Err(error) => {
-                    let why = format!("the servers do not know this command: {error}");
-                    return Some(Err(Error::Refused(why.into())));
-                }
+                Err(why) => return Step::Unreadable(why),
             },
             Ok(Verdict::Duplicate(answer)) => Applied::Answered(answer.clone()),
             Ok(Verdict::Opened(session)) => Applied::Opened(session),
             Ok(Verdict::Forgotten { .. } | Verdict::KeptAlive | Verdict::Closed) => Applied::Done,
-            Err(error) => return Some(Err(Error::Session(error))),
+            Err(error) => {
+                return Control::of(&envelope.request)
+                    .map_or(Step::Applied(Err(Error::Session(error))), |control| self.obey(control));
+            }
         };
         if limits != *self.sessions.limits() {
             self.sessions.set_limits(limits);
         }
-        Some(Ok(applied))
+        Step::Applied(Ok(applied))
     }
 
-    /// Returns a copy, if copies are cheap, and otherwise the encoded state.
-    pub(crate) fn freeze(&self) -> Result<Frozen<M>, postcard::Error> {
-        Ok(match self.machine.copy() {
-            Some(machine) => Frozen::Copy(Self { sessions: self.sessions.clone(), machine, time: self.time }),
-            None => Frozen::Bytes(postcard::to_allocvec(&(&self.sessions, &self.machine, self.time.as_micros()))?),
-        })
-    }
-
-    pub(crate) fn decode(bytes: &[u8]) -> Result<Self, postcard::Error> {
-        let ((sessions, machine), rest) = postcard::take_from_bytes(bytes)?;
-        let time = if rest.is_empty() { 0 } else { postcard::from_bytes(rest)? };
-        Ok(Self { sessions, machine, time: Instant::from_micros(time) })
-    }
-}
-
-/// The state at one moment. The original can change in the meantime.
-pub(crate) enum Frozen<M: StateMachine> {
-    Copy(State<M>),
-    Bytes(Vec<u8>),
-}
-
-impl<M: StateMachine> Frozen<M> {
-    /// Writes the encoded state.
-    pub(crate) fn write<W: io::Write>(&self, mut to: W) -> io::Result<W> {
-        match self {
-            Self::Copy(State { sessions, machine, time }) => {
-                postcard::to_io(&(sessions, machine, time.as_micros()), to).map_err(io::Error::other)
-            }
-            Self::Bytes(bytes) => to.write_all(bytes).map(|()| to),
+    fn obey(&mut self, control: Result<Control, String>) -> Step<M::Answer> {
+        match control {
+            Ok(Control::Mark) => return Step::Mark,
+            Ok(Control::Version(version)) if version > M::VERSION => return Step::TooNew(version),
+            Ok(Control::Version(version)) => self.era.version = self.era.version.max(version),
+            Ok(Control::NewHistory) => self.era.is_over = true,
+            Ok(Control::Nothing) => {}
+            Err(why) => return Step::Unreadable(why),
         }
+        Step::Applied(Ok(Applied::Done))
     }
 
-    /// Returns a hash of the state. Equal states have equal hashes if the state machine encodes them equally.
-    pub(crate) fn hash(&self) -> io::Result<u64> {
-        struct Hash(xxhash_rust::xxh3::Xxh3);
-        impl io::Write for Hash {
-            fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-                self.0.update(bytes);
-                Ok(bytes.len())
-            }
-
-            fn flush(&mut self) -> io::Result<()> {
-                Ok(())
-            }
+    fn skip(&mut self, mut envelope: Envelope, index: LogIndex) {
+        // A later copy of a command that panics might succeed, on a server that hasn't skipped this one.
+        if let Request::Command { session, command, .. } = &envelope.request
+            && encoding::decode::<M::Command>(command).is_ok()
+        {
+            envelope.request = Request::Close { session: *session };
         }
-        self.write(Hash(xxhash_rust::xxh3::Xxh3::new())).map(|hash| hash.0.digest())
+        let _ = self.sessions.apply(index, &envelope);
     }
 }

@@ -37,6 +37,15 @@ pub struct Status {
     pub waiting: usize,
     /// The members of the cluster.
     pub members: Vec<Member>,
+    /// The [version](crate::StateMachine::VERSION) that is in force, as far as this server has applied the log.
+    #[serde(default)]
+    pub version: u32,
+    /// The version of this server's program.
+    #[serde(default)]
+    pub program_version: u32,
+    /// Why this server applies no more entries. It still votes, and stores the log.
+    #[serde(default)]
+    pub halted: Option<String>,
 }
 
 /// A member of a cluster, as its leader knows it.
@@ -79,6 +88,9 @@ impl Status {
         metric("snapshot_index", "counter", "The last entry in a snapshot.", &one(self.snapshot));
         metric("waiting_calls", "gauge", "The calls that wait for an answer.", &one(self.waiting as u64));
         metric("members", "gauge", "The members of the cluster.", &one(self.members.len() as u64));
+        metric("version", "gauge", "The version of the service that is in force.", &one(self.version.into()));
+        metric("program_version", "gauge", "The version of this server's program.", &one(self.program_version.into()));
+        metric("is_halted", "gauge", "1 if this server applies no more entries.", &one(self.halted.is_some().into()));
         let of = |value: fn(&Member) -> Option<u64>| -> Vec<(String, u64)> {
             let labelled = |member: &Member| Some((format!("{{server=\"{}\"}}", member.id), value(member)?));
             self.members.iter().filter_map(labelled).collect()
@@ -96,6 +108,10 @@ impl fmt::Display for Status {
         let removed = if self.is_removed { ", removed from the cluster" } else { "" };
         writeln!(f, "S{}{removed}; {leader} in term {}", self.id, self.term)?;
         writeln!(f, "log: entry {}, committed {}, applied {}", self.last, self.committed, self.applied)?;
+        if self.program_version > 0 {
+            writeln!(f, "version {} is in force; this program has version {}", self.version, self.program_version)?;
+        }
+        self.halted.iter().try_for_each(|why| writeln!(f, "it applies no more entries: {why}"))?;
         for member in &self.members {
             write!(
                 f,

@@ -6,10 +6,9 @@
 //! DIR/snapshot-INDEX-TERM    the state machine at the start of the log
 //! DIR/log-INDEX-TERM         the previous log, until that snapshot is complete
 //! DIR/incoming               the received part of a leader's snapshot
-//! DIR/servers                the servers that this server knows, with their keys
 //! ```
 //!
-//! `log` and the snapshots have their names plus `.new` until they are complete. The server changes no other file.
+//! `docs/formats.md` lists all others. Files have their names plus `.new` until they are complete.
 //!
 //! A compaction starts a new log first, so that later writes are safe in it. Then it writes the snapshot, which can
 //! take long. Until the snapshot file gets its final name, a restart also needs the previous log. The installation of a
@@ -21,7 +20,7 @@
 
 use std::path::{Path, PathBuf};
 
-use raftarium_core::{Boot, ChunkRequest, DurableState, Entry, EntryId, HardState, NodeId, Persist, ReceivedChunk};
+use raftarium_core::{Boot, DurableState, Entry, EntryId, HardState, NodeId, Persist, ReceivedChunk};
 use serde::{Deserialize, Serialize};
 
 use crate::Result;
@@ -29,7 +28,8 @@ use crate::machine::StateMachine;
 use crate::state::State;
 use crate::storage::later::Later;
 use crate::storage::log_file::{Corrupt, Found, LogFile};
-use crate::sys::{File, system};
+use crate::storage::snapshot_file::Snapshot;
+use crate::sys::{self, File, system};
 
 pub(crate) mod backup;
 pub(crate) mod disk;
@@ -38,14 +38,20 @@ pub(crate) mod later;
 mod log_file;
 #[cfg(test)]
 mod power_cuts;
-mod snapshot_file;
+pub(crate) mod snapshot_file;
 #[cfg(test)]
 mod tests;
 
 /// The name of the file with the servers that this server knows.
 pub(crate) const SERVERS: &str = "servers";
-/// The length of a snapshot chunk, in bytes.
-const CHUNK: u64 = 64 << 10;
+/// The name of the file with letters about the members.
+pub(crate) const LETTERS: &str = "letters";
+/// The name of the file with the entry that the state machine could not apply.
+pub(crate) const FAILED: &str = "failed";
+/// The name of the file with the entries that an operator has skipped.
+pub(crate) const SKIPPED: &str = "skipped";
+/// The name of the file with the length of the log at the last clean stop.
+const END: &str = "end";
 /// The most bytes of a leader's snapshot that wait for a sync. This limit keeps the last sync short.
 const UNSYNCED: usize = 1 << 20;
 
@@ -65,10 +71,10 @@ pub(crate) struct Storage {
     /// The last entry before the log.
     base: EntryId,
     /// The newest complete snapshot, and the last entry that it covers.
-    snapshot: Option<(EntryId, Box<dyn File>)>,
+    snapshot: Option<(EntryId, Snapshot)>,
     incoming: Option<(Box<dyn File>, usize)>,
     later: Later,
-    _lock: Box<dyn File>,
+    _locks: Vec<Box<dyn File>>,
 }
 
 impl Storage {
@@ -104,7 +110,7 @@ impl Storage {
             )
             .into());
         }
-        let lock = lock(dir)?;
+        let _locks = lock(dir)?;
         let (id, Boot(boot), mut state) = replay(&dir.join("log"))?;
         if let Some(expected) = expected.filter(|expected| *expected != id) {
             return Err(format!("{}/log: belongs to {id}, and this is {expected}", dir.display()).into());
@@ -114,17 +120,15 @@ impl Storage {
         }
         let (boot, base) = (Boot(boot + 1), state.base);
         let path = snapshot_path(dir, base);
-        let has_snapshot = base != EntryId::ZERO;
         // Both take long if they are large.
-        let reading = crate::sys::spawn("raft-read", {
-            let path = path.clone();
-            move || if has_snapshot { snapshot_file::read(&path) } else { Ok(State::default()) }
-        })?;
+        let reading =
+            sys::spawn("raft-read", move || (base != EntryId::ZERO).then(|| read_snapshot(&path)).transpose())?;
+        // These files may have filled the disk.
+        remove_where(dir, None, |name| name == "incoming" || is_incomplete(name))?;
         let log = start_log(dir, id, boot, &state);
-        let machine = reading.join().unwrap_or_else(|| Err("the state machine cannot read it".into()));
-        let machine = machine.map_err(|found| Corrupt { file: path.clone(), record: 0, at: 0, found })?;
-        let (log, snapshot) = (log?, if has_snapshot { Some((base, system().open(&path)?)) } else { None });
-        let storage = Self { dir: dir.into(), id, boot, log, base, snapshot, incoming: None, later, _lock: lock };
+        let (snapshot, machine) = reading.join().ok_or("the state machine has panicked at its snapshot")??.unzip();
+        let (snapshot, machine) = (snapshot.map(|snapshot| (base, snapshot)), machine.unwrap_or_default());
+        let storage = Self { dir: dir.into(), id, boot, log: log?, base, snapshot, incoming: None, later, _locks };
         storage.remove_obsolete()?;
         Ok((storage, state, machine))
     }
@@ -145,30 +149,28 @@ impl Storage {
 
     /// Starts a new log. Returns the file for the snapshot at its start.
     pub(crate) fn begin_compaction(&mut self, state: &DurableState) -> Result<PathBuf> {
-        let previous = previous_path(&self.dir, state.base);
-        system().link(&self.dir.join("log"), &previous)?;
-        files::sync_folder(&previous)?;
+        files::duplicate(&self.dir.join("log"), &previous_path(&self.dir, state.base))?;
         self.start(state)?;
         Ok(snapshot_path(&self.dir, state.base).with_extension("new"))
     }
 
     /// Ends the compaction at `base`, when its snapshot is written. Returns false if a leader's snapshot has replaced
     /// the log in the meantime.
-    pub(crate) fn end_compaction(&mut self, base: EntryId) -> Result<bool> {
+    pub(crate) fn end_compaction(&mut self, base: EntryId, snapshot: Snapshot) -> Result<bool> {
         if base != self.base {
             return Ok(false);
         }
         let path = snapshot_path(&self.dir, base);
         system().rename(&path.with_extension("new"), &path)?;
         files::sync_folder(&path)?;
-        self.use_snapshot()?;
+        self.use_snapshot(snapshot)?;
         Ok(true)
     }
 
     /// Stores a chunk of a leader's snapshot.
     pub(crate) fn keep(&mut self, chunk: &ReceivedChunk) -> Result<()> {
         if chunk.offset == 0 {
-            self.incoming = Some((files::create(&self.dir.join("incoming"), files::ALL)?, 0));
+            self.incoming = Some((files::create(&self.dir.join("incoming"), files::OWNER)?, 0));
         }
         let (file, unsynced) = self.incoming.as_mut().ok_or("the start of a snapshot is missing")?;
         file.append(&chunk.data)?;
@@ -180,31 +182,35 @@ impl Storage {
         Ok(())
     }
 
-    /// Installs the received snapshot, and starts a new log from it. Returns the new state machine.
-    pub(crate) fn install<M: StateMachine>(&mut self, state: &DurableState) -> Result<State<M>> {
+    /// Installs the received snapshot, and starts a new log from it. Returns the encoded state.
+    pub(crate) fn install(&mut self, state: &DurableState) -> Result<Vec<u8>> {
         let (file, _) = self.incoming.take().ok_or("no snapshot has arrived")?;
         file.sync()?;
         let incoming = self.dir.join("incoming");
-        let machine = snapshot_file::read(&incoming).map_err(|found| format!("the leader's snapshot: {found}"))?;
+        let (snapshot, machine) =
+            Snapshot::read(&incoming).map_err(|found| format!("the leader's snapshot: {found}"))?;
         let path = snapshot_path(&self.dir, state.base);
         system().rename(&incoming, &path)?;
         files::sync_folder(&path)?;
         self.start(state)?;
-        self.use_snapshot()?;
+        self.use_snapshot(snapshot)?;
         Ok(machine)
     }
 
-    /// Reads a chunk of the newest snapshot. Returns its bytes, and the length of the snapshot. Returns `None` if the
-    /// request is for an older snapshot.
-    pub(crate) fn read_chunk(&self, request: &ChunkRequest) -> Result<Option<(Vec<u8>, u64)>> {
-        let Some((_, file)) = self.snapshot.as_ref().filter(|(last, _)| *last == request.last) else { return Ok(None) };
-        Ok(Some((file.read_at(request.offset, CHUNK)?, file.len()?)))
+    /// Returns the newest snapshot, if it ends with this entry.
+    pub(crate) fn snapshot(&self, last: EntryId) -> Option<&Snapshot> {
+        self.snapshot.as_ref().filter(|(newest, _)| *newest == last).map(|(_, snapshot)| snapshot)
     }
 
-    /// Replaces the list of servers.
-    pub(crate) fn keep_servers(&self, list: &str) -> Result<()> {
-        files::replace(&self.dir.join(SERVERS), files::ALL, list.as_bytes())?;
+    /// Replaces a small file, such as the list of servers.
+    pub(crate) fn keep_file(&self, name: &str, content: &[u8]) -> Result<()> {
+        files::replace(&self.dir.join(name), files::ALL, content)?;
         Ok(())
+    }
+
+    /// Notes that the log is complete. Nothing may be written afterwards.
+    pub(crate) fn close(&self) -> Result<()> {
+        Ok(self.log.close(&self.dir.join(END))?)
     }
 
     /// Starts a new log, which replaces the previous one.
@@ -216,39 +222,49 @@ impl Storage {
     }
 
     /// Switches to the snapshot at the start of the log, when its file is complete.
-    fn use_snapshot(&mut self) -> Result<()> {
-        let file = system().open(&snapshot_path(&self.dir, self.base))?;
-        let old = self.snapshot.replace((self.base, file));
+    fn use_snapshot(&mut self, snapshot: Snapshot) -> Result<()> {
+        let old = self.snapshot.replace((self.base, snapshot));
         self.later.drop(old);
         self.remove_obsolete()
     }
 
-    /// Removes previous logs and snapshots, and all incomplete files of a crash.
+    /// Removes previous logs and snapshots.
     fn remove_obsolete(&self) -> Result<()> {
-        for path in system().list(&self.dir)? {
-            let is_obsolete = match path.file_name().and_then(|name| name.to_str()) {
-                Some("incoming") => self.incoming.is_none(),
-                Some("log.new") => true,
-                Some(name) => is_of_compaction(name) && path != snapshot_path(&self.dir, self.base),
-                None => false,
-            };
-            if is_obsolete {
-                // Freeing the blocks of a large file takes time. It happens when the other thread closes the file.
-                let file = system().open(&path)?;
-                system().remove(&path)?;
-                self.later.drop(file);
-            }
-        }
-        Ok(())
+        let newest = snapshot_path(&self.dir, self.base);
+        remove_where(&self.dir, Some(&self.later), |name| {
+            is_of_compaction(name) && !newest.ends_with(name) || name == END
+        })
     }
 }
 
-/// Locks the files of the server. The operating system releases the lock when the process ends, even after a crash.
-fn lock(dir: &Path) -> Result<Box<dyn File>> {
+/// Removes files. Freeing the blocks of a large one takes time, so `later` can do that.
+fn remove_where(dir: &Path, later: Option<&Later>, is_obsolete: impl Fn(&str) -> bool) -> Result<()> {
+    for path in files::list(dir)? {
+        if path.file_name().and_then(|name| name.to_str()).is_some_and(&is_obsolete) {
+            let file = files::open(&path)?;
+            system().remove(&path)?;
+            later.inspect(|later| later.drop(file));
+        }
+    }
+    Ok(())
+}
+
+fn read_snapshot<M: StateMachine>(path: &Path) -> Result<(Snapshot, State<M>)> {
+    let (snapshot, state) =
+        Snapshot::read(path).map_err(|found| Corrupt { file: path.into(), record: 0, at: 0, found })?;
+    let unreadable = |why| format!("{}: the file is whole, but this program can't read it: {why}", path.display());
+    Ok((snapshot, State::decode(&state).map_err(unreadable)?))
+}
+
+/// Locks the files of the server. The operating system releases the locks when the process ends, even after a crash.
+///
+/// Earlier releases know only the file `lock`. But scripts remove such files, so the folder gets a lock, too.
+fn lock(dir: &Path) -> Result<Vec<Box<dyn File>>> {
     let path = dir.join("lock");
-    let file = system().create(&path, files::ALL).or_else(|_| system().open(&path))?;
-    match file.lock() {
-        Ok(true) => Ok(file),
+    let (folder, file) = (files::open(dir)?, system().create(&path, files::ALL).or_else(|_| files::open(&path))?);
+    // Some file systems can't lock a folder.
+    match file.lock().map(|is_free| is_free && folder.lock().unwrap_or(true)) {
+        Ok(true) => Ok(vec![folder, file]),
         Ok(false) => Err(format!("{}: this server runs already", path.display()).into()),
         Err(error) => Err(format!("{}: {error}", path.display()).into()),
     }
@@ -261,6 +277,11 @@ pub(crate) fn snapshot_path(dir: &Path, last: EntryId) -> PathBuf {
 /// Returns the path of the log that ends with the snapshot of `last`.
 fn previous_path(dir: &Path, last: EntryId) -> PathBuf {
     dir.join(format!("log-{}-{}", last.index, last.term))
+}
+
+/// Whether a crash has left this file of the server incomplete.
+fn is_incomplete(name: &str) -> bool {
+    name.strip_suffix(".new").is_some_and(|name| ["log", END].contains(&name) || is_of_compaction(name))
 }
 
 /// Whether a file is a snapshot or a previous log, complete or not.
@@ -281,7 +302,7 @@ fn start_log(dir: &Path, id: NodeId, boot: Boot, state: &DurableState) -> Result
 
 /// Reads a log file.
 fn replay(path: &Path) -> Result<(NodeId, Boot, DurableState)> {
-    let Found { records, torn } = LogFile::read(path)?;
+    let Found { records, torn, .. } = LogFile::read(path, &path.with_file_name(END))?;
     if torn > 0 {
         tracing::warn!("{}: the last {torn} bytes belong to no complete write, and are dropped", path.display());
     }

@@ -54,7 +54,6 @@ pub(crate) trait File: Send + Sync {
     /// Makes the content durable, but not the name. After an error, the process must end: the system may regard the lost
     /// data as written, so a second attempt can succeed without an effect.
     fn sync(&self) -> io::Result<()>;
-    fn len(&self) -> io::Result<u64>;
     /// Reads at most `most` bytes, from `offset` on.
     fn read_at(&self, offset: u64, most: u64) -> io::Result<Vec<u8>>;
     /// Locks the file until it is closed. Returns false if somebody else has the lock.

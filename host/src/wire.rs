@@ -7,4 +7,5 @@ pub use crate::address::{Addresses, addresses};
 pub use crate::admin::setup::create_files;
 pub use crate::net::connection::{ANSWER_MAX, COMMAND_MAX, Connection, Hello, encode};
 pub use crate::net::keys::{CLIENT, Created, Identity};
-pub use crate::net::listener::{Client, Serve};
+pub use crate::net::listener::Client;
+pub use crate::serve::Serve;

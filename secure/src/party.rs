@@ -14,6 +14,8 @@ use crate::refusal::Refusal;
 
 /// The first bytes of each greeting, with the version of the protocol.
 const MAGIC: [u8; 4] = *b"RFT1";
+/// It keeps a letter from passing for a greeting.
+const LETTER: [u8; 4] = *b"RFTL";
 /// The length of the part of a greeting that is not encrypted.
 const HEAD: usize = 4 + 16 + 8 + 8;
 /// The lengths of the encrypted part, and of the answer.
@@ -52,10 +54,7 @@ impl Party {
     pub fn connect(&self, to: u64, random: [u8; 32]) -> Result<(Opening, Vec<u8>), Refusal> {
         let key = self.keys.first().ok_or(Refusal::UnknownParty { id: self.id })?;
         let other = self.peers.get(&to).and_then(|keys| keys.first()).ok_or(Refusal::UnknownParty { id: to })?;
-        let mut greeting = MAGIC.to_vec();
-        greeting.extend(self.cluster.to_le_bytes());
-        greeting.extend(self.id.to_le_bytes());
-        greeting.extend(to.to_le_bytes());
+        let mut greeting = self.head(MAGIC, self.id, to);
         let wrong = |_| Refusal::WrongKey { id: to };
         let mut state = handshake(key, Some(other), &greeting, random).map_err(wrong)?;
         let mut sealed = vec![0; LENGTHS[0]];
@@ -103,6 +102,45 @@ impl Party {
             return Ok((Channel::new(state.into_stateless_transport_mode().map_err(wrong)?), from, answer));
         }
         Err(Refusal::WrongKey { id: from })
+    }
+
+    /// Seals a letter for another party, so that anybody can carry it there. `random` must be secret, and new for each call.
+    ///
+    /// # Errors
+    ///
+    /// If no key of this or of the other party is known, or the text is longer than a record.
+    pub fn seal(&self, to: u64, text: &[u8], random: [u8; 32]) -> Result<Vec<u8>, Refusal> {
+        let key = self.keys.first().ok_or(Refusal::UnknownParty { id: self.id })?;
+        let other = self.peers.get(&to).and_then(|keys| keys.first()).ok_or(Refusal::UnknownParty { id: to })?;
+        let mut state = handshake(key, Some(other), &self.head(LETTER, self.id, to), random);
+        let state = state.as_mut().map_err(|_| Refusal::WrongKey { id: to })?;
+        let mut letter = vec![0; LENGTHS[0] + text.len()];
+        let too_long = |_| Refusal::TooLong { given: text.len(), max: usize::from(u16::MAX) - LENGTHS[0] };
+        state.write_message(text, &mut letter).map_err(too_long)?;
+        Ok(letter)
+    }
+
+    /// Opens a letter that the party `from` has sealed for this one. An attacker can repeat an old letter.
+    ///
+    /// # Errors
+    ///
+    /// If the letter has another sender or receiver, or was changed.
+    pub fn open(&self, from: u64, letter: &[u8]) -> Result<Vec<u8>, Refusal> {
+        let known = self.peers.get(&from).ok_or(Refusal::UnknownParty { id: from })?;
+        let open = |key| {
+            // A reader draws no random numbers.
+            let mut state = handshake(key, None, &self.head(LETTER, from, self.id), [0; 32]).ok()?;
+            let mut text = vec![0; letter.len()];
+            let length = state.read_message(letter, &mut text).ok()?;
+            text.truncate(length);
+            known.iter().any(|key| state.get_remote_static() == Some(&key.0)).then_some(text)
+        };
+        self.keys.iter().find_map(open).ok_or(Refusal::Forged)
+    }
+
+    /// Returns the text that both parties hash.
+    fn head(&self, magic: [u8; 4], from: u64, to: u64) -> Vec<u8> {
+        [&magic[..], &self.cluster.to_le_bytes(), &from.to_le_bytes(), &to.to_le_bytes()].concat()
     }
 }
 

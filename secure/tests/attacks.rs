@@ -30,6 +30,23 @@ fn connect_with(random: [u8; 32], from: &Party, to: &Party) -> Result<(Channel, 
 }
 
 #[test]
+fn only_the_receiver_opens_a_letter_and_only_as_it_was_sealed() {
+    let [one, two, three] = parties();
+    let letter = one.seal(2, b"members", [10; 32]).expect("known");
+    assert_eq!(two.open(1, &letter), Ok(b"members".to_vec()));
+    assert_eq!((two.open(3, &letter), three.open(1, &letter)), (Err(Refusal::Forged), Err(Refusal::Forged)));
+    assert_eq!(Party { cluster: 8, ..two.clone() }.open(1, &letter), Err(Refusal::Forged));
+    let forged = Party { id: 1, ..three }.seal(2, b"members", [10; 32]).expect("known");
+    assert_eq!(two.open(1, &forged), Err(Refusal::Forged));
+    for at in 0..letter.len() {
+        let mut changed = letter.clone();
+        changed[at] ^= 1;
+        assert!(two.open(1, &changed).is_err() && two.open(1, &letter[..at]).is_err(), "byte {at}");
+    }
+    assert!(matches!(one.seal(2, &vec![0; 70_000], [10; 32]), Err(Refusal::TooLong { .. })));
+}
+
+#[test]
 fn each_wrong_identity_is_refused_with_its_reason() {
     let [one, two, three] = parties();
     assert!(connect(&one, &two).is_ok());

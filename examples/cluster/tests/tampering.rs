@@ -88,12 +88,12 @@ fn record(from: &mut impl Read) -> io::Result<Vec<u8>> {
 }
 
 fn relay(mut from: &TcpStream, mut to: &TcpStream, plan: &Plan) -> io::Result<()> {
-    // The length of a record with the most data: its length, its number, and the longest message of Noise.
-    const FULL: usize = 4 + 8 + 65_535;
+    // Between servers, a long message travels in parts of this length. Full records of clients are longer.
+    const FULL: usize = 16 << 10;
     let mut full = 0;
     loop {
         let this = record(&mut from)?;
-        full = if this.len() == FULL { full + 1 } else { 0 };
+        full = if this.len() > FULL { full + 1 } else { 0 };
         match if full == 2 { plan.take() } else { None } {
             None => to.write_all(&this)?,
             Some(Attack::Swap) => to.write_all(&[record(&mut from)?, this].concat())?,

@@ -6,18 +6,19 @@ use std::str::FromStr;
 use std::sync::{Arc, OnceLock};
 use std::{env, fmt, io, process, thread};
 
+use signal_hook::consts::SIGTERM;
+use signal_hook::iterator::Signals;
 use tracing_subscriber::filter::LevelFilter;
 
-use crate::admin::orders::{Answer, Order, give};
+use super::setup::{create, join, key, recover_with, restore, skip};
+use crate::admin::orders::{Access, Answer, Order};
 use crate::error::Result;
 use crate::machine::StateMachine;
-use crate::net::keys::Identity;
 use crate::options::Options;
 use crate::peer::{Peer, Servers};
 use crate::raft::Raft;
-use crate::storage::files;
+use crate::storage::{backup, files};
 use crate::sys::{self, system};
-use crate::{create, join, key, recover, restore};
 
 const HELP: &str = "\
 A replicated service. Create a cluster of three servers:
@@ -36,7 +37,7 @@ Options of `serve`:
 
 With the folder of any server that runs:
 
-    PROGRAM status FOLDER                    show the cluster; also with --json, --prometheus or --servers
+    PROGRAM status FOLDER                    show the cluster as this server sees it; also with --json, --prometheus or --servers
     PROGRAM backup FOLDER FILE               save the data
     PROGRAM remove FOLDER ID                 remove a server, whether it runs or not
     PROGRAM add FOLDER SERVER                add a server. SERVER is a file with its line
@@ -53,6 +54,7 @@ After a disaster:
 
     PROGRAM restore FOLDER SERVERS FILE      like `create`, with the data of a backup
     PROGRAM recover FOLDER                   go on with one server, if the majority is lost for good
+    PROGRAM skip FOLDER ENTRY                refuse an entry at which every server panics. Run it for each of them
 ";
 
 /// Runs the command that the arguments of this process name. For `serve`, it returns the running server, and the service can begin
@@ -111,9 +113,15 @@ pub(crate) fn carry_out<M: StateMachine>(
     tell: &dyn Fn(&str),
 ) -> Result<String> {
     let secure = options.security();
-    let text = |folder: &str, order| text(folder, &secure, &order, tell);
+    let access = |folder: &str| Access::new(Path::new(folder), &secure);
+    let text = |folder, order| {
+        access(folder)?.give(&order, tell, |answer| match answer {
+            Answer::Text(text) => Ok(Some(text)),
+            _ => Err("the server has sent no text".into()),
+        })
+    };
     let change = |folder, old, new| text(folder, Order::Change(old, new)).map(|text| text + "\n");
-    let status = |folder: &str| status(folder, &secure);
+    let status = |folder| access(folder)?.status(None);
     let nothing = |()| String::new();
     Ok(match words[..] {
         [] | ["help" | "--help" | "-h"] => HELP.replace("PROGRAM", program),
@@ -125,7 +133,12 @@ pub(crate) fn carry_out<M: StateMachine>(
             let backup = system().read(Path::new(backup)).map_err(|error| format!("{backup}: {error}"))?;
             restore::<M>(folder, &read(servers)?, &backup).map(nothing)?
         }
-        ["recover", folder] => recover::<M>(folder)? + "\n",
+        ["recover", folder] => recover_with::<M>(Path::new(folder), &secure)? + "\n",
+        ["skip", folder, entry] => skip(
+            folder,
+            entry.parse().map_err(|_| format!("`{}` is not the number of an entry", entry.escape_debug()))?,
+        )
+        .map(nothing)?,
         ["status", folder] => status(folder)?.to_string(),
         ["status", folder, "--json"] => serde_json::to_string(&status(folder)?)? + "\n",
         ["status", folder, "--prometheus"] => status(folder)?.prometheus(),
@@ -135,14 +148,18 @@ pub(crate) fn carry_out<M: StateMachine>(
         ["replace", folder, id, server] => change(folder, Some(number(id)?), Some(line(server)?))?,
         ["backup", folder, file] => {
             let mut bytes = vec![];
-            give(Path::new(folder), &secure, &Order::Backup, tell, |answer| match answer {
+            access(folder)?.give(&Order::Backup, tell, |answer| match answer {
                 Answer::Part(part) => {
                     bytes.extend(&part);
                     Ok(part.is_empty().then_some(()))
                 }
                 _ => Err("the server has sent no backup".into()),
             })?;
-            files::replace(Path::new(file), files::OWNER, &bytes)?;
+            backup::read(&bytes).map_err(|why| format!("the backup has not arrived whole: {why}"))?;
+            files::save(Path::new(file), &bytes).map_err(|error| format!("{file}: {error}"))?;
+            if system().read(Path::new(file))? != bytes {
+                return Err(format!("{file}: the disk returns other bytes than were written").into());
+            }
             format!("{file} has {} bytes\n", bytes.len())
         }
         _ => return Err(format!("`{}` is not a command; try `{program} help`", words.join(" ").escape_debug()).into()),
@@ -177,20 +194,24 @@ fn serve<M: StateMachine>(options: Options<M>, folder: &Path) -> Result<Raft<M>>
         .with_writer(io::stderr)
         .with_max_level(level.unwrap_or(LevelFilter::INFO))
         .with_target(false)
+        // It would panic if it can't write.
+        .log_internal_errors(false)
         .try_init();
     let running = Arc::new(OnceLock::<Raft<M>>::new());
     let stopping = Arc::clone(&running);
-    // A signal can arrive while the server starts. An error means that the program handles its signals itself.
-    let _ = ctrlc::set_handler(move || {
-        let status = stopping.get().map_or(0, |raft| i32::from(raft.stop().wait().is_err()));
-        process::exit(status);
-    });
+    // A signal can arrive while the server starts.
+    let stop = move || process::exit(stopping.get().map_or(0, |raft| i32::from(raft.stop().wait().is_err())));
+    // An error means that the program handles its signals itself.
+    if ctrlc::set_handler(stop.clone()).is_ok() {
+        let mut signals = Signals::new([SIGTERM])?;
+        thread::Builder::new().spawn(move || signals.forever().for_each(|_| stop()))?;
+    }
     let raft = options.open(folder)?;
     let failing = raft.weak();
     let _ = running.set(raft.weak());
     thread::Builder::new().spawn(move || {
         if let Err(error) = failing.ended() {
-            eprintln!("{error}");
+            let _ = writeln!(io::stderr(), "{error}");
             process::exit(1);
         }
     })?;
@@ -215,18 +236,4 @@ fn line(path: &str) -> Result<(u64, Peer)> {
         Ok([(id, peer)]) => Ok((id.0, peer)),
         Err(peers) => Err(format!("{path}: has {} servers, but must have one", peers.len()).into()),
     }
-}
-
-fn status(folder: &str, secure: impl Fn(Identity) -> Identity) -> Result<crate::Status> {
-    give(Path::new(folder), secure, &Order::Status, &|_| (), |answer| match answer {
-        Answer::Status(status) => Ok(Some(status)),
-        _ => Err("the server has sent no status".into()),
-    })
-}
-
-fn text(folder: &str, secure: impl Fn(Identity) -> Identity, order: &Order, tell: &dyn Fn(&str)) -> Result<String> {
-    give(Path::new(folder), secure, order, tell, |answer| match answer {
-        Answer::Text(text) => Ok(Some(text)),
-        _ => Err("the server has sent no text".into()),
-    })
 }

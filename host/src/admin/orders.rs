@@ -4,14 +4,15 @@ use std::io;
 use std::path::Path;
 use std::time::Duration;
 
-use raftarium_core::ClusterId;
+use raftarium_core::{ClusterId, NodeId};
+use raftarium_ops::Agreement;
 use serde::{Deserialize, Serialize};
 
 use crate::admin::setup::owner;
 use crate::call::Call;
 use crate::error::{Error, Result};
 use crate::machine::StateMachine;
-use crate::net::connection::{Connection, Hello, encode};
+use crate::net::connection::{Connection, Hello, decode, encode};
 use crate::net::keys::Identity;
 use crate::peer::{Peer, Servers};
 use crate::raft::{Changed, Raft};
@@ -42,26 +43,23 @@ pub(crate) enum Answer {
 /// The number of bytes in a part of a backup.
 const PART: usize = 1 << 20;
 
-/// Carries out an order, and sends the answers.
+/// Carries out an order, and sends the answers. `is_removed` says that the operator has the key of a removed server.
 pub(crate) fn carry_out<M: StateMachine>(
     raft: &Raft<M>,
     order: Order,
-    mut answer: impl FnMut(Answer) -> io::Result<()>,
+    operator: &Connection,
+    is_removed: bool,
 ) -> io::Result<()> {
-    let text = |changed: Changed| {
-        let voters: Vec<_> = changed.voters.iter().map(|id| format!("S{id}")).collect();
-        Answer::Text(format!("The voters are {}. {}", voters.join(", "), changed.agreement))
-    };
+    let answer = |answer: Answer| operator.send(&encode(&answer)?);
     let result = match order {
+        _ if is_removed => {
+            Err(Error::Refused(format!("the cluster has removed {}, so its key opens nothing", operator.other).into()))
+        }
         Order::Status => raft.status().wait().map(Answer::Status),
-        Order::Servers => raft.servers().wait().map(|servers| Answer::Text(servers.to_string())),
-        Order::Change(old, new) => loop {
-            let changed = wait(raft.change(old, new.clone()), || answer(Answer::Working(raft.step())))?;
-            // A new server can need long to get the log.
-            if !matches!(changed, Err(Error::Unknown(_))) {
-                break changed.map(text);
-            }
-        },
+        Order::Servers => raft.servers().wait().map(Answer::Text),
+        Order::Change(old, new) => {
+            change(raft, old, new.as_ref(), |step| answer(Answer::Working(step)))?.map(Answer::Text)
+        }
         Order::Backup => match wait(raft.backup(), || answer(Answer::Working("waiting for the leader".into())))? {
             Ok(backup) => {
                 for part in backup.chunks(PART) {
@@ -75,6 +73,38 @@ pub(crate) fn carry_out<M: StateMachine>(
     answer(result.unwrap_or_else(Answer::Failed))
 }
 
+/// Changes the members, however long that takes. Returns a text about the result.
+fn change<M: StateMachine>(
+    raft: &Raft<M>,
+    old: Option<u64>,
+    new: Option<&(u64, Peer)>,
+    tell: impl Fn(String) -> io::Result<()>,
+) -> io::Result<Result<String, Error>> {
+    // Only a server that is up to date knows all members.
+    let status =
+        insist(|| raft.read(|_, _| ()), || tell("waiting for the leader".into()))?.and_then(|()| raft.status().wait());
+    let is_member = |id: u64| status.as_ref().is_ok_and(|status| status.members.iter().any(|member| member.id == id));
+    // An earlier attempt may have replaced it.
+    if let Some(old) = old.filter(|old| !is_member(*old) && !new.is_some_and(|(new, _)| is_member(*new))) {
+        return Ok(status.and(Err(Error::Refused(format!("S{old} is no member of the cluster").into()))));
+    }
+    Ok(insist(|| raft.change(old, new.cloned()), || tell(raft.step()))?.and_then(|Changed { voters, agreement }| {
+        let voters: Vec<_> = voters.iter().map(|id| format!("S{id}")).collect();
+        let text = format!("The voters are {}. {agreement}", voters.join(", "));
+        if matches!(agreement, Agreement::Different(..)) { Err(Error::Refused(text.into())) } else { Ok(text) }
+    }))
+}
+
+/// Repeats a call until it has a result. A new server can need long to get the log.
+fn insist<T>(call: impl Fn() -> Call<T>, work: impl Fn() -> io::Result<()>) -> io::Result<Result<T, Error>> {
+    loop {
+        match wait(call(), &work)? {
+            Err(Error::Unknown(_)) => work()?,
+            result => return Ok(result),
+        }
+    }
+}
+
 /// Waits for a call. The operator's connection would close without a sign of life, so this calls `work` each second.
 fn wait<T>(mut call: Call<T>, mut work: impl FnMut() -> io::Result<()>) -> io::Result<Result<T, Error>> {
     loop {
@@ -85,35 +115,65 @@ fn wait<T>(mut call: Call<T>, mut work: impl FnMut() -> io::Result<()>) -> io::R
     }
 }
 
-/// Sends an order to the server of a folder, or to another member if that server does not run. Passes each answer to `take`, until
-/// it returns the result.
-pub(crate) fn give<T>(
-    folder: &Path,
-    secure: impl FnOnce(Identity) -> Identity,
-    order: &Order,
-    tell: &dyn Fn(&str),
-    mut take: impl FnMut(Answer) -> Result<Option<T>>,
-) -> Result<T> {
-    let id = owner(folder)?.ok_or_else(|| format!("{}: has no server", folder.display()))?;
-    let servers = Servers::read(&folder.join(SERVERS))?;
-    let identity = secure(Identity::new(folder, ClusterId(servers.cluster()), id));
-    for (id, peer) in &servers.peers {
-        identity.learn(*id, peer.clone());
+/// The operator's access to a cluster, with the key in the folder of one server.
+pub(crate) struct Access {
+    identity: Identity,
+    pub(crate) servers: Servers,
+}
+
+impl Access {
+    pub(crate) fn new(folder: &Path, secure: impl FnOnce(Identity) -> Identity) -> Result<Self> {
+        let id = owner(folder)?.ok_or_else(|| format!("{}: has no server", folder.display()))?;
+        let servers = Servers::read(&folder.join(SERVERS))?;
+        let identity = secure(Identity::new(folder, ClusterId(servers.cluster()), id));
+        servers.peers.iter().for_each(|(id, peer)| identity.learn(*id, peer.clone()));
+        Ok(Self { identity, servers })
     }
-    let (first, others): (Vec<_>, Vec<_>) = servers.peers.iter().partition(|(member, _)| *member == id);
-    let mut failures = vec![];
-    for (member, peer) in first.into_iter().chain(others) {
-        let failure = match Connection::open(&peer.address, *member, &identity, Hello::Operator) {
-            Ok(connection) => match follow(&connection, order, tell, &mut take)? {
-                Ok(result) => return Ok(result),
-                // For example, the order has removed this server.
-                Err(stopped) => stopped.to_string(),
-            },
-            Err(error) => error.to_string(),
-        };
-        failures.push(format!("{member} at {}: {failure}", peer.address));
+
+    /// Returns the status of a server, or else of the folder's own.
+    pub(crate) fn status(&self, server: Option<NodeId>) -> Result<Status> {
+        self.give_to(&[server.unwrap_or(self.identity.id())], &Order::Status, &|_| (), |answer| match answer {
+            Answer::Status(status) => Ok(Some(status)),
+            _ => Err("the server has sent no status".into()),
+        })
     }
-    Err(format!("no server answers. {}", failures.join("; ")).into())
+
+    /// Sends an order to the server of the folder, or to another member if that server does not run. Passes each answer to
+    /// `take`, until it returns the result.
+    pub(crate) fn give<T>(
+        &self,
+        order: &Order,
+        tell: &dyn Fn(&str),
+        take: impl FnMut(Answer) -> Result<Option<T>>,
+    ) -> Result<T> {
+        let own = self.identity.id();
+        // A server that the order removes can't finish it.
+        let leaves = |id: &NodeId| matches!(order, Order::Change(Some(old), _) if *old == id.0);
+        let mut members = Vec::from_iter(self.servers.peers.iter().map(|(id, _)| *id));
+        members.sort_by_key(|id| (leaves(id), *id != own));
+        self.give_to(&members, order, tell, take)
+    }
+
+    fn give_to<T>(
+        &self,
+        members: &[NodeId],
+        order: &Order,
+        tell: &dyn Fn(&str),
+        mut take: impl FnMut(Answer) -> Result<Option<T>>,
+    ) -> Result<T> {
+        let mut failures = vec![];
+        for (member, peer) in members.iter().filter_map(|id| Some((id, self.servers.get(*id)?))) {
+            let failure = match Connection::open(&peer.address, *member, &self.identity, Hello::Operator) {
+                Ok(connection) => match follow(&connection, order, tell, &mut take)? {
+                    Ok(result) => return Ok(result),
+                    Err(stopped) => stopped.to_string(),
+                },
+                Err(error) => error.to_string(),
+            };
+            failures.push(format!("{member} at {}: {failure}", peer.address));
+        }
+        Err(format!("no server answers. {}", failures.join("; ")).into())
+    }
 }
 
 /// Sends an order, and takes its answers. Returns the inner error if the server has stopped. Then another one can carry out the
@@ -127,7 +187,8 @@ fn follow<T>(
     connection.send(&encode(order)?)?;
     let mut last = String::new();
     loop {
-        match connection.receive()? {
+        // The status of an earlier release lacks the last three fields.
+        match connection.receive_with(|frame| decode(&[frame, &[0; 3]].concat()))? {
             Answer::Working(step) => {
                 if step != last {
                     tell(&step);
@@ -161,8 +222,10 @@ mod tests {
         crate::create(&own, &lines.join("\n")).expect("a new server");
         // Alone, it has no majority. The operator's connection closes after two silent seconds.
         let server = Raft::<Pairs>::options().call_timeout(Duration::from_secs(4)).open(&own).expect("it starts");
-        let error =
-            give::<()>(&own, |identity| identity, &Order::Backup, &|_| (), |_| Ok(None)).expect_err("no majority");
+        let error = Access::new(&own, |identity| identity)
+            .expect("its folder")
+            .give::<()>(&Order::Backup, &|_| (), |_| Ok(None))
+            .expect_err("no majority");
         assert!(error.to_string().starts_with("no answer in time, so the outcome is unknown: "), "{error}");
         server.stop().wait().expect("it stops");
     }

@@ -1,19 +1,26 @@
 //! Creates the files of servers.
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use raftarium_core::sessions::Envelope;
 use raftarium_core::{
-    ClusterId, DurableState, EntryId, HardState, LogIndex, Membership, NodeId, Payload, Recovered, Term,
+    ClusterId, DurableState, Entry, EntryId, HardState, LogIndex, Membership, NodeId, Payload, Recovered, Term,
 };
+use raftarium_secure::PublicKey;
 
+use super::orders::Access;
 use crate::address::Address;
 use crate::error::Result;
 use crate::machine::StateMachine;
-use crate::net::keys::Identity;
+use crate::net::keys::{CLIENT, Identity};
 use crate::peer::{Peer, Servers};
+use crate::state::control::Control;
+use crate::state::{State, stored};
+use crate::status::Status;
 use crate::storage::files;
 use crate::storage::later::Later;
-use crate::storage::{self, SERVERS, Storage};
+use crate::storage::{self, FAILED, LETTERS, SERVERS, SKIPPED, Storage, snapshot_file};
 use crate::sys::{self, system};
 
 /// Creates the key of a new server, and returns the line that describes the server for all others. Lines of several servers are
@@ -34,23 +41,15 @@ use crate::sys::{self, system};
 /// If the folder belongs to another server, or can't be written.
 pub fn key(folder: impl AsRef<Path>, id: u64, address: Address, info: &str) -> Result<String> {
     let folder = folder.as_ref();
-    if id == 0 {
-        return Err("the number of a server is at least 1".into());
-    }
-    if info.contains(['\n', '\r']) || info.trim() != info {
-        return Err("the info of a server is one line, without spaces around it".into());
-    }
+    let mut peer = Peer { address, key: Some(PublicKey([0; 32])), info: info.into() };
+    peer.check(id)?;
     if let Some(other) = owner(folder)?.filter(|other| other.0 != id) {
         return Err(format!("{}: belongs to {other}. Choose another folder for S{id}", folder.display()).into());
     }
     let identity = Identity::new(folder, ClusterId::default(), NodeId(id));
     identity.create()?;
-    let peer = Peer { address, key: Some(identity.public()?), info: info.into() };
+    peer.key = Some(identity.public()?);
     let line = format!("{id} {peer}");
-    // The membership of the cluster stores this text.
-    if peer.to_string().len() > raftarium_core::CONTEXT_MAX {
-        return Err("the address and the info are too long together: 180 bytes are allowed".into());
-    }
     // A server that joins a cluster has to know its own address.
     files::replace(&line_path(folder, NodeId(id)), files::ALL, line.as_bytes())?;
     Ok(line)
@@ -69,10 +68,7 @@ fn line_path(folder: &Path, id: NodeId) -> PathBuf {
 pub fn create(folder: impl AsRef<Path>, servers: &str) -> Result<()> {
     let folder = folder.as_ref();
     let (id, servers) = prepare(folder, servers)?;
-    if !servers.peers.iter().any(|(listed, _)| *listed == id) {
-        return Err(format!("{id} is not in the list. A server that joins an existing cluster needs `join`").into());
-    }
-    let state = DurableState::new(members(&servers)?);
+    let state = DurableState::new(members(id, &servers)?);
     begin(folder, id, &servers, &state)
 }
 
@@ -100,22 +96,25 @@ pub fn join(folder: impl AsRef<Path>, servers: &str) -> Result<()> {
 }
 
 /// Creates the files of a server in a new cluster that starts with the data of a [backup](crate::Raft::backup). Call this with
-/// the same backup and the same lines for each server, as for [`create`].
+/// the same backup and the same lines for each server, as for [`create`]. The new cluster repeats no session and no index of the old one.
 ///
 /// # Errors
 ///
 /// As for [`create`], and if the backup is damaged or belongs to another service.
 pub fn restore<M: StateMachine>(folder: impl AsRef<Path>, servers: &str, backup: &[u8]) -> Result<()> {
     let folder = folder.as_ref();
-    let (last, state) = storage::backup::read::<M>(backup)?;
-    let (id, servers) = prepare(folder, servers)?;
+    let (last, state) = storage::backup::read(backup)?;
+    State::<M>::decode(state).map_err(|why| format!("it belongs to another service, or to another version: {why}"))?;
+    let (id, mut servers) = prepare(folder, servers)?;
+    // Servers with another backup, or with none, belong to another cluster.
+    servers.cluster = Some(xxhash_rust::xxh3::xxh3_64_with_seed(backup, servers.cluster()));
     let term = Term(1);
     let hard_state = HardState { term, vote: None, commit: last };
     // A backup of an empty cluster has no entry.
     let base = EntryId::new(last.max(LogIndex(1)), term);
-    let start = DurableState { hard_state, base, applied: base.index, ..DurableState::new(members(&servers)?) };
-    let snapshot = [state, &crc32fast::hash(state).to_le_bytes()].concat();
-    files::replace(&storage::snapshot_path(folder, base), files::ALL, &snapshot)?;
+    let start = DurableState { hard_state, base, applied: base.index, ..DurableState::new(members(id, &servers)?) };
+    let snapshot = snapshot_file::with_checksum(stored::with_new_history(state)?);
+    files::replace(&storage::snapshot_path(folder, base), files::OWNER, &snapshot)?;
     begin(folder, id, &servers, &start)
 }
 
@@ -138,21 +137,89 @@ pub fn create_files(folder: impl AsRef<Path>, id: u64, voters: &[u64]) -> Result
 ///
 /// # Errors
 ///
-/// If the server runs, or its files are damaged.
+/// If the server runs, if its files are damaged, or if enough other servers run for a majority.
 pub fn recover<M: StateMachine>(folder: impl AsRef<Path>) -> Result<String> {
-    let folder = folder.as_ref();
+    recover_with::<M>(folder.as_ref(), |identity| identity)
+}
+
+pub(crate) fn recover_with<M: StateMachine>(
+    folder: &Path,
+    secure: impl FnOnce(Identity) -> Identity,
+) -> Result<String> {
     let mut servers = Servers::read(&folder.join(SERVERS))?;
     let (mut storage, mut state, _) = Storage::open::<M>(folder, None, Later::start()?)?;
     let id = storage.id();
-    let context = latest(&state).context(id).map(|context| (id, context.to_vec()));
-    let Recovered { last, .. } = state.recover(Membership::new([id])?.with_contexts(context)?)?;
-    storage.start(&state)?;
-    // Some programs keep the number of the cluster elsewhere.
-    if let Some(cluster) = servers.cluster {
-        servers.cluster = Some(cluster.wrapping_add(1));
-        files::replace(&folder.join(SERVERS), files::ALL, servers.to_string().as_bytes())?;
+    // Some programs keep their keys and the number of the cluster elsewhere.
+    if owner(folder)? == Some(id) {
+        check_lost(&Access::new(folder, secure)?, id, latest(&state))?;
+        servers.cluster = Some(xxhash_rust::xxh3::xxh3_64(&system().random()?));
     }
+    servers.peers.retain(|(listed, _)| *listed == id);
+    let context = servers.get(id).map(|peer| peer.to_string().into_bytes());
+    let context = context.or_else(|| latest(&state).context(id).map(<[u8]>::to_vec)).map(|context| (id, context));
+    let Recovered { last, .. } = state.recover(Membership::new([id])?.with_contexts(context)?)?;
+    let (end, control) = (state.last(), Envelope::from(Control::NewHistory.request()).encode());
+    state
+        .entries
+        .push(Entry { id: EntryId::new(end.index.next(), end.term), payload: Payload::Command(control.into()) });
+    // The number comes first, so that the new history never meets the old one.
+    storage.keep_file(LETTERS, &[])?;
+    if servers.cluster.is_some() {
+        storage.keep_file(SERVERS, servers.to_string().as_bytes())?;
+    }
+    storage.start(&state)?;
     Ok(format!("{id} keeps all entries up to {last}. If the lost servers committed entries after it, those are gone"))
+}
+
+/// Checks that the cluster can't go on without a recovery.
+fn check_lost(access: &Access, id: NodeId, membership: &Membership) -> Result<()> {
+    let others = access.servers.peers.iter().map(|(other, _)| *other).filter(|other| *other != id);
+    let running: Vec<Status> = others.filter_map(|other| access.status(Some(other)).ok()).collect();
+    let voters = running.iter().filter(|status| membership.is_voter(NodeId(status.id))).count();
+    let is_majority = voters > 0 && 2 * (voters + usize::from(membership.is_voter(id))) > membership.voters().len();
+    if is_majority || running.iter().any(|status| status.leader.is_some()) {
+        let names = Vec::from_iter(running.iter().map(|status| format!("S{}", status.id))).join(", ");
+        return Err(format!(
+            "the majority is not lost, and a recovery would make a second cluster. Start {id} again, beside {names}"
+        )
+        .into());
+    }
+    Ok(())
+}
+
+/// Lets a server refuse the entry at which its state machine has panicked, or which it can't read. This takes effect at its next
+/// start. After a panic, it also ends the session of the entry.
+///
+/// All servers must skip the entry, or they have different data. So use this only if each of them names this entry.
+///
+/// # Errors
+///
+/// If this server has not failed at this entry.
+pub fn skip(folder: impl AsRef<Path>, entry: u64) -> Result<()> {
+    let folder = folder.as_ref();
+    if files::read_if_any(&folder.join(FAILED))?.is_none_or(|failed| failed != entry.to_string().as_bytes()) {
+        return Err(format!(
+            "{}: this server has not failed at entry {entry}. Start it, and read its log",
+            folder.display()
+        )
+        .into());
+    }
+    let lines: String =
+        skipped(folder)?.into_iter().chain([LogIndex(entry)]).map(|entry| format!("{entry}\n")).collect();
+    files::replace(&folder.join(SKIPPED), files::ALL, lines.as_bytes())?;
+    Ok(())
+}
+
+/// Returns the entries that an operator has skipped.
+pub(crate) fn skipped(folder: &Path) -> Result<BTreeSet<LogIndex>> {
+    let path = folder.join(SKIPPED);
+    let text = files::read_if_any(&path)?.unwrap_or_default();
+    let entry = |word: &str| {
+        word.parse()
+            .map(LogIndex)
+            .map_err(|_| format!("{}: `{}` is no entry", path.display(), word.escape_debug()).into())
+    };
+    String::from_utf8_lossy(&text).split_whitespace().map(entry).collect()
 }
 
 /// Returns the newest membership in a log.
@@ -174,7 +241,8 @@ pub(crate) fn owner(folder: &Path) -> Result<Option<NodeId>> {
     for path in system().list(&keys)? {
         let name = path.file_name().unwrap_or_default();
         let number = name.to_str().and_then(|name| name.strip_prefix('S')?.strip_suffix(".secret")?.parse().ok());
-        owner = owner.or(number.map(NodeId));
+        // The key of the clients can be there, too.
+        owner = owner.or(number.map(NodeId).filter(|id| *id != CLIENT));
     }
     Ok(owner)
 }
@@ -205,7 +273,10 @@ fn prepare(folder: &Path, servers: &str) -> Result<(NodeId, Servers)> {
     Ok((id, servers))
 }
 
-fn members(servers: &Servers) -> Result<Membership> {
+fn members(id: NodeId, servers: &Servers) -> Result<Membership> {
+    if !servers.peers.iter().any(|(listed, _)| *listed == id) {
+        return Err(format!("{id} is not in the list. A server that joins an existing cluster needs `join`").into());
+    }
     let contexts = servers.peers.iter().map(|(id, peer)| (*id, peer.to_string()));
     Ok(Membership::new(servers.peers.iter().map(|(id, _)| *id))?.with_contexts(contexts)?)
 }
@@ -214,4 +285,21 @@ fn begin(folder: &Path, id: NodeId, servers: &Servers, state: &DurableState) -> 
     // A server without this file was never created. So it comes first.
     files::replace(&folder.join(SERVERS), files::ALL, servers.to_string().as_bytes())?;
     Storage::create(folder, id, state)
+}
+
+#[cfg(test)]
+mod tests {
+    use raftarium_kit::{Folder, free_address};
+
+    use super::*;
+
+    #[test]
+    fn the_key_of_the_clients_makes_nobody_the_owner_of_a_folder() {
+        let folder = Folder::new("owner");
+        let own = folder.join("2");
+        Identity::new(&own, ClusterId(1), CLIENT).create().expect("a new key");
+        assert_eq!(owner(&own).expect("a folder"), None);
+        key(&own, 2, free_address().into(), "").expect("it has no server");
+        assert_eq!(owner(&own).expect("a folder"), Some(NodeId(2)));
+    }
 }

@@ -1,4 +1,4 @@
-//! Connections between servers, and between clients and servers. No other file sends or receives bytes.
+//! Connections between servers, and between clients and servers.
 //!
 //! Each connection carries frames: a length, followed by that many bytes. `raftarium-secure` encrypts them, and checks the
 //! key of the other side. Frames arrive complete and in their order, or the connection fails. An attacker can still end a
@@ -45,10 +45,22 @@ pub enum Hello {
     Operator,
 }
 
+/// The first frame, as servers read it. It begins with the variants of [`Hello`].
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub(crate) enum Purpose {
+    Peer,
+    Client,
+    Server,
+    Operator,
+    /// The connection is a [link](super::link) from another server. Earlier releases close it.
+    Link,
+}
+
 /// An encrypted connection to another process.
 #[derive(Debug)]
 pub struct Connection {
     way: Way,
+    stream: Arc<dyn Stream>,
     /// The other side.
     pub(crate) other: NodeId,
 }
@@ -72,7 +84,7 @@ struct Pinned {
 
 /// The incoming bytes of a stream.
 #[derive(Debug)]
-pub(crate) struct Incoming(Arc<dyn Stream>);
+pub(crate) struct Incoming(pub(super) Arc<dyn Stream>);
 
 #[cfg(feature = "rustls")]
 impl io::Write for Incoming {
@@ -104,47 +116,29 @@ impl Connection {
     /// If the name of the server has no address, the server accepts no connection, or one of the two sides refuses the
     /// other's key.
     pub fn open(address: impl ToSocketAddrs, to: NodeId, identity: &Identity, hello: Hello) -> io::Result<Self> {
-        let stream = connect(address)?;
+        Self::open_for(connect(address)?, to, identity, &hello)
+    }
+
+    /// Like [`open`](Self::open), with any first frame.
+    pub(crate) fn open_for(
+        stream: Arc<dyn Stream>,
+        to: NodeId,
+        identity: &Identity,
+        first: &impl Serialize,
+    ) -> io::Result<Self> {
         stream.set_timeout(ANSWER_MAX)?;
-        #[cfg(feature = "rustls")]
-        if let Some((tls, host)) = identity.tls().zip(identity.host(to)) {
-            let way =
-                crate::net::tls::Stream::open(tls, Incoming(stream), &host, [identity.id(), to], identity.cluster())?;
-            let connection = Self { way: Way::Tls(way), other: to };
-            connection.send(&encode(&hello)?)?;
-            return Ok(connection);
-        }
-        let (opening, greeting) = identity.party()?.connect(to.0, system().random()?).map_err(io::Error::other)?;
-        write_blocks(&*stream, [&greeting[..]])?;
-        let mut reader = BufReader::new(Incoming(Arc::clone(&stream)));
-        wait(&mut reader)?;
-        let channel = opening.finish(&read_block(&mut reader)?).map_err(io::Error::other)?;
-        let way = Way::Pinned(Pinned { stream, reader: Some(reader).into(), channel: channel.into() });
-        let connection = Self { way, other: to };
-        connection.send(&encode(&hello)?)?;
+        let connection = Self { way: Way::open(Arc::clone(&stream), to, identity)?, stream, other: to };
+        connection.send(&encode(first)?)?;
         Ok(connection)
     }
 
     /// Accepts a connection, and waits for its first frame.
-    pub(crate) fn accept(stream: Arc<dyn Stream>, identity: &Identity) -> io::Result<(Self, Hello)> {
+    pub(crate) fn accept(stream: Arc<dyn Stream>, identity: &Identity) -> io::Result<(Self, Purpose)> {
         stream.set_timeout(IDLE_MAX)?;
-        #[cfg(feature = "rustls")]
-        if let Some(tls) = identity.tls() {
-            let (id, cluster, host) = (identity.id(), identity.cluster(), |other| identity.host(other));
-            let (way, other) = crate::net::tls::Stream::accept(tls, Incoming(stream), id, cluster, host)?;
-            let connection = Self { way: Way::Tls(way), other };
-            let hello = connection.receive()?;
-            return Ok((connection, hello));
-        }
-        let mut reader = BufReader::new(Incoming(Arc::clone(&stream)));
-        let greeting = read_block(&mut reader)?;
-        let (channel, from, answer) =
-            identity.party()?.accept(&greeting, system().random()?).map_err(io::Error::other)?;
-        write_blocks(&*stream, [&answer[..]])?;
-        let way = Way::Pinned(Pinned { stream, reader: Some(reader).into(), channel: channel.into() });
-        let connection = Self { way, other: NodeId(from) };
-        let hello = connection.receive()?;
-        Ok((connection, hello))
+        let (way, other) = Way::accept(Arc::clone(&stream), identity)?;
+        let connection = Self { way, stream, other };
+        let purpose = connection.receive()?;
+        Ok((connection, purpose))
     }
 
     /// Sends an [encoded](encode) value as a frame.
@@ -167,11 +161,58 @@ impl Connection {
     /// If the connection is closed, nothing arrives in time, or the frame is invalid. [`ErrorKind::UnexpectedEof`] means that
     /// the connection ended between two frames.
     pub fn receive<T: DeserializeOwned>(&self) -> io::Result<T> {
+        self.receive_with(decode)
+    }
+
+    /// Waits for the next frame, and passes its bytes to `read`.
+    pub(crate) fn receive_with<T>(&self, read: impl FnOnce(&[u8]) -> io::Result<T>) -> io::Result<T> {
         match &self.way {
-            Way::Pinned(way) => decode(&way.receive()?[LENGTH..]),
+            Way::Pinned(way) => read(&way.receive()?[LENGTH..]),
             #[cfg(feature = "rustls")]
-            Way::Tls(way) => decode(&way.receive()?),
+            Way::Tls(way) => read(&way.receive()?),
         }
+    }
+
+    /// Whether a frame has begun to arrive, or the connection has ended.
+    pub(crate) fn has_input(&self) -> bool {
+        let is_buffered = match &self.way {
+            Way::Pinned(way) => way.reader.locked().as_ref().is_none_or(|reader| !reader.buffer().is_empty()),
+            #[cfg(feature = "rustls")]
+            Way::Tls(way) => way.has_input(),
+        };
+        is_buffered || self.stream.is_readable()
+    }
+}
+
+impl Way {
+    fn open(stream: Arc<dyn Stream>, to: NodeId, identity: &Identity) -> io::Result<Self> {
+        #[cfg(feature = "rustls")]
+        if let Some(tls) = identity.tls() {
+            let host = identity.host(to).ok_or_else(|| io::Error::other(format!("{to} has no address")))?;
+            let ends = [identity.id(), to];
+            return super::tls::Stream::open(tls, Incoming(stream), &host, ends, identity.cluster()).map(Self::Tls);
+        }
+        let (opening, greeting) = identity.party()?.connect(to.0, system().random()?).map_err(io::Error::other)?;
+        write_blocks(&*stream, [&greeting[..]])?;
+        let mut reader = BufReader::new(Incoming(Arc::clone(&stream)));
+        wait(&mut reader)?;
+        let channel = opening.finish(&read_block(&mut reader)?).map_err(io::Error::other)?;
+        Ok(Self::Pinned(Pinned { stream, reader: Some(reader).into(), channel: channel.into() }))
+    }
+
+    fn accept(stream: Arc<dyn Stream>, identity: &Identity) -> io::Result<(Self, NodeId)> {
+        #[cfg(feature = "rustls")]
+        if let Some(tls) = identity.tls() {
+            let (id, cluster, host) = (identity.id(), identity.cluster(), |other| identity.host(other));
+            let (way, other) = super::tls::Stream::accept(tls, Incoming(stream), id, cluster, host)?;
+            return Ok((Self::Tls(way), other));
+        }
+        let mut reader = BufReader::new(Incoming(Arc::clone(&stream)));
+        let greeting = read_block(&mut reader)?;
+        let accepted = identity.party()?.accept(&greeting, system().random()?);
+        let (channel, from, answer) = accepted.map_err(io::Error::other)?;
+        write_blocks(&*stream, [&answer[..]])?;
+        Ok((Self::Pinned(Pinned { stream, reader: Some(reader).into(), channel: channel.into() }), NodeId(from)))
     }
 }
 
@@ -223,7 +264,7 @@ impl Pinned {
 }
 
 /// Connects to the first address that answers.
-fn connect(address: impl ToSocketAddrs) -> io::Result<Arc<dyn Stream>> {
+pub(crate) fn connect(address: impl ToSocketAddrs) -> io::Result<Arc<dyn Stream>> {
     let mut last = io::Error::other("the name has no address");
     for address in address.to_socket_addrs()? {
         match system().connect(address, OPEN_MAX) {
@@ -247,7 +288,7 @@ pub(crate) fn wait(reader: &mut impl BufRead) -> io::Result<()> {
 }
 
 /// Writes blocks of bytes, each with its length.
-fn write_blocks<'a>(stream: &dyn Stream, blocks: impl IntoIterator<Item = &'a [u8]>) -> io::Result<()> {
+pub(super) fn write_blocks<'a>(stream: &dyn Stream, blocks: impl IntoIterator<Item = &'a [u8]>) -> io::Result<()> {
     let mut bytes = vec![];
     for block in blocks {
         bytes.extend(u32::try_from(block.len()).map_err(io::Error::other)?.to_le_bytes());
@@ -256,7 +297,7 @@ fn write_blocks<'a>(stream: &dyn Stream, blocks: impl IntoIterator<Item = &'a [u
     stream.write_all(&bytes)
 }
 
-fn read_block(stream: &mut impl Read) -> io::Result<Vec<u8>> {
+pub(super) fn read_block(stream: &mut impl Read) -> io::Result<Vec<u8>> {
     let mut length = [0; 4];
     stream.read_exact(&mut length)?;
     let length = usize::try_from(u32::from_le_bytes(length)).map_err(io::Error::other)?;

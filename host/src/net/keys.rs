@@ -8,7 +8,7 @@
 //! The files are read again for each connection, so keys can change while everything runs. A new file is durable before it
 //! replaces an old one.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
@@ -47,6 +47,8 @@ pub struct Identity {
     last: Arc<Mutex<Option<Party>>>,
     /// The servers that are known from the membership of the cluster.
     learned: Arc<Mutex<BTreeMap<u64, Peer>>>,
+    /// The servers that the cluster has removed. They can only learn of their removal.
+    removed: Arc<Mutex<BTreeSet<NodeId>>>,
     #[cfg(feature = "rustls")]
     tls: Option<crate::net::tls::Tls>,
 }
@@ -64,6 +66,7 @@ impl Identity {
             id,
             last: Arc::default(),
             learned: Arc::default(),
+            removed: Arc::default(),
             #[cfg(feature = "rustls")]
             tls: None,
         }
@@ -107,6 +110,23 @@ impl Identity {
     /// Notes the key and the address of another server.
     pub(crate) fn learn(&self, id: NodeId, peer: Peer) {
         self.learned.locked().insert(id.0, peer);
+    }
+
+    /// Returns an identity that knows only this other server.
+    pub(crate) fn knowing(&self, id: NodeId, peer: Peer) -> Self {
+        Self { last: Arc::default(), learned: Arc::new(Mutex::new([(id.0, peer)].into())), ..self.clone() }
+    }
+
+    pub(crate) fn set_removed(&self, id: NodeId, is_removed: bool) {
+        if is_removed {
+            self.removed.locked().insert(id)
+        } else {
+            self.removed.locked().remove(&id)
+        };
+    }
+
+    pub(crate) fn is_removed(&self, id: NodeId) -> bool {
+        self.removed.locked().contains(&id)
     }
 
     /// Returns the public key that the others need.

@@ -1,156 +1,309 @@
-//! Sends messages, requests and answers to the other servers, with threads and connections for each. A message that cannot be
-//! sent is dropped. Raft repeats it if it matters, and a queue of old messages would only delay the new ones.
+//! Sends messages, requests and answers to the other servers, with threads and [links](super::link) for each. A message that
+//! cannot be sent is dropped. Raft repeats it if it matters, and a queue of old messages would only delay the new ones.
 
 use std::collections::BTreeMap;
-use std::collections::btree_map::Entry;
+use std::io;
 use std::net::ToSocketAddrs;
-use std::sync::Mutex;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use raftarium_core::{Message, NodeId};
-use serde::{Deserialize, Serialize};
+use raftarium_core::{AppendRequest, Body, EntryId, LogIndex, Message, NodeId, Payload};
 
+use super::connection::{Connection, Hello, IDLE_MAX, Purpose};
+use super::keys::Identity;
+use super::letters::{self, Letter};
+use super::link::{About, Link, Load, PART, RECEIPT_AFTER};
+use super::request::Parcel;
 use crate::address::{Address, Addresses};
-use crate::net::connection::{Connection, Hello, IDLE_MAX, encode};
-use crate::net::keys::Identity;
+use crate::clock::Clock;
 use crate::peer::Peer;
-use crate::server::request::Request;
 use crate::sys::channel::{self, Receiver, RecvTimeoutError, Sender};
 use crate::sys::{self, Locked, system};
 
-/// The number of messages that wait for the thread of a slow connection.
-const QUEUE_MAX: usize = 1_024;
-
+/// The number of bytes that wait for the thread of a slow link. Each load counts as at least [`LOAD_MIN`].
+const QUEUE_MAX: u64 = 64 << 20;
+const LOAD_MIN: u64 = 64;
 /// The number of bytes above which a frame gets no more parcels.
-const PARCELS_MAX: usize = 256 << 10;
+const PARCELS_MAX: u64 = 256 << 10;
+/// The shortest time between two urgent heartbeats.
+const BEAT: Duration = Duration::from_millis(20);
+/// The time between two attempts to bring letters to a server, or to find it at a new address.
+const ATTEMPT: Duration = Duration::from_millis(500);
 
-/// A request or an answer between two servers. A frame has a list of them.
-#[derive(Debug, Serialize, Deserialize)]
-pub(crate) enum Parcel {
-    /// A request with a number, which the sender chooses.
-    Request(u64, Request),
-    /// The [encoded](postcard) answer to that request.
-    Reply(u64, Vec<u8>),
+/// Each lane to a server has its own link.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Lane {
+    Messages,
+    /// Heartbeats and votes, while large messages fill their usual lane.
+    Urgent,
+    Parcels,
 }
 
-impl Parcel {
-    const fn len(&self) -> usize {
-        match self {
-            Self::Request(_, request) => request.len(),
-            Self::Reply(_, reply) => reply.len(),
-        }
-    }
+struct Queue {
+    loads: Sender<(Load, u64)>,
+    level: Arc<Level>,
+    /// The time of the last urgent heartbeat.
+    beat: Option<Clock>,
 }
 
-/// The content of a frame.
-enum Load {
-    Message(Message),
-    Parcel(Parcel),
+/// The bytes that have not arrived so far.
+#[derive(Default)]
+struct Level {
+    queued: AtomicU64,
+    in_flight: AtomicU64,
 }
 
 pub(crate) struct Links {
+    shared: Arc<Shared>,
+    routes: Mutex<Routes>,
+}
+
+struct Routes {
+    addresses: Addresses,
+    queues: BTreeMap<(NodeId, Lane), Queue>,
+}
+
+/// The data of all threads.
+struct Shared {
     identity: Identity,
-    addresses: Mutex<Addresses>,
-    /// The queues of the threads, by the server, the address and the kind of connection.
-    queues: Mutex<BTreeMap<(NodeId, Address, bool), Sender<Load>>>,
+    /// The last facts about each server, and their age.
+    abouts: Mutex<BTreeMap<NodeId, (About, Clock)>>,
+    letters: Mutex<Vec<Letter>>,
+    /// Grows with each change of the letters.
+    edition: AtomicU64,
+    /// The last server that was sought at a new address, the start of the search, and its success.
+    sought: Mutex<Option<(NodeId, Address, Clock, bool)>>,
 }
 
 impl Links {
-    pub(crate) const fn new(identity: Identity, addresses: Addresses) -> Self {
-        Self { identity, addresses: Mutex::new(addresses), queues: Mutex::new(BTreeMap::new()) }
+    pub(crate) fn new(identity: Identity, addresses: Addresses) -> Self {
+        addresses.iter().for_each(|(id, address)| identity.learn(*id, address.clone().into()));
+        let (abouts, letters, edition, sought) = Default::default();
+        let shared = Arc::new(Shared { identity, abouts, letters, edition, sought });
+        Self { shared, routes: Routes { addresses, queues: BTreeMap::new() }.into() }
+    }
+
+    pub(crate) fn identity(&self) -> &Identity {
+        &self.shared.identity
     }
 
     /// Notes the address and the key of a server.
     pub(crate) fn meet(&self, server: NodeId, peer: &Peer) {
-        self.addresses.locked().insert(server, peer.address.clone());
-        self.identity.learn(server, peer.clone());
+        self.shared.identity.learn(server, peer.clone());
+        let mut routes = self.routes.locked();
+        if routes.addresses.insert(server, peer.address.clone()).as_ref() != Some(&peer.address) {
+            routes.queues.retain(|(to, _), _| *to != server);
+        }
     }
 
-    /// Returns the address of a server.
-    pub(crate) fn address(&self, server: NodeId) -> Option<Address> {
-        self.addresses.locked().get(&server).cloned()
+    /// Returns the facts about a server, unless they are older than `age_max`. Its clock has advanced since then.
+    pub(crate) fn about(&self, server: NodeId, age_max: Duration) -> Option<About> {
+        let (about, age) = self.shared.abouts.locked().get(&server).map(|(about, since)| (*about, since.elapsed()))?;
+        (age <= age_max).then(|| About { wall: about.wall + age, ..about })
+    }
+
+    /// Replaces the letters that all links carry.
+    pub(crate) fn carry(&self, letters: Vec<Letter>) {
+        *self.shared.letters.locked() = letters;
+        self.shared.edition.fetch_add(1, Ordering::Relaxed);
+    }
+
+    /// Whether a server has just answered at a new address. If not, this begins another attempt.
+    pub(crate) fn finds(&self, server: NodeId, peer: &Peer) -> bool {
+        let mut sought = self.shared.sought.locked();
+        match sought.take().filter(|(id, address, ..)| (*id, address) == (server, &peer.address)) {
+            Some((.., true)) => return true,
+            Some(attempt) if attempt.2.elapsed() < ATTEMPT => *sought = Some(attempt),
+            _ => {
+                *sought = Some((server, peer.address.clone(), Clock::start(), false));
+                let (shared, peer) = (Arc::clone(&self.shared), peer.clone());
+                // Without a thread, the next attempt follows later.
+                let _ = sys::spawn("raft-find", move || {
+                    let (address, identity) = (peer.address.clone(), shared.identity.knowing(server, peer));
+                    if Connection::open(&address, server, &identity, Hello::Server).is_ok() {
+                        *shared.sought.locked() = Some((server, address, Clock::start(), true));
+                    }
+                });
+            }
+        }
+        false
     }
 
     pub(crate) fn send(&self, message: Message) {
-        self.queue(message.to, Load::Message(message));
+        let (to, mut routes) = (message.to, self.routes.locked());
+        let is_full = |queue: &&mut Queue| {
+            queue.level.queued.load(Ordering::Relaxed) + queue.level.in_flight.load(Ordering::Relaxed) > 2 * PART as u64
+        };
+        let mut lane = Lane::Messages;
+        match (routes.queues.get_mut(&(to, lane)).filter(is_full), &message.body) {
+            (Some(queue), Body::AppendRequest(request)) if queue.beat.is_none_or(|beat| beat.elapsed() > BEAT) => {
+                queue.beat = Some(Clock::start());
+                // It overtakes the entries, so it must fit to every log.
+                let (prev, commit) = (EntryId::ZERO, LogIndex::ZERO);
+                let body = Body::AppendRequest(AppendRequest { prev, entries: vec![], commit, round: request.round });
+                self.queue(&mut routes, to, Lane::Urgent, Load::Message(Message { body, ..message }), 0);
+            }
+            (Some(_), Body::VoteRequest(_) | Body::VoteReply(_)) => lane = Lane::Urgent,
+            _ => {}
+        }
+        let bytes = weight(&message.body);
+        self.queue(&mut routes, to, lane, Load::Message(message), bytes);
     }
 
     pub(crate) fn send_parcel(&self, to: NodeId, parcel: Parcel) {
-        self.queue(to, Load::Parcel(parcel));
+        let bytes = parcel.len();
+        self.queue(&mut self.routes.locked(), to, Lane::Parcels, Load::Parcels(vec![parcel]), bytes);
     }
 
-    fn queue(&self, to: NodeId, load: Load) {
-        let Some(address) = self.address(to) else { return };
-        let hello = if matches!(load, Load::Message(_)) { Hello::Peer } else { Hello::Server };
-        let mut queues = self.queues.locked();
-        let queue = match queues.entry((to, address.clone(), matches!(load, Load::Message(_)))) {
-            Entry::Occupied(queue) => queue.into_mut(),
-            Entry::Vacant(place) => {
-                let (queue, loads) = channel::bounded(QUEUE_MAX);
-                let identity = self.identity.clone();
-                let name = format!("raft-to-{to}");
-                if sys::spawn(&name, move || deliver(to, hello, &address, &identity, &loads)).is_err() {
-                    // The system has no more threads.
-                    return;
-                }
-                place.insert(queue)
+    fn queue(&self, routes: &mut Routes, to: NodeId, lane: Lane, load: Load, bytes: usize) {
+        if !routes.queues.contains_key(&(to, lane)) {
+            let Some(address) = routes.addresses.get(&to).cloned() else { return };
+            let ((loads, queue), level, shared) =
+                (channel::unbounded(), Arc::<Level>::default(), Arc::clone(&self.shared));
+            let mut courier =
+                Courier { to, lane, address, shared, level: Arc::clone(&level), link: None, edition: 0, posted: None };
+            if sys::spawn(&format!("raft-to-{to}"), move || courier.run(&queue)).is_err() {
+                // The system has no more threads.
+                return;
             }
-        };
-        // A full queue drops the message, like an overloaded network.
-        let _ = queue.try_send(load);
+            routes.queues.insert((to, lane), Queue { loads, level, beat: None });
+        }
+        let (queue, bytes) = (&routes.queues[&(to, lane)], LOAD_MIN.max(bytes as u64));
+        // A full queue drops the load, like an overloaded network.
+        if queue.level.queued.load(Ordering::Relaxed) < QUEUE_MAX {
+            queue.level.queued.fetch_add(bytes, Ordering::Relaxed);
+            let _ = queue.loads.send((load, bytes));
+        }
     }
 }
 
-fn deliver(to: NodeId, hello: Hello, address: &Address, identity: &Identity, loads: &Receiver<Load>) {
-    // The name of a server that has not started yet may be unknown. Each new connection looks it up again.
-    if let Err(error) = address.to_socket_addrs() {
-        tracing::warn!("{}: {error}; it tries again", identity.id());
+/// Returns the approximate number of bytes in a message.
+fn weight(body: &Body) -> usize {
+    let length = |payload: &Payload| if let Payload::Command(bytes) = payload { bytes.len() } else { 0 };
+    match body {
+        Body::AppendRequest(request) => request.entries.iter().map(|entry| length(&entry.payload)).sum(),
+        Body::SnapshotChunk(chunk) => chunk.data.len(),
+        _ => 0,
     }
-    let mut connection = None;
-    let mut is_reached = true;
-    loop {
-        let frame = match loads.recv_timeout(IDLE_MAX / 2) {
-            Ok(Load::Message(message)) => encode(&message),
-            Ok(Load::Parcel(first)) => {
-                let (mut bytes, mut parcels) = (first.len(), vec![first]);
-                while bytes < PARCELS_MAX
-                    && let Ok(Load::Parcel(next)) = loads.try_recv()
-                {
-                    bytes += next.len();
-                    parcels.push(next);
+}
+
+/// The thread of one lane.
+struct Courier {
+    to: NodeId,
+    lane: Lane,
+    address: Address,
+    shared: Arc<Shared>,
+    level: Arc<Level>,
+    link: Option<Link>,
+    /// The edition of the letters that the link has carried.
+    edition: u64,
+    /// The time of the last letters without a link.
+    posted: Option<Clock>,
+}
+
+impl Courier {
+    fn run(&mut self, loads: &Receiver<(Load, u64)>) {
+        let (id, to) = (self.shared.identity.id(), self.to);
+        // The name of a server that has not started yet may be unknown. Each new connection looks it up again.
+        if let Err(error) = self.address.to_socket_addrs() {
+            tracing::warn!("{id}: {error}; it tries again");
+        }
+        let mut is_reached = true;
+        while let Some((load, mut bytes)) = self.next(loads) {
+            // The other side may have closed the old link.
+            let was_open = self.link.is_some();
+            match self.send(&load).or_else(|error| if was_open { self.send(&load) } else { Err(error) }) {
+                Ok(()) => {
+                    if !std::mem::replace(&mut is_reached, true) {
+                        tracing::info!("{id} reaches {to} again");
+                    }
                 }
-                encode(&parcels)
+                Err(error) => {
+                    if std::mem::take(&mut is_reached) {
+                        tracing::warn!("{id} cannot reach {to} at {}: {error}", self.address);
+                    }
+                    self.post_letters();
+                    system().sleep(Duration::from_millis(20));
+                    // Loads that arrived in the meantime are old.
+                    bytes += std::iter::from_fn(|| loads.try_recv().ok()).map(|(_, bytes)| bytes).sum::<u64>();
+                }
             }
-            Err(RecvTimeoutError::Timeout) => {
-                // Otherwise, the other side would close the connection, and the next message would be lost.
-                connection = None;
-                continue;
+            self.report();
+            self.level.queued.fetch_sub(bytes, Ordering::Relaxed);
+        }
+    }
+
+    /// Waits for the next load, and watches the link meanwhile. Returns `None` at the end of the lane.
+    fn next(&mut self, loads: &Receiver<(Load, u64)>) -> Option<(Load, u64)> {
+        let since = Clock::start();
+        let (mut load, mut bytes) = loop {
+            let Some(link) = &mut self.link else { break loads.recv().ok()? };
+            match loads.recv_timeout(RECEIPT_AFTER) {
+                Ok(first) => break first,
+                Err(RecvTimeoutError::Disconnected) => return None,
+                // The other side would close an idle link.
+                Err(RecvTimeoutError::Timeout) if link.idle().is_err() || since.elapsed() > IDLE_MAX / 2 => {
+                    self.link = None
+                }
+                Err(RecvTimeoutError::Timeout) => {}
             }
-            Err(RecvTimeoutError::Disconnected) => return,
+            self.report();
         };
-        // The leader refuses commands that are too long for a frame.
-        let Ok(frame) = frame else { continue };
-        let mut open = || Connection::open(address, to, identity, hello);
-        let sent = match connection.take().map_or_else(&mut open, Ok) {
-            Ok(open) => open.send(&frame).map(|()| open),
-            Err(error) => Err(error),
+        while let Load::Parcels(parcels) = &mut load
+            && bytes < PARCELS_MAX
+            && let Ok((Load::Parcels(more), length)) = loads.try_recv()
+        {
+            parcels.extend(more);
+            bytes += length;
+        }
+        Some((load, bytes))
+    }
+
+    fn send(&mut self, load: &Load) -> io::Result<()> {
+        let mut link = match self.link.take() {
+            Some(link) => link,
+            None => {
+                self.edition = 0;
+                let old = if self.lane == Lane::Parcels { Purpose::Server } else { Purpose::Peer };
+                Link::open(&self.address, self.to, &self.shared.identity, old)?
+            }
         };
-        match sent {
-            Ok(open) => {
-                if !is_reached {
-                    tracing::info!("{} reaches {to} again", identity.id());
-                }
-                (connection, is_reached) = (Some(open), true);
-            }
-            Err(error) => {
-                if is_reached {
-                    tracing::warn!("{} cannot reach {to} at {address}: {error}", identity.id());
-                }
-                is_reached = false;
-                system().sleep(Duration::from_millis(20));
-                // Messages that arrived in the meantime are old.
-                while loads.try_recv().is_ok() {}
-            }
+        // The answer to this load may need the facts of the first receipt.
+        self.note(link.about.take());
+        let edition = self.shared.edition.load(Ordering::Relaxed);
+        if self.lane == Lane::Messages && std::mem::replace(&mut self.edition, edition) != edition {
+            let letters = self.shared.letters.locked().clone();
+            link.send(&Load::Letters(letters))?;
+        }
+        link.send(load)?;
+        self.link = Some(link);
+        Ok(())
+    }
+
+    /// Tells the other threads what the link has learned.
+    fn report(&mut self) {
+        self.level.in_flight.store(self.link.as_ref().map_or(0, Link::in_flight), Ordering::Relaxed);
+        let about = self.link.as_mut().and_then(|link| link.about.take());
+        self.note(about);
+    }
+
+    fn note(&self, about: Option<About>) {
+        if let Some(about) = about {
+            self.shared.abouts.locked().insert(self.to, (about, Clock::start()));
+        }
+    }
+
+    /// The other side may refuse this server because it has missed a change of the members.
+    fn post_letters(&mut self) {
+        if self.lane != Lane::Messages || self.posted.is_some_and(|posted| posted.elapsed() < ATTEMPT) {
+            return;
+        }
+        let mail = Vec::from_iter(self.shared.letters.locked().iter().filter(|letter| letter.to == self.to).cloned());
+        if !mail.is_empty() {
+            // The link reports the same errors.
+            let _ = letters::post(&self.address, &mail);
+            self.posted = Some(Clock::start());
         }
     }
 }

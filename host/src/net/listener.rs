@@ -1,9 +1,8 @@
 //! Accepts connections from other servers, from operators, and from the clients of services that use [`Connection`]. Each
 //! connection has a thread.
 //!
-//! Anybody can open connections and send nothing, so their number is limited. Above the limit, a new connection closes
-//! the one that has been silent for longest. The server never closes connections of peers, or of clients that wait for
-//! an answer, for this reason.
+//! Anybody can open connections and send nothing, so their number is limited. Above the limit, a new connection closes the one
+//! that has been silent for longest. Clients have a limit of their own, so that they never crowd out servers.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -12,22 +11,17 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, Weak};
 use std::time::Duration;
 
-use raftarium_core::{Message, NodeId};
+use raftarium_core::NodeId;
 use raftarium_secure::Refusal;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::Result;
+use super::connection::{Connection, IDLE_MAX, Purpose, encode};
+use super::keys::{CLIENT, Identity};
+use super::letters;
+use super::link::{self, About, Load};
 use crate::address::Address;
-use crate::admin::orders;
 use crate::clock::Clock;
-use crate::machine::StateMachine;
-use crate::net::connection::{Connection, Hello, encode};
-use crate::net::keys::{CLIENT, Identity};
-use crate::net::links::Parcel;
-use crate::raft::Raft;
-use crate::server::Input;
-use crate::sys::channel::Sender;
 use crate::sys::{self, Listener, Locked, Stream, Thread, system};
 
 /// The number of connections above which a new one closes a silent one, if the system allows more than twice as many files.
@@ -41,11 +35,10 @@ struct Accepted {
     /// The time since which the server has waited for the other side, in microseconds. [`BUSY`] for peers, and while a
     /// client waits for the server.
     silent_since: AtomicU64,
+    is_client: AtomicBool,
 }
 
 const BUSY: u64 = u64::MAX;
-/// The end of the threads when the server stops.
-const STOPS: &str = "the server has stopped";
 
 /// Listens on all addresses of a name, because others may choose any of them. The name can also have addresses that this
 /// machine lacks, for example the one of a router.
@@ -66,8 +59,17 @@ pub(crate) fn bind(address: &Address) -> io::Result<Vec<Box<dyn Listener>>> {
     if listeners.is_empty() { Err(missing) } else { Ok(listeners) }
 }
 
-/// Serves the connection of a client until it ends.
-pub type Serve<M> = Arc<dyn Fn(&Raft<M>, &Client<'_>) + Send + Sync>;
+/// Takes all that arrives.
+pub(crate) trait Receiver: Send + Sync + 'static {
+    /// Takes the load of a server. Letters can come from anybody. An error ends the connection.
+    fn take(&self, from: NodeId, load: Load) -> io::Result<()>;
+    /// Returns the facts for other servers.
+    fn about(&self) -> About;
+    /// Carries out the next order of an operator.
+    fn obey(&self, operator: &Connection) -> io::Result<()>;
+    /// Serves a client until its connection ends.
+    fn serve(&self, client: &Client<'_>);
+}
 
 /// The connection of a client. The server may close it while it waits for a request and too many others are open.
 #[derive(Debug)]
@@ -103,42 +105,41 @@ impl Client<'_> {
 }
 
 /// The data of all connections.
-struct Shared<M: StateMachine> {
-    inputs: Sender<Input<M>>,
+struct Shared {
+    receiver: Box<dyn Receiver>,
     identity: Identity,
-    raft: Raft<M>,
-    clients: Option<Serve<M>>,
     clock: Clock,
-    open: Open,
+    open: Mutex<Vec<Weak<Accepted>>>,
+    /// The number of connections above which a new one closes a silent one.
+    open_max: usize,
     stops: AtomicBool,
 }
 
 /// The threads that accept connections.
-pub(crate) struct Listening<M: StateMachine> {
-    shared: Arc<Shared<M>>,
+pub(crate) struct Listening {
+    shared: Arc<Shared>,
     threads: Vec<(SocketAddr, Thread<()>)>,
 }
 
 /// Accepts connections on new threads, and passes on all that arrives.
-pub(crate) fn listen<M: StateMachine>(
+pub(crate) fn listen(
     listeners: Vec<Box<dyn Listener>>,
-    inputs: Sender<Input<M>>,
-    raft: Raft<M>,
     identity: Identity,
-    clients: Option<Serve<M>>,
-) -> io::Result<Listening<M>> {
-    let (clock, open, stops) = (Clock::start(), Open::default(), AtomicBool::new(false));
-    let shared = Arc::new(Shared { inputs, identity, raft, clients, clock, open, stops });
+    receiver: impl Receiver,
+) -> io::Result<Listening> {
+    let (receiver, clock, open, stops) = (Box::new(receiver), Clock::start(), Mutex::default(), AtomicBool::new(false));
+    // The other files remain for new connections, and for the server itself.
+    let open_max = system().files_max().map_or(CONNECTIONS_MAX, |files| CONNECTIONS_MAX.min(files / 2));
+    let shared = Arc::new(Shared { receiver, identity, clock, open, open_max, stops });
     let mut threads = vec![];
     for listener in listeners {
         let (shared, address) = (Arc::clone(&shared), listener.address()?);
-        let thread = sys::spawn("raft-accept", move || accept(&*listener, &shared))?;
-        threads.push((address, thread));
+        threads.push((address, sys::spawn("raft-accept", move || accept(&*listener, &shared))?));
     }
     Ok(Listening { shared, threads })
 }
 
-impl<M: StateMachine> Listening<M> {
+impl Listening {
     /// Closes all connections, and frees the addresses.
     pub(crate) fn close(self) {
         self.shared.stops.store(true, Ordering::Relaxed);
@@ -153,17 +154,7 @@ impl<M: StateMachine> Listening<M> {
     }
 }
 
-/// The connections of all listeners.
-type Open = Mutex<Vec<Weak<Accepted>>>;
-
-/// Returns the number of connections above which a new one closes a silent one. Half of the files that the system allows
-/// remain for the server's own files and connections.
-fn connections_max() -> usize {
-    system().files_max().map_or(CONNECTIONS_MAX, |files| CONNECTIONS_MAX.min(files / 2))
-}
-
-fn accept<M: StateMachine>(listener: &dyn Listener, shared: &Arc<Shared<M>>) {
-    let connections_max = connections_max();
+fn accept(listener: &dyn Listener, shared: &Arc<Shared>) {
     loop {
         let stream = listener.accept();
         if shared.stops.load(Ordering::Relaxed) {
@@ -171,7 +162,7 @@ fn accept<M: StateMachine>(listener: &dyn Listener, shared: &Arc<Shared<M>>) {
         }
         let served = stream.and_then(|stream| {
             let silent_since = AtomicU64::new(shared.clock.now().as_micros());
-            let accepted = Arc::new(Accepted { stream, silent_since });
+            let accepted = Arc::new(Accepted { stream, silent_since, is_client: false.into() });
             shared.open.locked().push(Arc::downgrade(&accepted));
             let shared = Arc::clone(shared);
             // An error means that the other side is gone.
@@ -180,22 +171,41 @@ fn accept<M: StateMachine>(listener: &dyn Listener, shared: &Arc<Shared<M>>) {
         if served.is_err() {
             system().sleep(PAUSE);
         }
-        let mut open = shared.open.locked();
-        open.retain(|accepted| accepted.strong_count() > 0);
-        if served.is_err() || open.len() > connections_max {
+        let open = shared.open();
+        let silent = open.iter().filter(|accepted| accepted.silent_since.load(Ordering::Relaxed) != BUSY).count();
+        // A new connection is silent until it has shown its key. Some always get the time for that.
+        if served.is_err() || open.len() > shared.open_max && silent > shared.open_max / 8 {
             close_longest_silent(&open);
         }
     }
 }
 
-fn close_longest_silent(open: &[Weak<Accepted>]) {
-    let silent_since = |accepted: &Arc<Accepted>| accepted.silent_since.load(Ordering::Relaxed);
-    let longest = open.iter().filter_map(Weak::upgrade).min_by_key(silent_since);
-    if let Some(accepted) = longest.filter(|accepted| silent_since(accepted) != BUSY) {
+impl Shared {
+    fn open(&self) -> Vec<Arc<Accepted>> {
+        let mut open = self.open.locked();
+        open.retain(|accepted| accepted.strong_count() > 0);
+        open.iter().filter_map(Weak::upgrade).collect()
+    }
+
+    /// Returns whether there is room for another client.
+    fn admit(&self, client: &Accepted) -> bool {
+        let mut clients = self.open();
+        clients.retain(|accepted| accepted.is_client.load(Ordering::Relaxed));
+        client.is_client.store(true, Ordering::Relaxed);
+        clients.len() < self.open_max || close_longest_silent(&clients)
+    }
+}
+
+/// Returns false if none is silent.
+fn close_longest_silent(open: &[Arc<Accepted>]) -> bool {
+    let silent_since = |accepted: &&Arc<Accepted>| accepted.silent_since.load(Ordering::Relaxed);
+    let longest = open.iter().min_by_key(silent_since).filter(|accepted| silent_since(accepted) != BUSY);
+    if let Some(accepted) = longest {
         accepted.silent_since.store(BUSY, Ordering::Relaxed);
         // The thread of this connection gets an error and ends.
         accepted.stream.close();
     }
+    longest.is_some()
 }
 
 /// Returns why the encryption refused something, if that caused the error.
@@ -210,54 +220,49 @@ fn report(identity: &Identity, other: NodeId, error: &io::Error) {
     }
 }
 
-fn serve<M: StateMachine>(accepted: &Accepted, shared: &Shared<M>) -> Result<()> {
-    let Accepted { stream, silent_since } = accepted;
-    let Shared { inputs, identity, raft, clients, clock, .. } = shared;
-    let (connection, hello) = Connection::accept(Arc::clone(stream), identity).inspect_err(|error| {
+fn serve(accepted: &Accepted, shared: &Shared) -> io::Result<()> {
+    let Accepted { stream, silent_since, .. } = accepted;
+    let Shared { receiver, identity, clock, .. } = shared;
+    stream.set_timeout(IDLE_MAX)?;
+    if let Some(letters) = letters::collect(stream)? {
+        return receiver.take(CLIENT, Load::Letters(letters));
+    }
+    let (connection, purpose) = Connection::accept(Arc::clone(stream), identity).inspect_err(|error| {
         // Anybody can send something else than a greeting, so that would only fill the log.
         if refusal(error).is_some_and(|why| *why != Refusal::Malformed) {
             tracing::warn!("{}: a connection was refused: {error}", identity.id());
         }
     })?;
     let other = connection.other;
-    let report = |error: &io::Error| report(identity, other, error);
     silent_since.store(BUSY, Ordering::Relaxed);
-    // Otherwise, a client could depose the leader with a message of a higher term.
-    if other == CLIENT && !matches!(hello, Hello::Client) {
-        tracing::warn!("{}: a client's key is not valid for messages between servers", identity.id());
-        return Ok(());
-    }
-    match hello {
-        Hello::Peer => loop {
-            let message: Message = connection.receive().inspect_err(report)?;
-            if message.from != other {
-                tracing::warn!("{}: {other} sent a message in the name of {}", identity.id(), message.from);
-                return Ok(());
-            }
-            inputs.send(Input::Peer(message)).map_err(|_| STOPS)?;
-        },
-        Hello::Server => loop {
-            let parcels: Vec<Parcel> = connection.receive().inspect_err(report)?;
-            for parcel in parcels {
-                inputs
-                    .send(match parcel {
-                        Parcel::Request(id, request) => Input::Request(other, id, request),
-                        Parcel::Reply(id, reply) => Input::Reply(id, postcard::from_bytes(&reply)?),
-                    })
-                    .map_err(|_| STOPS)?;
-            }
-        },
-        Hello::Operator => loop {
-            let order = connection.receive().inspect_err(report)?;
-            orders::carry_out(raft, order, |answer| connection.send(&encode(&answer)?))?;
-        },
-        Hello::Client => {
-            if let Some(serve) = clients {
-                serve(raft, &Client { connection: &connection, accepted, identity, clock: *clock });
+    let take = |load| match load {
+        Load::Message(message) if message.from != other => {
+            tracing::warn!("{}: {other} sent a message in the name of {}", identity.id(), message.from);
+            Err(io::ErrorKind::InvalidData.into())
+        }
+        load => receiver.take(other, load),
+    };
+    let repeat = |step: &dyn Fn() -> io::Result<()>| loop {
+        step()?;
+    };
+    let served = match purpose {
+        Purpose::Client => {
+            if shared.admit(accepted) {
+                receiver.serve(&Client { connection: &connection, accepted, identity, clock: *clock });
             }
             Ok(())
         }
-    }
+        // Otherwise, a client could depose the leader with a message of a higher term.
+        _ if other == CLIENT => {
+            tracing::warn!("{}: a client's key is not valid for messages between servers", identity.id());
+            Ok(())
+        }
+        Purpose::Link => link::receive(&connection, || receiver.about(), take),
+        Purpose::Peer => repeat(&|| take(Load::Message(connection.receive()?))),
+        Purpose::Server => repeat(&|| take(Load::Parcels(connection.receive()?))),
+        Purpose::Operator => repeat(&|| receiver.obey(&connection)),
+    };
+    served.inspect_err(|error| report(identity, other, error))
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! Connections with the certificates of a company, instead of pinned keys.
 
 use std::io::{self, BufRead, BufReader, Read, Write};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
 use std::{fmt, fs};
 
@@ -21,9 +21,17 @@ use crate::sys::Locked;
 /// [`Options::tls`](crate::Options::tls).
 ///
 /// A certificate must be valid for the host name or the IP address in the server's [address](crate::Peer::address), and both for
-/// servers and for clients. The connections use TLS 1.3.
+/// servers and for clients. The connections use TLS 1.3. The files are read again for each connection, so a
+/// renewed certificate needs no restart.
 #[derive(Clone)]
 pub struct Tls {
+    files: Arc<[PathBuf; 3]>,
+    /// The last valid content of the files.
+    last: Arc<Mutex<Configs>>,
+}
+
+#[derive(Clone)]
+struct Configs {
     client: Arc<ClientConfig>,
     server: Arc<ServerConfig>,
 }
@@ -41,7 +49,22 @@ impl Tls {
     ///
     /// If a file can't be read, or the key does not belong to the certificate.
     pub fn read(authority: impl AsRef<Path>, certificate: impl AsRef<Path>, key: impl AsRef<Path>) -> Result<Self> {
-        let [authority, certificate, key] = [authority.as_ref(), certificate.as_ref(), key.as_ref()];
+        let files = Arc::new([authority.as_ref(), certificate.as_ref(), key.as_ref()].map(Path::to_owned));
+        Ok(Self { last: Arc::new(Configs::read(&files)?.into()), files })
+    }
+
+    /// Returns the content of the files. During a renewal, the key and the certificate may not fit together.
+    fn configs(&self) -> Configs {
+        let mut last = self.last.locked();
+        if let Ok(configs) = Configs::read(&self.files) {
+            *last = configs;
+        }
+        last.clone()
+    }
+}
+
+impl Configs {
+    fn read([authority, certificate, key]: &[PathBuf; 3]) -> Result<Self> {
         let read = |path: &Path| fs::read(path).map_err(|error| format!("{}: {error}", path.display()));
         let invalid = |path: &Path, error: &dyn fmt::Display| format!("{}: {error}", path.display());
         let certificates = |path: &Path| {
@@ -127,7 +150,7 @@ impl Stream {
         cluster: ClusterId,
     ) -> io::Result<Self> {
         let name = ServerName::try_from(host.to_owned()).map_err(io::Error::other)?;
-        let connection = ClientConnection::new(Arc::clone(&tls.client), name).map_err(io::Error::other)?;
+        let connection = ClientConnection::new(tls.configs().client, name).map_err(io::Error::other)?;
         let stream = Self::new(Side::Client(Box::new(StreamOwned::new(connection, stream))));
         stream.send(&encode(&Ends { cluster, from, to })?)?;
         Ok(stream)
@@ -141,7 +164,7 @@ impl Stream {
         cluster: ClusterId,
         host: impl FnOnce(NodeId) -> Option<String>,
     ) -> io::Result<(Self, NodeId)> {
-        let connection = ServerConnection::new(Arc::clone(&tls.server)).map_err(io::Error::other)?;
+        let connection = ServerConnection::new(tls.configs().server).map_err(io::Error::other)?;
         let stream = Self::new(Side::Server(Box::new(StreamOwned::new(connection, stream))));
         let Ends { cluster: theirs, from, to } = decode(&stream.receive()?)?;
         if (theirs, to) != (cluster, own) {
@@ -178,6 +201,11 @@ impl Stream {
         stream.write_all(&length)?;
         stream.write_all(frame)?;
         stream.flush()
+    }
+
+    /// Whether bytes of a frame are already decrypted.
+    pub(crate) fn has_input(&self) -> bool {
+        self.0.locked().as_ref().is_none_or(|reader| !reader.buffer().is_empty())
     }
 
     pub(crate) fn receive(&self) -> io::Result<Vec<u8>> {

@@ -1,144 +1,167 @@
 //! The thread of the state machine. It applies committed entries, and answers the callers. A slow command therefore never
 //! delays a heartbeat.
 
-use std::io;
+use std::collections::BTreeSet;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 
-use raftarium_core::sessions::{SessionError, SessionId};
-use raftarium_core::{Entry, LogIndex, NodeId};
+use raftarium_core::{Entry, LogIndex};
 
-use crate::error::Error;
-use crate::machine::{At, StateMachine};
-use crate::net::links::{Links, Parcel};
-use crate::server::Input;
-use crate::server::asks::Ask;
-use crate::server::request::Reply;
-use crate::state::{Applied, Frozen, State};
+use super::Input;
+use super::desk::{Desk, Handed, Ticket};
+use super::facts::Facts;
+use super::replies::{Asker, Replies};
+use crate::encoding::Encoding;
+use crate::error::{Error, panic_text};
+use crate::machine::StateMachine;
+use crate::net::request::Reply;
+use crate::state::stored::Frozen;
+use crate::state::{Applied, State, Step};
 use crate::storage::later::Later;
-use crate::sys::channel::{self, Receiver, Sender};
-use crate::sys::{self, Locked, Thread};
+use crate::sys::Locked;
+use crate::sys::channel::{Receiver, Sender};
 
-/// An entry that uses this session marks a moment. All servers hash their state there, so that it can be compared. No client
-/// can have this session.
-pub(crate) const MARK: SessionId = SessionId(LogIndex::ZERO);
-
-/// Reads the state machine, or learns why it cannot.
-pub(crate) type Reader<M> = Box<dyn FnOnce(Result<(&M, At), Error>) + Send>;
-
-/// Gets the state after the entry at an index.
-type Freezer<M> = Box<dyn FnOnce(LogIndex, Result<Frozen<M>, postcard::Error>) + Send>;
+/// Gets the index of the last entry, and the encoded state after it. The state was read back.
+pub(crate) type Saver = Box<dyn FnOnce(Result<(LogIndex, Vec<u8>), String>) + Send>;
 
 /// The receiver of the result of an entry.
-pub(crate) enum Waiter<M: StateMachine> {
+pub(crate) enum Waiter {
     /// A call of this program.
-    Here(Box<Ask<M>>),
-    /// A request with this number from another server.
-    There(NodeId, u64),
+    Here(Ticket),
+    There(Asker),
 }
 
 pub(crate) enum Job<M: StateMachine> {
     /// Apply these entries. The waiters are in the order of their entries.
-    Apply(Vec<Entry>, Vec<(LogIndex, Waiter<M>)>),
-    Read(Reader<M>),
-    Freeze(Freezer<M>),
+    Apply(Vec<Entry>, Vec<(LogIndex, Waiter)>),
+    Read(Ticket),
+    Save(Encoding, Saver),
     /// Continue from a leader's snapshot, which ends with this entry.
-    Replace(LogIndex, State<M>),
+    Replace(LogIndex, Result<Box<State<M>>, String>),
 }
 
-/// The facts about the state that other threads need.
-#[derive(Debug, Default)]
-pub(crate) struct Facts {
-    /// The time of the cluster, in microseconds.
-    pub(crate) time: AtomicU64,
-    /// The hash of the state at the last mark.
-    pub(crate) marked: Mutex<Option<(LogIndex, u64)>>,
-    /// The next step of a change of the members, or why it has to wait.
-    pub(crate) step: Mutex<String>,
-}
-
-struct Applier<M: StateMachine> {
-    state: State<M>,
-    last: LogIndex,
-    facts: Arc<Facts>,
-    inputs: Sender<Input<M>>,
-    links: Arc<Links>,
-    later: Later,
-}
-
-/// Starts the thread. It ends when the sender of its jobs is dropped.
-pub(crate) fn start<M: StateMachine>(
-    state: State<M>,
-    last: LogIndex,
-    facts: Arc<Facts>,
-    inputs: Sender<Input<M>>,
-    links: Arc<Links>,
-    later: Later,
-) -> io::Result<(Sender<Job<M>>, Thread<()>)> {
-    let (jobs, queue) = channel::unbounded();
-    facts.time.store(state.time().as_micros(), Ordering::Relaxed);
-    let mut applier = Applier { state, last, facts, inputs, links, later };
-    let thread = sys::spawn("raft-state", move || applier.run(&queue))?;
-    Ok((jobs, thread))
+pub(super) struct Applier<M: StateMachine> {
+    pub(super) state: State<M>,
+    pub(super) last: LogIndex,
+    /// The entries that an operator has skipped.
+    pub(super) skipped: BTreeSet<LogIndex>,
+    pub(super) halted: Option<String>,
+    pub(super) facts: Arc<Facts>,
+    pub(super) desk: Arc<Desk<M>>,
+    pub(super) replies: Arc<Replies>,
+    pub(super) inputs: Sender<Input<M>>,
+    pub(super) later: Later,
 }
 
 impl<M: StateMachine> Applier<M> {
-    fn run(&mut self, queue: &Receiver<Job<M>>) {
+    /// Ends when the sender of the jobs is dropped, or after a panic of the state machine.
+    pub(super) fn run(&mut self, queue: &Receiver<Job<M>>) {
         for job in queue.iter() {
             match job {
-                Job::Apply(entries, waiters) => self.apply(&entries, waiters),
-                Job::Read(read) => {
-                    let state = Ok((self.state.machine(), self.state.at(self.last)));
-                    // A panic of a reader ends only its call, because it can't have changed the state.
-                    let _ = catch_unwind(AssertUnwindSafe(|| read(state)));
+                Job::Apply(entries, waiters) => {
+                    if let Err(panic) = catch_unwind(AssertUnwindSafe(|| self.apply(&entries, waiters))) {
+                        return self.report(Input::Panicked(self.last.next(), panic_text(&*panic).into()));
+                    }
                 }
-                Job::Freeze(take) => take(self.last, self.state.freeze()),
-                Job::Replace(last, state) => {
-                    self.later.drop(std::mem::replace(&mut self.state, state));
-                    self.last = last;
+                Job::Read(ticket) => self.read(ticket),
+                Job::Save(encoding, save) => self.save(encoding, save),
+                Job::Replace(last, Ok(state)) => {
+                    self.later.drop(std::mem::replace(&mut self.state, *state));
+                    (self.last, self.halted, *self.facts.halted.locked()) = (last, None, None);
+                    self.facts.note(&self.state);
                 }
+                Job::Replace(_, Err(why)) => self.halt(format!("this program can't read the leader's snapshot: {why}")),
             }
-            self.facts.time.store(self.state.time().as_micros(), Ordering::Relaxed);
         }
     }
 
-    fn apply(&mut self, entries: &[Entry], waiters: Vec<(LogIndex, Waiter<M>)>) {
-        let mut waiters = waiters.into_iter().peekable();
+    fn apply(&mut self, entries: &[Entry], waiters: Vec<(LogIndex, Waiter)>) {
+        let (mut waiters, before) = (waiters.into_iter().peekable(), self.last);
         for entry in entries {
-            // Entries without a command have no answer.
-            let applied = self.state.apply(entry).unwrap_or(Ok(Applied::Done));
-            self.last = entry.id.index;
-            if matches!(&applied, Err(Error::Session(SessionError::NotOpen { session: MARK }))) {
-                self.mark();
-            }
+            let applied = if self.halted.is_none() { self.apply_one(entry) } else { None };
             if let Some((_, waiter)) = waiters.next_if(|(index, _)| *index == entry.id.index) {
                 self.answer(waiter, applied);
             }
         }
-        self.report(Input::Applied(self.last));
+        if self.last > before {
+            self.facts.note(&self.state);
+            self.report(Input::Applied(self.last));
+        }
     }
 
-    fn answer(&self, waiter: Waiter<M>, applied: Result<Applied<M::Answer>, Error>) {
-        let reply = Reply::Applied(applied);
+    /// Returns `None` if the state machine halts at this entry.
+    fn apply_one(&mut self, entry: &Entry) -> Option<Result<Applied<M::Answer>, Error>> {
+        let (index, own) = (entry.id.index, M::VERSION);
+        let applied = match self.state.apply(entry, &self.skipped) {
+            Step::Applied(applied) => applied,
+            Step::Mark => {
+                self.mark(index);
+                Ok(Applied::Done)
+            }
+            Step::TooNew(version) => {
+                self.halt(format!(
+                    "entry {index} needs version {version} of the service, and this program has version {own}"
+                ));
+                return None;
+            }
+            Step::Unreadable(why) => {
+                self.report(Input::Unreadable(index));
+                self.halt(format!(
+                    "entry {index} needs a later version of the service than {own}, because this program can't read its \
+                     command: {why}"
+                ));
+                return None;
+            }
+        };
+        self.last = index;
+        Some(applied)
+    }
+
+    fn halt(&mut self, why: String) {
+        tracing::error!("this server applies no more entries: {why}");
+        (self.halted, *self.facts.halted.locked()) = (Some(why.clone()), Some(why));
+    }
+
+    fn answer(&self, waiter: Waiter, applied: Option<Result<Applied<M::Answer>, Error>>) {
+        let why = || self.halted.clone().unwrap_or_default();
         match waiter {
-            Waiter::Here(ask) => ask.end(Ok(reply)).into_iter().for_each(|input| self.report(input)),
-            Waiter::There(server, id) => {
-                // An answer always fits into memory.
-                let reply = postcard::to_allocvec(&reply).unwrap_or_default();
-                self.links.send_parcel(server, Parcel::Reply(id, reply));
+            Waiter::Here(ticket) => {
+                let Some(Handed::Ask(ask)) = self.desk.take(ticket) else { return };
+                let result = applied.map(Reply::Applied).ok_or_else(|| Error::Unknown(why().into()));
+                ask.end(result).into_iter().for_each(|input| self.report(input));
+            }
+            Waiter::There(asker) => {
+                self.replies.send(asker, &applied.map_or_else(|| Reply::Again(why()), Reply::Applied))
             }
         }
     }
 
-    /// Hashes the state on another thread.
-    fn mark(&self) {
-        let (last, facts, frozen) = (self.last, Arc::clone(&self.facts), self.state.freeze());
+    fn read(&self, ticket: Ticket) {
+        let Some(Handed::Read(read)) = self.desk.take(ticket) else { return };
+        let state = match &self.halted {
+            Some(why) => Err(Error::Stopped(why.as_str().into())),
+            None => Ok((self.state.machine(), self.state.at(self.last))),
+        };
+        // A panic of a reader ends only its call, because it can't have changed the state.
+        let _ = catch_unwind(AssertUnwindSafe(|| (read.reader)(state)));
+    }
+
+    /// Encodes the state, and reads it back on another thread.
+    fn save(&self, encoding: Encoding, save: Saver) {
+        let (last, frozen) = (self.last, self.halted.clone().map_or_else(|| self.state.freeze(encoding), Err));
         self.later.run(move || {
-            if let Some(hash) = frozen.ok().and_then(|frozen| frozen.hash().ok()) {
-                *facts.marked.locked() = Some((last, hash));
-            }
+            let checked = catch_unwind(AssertUnwindSafe(|| frozen?.checked()));
+            save(checked.unwrap_or_else(|panic| Err(panic_text(&*panic).into())).map(|state| (last, state)));
         });
+    }
+
+    /// Hashes the state on another thread. During an upgrade, the programs encode it differently.
+    fn mark(&self, index: LogIndex) {
+        if self.state.version() == M::VERSION {
+            let (facts, frozen) = (Arc::clone(&self.facts), self.state.freeze(Encoding::Postcard));
+            self.later
+                .run(move || *facts.marked.locked() = frozen.and_then(Frozen::hash).ok().map(|hash| (index, hash)));
+        }
     }
 
     fn report(&self, input: Input<M>) {

@@ -8,17 +8,17 @@ use bytes::Bytes;
 use raftarium_core::sessions::{Envelope, Request as SessionRequest, Sequence, SessionError, SessionId};
 use raftarium_core::{Boot, Instant, NodeId, ReadId, ReadMode};
 
+use super::applier::Job;
+use super::desk::Handed;
 use super::{Input, Origin, Server};
 use crate::error::Error;
-use crate::machine::StateMachine;
-use crate::net::links::Parcel;
-use crate::server::applier::{Job, Reader};
-use crate::server::request::{Reply, Request};
+use crate::machine::{At, StateMachine};
+use crate::net::request::{Parcel, Reply, Request};
 use crate::state::Applied;
 use crate::sys::Locked;
 
-/// The time after which a request is sent again to the same server.
-const REPEAT: Duration = Duration::from_millis(500);
+/// The times after which a request is sent again to the same server. The last one repeats.
+const REPEAT: [Duration; 3] = [Duration::from_millis(500), Duration::from_secs(1), Duration::from_secs(2)];
 /// The pause before a request that could not be answered is sent again.
 const PAUSE: Duration = Duration::from_millis(25);
 /// The number of commands of this program's session that wait for answers at the same time. Later ones wait in a queue.
@@ -30,6 +30,31 @@ const TIME_MAX: Duration = Duration::from_secs(1);
 type Tell<M> = Box<dyn FnOnce(Result<Reply<<M as StateMachine>::Answer>, Error>) + Send>;
 /// Gets the answer to a command.
 pub(crate) type Told<M> = Box<dyn FnOnce(Result<<M as StateMachine>::Answer, Error>) + Send>;
+
+/// Reads the state machine, or learns why it cannot.
+pub(crate) type Reader<M> = Box<dyn FnOnce(Result<(&M, At), Error>) + Send>;
+
+/// A call of this program that has not begun.
+pub(crate) enum Wish<M: StateMachine> {
+    Command(Command<M>),
+    /// A request for this server, or else for the leader, until this time.
+    Ask(Request, Option<NodeId>, Instant, Tell<M>),
+}
+
+impl<M: StateMachine> Wish<M> {
+    const fn until(&self) -> Instant {
+        match self {
+            Self::Command(Command { until, .. }) | Self::Ask(_, _, until, _) => *until,
+        }
+    }
+
+    fn fail(self, why: Error) {
+        match self {
+            Self::Command(command) => (command.tell)(Err(why)),
+            Self::Ask(.., tell) => tell(Err(why)),
+        }
+    }
+}
 
 /// A command in the session of this program.
 pub(crate) struct Command<M: StateMachine> {
@@ -46,15 +71,17 @@ pub(crate) struct Ask<M: StateMachine> {
     server: Option<NodeId>,
     then: Then<M>,
     /// The time at which the caller stops waiting.
-    until: Instant,
+    pub(super) until: Instant,
     /// The server that has the request, and since when.
     sent: Option<(NodeId, Instant)>,
     attempts: u32,
+    /// The number of attempts at that server without a reply.
+    repeats: usize,
     /// Why the last attempt failed.
     failure: String,
 }
 
-pub(crate) enum Then<M: StateMachine> {
+pub(super) enum Then<M: StateMachine> {
     Tell(Tell<M>),
     /// A command in the session of this program.
     Own(Sequence, Bytes, Told<M>),
@@ -119,6 +146,8 @@ pub(crate) struct Asks<M: StateMachine> {
     own: Own,
     /// The commands that wait for the session, or for space in it.
     queue: VecDeque<Command<M>>,
+    /// The calls that wait for a version.
+    early: Vec<(Wish<M>, u32)>,
     reading: BTreeMap<ReadId, Read<M>>,
     /// The reads that wait for a leader.
     unread: Vec<Read<M>>,
@@ -145,6 +174,7 @@ impl<M: StateMachine> Asks<M> {
             all: BTreeMap::new(),
             own: Own::new(),
             queue: VecDeque::new(),
+            early: vec![],
             reading: BTreeMap::new(),
             unread: vec![],
             untimed: vec![],
@@ -152,14 +182,6 @@ impl<M: StateMachine> Asks<M> {
             looked_at: Instant::ZERO,
             leader: None,
         }
-    }
-}
-
-impl<M: StateMachine> Asks<M> {
-    /// Returns the number of calls without an answer.
-    pub(crate) fn len(&self) -> usize {
-        let reads = self.reading.len() + self.unread.len() + self.untimed.len();
-        self.all.len() + self.queue.len() + reads
     }
 
     /// Removes a request that has a result.
@@ -173,12 +195,27 @@ impl<M: StateMachine> Asks<M> {
 }
 
 impl<M: StateMachine> Server<M> {
+    /// Returns the number of calls without an answer.
+    pub(super) fn waiting(&self) -> usize {
+        let Asks { all, queue, early, reading, unread, untimed, .. } = &self.asks;
+        all.len() + queue.len() + early.len() + reading.len() + unread.len() + untimed.len() + self.desk.len()
+    }
+
+    /// Begins a call, as soon as the version that it needs is in force.
+    pub(super) fn wish(&mut self, wish: Wish<M>, needs: u32) {
+        match wish {
+            wish if needs > self.facts.version() => self.asks.early.push((wish, needs)),
+            Wish::Command(command) => self.command(command),
+            Wish::Ask(request, server, until, tell) => self.ask(request, server, until, Then::Tell(tell)),
+        }
+    }
+
     /// Begins a request. `server` must answer it, or else the leader.
-    pub(super) fn ask(&mut self, request: Request, server: Option<NodeId>, until: Instant, then: Then<M>) {
+    fn ask(&mut self, request: Request, server: Option<NodeId>, until: Instant, then: Then<M>) {
         self.asks.last += 1;
         let id = self.asks.last;
         let failure = "no leader is known".into();
-        self.asks.all.insert(id, Ask { request, server, then, until, sent: None, attempts: 0, failure });
+        self.asks.all.insert(id, Ask { request, server, then, until, sent: None, attempts: 0, repeats: 0, failure });
         self.try_ask(id);
     }
 
@@ -190,6 +227,7 @@ impl<M: StateMachine> Server<M> {
             ask.sent = None;
             return;
         };
+        ask.repeats = if ask.sent.is_some_and(|(last, _)| last == server) { ask.repeats + 1 } else { 0 };
         ask.sent = Some((server, now));
         ask.attempts += 1;
         let request = ask.request.clone();
@@ -203,11 +241,15 @@ impl<M: StateMachine> Server<M> {
 
     /// Handles the reply to a request of this program.
     pub(super) fn replied(&mut self, id: u64, reply: Reply<M::Answer>) {
-        if let Reply::Again(why) = reply {
-            self.ask_again(id, why);
-        } else if let Some(ask) = self.asks.take(id) {
-            let next = ask.end(Ok(reply));
-            self.go_on(next);
+        // Another leader may have taken the command that this one refuses.
+        let is_repeated = |ask: &Ask<M>| ask.attempts > 1 && matches!(ask.request, Request::Propose(_));
+        match reply {
+            Reply::Again(why) => self.ask_again(id, why),
+            Reply::Refused(why) if self.asks.all.get(&id).is_some_and(is_repeated) => self.ask_again(id, why),
+            reply => {
+                let next = self.asks.take(id).and_then(|ask| ask.end(Ok(reply)));
+                self.go_on(next);
+            }
         }
     }
 
@@ -231,7 +273,7 @@ impl<M: StateMachine> Server<M> {
     }
 
     /// Applies a command in the session of this program.
-    pub(super) fn command(&mut self, command: Command<M>) {
+    fn command(&mut self, command: Command<M>) {
         self.asks.queue.push_back(command);
         self.send_queued();
     }
@@ -249,7 +291,7 @@ impl<M: StateMachine> Server<M> {
             }
             return;
         };
-        while let Some(sequence) = self.asks.own.next()
+        while let Some(sequence) = self.asks.own.next(self.facts.answers_max())
             && let Some(Command { bytes: command, until, tell }) = self.asks.queue.pop_front()
         {
             let own = &mut self.asks.own;
@@ -280,14 +322,19 @@ impl<M: StateMachine> Server<M> {
     /// Begins a read.
     pub(super) fn read(&mut self, read: Read<M>) {
         let now = self.clock.now();
-        let is_old = self.is_time_old() && self.asks.ticked_at.is_none_or(|at| now.since(at) > TIME_MAX);
+        if let Some(why) = self.facts.halted() {
+            return (read.reader)(Err(Error::Stopped(why.into())));
+        }
+        // The time of the cluster can also be ahead of this clock.
+        let (time, wall) = (self.facts.time(), self.facts.wall.locked().now());
+        let is_old = wall.since(time).max(time.since(wall)) > TIME_MAX
+            && self.asks.ticked_at.is_none_or(|at| now.since(at) > TIME_MAX);
         if !is_old && self.asks.untimed.is_empty() {
             return self.read_now(read);
         }
-        let is_first = self.asks.untimed.is_empty();
         self.asks.untimed.push(read);
         // Any entry brings the time.
-        if !is_first {
+        if self.asks.untimed.len() > 1 {
             return;
         }
         match self.asks.own.session {
@@ -315,15 +362,19 @@ impl<M: StateMachine> Server<M> {
     /// Handles the result of a read: the state machine is up to date, or the leader is gone.
     pub(super) fn may_read(&mut self, id: ReadId, is_confirmed: bool) {
         match self.asks.reading.remove(&id) {
-            Some(read) if is_confirmed => self.apply(Job::Read(read.reader)),
+            Some(read) if is_confirmed => self.read_here(read),
             Some(read) => self.asks.unread.push(read),
             None => {}
         }
     }
 
+    pub(super) fn read_here(&self, read: Read<M>) {
+        self.apply(Job::Read(self.desk.put(Handed::Read(read))));
+    }
+
     /// Returns the time at which the calls need another look.
     pub(super) fn next_look(&self) -> Option<Instant> {
-        (self.asks.len() > 0).then(|| self.asks.looked_at + PAUSE)
+        (self.waiting() > 0).then(|| self.asks.looked_at + PAUSE)
     }
 
     /// Repeats the requests that need it, and ends those whose time is over.
@@ -333,41 +384,66 @@ impl<M: StateMachine> Server<M> {
         if !has_new_leader && now.since(self.asks.looked_at) < PAUSE {
             return;
         }
-        if self.is_removed && self.asks.len() > 0 {
+        (self.asks.looked_at, self.asks.leader) = (now, leader);
+        self.end_late(now);
+        if self.is_removed {
             // No leader will ever answer. Another server can.
             return self.end_asks(&Error::Stopped("the cluster has removed it".into()));
-        }
-        (self.asks.looked_at, self.asks.leader) = (now, leader);
-        let is_over = |ask: &Ask<M>| ask.until <= now;
-        let over: Vec<_> = self.asks.all.iter().filter(|(_, ask)| is_over(ask)).map(|(id, _)| *id).collect();
-        for ask in over.into_iter().filter_map(|id| self.asks.take(id)).collect::<Vec<_>>() {
-            let why = Error::Unknown(ask.failure.as_str().into());
-            let next = ask.end(Err(why));
-            self.go_on(next);
-        }
-        // The oldest command is the first one whose time is over.
-        while self.asks.queue.front().is_some_and(|command| command.until <= now)
-            && let Some(command) = self.asks.queue.pop_front()
-        {
-            (command.tell)(Err(Error::Unknown("no leader is known".into())));
         }
         let own = self.node.id();
         let waits = |ask: &Ask<M>| match ask.sent {
             None => ask.server.or(leader).is_some(),
             Some((server, at)) => {
                 leader.is_some_and(|leader| ask.server.unwrap_or(leader) != server)
-                    || (server != own && now.since(at) > REPEAT)
+                    || (server != own && now.since(at) > REPEAT[ask.repeats.min(REPEAT.len() - 1)])
             }
         };
         let waiting: Vec<_> = self.asks.all.iter().filter(|(_, ask)| waits(ask)).map(|(id, _)| *id).collect();
         waiting.into_iter().for_each(|id| self.try_ask(id));
         self.send_queued();
+        std::mem::take(&mut self.asks.unread).into_iter().for_each(|read| self.read_now(read));
+        std::mem::take(&mut self.asks.early).into_iter().for_each(|(wish, needs)| self.wish(wish, needs));
+    }
 
-        for read in std::mem::take(&mut self.asks.unread) {
-            if read.until <= now {
-                (read.reader)(Err(Error::Unknown("no leader has confirmed the read".into())));
-            } else {
-                self.read_now(read);
+    /// Ends the calls whose time is over, wherever they wait.
+    fn end_late(&mut self, now: Instant) {
+        let over = Vec::from_iter(self.asks.all.iter().filter(|(_, ask)| ask.until <= now).map(|(id, _)| *id));
+        for ask in over.into_iter().filter_map(|id| self.asks.take(id)).collect::<Vec<_>>() {
+            let why = Error::Unknown(ask.failure.as_str().into());
+            let next = ask.end(Err(why));
+            self.go_on(next);
+        }
+        self.end_handed(Some(now), &Error::Unknown("the state machine is busy".into()));
+        let (Asks { queue, early, reading, unread, untimed, .. }, version) = (&mut self.asks, self.facts.version());
+        // The oldest command is the first one whose time is over.
+        while queue.front().is_some_and(|command| command.until <= now)
+            && let Some(command) = queue.pop_front()
+        {
+            (command.tell)(Err(Error::Unknown("no leader is known".into())));
+        }
+        for (wish, needs) in early.extract_if(.., |(wish, _)| wish.until() <= now) {
+            let why = format!(
+                "the command needs version {needs}, but version {version} is in force until all voters have it"
+            );
+            wish.fail(Error::Refused(why.into()));
+        }
+        let late = Vec::from_iter(reading.iter().filter(|(_, read)| read.until <= now).map(|(id, _)| *id));
+        let unconfirmed =
+            [unread, untimed].into_iter().flat_map(|reads| reads.extract_if(.., |read| read.until <= now));
+        for read in late.iter().filter_map(|id| reading.remove(id)).chain(unconfirmed) {
+            (read.reader)(Err(Error::Unknown("no leader has confirmed the read, or this server is behind".into())));
+        }
+    }
+
+    /// Ends the calls that wait for the state machine, if their time is over at `now`. `None` ends all.
+    pub(super) fn end_handed(&mut self, now: Option<Instant>, why: &Error) {
+        for call in self.desk.take_late(now) {
+            match call {
+                Handed::Ask(ask) => {
+                    let next = ask.end(Err(why.clone()));
+                    self.go_on(next.filter(|_| now.is_some()));
+                }
+                Handed::Read(read) => (read.reader)(Err(why.clone())),
             }
         }
     }
@@ -382,6 +458,7 @@ impl<M: StateMachine> Server<M> {
         for command in asks.queue {
             (command.tell)(Err(why.clone()));
         }
+        asks.early.into_iter().for_each(|(wish, _)| wish.fail(why.clone()));
         for read in asks.reading.into_values().chain(asks.unread).chain(asks.untimed) {
             (read.reader)(Err(why.clone()));
         }
@@ -394,10 +471,10 @@ impl Own {
     }
 
     /// Returns the number of the next command, if there is space for it.
-    fn next(&self) -> Option<Sequence> {
+    fn next(&self, answers_max: u64) -> Option<Sequence> {
         let next = Sequence(self.last.0 + 1);
         let first = self.unanswered.first().copied().unwrap_or(next);
-        (next.0 - first.0 < WINDOW).then_some(next)
+        (next.0 - first.0 < WINDOW.min(answers_max)).then_some(next)
     }
 }
 

@@ -83,8 +83,10 @@ impl<M: StateMachine> Server<M> {
     pub(super) fn propose_gathered(&mut self) {
         let (now, open) = (self.clock.now(), self.proposed.len());
         if self.gather.until().is_some_and(|until| until <= now) || !self.node.is_leader() {
+            let mut at = None;
             for (command, from) in self.gather.take(open) {
-                if let Some(reply) = self.propose(now, command, from) {
+                let at = *at.get_or_insert_with(|| self.stamp(now));
+                if let Some(reply) = self.propose(now, at, command, from) {
                     self.reply(from, reply);
                 }
             }

@@ -7,8 +7,8 @@ use raftarium_ops::{ClusterStatus, ServerStatus, Step};
 
 use super::Server;
 use crate::machine::StateMachine;
-use crate::peer::{Peer, Servers};
-use crate::server::request::Reply;
+use crate::net::request::Reply;
+use crate::peer::Peer;
 
 /// A follower that has not answered for this long counts as dead. It misses 13 heartbeats in this time.
 pub(super) const SILENCE_MAX: Duration = Duration::from_secs(1);
@@ -29,7 +29,22 @@ impl<M: StateMachine> Server<M> {
         if old == joins && old.is_some() {
             return Reply::Refused("a server cannot replace itself. Give the new server another number".into());
         }
+        if let Some(Err(why)) = new.as_ref().map(|(id, peer)| self.check_line(old, *id, peer)) {
+            return Reply::Refused(why);
+        }
         let status = self.cluster_status(now, joins);
+        let address = new.as_ref().map(|(id, peer)| Change::SetContext(*id, peer.to_string().into()));
+        let has_moved =
+            joins.is_some_and(|id| status.membership.has(id)) && !address.iter().all(|line| self.knows(line));
+        if let Some(((id, peer), address)) = new.as_ref().zip(address.clone()).filter(|_| has_moved) {
+            if !self.may_move(&status, *id, peer) {
+                return Reply::Again(format!("the majority needs {id}, and it doesn't answer at {}", peer.address));
+            }
+            return Reply::Again(match self.node.change_membership(now, &[address], Transition::Auto) {
+                Ok(_) => "the new address is not committed yet".into(),
+                Err(error) => error.to_string(),
+            });
+        }
         let stays = |id: &NodeId| Some(*id) != old && Some(*id) != joins;
         let voters = status.membership.voters().iter().copied().filter(stays).chain(joins);
         let learners = status.membership.learners().iter().copied().filter(stays);
@@ -42,17 +57,12 @@ impl<M: StateMachine> Server<M> {
             // For example, a new leader has not heard from its followers yet.
             Err(error) => return Reply::Again(error.to_string()),
         };
-        let address = new.map(|(id, peer)| Change::SetContext(id, peer.to_string().into()));
-        let Some(step) = step else {
-            let has_moved = address.as_ref().is_some_and(|change| !self.knows(change));
-            return match address.filter(|_| has_moved) {
-                Some(address) => Reply::Again(match self.node.change_membership(now, &[address], Transition::Auto) {
-                    Ok(_) => "the new address is not committed yet".into(),
-                    Err(error) => error.to_string(),
-                }),
-                None => Reply::Voters(wanted.voters().to_vec()),
-            };
-        };
+        let Some(step) = step else { return Reply::Voters(wanted.voters().to_vec()) };
+        let (version, is_promotion) =
+            (self.facts.version(), |id: &NodeId| step.change() == Some(Change::AddVoter(*id)));
+        if let Some(id) = joins.filter(is_promotion).filter(|id| self.version_of(*id).unwrap_or(0) < version) {
+            return Reply::Again(format!("{id} needs version {version} of the service before it can vote"));
+        }
         let error = match step {
             Step::HandOver { to } => self.node.transfer_leadership(now, to).err().map(|error| error.to_string()),
             _ => step.change().and_then(|change| {
@@ -64,22 +74,28 @@ impl<M: StateMachine> Server<M> {
         Reply::Again(error.unwrap_or_else(|| format!("the next step is to {step}")))
     }
 
-    /// Notes the addresses and keys of the members. The membership forgets removed servers, which must still learn of their
-    /// removal.
-    pub(super) fn meet_members(&self) {
-        for (id, peer) in self.servers().peers {
-            if id != self.node.id() {
-                self.links.meet(id, &peer);
+    /// Checks that a new server, or the new line of a member, fits to the others.
+    fn check_line(&self, old: Option<NodeId>, id: NodeId, peer: &Peer) -> Result<(), String> {
+        peer.check(id.0)?;
+        let has_same_key = |known: &Peer| known.key.zip(peer.key).map(|(one, other)| one == other);
+        for (member, known) in self.servers().peers.iter().filter(|(member, _)| Some(*member) != old) {
+            if *member == id && has_same_key(known) == Some(false) {
+                return Err(format!("{id} is a member with another key. A new server needs a new number"));
+            }
+            if *member != id && (has_same_key(known) == Some(true) || known.address == peer.address) {
+                return Err(format!("{id} has the same address or key as {member}"));
             }
         }
+        Ok(())
     }
 
-    /// Returns the members of the cluster.
-    pub(super) fn servers(&self) -> Servers {
-        let contexts = self.node.membership().contexts();
-        let peer = |(id, context)| Some((id, std::str::from_utf8(context).ok()?.parse().ok()?));
-        let cluster = Some(self.node.config().settings().cluster.0);
-        Servers { cluster, peers: contexts.filter_map(peer).collect() }
+    /// Whether a member can get a new address. If it is wrong, the others must still be a majority.
+    fn may_move(&self, status: &ClusterStatus, id: NodeId, peer: &Peer) -> bool {
+        let others = status.servers.iter().filter(|server| server.id != id && server.reachable);
+        let others = others.filter(|server| status.membership.is_voter(server.id)).count();
+        id != self.node.id() && others > status.membership.voters().len() / 2
+            || self.servers().get(id).is_some_and(|known| known.address == peer.address)
+            || self.links.finds(id, peer)
     }
 
     /// Whether the membership already has this address.

@@ -1,7 +1,5 @@
 //! Reports the status of the server.
 
-use std::sync::atomic::Ordering;
-
 use raftarium_core::LogIndex;
 
 use super::Server;
@@ -14,7 +12,7 @@ impl<M: StateMachine> Server<M> {
         let (now, hard_state, last) = (self.clock.now(), node.hard_state(), node.log().last().index);
         let (servers, membership) = (self.servers(), node.membership());
         let member = |id| {
-            let peer = servers.peers.iter().find(|(known, _)| *known == id).map(|(_, peer)| peer);
+            let peer = servers.get(id);
             let follower = node.followers().iter().find(|follower| follower.id() == id);
             let is_own = node.is_leader() && id == node.id();
             let behind = |matched: LogIndex| last.0.saturating_sub(matched.0);
@@ -41,9 +39,12 @@ impl<M: StateMachine> Server<M> {
             committed: hard_state.commit.0,
             applied: node.applied_index().0,
             snapshot: node.log().snapshot().index.0,
-            time_ms: self.facts.time.load(Ordering::Relaxed) / 1_000,
-            waiting: self.asks.len(),
+            time_ms: self.facts.time().as_micros() / 1_000,
+            waiting: self.waiting(),
             members: membership.all().into_iter().map(member).collect(),
+            version: self.facts.version(),
+            program_version: M::VERSION,
+            halted: self.facts.halted(),
         }
     }
 }

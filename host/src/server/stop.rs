@@ -2,9 +2,10 @@
 
 use std::time::Duration;
 
-use raftarium_core::{Instant, NodeId};
+use raftarium_core::Instant;
 
 use super::Server;
+use super::proposals::FRESH;
 use crate::error::Error;
 use crate::machine::StateMachine;
 use crate::storage::disk::Task;
@@ -37,36 +38,40 @@ impl<M: StateMachine> Server<M> {
         }
         if !self.node.is_leader() {
             // The new leader answers the calls of this program.
-            return self.asks.len() == 0;
+            return self.waiting() == 0;
         }
-        let Some(successor) = self.successor(now) else { return true };
+        !self.hand_over(now, false)
+    }
+
+    /// Lets the voter take over that can do so soonest. Returns false if there is none. A server that applies no entries can't
+    /// answer, so it is the last choice, or none if `must_apply`.
+    pub(super) fn hand_over(&mut self, now: Instant, must_apply: bool) -> bool {
+        let timeout = self.node.config().settings().election_timeout_min;
+        let applies = |id| self.links.about(id, FRESH).is_none_or(|about| !about.is_halted);
+        let can_lead = self.node.followers().iter().filter(|follower| {
+            self.node.membership().is_voter(follower.id())
+                && follower.last_contact().is_some_and(|at| now.since(at) < timeout)
+                && (!must_apply || applies(follower.id()))
+        });
+        let best = can_lead.max_by_key(|follower| (applies(follower.id()), follower.matched()));
+        let Some(successor) = best.map(|follower| follower.id()) else { return false };
         if self.node.transferring_to().is_none() {
             // An error means that the successor is no voter any more. The next look finds another one.
             let _ = self.node.transfer_leadership(now, successor);
         }
-        false
-    }
-
-    /// Returns the voter that can take over soonest.
-    fn successor(&self, now: Instant) -> Option<NodeId> {
-        let timeout = self.node.config().settings().election_timeout_min;
-        let followers = self.node.followers().iter();
-        let can_lead = followers.filter(|follower| {
-            self.node.membership().is_voter(follower.id())
-                && follower.last_contact().is_some_and(|at| now.since(at) < timeout)
-        });
-        can_lead.max_by_key(|follower| follower.matched()).map(|follower| follower.id())
+        true
     }
 
     /// Ends all threads and calls. When this returns, another server can use the files.
     pub(crate) fn end(mut self, why: &Error) {
         self.end_asks(why);
-        self.later.stop();
-        // Errors mean that the threads have already ended.
-        let _ = self.disk.send(Task::Stop);
-        let Self { applier, threads, inputs, .. } = self;
-        drop(applier);
-        drop(inputs);
+        self.end_handed(None, why);
+        let Self { applier, disk, later, threads, inputs, .. } = self;
+        // Other threads may wait for room among the inputs.
+        drop((applier, inputs));
+        later.stop();
+        // An error means that the thread has already ended.
+        let _ = disk.send(Task::Stop);
         for thread in threads {
             thread.join();
         }

@@ -4,37 +4,39 @@ use std::io;
 
 use raftarium_core::{ChunkRequest, DurableState, EntryId, LogIndex, PersistId, ReceivedChunk};
 
+use super::later::Later;
+use super::snapshot_file::{self, Snapshot};
+use super::{Storage, Update};
 use crate::Result;
 use crate::machine::StateMachine;
-use crate::server::Input;
-use crate::state::{Frozen, State};
-use crate::storage::later::Later;
-use crate::storage::snapshot_file;
-use crate::storage::{Storage, Update};
+use crate::state::State;
 use crate::sys::channel::{self, Receiver, Sender};
 use crate::sys::{self, Thread};
 
 /// A task for the disk thread. Tasks take effect in the order in which they were sent.
-pub(crate) enum Task<M: StateMachine> {
+pub(crate) enum Task {
     Write(PersistId, Update),
     Keep(ReceivedChunk),
     /// Installs the leader's snapshot that has arrived.
     Install(PersistId, DurableState),
-    /// Starts a new log, from a snapshot of this state.
-    Compact(DurableState, Frozen<M>),
-    SnapshotWritten(EntryId, Result<()>),
+    /// Starts a new log, from a snapshot with this encoded state.
+    Compact(DurableState, Vec<u8>),
+    SnapshotWritten(EntryId, Result<Snapshot>),
     Read(ChunkRequest),
-    /// Replaces the list of servers.
-    Servers(String),
+    /// Replaces the small file with this name.
+    File(&'static str, Vec<u8>),
     Stop,
 }
 
 pub(crate) enum Report<M: StateMachine> {
     /// This write is durable, and so are all before it.
     Written(PersistId),
-    Installed(PersistId, State<M>),
+    /// The leader's snapshot is durable. It may need another version of the program.
+    Installed(PersistId, Result<Box<State<M>>, String>),
     Compacted(LogIndex),
     Chunk(ChunkRequest, Vec<u8>, u64),
+    /// The disk has changed the newest snapshot.
+    Damaged,
     /// The thread has ended, because a write failed.
     Failed(String),
 }
@@ -42,23 +44,23 @@ pub(crate) enum Report<M: StateMachine> {
 struct Disk<M: StateMachine> {
     storage: Storage,
     later: Later,
-    inputs: Sender<Input<M>>,
+    report: Box<dyn Fn(Report<M>) + Send>,
     /// Sends tasks from the disk thread to itself.
-    tasks: Sender<Task<M>>,
+    tasks: Sender<Task>,
 }
 
-/// Starts the disk thread, which reports to the inputs of the server. It ends if a write fails: after that, the content of the
-/// disk is unknown, and a later write may seem to succeed.
+/// Starts the disk thread. It ends if a write fails: after that, the content of the disk is unknown, and a later write may seem
+/// to succeed.
 pub(crate) fn start<M: StateMachine>(
     storage: Storage,
     later: Later,
-    inputs: Sender<Input<M>>,
-) -> io::Result<(Sender<Task<M>>, Thread<()>)> {
+    report: impl Fn(Report<M>) + Send + 'static,
+) -> io::Result<(Sender<Task>, Thread<()>)> {
     let (tasks, queue) = channel::unbounded();
-    let mut disk = Disk { storage, later, inputs, tasks: tasks.clone() };
+    let mut disk = Disk { storage, later, report: Box::new(report), tasks: tasks.clone() };
     let thread = sys::spawn("raft-disk", move || {
         if let Err(error) = disk.run(&queue) {
-            disk.report(Report::Failed(error.to_string()));
+            (disk.report)(Report::Failed(error.to_string()));
         }
     })?;
     Ok((tasks, thread))
@@ -66,44 +68,49 @@ pub(crate) fn start<M: StateMachine>(
 
 impl<M: StateMachine> Disk<M> {
     /// Returns when the server stops.
-    fn run(&mut self, queue: &Receiver<Task<M>>) -> Result<()> {
+    fn run(&mut self, queue: &Receiver<Task>) -> Result<()> {
         let mut next = None;
         loop {
             match next.take().map_or_else(|| queue.recv(), Ok)? {
                 Task::Write(id, update) => next = self.write(id, update, queue)?,
                 Task::Keep(chunk) => self.storage.keep(&chunk)?,
                 Task::Install(id, state) => {
-                    let state = self.storage.install(&state)?;
-                    self.report(Report::Installed(id, state));
+                    let state = State::decode(&self.storage.install(&state)?).map(Box::new);
+                    (self.report)(Report::Installed(id, state));
                 }
                 Task::Compact(start, state) => {
                     let (path, base, tasks) = (self.storage.begin_compaction(&start)?, start.base, self.tasks.clone());
                     let later = self.later.clone();
                     self.later.run(move || {
-                        let written = snapshot_file::write(&path, &state, &later);
+                        let written = snapshot_file::write(&path, state, &later);
                         let _ = tasks.send(Task::SnapshotWritten(base, written));
                     });
                 }
+                // A leader's snapshot has replaced the log, and has removed this file.
+                Task::SnapshotWritten(base, Err(_)) if base != self.storage.base => {}
+                Task::SnapshotWritten(_, Err(_)) if self.later.stops() => {}
                 Task::SnapshotWritten(base, written) => {
-                    written?;
-                    if self.storage.end_compaction(base)? {
-                        self.report(Report::Compacted(base.index));
+                    if self.storage.end_compaction(base, written?)? {
+                        (self.report)(Report::Compacted(base.index));
                     }
                 }
                 Task::Read(request) => {
-                    if let Some((data, total)) = self.storage.read_chunk(&request)? {
-                        self.report(Report::Chunk(request, data, total));
+                    if let Some(snapshot) = self.storage.snapshot(request.last) {
+                        let chunk = snapshot.chunk(request.offset)?;
+                        (self.report)(
+                            chunk.map_or(Report::Damaged, |data| Report::Chunk(request, data, snapshot.len())),
+                        );
                     }
                 }
-                Task::Servers(list) => self.storage.keep_servers(&list)?,
-                Task::Stop => return Ok(()),
+                Task::File(name, content) => self.storage.keep_file(name, &content)?,
+                Task::Stop => return self.storage.close(),
             }
         }
     }
 
     /// Writes an update together with all others that are already waiting, so that they share one sync. Returns the
     /// next task if it has taken one from the queue.
-    fn write(&mut self, mut last: PersistId, update: Update, queue: &Receiver<Task<M>>) -> Result<Option<Task<M>>> {
+    fn write(&mut self, mut last: PersistId, update: Update, queue: &Receiver<Task>) -> Result<Option<Task>> {
         let (mut updates, mut next) = (vec![update], None);
         while let Ok(task) = queue.try_recv() {
             let Task::Write(id, update) = task else {
@@ -114,13 +121,8 @@ impl<M: StateMachine> Disk<M> {
             updates.push(update);
         }
         self.storage.write(&updates)?;
-        self.report(Report::Written(last));
+        (self.report)(Report::Written(last));
         Ok(next)
-    }
-
-    fn report(&self, report: Report<M>) {
-        // An error means that the server has ended.
-        let _ = self.inputs.send(Input::Disk(report));
     }
 }
 
@@ -142,20 +144,22 @@ mod tests {
         let later = Later::start().expect("a thread");
         let (storage, _, state) = Storage::open::<Pairs>(&dir, None, later.clone()).expect("a new server");
         let (inputs, reports) = channel::bounded(10);
-        let (disk, thread) = start(storage, later.clone(), inputs).expect("a thread");
+        let (disk, thread) =
+            start::<Pairs>(storage, later.clone(), move |report| _ = inputs.send(report)).expect("a thread");
         let (unblock, blocked) = channel::unbounded::<()>();
         later.run(move || _ = blocked.recv());
 
         let start = DurableState { base: EntryId::new(LogIndex(1), Term(1)), ..DurableState::new(membership) };
-        disk.send(Task::Compact(start, Frozen::Copy(state))).expect("it runs");
+        disk.send(Task::Compact(start, state.encode(Default::default()).expect("it has an encoding")))
+            .expect("it runs");
         // If the disk thread wrote the snapshot itself, its report would come before that of the second write.
         for sequence in [1, 2] {
             let write = PersistId { boot: Boot(1), sequence };
             disk.send(Task::Write(write, Update { hard_state: None, entries: vec![] })).expect("it runs");
-            assert!(matches!(reports.recv_timeout(LIMIT), Ok(Input::Disk(Report::Written(id))) if id == write));
+            assert!(matches!(reports.recv_timeout(LIMIT), Ok(Report::Written(id)) if id == write));
         }
         drop(unblock);
-        assert!(matches!(reports.recv_timeout(LIMIT), Ok(Input::Disk(Report::Compacted(LogIndex(1))))));
+        assert!(matches!(reports.recv_timeout(LIMIT), Ok(Report::Compacted(LogIndex(1)))));
         disk.send(Task::Stop).expect("it runs");
         thread.join().expect("it does not panic");
     }

@@ -2,6 +2,9 @@
 
 use std::io::{self, ErrorKind};
 use std::path::Path;
+use std::time::Duration;
+
+use rustix::io::Errno;
 
 use crate::sys::{File, system};
 
@@ -15,24 +18,79 @@ pub(crate) fn create(path: &Path, users: u32) -> io::Result<Box<dyn File>> {
     // must not be overwritten.
     match system().remove(path) {
         Err(error) if error.kind() != ErrorKind::NotFound => Err(error),
-        _ => system().create(path, users),
+        _ => patiently(|| system().create(path, users)),
     }
+}
+
+pub(crate) fn open(path: &Path) -> io::Result<Box<dyn File>> {
+    patiently(|| system().open(path))
+}
+
+pub(crate) fn read(path: &Path) -> io::Result<Vec<u8>> {
+    patiently(|| system().read(path))
+}
+
+/// Reads a file that can be missing.
+pub(crate) fn read_if_any(path: &Path) -> io::Result<Option<Vec<u8>>> {
+    match read(path) {
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+        read => read.map(Some).map_err(|error| io::Error::new(error.kind(), format!("{}: {error}", path.display()))),
+    }
+}
+
+/// Tries again for half a minute while the process has too many open files. A flood of connections can cause that.
+fn patiently<T>(open: impl Fn() -> io::Result<T>) -> io::Result<T> {
+    for _ in 0..600 {
+        match open() {
+            Err(error) if matches!(Errno::from_io_error(&error), Some(Errno::MFILE | Errno::NFILE)) => {
+                system().sleep(Duration::from_millis(50));
+            }
+            result => return result,
+        }
+    }
+    open()
 }
 
 /// Makes new, changed and removed names in the folder of `path` durable.
 pub(crate) fn sync_folder(path: &Path) -> io::Result<()> {
-    system().sync_folder(path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new(".")))
+    let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
+    patiently(|| system().sync_folder(folder))
 }
 
 /// Replaces a file, or creates it. When this returns, the file is durable. A crash leaves the old file or the new one.
 pub(crate) fn replace(path: &Path, users: u32, content: &[u8]) -> io::Result<Box<dyn File>> {
     let new = path.with_extension("new");
-    let file = create(&new, users)?;
+    fill(create(&new, users)?, &new, path, content)
+}
+
+/// Like [`replace`], in a folder of the user. It touches no other file there.
+pub(crate) fn save(path: &Path, content: &[u8]) -> io::Result<()> {
+    let mut new = path.as_os_str().to_owned();
+    new.push(format!(".{:x}.new", xxhash_rust::xxh3::xxh3_64(&system().random()?)));
+    let new = Path::new(&new);
+    let saved = fill(system().create(new, OWNER)?, new, path, content).map(drop);
+    saved.inspect_err(|_| _ = system().remove(new))
+}
+
+/// Writes a new file, and gives it its final name.
+fn fill(file: Box<dyn File>, new: &Path, path: &Path, content: &[u8]) -> io::Result<Box<dyn File>> {
     file.append(content)?;
     file.sync()?;
-    system().rename(&new, path)?;
+    system().rename(new, path)?;
     sync_folder(path)?;
     Ok(file)
+}
+
+/// Gives a file a second durable name. If the file system has no hard links, this is a copy.
+pub(crate) fn duplicate(from: &Path, to: &Path) -> io::Result<()> {
+    match system().link(from, to) {
+        Ok(()) => sync_folder(to),
+        Err(_) => replace(to, OWNER, &read(from)?).map(drop),
+    }
+}
+
+pub(crate) fn list(folder: &Path) -> io::Result<Vec<std::path::PathBuf>> {
+    patiently(|| system().list(folder))
 }
 
 /// Creates a folder and its parents, if they are missing. When this returns, they are durable.

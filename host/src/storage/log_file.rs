@@ -14,7 +14,8 @@
 //! is torn if no receipt comes after its start. No client can write a receipt, because no client knows the seal.
 //!
 //! A receipt becomes durable with the next record, or when the system writes it, within seconds. If the power fails before
-//! that, and the last record is damaged too, the record counts as torn.
+//! that, and the last record is damaged too, the record counts as torn. Damage can also take the last records together with
+//! their receipts. So at a clean stop, another file notes the end of the log.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -62,6 +63,8 @@ pub(crate) struct Found {
     pub(crate) records: Vec<(usize, Vec<u8>)>,
     /// The length of the torn record at the end.
     pub(crate) torn: usize,
+    /// The seal and the length of the complete records.
+    end: (Vec<u8>, usize),
 }
 
 impl LogFile {
@@ -72,7 +75,7 @@ impl LogFile {
         content.extend(MAGIC);
         frame(&mut content, record, &seal);
         content.extend(receipt(content.len(), &seal));
-        Ok(Self { file: files::replace(path, files::ALL, &content)?, seal, end: content.len() })
+        Ok(Self { file: files::replace(path, files::OWNER, &content)?, seal, end: content.len() })
     }
 
     /// Appends a record. When this returns, the record is durable. After an error, the content of the disk is unknown,
@@ -88,10 +91,26 @@ impl LogFile {
         self.file.append(bytes)
     }
 
-    pub(crate) fn read(path: &Path) -> crate::Result<Found> {
-        let bytes = system().read(path).map_err(|error| format!("{}: {error}", path.display()))?;
+    /// Makes the last receipt durable, and notes the end of the log in the file `note`.
+    pub(crate) fn close(&self, note: &Path) -> io::Result<()> {
+        self.file.sync()?;
+        files::replace(note, files::OWNER, &[&self.seal[..], &(self.end as u64).to_le_bytes()].concat()).map(drop)
+    }
+
+    /// Reads a log. If the file `note` is about this log, it must end there.
+    pub(crate) fn read(path: &Path, note: &Path) -> crate::Result<Found> {
+        let bytes = files::read(path).map_err(|error| format!("{}: {error}", path.display()))?;
         let wrong = |(record, at, found)| Corrupt { file: path.into(), record, at, found };
-        Ok(scan(&bytes).map_err(wrong)?)
+        let found = scan(&bytes).map_err(wrong)?;
+        let (note, (seal, end)) = (files::read_if_any(note)?.unwrap_or_default(), &found.end);
+        let noted = note.strip_prefix(&seal[..]).and_then(|length| Some(u64::from_le_bytes(length.try_into().ok()?)));
+        match noted.filter(|noted| *noted > *end as u64) {
+            Some(noted) => {
+                let lost = format!("it is lost, but the log had {noted} bytes when the server stopped");
+                Err(wrong((found.records.len() + 1, *end, lost)).into())
+            }
+            None => Ok(found),
+        }
     }
 }
 
@@ -163,7 +182,7 @@ fn scan(bytes: &[u8]) -> Result<Found, (usize, usize, String)> {
             Err(found) => return Err((records.len() + 1, at, found)),
         }
     }
-    Ok(Found { records, torn: rest.len() })
+    Ok(Found { records, torn: rest.len(), end: (seal.to_vec(), bytes.len() - rest.len()) })
 }
 
 /// Whether a damaged record of a log without receipts is torn: it is cut off, or its end and all after it are zeros. This

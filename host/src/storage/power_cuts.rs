@@ -10,7 +10,6 @@ use raftarium_kit::Random;
 
 use super::*;
 use crate::machine::tests::Pairs;
-use crate::state::Frozen;
 use crate::sys::simulated::disk::{Failure, tests as power};
 
 /// The power cuts for each seed. Each one leaves files for the next.
@@ -53,9 +52,9 @@ fn membership() -> Membership {
 }
 
 /// Returns the state machine after the entry at `index`.
-fn machine(index: usize) -> Frozen<Pairs> {
+fn machine(index: usize) -> Vec<u8> {
     let pairs = [("index".into(), index.to_string()), ("zeros".into(), "\0".repeat(index % 5 * 1_000))];
-    Frozen::Copy(State::with(Pairs(pairs.into())))
+    State::with(Pairs(pairs.into())).encode(Default::default()).expect("it has an encoding")
 }
 
 struct Server {
@@ -102,15 +101,15 @@ impl Server {
                 }
                 1 | 2 if compaction.is_some() => {
                     let (base, path) = compaction.take().expect("just checked");
-                    snapshot_file::write(&path, &machine(base), &self.later)?;
-                    storage.end_compaction(self.next.id(base))?;
+                    let snapshot = snapshot_file::write(&path, machine(base), &self.later)?;
+                    storage.end_compaction(self.next.id(base), snapshot)?;
                 }
                 3 => self.install(&mut storage, base)?,
                 _ => self.write(&mut storage, base)?,
             }
             self.acknowledged = self.next.clone();
         }
-        Ok(())
+        if self.dice.one_in(2) { storage.close() } else { Ok(()) }
     }
 
     fn write(&mut self, storage: &mut Storage, base: usize) -> Result<()> {
@@ -148,13 +147,12 @@ impl Server {
             let missing = new - self.next.entries.len();
             self.next.extend(self.next.entries.len(), vec![vec![]; missing]);
         }
-        let snapshot = machine(new).write(vec![])?;
-        let snapshot = [&snapshot[..], &crc32fast::hash(&snapshot).to_le_bytes()].concat();
+        let snapshot = snapshot_file::with_checksum(machine(new));
         for (nth, part) in snapshot.chunks(1_500).enumerate() {
             let (data, offset) = (part.to_vec().into(), nth as u64 * 1_500);
             storage.keep(&ReceivedChunk { last: self.next.id(new), offset, data, done: false })?;
         }
-        storage.install::<Pairs>(&self.next.after(new))?;
+        storage.install(&self.next.after(new))?;
         Ok(())
     }
 }
@@ -193,7 +191,7 @@ fn seeds() -> Range<u64> {
 #[test]
 fn a_server_keeps_all_that_it_has_acknowledged() {
     let fails = |&seed: &u64| {
-        let failed = crate::sys::simulated::run(seed, move || run(seed)).is_err();
+        let failed = sys::simulated::run(seed, move || run(seed)).is_err();
         if failed {
             let next = seed + 1;
             eprintln!("replay it: RAFTARIUM_POWER_CUTS={seed}..{next} cargo test -p raftarium --lib power_cuts");

@@ -1,14 +1,12 @@
 //! The format of a snapshot file: the state, then a checksum.
 
-use std::io::{self, BufWriter, Write};
+use std::io;
 use std::path::Path;
 
+use super::files;
+use super::later::Later;
 use crate::Result;
 use crate::clock::Clock;
-use crate::machine::StateMachine;
-use crate::state::{Frozen, State};
-use crate::storage::files;
-use crate::storage::later::Later;
 use crate::sys::{File, system};
 
 /// The number of bytes that the writer syncs in one step. A sync of the log may have to wait for one step.
@@ -16,49 +14,66 @@ const STEP: usize = 256 << 10;
 /// After each step, the writer pauses for this many times the duration of the step. In the pauses, the disk and the CPU
 /// are free for the commands of clients.
 const REST: u32 = 3;
+/// The length of a chunk for a follower, in bytes.
+const CHUNK: usize = 64 << 10;
 
-/// Writes a snapshot slowly. When this returns, the content of the file is durable, but not its name.
-pub(crate) fn write<M: StateMachine>(path: &Path, state: &Frozen<M>, later: &Later) -> Result<()> {
-    let (file, checksum, since) = (files::create(path, files::ALL)?, crc32fast::Hasher::new(), Clock::start());
-    let steps = Steps { file, checksum, since, later };
-    let buffered = state.write(BufWriter::with_capacity(STEP, steps))?;
-    let Steps { file, checksum, .. } = buffered.into_inner().map_err(io::IntoInnerError::into_error)?;
-    file.append(&checksum.finalize().to_le_bytes())?;
-    Ok(file.sync()?)
-}
-
-struct Steps<'a> {
+/// A complete snapshot. It notices if the disk changes it later.
+pub(crate) struct Snapshot {
     file: Box<dyn File>,
-    checksum: crc32fast::Hasher,
-    since: Clock,
-    later: &'a Later,
+    length: u64,
+    /// The checksum of each chunk.
+    checksums: Vec<u32>,
 }
 
-impl Write for Steps<'_> {
-    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        if self.later.stops() {
-            return Err(io::Error::other("the server stops"));
+/// Appends the checksum to a state.
+pub(crate) fn with_checksum(mut state: Vec<u8>) -> Vec<u8> {
+    let checksum = crc32fast::hash(&state);
+    state.extend(checksum.to_le_bytes());
+    state
+}
+
+/// Writes a snapshot slowly, and reads it back. When this returns, the content of the file is durable, but not its name.
+pub(crate) fn write(path: &Path, state: Vec<u8>, later: &Later) -> Result<Snapshot> {
+    let file = files::create(path, files::OWNER)?;
+    for step in with_checksum(state).chunks(STEP) {
+        if later.stops() {
+            return Err("the server stops".into());
         }
-        self.file.append(bytes)?;
-        self.file.sync()?;
-        self.checksum.update(bytes);
-        system().sleep(self.since.elapsed() * REST);
-        self.since = Clock::start();
-        Ok(bytes.len())
+        let since = Clock::start();
+        file.append(step)?;
+        file.sync()?;
+        system().sleep(since.elapsed() * REST);
     }
-
-    fn flush(&mut self) -> io::Result<()> {
-        Ok(())
-    }
+    Ok(Snapshot::read(path).map_err(|why| format!("{}: {why}", path.display()))?.0)
 }
 
-/// Reads a snapshot. An error says how the file is damaged.
-pub(crate) fn read<M: StateMachine>(path: &Path) -> Result<State<M>, String> {
-    let bytes = system().read(path).map_err(|error| error.to_string())?;
-    let (state, checksum) = bytes.split_last_chunk().ok_or("it has no checksum")?;
-    let (written, computed) = (u32::from_le_bytes(*checksum), crc32fast::hash(state));
-    if written != computed {
-        return Err(format!("its checksum is {written:08x}, and its bytes have {computed:08x}"));
+impl Snapshot {
+    /// Reads a snapshot, and returns its state, too. An error says how the file is damaged.
+    pub(crate) fn read(path: &Path) -> Result<(Self, Vec<u8>), String> {
+        let file = files::open(path).map_err(|error| error.to_string())?;
+        let mut bytes = files::read(path).map_err(|error| error.to_string())?;
+        let (state, checksum) = bytes.split_last_chunk().ok_or("it has no checksum")?;
+        let (written, computed) = (u32::from_le_bytes(*checksum), crc32fast::hash(state));
+        if written != computed {
+            return Err(format!("its checksum is {written:08x}, and its bytes have {computed:08x}"));
+        }
+        let snapshot =
+            Self { file, length: bytes.len() as u64, checksums: bytes.chunks(CHUNK).map(crc32fast::hash).collect() };
+        bytes.truncate(state.len());
+        Ok((snapshot, bytes))
     }
-    State::decode(state).map_err(|error| format!("it is not a state machine: {error}"))
+
+    pub(crate) const fn len(&self) -> u64 {
+        self.length
+    }
+
+    /// Returns the bytes from `offset` to the end of their chunk. Returns `None` if they have changed on the disk.
+    pub(crate) fn chunk(&self, offset: u64) -> io::Result<Option<Vec<u8>>> {
+        let (nth, skipped) = (offset / CHUNK as u64, (offset % CHUNK as u64) as usize);
+        let Some(checksum) = usize::try_from(nth).ok().and_then(|nth| self.checksums.get(nth)) else {
+            return Ok(Some(vec![]));
+        };
+        let bytes = self.file.read_at(nth * CHUNK as u64, CHUNK as u64)?;
+        Ok((crc32fast::hash(&bytes) == *checksum).then(|| bytes.get(skipped..).unwrap_or_default().to_vec()))
+    }
 }

@@ -2,7 +2,7 @@
 
 use std::fmt;
 use std::sync::mpsc;
-pub(crate) use std::sync::mpsc::{RecvError, RecvTimeoutError, SendError, TryRecvError, TrySendError};
+pub(crate) use std::sync::mpsc::{RecvError, RecvTimeoutError, SendError, TryRecvError};
 use std::time::Duration;
 
 #[cfg(feature = "testing")]
@@ -79,8 +79,10 @@ impl<T> Sender<T> {
             loop {
                 match self.try_send(value) {
                     Ok(()) => return Ok(()),
-                    Err(TrySendError::Full(back)) if bell.wait(None) => value = back,
-                    Err(TrySendError::Full(back) | TrySendError::Disconnected(back)) => return Err(SendError(back)),
+                    Err(mpsc::TrySendError::Full(back)) if bell.wait(None) => value = back,
+                    Err(mpsc::TrySendError::Full(back) | mpsc::TrySendError::Disconnected(back)) => {
+                        return Err(SendError(back));
+                    }
                 }
             }
         }
@@ -90,12 +92,12 @@ impl<T> Sender<T> {
         }
     }
 
-    pub(crate) fn try_send(&self, value: T) -> Result<(), TrySendError<T>> {
+    #[cfg(feature = "testing")]
+    fn try_send(&self, value: T) -> Result<(), mpsc::TrySendError<T>> {
         match &self.queue {
             Queue::Unbounded(queue) => queue.send(value)?,
             Queue::Bounded(queue) => queue.try_send(value)?,
         }
-        #[cfg(feature = "testing")]
         self.bell.iter().for_each(Bell::ring);
         Ok(())
     }

@@ -110,10 +110,6 @@ impl File for fs::File {
         self.sync_data()
     }
 
-    fn len(&self) -> io::Result<u64> {
-        Ok(self.metadata()?.len())
-    }
-
     fn read_at(&self, offset: u64, most: u64) -> io::Result<Vec<u8>> {
         let (mut file, mut bytes) = (self, vec![]);
         file.seek(SeekFrom::Start(offset))?;

@@ -186,7 +186,7 @@ impl Cluster {
             world.network.cuts.clear();
             for id in self.machines.keys() {
                 let disk = &mut world.machine(*id).disk;
-                (disk.capacity, disk.next, disk.failed, disk.lacks_handles) = (None, None, None, false);
+                (disk.capacity, disk.next, disk.failed) = (None, None, None);
                 disk.sync_time = disk.sync_time.min(Duration::from_millis(5));
             }
         });

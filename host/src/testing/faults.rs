@@ -99,7 +99,12 @@ impl Cluster {
             Fault::LargeCommand => return self.send_large(),
             Fault::SlowCommand => return self.send_slow(),
             Fault::Crowd | Fault::Flood => return self.overload(fault),
-            Fault::BadDisk | Fault::NoHandles => self.harm_disk(id, fault),
+            Fault::BadDisk => self.harm_disk(id),
+            Fault::NoHandles => {
+                disk(id, |disk| disk.lacks_handles = true);
+                self.pass_up_to(lasts)?;
+                disk(id, |disk| disk.lacks_handles = false);
+            }
             Fault::Damage => return self.damage(id),
             Fault::Clock => {
                 let year = self.dice.choose(&[-1, 1, 1]) * 365 * 86_400_000_000;
@@ -140,13 +145,12 @@ impl Cluster {
         }
     }
 
-    fn harm_disk(&mut self, id: MachineId, fault: Fault) {
+    fn harm_disk(&mut self, id: MachineId) {
         let (kind, room, changes) = (self.dice.below(3), self.dice.index(2_000), self.dice.index(20));
-        self.sick.extend((fault == Fault::NoHandles || kind > 0).then_some(id));
-        disk(id, |disk| match (fault, kind) {
-            (Fault::NoHandles, _) => disk.lacks_handles = true,
-            (_, 0) => disk.sync_time = Duration::from_millis(800),
-            (_, 1) => disk.capacity = Some(disk.used() + room),
+        self.sick.extend((kind > 0).then_some(id));
+        disk(id, |disk| match kind {
+            0 => disk.sync_time = Duration::from_millis(800),
+            1 => disk.capacity = Some(disk.used() + room),
             _ => disk.next = Some((changes, Failure::Sync)),
         });
     }
@@ -211,7 +215,8 @@ impl Cluster {
         let (id, slow) = (self.victim(), Duration::from_millis(self.dice.choose(&[500, 2_500, 5_000])));
         let (Some(server), before) = (self.server(id), self.position(id)) else { return Ok(()) };
         let tickets = ledger(|ledger| ledger.tickets());
-        let mut calls = vec![server.served.apply(Wish { slow, ..wish(&mut self.dice) }, None)];
+        let mut calls =
+            vec![server.served.apply(Wish { slow_until: simulated::now() + slow, ..wish(&mut self.dice) }, None)];
         calls.extend((0..60).map(|_| server.served.apply(wish(&mut self.dice), None)));
         self.pass(slow + Duration::from_secs(1))?;
         let (commands, after) = (ledger(|ledger| ledger.tickets()) - tickets, self.position(id));

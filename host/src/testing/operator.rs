@@ -7,7 +7,7 @@ use tracing::info;
 
 use super::cluster::{Checked, Cluster, Machine, SOON, run_in};
 use super::ledger::ledger;
-use super::program::FOLDER;
+use super::program::{FOLDER, PATIENCE};
 use crate::storage::files;
 use crate::sys::simulated::{self, MachineId, Process};
 use crate::sys::{Locked, system};
@@ -283,6 +283,8 @@ impl Cluster {
                 put(id, "/server", self.machines[&other].line.replacen(":", "9:", 1));
                 let _ = self.command(id, "add FOLDER /server", Duration::from_secs(2));
                 self.serves_soon(id)?;
+                // The server still tries for a while.
+                self.pass(2 * PATIENCE)?;
             }
             _ => {}
         }

@@ -14,7 +14,7 @@ use super::ledger::{Seen, Ticket, ledger};
 use crate::admin::commands;
 use crate::call::Call;
 use crate::error::{Error, Result};
-use crate::machine::{At, StateMachine};
+use crate::machine::{At, Migration, StateMachine};
 use crate::options::Options;
 use crate::raft::Raft;
 use crate::status::Status;
@@ -39,17 +39,14 @@ thread_local! {
 pub(super) struct Wish {
     pub(super) ticket: Ticket,
     pub(super) seed: u64,
-    /// The time for which it occupies the state machine.
-    pub(super) slow: Duration,
+    /// It occupies the state machine until this time. So it doesn't delay each later start again.
+    pub(super) slow_until: Duration,
     pub(super) ballast: Bytes,
 }
 
 /// A state machine with a hash of its past.
 #[derive(Default, Serialize, Deserialize)]
-struct Watched<M> {
-    past: u64,
-    machine: M,
-}
+struct Watched<M>(u64, M);
 
 /// Returns a value as a text, for comparisons and for people.
 fn text(value: &impl Serialize) -> String {
@@ -59,7 +56,7 @@ fn text(value: &impl Serialize) -> String {
 
 impl<M: StateMachine> Watched<M> {
     fn seen(&self) -> Seen {
-        Seen { past: self.past, program: type_name::<M>(), state: text(&self.machine) }
+        Seen { past: self.0, program: type_name::<M>(), state: text(&self.1) }
     }
 }
 
@@ -67,17 +64,27 @@ impl<M: StateMachine> StateMachine for Watched<M> {
     type Command = (Wish, M::Command);
     type Answer = (u64, M::Answer);
 
+    const VERSION: u32 = M::VERSION;
+
+    fn needs((_, command): &Self::Command) -> u32 {
+        M::needs(command)
+    }
+
+    fn migrate(old: &mut Migration<'_>) -> Result<Self> {
+        Ok(Self(old.take_first()?, M::migrate(old)?))
+    }
+
     fn apply(&mut self, (wish, command): Self::Command, at: At) -> Self::Answer {
-        if !wish.slow.is_zero() {
-            system().sleep(wish.slow);
+        if let Some(rest) = wish.slow_until.checked_sub(simulated::now()) {
+            system().sleep(rest);
         }
-        let answer = self.machine.apply(command, at);
-        self.past = xxhash_rust::xxh3::xxh3_64(format!("{} {} {}", self.past, wish.ticket, at.index).as_bytes());
-        let holds = INVARIANT.with_borrow(|holds| Some(holds.as_ref()?.downcast_ref::<Invariant<M>>()?(&self.machine)));
+        let answer = self.1.apply(command, at);
+        self.0 = xxhash_rust::xxh3::xxh3_64(format!("{} {} {}", self.0, wish.ticket, at.index).as_bytes());
+        let holds = INVARIANT.with_borrow(|holds| Some(holds.as_ref()?.downcast_ref::<Invariant<M>>()?(&self.1)));
         ledger(|ledger| {
             ledger.applied(wish.ticket, at, text(&answer), self.seen());
             if holds == Some(false) {
-                let state: String = text(&self.machine).chars().take(400).collect();
+                let state: String = text(&self.1).chars().take(400).collect();
                 ledger.fail(format!("the invariant is false after index {}: {state}", at.index));
             }
         });
@@ -85,7 +92,7 @@ impl<M: StateMachine> StateMachine for Watched<M> {
     }
 
     fn copy(&self) -> Option<Self> {
-        self.machine.copy().map(|machine| Self { past: self.past, machine })
+        self.1.copy().map(|machine| Self(self.0, machine))
     }
 
     fn session_limits() -> SessionLimits {

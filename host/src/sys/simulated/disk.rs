@@ -150,7 +150,7 @@ impl Disk {
     }
 
     fn check_handles(&self) -> io::Result<()> {
-        if self.lacks_handles { Err(io::Error::other("too many open files")) } else { Ok(()) }
+        if self.lacks_handles { Err(rustix::io::Errno::MFILE.into()) } else { Ok(()) }
     }
 
     pub(crate) fn exists(&self, path: &Path) -> bool {
@@ -198,8 +198,8 @@ impl Disk {
     pub(super) fn rename(&mut self, from: &Path, to: &Path) -> io::Result<()> {
         let at = self.find(from)?;
         self.change(false)?;
-        self.name(to, Some(at));
         self.name(from, None);
+        self.name(to, Some(at));
         Ok(())
     }
 
@@ -311,10 +311,6 @@ impl File for Handle {
         here(|disk| disk.sync(self.at, &mut dice))
     }
 
-    fn len(&self) -> io::Result<u64> {
-        here(|disk| Ok(disk.contents[self.at].cache.len() as u64))
-    }
-
     fn read_at(&self, offset: u64, most: u64) -> io::Result<Vec<u8>> {
         here(|disk| {
             let rest = disk.contents[self.at].cache.get(offset as usize..).unwrap_or_default();
@@ -380,7 +376,7 @@ pub(crate) mod tests {
             assert!(left.starts_with(&[1; PAGE]) && left.ends_with(&[3; PAGE]));
             left[PAGE..2 * PAGE] != [2; PAGE]
         };
-        let losses = (0..20).filter(|seed| run(*seed, loses).expect("no panic")).count();
-        assert!((1..20).contains(&losses), "{losses} of 20");
+        let losses = (0..100).filter(|seed| run(*seed, loses).expect("no panic")).count();
+        assert!((1..100).contains(&losses), "{losses} of 100");
     }
 }

@@ -16,7 +16,7 @@ pub(crate) enum Request {
     Propose(Bytes),
     /// Take the next step towards a cluster without `old` and with `new`.
     ChangeMembers { old: Option<NodeId>, new: Option<(NodeId, Peer)> },
-    /// Return the hash of the state at the last [mark](crate::server::applier::MARK).
+    /// Return the hash of the state at the last mark.
     Hash,
 }
 
@@ -26,6 +26,25 @@ impl Request {
         match self {
             Self::Propose(bytes) => bytes.len(),
             Self::ChangeMembers { .. } | Self::Hash => 64,
+        }
+    }
+}
+
+/// A request or an answer between two servers. A frame has a list of them.
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) enum Parcel {
+    /// A request with a number, which the sender chooses.
+    Request(u64, Request),
+    /// The encoded answer to that request.
+    Reply(u64, Bytes),
+}
+
+impl Parcel {
+    /// Returns the approximate number of its bytes.
+    pub(crate) const fn len(&self) -> usize {
+        match self {
+            Self::Request(_, request) => request.len(),
+            Self::Reply(_, reply) => reply.len(),
         }
     }
 }

@@ -1,0 +1,190 @@
+//! A connection from one server to another, which notices when it falls silent.
+//!
+//! Each frame of the sender begins with a byte for its kind. A long load travels in parts. The receiver sends receipts, with
+//! the number of bytes so far and with facts about itself. A sender that waits too long for a receipt gives the connection up.
+
+use std::io::{self, ErrorKind};
+use std::time::Duration;
+
+use raftarium_core::{Instant, Message, NodeId};
+use serde::{Deserialize, Serialize};
+
+use super::connection::{Connection, Purpose, connect, decode, encode};
+use super::keys::Identity;
+use super::letters::Letter;
+use super::request::Parcel;
+use crate::address::Address;
+use crate::clock::Clock;
+
+/// A link without receipts for this time is dead.
+const SILENCE_MAX: Duration = Duration::from_secs(2);
+/// The receiver sends a receipt after this time, or after [`PART`] bytes.
+pub(super) const RECEIPT_AFTER: Duration = Duration::from_millis(250);
+/// The sender looks for receipts, and for the end of the connection, at most this often.
+const LOOK_AFTER: Duration = Duration::from_millis(2);
+/// The longest part of a load, in bytes.
+pub(super) const PART: usize = 16 << 10;
+/// The longest load, in bytes.
+const LOAD_MAX: usize = 1 << 30;
+/// A connection to an earlier release has no receipts, so it is replaced after this time.
+const OLD_MAX: Duration = Duration::from_secs(10);
+
+/// The kinds of frames.
+const MORE_FOLLOWS: u8 = 0xff;
+const ASKS_FOR_RECEIPT: u8 = 0xfe;
+
+/// The content of a frame. Its first byte is the number of the variant, so new ones come last.
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) enum Load {
+    Message(Message),
+    Parcels(Vec<Parcel>),
+    Letters(Vec<Letter>),
+}
+
+/// The facts that a server tells the others. New fields come last.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub(crate) struct About {
+    /// The version of its program.
+    pub(crate) version: u32,
+    /// Whether it applies no more entries.
+    pub(crate) is_halted: bool,
+    pub(crate) wall: Instant,
+}
+
+/// The sender's end.
+pub(super) struct Link {
+    connection: Connection,
+    /// Whether the other side is an earlier release, which knows neither parts nor receipts.
+    is_old: bool,
+    sent: u64,
+    received: u64,
+    opened: Clock,
+    looked: Clock,
+    /// Since when the sender has waited for a receipt.
+    waits: Clock,
+    /// The facts in the last receipt, until somebody takes them.
+    pub(super) about: Option<About>,
+}
+
+impl Link {
+    /// Opens a link. `old` is the purpose that earlier releases know.
+    pub(super) fn open(address: &Address, to: NodeId, identity: &Identity, old: Purpose) -> io::Result<Self> {
+        let open = |purpose: Purpose| Connection::open_for(connect(address)?, to, identity, &purpose);
+        let connection = open(Purpose::Link)?;
+        let (connection, about) = match connection.receive::<(u64, About)>() {
+            Ok((_, about)) => (connection, Some(about)),
+            Err(error) if matches!(error.kind(), ErrorKind::UnexpectedEof) => (open(old)?, None),
+            Err(error) => return Err(error),
+        };
+        let now = Clock::start();
+        Ok(Self {
+            connection,
+            is_old: about.is_none(),
+            sent: 0,
+            received: 0,
+            opened: now,
+            looked: now,
+            waits: now,
+            about,
+        })
+    }
+
+    /// Returns the number of bytes that are on their way.
+    pub(super) const fn in_flight(&self) -> u64 {
+        self.sent.saturating_sub(self.received)
+    }
+
+    pub(super) fn send(&mut self, load: &Load) -> io::Result<()> {
+        if self.is_old {
+            self.look()?;
+            let frame = match load {
+                Load::Message(message) => encode(message),
+                Load::Parcels(parcels) => encode(parcels),
+                Load::Letters(_) => return Ok(()),
+            };
+            // The other side can't read a longer frame.
+            return frame.map_or(Ok(()), |frame| self.connection.send(&frame));
+        }
+        let bytes = postcard::to_allocvec(load).map_err(io::Error::other)?;
+        if bytes.len() <= PART {
+            return self.send_frame(&bytes);
+        }
+        // The last frame has only the kind.
+        bytes[1..].chunks(PART).try_for_each(|part| self.send_frame(&[&[MORE_FOLLOWS], part].concat()))?;
+        self.send_frame(&bytes[..1])
+    }
+
+    /// Asks for the receipt of the last frames.
+    pub(super) fn idle(&mut self) -> io::Result<()> {
+        self.look()?;
+        if self.in_flight() > 0 { self.send_frame(&[ASKS_FOR_RECEIPT]) } else { Ok(()) }
+    }
+
+    fn send_frame(&mut self, frame: &[u8]) -> io::Result<()> {
+        self.look()?;
+        if self.in_flight() == 0 {
+            self.waits = Clock::start();
+        }
+        self.sent += frame.len() as u64;
+        self.connection.send(frame)
+    }
+
+    /// Reads the receipts that have arrived. Fails if the connection has ended, or is silent.
+    fn look(&mut self) -> io::Result<()> {
+        if self.looked.elapsed() < LOOK_AFTER {
+            return Ok(());
+        }
+        while self.connection.has_input() {
+            let (received, about) = self.connection.receive()?;
+            (self.received, self.about, self.waits) = (received, Some(about), Clock::start());
+        }
+        self.looked = Clock::start();
+        if self.in_flight() > 0 && self.waits.elapsed() > SILENCE_MAX || self.is_old && self.opened.elapsed() > OLD_MAX
+        {
+            return Err(io::Error::new(ErrorKind::TimedOut, "the connection is silent"));
+        }
+        Ok(())
+    }
+}
+
+/// Passes on all that arrives on a link, until an error ends it.
+pub(super) fn receive(
+    connection: &Connection,
+    about: impl Fn() -> About,
+    take: impl Fn(Load) -> io::Result<()>,
+) -> io::Result<()> {
+    let (mut received, mut parts) = (0_u64, Parts::default());
+    loop {
+        connection.send(&encode(&(received, about()))?)?;
+        let (since, confirmed, mut is_asked) = (Clock::start(), received, false);
+        while !is_asked && received - confirmed < PART as u64 && since.elapsed() < RECEIPT_AFTER {
+            let load = connection.receive_with(|frame| {
+                received += frame.len() as u64;
+                is_asked = frame == [ASKS_FOR_RECEIPT];
+                if is_asked { Ok(None) } else { parts.add(frame) }
+            })?;
+            load.map_or(Ok(()), &take)?;
+        }
+    }
+}
+
+/// The parts of a load that have arrived, after a byte for its kind.
+#[derive(Default)]
+pub(crate) struct Parts(Vec<u8>);
+
+impl Parts {
+    /// Returns the load if this frame ends it.
+    pub(crate) fn add(&mut self, frame: &[u8]) -> io::Result<Option<Load>> {
+        match frame {
+            [MORE_FOLLOWS, ..] if self.0.len() > LOAD_MAX => return Err(io::Error::other("the load is too long")),
+            [MORE_FOLLOWS, ..] if self.0.is_empty() => self.0.extend(frame),
+            [MORE_FOLLOWS, part @ ..] => self.0.extend(part),
+            [kind] if !self.0.is_empty() => {
+                self.0[0] = *kind;
+                return decode(&std::mem::take(&mut self.0)).map(Some);
+            }
+            _ => return decode(frame).map(Some),
+        }
+        Ok(None)
+    }
+}

@@ -1,0 +1,70 @@
+//! Connects a server with all that its listener receives.
+
+use std::io::{self, ErrorKind};
+use std::sync::Arc;
+
+use raftarium_core::NodeId;
+
+use crate::admin::orders;
+use crate::encoding;
+use crate::machine::StateMachine;
+use crate::net::connection::Connection;
+use crate::net::keys::Identity;
+use crate::net::link::{About, Load};
+use crate::net::listener::{Client, Receiver};
+use crate::net::request::{Parcel, Reply};
+use crate::raft::Raft;
+use crate::server::Input;
+use crate::server::facts::Facts;
+use crate::sys::Locked;
+use crate::sys::channel::Sender;
+
+/// Serves the connection of a client until it ends.
+pub type Serve<M> = Arc<dyn Fn(&Raft<M>, &Client<'_>) + Send + Sync>;
+
+pub(crate) struct Reception<M: StateMachine> {
+    pub(crate) inputs: Sender<Input<M>>,
+    pub(crate) raft: Raft<M>,
+    pub(crate) facts: Arc<Facts>,
+    pub(crate) identity: Identity,
+    pub(crate) clients: Option<Serve<M>>,
+}
+
+impl<M: StateMachine> Receiver for Reception<M> {
+    fn take(&self, from: NodeId, load: Load) -> io::Result<()> {
+        let pass = |input| self.inputs.send(input).map_err(|_| io::Error::from(ErrorKind::BrokenPipe));
+        match load {
+            Load::Message(message) if self.identity.is_removed(from) => pass(Input::Removed(message)),
+            Load::Message(message) => pass(Input::Peer(message)),
+            Load::Letters(letters) => pass(Input::Letters(letters, from.0 != 0 && !self.identity.is_removed(from))),
+            Load::Parcels(_) if self.identity.is_removed(from) => Ok(()),
+            Load::Parcels(parcels) => parcels.into_iter().try_for_each(|parcel| {
+                pass(match parcel {
+                    Parcel::Request(id, request) => Input::Request((from, id), request),
+                    Parcel::Reply(id, reply) => {
+                        let unreadable =
+                            |why| Reply::Again(format!("this program can't read the answer of {from}: {why}"));
+                        Input::Reply(id, encoding::decode(&reply).unwrap_or_else(unreadable))
+                    }
+                })
+            }),
+        }
+    }
+
+    fn about(&self) -> About {
+        About {
+            version: M::VERSION,
+            is_halted: self.facts.halted.locked().is_some(),
+            wall: self.facts.wall.locked().now(),
+        }
+    }
+
+    fn obey(&self, operator: &Connection) -> io::Result<()> {
+        let order = operator.receive()?;
+        orders::carry_out(&self.raft, order, operator, self.identity.is_removed(operator.other))
+    }
+
+    fn serve(&self, client: &Client<'_>) {
+        self.clients.iter().for_each(|serve| serve(&self.raft, client));
+    }
+}

@@ -1,0 +1,54 @@
+//! The calls that wait for the state machine. They end in time even if it hangs.
+
+use std::collections::BTreeMap;
+use std::sync::Mutex;
+
+use raftarium_core::Instant;
+
+use super::asks::{Ask, Read};
+use crate::machine::StateMachine;
+use crate::sys::Locked;
+
+/// The number of a call on the desk.
+pub(crate) type Ticket = u64;
+
+#[expect(clippy::large_enum_variant, reason = "a box would cost an allocation for each command")]
+pub(crate) enum Handed<M: StateMachine> {
+    Ask(Ask<M>),
+    Read(Read<M>),
+}
+
+/// The server puts calls here. Then the state machine takes them, or the server at the end of their time.
+pub(crate) struct Desk<M: StateMachine>(Mutex<(Ticket, BTreeMap<Ticket, Handed<M>>)>);
+
+impl<M: StateMachine> Desk<M> {
+    pub(super) const fn new() -> Self {
+        Self(Mutex::new((0, BTreeMap::new())))
+    }
+
+    pub(super) fn put(&self, call: Handed<M>) -> Ticket {
+        let (last, calls) = &mut *self.0.locked();
+        *last += 1;
+        calls.insert(*last, call);
+        *last
+    }
+
+    pub(super) fn take(&self, ticket: Ticket) -> Option<Handed<M>> {
+        self.0.locked().1.remove(&ticket)
+    }
+
+    /// Takes the calls whose time is over at `now`. `None` takes all.
+    pub(super) fn take_late(&self, now: Option<Instant>) -> Vec<Handed<M>> {
+        let until = |call: &Handed<M>| match call {
+            Handed::Ask(ask) => ask.until,
+            Handed::Read(read) => read.until,
+        };
+        let calls = &mut self.0.locked().1;
+        let late = calls.iter().filter(|(_, call)| now.is_none_or(|now| until(call) <= now));
+        Vec::from_iter(late.map(|(ticket, _)| *ticket)).iter().filter_map(|ticket| calls.remove(ticket)).collect()
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.0.locked().1.len()
+    }
+}

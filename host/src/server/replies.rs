@@ -1,0 +1,76 @@
+//! The replies to other servers. A server repeats its request if the reply is late, but the command enters the log only once.
+
+use std::collections::{BTreeMap, VecDeque};
+use std::sync::{Arc, Mutex};
+
+use bytes::Bytes;
+use raftarium_core::NodeId;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use crate::encoding;
+use crate::error::Error;
+use crate::net::links::Links;
+use crate::net::request::{Parcel, Reply};
+use crate::sys::Locked;
+
+/// The number of replies that are kept for repetitions, and their bytes.
+const KEPT_MAX: (usize, usize) = (8_192, 32 << 20);
+
+/// A server, and the number of its request.
+pub(super) type Asker = (NodeId, u64);
+
+pub(super) struct Replies {
+    links: Arc<Links>,
+    known: Mutex<Known>,
+}
+
+#[derive(Default)]
+struct Known {
+    /// The proposals that this server has taken, with their replies.
+    proposals: BTreeMap<Asker, Option<Bytes>>,
+    /// Those with a reply, the oldest first.
+    answered: VecDeque<Asker>,
+    bytes: usize,
+}
+
+impl Replies {
+    pub(super) fn new(links: Arc<Links>) -> Self {
+        Self { links, known: Mutex::default() }
+    }
+
+    /// Returns whether a proposal is new. A repetition gets the old reply, if there is one.
+    pub(super) fn begin(&self, asker: Asker) -> bool {
+        let mut known = self.known.locked();
+        match known.proposals.get(&asker) {
+            None => return known.proposals.insert(asker, None).is_none(),
+            Some(Some(reply)) => self.links.send_parcel(asker.0, Parcel::Reply(asker.1, reply.clone())),
+            Some(None) => {}
+        }
+        false
+    }
+
+    pub(super) fn send<A: Serialize + DeserializeOwned>(&self, asker: Asker, reply: &Reply<A>) {
+        let lost = |why| {
+            let why = format!("the command was applied, but no encoding can carry its answer: {why}");
+            encoding::encode(&Reply::<A>::Applied(Err(Error::Unknown(why.into()))))
+        };
+        let bytes = Bytes::from(encoding::encode(reply).or_else(lost).unwrap_or_default());
+        self.known.locked().keep(asker, matches!(reply, Reply::Applied(_)).then(|| bytes.clone()));
+        self.links.send_parcel(asker.0, Parcel::Reply(asker.1, bytes));
+    }
+}
+
+impl Known {
+    fn keep(&mut self, asker: Asker, reply: Option<Bytes>) {
+        let Some(reply) = reply else { return drop(self.proposals.remove(&asker)) };
+        while (self.answered.len() >= KEPT_MAX.0 || self.bytes > KEPT_MAX.1)
+            && let Some(oldest) = self.answered.pop_front()
+        {
+            self.bytes -= self.proposals.remove(&oldest).flatten().map_or(0, |reply| reply.len());
+        }
+        self.bytes += reply.len();
+        self.answered.push_back(asker);
+        self.proposals.insert(asker, Some(reply));
+    }
+}

@@ -1,0 +1,214 @@
+//! The members that a server knows, with their addresses and keys. They come from the log, or from a
+//! [letter](crate::net::letters) while the log is behind.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+
+use raftarium_core::{Body, EntryId, Header, LogIndex, Membership, Message, NodeId};
+use serde::{Deserialize, Serialize};
+
+use super::Server;
+use crate::error::Result;
+use crate::machine::StateMachine;
+use crate::net::letters::{Letter, PER_SERVER};
+use crate::peer::{Peer, Servers};
+use crate::storage::disk::Task;
+use crate::storage::{LETTERS, SERVERS, files};
+use crate::sys::system;
+
+const MAGIC: &[u8; 8] = b"raftltr1";
+
+/// The members at one moment. Some programs give their servers no address in the membership.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+struct List {
+    members: BTreeSet<NodeId>,
+    peers: BTreeMap<NodeId, Peer>,
+}
+
+impl List {
+    fn of(membership: &Membership) -> Self {
+        let peer = |(id, context)| Some((id, std::str::from_utf8(context).ok()?.parse().ok()?));
+        Self {
+            members: membership.all().into_iter().collect(),
+            peers: membership.contexts().filter_map(peer).collect(),
+        }
+    }
+}
+
+pub(crate) struct Roster {
+    list: List,
+    /// The list is at least as new as this committed entry.
+    floor: LogIndex,
+    /// The newest letter to each server from each other one.
+    letters: BTreeMap<(NodeId, NodeId), Letter>,
+    /// The list in the last letters of this server.
+    written: Option<List>,
+    /// Whether the log can change the list without another membership, just by its commit.
+    pub(super) is_unsettled: bool,
+    /// The commit at the last look.
+    pub(super) reviewed: LogIndex,
+    was_member: bool,
+}
+
+impl Roster {
+    /// Reads the letters in the folder of a server. Damaged ones are of no use, and do no harm.
+    pub(crate) fn read(folder: &Path, servers: &Servers) -> Result<Self> {
+        let bytes = files::read_if_any(&folder.join(LETTERS))?.unwrap_or_default();
+        let (content, checksum) = bytes.split_last_chunk().unwrap_or((&[], &[0; 4]));
+        let content = content.strip_prefix(MAGIC).filter(|_| crc32fast::hash(content).to_le_bytes() == *checksum);
+        let (floor, letters): (_, Vec<Letter>) =
+            content.and_then(|rest| postcard::from_bytes(rest).ok()).unwrap_or_default();
+        let peers = BTreeMap::from_iter(servers.peers.iter().cloned());
+        let letters = letters.into_iter().map(|letter| ((letter.to, letter.from), letter)).collect();
+        let list = List { members: peers.keys().copied().collect(), peers };
+        Ok(Self {
+            list,
+            floor,
+            letters,
+            written: None,
+            is_unsettled: true,
+            reviewed: LogIndex::ZERO,
+            was_member: false,
+        })
+    }
+}
+
+impl<M: StateMachine> Server<M> {
+    /// Returns the members of the cluster.
+    pub(super) fn servers(&self) -> Servers {
+        Servers {
+            cluster: Some(self.node.config().settings().cluster.0),
+            peers: self.roster.list.peers.clone().into_iter().collect(),
+        }
+    }
+
+    /// Begins with the list and the letters in the files.
+    pub(super) fn meet_members(&mut self) {
+        self.meet(&self.roster.list);
+        self.links.carry(self.roster.letters.values().cloned().collect());
+        // A crash can come between the two files.
+        self.take_letters(vec![]);
+        self.review_members();
+    }
+
+    fn meet(&self, list: &List) {
+        let others = list.peers.iter().filter(|(id, _)| **id != self.node.id());
+        others.for_each(|(id, peer)| self.links.meet(*id, peer));
+    }
+
+    /// Takes the members from the log, unless the list is newer.
+    pub(super) fn review_members(&mut self) {
+        let (id, commit) = (self.node.id(), self.node.hard_state().commit);
+        let latest = List::of(self.node.membership());
+        let committed = self.node.membership_at(commit).map(List::of).unwrap_or_default();
+        // The list of a new server is newer than all memberships without it.
+        self.roster.was_member |= latest.members.contains(&id) || committed.members.contains(&id);
+        let is_current = self.roster.was_member && commit >= self.roster.floor;
+        (self.roster.is_unsettled, self.roster.reviewed) = (!is_current || latest != committed, commit);
+        let mut list = if is_current { committed.clone() } else { self.roster.list.clone() };
+        if is_current {
+            list.members.extend(latest.members);
+            list.peers.extend(latest.peers);
+        } else if self.roster.was_member && self.node.log().last().index >= self.roster.floor {
+            list.members.extend(latest.members);
+            list.peers = latest.peers.into_iter().chain(list.peers).collect();
+        }
+        if list != self.roster.list {
+            self.adopt(list, commit);
+        }
+        if is_current && committed.members.contains(&id) && self.roster.written.as_ref() != Some(&committed) {
+            self.write_letters(&committed, commit);
+            self.roster.written = Some(committed);
+        }
+    }
+
+    fn adopt(&mut self, mut list: List, index: LogIndex) {
+        let (id, identity) = (self.node.id(), self.links.identity());
+        for other in self.roster.list.members.union(&list.members).filter(|other| **other != id) {
+            identity.set_removed(*other, !list.members.contains(other));
+        }
+        self.meet(&list);
+        // Even a removed server needs its own address to start.
+        if let Some(own) = self.roster.list.peers.get(&id) {
+            list.peers.entry(id).or_insert_with(|| own.clone());
+        }
+        let has_new_peers = list.peers != self.roster.list.peers;
+        self.roster.letters.retain(|(to, _), _| list.members.contains(to));
+        (self.roster.list, self.roster.floor) = (list, self.roster.floor.max(index));
+        if has_new_peers {
+            self.keep_letters();
+            self.send_to_disk(Task::File(SERVERS, self.servers().to_string().into()));
+        }
+    }
+
+    fn write_letters(&mut self, list: &List, index: LogIndex) {
+        // Every server knows the first members.
+        let (Ok(party), 1..) = (self.links.identity().party(), index.0) else { return };
+        let (from, text) = (self.node.id(), postcard::to_allocvec(&(index, list)).unwrap_or_default());
+        let letter = |&to: &NodeId| {
+            let sealed = party.seal(to.0, &text, system().random().ok()?).ok()?;
+            Some(Letter { from, to, index, sealed: sealed.into() })
+        };
+        self.file_letters(list.members.iter().filter(|to| **to != from).filter_map(letter).collect());
+    }
+
+    /// Keeps the newest letters for other members.
+    pub(super) fn file_letters(&mut self, letters: Vec<Letter>) {
+        let (Roster { letters: kept, list, .. }, mut has_news) = (&mut self.roster, false);
+        for letter in letters.into_iter().filter(|letter| list.members.contains(&letter.to)) {
+            let key = (letter.to, letter.from);
+            let mail =
+                Vec::from_iter(kept.iter().filter(|((to, _), _)| *to == letter.to).map(|(key, old)| (old.index, *key)));
+            let oldest = mail.iter().min().copied().filter(|_| mail.len() >= PER_SERVER);
+            let replaced = kept.get(&key).map(|old| (old.index, key)).or(oldest);
+            if replaced.is_none_or(|(index, _)| index < letter.index) {
+                replaced.inspect(|(_, key)| _ = kept.remove(key));
+                kept.insert(key, letter);
+                has_news = true;
+            }
+        }
+        if has_news {
+            self.keep_letters();
+        }
+    }
+
+    fn keep_letters(&self) {
+        let letters = Vec::from_iter(self.roster.letters.values().cloned());
+        let content = postcard::to_extend(&(self.roster.floor, &letters), MAGIC.to_vec()).unwrap_or_default();
+        self.send_to_disk(Task::File(LETTERS, crate::storage::snapshot_file::with_checksum(content)));
+        self.links.carry(letters);
+    }
+
+    /// Opens the letters for this server. One of them can bring the key for the next.
+    pub(super) fn take_letters(&mut self, mut letters: Vec<Letter>) {
+        let (id, commit) = (self.node.id(), self.node.hard_state().commit);
+        letters.extend(self.roster.letters.values().cloned());
+        letters.retain(|letter| letter.to == id && letter.index > commit && letter.index >= self.roster.floor);
+        letters.sort_by_key(|letter| letter.index);
+        for letter in letters {
+            let identity = self.links.identity();
+            let party = identity.party().ok().filter(|_| !identity.is_removed(letter.from));
+            let text = party.and_then(|party| party.open(letter.from.0, &letter.sealed).ok());
+            let opened = text.and_then(|text| postcard::from_bytes::<(LogIndex, List)>(&text).ok());
+            if let Some((index, list)) = opened.filter(|(index, _)| *index == letter.index) {
+                if list != self.roster.list {
+                    tracing::info!("{id} learns the members at entry {index} from a letter of {}", letter.from);
+                }
+                self.adopt(list, index);
+                self.roster.is_unsettled = true;
+            }
+        }
+    }
+
+    /// Answers the message of a removed server. It must not reach the node, which would follow a higher term.
+    pub(super) fn tell_removed(&self, message: &Message) {
+        let (hard_state, log) = (self.node.hard_state(), self.node.log());
+        let is_committed = self.node.membership_at(hard_state.commit).is_some_and(|members| !members.has(message.from));
+        let at = log.term_at(hard_state.commit).map(|term| EntryId::new(hard_state.commit, term));
+        let is_told = matches!(message.body, Body::Removed { .. });
+        if let Some(at) = at.filter(|_| is_committed && !self.roster.is_unsettled && !is_told) {
+            let (header, body) = (Header::new(self.node.config().settings().cluster), Body::Removed { at });
+            self.links.send(Message { header, from: self.node.id(), to: message.from, term: at.term, body });
+        }
+    }
+}

@@ -1,0 +1,98 @@
+//! Decides when the server takes a snapshot. Only a state that was read back replaces the log.
+
+use std::time::Duration;
+
+use raftarium_core::{DurableState, EntryId, Instant, LogIndex, Membership};
+
+use super::applier::Job;
+use super::{Input, Server};
+use crate::encoding::Encoding;
+use crate::machine::StateMachine;
+use crate::state::control::Control;
+use crate::storage::disk::Task;
+
+/// During an upgrade, the log may grow to this many times its usual length.
+const POSTPONED: u64 = 10;
+/// The pause after a state that no encoding can carry.
+const PAUSE: Duration = Duration::from_secs(60);
+
+#[derive(Default)]
+pub(super) struct Snapshots {
+    pub(super) is_under_way: bool,
+    /// Whether the newest one is damaged, so that followers need another one.
+    pub(super) is_damaged: bool,
+    encoding: Encoding,
+    not_before: Instant,
+}
+
+impl<M: StateMachine> Server<M> {
+    /// Handles the node's request for a snapshot. The node repeats it.
+    pub(super) fn want_snapshot(&mut self) {
+        let (log, settings) = (self.node.log(), self.node.config().settings());
+        let is_long = |length: u64, usual: Option<std::num::NonZeroU64>| {
+            usual.is_some_and(|usual| length / POSTPONED >= usual.get())
+        };
+        let is_long = is_long(log.after_snapshot().len() as u64, settings.snapshot_after_entries)
+            || is_long(log.bytes(), settings.snapshot_after_bytes);
+        // The old program can't read a snapshot of the new one.
+        if self.facts.version() >= M::VERSION || is_long {
+            self.begin_snapshot();
+        }
+    }
+
+    /// Replaces a damaged snapshot by the state in memory.
+    pub(super) fn mend_snapshot(&mut self) {
+        if !self.snapshots.is_damaged {
+            return;
+        }
+        if self.node.applied_index() > self.node.log().snapshot().index {
+            self.begin_snapshot();
+        } else {
+            // The new file needs a new entry for its name.
+            self.propose_control(Control::Nothing);
+        }
+    }
+
+    fn begin_snapshot(&mut self) {
+        if self.snapshots.is_under_way || self.clock.now() < self.snapshots.not_before || self.facts.halted().is_some()
+        {
+            return;
+        }
+        self.snapshots.is_under_way = true;
+        let inputs = self.own_inputs.clone();
+        // An error means that the server has ended.
+        self.apply(Job::Save(self.snapshots.encoding, Box::new(move |saved| _ = inputs.send(Input::Saved(saved)))));
+    }
+
+    /// Starts a new log after the entry for which this state is the snapshot.
+    pub(super) fn compact(&mut self, saved: Result<(LogIndex, Vec<u8>), String>) {
+        self.snapshots.is_under_way = false;
+        let (last, state) = match saved {
+            Ok(saved) => saved,
+            Err(_) if self.facts.halted().is_some() => return,
+            Err(_) if self.snapshots.encoding == Encoding::Postcard => {
+                self.snapshots.encoding = Encoding::Cbor;
+                return self.begin_snapshot();
+            }
+            Err(why) => {
+                self.snapshots.not_before = self.clock.now() + PAUSE;
+                return tracing::error!(
+                    "{}: the log keeps growing, because the state can't be read back: {why}",
+                    self.node.id()
+                );
+            }
+        };
+        // In the meantime, a leader's snapshot may have replaced the log up to a later entry.
+        let term = self.node.log().term_at(last).filter(|_| last > self.node.log().snapshot().index);
+        if let Some((term, membership)) = term.zip(self.node.membership_at(last).cloned()) {
+            self.snapshots.is_under_way = true;
+            self.send_to_disk(Task::Compact(self.log_after(EntryId::new(last, term), membership), state));
+        }
+    }
+
+    /// Returns the state for a new log that starts after `base`.
+    pub(super) fn log_after(&self, base: EntryId, membership: Membership) -> DurableState {
+        let entries = self.node.log().between(base.index, self.node.log().last().index).to_vec();
+        DurableState { hard_state: self.node.hard_state(), base, membership, entries, applied: base.index }
+    }
+}

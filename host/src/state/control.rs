@@ -1,0 +1,44 @@
+//! The entries of the library itself. They use session 0, which no client can have. So earlier releases refuse them, and go on.
+
+use raftarium_core::LogIndex;
+use raftarium_core::sessions::{Request, Sequence, SessionId};
+use serde::{Deserialize, Serialize};
+
+/// The session of these entries.
+pub(crate) const SESSION: SessionId = SessionId(LogIndex::ZERO);
+/// Their number in the session. Earlier releases let clients use the session by mistake.
+const SEQUENCE: Sequence = Sequence(u64::from_be_bytes(*b"control!"));
+
+/// Logs store it, so new variants come last.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Control {
+    /// It only brings a new index and a new time.
+    Nothing,
+    /// All servers hash their state.
+    Mark,
+    /// This version of the state machine is in force from here on.
+    Version(u32),
+    /// The next entry begins a new history.
+    NewHistory,
+}
+
+impl Control {
+    pub(crate) fn request(self) -> Request {
+        if self == Self::Mark {
+            return Request::KeepAlive { session: SESSION };
+        }
+        let command = postcard::to_allocvec(&self).unwrap_or_default().into();
+        Request::Command { session: SESSION, sequence: SEQUENCE, answered_below: SEQUENCE, command }
+    }
+
+    /// Returns `None` for the request of a client.
+    pub(crate) fn of(request: &Request) -> Option<Result<Self, String>> {
+        match request {
+            Request::KeepAlive { session: SESSION } => Some(Ok(Self::Mark)),
+            Request::Command { session: SESSION, sequence: SEQUENCE, command, .. } => {
+                Some(postcard::from_bytes(command).map_err(|_| "it comes from a later release of Raftarium".into()))
+            }
+            _ => None,
+        }
+    }
+}

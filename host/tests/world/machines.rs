@@ -1,0 +1,144 @@
+//! State machines for the simulated world: right ones, and those with the usual mistakes.
+
+#![expect(clippy::disallowed_types, reason = "these are the mistakes")]
+
+use std::collections::HashMap;
+use std::time::SystemTime;
+
+use raftarium::testing::Dice;
+use raftarium::{At, Migration, StateMachine};
+use serde::{Deserialize, Serialize};
+
+/// Defines a state machine whose commands and answers are numbers.
+macro_rules! machine {
+    ($name:ident, |$state:ident, $number:ident| $apply:expr) => {
+        impl StateMachine for $name {
+            type Command = u64;
+            type Answer = u64;
+
+            fn apply(&mut self, $number: u64, _: At) -> u64 {
+                let $state = self;
+                $apply
+            }
+        }
+    };
+}
+
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Sum(pub(crate) u64);
+
+#[derive(Serialize, Deserialize)]
+pub(crate) enum Add {
+    Add(u64),
+}
+
+pub(crate) fn add(dice: &mut Dice) -> Add {
+    Add::Add(dice.below(9))
+}
+
+impl StateMachine for Sum {
+    type Command = Add;
+    type Answer = u64;
+
+    fn apply(&mut self, Add::Add(number): Add, _: At) -> u64 {
+        self.0 += number;
+        self.0
+    }
+}
+
+#[derive(Serialize, Deserialize)]
+pub(crate) enum Later {
+    Add(u64),
+    Halve,
+}
+
+pub(crate) fn later(dice: &mut Dice) -> Later {
+    if dice.one_in(9) { Later::Halve } else { Later::Add(dice.below(9)) }
+}
+
+/// The successor of [`Sum`], with a new command, a new field, and a bonus for each number.
+///
+/// With `WAITS`, the bonus begins when the cluster switches to the version.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Second<const WAITS: bool> {
+    halvings: u64,
+    sum: u64,
+}
+
+impl<const WAITS: bool> StateMachine for Second<WAITS> {
+    type Command = Later;
+    type Answer = u64;
+
+    const VERSION: u32 = 2;
+
+    fn needs(command: &Later) -> u32 {
+        if matches!(command, Later::Halve) { 2 } else { 0 }
+    }
+
+    fn migrate(old: &mut Migration<'_>) -> raftarium::Result<Self> {
+        Ok(Self { halvings: 0, sum: old.read::<Sum>()?.0 })
+    }
+
+    fn apply(&mut self, command: Later, at: At) -> u64 {
+        match command {
+            Later::Add(number) => self.sum += number + u64::from(at.version >= 2 || !WAITS),
+            Later::Halve => (self.sum, self.halvings) = (self.sum / 2, self.halvings + 1),
+        }
+        self.sum
+    }
+}
+
+/// A successor of [`Sum`] that has a new command, and declares no version.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Undeclared(u64);
+
+impl StateMachine for Undeclared {
+    type Command = Later;
+    type Answer = u64;
+
+    fn apply(&mut self, command: Later, _: At) -> u64 {
+        self.0 = if let Later::Add(number) = command { self.0 + number } else { self.0 / 2 };
+        self.0
+    }
+}
+
+/// `postcard` can write this state, but not read it.
+#[derive(Default, Serialize, Deserialize)]
+#[serde(tag = "kind")]
+pub(crate) enum Tagged {
+    #[default]
+    Empty,
+    Last {
+        number: u64,
+    },
+}
+
+machine!(Tagged, |state, number| match std::mem::replace(state, Tagged::Last { number }) {
+    Tagged::Last { number } => number,
+    Tagged::Empty => 0,
+});
+
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Hashed(HashMap<u64, ()>);
+
+machine!(Hashed, |state, number| {
+    state.0.insert(number, ());
+    state.0.keys().copied().next().unwrap_or(0)
+});
+
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Clocked;
+
+machine!(Clocked, |_state, _number| SystemTime::UNIX_EPOCH.elapsed().map_or(0, |time| time.as_micros() as u64));
+
+/// A snapshot loses this sum.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Forgetful {
+    #[serde(skip)]
+    sum: u64,
+}
+
+machine!(Forgetful, |state, number| {
+    state.sum += number;
+    state.sum
+});

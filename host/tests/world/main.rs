@@ -1,0 +1,61 @@
+//! Services in the simulated world.
+//!
+//! `RAFTARIUM_WORLDS=0..10000 cargo test --release -p raftarium --test world many -- --ignored` runs more seeds.
+
+mod machines;
+
+use std::any::type_name;
+use std::ops::Range;
+
+use machines::{Clocked, Forgetful, Hashed, Second, Sum, Tagged, Undeclared, add, later};
+use raftarium::StateMachine;
+use raftarium::testing::{Fault, Test};
+
+/// Runs the seeds of each right service.
+fn check(seeds: Range<u64>) {
+    let quarter = |nth: u64| {
+        let at = |nth: u64| seeds.start + (seeds.end - seeds.start) * nth / 4;
+        at(nth)..at(nth + 1)
+    };
+    Test::<Sum>::new(add).seeds(quarter(0)).run();
+    Test::<Tagged>::new(|dice| dice.below(9)).seeds(quarter(1)).run();
+    Test::<Second<true>>::new(later).previous::<Sum>(add).seeds(quarter(2)).run();
+    Test::<Undeclared>::new(later).previous::<Sum>(add).seeds(quarter(3)).run();
+}
+
+#[test]
+fn services_keep_their_promises() {
+    check(0..8);
+}
+
+#[test]
+#[ignore = "slow"]
+fn services_keep_their_promises_with_many_seeds() {
+    let text = std::env::var("RAFTARIUM_WORLDS").unwrap_or_else(|_| "8..108".into());
+    let seeds = text.split_once("..").and_then(|(from, to)| Some(from.parse().ok()?..to.parse().ok()?));
+    check(seeds.unwrap_or_else(|| panic!("RAFTARIUM_WORLDS is `{text}`; a range is written like 0..1000")));
+}
+
+#[test]
+fn a_seed_always_tells_the_same_story() {
+    let test = Test::<Sum>::new(add).faults(&[Fault::PowerCut, Fault::Cut, Fault::Members]);
+    let story = test.story(1);
+    assert!(story.iter().any(|line| line.contains("leads in term")), "{story:?}");
+    assert_eq!(story, test.story(1));
+    assert_ne!(story, test.story(2));
+}
+
+#[test]
+fn the_usual_mistakes_are_found_with_their_first_difference() {
+    fn find<M: StateMachine>(test: Test<M>, words: &str) {
+        let test = test.faults(&[Fault::Restart]);
+        let failure = test.failures().next().unwrap_or_else(|| panic!("{} passes", type_name::<M>()));
+        assert!(failure.what.contains(words), "{failure}");
+        assert!(failure.to_string().starts_with(&format!("seed {}: ", failure.seed)), "{failure}");
+    }
+    find(Test::<Hashed>::new(|dice| dice.below(1_000)), "different");
+    find(Test::<Clocked>::new(|_| 0), "different answers");
+    find(Test::<Forgetful>::new(|dice| 1 + dice.below(9)), "different answers");
+    find(Test::<Second<false>>::new(later).previous::<Sum>(add), "different answers");
+    find(Test::<Sum>::new(add).invariant(|sum| sum.0 < 20), "the invariant is false");
+}
