@@ -118,18 +118,12 @@ fn widened(cluster: &Cluster, trouble: Trouble, verdict: &Verdict<'_>, all: &[Tr
             to: None,
             ..trouble
         },
-        (Fault::Quota, _) => {
-            let disarmed = cluster
-                .servers
-                .records()
-                .find(|record| record.fact == Fact::Disarmed && Some(record.at) >= since.map(|since| since.best));
-            Trouble {
-                effect: Effect::NoWrites,
-                start: if trouble.is_outage() { trouble.start } else { since },
-                to: disarmed.map(|record| record.at),
-                ..trouble
-            }
-        }
+        (Fault::Quota, _) => Trouble {
+            effect: Effect::NoWrites,
+            start: if trouble.is_outage() { trouble.start } else { since },
+            to: end_of_quota(cluster, since.map(|since| since.best)),
+            ..trouble
+        },
         // These faults leave a server in the cluster, where it answers heartbeats and stores nothing.
         (Fault::SlowDisk(_) | Fault::DiskFull | Fault::DiskError, Some((_, to)))
             if trouble.is_outage() && trouble.to.is_some_and(|known| known.0 + 3 * SECOND < to.0) =>
@@ -147,6 +141,16 @@ fn widened(cluster: &Cluster, trouble: Trouble, verdict: &Verdict<'_>, all: &[Tr
         _ if !trouble.is_outage() => Trouble { start: since.or(trouble.start), ..trouble },
         _ => trouble,
     }
+}
+
+/// Returns when the alarm NOSPACE was cleared for good. If the database is still too large, the next write raises it again.
+fn end_of_quota(cluster: &Cluster, since: Option<Moment>) -> Option<Moment> {
+    let records = || cluster.servers.records();
+    let full: Vec<&Record> = records().filter(|record| record.fact == Fact::Says(Meaning::Quota)).collect();
+    // After a longer pause, the alarm begins a trouble of its own.
+    let returns = |at: Moment| full.iter().any(|record| record.until > at && record.at.0 < at.0 + troubles::QUIET);
+    let disarmed = records().filter(|record| record.fact == Fact::Disarmed).map(|record| record.at);
+    disarmed.filter(|at| Some(*at) >= since && !returns(*at)).min()
 }
 
 /// Returns the times in which warnings can follow from the causes of a trouble.

@@ -17,7 +17,7 @@ const AFTER: i64 = 40 * SECOND;
 /// Writes that fail for this long are an outage. Outages with a shorter pause are one.
 const LASTING: i64 = 3 * SECOND;
 /// After so much time without an odd line, the next one begins new trouble.
-const QUIET: i64 = 15 * SECOND;
+pub(crate) const QUIET: i64 = 15 * SECOND;
 /// The number of outages that get a cause, and also the number of other troubles.
 const MOST: usize = 100;
 

@@ -73,6 +73,11 @@ pub(crate) fn recorded() -> &'static [Case] {
     &CASES
 }
 
+/// Returns the recording with this seed.
+pub(crate) fn with_seed(seed: u64) -> &'static Case {
+    recorded().iter().find(|case| case.expected["seed"] == seed).expect("a recording with this seed")
+}
+
 /// Returns the seconds of a time. Years don't count, because some logs have none.
 pub(crate) fn seconds(time: &str) -> f64 {
     let time = time.trim_end_matches('Z');

@@ -4,7 +4,7 @@ use std::slice;
 
 use raftarium_observe::{Report, Step};
 
-use crate::cases::{Case, recorded, report};
+use crate::cases::{Case, recorded, report, with_seed};
 
 fn of_kind(kind: &str) -> impl Iterator<Item = &'static Case> {
     let cases: Vec<_> = recorded().iter().filter(|case| case.kind() == kind).collect();
@@ -66,4 +66,15 @@ fn servers_with_a_wrong_token_never_replace_the_real_data() {
         let is_right = moved.len() == victims.len() && victims.iter().all(|one| moved.iter().any(|name| one == name));
         assert!(is_right, "{}: {}", case.name, text(case.report()));
     }
+}
+
+#[test]
+fn an_alarm_that_returns_at_once_is_not_over() {
+    let report = with_seed(1153).report();
+    assert_eq!(report.main_incident().expect("an outage").to, None);
+    assert!(
+        report.remedy.contains("alarm disarm") && !report.remedy.contains("takes writes again"),
+        "{}",
+        report.remedy
+    );
 }
