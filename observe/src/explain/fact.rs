@@ -34,6 +34,8 @@ pub(crate) enum Failure {
     Expired,
     /// A certificate is for another name or address.
     OtherName,
+    /// A certificate lacks the key usage for this end of the connection.
+    KeyUsage,
     /// A certificate is refused for another reason.
     Certificate,
     Other,
@@ -55,6 +57,8 @@ impl Failure {
             "not valid for any names",
         ]) {
             Self::OtherName
+        } else if has(&["incompatible key usage"]) {
+            Self::KeyUsage
         } else if has(&[
             "x509:",
             "certificate",
@@ -107,7 +111,7 @@ impl Failure {
     }
 
     pub(crate) fn is_certificate(self) -> bool {
-        matches!(self, Self::Expired | Self::OtherName | Self::Certificate)
+        matches!(self, Self::Expired | Self::OtherName | Self::KeyUsage | Self::Certificate)
     }
 }
 

@@ -1,8 +1,9 @@
 //! The remedies for real logs keep the real data. `tests/outages/follow-remedy.mjs` carries them out.
 
+use std::collections::BTreeSet;
 use std::slice;
 
-use raftarium_observe::{Report, Step};
+use raftarium_observe::{Code, Report, Step};
 
 use crate::cases::{Case, recorded, report, with_seed};
 
@@ -77,4 +78,17 @@ fn an_alarm_that_returns_at_once_is_not_over() {
         "{}",
         report.remedy
     );
+}
+
+#[test]
+fn the_owner_of_a_certificate_is_blamed_and_not_the_server_that_refuses_it() {
+    for case in of_kind("certificate-server-only") {
+        let (report, victims) = (case.report(), case.expected["faults"][0]["victims"].as_array().expect("a list"));
+        let causes = report.incidents.iter().flat_map(|incident| &incident.causes);
+        let blamed = causes.filter(|cause| cause.code == Code::Certificate).flat_map(|cause| &cause.servers);
+        let blamed: BTreeSet<&str> = blamed.map(|server| report.servers[*server].name.as_str()).collect();
+        assert_eq!(blamed, victims.iter().filter_map(|victim| victim.as_str()).collect(), "{}", case.name);
+        let text = text(report);
+        assert!(text.contains("clientAuth") && text.contains("extendedKeyUsage"), "{}: {text}", case.name);
+    }
 }

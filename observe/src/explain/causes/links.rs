@@ -39,6 +39,29 @@ fn culprits(case: &Case<'_>, mut links: BTreeSet<(usize, usize)>) -> BTreeSet<us
     }
 }
 
+/// Returns the server at the other end of the connection that a line is about.
+fn peer(case: &Case<'_>, record: &Record) -> Option<usize> {
+    match &record.fact {
+        Fact::Unreachable { peer, .. } | Fact::NoContact { peer, .. } | Fact::OtherCluster(peer) => case.named(peer),
+        Fact::Refuses { from, .. } => case.cluster.servers.at_host(from),
+        Fact::Says(_) => case.cluster.servers.at_host(record.text.split_once("from=")?.1.split([' ', '"']).next()?),
+        Fact::Lost { leader } => leader.as_ref().map_or(case.leader(), |leader| case.named(leader)),
+        _ => None,
+    }
+}
+
+/// Returns the servers whose certificates have a flaw of their own. The server that refuses one isn't its owner.
+/// An unknown authority doesn't count, because either end can have the wrong one.
+fn owners(case: &Case<'_>, found: &[Said<'_>]) -> BTreeSet<usize> {
+    let has_flaw = |said: &&Said<'_>| match said.1.fact {
+        Fact::Unreachable { why, .. } | Fact::Refuses { why, .. } => {
+            why.is_certificate() && why != Failure::Certificate
+        }
+        _ => false,
+    };
+    found.iter().filter(has_flaw).filter_map(|&(me, record)| peer(case, record).filter(|peer| *peer != me)).collect()
+}
+
 /// Returns a candidate for lines in which servers can't talk to their peers. `links` are further broken ones.
 fn between<'a>(
     case: &Case<'a>,
@@ -47,17 +70,14 @@ fn between<'a>(
     label: &str,
     make: impl FnOnce(&str) -> Candidate<'a>,
 ) -> Candidate<'a> {
-    let peer = |record: &Record| match &record.fact {
-        Fact::Unreachable { peer, .. } | Fact::NoContact { peer, .. } | Fact::OtherCluster(peer) => case.named(peer),
-        Fact::Refuses { from, .. } => case.cluster.servers.at_host(from),
-        Fact::Says(_) => case.cluster.servers.at_host(record.text.split_once("from=")?.1.split([' ', '"']).next()?),
-        Fact::Lost { leader } => leader.as_ref().map_or(case.leader(), |leader| case.named(leader)),
-        _ => None,
-    };
-    links.extend(found.iter().filter_map(|&(me, record)| Some((me, peer(record)?))));
+    links.extend(found.iter().filter_map(|&(me, record)| Some((me, peer(case, record)?))));
     let writers: BTreeSet<usize> = found.iter().map(|said| said.0).collect();
     let peers: BTreeSet<usize> = links.iter().map(|link| link.1).collect();
-    let servers = if links.is_empty() { writers.clone() } else { culprits(case, links) };
+    let servers = match owners(case, found) {
+        owners if !owners.is_empty() => owners,
+        _ if links.is_empty() => writers.clone(),
+        _ => culprits(case, links),
+    };
     let (from, to) = (found.iter().map(|said| said.1.since()).min(), found.iter().map(|said| said.1.until).max());
     let marks =
         servers.iter().filter_map(|&server| Some(Mark { server, from: from?, to: to?, label: label.to_owned() }));
@@ -192,6 +212,7 @@ fn certificate<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let reason = match why {
         Failure::Expired => "has expired, or isn't valid yet",
         Failure::OtherName => "is for another name or address",
+        Failure::KeyUsage => "lacks a key usage",
         _ => "isn't accepted",
     };
     let candidate = between(case, &found, BTreeSet::new(), "certificate refused", |names| {

@@ -206,7 +206,7 @@ fn certificate(plan: &mut Plan<'_>, failure: Failure) {
     let cluster = plan.cluster;
     let affected = cluster.affected();
     let who = names(&affected);
-    let show = || sh("openssl x509 -noout -dates -issuer -ext subjectAltName -in CERT_FILE", &[]);
+    let show = || sh("openssl x509 -noout -dates -issuer -ext subjectAltName,extendedKeyUsage -in CERT_FILE", &[]);
     match failure {
         Failure::Expired => {
             plan.run(&[], "Check the clocks of all servers.", [sh("date -u", &[])]);
@@ -226,7 +226,14 @@ fn certificate(plan: &mut Plan<'_>, failure: Failure) {
             let text = format!("On {who}, install a certificate that has the server's own name and address in it.");
             plan.run(&affected, text, [show()]);
         }
-        _ => plan.run(&[], "Give all servers certificates of the same authority, and let them trust it.", [show()]),
+        Failure::KeyUsage => {
+            let text = format!("On {who}, install a certificate with both key usages, serverAuth and clientAuth.");
+            plan.run(&affected, text + " Each server is also a client of the others.", [show()]);
+        }
+        _ => {
+            let text = "Give all servers certificates of the same authority, and let them trust it. Each certificate needs the key usages serverAuth and clientAuth.";
+            plan.run(&[], text, [show()]);
+        }
     }
     plan.say("Restart each server that got a new file, one at a time.");
     plan.unseal(&affected);
