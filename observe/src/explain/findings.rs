@@ -16,6 +16,7 @@ use crate::explain::record::Record;
 use crate::explain::remedies::Step;
 use crate::explain::report::Quote;
 use crate::explain::scan::duration;
+use crate::explain::states::State;
 use crate::explain::systems::System;
 use crate::explain::troubles::{self, Start, Trouble};
 use crate::explain::warnings::{self, Explained, Warning};
@@ -67,19 +68,50 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
             || !goes_on && (!cause.marks.is_empty() || cause.fault != Fault::Passed && !cause.lines.is_empty())
     };
     let writer = Writer { cluster, files, serves, has_doubts: !doubts.is_empty(), remedies: RefCell::default() };
-    let mut incidents: Vec<Incident> = troubles
-        .iter()
-        .zip(&verdicts)
-        .filter(is_news)
-        .map(|(trouble, verdict)| writer.incident(trouble, verdict))
-        .collect();
-    incidents.sort_by_key(|incident| incident.from);
+    let mut news: Vec<(&Trouble, &Verdict<'_>)> = troubles.iter().zip(&verdicts).filter(is_news).collect();
+    news.sort_by_key(|(trouble, _)| trouble.start.map(|start| start.best));
+    let mut incidents: Vec<Incident> =
+        news.iter().map(|(trouble, verdict)| writer.incident(trouble, verdict)).collect();
     let main = (0..incidents.len()).rev().max_by_key(|&place| gravity(cluster, &incidents[place]));
+    if let Some(main) = main {
+        let is_other = |code: Code| incidents[main].causes.iter().all(|cause| cause.code != code);
+        let open = news.iter().rposition(|(trouble, verdict)| {
+            let (cause, _) = &verdict.causes[0];
+            is_other(cause.fault.code()) && lasts_to_the_end(cluster, trouble, cause)
+        });
+        if let Some(open) = open.map(|open| incidents[open].causes[0].clone()) {
+            put_first(&mut incidents[main], open);
+        }
+    }
     let answer = match main.map(|place| &incidents[place].causes[0]) {
         Some(cause) if cause.code != Code::NoFault => cause.clone(),
         harmless => writer.all_clear(harmless, &warnings, doubts),
     };
     Findings { incidents, warnings, answer, main }
+}
+
+/// Whether a known fault is still at work when the logs end.
+fn lasts_to_the_end(cluster: &Cluster, trouble: &Trouble, cause: &Candidate<'_>) -> bool {
+    let (from, to) = trouble.times(cluster);
+    let repeats = cause.lasts.is_some_and(|(first, last)| {
+        cluster.span.1.0 - last.0 < troubles::LASTING && last.0 - first.0 >= troubles::LASTING
+    });
+    let stays_down = |server: &usize| {
+        let last = cluster.history.spans[*server].last();
+        last.is_some_and(|span| span.state == State::Down && (from..=to).contains(&span.from))
+    };
+    !matches!(cause.fault.code(), Code::NoFault | Code::NotInLog)
+        && (trouble.to.is_none() || repeats || cause.servers.iter().any(stays_down))
+}
+
+/// Begins the remedy of the gravest incident with another fault that is still open.
+fn put_first(main: &mut Incident, open: Diagnosis) {
+    let sure = if open.certainty == Certainty::Proved { "Another fault lasts" } else { "Another fault probably lasts" };
+    let text = format!("{sure} to the end of these logs. {}", open.text);
+    let notice = Step { text, server: None, commands: Vec::new(), loses: None };
+    // Its steps can need a leader, so they come first only if the outage is over.
+    let steps = if main.to.is_some() { open.steps } else { Vec::new() };
+    main.causes[0].steps.splice(..0, [notice].into_iter().chain(steps));
 }
 
 /// A fault comes before a planned stop, an outage before trouble on some servers, and a known cause before an unknown one

@@ -15,7 +15,7 @@ const BEFORE: i64 = 60 * SECOND;
 /// Frozen servers write their lines afterwards.
 const AFTER: i64 = 40 * SECOND;
 /// Writes that fail for this long are an outage. Outages with a shorter pause are one.
-const LASTING: i64 = 3 * SECOND;
+pub(crate) const LASTING: i64 = 3 * SECOND;
 /// After so much time without an odd line, the next one begins new trouble.
 pub(crate) const QUIET: i64 = 15 * SECOND;
 /// The number of outages that get a cause, and also the number of other troubles.

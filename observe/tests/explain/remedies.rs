@@ -92,3 +92,11 @@ fn the_owner_of_a_certificate_is_blamed_and_not_the_server_that_refuses_it() {
         assert!(text.contains("clientAuth") && text.contains("extendedKeyUsage"), "{}: {text}", case.name);
     }
 }
+
+#[test]
+fn a_fault_that_is_still_open_comes_first_in_the_remedy() {
+    for seed in [9212, 9213] {
+        let remedy = &with_seed(seed).report().remedy;
+        assert!(remedy.starts_with("Another fault lasts to the end") && remedy.contains("clientAuth"), "{remedy}");
+    }
+}
