@@ -100,3 +100,21 @@ fn a_fault_that_is_still_open_comes_first_in_the_remedy() {
         assert!(remedy.starts_with("Another fault lasts to the end") && remedy.contains("clientAuth"), "{remedy}");
     }
 }
+
+#[test]
+fn a_forced_server_is_stopped_only_after_the_question_whether_it_should_stay() {
+    for case in of_kind("forced-cluster") {
+        let steps = &case.report().main_incident().expect("an incident").causes[0].steps;
+        let asks = steps.iter().position(|step| step.text.contains("on purpose"));
+        let stops = steps.iter().position(|step| step.text.starts_with("Stop "));
+        assert!(asks.is_some() && asks < stops, "{}: {}", case.name, text(case.report()));
+    }
+}
+
+#[test]
+fn servers_that_a_forced_one_removed_are_no_second_fault() {
+    for case in of_kind("forced-cluster").filter(|case| case.name.starts_with("etcd")) {
+        let text = case.report().text();
+        assert!(case.report().cause.text.contains("has removed") && !text.contains("Find out why"), "{text}");
+    }
+}

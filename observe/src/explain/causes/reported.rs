@@ -204,9 +204,14 @@ fn forced<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         (true, true) => Proof::Hinted,
     };
     let name = case.label(server);
-    let text = format!(
+    let mut text = format!(
         "{name} was forced to form a new cluster from its own data, without the others. From then on, they don't share one history."
     );
+    let removed = harmed.iter().filter(|said| said.1.fact == Fact::Says(Meaning::Removed));
+    let removed: BTreeSet<usize> = removed.map(|said| said.0).collect();
+    if !removed.is_empty() {
+        text += &format!(" The new cluster has removed {}, and a removed server ends.", case.names(&removed));
+    }
     let lines = std::iter::once(first).chain(harmed.iter().map(|said| said.1).take(2));
     Some(
         Candidate::new(Fault::Forced, proof, text, lines)

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::absence::{Absence, Away};
 use super::{Candidate, Case, Proof};
 use crate::explain::answer::Code;
+use crate::explain::catalogue::Meaning;
 use crate::explain::fact::{Fact, Role};
 use crate::explain::fault::Fault;
 use crate::explain::incident::{Effect, Mark};
@@ -151,13 +152,17 @@ fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 
 /// Returns the servers that didn't run, if a fault on the others stopped the cluster only together with them.
 pub(super) fn also_down<'a>(case: &Case<'a>, first: &Candidate<'a>) -> Option<Candidate<'a>> {
+    // A forced server tells the others that they are removed, and they end.
+    let removed = case.find(|fact| first.fault == Fault::Forced && *fact == Fact::Says(Meaning::Removed));
+    let is_explained = |server: usize| first.servers.contains(&server) || removed.iter().any(|said| said.0 == server);
     let down: Vec<&Absence<'a>> =
-        case.absent.iter().filter(|absence| absence.is_down() && !first.servers.contains(&absence.server)).collect();
+        case.absent.iter().filter(|absence| absence.is_down() && !is_explained(absence.server)).collect();
     let is_alone = first.servers.len() >= case.too_many() || first.fault.code() == Code::NoMajority;
     if first.depth() == 0 || down.is_empty() || is_alone || first.servers.len() + down.len() < case.too_many() {
         return None;
     }
-    let text = format!("{} didn't run, so the cluster had no server to spare.", case.names(&servers(&down)));
+    let result = if down.len() < case.too_many() { "no server to spare" } else { "no majority" };
+    let text = format!("{} didn't run, so the cluster had {result}.", case.names(&servers(&down)));
     Some(about(case, &down, Fault::Down, Proof::Implied, text))
 }
 

@@ -69,8 +69,8 @@ pub(super) fn recover(plan: &mut Plan<'_>) {
             plan.stop(&bad, &format!("The real data is on {real}, and an empty cluster can overwrite it."));
         }
         Fault::Forced if cluster.left(&bad) > 0 => {
-            let text = "If you forced the new cluster on purpose, keep it instead, and add the others as new members.";
-            plan.stop(&bad, &format!("The real data is on {real}. {text}"));
+            plan.say("If you forced the new cluster on purpose, keep it, add the others as new members, and skip these steps.");
+            plan.stop(&bad, &format!("The real data is on {real}."));
         }
         Fault::OtherCluster if cluster.left(&bad) > 0 => plan.say(format!(
             "Check that your real data is on {real}: even a majority can be the wrong cluster. If it isn't, stop here."
