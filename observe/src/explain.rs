@@ -5,6 +5,7 @@ mod catalogue;
 mod causes;
 mod clocks;
 mod cluster;
+mod crashes;
 mod fact;
 mod fault;
 mod findings;

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::explain::crashes;
 use crate::explain::fact::Fact;
 use crate::explain::incident::Settings;
 use crate::explain::leadership::History;
@@ -26,11 +27,12 @@ pub(crate) struct Cluster {
 }
 
 impl Cluster {
-    pub(crate) fn new(servers: Servers, system: System) -> Self {
+    pub(crate) fn new(mut servers: Servers, system: System) -> Self {
+        let election = election(&servers);
+        crashes::date(&mut servers, election.unwrap_or(default_timeout(system)));
         let spans = || servers.all.iter().filter_map(|server| server.span);
         let (first, last) = (spans().map(|span| span.0).min(), spans().map(|span| span.1).max());
         let span = first.zip(last).unwrap_or((Moment(0), Moment(0)));
-        let election = election(&servers);
         let sizes = |size: fn(&Fact) -> Option<usize>| {
             let mut all: Vec<_> =
                 servers.records().filter_map(|record| Some((record.at, size(&record.fact)?))).collect();
@@ -54,10 +56,7 @@ impl Cluster {
 
     /// Returns the shortest election timeout: the one in the logs, or else the program's default.
     pub(crate) fn timeout(&self) -> i64 {
-        self.election.unwrap_or(match self.system {
-            System::Consul | System::Vault => 5 * SECOND,
-            _ => SECOND,
-        })
+        self.election.unwrap_or(default_timeout(self.system))
     }
 
     /// Returns how soon and how late a follower notices that its leader is silent.
@@ -123,6 +122,13 @@ impl Cluster {
             _ => None,
         });
         versions.max().map(|(_, version)| version.to_string())
+    }
+}
+
+fn default_timeout(system: System) -> i64 {
+    match system {
+        System::Consul | System::Vault => 5 * SECOND,
+        _ => SECOND,
     }
 }
 

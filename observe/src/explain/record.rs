@@ -23,6 +23,8 @@ pub(crate) struct Record {
     pub(crate) until: Moment,
     /// The number of lines.
     pub(crate) count: u32,
+    /// Whether the line has a time. Otherwise, `at` is the time of a line beside it.
+    pub(crate) has_time: bool,
     pub(crate) fact: Fact,
     pub(crate) place: Place,
     pub(crate) text: Arc<str>,
@@ -68,6 +70,7 @@ impl Records {
                 at: before,
                 until: before,
                 count: 1,
+                has_time: true,
                 fact: Fact::Ran,
                 place,
                 text: Arc::clone(text),
@@ -87,6 +90,7 @@ impl Records {
                         at: now,
                         until: now,
                         count: 1,
+                        has_time: true,
                         fact,
                         place,
                         text: Arc::clone(text),
@@ -95,8 +99,14 @@ impl Records {
                 }
                 fact => fact,
             };
-            self.add(Record { at: now, until: now, count: 1, fact, place, text: Arc::clone(text) });
+            self.add(Record { at: now, until: now, count: 1, has_time: true, fact, place, text: Arc::clone(text) });
         }
+    }
+
+    /// Notes that the line which was added last has no time of its own.
+    pub(crate) fn lacks_time(&mut self, place: Place) {
+        let of_line = self.all.iter_mut().rev().take_while(|record| record.place == place && record.fact != Fact::Ran);
+        of_line.for_each(|record| record.has_time = false);
     }
 
     /// Changes all times, such as to another year.

@@ -262,7 +262,16 @@ fn events(cluster: &Cluster, middle: Option<Moment>, files: &[String]) -> Vec<Ev
     lines.into_iter().map(|(server, record)| Event { server, line: Quote::of(record, files) }).collect()
 }
 
-fn lanes(Cluster { servers, history, .. }: &Cluster, shifts: &[i64]) -> Vec<Lane> {
+/// Returns until when a server stays down after its last line, if the others go on missing it.
+fn missed_until(cluster: &Cluster, server: usize, last_line: Moment) -> Option<Moment> {
+    let is_it = |name: &str| cluster.servers.find(name) == Some(server);
+    let later = || cluster.servers.records().filter(|record| record.until > last_line);
+    later().find(|record| matches!(&record.fact, Fact::Unreachable { peer, .. } if is_it(peer)))?;
+    let back = later().filter(|record| matches!(&record.fact, Fact::Reachable(peer) if is_it(peer)));
+    Some(back.map(|record| record.at.max(last_line)).min().unwrap_or(cluster.span.1))
+}
+
+fn lanes(cluster @ Cluster { servers, history, .. }: &Cluster, shifts: &[i64]) -> Vec<Lane> {
     let doing = |state| match state {
         State::Unknown => Doing::Unknown,
         State::Leads => Doing::Leads,
@@ -294,6 +303,9 @@ fn lanes(Cluster { servers, history, .. }: &Cluster, shifts: &[i64]) -> Vec<Lane
             if let Some(led) = led.filter(|_| !is_missed) {
                 last.to = last.to.max(led.to);
             }
+        }
+        if let Some(last) = stretches.last_mut().filter(|last| last.state == Doing::Down) {
+            last.to = missed_until(cluster, index, last.to).unwrap_or(last.to);
         }
         Lane {
             name: server.label.clone(),

@@ -192,11 +192,12 @@ fn date_ends(servers: &Servers, me: usize, spans: &mut [Span]) {
     let others = || servers.all.iter().enumerate().filter(|(other, _)| *other != me);
     for place in 1..spans.len() {
         let span = spans[place];
+        let recent = servers.all[me].between(span.from.0 - 15 * SECOND, span.from.0);
+        // An end before the last start says nothing about this one.
+        let mut run = recent.iter().rev().take_while(|record| !matches!(record.fact, Fact::Starts | Fact::Unsealed));
         let says_so =
             |record: &Record| matches!(record.fact, Fact::Stops | Fact::Crashes | Fact::Killed | Fact::Sealed);
-        if span.state != State::Down
-            || servers.all[me].between(span.from.0 - 15 * SECOND, span.from.0).iter().any(says_so)
-        {
+        if span.state != State::Down || run.any(says_so) {
             continue;
         }
         let misses = |record: &&Record| match &record.fact {

@@ -4,4 +4,5 @@ mod answers;
 mod cases;
 mod laws;
 mod remedies;
+mod times;
 mod wrappers;

@@ -285,6 +285,9 @@ impl Log {
             if !facts.is_empty() {
                 let now = entry.at.unwrap_or(Moment::new(NO_YEAR, 1, 1, 0, 0));
                 writer.records.note(facts, now, before, place, &Arc::from(&*text));
+                if entry.line.stamp.or(entry.line.outer).is_none() {
+                    writer.records.lacks_time(place);
+                }
             }
         }
     }

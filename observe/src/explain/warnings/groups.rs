@@ -92,6 +92,14 @@ impl Warnings {
         }
     }
 
+    /// Gives a new time to the line at `place`, and to the lines after it that had the same time.
+    pub(crate) fn move_lines(&mut self, place: Place, old: Moment, new: Moment) {
+        let follows = |burst: &&mut Burst| burst.place.file == place.file && burst.place.line >= place.line;
+        for burst in self.all_mut().filter(follows).filter(|burst| burst.span == Some((old, old))) {
+            burst.span = Some((new, new));
+        }
+    }
+
     /// Sets the file of all places.
     pub(crate) fn in_file(mut self, file: u32) -> Self {
         self.all_mut().for_each(|burst| burst.place.file = file);
