@@ -100,7 +100,8 @@ fn lasts_to_the_end(cluster: &Cluster, trouble: &Trouble, cause: &Candidate<'_>)
         let last = cluster.history.spans[*server].last();
         last.is_some_and(|span| span.state == State::Down && (from..=to).contains(&span.from))
     };
-    !matches!(cause.fault.code(), Code::NoFault | Code::NotInLog)
+    // A needless election is an event.
+    !matches!(cause.fault.code(), Code::NoFault | Code::NotInLog | Code::DisruptiveMember)
         && (trouble.to.is_none() || repeats || cause.servers.iter().any(stays_down))
 }
 

@@ -53,13 +53,21 @@ fn peer(case: &Case<'_>, record: &Record) -> Option<usize> {
 /// Returns the servers whose certificates have a flaw of their own. The server that refuses one isn't its owner.
 /// An unknown authority doesn't count, because either end can have the wrong one.
 fn owners(case: &Case<'_>, found: &[Said<'_>]) -> BTreeSet<usize> {
-    let has_flaw = |said: &&Said<'_>| match said.1.fact {
+    let flaw = |record: &Record| match record.fact {
         Fact::Unreachable { why, .. } | Fact::Refuses { why, .. } => {
-            why.is_certificate() && why != Failure::Certificate
+            (why.is_certificate() && why != Failure::Certificate).then_some(why)
         }
-        _ => false,
+        _ => None,
     };
-    found.iter().filter(has_flaw).filter_map(|&(me, record)| peer(case, record).filter(|peer| *peer != me)).collect()
+    let refusals: Vec<Said<'_>> = found.iter().copied().filter(|said| flaw(said.1).is_some()).collect();
+    // A single server that finds all certificates expired can have a wrong clock.
+    if refusals.iter().all(|said| said.0 == refusals[0].0 && flaw(said.1) == Some(Failure::Expired)) {
+        return BTreeSet::new();
+    }
+    let named = refusals.iter().filter_map(|&(me, record)| peer(case, record).filter(|peer| *peer != me));
+    // The owner hears of the refusal, even if the other end knows it only by an IP address.
+    let told = found.iter().filter(|said| said.1.text.contains("remote error: tls")).map(|said| said.0);
+    named.chain(told).collect()
 }
 
 /// Returns a candidate for lines in which servers can't talk to their peers. `links` are further broken ones.
