@@ -6,20 +6,22 @@ use crate::explain::cluster::Cluster;
 use crate::explain::fact::Fact;
 use crate::explain::fault::{Fault, Health, Member, Situation};
 use crate::explain::record::Record;
-use crate::explain::servers::is_id;
+use crate::explain::servers::{Server, is_id};
 use crate::explain::states::State;
 use crate::moment::{Moment, SECOND};
 
 /// Returns the situation for a cause. `serves` tells whether the cluster takes writes again.
 pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situation {
     let emptied = if cause.fault == Fault::OtherCluster { emptied(cluster, cause) } else { Vec::new() };
-    let member = |(place, server): (usize, &crate::explain::servers::Server)| {
+    let member = |(place, server): (usize, &Server)| {
         let affected = if emptied.is_empty() { cause.servers.contains(&place) } else { emptied.contains(&place) };
         let registered = cluster.servers.records().filter_map(|record| match &record.fact {
             Fact::Member { id, address } if cluster.servers.find(id) == Some(place) => Some((record.at, id, address)),
             _ => None,
         });
         let with_id = registered.clone().filter(|(_, id, _)| is_id(id)).max().or(registered.max());
+        let is_back = with_id.is_some_and(|(.., address)| has_port_again(server, address));
+        let affected = affected && !(serves && cause.fault == Fault::Moved && is_back);
         let settings = server.records.iter().filter_map(|record| match &record.fact {
             Fact::Setting { key, value } => Some((*key, value.to_string())),
             _ => None,
@@ -62,6 +64,15 @@ pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situ
         serves,
         is_corrupt: cause.lines.iter().any(is_alarm),
     }
+}
+
+/// Whether a server listened at another port, and now listens at the port of its registered address.
+fn has_port_again(server: &Server, address: &str) -> bool {
+    let mut fits = server.records.iter().rev().filter_map(|record| match &record.fact {
+        Fact::Listens(port) => Some(address.ends_with(&format!(":{port}"))),
+        _ => None,
+    });
+    fits.next() == Some(true) && fits.any(|fits| !fits)
 }
 
 /// Returns the servers that had data, and started without it just before the cause. Two clusters refuse each other

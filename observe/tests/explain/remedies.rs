@@ -102,6 +102,14 @@ fn a_fault_that_is_still_open_comes_first_in_the_remedy() {
 }
 
 #[test]
+fn no_healed_fault_is_called_open() {
+    for case in recorded().iter().filter(|case| case.report().remedy.starts_with("Another fault")) {
+        let faults = case.expected["faults"].as_array().expect("a list");
+        assert!(faults.iter().any(|fault| fault["to"].is_null()), "{}: {}", case.name, case.report().remedy);
+    }
+}
+
+#[test]
 fn a_forced_server_is_stopped_only_after_the_question_whether_it_should_stay() {
     for case in of_kind("forced-cluster") {
         let steps = &case.report().main_incident().expect("an incident").causes[0].steps;
@@ -116,5 +124,19 @@ fn servers_that_a_forced_one_removed_are_no_second_fault() {
     for case in of_kind("forced-cluster").filter(|case| case.name.starts_with("etcd")) {
         let text = case.report().text();
         assert!(case.report().cause.text.contains("has removed") && !text.contains("Find out why"), "{text}");
+    }
+}
+
+#[test]
+fn servers_that_have_their_port_again_are_not_registered_anew() {
+    for case in of_kind("port-changed") {
+        let report = case.report();
+        let cause = &report.main_incident().expect("an outage").causes[0];
+        for victim in case.expected["faults"][0]["victims"].as_array().expect("a list") {
+            let victim = victim.as_str().expect("a name");
+            let is_marked = cause.marks.iter().any(|mark| report.servers[mark.server].name == victim);
+            assert!(is_marked && cause.text.contains(victim), "{}: {victim}", case.name);
+        }
+        assert!(report.remedy.starts_with("The cluster takes writes again"), "{}: {}", case.name, report.remedy);
     }
 }

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::{Candidate, Case, Proof};
 use crate::explain::fact::{Fact, Failure, Name};
 use crate::explain::fault::Fault;
+use crate::explain::incident::Mark;
 use crate::explain::record::Record;
 use crate::explain::servers::{is_any, is_local};
 use crate::explain::words::list;
@@ -199,9 +200,17 @@ fn wrong_port<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
             ));
         }
     }
-    let text = found.first()?.1.clone();
-    Some(
-        Candidate::new(Fault::Moved, Proof::Shown, text, found.iter().flat_map(|found| found.2))
-            .on(found.iter().map(|found| found.0)),
-    )
+    let mut text = found.first()?.1.clone();
+    if found.len() > 1 {
+        let others = case.names(&found[1..].iter().map(|found| found.0).collect());
+        text += &format!(" The port of {others} is wrong, too.");
+    }
+    let mark = |(server, _, [refused, _, listening]): &(usize, String, [&Record; 3])| Mark {
+        server: *server,
+        from: listening.at,
+        to: refused.until,
+        label: "wrong port".to_owned(),
+    };
+    let candidate = Candidate::new(Fault::Moved, Proof::Shown, text, found.iter().flat_map(|found| found.2));
+    Some(Candidate { marks: found.iter().map(mark).collect(), ..candidate.on(found.iter().map(|found| found.0)) })
 }

@@ -26,6 +26,9 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
         | Fault::Removed => {
             recovery::recover(plan);
         }
+        Fault::Moved if cluster.serves && affected.is_empty() => {
+            plan.say("The cluster takes writes again. Check that each server listens at its registered address.");
+        }
         Fault::LocalAddress | Fault::Moved if is_etcd => etcd::address(plan),
         Fault::LocalAddress | Fault::Moved => hashicorp::address(plan),
         Fault::Quota if is_etcd => etcd::quota(plan),
@@ -227,8 +230,8 @@ fn certificate(plan: &mut Plan<'_>, failure: Failure) {
             plan.run(&affected, text, [show()]);
         }
         Failure::KeyUsage => {
-            let text = format!("On {who}, install a certificate with both key usages, serverAuth and clientAuth.");
-            plan.run(&affected, text + " Each server is also a client of the others.", [show()]);
+            let text = "Check the certificate of each server, and replace it unless it has both key usages, serverAuth and clientAuth. Each server is also a client of the others.";
+            plan.run(&[], text, [show()]);
         }
         _ => {
             let text = "Give all servers certificates of the same authority, and let them trust it. Each certificate needs the key usages serverAuth and clientAuth.";
