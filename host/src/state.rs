@@ -52,7 +52,7 @@ pub(crate) enum Step<A> {
     Mark,
     /// This program can't read the entry, for this reason. It must apply nothing more.
     Unreadable(String),
-    /// The cluster goes on with this version, and the program is older.
+    /// The cluster has switched to this version. The program is older.
     TooNew(u32),
 }
 

@@ -208,7 +208,7 @@ impl Storage {
         Ok(())
     }
 
-    /// Notes that the log is complete. Nothing may be written afterwards.
+    /// Notes that the log is complete. The server must not write to it afterwards.
     pub(crate) fn close(&self) -> Result<()> {
         Ok(self.log.close(&self.dir.join(END))?)
     }

@@ -281,7 +281,7 @@ impl Courier {
         Ok(())
     }
 
-    /// Tells the other threads what the link has learned.
+    /// Passes the link's facts to the other threads.
     fn report(&mut self) {
         self.level.in_flight.store(self.link.as_ref().map_or(0, Link::in_flight), Ordering::Relaxed);
         let about = self.link.as_mut().and_then(|link| link.about.take());

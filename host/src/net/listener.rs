@@ -187,7 +187,7 @@ impl Shared {
         open.iter().filter_map(Weak::upgrade).collect()
     }
 
-    /// Returns whether there is room for another client.
+    /// Returns whether another client may connect.
     fn admit(&self, client: &Accepted) -> bool {
         let mut clients = self.open();
         clients.retain(|accepted| accepted.is_client.load(Ordering::Relaxed));

@@ -67,7 +67,7 @@ impl<M: StateMachine> Server<M> {
         self.end_asks(why);
         self.end_handed(None, why);
         let Self { applier, disk, later, threads, inputs, .. } = self;
-        // Other threads may wait for room among the inputs.
+        // Other threads may wait, because the queue of inputs is full.
         drop((applier, inputs));
         later.stop();
         // An error means that the thread has already ended.

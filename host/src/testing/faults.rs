@@ -38,11 +38,11 @@ faults! {
     PowerCut,
     /// A server stops with a handover, and starts again.
     Restart,
-    /// A process stands still.
+    /// A process pauses.
     Pause,
     /// Packets between machines are lost, in one direction or in both.
     Cut,
-    /// Open connections carry nothing any more, and nobody is told.
+    /// Open connections fall silent, without an error.
     Silence,
     /// Open connections are reset.
     Reset,
@@ -68,7 +68,7 @@ faults! {
     Move,
     /// The cluster is lost, and the operator restores a backup.
     Restore,
-    /// The majority is lost, and the operator goes on with one server.
+    /// The majority is lost, and the operator recovers one server.
     Recover,
     /// The operator makes a mistake.
     Mistake,

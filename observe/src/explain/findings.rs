@@ -180,7 +180,7 @@ fn widened(cluster: &Cluster, trouble: Trouble, verdict: &Verdict<'_>, all: &[Tr
 fn end_of_quota(cluster: &Cluster, since: Option<Moment>) -> Option<Moment> {
     let records = || cluster.servers.records();
     let full: Vec<&Record> = records().filter(|record| record.fact == Fact::Says(Meaning::Quota)).collect();
-    // After a longer pause, the alarm begins a trouble of its own.
+    // After a longer pause, the alarm begins a new trouble.
     let returns = |at: Moment| full.iter().any(|record| record.until > at && record.at.0 < at.0 + troubles::QUIET);
     let disarmed = records().filter(|record| record.fact == Fact::Disarmed).map(|record| record.at);
     disarmed.filter(|at| Some(*at) >= since && !returns(*at)).min()

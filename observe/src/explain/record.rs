@@ -103,7 +103,7 @@ impl Records {
         }
     }
 
-    /// Notes that the line which was added last has no time of its own.
+    /// Notes that the last line has no time.
     pub(crate) fn lacks_time(&mut self, place: Place) {
         let of_line = self.all.iter_mut().rev().take_while(|record| record.place == place && record.fact != Fact::Ran);
         of_line.for_each(|record| record.has_time = false);

@@ -81,7 +81,7 @@ fn recorded_outages_get_their_cause() {
         let report = case.report();
         let named = || report.incidents.iter().flat_map(|incident| &incident.causes).map(|cause| cause.code);
         // A server that returns can depose the leader, and new certificates need a restart of the majority. If only this
-        // stops writes, the injected fault has an incident of its own.
+        // stops writes, the injected fault has a separate incident.
         let follows = match report.cause.code {
             Code::DisruptiveMember => case.allows(Code::DisruptiveMember),
             code => code == Code::NoMajority && case.kind() == "certificate-server-only",

@@ -64,7 +64,7 @@ impl Network {
         self.pipes.iter_mut().filter(move |(_, pipe)| pipe.ends.0 == machine || pipe.ends.1 == machine)
     }
 
-    /// The open connections of a machine carry nothing any more, and nobody is told.
+    /// The open connections of a machine fall silent, without an error.
     pub(crate) fn silence(&mut self, machine: MachineId) {
         self.of(machine).for_each(|(_, pipe)| pipe.is_silent = true);
     }

@@ -212,7 +212,7 @@ impl Process {
         }
     }
 
-    /// Lets the threads stand still, or go on.
+    /// Pauses or resumes the threads.
     pub(crate) fn pause(self, is_paused: bool) {
         with(|world| if is_paused { _ = world.threads.paused.insert(self) } else { world.threads.resume(self) });
     }
