@@ -57,7 +57,7 @@ use crate::state::address::{self, Address, Asked, YOURS};
 use crate::state::attack::Attack;
 use crate::state::learning::Learning;
 use crate::state::{
-    About, Action, Dispatch, News, Pointed, Settings, Shelf, State, Table, Wanted, latest, on, set_latest, use_dispatch,
+    About, Action, Dispatch, News, Pointed, Settings, Shelf, State, Table, Wanted, latest, set_latest, use_dispatch,
 };
 use crate::stories::library::{Library, use_wanted};
 use crate::time::events::Events;
