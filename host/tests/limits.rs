@@ -1,9 +1,11 @@
 //! Servers at their limits: long commands and answers, floods, panics, other fields, and wrong calls.
 
+use std::fs;
+use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use raftarium::{Agreement, At, Error, Options, Peer, Raft, SessionLimits, StateMachine};
-use raftarium_kit::{Folder, LIMIT, free_address, wait_for};
+use raftarium_kit::{Folder, LIMIT, copy, free_address, wait_for};
 use serde::{Deserialize, Serialize};
 
 #[derive(Default, Serialize, Deserialize)]
@@ -131,6 +133,26 @@ fn an_operator_skips_a_command_that_panics() {
     let server = start();
     assert!(matches!(server.apply_once(session, 2, Command::Panic).wait(), Err(Error::Session(_))), "a repetition");
     assert_eq!(server.apply(Command::Add(1)).wait(), Ok("6".into()));
+}
+
+#[test]
+fn the_sample_of_a_restored_server_with_a_skipped_command_opens_whole() {
+    let sample = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released").join("b97aed48/service");
+    let [whole, cut] = ["sample", "cut"].map(Folder::new);
+    for folder in [&whole, &cut] {
+        copy(&sample, folder);
+    }
+    // The file `end` shows the loss.
+    let log = fs::read(cut.join("log")).expect("a log");
+    fs::write(cut.join("log"), &log[..log.len() - 1]).expect("our folder");
+    assert!(raftarium::recover::<Sum>(&cut).is_err());
+
+    let failed = fs::read_to_string(sample.join("failed")).expect("a sample").parse().expect("an entry");
+    raftarium::skip(&cut, failed).expect("it has failed there");
+    // The addresses in the sample may belong to other programs now.
+    raftarium::recover::<Sum>(&whole).expect("S2 is lost");
+    let server = options::<Sum>().listen(free_address().into()).open(&whole).expect("it starts");
+    assert_eq!(server.apply(Command::Add(0)).wait(), Ok("6".into()));
 }
 
 #[test]

@@ -15,6 +15,7 @@ use crate::error::Result;
 use crate::machine::StateMachine;
 use crate::net::keys::{CLIENT, Identity};
 use crate::peer::{Peer, Servers};
+use crate::server::roster::Roster;
 use crate::state::control::Control;
 use crate::state::{State, stored};
 use crate::status::Status;
@@ -162,8 +163,9 @@ pub(crate) fn recover_with<M: StateMachine>(
     state
         .entries
         .push(Entry { id: EntryId::new(end.index.next(), end.term), payload: Payload::Command(control.into()) });
+    // Until the new membership commits, the committed one still has the lost servers.
+    storage.keep_file(LETTERS, &Roster::file(end.index, &[]))?;
     // The number comes first, so that the new history never meets the old one.
-    storage.keep_file(LETTERS, &[])?;
     if servers.cluster.is_some() {
         storage.keep_file(SERVERS, servers.to_string().as_bytes())?;
     }

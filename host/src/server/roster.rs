@@ -13,7 +13,7 @@ use crate::machine::StateMachine;
 use crate::net::letters::{Letter, PER_SERVER};
 use crate::peer::{Peer, Servers};
 use crate::storage::disk::Task;
-use crate::storage::{LETTERS, SERVERS, files};
+use crate::storage::{LETTERS, SERVERS, files, snapshot_file};
 use crate::sys::system;
 
 const MAGIC: &[u8; 8] = b"raftltr1";
@@ -51,6 +51,11 @@ pub(crate) struct Roster {
 }
 
 impl Roster {
+    /// Returns the file with these letters. The list of servers beside it is at least as new as the entry `floor`.
+    pub(crate) fn file(floor: LogIndex, letters: &[Letter]) -> Vec<u8> {
+        snapshot_file::with_checksum(postcard::to_extend(&(floor, letters), MAGIC.to_vec()).unwrap_or_default())
+    }
+
     /// Reads the letters in the folder of a server. Damaged ones are of no use, and do no harm.
     pub(crate) fn read(folder: &Path, servers: &Servers) -> Result<Self> {
         let bytes = files::read_if_any(&folder.join(LETTERS))?.unwrap_or_default();
@@ -174,8 +179,7 @@ impl<M: StateMachine> Server<M> {
 
     fn keep_letters(&self) {
         let letters = Vec::from_iter(self.roster.letters.values().cloned());
-        let content = postcard::to_extend(&(self.roster.floor, &letters), MAGIC.to_vec()).unwrap_or_default();
-        self.send_to_disk(Task::File(LETTERS, crate::storage::snapshot_file::with_checksum(content)));
+        self.send_to_disk(Task::File(LETTERS, Roster::file(self.roster.floor, &letters)));
         self.links.carry(letters);
     }
 
@@ -210,5 +214,19 @@ impl<M: StateMachine> Server<M> {
             let (header, body) = (Header::new(self.node.config().settings().cluster), Body::Removed { at });
             self.links.send(Message { header, from: self.node.id(), to: message.from, term: at.term, body });
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_sample_of_letters_opens_whole() {
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released").join("b97aed48/service");
+        let roster = Roster::read(&folder, &Servers::read(&folder.join(SERVERS)).expect("a list")).expect("letters");
+        let letters = Vec::from_iter(roster.letters.into_values());
+        assert!(letters.iter().any(|letter| (letter.from, letter.to) == (NodeId(1), NodeId(2))), "{letters:?}");
+        assert_eq!(Roster::file(roster.floor, &letters), system().read(&folder.join(LETTERS)).expect("the sample"));
     }
 }

@@ -2,7 +2,7 @@
 
 use std::ops::Deref;
 use std::path::Path;
-use std::thread;
+use std::{fs, thread};
 
 use tempfile::TempDir;
 
@@ -47,5 +47,15 @@ impl Drop for Folder {
             self.0.disable_cleanup(true);
             eprintln!("The files are kept in {}", self.display());
         }
+    }
+}
+
+/// Copies a folder of samples, because servers change their files.
+pub fn copy(from: &Path, to: &Path) {
+    fs::create_dir_all(to).expect("a folder for the copy");
+    for entry in fs::read_dir(from).expect("the sample") {
+        let path = entry.expect("a file").path();
+        let to = to.join(path.file_name().expect("a name"));
+        if path.is_dir() { copy(&path, &to) } else { _ = fs::copy(&path, to).expect("a copy") }
     }
 }

@@ -11,7 +11,7 @@ mod work;
 
 use std::io::{self, Write as _};
 
-pub use folder::Folder;
+pub use folder::{Folder, copy};
 pub use ports::free_address;
 pub use process::{Process, output};
 pub use random::Random;

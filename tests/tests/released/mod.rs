@@ -12,6 +12,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
 
+use raftarium_kit::copy;
 use serde_json::Value;
 
 /// Returns the path of a sample.
@@ -21,16 +22,6 @@ fn sample(name: &str) -> PathBuf {
 
 fn text(name: &str) -> String {
     fs::read_to_string(sample(name)).unwrap_or_else(|error| panic!("{name}: {error}"))
-}
-
-/// Copies a folder of samples, because servers change their files.
-fn copy(from: &Path, to: &Path) {
-    fs::create_dir_all(to).expect("a folder for the copy");
-    for entry in fs::read_dir(from).expect("the sample") {
-        let path = entry.expect("a file").path();
-        let to = to.join(path.file_name().expect("a name"));
-        if path.is_dir() { copy(&path, &to) } else { _ = fs::copy(&path, to).expect("a copy") }
-    }
 }
 
 /// Returns the path of a program of this workspace, which may have to be compiled first. Cargo builds the programs for
