@@ -80,7 +80,7 @@ impl<M: StateMachine> Test<M> {
         self
     }
 
-    /// Begins with an earlier version of the state machine, whose clients send these commands. The operator upgrades the servers
+    /// Begins with the previous version of the state machine. Its clients send these commands. The operator upgrades the servers
     /// one at a time, and sometimes goes back.
     pub fn previous<P: StateMachine>(self, command: impl Fn(&mut Dice) -> P::Command + Send + Sync + 'static) -> Self {
         Self { previous: Some(Arc::new(Version::<P>::new(command))), ..self }

@@ -1,4 +1,4 @@
-//! The operator of the simulated cluster, who uses the commands of the service's program.
+//! The operator of the simulated cluster. It uses the commands of the service's program.
 
 use std::path::Path;
 use std::time::Duration;

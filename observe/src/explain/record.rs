@@ -117,7 +117,7 @@ impl Records {
         }
     }
 
-    /// Whether the server has just written an IP address of its own on another host.
+    /// Whether the server has just written its own IP address, and `address` is on another host.
     fn is_elsewhere(&self, address: &str) -> bool {
         let host = |address: &str| address.parse().ok().or_else(|| Some(address.parse::<SocketAddr>().ok()?.ip()));
         let own = self.all.iter().rev().take(NEAR).find_map(|record| match &record.fact {
