@@ -151,9 +151,7 @@ fn play(seed: u64) {
 
 #[test]
 fn all_replicas_become_equal_and_never_oversell() {
-    let text = std::env::var("RAFTARIUM_SCHEDULES").unwrap_or_else(|_| "0..3000".into());
-    let (from, to) = text.split_once("..").expect("such as 0..3000");
-    (from.parse().expect("a number")..to.parse().expect("a number")).for_each(play);
+    raftarium_kit::seeds("RAFTARIUM_SCHEDULES", 0..3_000).for_each(play);
 }
 
 /// Two replicas apply the same operations to our set and to that of another crate, and merge at random.

@@ -2,8 +2,6 @@
 //!
 //! `RAFTARIUM_PLANS=0..10000 cargo test --release -p raftarium-tests --test together plans` runs more of them.
 
-use std::ops::Range;
-
 use raftarium_ops::{ClusterStatus, ServerStatus, Step};
 use raftarium_sim::core::{Membership, NodeId, random};
 use raftarium_sim::swarm::operator::Goal;
@@ -33,15 +31,9 @@ fn replace(seed: u64) {
     assert_eq!(rehearsed.broken, None, "seed {seed}");
 }
 
-fn seeds() -> Range<u64> {
-    let Ok(text) = std::env::var("RAFTARIUM_PLANS") else { return 0..150 };
-    let range = text.split_once("..").and_then(|(from, to)| Some(from.parse().ok()?..to.parse().ok()?));
-    range.unwrap_or_else(|| panic!("RAFTARIUM_PLANS is `{text}`; a range is written like 0..1000"))
-}
-
 #[test]
 fn every_plan_keeps_the_cluster_working_while_a_server_crashes() {
-    seeds().for_each(replace);
+    raftarium_kit::seeds("RAFTARIUM_PLANS", 0..150).for_each(replace);
 }
 
 #[test]

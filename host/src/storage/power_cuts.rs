@@ -3,8 +3,6 @@
 //!
 //! `RAFTARIUM_POWER_CUTS=0..100000 cargo test -p raftarium --lib power_cuts` runs more of them.
 
-use std::ops::Range;
-
 use raftarium_core::{HardState, LogIndex, Membership, Payload};
 use raftarium_kit::Random;
 
@@ -182,12 +180,6 @@ fn run(seed: u64) {
     }
 }
 
-fn seeds() -> Range<u64> {
-    let Ok(text) = std::env::var("RAFTARIUM_POWER_CUTS") else { return 0..100 };
-    let range = text.split_once("..").and_then(|(from, to)| Some(from.parse().ok()?..to.parse().ok()?));
-    range.unwrap_or_else(|| panic!("RAFTARIUM_POWER_CUTS is `{text}`; a range is written like 0..1000"))
-}
-
 #[test]
 fn a_server_keeps_all_that_it_has_acknowledged() {
     let fails = |&seed: &u64| {
@@ -198,6 +190,6 @@ fn a_server_keeps_all_that_it_has_acknowledged() {
         }
         failed
     };
-    let failed: Vec<_> = seeds().filter(fails).take(8).collect();
+    let failed: Vec<_> = raftarium_kit::seeds("RAFTARIUM_POWER_CUTS", 0..100).filter(fails).take(8).collect();
     assert_eq!(failed, [0; 0], "the seeds that failed, at most 8");
 }

@@ -14,7 +14,7 @@ use std::io::{self, Write as _};
 pub use folder::{Folder, copy};
 pub use ports::free_address;
 pub use process::{Process, output};
-pub use random::Random;
+pub use random::{Random, seeds};
 pub use wait::{LIMIT, until, until_ok, wait_for};
 pub use work::processor_time;
 
