@@ -46,6 +46,21 @@ fn a_new_server_cannot_compact_before_its_first_membership() {
 }
 
 #[test]
+fn a_new_server_resumes_with_kept_entries_from_before_its_first_membership() {
+    let mut cluster = Cluster::with_joiners(1, 1, |_, settings| settings.keep_compacted_entries = 2);
+    cluster.elect(1);
+    (0..3).for_each(|_| _ = cluster.propose(1, "x").expect("the leader"));
+    cluster.change(1, &[Change::AddLearner(id(2))], Transition::Auto).expect("the leader");
+    cluster.pass(200);
+    cluster.compact(2, 5).expect("it knows the membership");
+    let node = cluster.node(2);
+    assert_eq!(node.membership_at(node.log().base().index), None);
+    let resume = |entries| node.checkpoint().expect("it is polled").resume(node.config().clone(), entries);
+    assert_eq!(resume(node.log().entries().to_vec()).expect("its own checkpoint").status(), node.status());
+    assert!(resume(entries_after(3, &[1, 1])).is_err(), "a snapshot needs a membership");
+}
+
+#[test]
 fn only_applied_entries_can_be_compacted() {
     let mut cluster = Cluster::with(3, |_| {});
     cluster.elect(1);
@@ -211,6 +226,33 @@ fn a_follower_installs_a_large_snapshot_while_clients_write_7() {
     assert!(cluster.commit(1) - cluster.commit(3) < 5, "S3 is up to date");
     assert_eq!(begun, 1, "the first snapshot was enough");
     assert!(cluster.node(1).log().entries().len() < 600, "and compaction goes on");
+}
+
+/// Clients write every 20 ms. S3 answers all the time, but its disk needs long to install the snapshot.
+#[test]
+fn a_follower_catches_up_after_a_slow_installation() {
+    for (installation, round_trips) in [(10, 1), (200, 1), (200, 10), (280, 30)] {
+        let mut cluster = Cluster::with(3, |settings| {
+            *settings = Settings { snapshot_after_entries: NonZeroU64::new(20), ..Settings::default() };
+            (settings.keep_compacted_entries, settings.max_in_flight_appends) = (0, 1);
+            settings.max_append_entries = installation / round_trips + 1;
+        });
+        cluster.elect(1);
+        cluster.partition(&[&[1, 2]]);
+        (0..25).for_each(|_| _ = (cluster.propose(1, "x"), cluster.deliver_all()));
+        cluster.heal();
+        cluster.hold_disk(3);
+        for write in 0..installation + 50 {
+            if write == installation {
+                cluster.release_disk(3);
+            }
+            cluster.propose(1, "more").expect("the leader");
+            cluster.pass(20);
+        }
+        let installed = cluster.count_events(3, |event| matches!(event, Event::SnapshotInstalled { .. }));
+        assert_eq!(installed, 1, "{installation} writes during the installation, {round_trips} round trips after it");
+        assert!(cluster.commit(1) - cluster.commit(3) < 5, "S3 is up to date");
+    }
 }
 
 /// S3 gets a part of a snapshot. Then it answers heartbeats but no more chunks. In the second case, it answers nothing.

@@ -2,8 +2,8 @@
 
 use crate::harness::{Cluster, accepted, accepted_in, at, disk_with, id, message, vote_reply};
 use raftarium_core::{
-    AppendReply, Body, Boot, Config, DurableState, EntryId, Event, HardState, Instant, LogIndex, Message, Node,
-    StartError, Term,
+    AppendReply, Body, Boot, Change, Config, DurableState, EntryId, Event, HardState, Instant, LogIndex,
+    MembershipChangeError, Message, Node, ReadMode, StartError, Term, Transition,
 };
 
 fn is_loss(event: &Event) -> bool {
@@ -48,6 +48,38 @@ fn a_leader_reports_a_follower_that_lost_acknowledged_entries() {
         cluster.receive(accepted_in(round, 2, 1, 2, 4)).expect("an answer");
         assert_eq!(cluster.commit(1), if lost { 3 } else { 4 }, "{what}: its copies count no more");
     }
+}
+
+/// Returns the cluster of [`acknowledged`], after S2 has lost its log. S3 has all entries, and has answered round 1.
+fn after_a_loss() -> Cluster {
+    let mut cluster = acknowledged();
+    let mut settings = cluster.node(1).config().settings().clone();
+    settings.changes_need_majority = true;
+    let config = Config::new(settings).expect("valid settings");
+    cluster.step(1, |node, now| node.configure(now, config)).expect("it may change");
+    cluster.receive(accepted_in(1, 3, 1, 2, 3)).expect("an answer");
+    cluster.time_out(1);
+    cluster.receive(rejected_in(2, 3, EntryId::ZERO)).expect("an answer");
+    cluster
+}
+
+#[test]
+fn a_change_does_not_count_on_a_follower_that_lost_entries() {
+    let mut cluster = after_a_loss();
+    let refused = cluster.change(1, &[Change::Remove(id(3))], Transition::Auto);
+    assert_eq!(refused, Err(MembershipChangeError::WouldStop { answering: 1, needed: 2 }));
+    cluster.change(1, &[Change::Remove(id(2))], Transition::Auto).expect("S3 keeps up");
+}
+
+/// The follower may also have forgotten that it voted for a newer leader.
+#[test]
+fn a_follower_that_lost_entries_confirms_no_read() {
+    let mut cluster = after_a_loss();
+    cluster.read(1, ReadMode::Quorum).expect("the leader");
+    cluster.receive(rejected_in(9, 3, EntryId::ZERO)).expect("an answer");
+    assert_eq!(cluster.server(1).reads.len(), 0);
+    cluster.receive(accepted_in(9, 3, 1, 2, 3)).expect("an answer");
+    assert_eq!(cluster.server(1).reads.len(), 1);
 }
 
 #[test]

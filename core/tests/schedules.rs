@@ -4,7 +4,6 @@
 //! `RAFTARIUM_SCHEDULES=0..100000 cargo test --release -p raftarium-core --test behaviour schedules` runs more of them.
 
 use core::num::NonZeroU64;
-use core::ops::Range;
 use std::panic::catch_unwind;
 
 use raftarium_core::{Change, Message, Node, NodeId, ReadMode, Role, Settings, Transition, random};
@@ -53,6 +52,9 @@ impl Schedule {
     /// Takes one of 100 random actions, or none if that action is impossible now.
     fn step(&mut self, step: u32) {
         let (kind, number) = (self.dice.below(100), self.server());
+        if step.is_multiple_of(10) && self.cluster.is_up(number) {
+            assert_resumes(self.cluster.node(number));
+        }
         match kind {
             0..=54 => return self.deliver(),
             55..=56 if !self.old.is_empty() => {
@@ -159,10 +161,12 @@ impl Schedule {
     }
 }
 
-fn seeds() -> Range<u64> {
-    let Ok(text) = std::env::var("RAFTARIUM_SCHEDULES") else { return 0..300 };
-    let range = text.split_once("..").and_then(|(from, to)| Some(from.parse().ok()?..to.parse().ok()?));
-    range.unwrap_or_else(|| panic!("RAFTARIUM_SCHEDULES is `{text}`; a range is written like 0..1000"))
+/// Checks that a node can continue from its checkpoint, if it has one now.
+fn assert_resumes(node: &Node) {
+    let Some(checkpoint) = node.checkpoint() else { return };
+    let resumed = checkpoint.resume(node.config().clone(), node.log().entries().to_vec());
+    let resumed = resumed.unwrap_or_else(|why| panic!("{why}: {:?}", node.checkpoint()));
+    assert_eq!((resumed.checkpoint(), resumed.status()), (node.checkpoint(), node.status()));
 }
 
 #[test]
@@ -182,6 +186,6 @@ fn servers_agree_after_any_schedule() {
         }
         failed
     };
-    let failed: Vec<_> = seeds().filter(fails).take(8).collect();
+    let failed: Vec<_> = raftarium_kit::seeds("RAFTARIUM_SCHEDULES", 0..300).filter(fails).take(8).collect();
     assert_eq!(failed, [0; 0], "the seeds that failed, at most 8");
 }

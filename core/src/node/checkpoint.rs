@@ -17,7 +17,7 @@ use crate::replica::Replica;
 use crate::replica::buffers::BufferPool;
 use crate::replica::durability::Durability;
 use crate::replica::forwards::Forwards;
-use crate::replica::log::{Entry, Log};
+use crate::replica::log::{Entry, Log, Payload};
 use crate::replica::proposals::Proposals;
 use crate::replica::reads::Reads;
 use crate::start::{DurableState, StartError};
@@ -39,7 +39,7 @@ pub struct Checkpoint {
     vote: Option<NodeId>,
     base: EntryId,
     snapshot: EntryId,
-    /// The membership at the base of the log. `None` for a server that waits to join.
+    /// The membership at the base of the log. `None` for a server that had not joined by then.
     membership: Option<Membership>,
     durability: Durability,
     commit: LogIndex,
@@ -89,7 +89,8 @@ impl Node {
     /// Returns `None` while the node has outputs. [Poll](Self::poll) it first until there are no more.
     #[must_use]
     pub fn checkpoint(&self) -> Option<Checkpoint> {
-        if !self.outbox.is_empty() || self.replica.is_dirty() {
+        let is_sending = matches!(&self.state, State::Leader(leader) if leader.sending_to.is_some());
+        if !self.outbox.is_empty() || self.replica.is_dirty() || is_sending || self.proposals.has_outcomes() {
             return None;
         }
         let log = self.replica.log();
@@ -136,7 +137,13 @@ impl Checkpoint {
     ///
     /// If the parts do not belong together.
     pub fn resume(self, config: Config, entries: Vec<Entry>) -> Result<Node, CheckpointError> {
-        let membership = self.membership.clone().unwrap_or_else(Membership::empty);
+        // A server that has joined may keep entries from before its first membership, but its snapshot has one.
+        let mut covered = entries.iter().take_while(|entry| entry.id.index <= self.snapshot.index);
+        let first = covered.find_map(|entry| match &entry.payload {
+            Payload::Membership(membership) => Some(Membership::clone(membership)),
+            Payload::NoOp | Payload::Command(_) => None,
+        });
+        let membership = self.membership.clone().or(first).unwrap_or_else(Membership::empty);
         let hard_state = HardState { term: self.term, vote: self.vote, commit: self.commit };
         let durable = DurableState {
             hard_state,
@@ -146,8 +153,8 @@ impl Checkpoint {
             applied: self.applied.max(self.base.index),
         };
         durable.check(config.rules()).map_err(CheckpointError::Log)?;
-        let DurableState { membership, entries, .. } = durable;
-        let log = Log::resume(self.base, self.snapshot, entries).ok_or(CheckpointError::Contradictory)?;
+        let membership = self.membership.clone().unwrap_or_else(Membership::empty);
+        let log = Log::resume(self.base, self.snapshot, durable.entries).ok_or(CheckpointError::Contradictory)?;
         if !self.is_consistent(&log) {
             return Err(CheckpointError::Contradictory);
         }

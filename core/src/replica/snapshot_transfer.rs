@@ -50,7 +50,7 @@ enum Step {
 struct Pace {
     /// The maximum length of the next chunk.
     bytes: u64,
-    /// The shortest time to a reply.
+    /// The shortest time to a reply since the last chunk of the minimum length.
     fastest: Duration,
 }
 
@@ -146,10 +146,11 @@ impl SnapshotTransfer {
 }
 
 impl Pace {
-    /// Chooses the length of the next chunk after `bytes` bytes were answered in `time`. The fastest reply so far shows
-    /// the latency of the link, and the rest of the time is due to its bandwidth.
+    /// Chooses the length of the next chunk after `bytes` bytes were answered in `time`. The fastest reply shows the
+    /// latency of the link, and the rest of the time is due to its bandwidth.
     fn measured(&mut self, bytes: u64, time: Duration, heartbeat: Duration) {
-        self.fastest = self.fastest.min(time);
+        // A higher latency looks like less bandwidth, and makes chunks shorter. The shortest chunk measures it again.
+        self.fastest = if self.bytes <= FIRST_CHUNK { time } else { self.fastest.min(time) };
         let carrying = micros(time.saturating_sub(self.fastest)).max(1);
         let fits = u128::from(bytes) * u128::from(micros(heartbeat)) / u128::from(carrying);
         let fits = u64::try_from(fits).unwrap_or(u64::MAX);
@@ -202,6 +203,17 @@ mod tests {
         let mut transfer = SnapshotTransfer::new(LAST, None);
         let sizes: Vec<_> = (0..5).map(|turn| carry(&mut transfer, 50_000, turn * 300, turn * 300 + 300)).collect();
         assert_eq!(sizes, [1_024, 8_192, 50_000, 50_000, 50_000]);
+    }
+
+    #[test]
+    fn chunks_grow_again_after_the_latency_has_grown() {
+        for (fast_chunks, more) in [1, 2, 5].into_iter().flat_map(|fast| [20, 60, 100, 1_000].map(|more| (fast, more)))
+        {
+            let mut transfer = SnapshotTransfer::new(LAST, None);
+            (0..fast_chunks).for_each(|_| _ = carry(&mut transfer, 50_000, 0, 2));
+            let sizes: Vec<_> = (0..30).map(|_| carry(&mut transfer, 50_000, 0, 2 + more)).collect();
+            assert_eq!(sizes[27..], [50_000; 3], "{more} ms more after {fast_chunks} chunks: {sizes:?}");
+        }
     }
 
     #[test]

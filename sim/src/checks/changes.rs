@@ -70,14 +70,17 @@ impl Changes {
 }
 
 /// Checks a new membership that `leader` has accepted under the option `changes_need_majority`. A voter that needs a
-/// snapshot first cannot help to commit an entry. `nodes` are all running nodes.
+/// snapshot first, or that has lost data, cannot help to commit an entry. `nodes` are all running nodes.
 pub(super) fn keeps_majority<'n>(leader: &Node, nodes: impl Iterator<Item = &'n Node> + Clone) -> Option<Finding> {
     let membership = leader.membership();
     if !leader.config().settings().changes_need_majority {
         return None;
     }
     let base = leader.log().base().index;
-    let lacks = |voter: &&NodeId| nodes.clone().any(|node| node.id() == **voter && node.log().last().index < base);
+    let lacks = |voter: &&NodeId| {
+        nodes.clone().any(|node| node.id() == **voter && node.log().last().index < base)
+            || leader.followers().iter().any(|follower| follower.id() == **voter && follower.has_lost_data())
+    };
     let stops = |voters: &&[NodeId]| 2 * voters.iter().filter(lacks).count() >= voters.len().max(1);
     let voters = [membership.voters(), membership.outgoing()].into_iter().find(stops)?;
     let (id, waiting) = (leader.id(), voters.iter().copied().filter(|voter| lacks(&voter)).collect::<Vec<_>>());
