@@ -104,6 +104,24 @@ test("a story ends with its outcome and names the next one, and Back returns to 
   assert.deepEqual(problems, []);
 });
 
+test("Forward works after a late write of the address has met Back", async (t) => {
+  const { page, person, problems } = await meet(visit, t, "#scenario=8&beat=15", STILL);
+  await person.readTo("This story ends here.");
+  await person.button("Next: If a majority were enough (Figure 8)").click();
+  const next = title(page, "8. If a majority were enough (Figure 8)");
+  await next.waitFor();
+  // On a busy machine, the timer of the page can write the address between `popstate` and `hashchange`.
+  await page.evaluate(() => {
+    const address = location.href;
+    addEventListener("popstate", () => history.replaceState(null, "", address), { once: true });
+  });
+  await page.goBack();
+  await title(page, "8. A majority is not enough (Figure 8)").waitFor();
+  await page.goForward();
+  await next.waitFor();
+  assert.deepEqual(problems, []);
+});
+
 test("each beat stops when its text is true", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#scenario=8&beat=3");
   await person.readTo("Its entry x=2 reaches only S2.");

@@ -408,8 +408,9 @@ fn use_address(run_version: u64, waits: bool, moment: Option<Instant>, dispatch:
     let dispatch = dispatch.clone();
     use_effect_with((), move |()| {
         let listener = on_event(window(), "hashchange", move |event| {
-            // The delayed write above can come between a change of the address and its event.
-            match address::parse(&location::announced(&event)) {
+            // The delayed write above can come between a change of the address and its event. It then overwrites an entry
+            // of the history, and a lesson would add its address again, which drops the entries for the Forward button.
+            match address::parse(&location::accept(&event)) {
                 Ok(Asked::Run(stored, schedule)) => dispatch.emit(Action::Open(stored, schedule)),
                 Ok(Asked::Lesson(wanted)) => dispatch.emit(Action::Want(wanted)),
                 Ok(Asked::Yours) => dispatch.emit(Action::ShowYours(Some(Vec::new()))),

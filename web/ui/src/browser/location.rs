@@ -9,9 +9,14 @@ pub(crate) fn text() -> String {
     if IN_BROWSER { window().location().hash().unwrap_or_default() } else { String::new() }
 }
 
-/// Returns the text from `#` on that a `hashchange` event announces. The address bar may have changed again since then.
-pub(crate) fn announced(event: &web_sys::Event) -> String {
+/// Returns the text from `#` on that a `hashchange` event announces. Restores it if the address bar has changed since then.
+pub(crate) fn accept(event: &web_sys::Event) -> String {
     let address = js_sys::Reflect::get(event, &"newURL".into()).ok().and_then(|address| address.as_string());
+    if let (Some(address), Ok(history)) = (&address, window().history())
+        && window().location().href().as_ref() != Ok(address)
+    {
+        let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(address));
+    }
     match address.as_deref().and_then(|address| address.split_once('#')) {
         Some((_, text)) if !text.is_empty() => format!("#{text}"),
         Some(_) | None => String::new(),
