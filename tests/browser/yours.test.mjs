@@ -56,6 +56,21 @@ test("an example is one click away from the lab", async () => {
   await page.close();
 });
 
+test("the focus stays in the page, and the lanes are sorted by name", async () => {
+  const { page } = await visit.open("#your-cluster");
+  await page.getByRole("button", { name: "Show an example" }).press("Enter");
+  await page.getByRole("button", { name: "Other logs" }).waitFor();
+  await page.locator("main:focus").waitFor();
+  await page.getByRole("button", { name: "Other logs" }).press("Enter");
+  await page.locator("main:focus").waitFor();
+  await field(page).setInputFiles((await logs("slow-disk")).map((file, place) => ({ ...file, name: `${9 - place}.log` })).toReversed());
+  await page.getByRole("button", { name: "Play this in the lab" }).waitFor();
+  assert.deepEqual(await page.locator(".names .name").allTextContents(), ["node-a", "node-b", "node-c"]);
+  await page.getByRole("button", { name: "Play this in the lab" }).click();
+  await page.getByText(/takes 3\.0 s\. S1 is node-/).first().waitFor();
+  await page.close();
+});
+
 test("chosen files are explained, also compressed ones, and no byte leaves the computer", async () => {
   const { page, problems } = await visit.open("#your-cluster");
   /** @type {string[]} */

@@ -121,6 +121,11 @@ pub(super) fn Answered(props: &Props) -> Html {
                     <h3>{ "In the lab" }</h3>
                     <ul class="origins">{ for [&lab.says].into_iter().chain(&lab.notes).map(|note| html! { <li>{ note }</li> }) }</ul>
                 </section>
+            } else if incident.is_some() {
+                <section class="part">
+                    <h3>{ "In the lab" }</h3>
+                    <p>{ "The lab can't play this incident. It needs a known cause that the simulator can imitate, and a run that ends like your logs." }</p>
+                </section>
             }
             <p class="small">
                 if !report.unused.is_empty() {
@@ -214,6 +219,6 @@ fn play(dispatch: &Dispatch, replay: Rc<Replay>) -> Callback<MouseEvent> {
             dispatch.emit(Action::Compare(better.clone()));
         }
         dispatch.emit(Action::PlayOrPause);
-        dispatch.emit(Action::Tell(replay.says.clone()));
+        dispatch.emit(Action::Tell(format!("{} {}", replay.says, replay.names)));
     })
 }

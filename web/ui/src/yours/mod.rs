@@ -19,7 +19,7 @@ use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::app::top_bar::brand;
-use crate::browser::{element, fetch, folders};
+use crate::browser::{document, element, fetch, focus, folders};
 use crate::state::learning::Turn;
 use crate::state::{About, Action, Dispatch, Notice, Shelf, latest, on, use_dispatch};
 use crate::yours::answer::{Answer, Answered};
@@ -64,6 +64,12 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
         };
         use_effect(move || LAST.set(answer));
     }
+    // Each phase replaces the button that had the focus.
+    use_effect_with(std::mem::discriminant(&*phase), |_| {
+        if document().active_element().is_none_or(|active| active.tag_name() == "BODY") {
+            focus("yours");
+        }
+    });
     let show = {
         let phase = phase.setter();
         Callback::from(move |logs: Vec<Log>| {

@@ -39,7 +39,7 @@ impl<'a> Picture<'a> {
             let class = classes!("name", (!lane.has_log).then_some("none"), self.marked(server));
             html! { <div {class} title={lane.name.clone()}>{ &lane.name }</div> }
         };
-        html! { <div class="names" aria-hidden="true">{ for self.report.servers.iter().enumerate().map(name) }</div> }
+        html! { <div class="names" aria-hidden="true">{ for self.servers().map(name) }</div> }
     }
 
     /// Returns the axis, the incidents and the lanes.
@@ -54,7 +54,7 @@ impl<'a> Picture<'a> {
                 { for (0..TICKS).map(tick) }
                 { for self.report.gaps.iter().map(|gap| self.gap(gap)) }
                 { for self.report.incidents.iter().map(|incident| self.incident(incident)) }
-                { for self.report.servers.iter().enumerate().map(|(server, lane)| self.lane(server, lane)) }
+                { for self.servers().map(|(server, lane)| self.lane(server, lane)) }
             </>
         }
     }
@@ -89,7 +89,7 @@ impl<'a> Picture<'a> {
         for incident in self.report.incidents.iter().filter(|one| is_now(self.all.ends(one.from, one.to))) {
             said += &format!(", {}", title(incident));
         }
-        for (server, lane) in self.report.servers.iter().enumerate() {
+        for (server, lane) in self.servers() {
             let now = lane.stretches.iter().rev().find(|one| is_now((one.from, one.to)));
             if let Some((.., does)) = now.and_then(|now| ROLES.iter().find(|role| role.0 == now.state)) {
                 said += &format!(", {} {does}", lane.name);
@@ -99,6 +99,13 @@ impl<'a> Picture<'a> {
             }
         }
         said
+    }
+
+    /// Returns the servers with their places in the report, sorted by name. Those without a log come last.
+    fn servers(self) -> impl Iterator<Item = (usize, &'a Lane)> {
+        let mut servers: Vec<_> = self.report.servers.iter().enumerate().collect();
+        servers.sort_by_key(|&(_, lane)| (!lane.has_log, &lane.name));
+        servers.into_iter()
     }
 
     fn is_chosen(self, incident: &Incident) -> bool {

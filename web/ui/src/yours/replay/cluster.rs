@@ -19,6 +19,8 @@ pub(super) struct Cluster {
     pub(super) leader: NodeId,
     /// The longest election timeout that the program accepts.
     pub(super) timeout_max: Duration,
+    /// The servers' names in the logs, as a sentence.
+    pub(super) names: String,
     /// The origin of each number, as sentences.
     pub(super) notes: Vec<String>,
 }
@@ -40,7 +42,8 @@ impl Cluster {
         places.sort_unstable();
         let names: Vec<String> =
             places.iter().zip(1..).map(|(place, number)| format!("S{number} is {}", case.names[*place])).collect();
-        notes.push(format!("The cluster has {}: {}.", count(servers as u64, "voter", "voters"), names.join(", ")));
+        let names = names.join(", ") + ".";
+        notes.push(format!("The cluster has {}: {names}", count(servers as u64, "voter", "voters")));
         if case.settings.voters.is_none() {
             notes.push("The logs don't show the number of voters, so every server that they name votes.".to_owned());
         }
@@ -68,7 +71,7 @@ impl Cluster {
         };
         // `maxElectionMs` in etcd's embed/config.go. HashiCorp's own programs multiply 1 s by at most 10.
         let timeout_max = Duration::from_secs(if matches!(program, "Consul" | "Nomad" | "Vault") { 10 } else { 50 });
-        let mut cluster = Self { setup, places, leader: NodeId(1), timeout_max, notes };
+        let mut cluster = Self { setup, places, leader: NodeId(1), timeout_max, names, notes };
 
         cluster.leader = case.leader.and_then(|leader| cluster.id(leader)).unwrap_or_else(|| {
             // A fault that costs the leader most likely hit the leader. A disruptive server is never the leader.

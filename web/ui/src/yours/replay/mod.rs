@@ -33,6 +33,8 @@ pub(super) struct Replay {
     pub(super) speed: Speed,
     /// The fault in one or two sentences.
     pub(super) says: String,
+    /// The servers' names in the logs, as a sentence.
+    pub(super) names: String,
     /// The origin of each number, each change, and the result of each remedy.
     pub(super) notes: Vec<String>,
 }
@@ -109,7 +111,7 @@ fn build(case: &Case) -> Option<Replay> {
     }
     let speed = Speed::all().find(|speed| timeout * speed.one_in() as u32 <= WATCHED).or(Speed::of(1))?;
     let run = Shared { at: Some(Instant::ZERO + timeout * 3 / 4), ..trial.seeded(shown as u64).into() };
-    Some(Replay { run, better, speed, says, notes })
+    Some(Replay { run, better, speed, says, names: cluster.names, notes })
 }
 
 /// Returns the settings that people try against these faults, with their names.
