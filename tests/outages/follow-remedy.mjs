@@ -18,6 +18,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 const REPAIRS = [
   [/^Give Raft's data a fast disk/, /^slow-disk/],
   [/look for pauses of the virtual machine/, /^leader-(frozen|starved)/],
+  [/resume its machine or process/, /frozen/],
   [/free some space/, /^disk-full/],
   [/^Keep Raft's port/, /isolated|minority|cut|block|loss/],
   [/^Shorten the round trip/, /^latency/],
@@ -26,13 +27,14 @@ const REPAIRS = [
   [/renew the certificates/, /^certificate-expired/],
   [/install a certificate that has/, /^certificate-wrong-name/],
   [/certificates of the same authority/, /^certificate-other-authority/],
+  [/unless it has both key usages/, /^certificate-server-only/],
   [/^Install the same release/, /^older-release/],
   [/find the program that has the port/, /^port-taken/],
   [/correct the setting that the error names/, /^(setting-invalid|timeouts-contradict)/],
 ];
 /** Steps that change nothing here. */
 const REMARK =
-  /^(Find |Look for |Check |Choose |Then run three|There is nothing|The cluster takes writes|If no majority|If a server runs but|If the alarm returns|Only a majority|In Kubernetes|Give Raft's data its own|Give the server its own|Restart each server that got|Set --initial-advertise-peer-urls|On .*, look for other programs)/;
+  /^(Another fault|Find |Look for |Check |Choose |Then run three|There is nothing|The cluster takes writes|If no majority|If a server runs but|If the alarm returns|Only a majority|In Kubernetes|Give Raft's data its own|Give the server its own|Restart each server that got|Set --initial-advertise-peer-urls|On .*, look for other programs)/;
 const PROCESS = /^(Stop|Start|Restart) (.+?)(?: with (--.+?))?(?:, one at a time)?\.(?: |$)/;
 
 const [recording = "", description = ""] = process.argv.slice(2);

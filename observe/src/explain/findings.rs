@@ -120,7 +120,12 @@ fn put_first(main: &mut Incident, open: Diagnosis) {
 fn gravity(cluster: &Cluster, incident: &Incident) -> (bool, u8, i64) {
     let code = incident.causes[0].code;
     let length = incident.to.unwrap_or(cluster.span.1).0 - incident.from.unwrap_or(cluster.span.0).0;
-    let length = if incident.to.is_none() { 4 * length } else { length };
+    let length = match (incident.to, code) {
+        // etcd hardly logs the refused writes, so the logs can end at once. Only an operator ends this outage.
+        (None, Code::Quota) => i64::MAX,
+        (None, _) => 4 * length,
+        (Some(_), _) => length,
+    };
     let rank = match (incident.effect, code) {
         (Effect::Split, _) => 3,
         (Effect::SomeServers, Code::NotInLog) => 0,

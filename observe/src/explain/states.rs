@@ -8,7 +8,7 @@ use crate::moment::{Moment, SECOND};
 /// A server without a leader fails a request at least this often.
 const REQUESTS: i64 = 40 * SECOND;
 /// A program that needs longer to start Raft waits for something.
-const START: i64 = 6 * SECOND;
+pub(crate) const START: i64 = 6 * SECOND;
 
 /// The knowledge of a server about its leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -157,7 +157,9 @@ fn a_fault_on_one_follower_is_not_the_whole_cause() {
     for case in cases {
         let causes = &case.report().main_incident().expect("an outage").causes;
         let codes: Vec<Code> = causes.iter().map(|cause| cause.code).collect();
-        assert!(codes.contains(&Code::DataLost) && codes.contains(&Code::LeaderStalled), "{}: {codes:?}", case.name);
+        // A leader that never wakes up may as well be dead.
+        let second = if case.expected["faults"][1]["to"].is_null() { Code::NoMajority } else { Code::LeaderStalled };
+        assert!(codes.contains(&Code::DataLost) && codes.contains(&second), "{}: {codes:?}", case.name);
     }
 }
 

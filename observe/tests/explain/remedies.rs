@@ -140,3 +140,27 @@ fn servers_that_have_their_port_again_are_not_registered_anew() {
         assert!(report.remedy.starts_with("The cluster takes writes again"), "{}: {}", case.name, report.remedy);
     }
 }
+
+#[test]
+fn a_quota_that_is_still_reached_comes_before_an_earlier_election() {
+    for case in of_kind("leader-isolated-then-quota").filter(|case| case.expected["faults"][1]["to"].is_null()) {
+        assert!(case.report().cause.text.contains("quota"), "{}: {}", case.name, text(case.report()));
+    }
+}
+
+#[test]
+fn a_frozen_leader_beside_a_damaged_follower_is_named_and_resumed_first() {
+    for case in of_kind("log-damaged-follower-and-leader-frozen").filter(|case| case.expected["seed"] == 9504) {
+        let (causes, remedy) = (&case.report().main_incident().expect("an outage").causes, &case.report().remedy);
+        assert!(causes.iter().any(|cause| cause.text.starts_with("etcd01 didn't answer")), "{causes:?}");
+        let resumes = remedy.find("resume its machine");
+        assert!(resumes.is_some() && resumes < remedy.find("has a leader"), "{remedy}");
+    }
+}
+
+#[test]
+fn a_server_that_may_have_started_again_can_be_skipped() {
+    for case in of_kind("memory-exhausted").filter(|case| case.expected["seed"] == 9222) {
+        assert!(case.report().remedy.contains("Skip a server that already runs"), "{}", case.report().remedy);
+    }
+}

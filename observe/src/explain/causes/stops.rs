@@ -6,9 +6,11 @@ use super::absence::{Absence, Away};
 use super::{Candidate, Case, Proof};
 use crate::explain::answer::Code;
 use crate::explain::catalogue::Meaning;
-use crate::explain::fact::{Fact, Role};
+use crate::explain::fact::{Fact, Failure, Role};
 use crate::explain::fault::Fault;
 use crate::explain::incident::{Effect, Mark};
+use crate::explain::states::START;
+use crate::explain::systems::System;
 use crate::explain::words::{length, message};
 use crate::moment::SECOND;
 
@@ -20,7 +22,7 @@ pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
     let too_few = too_few(case)
         .filter(|_| case.voters() > 1 || planned.as_ref().is_none_or(|planned| planned.fault != Fault::Unknown));
     let mut all: Vec<Candidate<'a>> =
-        [too_few, sealed(case), planned, first_start(case)].into_iter().flatten().collect();
+        [too_few, sealed(case), planned, first_start(case), hung_start(case)].into_iter().flatten().collect();
     all.extend(case.absent.iter().filter_map(|absence| ended(case, absence)));
     all.extend(passed(case));
     all
@@ -102,7 +104,14 @@ fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
             .filter(|absence| absence.away == Away::Vanished)
             .all(|absence| case.server(absence.server).span.is_some_and(|(first, _)| first < absence.from))
         && (to.is_some() && case.trouble.to.is_some() || to.is_none() && end.0 - from.0 > 10 * SECOND);
-    let proof = if is_early || is_unseen {
+    // A log that begins with a start doesn't show a stop, if the server's port accepted connections until then.
+    let is_doubtful = lost.iter().any(|absence| {
+        let begins = case.server(absence.server).span.map(|(first, _)| first);
+        absence.away == Away::Vanished
+            && begins.is_some_and(|first| absence.fails(|why| why == Failure::Silent).any(|said| said.1.at < first))
+            && absence.fails(|why| !why.is_silent()).next().is_none()
+    });
+    let proof = if is_early || is_unseen || is_doubtful {
         Proof::Hinted
     } else if lost.iter().all(|absence| absence.is_shown()) && is_seen {
         Proof::Shown
@@ -155,14 +164,20 @@ pub(super) fn also_down<'a>(case: &Case<'a>, first: &Candidate<'a>) -> Option<Ca
     // A forced server tells the others that they are removed, and they end.
     let removed = case.find(|fact| first.fault == Fault::Forced && *fact == Fact::Says(Meaning::Removed));
     let is_explained = |server: usize| first.servers.contains(&server) || removed.iter().any(|said| said.0 == server);
-    let down: Vec<&Absence<'a>> =
-        case.absent.iter().filter(|absence| absence.is_down() && !is_explained(absence.server)).collect();
+    // Its own log ends, and the cluster has no leader from then on.
+    let has_ended = |absence: &Absence<'a>| {
+        let is_open = case.trouble.is_outage() && case.trouble.to.is_none() && absence.to.is_none();
+        absence.away == Away::Silent && is_open && case.server(absence.server).has_log && !first.is_on_links()
+    };
+    let is_away = |absence: &&Absence<'a>| (absence.is_down() || has_ended(absence)) && !is_explained(absence.server);
+    let down: Vec<&Absence<'a>> = case.absent.iter().filter(is_away).collect();
     let is_alone = first.servers.len() >= case.too_many() || first.fault.code() == Code::NoMajority;
     if first.depth() == 0 || down.is_empty() || is_alone || first.servers.len() + down.len() < case.too_many() {
         return None;
     }
     let result = if down.len() < case.too_many() { "no server to spare" } else { "no majority" };
-    let text = format!("{} didn't run, so the cluster had {result}.", case.names(&servers(&down)));
+    let verb = if down.iter().all(|absence| absence.is_down()) { "run" } else { "answer" };
+    let text = format!("{} didn't {verb}, so the cluster had {result}.", case.names(&servers(&down)));
     Some(about(case, &down, Fault::Down, Proof::Implied, text))
 }
 
@@ -261,6 +276,38 @@ fn first_start<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let (_, leads) = case.around().find(|(_, record)| leads(&record.fact) && record.at >= start.at)?;
     let text = "The servers started, and had a leader.".to_owned();
     Some(Candidate::new(Fault::Passed, Proof::Implied, text, [start, leads]).on(starts.iter().map(|said| said.0)))
+}
+
+/// Consul and Nomad listen at their port, and then wait for the lock of their database without a line.
+fn hung_start<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    // A server that is cut off gets timeouts from all others, and no refusal.
+    let hears = |witness: usize| {
+        case.absent.iter().flat_map(|absence| absence.fails(|why| !why.is_silent())).any(|said| said.0 == witness)
+    };
+    let sign = |absence: &Absence<'a>| {
+        let own = case.server(absence.server).between(absence.from.0, i64::MAX);
+        // Loading a snapshot can take long, too, but the database is open by then.
+        let is_open = |fact: &Fact| matches!(fact, Fact::Starts | Fact::Setting { key: "snapshot", .. });
+        let opened = own.iter().find(|record| is_open(&record.fact)).map(|record| record.at.0);
+        let banner = own.iter().find(|record| matches!(record.fact, Fact::Version(_)));
+        let banner = banner.filter(|banner| opened.is_some_and(|opened| opened - banner.at.0 > START));
+        // The host of a stopped program refuses connections.
+        let is_waiting = |at: i64| at - absence.from.0 > START && opened.is_none_or(|opened| at < opened);
+        let mut accepted = absence.fails(|why| why == Failure::Silent);
+        banner.or_else(|| Some(accepted.find(|(witness, line)| hears(*witness) && is_waiting(line.at.0))?.1))
+    };
+    let may_hang = matches!(case.cluster.system, System::Consul | System::Nomad);
+    let stopped = case.absent.iter().filter(|absence| may_hang && absence.away == Away::Stopped);
+    let (hung, signs): (Vec<_>, Vec<_>) = stopped.filter_map(|absence| Some((absence, sign(absence)?))).unzip();
+    hung.first()?;
+    let text = format!(
+        "The start of {} hung before Raft ran. This happens without a line if another process holds the data folder.",
+        case.names(&servers(&hung))
+    );
+    let mut candidate = about(case, &hung, Fault::Locked, Proof::Implied, text);
+    candidate.lines = hung.iter().filter_map(|absence| absence.own.first().copied()).chain(signs).take(6).collect();
+    candidate.marks.iter_mut().for_each(|mark| mark.label = "start hangs".to_owned());
+    Some(candidate.check("lslocks, while the start hangs: look for raft.db"))
 }
 
 /// A server ended, and the logs don't name a cause that is known here.

@@ -18,10 +18,13 @@ pub(super) fn repair(rows: &mut Vec<Row>) {
         return;
     };
     // Some programs count bytes.
-    let is_full = |row: &Row| row.bytes.len() == width || columns(&row.bytes) == width;
+    let is_full = |row: &Row| {
+        let may_be_full = row.bytes.len() > width || memchr::memchr(b'\t', &row.bytes).is_some();
+        row.bytes.len() == width || may_be_full && columns(&row.bytes) == width
+    };
     let goes_on = |pair: &[Row]| {
-        let word = pair[1].bytes.iter().take_while(|byte| **byte != b' ').count();
-        let breaks_at_space = pair[0].bytes.ends_with(b" ") && pair[0].bytes.len() + word >= width;
+        let word = || pair[1].bytes.iter().take_while(|byte| **byte != b' ').count();
+        let breaks_at_space = pair[0].bytes.ends_with(b" ") && pair[0].bytes.len() + word() >= width;
         (is_full(&pair[0]) || breaks_at_space)
             && pair[1].number == pair[0].number.wrapping_add(1)
             && !begins(&pair[1], &rows[0])

@@ -8,6 +8,10 @@ use crate::explain::fact::Failure;
 use crate::explain::fault::{Fault, Health, Member};
 use crate::explain::systems::System;
 
+/// The logs can't tell a frozen server from a dead one.
+pub(super) const RESUME: &str =
+    "If a server runs but doesn't answer, resume its machine or process, or check its network.";
+
 pub(super) fn advise(plan: &mut Plan<'_>) {
     let cluster = plan.cluster;
     let affected = cluster.affected();
@@ -155,7 +159,8 @@ fn waiting<'a>(plan: &Plan<'a>) -> Vec<&'a Member> {
 fn start(plan: &mut Plan<'_>) {
     let waiting = waiting(plan);
     if !waiting.is_empty() || !plan.cluster.serves {
-        plan.resume(&waiting, "");
+        let may_run = waiting.iter().any(|member| plan.may_run(member));
+        plan.resume(&waiting, if may_run { "Skip a server that already runs." } else { "" });
     }
 }
 
@@ -190,7 +195,7 @@ fn down(plan: &mut Plan<'_>) {
         plan.resume(&away, "Use the same data folder and address as before.");
     }
     if !cluster.serves && away.iter().any(|member| member.health == Health::Unknown) {
-        plan.say("If a server runs but doesn't answer, resume its machine or process, or check its network.");
+        plan.say(RESUME);
     }
     plan.say(format!("Find out why {} stopped.", names(&affected)));
     if !cluster.serves && !is_data && cluster.left(&away) > 0 && !cluster.has_majority(&away) {

@@ -96,6 +96,11 @@ impl<'a> Plan<'a> {
         self.run(members, format!("Start {}{with}. {note}", names(members)), []);
     }
 
+    /// Whether a server may run at this step: neither its log nor an earlier step has ended it.
+    pub(super) fn may_run(&self, member: &Member) -> bool {
+        matches!(member.health, Health::Runs | Health::Unknown) && !self.stopped.contains(&member.name)
+    }
+
     /// Starts servers that have data. Vault starts sealed.
     pub(super) fn resume(&mut self, members: &[&Member], note: &str) {
         self.start(members, "", note);

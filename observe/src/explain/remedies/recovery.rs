@@ -89,6 +89,9 @@ pub(super) fn require_majority(plan: &mut Plan<'_>, others: &[&Member]) {
     let (cluster, via) = (plan.cluster, others.first().copied());
     let program = program(cluster);
     plan.wake(others);
+    if !cluster.serves {
+        plan.say(super::advice::RESUME);
+    }
     let needed = match cluster.settings.voters {
         Some(voters) if voters == cluster.size() => format!("{} of {voters} voters", voters / 2 + 1),
         _ => "more than half of the listed voters".to_owned(),

@@ -30,7 +30,7 @@ pub(super) fn read(line: &Line<'_>, facts: &mut Facts) {
 fn system(line: &Line<'_>) -> System {
     let module = &*line.module;
     let source = line.source.as_deref().unwrap_or_default();
-    let has = |name: &str| module.contains(name) || source.contains(name);
+    let has = |name: &str| split(module, name).or_else(|| split(source, name)).is_some();
     if has("nomad") {
         System::Nomad
     } else if has("storage.raft") || has("vault") || module.starts_with("core") {
@@ -195,6 +195,10 @@ fn replication(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         let peer = line.field("peer").map(Cow::into_owned).or(old.map(|(peer, _)| peer.to_owned()));
         facts.add(Fact::Leads);
         facts.unreachable(peer.as_deref(), &error);
+        return true;
+    }
+    if text.starts_with("starting restore from snapshot") {
+        facts.setting("snapshot", "restored");
         return true;
     }
     if text.starts_with("peer has newer term") || scan::<1>(text, "peer {} has newer term").is_some() {
