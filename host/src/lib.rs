@@ -39,6 +39,8 @@
 
 mod address;
 mod admin;
+#[cfg(test)]
+mod bad_bytes;
 mod call;
 mod clock;
 mod encoding;

@@ -18,6 +18,7 @@
 //! Each start writes a new log. After a failed sync, the system can still return data that is not on the disk, and a
 //! later sync does not save it. The new log makes all data durable that the server has read.
 
+use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use raftarium_core::{Boot, DurableState, Entry, EntryId, HardState, NodeId, Persist, ReceivedChunk};
@@ -35,7 +36,7 @@ pub(crate) mod backup;
 pub(crate) mod disk;
 pub(crate) mod files;
 pub(crate) mod later;
-mod log_file;
+pub(crate) mod log_file;
 #[cfg(test)]
 mod power_cuts;
 pub(crate) mod snapshot_file;
@@ -297,7 +298,14 @@ fn is_of_compaction(name: &str) -> bool {
 fn start_log(dir: &Path, id: NodeId, boot: Boot, state: &DurableState) -> Result<LogFile> {
     let DurableState { hard_state, base, membership, entries, applied: _ } = state;
     let record = postcard::to_allocvec(&(id, boot, hard_state, base, membership, entries))?;
-    Ok(LogFile::create(&dir.join("log"), &record)?)
+    LogFile::create(&dir.join("log"), &record).map_err(|error| {
+        if error.kind() != ErrorKind::StorageFull {
+            return error.into();
+        }
+        let kib = record.len().div_ceil(1 << 10) + 8;
+        format!("{}: {error}. A new log needs {kib} KiB of free space. Delete no file of this folder", dir.display())
+            .into()
+    })
 }
 
 /// Reads a log file.

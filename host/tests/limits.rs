@@ -2,6 +2,7 @@
 
 use std::fs;
 use std::path::Path;
+use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use raftarium::{Agreement, At, Error, Options, Peer, Raft, SessionLimits, StateMachine};
@@ -19,7 +20,11 @@ enum Command {
     /// It has another effect on each server.
     Drift,
     Panic,
+    /// It waits for the gate.
+    Wait,
 }
+
+static GATE: Mutex<()> = Mutex::new(());
 
 impl StateMachine for Sum {
     type Command = Command;
@@ -32,6 +37,7 @@ impl StateMachine for Sum {
             Command::Long(_, length) => return "x".repeat(length),
             Command::Drift => self.0 += DRIFT.fetch_add(1, Ordering::Relaxed),
             Command::Panic => panic!("this command always panics"),
+            Command::Wait => drop(GATE.lock()),
         }
         self.0.to_string()
     }
@@ -97,6 +103,19 @@ fn calls_beyond_the_limits_are_busy_at_once() {
     assert!(matches!(alone.read(|_, _| ()).wait(), Err(Error::Busy(_))));
     let _second = options::<Sum>().open(folder.join("2")).expect("it starts");
     assert!(others.into_iter().chain([first]).all(|call| call.wait().is_ok()) && text(900).wait().is_ok());
+}
+
+#[test]
+fn a_leader_with_a_busy_state_machine_does_not_miss_a_leader() {
+    let folder = create(1);
+    let server = options::<Sum>().call_timeout(LIMIT / 600).open(folder.join("1")).expect("it starts");
+    wait_for("a first command", || server.apply(Command::Add(1)).wait().is_ok());
+    let _closed = GATE.lock().expect("nobody has panicked");
+    // A session has space for only some of them.
+    let calls = Vec::from_iter((0..100).map(|_| server.apply(Command::Wait)));
+    for late in calls.into_iter().map(|call| call.wait().expect_err("the gate is closed")) {
+        assert!(matches!(&late, Error::Unknown(why) if !why.contains("no leader")), "{late}");
+    }
 }
 
 #[test]

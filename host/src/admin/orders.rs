@@ -86,7 +86,9 @@ fn change<M: StateMachine>(
     let is_member = |id: u64| status.as_ref().is_ok_and(|status| status.members.iter().any(|member| member.id == id));
     // An earlier attempt may have replaced it.
     if let Some(old) = old.filter(|old| !is_member(*old) && !new.is_some_and(|(new, _)| is_member(*new))) {
-        return Ok(status.and(Err(Error::Refused(format!("S{old} is no member of the cluster").into()))));
+        let next = new.map(|(new, _)| format!(". If an earlier attempt has removed it, run `add` for S{new}"));
+        let why = format!("S{old} is no member of the cluster{}", next.unwrap_or_default());
+        return Ok(status.and(Err(Error::Refused(why.into()))));
     }
     Ok(insist(|| raft.change(old, new.cloned()), || tell(raft.step()))?.and_then(|Changed { voters, agreement }| {
         let voters: Vec<_> = voters.iter().map(|id| format!("S{id}")).collect();

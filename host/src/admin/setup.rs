@@ -106,6 +106,8 @@ pub fn restore<M: StateMachine>(folder: impl AsRef<Path>, servers: &str, backup:
     let folder = folder.as_ref();
     let (last, state) = storage::backup::read(backup)?;
     State::<M>::decode(state).map_err(|why| format!("it belongs to another service, or to another version: {why}"))?;
+    let state = stored::with_new_history(state)?;
+    State::<M>::decode(&state).map_err(|why| format!("a server could not start from it: {why}"))?;
     let (id, mut servers) = prepare(folder, servers)?;
     // Servers with another backup, or with none, belong to another cluster.
     servers.cluster = Some(xxhash_rust::xxh3::xxh3_64_with_seed(backup, servers.cluster()));
@@ -114,7 +116,7 @@ pub fn restore<M: StateMachine>(folder: impl AsRef<Path>, servers: &str, backup:
     // A backup of an empty cluster has no entry.
     let base = EntryId::new(last.max(LogIndex(1)), term);
     let start = DurableState { hard_state, base, applied: base.index, ..DurableState::new(members(id, &servers)?) };
-    let snapshot = snapshot_file::with_checksum(stored::with_new_history(state)?);
+    let snapshot = snapshot_file::with_checksum(state);
     files::replace(&storage::snapshot_path(folder, base), files::OWNER, &snapshot)?;
     begin(folder, id, &servers, &start)
 }

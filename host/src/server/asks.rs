@@ -1,6 +1,7 @@
 //! The calls of this program. Each is repeated until it has an answer, at the current leader. The sessions make sure that a
 //! repeated command is applied only once.
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::time::Duration;
 
@@ -78,7 +79,7 @@ pub(crate) struct Ask<M: StateMachine> {
     /// The number of attempts at that server without a reply.
     repeats: usize,
     /// Why the last attempt failed.
-    failure: String,
+    failure: Cow<'static, str>,
 }
 
 pub(super) enum Then<M: StateMachine> {
@@ -232,9 +233,11 @@ impl<M: StateMachine> Server<M> {
         ask.attempts += 1;
         let request = ask.request.clone();
         if server != own {
-            ask.failure = format!("{server} has not answered");
-            self.links.send_parcel(server, Parcel::Request(id, request));
-        } else if let Some(reply) = self.serve(now, request, Origin::Here(id)) {
+            ask.failure = format!("{server} has not answered").into();
+            return self.links.send_parcel(server, Parcel::Request(id, request));
+        }
+        ask.failure = "this server has taken the request, but a majority or its state machine is not done".into();
+        if let Some(reply) = self.serve(now, request, Origin::Here(id)) {
             self.replied(id, reply);
         }
     }
@@ -259,7 +262,7 @@ impl<M: StateMachine> Server<M> {
             if matches!(ask.request, Request::ChangeMembers { .. }) {
                 self.facts.step.locked().clone_from(&why);
             }
-            (ask.sent, ask.failure) = (None, why);
+            (ask.sent, ask.failure) = (None, why.into());
         }
     }
 
@@ -409,17 +412,18 @@ impl<M: StateMachine> Server<M> {
     fn end_late(&mut self, now: Instant) {
         let over = Vec::from_iter(self.asks.all.iter().filter(|(_, ask)| ask.until <= now).map(|(id, _)| *id));
         for ask in over.into_iter().filter_map(|id| self.asks.take(id)).collect::<Vec<_>>() {
-            let why = Error::Unknown(ask.failure.as_str().into());
+            let why = Error::Unknown((*ask.failure).into());
             let next = ask.end(Err(why));
             self.go_on(next);
         }
         self.end_handed(Some(now), &Error::Unknown("the state machine is busy".into()));
         let (Asks { queue, early, reading, unread, untimed, .. }, version) = (&mut self.asks, self.facts.version());
+        let why = if self.node.leader().is_some() { "earlier commands still wait" } else { "no leader is known" };
         // The oldest command is the first one whose time is over.
         while queue.front().is_some_and(|command| command.until <= now)
             && let Some(command) = queue.pop_front()
         {
-            (command.tell)(Err(Error::Unknown("no leader is known".into())));
+            (command.tell)(Err(Error::Unknown(why.into())));
         }
         for (wish, needs) in early.extract_if(.., |(wish, _)| wish.until() <= now) {
             let why = format!(

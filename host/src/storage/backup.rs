@@ -18,5 +18,9 @@ pub(crate) fn read(bytes: &[u8]) -> Result<(LogIndex, &[u8]), String> {
         return Err("it is incomplete or damaged: its checksum is wrong".into());
     }
     let (index, state) = rest.split_first_chunk().ok_or("it is too short")?;
-    Ok((LogIndex(u64::from_le_bytes(*index)), state))
+    let last = LogIndex(u64::from_le_bytes(*index));
+    if last > LogIndex::MAX {
+        return Err(format!("it ends at the index {last}, but the limit is {}", LogIndex::MAX));
+    }
+    Ok((last, state))
 }

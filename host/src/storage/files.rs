@@ -68,15 +68,14 @@ pub(crate) fn save(path: &Path, content: &[u8]) -> io::Result<()> {
     let mut new = path.as_os_str().to_owned();
     new.push(format!(".{:x}.new", xxhash_rust::xxh3::xxh3_64(&system().random()?)));
     let new = Path::new(&new);
-    let saved = fill(system().create(new, OWNER)?, new, path, content).map(drop);
-    saved.inspect_err(|_| _ = system().remove(new))
+    fill(system().create(new, OWNER)?, new, path, content).map(drop)
 }
 
 /// Writes a new file, and gives it its final name.
 fn fill(file: Box<dyn File>, new: &Path, path: &Path, content: &[u8]) -> io::Result<Box<dyn File>> {
-    file.append(content)?;
-    file.sync()?;
-    system().rename(new, path)?;
+    let renamed = file.append(content).and_then(|()| file.sync()).and_then(|()| system().rename(new, path));
+    // On a full disk, the incomplete file would take the last space.
+    renamed.inspect_err(|_| _ = system().remove(new))?;
     sync_folder(path)?;
     Ok(file)
 }

@@ -59,3 +59,23 @@ fn a_compaction_of_an_earlier_version_is_undone() {
     let names = fs::read_dir(&dir).expect("our folder").map(|file| file.expect("a file").file_name());
     assert_eq!(names.collect::<std::collections::BTreeSet<_>>(), ["lock", "log"].map(Into::into).into());
 }
+
+#[test]
+fn a_start_on_a_full_disk_names_the_missing_space_and_changes_nothing() {
+    let start = || {
+        let (id, dir, later) = (NodeId(1), Path::new("/S1"), Later::start().expect("a thread"));
+        let state = DurableState::new(Membership::new([id]).expect("a voter"));
+        let state = DurableState { entries: (1..=1_000).flat_map(|index| update(index).entries).collect(), ..state };
+        Storage::create(dir, id, &state).expect("a new folder");
+        let log = files::read(&dir.join("log")).expect("a log");
+        let open_with = |space: usize| {
+            sys::simulated::with(|world| world.machine(0).disk.capacity = Some(log.len() + space));
+            Storage::open::<Pairs>(dir, None, later.clone()).map(|(_, found, _)| found)
+        };
+        let refusal = open_with(100).expect_err("the disk is full").to_string();
+        assert_eq!(files::list(dir).expect("a folder"), ["lock", "log"].map(|name| dir.join(name)));
+        let needed = refusal.split(' ').find_map(|word| word.parse::<usize>().ok()).expect("a number");
+        assert_eq!(open_with(needed << 10).expect("this is enough"), state, "{refusal}");
+    };
+    sys::simulated::run(0, start).expect("no panic");
+}

@@ -214,12 +214,17 @@ impl Cluster {
     }
 
     /// Waits until a write and a read succeed at this server.
-    pub(super) fn serves(&mut self, id: MachineId, until: Duration) -> Checked {
+    pub(super) fn serves(&mut self, id: MachineId, mut until: Duration) -> Checked {
         loop {
+            let began = simulated::now();
             let server = self.server(id).ok_or_else(|| format!("S{id} doesn't run"))?;
             let Err(why) = server.apply(clients::wish(&mut self.dice)).and_then(|()| server.read()) else {
                 return Ok(());
             };
+            // The leader can't know the version of a voter that is down, so a new command may wait in vain.
+            if why.to_string().contains("needs version") && self.voters.iter().any(|id| self.server(*id).is_none()) {
+                until += simulated::now() - began;
+            }
             self.pass(Duration::from_millis(100))?;
             if simulated::now() > until {
                 let (running, voters) = (Vec::from_iter(self.running.locked().keys().copied()), &self.voters);

@@ -89,6 +89,9 @@ impl Cluster {
     }
 
     pub(super) fn change_members(&mut self, id: MachineId) -> Checked {
+        if self.change.is_none() && self.voters.len() == 3 && self.dice.one_in(4) {
+            return self.replace_without(id);
+        }
         if self.change.is_none() {
             let (old, adds) = match (self.voters.len(), self.dice.below(4)) {
                 (..3, _) | (..5, 0) => (None, true),
@@ -98,6 +101,24 @@ impl Cluster {
             self.begin_change(old, adds)?;
         }
         self.try_change(Duration::from_secs(4)).map(drop)
+    }
+
+    /// Replaces a server while `absent` is down. Then `absent` and the new server must serve, although they have never met.
+    fn replace_without(&mut self, absent: MachineId) -> Checked {
+        self.calm()?;
+        let [old, third] = Vec::from_iter(self.voters.iter().copied().filter(|id| *id != absent))[..] else {
+            return Ok(());
+        };
+        info!("S{absent} is killed");
+        self.kill(absent, |_| ());
+        self.begin_change(Some(old), true)?;
+        if self.change.is_some() && self.try_change(SOON)? {
+            info!("S{third} is killed");
+            self.kill(third, |_| ());
+            self.start(absent)?;
+            self.serves_soon(absent)?;
+        }
+        self.start_all()
     }
 
     pub(super) fn begin_change(&mut self, old: Option<MachineId>, adds: bool) -> Checked {
@@ -136,8 +157,13 @@ impl Cluster {
         match result {
             Ok(text) if text.contains("different data") => return Err(text),
             Err(why) if why.contains("different data") => return Err(why),
-            // An earlier attempt has removed it.
-            Err(why) if !why.contains("is no member") => return Ok(false),
+            // An earlier attempt has removed the old server.
+            Err(why) if why.contains("run `add`") => {
+                old.inspect(|old| self.dismiss(*old));
+                self.change = Some(Change { old: None, new });
+                return self.try_change(longest);
+            }
+            Err(why) if new.is_some() || !why.contains("is no member") => return Ok(false),
             _ => {}
         }
         self.voters.extend(new);
@@ -147,9 +173,15 @@ impl Cluster {
             if self.dice.one_in(2) {
                 self.pass(Duration::from_secs(1))?;
             }
-            self.kill(old, |_| ());
+            self.dismiss(old);
         }
         Ok(true)
+    }
+
+    /// Ends a server that the cluster has removed.
+    fn dismiss(&mut self, old: MachineId) {
+        self.voters.remove(&old);
+        self.kill(old, |_| ());
     }
 
     pub(super) fn finish_change(&mut self) -> Checked {

@@ -12,28 +12,43 @@ use raftarium::StateMachine;
 use raftarium::testing::{Fault, Test};
 
 /// Runs the seeds of each right service.
-fn check(seeds: Range<u64>) {
+fn check(seeds: Range<u64>, faults: &[Fault]) {
     let quarter = |nth: u64| {
         let at = |nth: u64| seeds.start + (seeds.end - seeds.start) * nth / 4;
         at(nth)..at(nth + 1)
     };
-    Test::<Sum>::new(add).seeds(quarter(0)).run();
-    Test::<Tagged>::new(|dice| dice.below(9)).seeds(quarter(1)).run();
-    Test::<Second<true>>::new(later).previous::<Sum>(add).seeds(quarter(2)).run();
-    Test::<Undeclared>::new(later).previous::<Sum>(add).seeds(quarter(3)).run();
+    Test::<Sum>::new(add).seeds(quarter(0)).faults(faults).run();
+    Test::<Tagged>::new(|dice| dice.below(9)).seeds(quarter(1)).faults(faults).run();
+    Test::<Second<true>>::new(later).previous::<Sum>(add).seeds(quarter(2)).faults(faults).run();
+    Test::<Undeclared>::new(later).previous::<Sum>(add).seeds(quarter(3)).faults(faults).run();
 }
 
 #[test]
 fn services_keep_their_promises() {
-    check(0..8);
+    check(0..8, Fault::ALL);
 }
 
 #[test]
 #[ignore = "slow"]
 fn services_keep_their_promises_with_many_seeds() {
-    let text = std::env::var("RAFTARIUM_WORLDS").unwrap_or_else(|_| "8..108".into());
-    let seeds = text.split_once("..").and_then(|(from, to)| Some(from.parse().ok()?..to.parse().ok()?));
-    check(seeds.unwrap_or_else(|| panic!("RAFTARIUM_WORLDS is `{text}`; a range is written like 0..1000")));
+    check(raftarium_kit::seeds("RAFTARIUM_WORLDS", 8..108), Fault::ALL);
+}
+
+/// In this seed, `replace` is interrupted between the removal of the old server and the addition of the new one.
+#[test]
+#[ignore = "slow"]
+fn an_interrupted_replacement_names_the_next_command() {
+    let test = Test::<Sum>::new(add).seeds(102_048..102_049);
+    test.run();
+    assert!(test.story(102_048).iter().any(|line| line.contains("run `add`")));
+}
+
+/// Floods, crowds and large commands take most of the time of a seed.
+#[test]
+#[ignore = "slow"]
+fn services_keep_their_promises_without_overload() {
+    let is_quick = |fault: &Fault| !matches!(fault, Fault::Crowd | Fault::Flood | Fault::LargeCommand);
+    check(108..300, &Vec::from_iter(Fault::ALL.iter().copied().filter(is_quick)));
 }
 
 #[test]
