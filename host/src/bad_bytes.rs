@@ -120,7 +120,7 @@ fn run(mut node: Node) {
 
 /// Runs `reads` for each seed. It returns whether its input was accepted.
 fn check(name: &str, reads: fn(&mut Random) -> bool) {
-    let (all, mut accepted) = (seeds("RAFTARIUM_BYTES", 0..500), 0);
+    let (all, mut accepted) = (seeds("RAFTARIUM_BYTES", 0..2_000), 0);
     for seed in all.clone() {
         let replay = || format!("RAFTARIUM_BYTES={seed}..{} cargo test -p raftarium --lib {name}", seed + 1);
         let result = simulated::run(seed, move || reads(&mut Random::new(seed)));
@@ -196,7 +196,7 @@ fn changed_frames() {
         let (membership, data) = (Box::new(members()), snapshot(dice).into());
         let chunk = SnapshotChunk { last: at_index(30), membership, offset: 0, data, done: true };
         let reply = encode(&Reply::Applied(Ok(Applied::Answered(Some("old"))))).expect("it is short").into();
-        let propose = request::Request::Propose(Envelope::from(Request::Open).encode().into());
+        let propose = request::Request::Propose(Envelope::from(Request::Open).encode());
         let loads = [
             Load::Message(message(Body::AppendRequest(append))),
             Load::Message(message(Body::SnapshotChunk(chunk))),
@@ -236,6 +236,6 @@ fn receive(load: Load) {
             Parcel::Request(..) => {}
             Parcel::Reply(_, bytes) => drop(encoding::decode::<Reply<Option<String>>>(&bytes)),
         }),
-        Load::Letters(_) => {}
+        Load::Letters(_) | Load::Skips(_) => {}
     }
 }

@@ -37,7 +37,8 @@ impl<M: StateMachine> Receiver for Reception<M> {
             Load::Message(message) if self.identity.is_removed(from) => pass(Input::Removed(message)),
             Load::Message(message) => pass(Input::Peer(message)),
             Load::Letters(letters) => pass(Input::Letters(letters, from.0 != 0 && !self.identity.is_removed(from))),
-            Load::Parcels(_) if self.identity.is_removed(from) => Ok(()),
+            Load::Parcels(_) | Load::Skips(_) if self.identity.is_removed(from) => Ok(()),
+            Load::Skips(fates) => pass(Input::Skips(from, fates)),
             Load::Parcels(parcels) => parcels.into_iter().try_for_each(|parcel| {
                 pass(match parcel {
                     Parcel::Request(id, request) => Input::Request((from, id), request),

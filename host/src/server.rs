@@ -12,6 +12,7 @@ mod proposals;
 mod replies;
 mod report;
 pub(crate) mod roster;
+mod skips;
 mod snapshots;
 mod stop;
 
@@ -20,7 +21,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use raftarium_core::sessions::SessionId;
-use raftarium_core::{Entry, Instant, LogIndex, Message, Node, Outcome, Output, PersistId, Resolution, Settings, Term};
+use raftarium_core::{
+    Entry, Instant, LogIndex, Message, Node, NodeId, Outcome, Output, PersistId, Resolution, Settings, Term,
+};
 
 use self::applier::{Applier, Job, Saver, Waiter};
 use self::asks::{Asks, Read, Wish};
@@ -30,6 +33,7 @@ use self::flight::{Flight, RecordedNode};
 use self::gather::Gather;
 use self::replies::{Asker, Replies};
 use self::roster::Roster;
+use self::skips::{Compared, Skips};
 use self::snapshots::Snapshots;
 use self::stop::Stop;
 use crate::call::Answer;
@@ -38,6 +42,7 @@ use crate::encoding::Encoding;
 use crate::error::{Error, Result};
 use crate::machine::StateMachine;
 use crate::net::letters::Letter;
+use crate::net::link::Fate;
 use crate::net::links::Links;
 use crate::net::request::{Reply, Request};
 use crate::state::{Applied, State};
@@ -54,6 +59,10 @@ pub(crate) enum Input<M: StateMachine> {
     Removed(Message),
     /// Letters about the members, and whether a member has brought them.
     Letters(Vec<Letter>, bool),
+    /// The fates of the skipped entries on another server.
+    Skips(NodeId, Vec<(LogIndex, Fate)>),
+    /// The state machine has compared them with its own.
+    Compared(Compared),
     /// A request of another server.
     Request(Asker, Request),
     /// The reply to a request of this server.
@@ -121,6 +130,8 @@ pub(crate) struct Server<M: StateMachine> {
     gather: Gather,
     roster: Roster,
     snapshots: Snapshots,
+    /// The servers whose data differs from this one's, each with an entry that only one side has skipped.
+    dissenters: BTreeMap<NodeId, LogIndex>,
     /// The last entry of this leader that switches to a new version.
     switch: LogIndex,
     /// Whether this leader has proposed nothing so far.
@@ -155,10 +166,13 @@ impl<M: StateMachine> Server<M> {
         let ((sender, inputs), (applier, jobs)) = (channel::bounded(INPUTS_MAX), channel::unbounded());
         let (desk, replies) = (Arc::new(Desk::new()), Arc::new(Replies::new(Arc::clone(&links))));
         facts.note(&state);
+        let skips = Skips::new(&skipped);
+        links.carry_skips(&skips.list());
         let mut machine = Applier {
             state,
             last: node.applied_index(),
             skipped,
+            skips,
             halted: None,
             facts: Arc::clone(&facts),
             desk: Arc::clone(&desk),
@@ -191,6 +205,7 @@ impl<M: StateMachine> Server<M> {
             gather: Gather::default(),
             roster,
             snapshots: Snapshots::default(),
+            dissenters: BTreeMap::new(),
             switch: LogIndex::ZERO,
             may_be_new: true,
             chores_at: Instant::ZERO,
@@ -207,6 +222,7 @@ impl<M: StateMachine> Server<M> {
         loop {
             self.do_chores()?;
             self.notice_removal();
+            self.check_skips();
             self.look_at_asks();
             self.carry_out();
             if self.has_stopped() {
@@ -355,6 +371,8 @@ impl<M: StateMachine> Server<M> {
                     self.file_letters(letters);
                 }
             }
+            Input::Skips(other, fates) => self.apply(Job::Compare(other, fates)),
+            Input::Compared(compared) => self.compared_skips(compared),
             Input::Request(asker, Request::Propose(_)) if !self.replies.begin(asker) => {}
             Input::Request(asker, request) => {
                 let from = Origin::There(asker);
@@ -368,7 +386,7 @@ impl<M: StateMachine> Server<M> {
             Input::Unreadable(index) => self.send_to_disk(Task::File(FAILED, index.to_string().into())),
             Input::Panicked(index, why) => {
                 self.send_to_disk(Task::File(FAILED, index.to_string().into()));
-                let remedy = format!("Correct the program, or run `skip FOLDER {index}` for every server");
+                let remedy = format!("Either correct the program, or run `skip FOLDER {index}` for each failed server");
                 return Err(format!("the state machine has panicked at entry {index}: {why}. {remedy}").into());
             }
             Input::Saved(saved) => self.compact(saved),

@@ -46,6 +46,12 @@ pub struct Status {
     /// Why this server applies no more entries. It still votes, and stores the log.
     #[serde(default)]
     pub halted: Option<String>,
+    /// The other members that apply no more entries. Only the leader knows all of them.
+    #[serde(default)]
+    pub halted_members: Vec<u64>,
+    /// The members whose program has a lower version than this server's. Only the leader knows all of them.
+    #[serde(default)]
+    pub older_members: Vec<u64>,
 }
 
 /// A member of a cluster, as its leader knows it.
@@ -123,9 +129,13 @@ impl fmt::Display for Status {
             let silent = member.silent_ms.filter(|silent| *silent >= 1_000);
             match (member.behind, silent) {
                 (_, Some(silent)) => write!(f, "silent for {} s", silent / 1_000)?,
+                _ if self.halted_members.contains(&member.id) => write!(f, "applies no more entries")?,
                 (Some(0), _) => write!(f, "up to date")?,
                 (Some(behind), _) => write!(f, "{behind} entries behind")?,
                 (None, _) => {}
+            }
+            if self.older_members.contains(&member.id) {
+                write!(f, " (older program)")?;
             }
             writeln!(f, "{}{}", if member.info.is_empty() { "" } else { "  " }, member.info)?;
         }

@@ -119,7 +119,9 @@ impl Storage {
         while state.base != EntryId::ZERO && !system().exists(&snapshot_path(dir, state.base)) {
             state = with_previous_log(dir, state)?;
         }
-        let (boot, base) = (Boot(boot + 1), state.base);
+        let boot =
+            boot.checked_add(1).ok_or_else(|| format!("{}/log: no server has had {boot} starts", dir.display()))?;
+        let (boot, base) = (Boot(boot), state.base);
         let path = snapshot_path(dir, base);
         // Both take long if they are large.
         let reading =

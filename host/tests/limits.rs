@@ -3,10 +3,10 @@
 use std::fs;
 use std::path::Path;
 use std::sync::Mutex;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 use raftarium::{Agreement, At, Error, Options, Peer, Raft, SessionLimits, StateMachine};
-use raftarium_kit::{Folder, LIMIT, copy, free_address, wait_for};
+use raftarium_kit::{Folder, LIMIT, copy, free_address, until, wait_for};
 use serde::{Deserialize, Serialize};
 
 #[derive(Default, Serialize, Deserialize)]
@@ -22,6 +22,8 @@ enum Command {
     Panic,
     /// It waits for the gate.
     Wait,
+    /// It panics on the first server that applies it, and adds 100 on all later ones.
+    PanicOnce,
 }
 
 static GATE: Mutex<()> = Mutex::new(());
@@ -32,11 +34,14 @@ impl StateMachine for Sum {
 
     fn apply(&mut self, command: Command, _: At) -> String {
         static DRIFT: AtomicU64 = AtomicU64::new(0);
+        static HAS_PANICKED: AtomicBool = AtomicBool::new(false);
         match command {
             Command::Add(number) => self.0 += number,
             Command::Long(_, length) => return "x".repeat(length),
             Command::Drift => self.0 += DRIFT.fetch_add(1, Ordering::Relaxed),
             Command::Panic => panic!("this command always panics"),
+            Command::PanicOnce if !HAS_PANICKED.swap(true, Ordering::Relaxed) => panic!("this command panics once"),
+            Command::PanicOnce => self.0 += 100,
             Command::Wait => drop(GATE.lock()),
         }
         self.0.to_string()
@@ -130,6 +135,50 @@ fn wrong_calls_are_refused_and_change_nothing() {
         assert!(matches!(server.add(id, peer).wait(), Err(Error::Refused(_))), "S{id}");
     }
     assert_eq!(server.status().wait().map(|status| status.last), Ok(before));
+}
+
+/// Waits until a server fails, and skips the entry.
+fn skip_failed(server: &Raft<Sum>, folder: &Path) {
+    assert!(server.ended().is_err());
+    let entry = fs::read_to_string(folder.join("failed")).expect("it has failed").parse().expect("an entry");
+    raftarium::skip(folder, entry).expect("it has failed there");
+}
+
+#[test]
+fn a_server_that_joins_later_learns_of_a_skip() {
+    let folder = create(1);
+    let start = |id: &str| options::<Sum>().open(folder.join(id)).expect("it starts");
+    let first = start("1");
+    assert!(first.apply(Command::Panic).wait().is_err());
+    skip_failed(&first, &folder.join("1"));
+    let first = start("1");
+    assert_eq!(first.apply(Command::Add(1)).wait(), Ok("1".into()));
+
+    raftarium::key(folder.join("2"), 2, free_address().into(), "").expect("a folder");
+    raftarium::join(folder.join("2"), &first.servers().wait().expect("it runs")).expect("a new server");
+    let second = start("2");
+    assert_eq!(first.add(2, second.me().clone()).wait().map(|changed| changed.agreement), Ok(Agreement::Same));
+    second.stop().wait().expect("it stops");
+    assert_eq!(fs::read(folder.join("2/skipped")).ok(), fs::read(folder.join("1/skipped")).ok());
+}
+
+#[test]
+fn a_server_that_has_skipped_what_its_leader_has_applied_halts() {
+    let folder = create(3);
+    let start = |id: u64| options::<Sum>().open(folder.join(id.to_string())).expect("it starts");
+    let servers = [1, 2, 3].map(start);
+    drop(servers[0].apply(Command::PanicOnce));
+    let failed = until("a server fails", || servers.iter().position(|server| server.status().wait().is_err()));
+    let (id, others) = (failed as u64 + 1, [1, 2].map(|next| &servers[(failed + next) % 3]));
+    wait_for("the others apply it", || others.iter().all(|other| other.read(|sum, _| sum.0).wait() == Ok(100)));
+    skip_failed(&servers[failed], &folder.join(id.to_string()));
+
+    let odd = options::<Sum>().election_timeout(LIMIT * 10).open(folder.join(id.to_string())).expect("it starts");
+    let why = until("it halts", || odd.status().wait().expect("it runs").halted);
+    assert!(why.contains("only one of them has skipped") && odd.read(|sum, _| sum.0).wait().is_err(), "{why}");
+    let knows = |other: &&Raft<Sum>| other.status().wait().is_ok_and(|status| status.halted_members == [id]);
+    wait_for("the leader lists it", || others.iter().any(knows));
+    assert_eq!(others[0].apply(Command::Add(1)).wait(), Ok("101".into()));
 }
 
 #[test]

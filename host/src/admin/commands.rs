@@ -54,7 +54,7 @@ After a disaster:
 
     PROGRAM restore FOLDER SERVERS FILE      like `create`, with the data of a backup
     PROGRAM recover FOLDER                   go on with one server, if the majority is lost for good
-    PROGRAM skip FOLDER ENTRY                refuse an entry at which every server panics. Run it for each of them
+    PROGRAM skip FOLDER ENTRY                refuse an entry at which servers have panicked. Run it for each of them
 ";
 
 /// Runs the command that the arguments of this process name. For `serve`, it returns the running server, and the service can begin
@@ -130,8 +130,9 @@ pub(crate) fn carry_out<M: StateMachine>(
         ["create", folder, servers] => create(folder, &read(servers)?).map(nothing)?,
         ["join", folder, servers] => join(folder, &read(servers)?).map(nothing)?,
         ["restore", folder, servers, backup] => {
-            let backup = system().read(Path::new(backup)).map_err(|error| format!("{backup}: {error}"))?;
-            restore::<M>(folder, &read(servers)?, &backup).map(nothing)?
+            let bytes = system().read(Path::new(backup)).map_err(|error| format!("{backup}: {error}"))?;
+            backup::read(&bytes).map_err(|why| format!("{backup}: {why}"))?;
+            restore::<M>(folder, &read(servers)?, &bytes).map(nothing)?
         }
         ["recover", folder] => recover_with::<M>(Path::new(folder), &secure)? + "\n",
         ["skip", folder, entry] => skip(
@@ -147,6 +148,9 @@ pub(crate) fn carry_out<M: StateMachine>(
         ["remove", folder, id] => change(folder, Some(number(id)?), None)?,
         ["replace", folder, id, server] => change(folder, Some(number(id)?), Some(line(server)?))?,
         ["backup", folder, file] => {
+            if !backup::may_replace(Path::new(file)) {
+                return Err(format!("{file}: exists, and is no backup. Choose another name").into());
+            }
             let mut bytes = vec![];
             access(folder)?.give(&Order::Backup, tell, |answer| match answer {
                 Answer::Part(part) => {
@@ -162,8 +166,16 @@ pub(crate) fn carry_out<M: StateMachine>(
             }
             format!("{file} has {} bytes\n", bytes.len())
         }
-        _ => return Err(format!("`{}` is not a command; try `{program} help`", words.join(" ").escape_debug()).into()),
+        _ => return Err(unknown(program, words).into()),
     })
+}
+
+/// Returns the error for an unknown command, or for a known one with wrong arguments.
+fn unknown(program: &str, words: &[&str]) -> String {
+    let start = format!("PROGRAM {} ", words.first().copied().unwrap_or_default());
+    let usage = HELP.lines().find_map(|line| line.trim_start().strip_prefix(&start)?.split("  ").next());
+    let next = usage.map_or_else(|| "help".to_owned(), |usage| format!("{} {usage}", words[0]));
+    format!("`{}` is not a command; try `{program} {next}`", words.join(" ").escape_debug())
 }
 
 /// Returns the folder of the server, and the options with those of the command line.

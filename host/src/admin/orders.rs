@@ -189,8 +189,8 @@ fn follow<T>(
     connection.send(&encode(order)?)?;
     let mut last = String::new();
     loop {
-        // The status of an earlier release lacks the last three fields.
-        match connection.receive_with(|frame| decode(&[frame, &[0; 3]].concat()))? {
+        // The status of an earlier release lacks the last five fields.
+        match connection.receive_with(|frame| decode(&[frame, &[0; 5]].concat()))? {
             Answer::Working(step) => {
                 if step != last {
                     tell(&step);

@@ -194,7 +194,8 @@ fn check_lost(access: &Access, id: NodeId, membership: &Membership) -> Result<()
 /// Lets a server refuse the entry at which its state machine has panicked, or which it can't read. This takes effect at its next
 /// start. After a panic, it also ends the session of the entry.
 ///
-/// All servers must skip the entry, or they have different data. So use this only if each of them names this entry.
+/// Call this for each server that has failed at the entry. The others learn it from them, and so do servers that join later. If a
+/// corrected program has applied the entry on some servers, those that differ from the leader stop applying.
 ///
 /// # Errors
 ///
@@ -203,15 +204,19 @@ pub fn skip(folder: impl AsRef<Path>, entry: u64) -> Result<()> {
     let folder = folder.as_ref();
     if files::read_if_any(&folder.join(FAILED))?.is_none_or(|failed| failed != entry.to_string().as_bytes()) {
         return Err(format!(
-            "{}: this server has not failed at entry {entry}. Start it, and read its log",
+            "{}: this server has not failed at entry {entry}. A server that still runs needs no `skip`",
             folder.display()
         )
         .into());
     }
-    let lines: String =
-        skipped(folder)?.into_iter().chain([LogIndex(entry)]).map(|entry| format!("{entry}\n")).collect();
+    let lines = skipped_file(skipped(folder)?.into_iter().chain([LogIndex(entry)]));
     files::replace(&folder.join(SKIPPED), files::ALL, lines.as_bytes())?;
     Ok(())
+}
+
+/// Returns the content of the file with these skipped entries.
+pub(crate) fn skipped_file(entries: impl Iterator<Item = LogIndex>) -> String {
+    entries.map(|entry| format!("{entry}\n")).collect()
 }
 
 /// Returns the entries that an operator has skipped.

@@ -6,7 +6,7 @@
 use std::io::{self, ErrorKind};
 use std::time::Duration;
 
-use raftarium_core::{Instant, Message, NodeId};
+use raftarium_core::{Instant, LogIndex, Message, NodeId};
 use serde::{Deserialize, Serialize};
 
 use super::connection::{Connection, Purpose, connect, decode, encode};
@@ -39,6 +39,14 @@ pub(crate) enum Load {
     Message(Message),
     Parcels(Vec<Parcel>),
     Letters(Vec<Letter>),
+    /// The entries that any server has skipped, with their fate on the sender.
+    Skips(Vec<(LogIndex, Fate)>),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Fate {
+    Skipped,
+    Applied,
 }
 
 /// The facts that a server tells the others. New fields come last.
@@ -100,7 +108,7 @@ impl Link {
             let frame = match load {
                 Load::Message(message) => encode(message),
                 Load::Parcels(parcels) => encode(parcels),
-                Load::Letters(_) => return Ok(()),
+                Load::Letters(_) | Load::Skips(_) => return Ok(()),
             };
             // The other side can't read a longer frame.
             return frame.map_or(Ok(()), |frame| self.connection.send(&frame));

@@ -13,7 +13,7 @@ use raftarium_core::{AppendRequest, Body, EntryId, LogIndex, Message, NodeId, Pa
 use super::connection::{Connection, Hello, IDLE_MAX, Purpose};
 use super::keys::Identity;
 use super::letters::{self, Letter};
-use super::link::{About, Link, Load, PART, RECEIPT_AFTER};
+use super::link::{About, Fate, Link, Load, PART, RECEIPT_AFTER};
 use super::request::Parcel;
 use crate::address::{Address, Addresses};
 use crate::clock::Clock;
@@ -70,7 +70,8 @@ struct Shared {
     /// The last facts about each server, and their age.
     abouts: Mutex<BTreeMap<NodeId, (About, Clock)>>,
     letters: Mutex<Vec<Letter>>,
-    /// Grows with each change of the letters.
+    skips: Mutex<Vec<(LogIndex, Fate)>>,
+    /// Grows with each change of the letters or the skips.
     edition: AtomicU64,
     /// The last server that was sought at a new address, the start of the search, and its success.
     sought: Mutex<Option<(NodeId, Address, Clock, bool)>>,
@@ -79,8 +80,8 @@ struct Shared {
 impl Links {
     pub(crate) fn new(identity: Identity, addresses: Addresses) -> Self {
         addresses.iter().for_each(|(id, address)| identity.learn(*id, address.clone().into()));
-        let (abouts, letters, edition, sought) = Default::default();
-        let shared = Arc::new(Shared { identity, abouts, letters, edition, sought });
+        let (abouts, letters, skips, edition, sought) = Default::default();
+        let shared = Arc::new(Shared { identity, abouts, letters, skips, edition, sought });
         Self { shared, routes: Routes { addresses, queues: BTreeMap::new() }.into() }
     }
 
@@ -107,6 +108,13 @@ impl Links {
     pub(crate) fn carry(&self, letters: Vec<Letter>) {
         *self.shared.letters.locked() = letters;
         self.shared.edition.fetch_add(1, Ordering::Relaxed);
+    }
+
+    /// Replaces the skipped entries that all links carry. Returns whether they have changed.
+    pub(crate) fn carry_skips(&self, skips: &[(LogIndex, Fate)]) -> bool {
+        let has_changed = std::mem::replace(&mut *self.shared.skips.locked(), skips.to_vec()) != skips;
+        self.shared.edition.fetch_add(has_changed.into(), Ordering::Relaxed);
+        has_changed
     }
 
     /// Whether a server has just answered at a new address. If not, this begins another attempt.
@@ -196,7 +204,7 @@ struct Courier {
     shared: Arc<Shared>,
     level: Arc<Level>,
     link: Option<Link>,
-    /// The edition of the letters that the link has carried.
+    /// The edition of the letters and skips that the link has carried.
     edition: u64,
     /// The time of the last letters without a link.
     posted: Option<Clock>,
@@ -272,9 +280,14 @@ impl Courier {
         // The answer to this load may need the facts of the first receipt.
         self.note(link.about.take());
         let edition = self.shared.edition.load(Ordering::Relaxed);
-        if self.lane == Lane::Messages && std::mem::replace(&mut self.edition, edition) != edition {
-            let letters = self.shared.letters.locked().clone();
-            link.send(&Load::Letters(letters))?;
+        if std::mem::replace(&mut self.edition, edition) != edition {
+            let (letters, skips) = (self.shared.letters.locked().clone(), self.shared.skips.locked().clone());
+            if self.lane == Lane::Messages {
+                link.send(&Load::Letters(letters))?;
+            }
+            if !skips.is_empty() {
+                link.send(&Load::Skips(skips))?;
+            }
         }
         link.send(load)?;
         self.link = Some(link);

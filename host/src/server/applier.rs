@@ -5,15 +5,17 @@ use std::collections::BTreeSet;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
-use raftarium_core::{Entry, LogIndex};
+use raftarium_core::{Entry, LogIndex, NodeId};
 
 use super::Input;
 use super::desk::{Desk, Handed, Ticket};
 use super::facts::Facts;
 use super::replies::{Asker, Replies};
+use super::skips::Skips;
 use crate::encoding::Encoding;
 use crate::error::{Error, panic_text};
 use crate::machine::StateMachine;
+use crate::net::link::Fate;
 use crate::net::request::Reply;
 use crate::state::stored::Frozen;
 use crate::state::{Applied, State, Step};
@@ -38,6 +40,10 @@ pub(crate) enum Job<M: StateMachine> {
     Save(Encoding, Saver),
     /// Continue from a leader's snapshot, which ends with this entry.
     Replace(LogIndex, Result<Box<State<M>>, String>),
+    /// Compare the skipped entries with those of another server.
+    Compare(NodeId, Vec<(LogIndex, Fate)>),
+    /// Apply no more entries, for this reason.
+    Halt(String),
 }
 
 pub(super) struct Applier<M: StateMachine> {
@@ -45,6 +51,7 @@ pub(super) struct Applier<M: StateMachine> {
     pub(super) last: LogIndex,
     /// The entries that an operator has skipped.
     pub(super) skipped: BTreeSet<LogIndex>,
+    pub(super) skips: Skips,
     pub(super) halted: Option<String>,
     pub(super) facts: Arc<Facts>,
     pub(super) desk: Arc<Desk<M>>,
@@ -63,6 +70,11 @@ impl<M: StateMachine> Applier<M> {
                         return self.report(Input::Panicked(self.last.next(), panic_text(&*panic).into()));
                     }
                 }
+                Job::Compare(other, fates) => {
+                    let compared = self.skips.compare(other, &fates, self.last, &mut self.skipped);
+                    self.report(Input::Compared(compared));
+                }
+                Job::Halt(why) => self.halt(why),
                 Job::Read(ticket) => self.read(ticket),
                 Job::Save(encoding, save) => self.save(encoding, save),
                 Job::Replace(last, Ok(state)) => {
@@ -92,6 +104,9 @@ impl<M: StateMachine> Applier<M> {
     /// Returns `None` if the state machine halts at this entry.
     fn apply_one(&mut self, entry: &Entry) -> Option<Result<Applied<M::Answer>, Error>> {
         let (index, own) = (entry.id.index, M::VERSION);
+        if self.skipped.contains(&index) {
+            tracing::warn!("entry {index} is refused, because an operator has skipped it");
+        }
         let applied = match self.state.apply(entry, &self.skipped) {
             Step::Applied(applied) => applied,
             Step::Mark => {

@@ -63,6 +63,9 @@ impl<M: StateMachine> Server<M> {
         if let Some(id) = joins.filter(is_promotion).filter(|id| self.version_of(*id).unwrap_or(0) < version) {
             return Reply::Again(format!("{id} needs version {version} of the service before it can vote"));
         }
+        if let Some(id) = joins.filter(is_promotion).filter(|id| self.has_halted(*id)) {
+            return Reply::Again(format!("{id} applies no more entries, so it gets no vote. Read its log"));
+        }
         let error = match step {
             Step::HandOver { to } => self.node.transfer_leadership(now, to).err().map(|error| error.to_string()),
             _ => step.change().and_then(|change| {

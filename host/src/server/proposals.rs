@@ -43,7 +43,10 @@ impl<M: StateMachine> Server<M> {
             && *session != control::SESSION
             && let Err(why) = encoding::decode::<M::Command>(command)
         {
-            return Some(Reply::Refused(format!("the leader {} can't read this command: {why}", self.node.id())));
+            return Some(Reply::Refused(format!(
+                "the leader {} can't read this command: {why}. A new command needs a new `VERSION`, and `needs`",
+                self.node.id()
+            )));
         }
         if std::mem::take(&mut self.may_be_new) && self.is_new_cluster() {
             self.propose_control(Control::Version(M::VERSION));
@@ -76,6 +79,11 @@ impl<M: StateMachine> Server<M> {
     /// Returns the version of a server's program. Earlier releases don't tell it.
     pub(super) fn version_of(&self, id: NodeId) -> Option<u32> {
         if id == self.node.id() { Some(M::VERSION) } else { self.links.about(id, FRESH).map(|about| about.version) }
+    }
+
+    /// Whether another server has recently said that it applies no more entries.
+    pub(super) fn has_halted(&self, id: NodeId) -> bool {
+        self.links.about(id, FRESH).is_some_and(|about| about.is_halted)
     }
 
     /// Switches to the newest version that all voters have.

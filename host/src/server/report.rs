@@ -1,6 +1,6 @@
 //! Reports the status of the server.
 
-use raftarium_core::LogIndex;
+use raftarium_core::{LogIndex, NodeId};
 
 use super::Server;
 use crate::machine::StateMachine;
@@ -27,6 +27,8 @@ impl<M: StateMachine> Server<M> {
                     .map(|at| u64::try_from(now.since(at).as_millis()).unwrap_or(u64::MAX)),
             }
         };
+        let those =
+            |is: &dyn Fn(NodeId) -> bool| membership.all().into_iter().filter(|id| is(*id)).map(|id| id.0).collect();
         Status {
             id: node.id().0,
             cluster: node.config().settings().cluster.0,
@@ -45,6 +47,8 @@ impl<M: StateMachine> Server<M> {
             version: self.facts.version(),
             program_version: M::VERSION,
             halted: self.facts.halted(),
+            halted_members: those(&|id| self.has_halted(id)),
+            older_members: those(&|id| self.version_of(id).is_some_and(|version| version < M::VERSION)),
         }
     }
 }

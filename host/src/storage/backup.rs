@@ -1,13 +1,23 @@
 //! The format of a backup: `raftbak1`, the index of the last entry, the state, and a checksum of it all.
 
+use std::io::ErrorKind;
+use std::path::Path;
+
 use raftarium_core::LogIndex;
 
+use super::files;
 use super::snapshot_file::with_checksum;
 
 const MAGIC: &[u8; 8] = b"raftbak1";
 
 pub(crate) fn write(last: LogIndex, state: &[u8]) -> Vec<u8> {
     with_checksum([&MAGIC[..], &last.0.to_le_bytes(), state].concat())
+}
+
+/// Whether a new backup may get this name: it is free, or belongs to an empty file or to another backup.
+pub(crate) fn may_replace(path: &Path) -> bool {
+    let start = files::open(path).and_then(|file| file.read_at(0, MAGIC.len() as u64));
+    start.map_or_else(|error| error.kind() == ErrorKind::NotFound, |start| start.is_empty() || start == MAGIC)
 }
 
 /// Returns the index of the last entry, and the encoded state.

@@ -275,7 +275,10 @@ impl Cluster {
         let id = self.victim();
         let other = self.helper(Some(id));
         match (self.dice.below(7), other) {
-            (0, _) => self.must_not(id, "remove FOLDER 99", "there is no S99")?,
+            (0, _) => {
+                self.must_not(id, "remove FOLDER 99", "there is no S99")?;
+                self.must_not(id, "backup FOLDER FOLDER/log", "this file is the log")?;
+            }
             (1, _) => {
                 info!("a script removes the lock of S{id}, and starts it a second time");
                 simulated::with(|world| world.machine(id).disk.remove(&Path::new(FOLDER).join("lock")).is_ok());

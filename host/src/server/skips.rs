@@ -1,0 +1,82 @@
+//! Keeps the servers in agreement about the entries that an operator has skipped.
+//!
+//! Each link carries the list before any message. So a server learns of a skip before it can learn that the entry is committed,
+//! also if it joins later. A server that has already decided differently says so, and halts unless its leader agrees.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use raftarium_core::{LogIndex, NodeId};
+
+use super::applier::Job;
+use super::{Server, Task};
+use crate::admin::setup::skipped_file;
+use crate::machine::StateMachine;
+use crate::net::link::Fate;
+use crate::storage::SKIPPED;
+
+/// The entries that any known server has skipped, with their fate on this one.
+#[derive(Default)]
+pub(super) struct Skips(BTreeMap<LogIndex, Fate>);
+
+/// The result of a comparison with another server.
+pub(crate) struct Compared {
+    other: NodeId,
+    fates: Vec<(LogIndex, Fate)>,
+    /// An entry that only one of the two has skipped.
+    differs: Option<LogIndex>,
+}
+
+impl Skips {
+    pub(super) fn new(skipped: &BTreeSet<LogIndex>) -> Self {
+        Self(skipped.iter().map(|index| (*index, Fate::Skipped)).collect())
+    }
+
+    pub(super) fn list(&self) -> Vec<(LogIndex, Fate)> {
+        self.0.iter().map(|(index, fate)| (*index, *fate)).collect()
+    }
+
+    /// Adopts the skips of another server, unless the state machine has passed them. It has applied all entries up to `last`.
+    pub(super) fn compare(
+        &mut self,
+        other: NodeId,
+        theirs: &[(LogIndex, Fate)],
+        last: LogIndex,
+        skipped: &mut BTreeSet<LogIndex>,
+    ) -> Compared {
+        for &(index, _) in theirs.iter().filter(|(_, fate)| *fate == Fate::Skipped) {
+            if *self.0.entry(index).or_insert(if index > last { Fate::Skipped } else { Fate::Applied }) == Fate::Skipped
+            {
+                skipped.insert(index);
+            }
+        }
+        let differs = theirs.iter().find(|(index, fate)| self.0.get(index).is_some_and(|own| own != fate));
+        Compared { other, fates: self.list(), differs: differs.map(|(index, _)| *index) }
+    }
+}
+
+impl<M: StateMachine> Server<M> {
+    pub(super) fn compared_skips(&mut self, Compared { other, fates, differs }: Compared) {
+        if self.links.carry_skips(&fates) {
+            let skipped = fates.iter().filter(|(_, fate)| *fate == Fate::Skipped).map(|(index, _)| *index);
+            self.send_to_disk(Task::File(SKIPPED, skipped_file(skipped).into()));
+        }
+        if let Some(index) = differs
+            && self.dissenters.insert(other, index).is_none()
+        {
+            tracing::error!(
+                "only one of {} and {other} has skipped entry {index}, so their data differs",
+                self.node.id()
+            );
+        }
+    }
+
+    /// Halts the state machine if its data differs from that of the leader.
+    pub(super) fn check_skips(&mut self) {
+        if let Some((leader, index)) = self.node.leader().and_then(|leader| self.dissenters.remove_entry(&leader)) {
+            self.apply(Job::Halt(format!(
+                "its data differs from that of the leader {leader}, because only one of them has skipped entry {index}. Replace \
+                 the servers that differ from the majority"
+            )));
+        }
+    }
+}
