@@ -153,6 +153,7 @@ fn a_frozen_leader_beside_a_damaged_follower_is_named_and_resumed_first() {
     for case in of_kind("log-damaged-follower-and-leader-frozen").filter(|case| case.expected["seed"] == 9504) {
         let (causes, remedy) = (&case.report().main_incident().expect("an outage").causes, &case.report().remedy);
         assert!(causes.iter().any(|cause| cause.text.starts_with("etcd01 didn't answer")), "{causes:?}");
+        assert!(causes[1].steps[0].text.starts_with("Start etcd01. Skip"), "{causes:?}");
         let resumes = remedy.find("resume its machine");
         assert!(resumes.is_some() && resumes < remedy.find("has a leader"), "{remedy}");
     }

@@ -191,6 +191,9 @@ fn down(plan: &mut Plan<'_>) {
         plan.say("The cluster takes writes again. Check that all servers run.");
     } else if cluster.serves && !away.is_empty() {
         plan.resume(&away, "The cluster takes writes, but the next failure can stop it.");
+    } else if !cluster.serves && !is_data && away.is_empty() && !affected.is_empty() {
+        // Their logs end without a sign of a stop.
+        plan.resume(&affected, "Skip a server that already runs.");
     } else if !(cluster.serves || is_data && away.is_empty()) {
         plan.resume(&away, "Use the same data folder and address as before.");
     }
