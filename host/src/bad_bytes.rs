@@ -2,7 +2,6 @@
 //!
 //! `RAFTARIUM_BYTES=0..1000000 cargo test -p raftarium --lib bad_bytes` tries more inputs.
 
-use std::collections::BTreeSet;
 use std::path::Path;
 
 use raftarium_core::sessions::{Envelope, Request, Sequence, SessionId};
@@ -80,7 +79,7 @@ fn at_index(index: u64) -> EntryId {
 
 /// Applies entries, and returns the encoded state.
 fn applied(mut state: State<Pairs>, entries: &[Entry], encoding: Encoding) -> Vec<u8> {
-    entries.iter().for_each(|entry| drop(state.apply(entry, &BTreeSet::new())));
+    entries.iter().for_each(|entry| drop(state.apply(entry, false)));
     state.encode(encoding).expect("each state has an encoding")
 }
 

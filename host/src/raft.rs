@@ -318,7 +318,9 @@ impl<M: StateMachine> Raft<M> {
 
     pub(crate) fn change(&self, old: Option<u64>, new: Option<(u64, Peer)>) -> Call<Changed> {
         self.in_background(move |raft| {
+            raft.server.facts.step.locked().clear();
             let voters = raft.change_members(old, new).wait()?;
+            *raft.server.facts.step.locked() = "comparing the data of the voters".into();
             let agreement = raft.compare_now(&voters)?;
             Ok(Changed { voters, agreement })
         })
@@ -410,7 +412,7 @@ impl<M: StateMachine> Raft<M> {
         self.server.end.wait()
     }
 
-    /// Returns the next step of a change of the members, or why it has to wait.
+    /// Returns the current step of a change of the members, or why it has to wait.
     pub(crate) fn step(&self) -> String {
         self.server.facts.step.locked().clone()
     }

@@ -171,7 +171,6 @@ impl<M: StateMachine> Server<M> {
         let mut machine = Applier {
             state,
             last: node.applied_index(),
-            skipped,
             skips,
             halted: None,
             facts: Arc::clone(&facts),

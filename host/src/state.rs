@@ -3,8 +3,6 @@
 pub(crate) mod control;
 pub(crate) mod stored;
 
-use std::collections::BTreeSet;
-
 use raftarium_core::sessions::{Envelope, Request, SessionId, SessionLimits, Sessions, Verdict};
 use raftarium_core::{Entry, Instant, LogIndex, Payload};
 use serde::{Deserialize, Serialize};
@@ -91,9 +89,9 @@ impl<M: StateMachine> State<M> {
         At::new(index.0.saturating_add(self.era.offset), self.time.as_micros() / 1_000).with_version(self.era.version)
     }
 
-    /// Applies an entry. The result depends only on the entry and the state, so it is the same on all servers. The operator
-    /// has told all of them to refuse the entries in `skipped`.
-    pub(crate) fn apply(&mut self, entry: &Entry, skipped: &BTreeSet<LogIndex>) -> Step<M::Answer> {
+    /// Applies an entry. The result depends only on the entry and the state, so it is the same on all servers. `is_skipped`
+    /// says that the operator has told all of them to refuse it.
+    pub(crate) fn apply(&mut self, entry: &Entry, is_skipped: bool) -> Step<M::Answer> {
         let Payload::Command(bytes) = &entry.payload else { return Step::Applied(Ok(Applied::Done)) };
         let envelope = match Envelope::decode(bytes.clone()) {
             Ok(envelope) => envelope,
@@ -105,7 +103,7 @@ impl<M: StateMachine> State<M> {
             self.era.offset = self.time.as_micros().max(self.era.offset.saturating_add(GAP));
         }
         let at = self.at(entry.id.index);
-        if skipped.contains(&entry.id.index) {
+        if is_skipped {
             self.skip(envelope, LogIndex(at.index));
             return Step::Applied(Err(Error::Refused("an operator has skipped this command".into())));
         }

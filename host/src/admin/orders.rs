@@ -31,7 +31,7 @@ pub(crate) enum Order {
 
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) enum Answer {
-    /// The server still works on it. This is the next step, or the reason to wait.
+    /// The server still works on it. This is the current step, or the reason to wait.
     Working(String),
     Status(Status),
     Text(String),
@@ -85,14 +85,16 @@ fn change<M: StateMachine>(
         insist(|| raft.read(|_, _| ()), || tell("waiting for the leader".into()))?.and_then(|()| raft.status().wait());
     let is_member = |id: u64| status.as_ref().is_ok_and(|status| status.members.iter().any(|member| member.id == id));
     // An earlier attempt may have replaced it.
-    if let Some(old) = old.filter(|old| !is_member(*old) && !new.is_some_and(|(new, _)| is_member(*new))) {
+    let stranger = old.filter(|old| !is_member(*old));
+    if let Some(old) = stranger.filter(|_| !new.is_some_and(|(new, _)| is_member(*new))) {
         let next = new.map(|(new, _)| format!(". If an earlier attempt has removed it, run `add` for S{new}"));
         let why = format!("S{old} is no member of the cluster{}", next.unwrap_or_default());
         return Ok(status.and(Err(Error::Refused(why.into()))));
     }
     Ok(insist(|| raft.change(old, new.cloned()), || tell(raft.step()))?.and_then(|Changed { voters, agreement }| {
         let voters: Vec<_> = voters.iter().map(|id| format!("S{id}")).collect();
-        let text = format!("The voters are {}. {agreement}", voters.join(", "));
+        let note = stranger.map(|old| format!(" S{old} was no member, so this command has removed no server."));
+        let text = format!("The voters are {}.{} {agreement}", voters.join(", "), note.unwrap_or_default());
         if matches!(agreement, Agreement::Different(..)) { Err(Error::Refused(text.into())) } else { Ok(text) }
     }))
 }
@@ -192,7 +194,7 @@ fn follow<T>(
         // The status of an earlier release lacks the last five fields.
         match connection.receive_with(|frame| decode(&[frame, &[0; 5]].concat()))? {
             Answer::Working(step) => {
-                if step != last {
+                if step != last && !step.is_empty() {
                     tell(&step);
                     last = step;
                 }

@@ -1,7 +1,6 @@
 //! The thread of the state machine. It applies committed entries, and answers the callers. A slow command therefore never
 //! delays a heartbeat.
 
-use std::collections::BTreeSet;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
@@ -49,8 +48,6 @@ pub(crate) enum Job<M: StateMachine> {
 pub(super) struct Applier<M: StateMachine> {
     pub(super) state: State<M>,
     pub(super) last: LogIndex,
-    /// The entries that an operator has skipped.
-    pub(super) skipped: BTreeSet<LogIndex>,
     pub(super) skips: Skips,
     pub(super) halted: Option<String>,
     pub(super) facts: Arc<Facts>,
@@ -71,7 +68,7 @@ impl<M: StateMachine> Applier<M> {
                     }
                 }
                 Job::Compare(other, fates) => {
-                    let compared = self.skips.compare(other, &fates, self.last, &mut self.skipped);
+                    let compared = self.skips.compare(other, &fates, self.last);
                     self.report(Input::Compared(compared));
                 }
                 Job::Halt(why) => self.halt(why),
@@ -104,10 +101,11 @@ impl<M: StateMachine> Applier<M> {
     /// Returns `None` if the state machine halts at this entry.
     fn apply_one(&mut self, entry: &Entry) -> Option<Result<Applied<M::Answer>, Error>> {
         let (index, own) = (entry.id.index, M::VERSION);
-        if self.skipped.contains(&index) {
+        let is_skipped = self.skips.has(index);
+        if is_skipped {
             tracing::warn!("entry {index} is refused, because an operator has skipped it");
         }
-        let applied = match self.state.apply(entry, &self.skipped) {
+        let applied = match self.state.apply(entry, is_skipped) {
             Step::Applied(applied) => applied,
             Step::Mark => {
                 self.mark(index);

@@ -20,7 +20,7 @@ pub(crate) struct Facts {
     pub(crate) halted: Mutex<Option<String>>,
     /// The hash of the state at the last mark.
     pub(crate) marked: Mutex<Option<(LogIndex, u64)>>,
-    /// The next step of a change of the members, or why it has to wait.
+    /// The current step of a change of the members, or why it has to wait.
     pub(crate) step: Mutex<String>,
     pub(crate) wall: Mutex<SteadyClock>,
 }

@@ -74,7 +74,7 @@ impl<M: StateMachine> Server<M> {
                 self.node.change_membership(now, &changes, Transition::Auto).err().map(|error| error.to_string())
             }),
         };
-        Reply::Again(error.unwrap_or_else(|| format!("the next step is to {step}")))
+        Reply::Again(error.unwrap_or_else(|| format!("the current step is to {step}")))
     }
 
     /// Checks that a new server, or the new line of a member, fits to the others.

@@ -31,23 +31,19 @@ impl Skips {
         Self(skipped.iter().map(|index| (*index, Fate::Skipped)).collect())
     }
 
+    /// Whether this server skips the entry.
+    pub(super) fn has(&self, index: LogIndex) -> bool {
+        self.0.get(&index) == Some(&Fate::Skipped)
+    }
+
     pub(super) fn list(&self) -> Vec<(LogIndex, Fate)> {
         self.0.iter().map(|(index, fate)| (*index, *fate)).collect()
     }
 
     /// Adopts the skips of another server, unless the state machine has passed them. It has applied all entries up to `last`.
-    pub(super) fn compare(
-        &mut self,
-        other: NodeId,
-        theirs: &[(LogIndex, Fate)],
-        last: LogIndex,
-        skipped: &mut BTreeSet<LogIndex>,
-    ) -> Compared {
+    pub(super) fn compare(&mut self, other: NodeId, theirs: &[(LogIndex, Fate)], last: LogIndex) -> Compared {
         for &(index, _) in theirs.iter().filter(|(_, fate)| *fate == Fate::Skipped) {
-            if *self.0.entry(index).or_insert(if index > last { Fate::Skipped } else { Fate::Applied }) == Fate::Skipped
-            {
-                skipped.insert(index);
-            }
+            self.0.entry(index).or_insert(if index > last { Fate::Skipped } else { Fate::Applied });
         }
         let differs = theirs.iter().find(|(index, fate)| self.0.get(index).is_some_and(|own| own != fate));
         Compared { other, fates: self.list(), differs: differs.map(|(index, _)| *index) }

@@ -29,6 +29,8 @@ pub(super) struct Machine {
     pub(super) line: String,
     /// Whether its files are damaged, so that it may refuse to start.
     pub(super) is_damaged: bool,
+    /// The reason for which its server has ended by itself, until it starts again.
+    pub(super) failure: Option<String>,
 }
 
 pub(super) struct Cluster {
@@ -41,9 +43,11 @@ pub(super) struct Cluster {
     pub(super) voters: BTreeSet<MachineId>,
     /// The change of the members that the operator has begun.
     pub(super) change: Option<Change>,
-    /// The servers whose disks may fail at the moment.
+    /// The servers that may fail at the moment.
     pub(super) sick: BTreeSet<MachineId>,
     snapshot_after: u64,
+    /// This version of the state machine was seen in force.
+    version: u32,
 }
 
 /// Runs a function in a process, and waits for its result, but not longer than `longest`.
@@ -66,8 +70,9 @@ impl Cluster {
         programs.iter().for_each(|program| program.watch());
         simulated::with(|world| world.network.latency = Duration::from_micros(dice.choose(&[100, 2_000, 10_000])));
         let (size, snapshot_after) = (dice.choose(&[1, 3, 3, 3, 3, 5]), dice.choose(&[5, 30, 10_000]));
-        let (machines, running, voters, sick) = Default::default();
-        let mut cluster = Self { dice, programs, machines, running, voters, change: None, sick, snapshot_after };
+        let (machines, running, voters, sick, version) = Default::default();
+        let mut cluster =
+            Self { dice, programs, machines, running, voters, change: None, sick, snapshot_after, version };
         cluster.found(size, |_| None)?;
         let clients = Process::new(0);
         for _ in 0..3 {
@@ -100,10 +105,11 @@ impl Cluster {
             }
             let why = server.served.stop().wait_for(SOON).and_then(Result::err);
             self.kill(server.id, |_| ());
+            let why = why.map_or("no reason is known".into(), |why| why.to_string());
             if !self.sick.contains(&server.id) && !self.machines[&server.id].is_damaged {
-                let why = why.map_or("no reason is known".into(), |why| why.to_string());
                 ledger(|ledger| ledger.fail(format!("S{} has ended, although its machine works: {why}", server.id)));
             }
+            self.machines.entry(server.id).and_modify(|machine| machine.failure = Some(why));
         }
         let panic = simulated::with(World::take_panics).into_iter().next();
         ledger(|ledger| ledger.failure.clone()).or(panic).map_or(Ok(()), Err)
@@ -149,6 +155,7 @@ impl Cluster {
             return Ok(());
         }
         info!("S{id} starts");
+        self.machines.entry(id).and_modify(|machine| machine.failure = None);
         let machine = &self.machines[&id];
         // An old program may refuse the data of a new one.
         let is_old = machine.program + 1 < self.programs.len();
@@ -205,6 +212,23 @@ impl Cluster {
             self.start_all()?;
             self.finish_change()?;
         }
+        self.await_version()
+    }
+
+    /// Waits until the newest version is in force. It begins only when all voters have run it.
+    fn await_version(&mut self) -> Checked {
+        let (newest, until) = (self.programs[self.programs.len() - 1].version(), simulated::now() + SOON);
+        while self.version < newest {
+            let versions = self.voters.iter().filter_map(|id| self.status(*id)).map(|status| status.version);
+            self.version = versions.max().unwrap_or(0);
+            if self.version < newest {
+                self.start_all()?;
+                self.pass(Duration::from_millis(100))?;
+            }
+            if simulated::now() > until {
+                return Err(format!("version {newest} doesn't begin, although all voters have it"));
+            }
+        }
         Ok(())
     }
 
@@ -214,17 +238,12 @@ impl Cluster {
     }
 
     /// Waits until a write and a read succeed at this server.
-    pub(super) fn serves(&mut self, id: MachineId, mut until: Duration) -> Checked {
+    pub(super) fn serves(&mut self, id: MachineId, until: Duration) -> Checked {
         loop {
-            let began = simulated::now();
             let server = self.server(id).ok_or_else(|| format!("S{id} doesn't run"))?;
             let Err(why) = server.apply(clients::wish(&mut self.dice)).and_then(|()| server.read()) else {
                 return Ok(());
             };
-            // The leader can't know the version of a voter that is down, so a new command may wait in vain.
-            if why.to_string().contains("needs version") && self.voters.iter().any(|id| self.server(*id).is_none()) {
-                until += simulated::now() - began;
-            }
             self.pass(Duration::from_millis(100))?;
             if simulated::now() > until {
                 let (running, voters) = (Vec::from_iter(self.running.locked().keys().copied()), &self.voters);

@@ -10,7 +10,7 @@ use tracing::info;
 use super::clients::wish;
 use super::cluster::{Checked, Cluster, SOON, run_in};
 use super::ledger::ledger;
-use super::program::{FOLDER, Wish};
+use super::program::{FOLDER, PATIENCE, Wish};
 use crate::sys::simulated::disk::{Disk, Failure};
 use crate::sys::simulated::{self, MachineId, Process};
 use crate::wire::{CLIENT, Connection, Hello, Identity};
@@ -72,6 +72,8 @@ faults! {
     Recover,
     /// The operator makes a mistake.
     Mistake,
+    /// A command panics. The operator skips it, or corrects the program.
+    Panic,
 }
 
 fn disk<T>(id: MachineId, act: impl FnOnce(&mut Disk) -> T) -> T {
@@ -117,6 +119,7 @@ impl Cluster {
             Fault::Restore => return self.restore(),
             Fault::Recover => return self.recover(),
             Fault::Mistake => return self.mistype(),
+            Fault::Panic => return self.send_panic(),
         }
         // Some faults last into the next one.
         if !self.dice.one_in(3) {
@@ -225,6 +228,46 @@ impl Cluster {
             return Err(format!("without an election, {commands} commands become {} entries", after.1 - before.1));
         }
         Ok(())
+    }
+
+    /// Sends a command that panics, and takes one of the two ways out. A server that is down meanwhile must not fail later.
+    fn send_panic(&mut self) -> Checked {
+        self.calm()?;
+        let absent = self.victim();
+        if self.voters.len() > 2 && self.dice.one_in(2) {
+            info!("S{absent} is killed");
+            self.kill(absent, |_| ());
+        }
+        let (servers, wish, is_corrected) = (self.servers(), wish(&mut self.dice), self.dice.one_in(3));
+        let ticket = wish.ticket;
+        ledger(|ledger| ledger.panics.insert(ticket));
+        self.sick.extend(servers.iter().map(|server| server.id));
+        let _call = servers[self.dice.index(servers.len())].served.apply(wish, None);
+        let mut skips = 0;
+        // After a change of the leader, the log can have a second copy of the command.
+        loop {
+            self.pass(2 * PATIENCE)?;
+            let failed = self.voters.iter().filter_map(|id| Some((*id, self.machines[id].failure.clone()?)));
+            let failed = Vec::from_iter(failed);
+            if failed.is_empty() || is_corrected {
+                break;
+            }
+            for (id, why) in &failed {
+                let advice = why.split('`').find(|words| words.starts_with("skip "));
+                self.must(*id, advice.ok_or_else(|| format!("S{id} has ended without advice: {why}"))?)?;
+            }
+            failed.iter().try_for_each(|(id, _)| self.start(*id))?;
+            skips += 1;
+            if skips > self.voters.len() {
+                return Err(format!("servers still fail after {skips} rounds of `skip`"));
+            }
+        }
+        if skips == 0 {
+            info!("the operator corrects the program");
+            ledger(|ledger| ledger.panics.remove(&ticket));
+        }
+        self.sick.clear();
+        self.calm()
     }
 
     /// Lets many calls wait at a server that is alone. The others must be able to join it afterwards.

@@ -50,6 +50,8 @@ pub(super) struct Ledger {
     last_ticket: Ticket,
     refused: BTreeSet<Ticket>,
     sessions: BTreeSet<u64>,
+    /// The commands at which all programs panic.
+    pub(super) panics: BTreeSet<Ticket>,
     pub(super) failure: Option<String>,
 }
 

@@ -38,7 +38,7 @@ fn get(id: MachineId, path: &'static str) -> Option<Vec<u8>> {
 
 impl Cluster {
     /// Runs a command that must succeed.
-    fn must(&mut self, id: MachineId, line: &str) -> Checked<String> {
+    pub(super) fn must(&mut self, id: MachineId, line: &str) -> Checked<String> {
         self.command(id, line, SOON)?.map_err(|why| format!("`{line}` fails on S{id}: {why}"))
     }
 
@@ -62,7 +62,8 @@ impl Cluster {
             (disk.sync_time, disk.lacks_links) = (sync_time, lacks_links);
         });
         ledger(|ledger| ledger.assign(id));
-        self.machines.insert(id, Machine { program, address: address.clone(), line: String::new(), is_damaged: false });
+        let (line, is_damaged, failure) = Default::default();
+        self.machines.insert(id, Machine { program, address: address.clone(), line, is_damaged, failure });
         let line = self.must(id, &format!("key FOLDER {} {address}", number.unwrap_or(id)))?;
         self.machines.entry(id).and_modify(|machine| machine.line = line);
         Ok(id)
@@ -274,7 +275,7 @@ impl Cluster {
         self.calm()?;
         let id = self.victim();
         let other = self.helper(Some(id));
-        match (self.dice.below(7), other) {
+        match (self.dice.below(8), other) {
             (0, _) => {
                 self.must_not(id, "remove FOLDER 99", "there is no S99")?;
                 self.must_not(id, "backup FOLDER FOLDER/log", "this file is the log")?;
@@ -320,6 +321,14 @@ impl Cluster {
                 self.serves_soon(id)?;
                 // The server still tries for a while.
                 self.pass(2 * PATIENCE)?;
+            }
+            (7, Some(_)) if self.voters.len() > 2 => {
+                // The operator removes a server, and then replaces it, too.
+                self.kill(id, |_| ());
+                for adds in [false, true] {
+                    self.begin_change(Some(id), adds)?;
+                    self.finish_change()?;
+                }
             }
             _ => {}
         }

@@ -79,6 +79,10 @@ impl<M: StateMachine> StateMachine for Watched<M> {
             system().sleep(rest);
         }
         let answer = self.1.apply(command, at);
+        if ledger(|ledger| ledger.panics.contains(&wish.ticket)) {
+            // Unlike `panic!`, this prints nothing.
+            std::panic::resume_unwind(Box::new("this command meets a bug"));
+        }
         self.0 = xxhash_rust::xxh3::xxh3_64(format!("{} {} {}", self.0, wish.ticket, at.index).as_bytes());
         let holds = INVARIANT.with_borrow(|holds| Some(holds.as_ref()?.downcast_ref::<Invariant<M>>()?(&self.1)));
         ledger(|ledger| {
@@ -125,6 +129,7 @@ impl<M: StateMachine> Clone for Version<M> {
 pub(super) trait Program: Send + Sync {
     /// Makes its invariant the one of this test.
     fn watch(&self);
+    fn version(&self) -> u32;
     /// Starts the server of this machine.
     fn serve(&self, snapshot_after: u64, listen: &str) -> Result<Arc<dyn Served>>;
     /// Runs a command of the operator.
@@ -147,6 +152,10 @@ pub(super) trait Served: Send + Sync {
 impl<M: StateMachine> Program for Version<M> {
     fn watch(&self) {
         INVARIANT.set(self.invariant.clone().map(|holds| Box::new(holds) as _));
+    }
+
+    fn version(&self) -> u32 {
+        M::VERSION
     }
 
     fn serve(&self, snapshot_after: u64, listen: &str) -> Result<Arc<dyn Served>> {

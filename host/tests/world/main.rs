@@ -34,13 +34,14 @@ fn services_keep_their_promises_with_many_seeds() {
     check(raftarium_kit::seeds("RAFTARIUM_WORLDS", 8..108), Fault::ALL);
 }
 
-/// In this seed, `replace` is interrupted between the removal of the old server and the addition of the new one.
 #[test]
 #[ignore = "slow"]
-fn an_interrupted_replacement_names_the_next_command() {
-    let test = Test::<Sum>::new(add).seeds(102_048..102_049);
-    test.run();
-    assert!(test.story(102_048).iter().any(|line| line.contains("run `add`")));
+fn the_operator_gets_advice_that_works() {
+    for (fault, advice) in [(Fault::Mistake, "run `add`"), (Fault::Panic, "runs `skip")] {
+        let test = Test::<Sum>::new(add).faults(&[fault]);
+        let seed = (0..30).find(|seed| test.story(*seed).iter().any(|line| line.contains(advice))).expect(advice);
+        test.seeds(seed..seed + 1).run();
+    }
 }
 
 /// Floods, crowds and large commands take most of the time of a seed.

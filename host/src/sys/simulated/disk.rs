@@ -229,6 +229,7 @@ impl Disk {
         for (_, meanings) in self.names.iter_mut().filter(|(path, _)| path.parent() == Some(folder)) {
             meanings.drain(..meanings.len() - 1);
         }
+        self.names.retain(|_, meanings| meanings[..] != [None]);
         Ok(())
     }
 
