@@ -2,7 +2,7 @@
 //!
 //! `files` opens archives, within a `budget`. `rows` splits the bytes, with `table` and `document` for exports. `pager` repairs copies from a screen. `peel` searches
 //! each row for one of the `forms`, and reads the text before it as an `envelope`. `entries` orders the lines and gives
-//! them times from the `clock`. `writers` finds their servers, and `together` relates the files.
+//! them times from the `clock`. `writers` finds their servers, and `together` relates the files. `spread` uses several cores.
 
 mod budget;
 mod clock;
@@ -20,6 +20,7 @@ mod peel;
 mod program;
 mod quote;
 mod rows;
+mod spread;
 mod table;
 mod together;
 mod writers;

@@ -196,11 +196,7 @@ pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
     let shifts = clocks::align(&mut servers, exact);
     let cluster = Cluster::new(servers, system);
     let findings::Findings { incidents, warnings, answer, main } = findings::find(&cluster, &names, &doubts);
-    let gaps = cluster
-        .history
-        .gaps
-        .iter()
-        .map(|gap| Outage { from: troubles::start(&cluster, gap).map(|start| start.best), to: gap.to });
+    let gaps = troubles::gaps(&cluster).map(|(start, to)| Outage { from: start.map(|start| start.best), to });
     let outages = incidents.iter().filter(|incident| incident.effect != Effect::SomeServers).count();
     let headline = match main.map(|main| &incidents[main]).filter(|main| main.effect != Effect::SomeServers) {
         Some(main) if outages > 1 => format!("{}, in one of {outages} outages", main.headline),

@@ -1,5 +1,7 @@
 //! Finds the times that need a cause: without a leader, without writes, or with trouble on some servers.
 
+use std::collections::BTreeSet;
+
 use crate::explain::catalogue::Meaning;
 use crate::explain::cluster::Cluster;
 use crate::explain::fact::{Fact, Role};
@@ -56,8 +58,24 @@ impl Trouble {
     }
 }
 
+/// Returns the start and the end of each time without a leader.
+pub(crate) fn gaps(cluster: &Cluster) -> impl Iterator<Item = (Option<Start>, Option<Moment>)> {
+    let stalls = stalls(cluster);
+    cluster.history.gaps.iter().map(move |gap| (start(cluster, gap, &stalls), gap.to))
+}
+
+/// Returns each server that has stalled, with the start of the stall.
+fn stalls(cluster: &Cluster) -> BTreeSet<(usize, Moment)> {
+    let mut all = BTreeSet::new();
+    for (me, server) in cluster.servers.all.iter().enumerate() {
+        let stalls = server.records.iter().filter(|record| matches!(record.fact, Fact::Late(_) | Fact::SlowDisk(_)));
+        all.extend(stalls.map(|record| (me, record.since())));
+    }
+    all
+}
+
 /// Returns when a gap began. Followers notice a silent leader only after their timeout.
-pub(crate) fn start(cluster: &Cluster, gap: &Gap) -> Option<Start> {
+fn start(cluster: &Cluster, gap: &Gap, stalls: &BTreeSet<(usize, Moment)>) -> Option<Start> {
     let from = gap.from?;
     let Some(last) = cluster.history.before(from) else { return Some(Start::exactly(from)) };
     let (soon, late) = cluster.notice();
@@ -70,7 +88,6 @@ pub(crate) fn start(cluster: &Cluster, gap: &Gap) -> Option<Start> {
             Fact::NewerTerm { .. } | Fact::HandsOver | Fact::Role { role: Role::Follower, .. }
         )
     };
-    let stalls = |record: &Record| matches!(record.fact, Fact::Late(_) | Fact::SlowDisk(_)) && record.since() == from;
     let others = servers.all.iter().enumerate().filter(|(other, _)| *other != last.leader);
     let end = gap.to.map_or(i64::MAX, |to| to.0);
     let began = if last.open { Moment(i64::MIN / 2) } else { last.from };
@@ -85,7 +102,7 @@ pub(crate) fn start(cluster: &Cluster, gap: &Gap) -> Option<Start> {
         let lease = if cluster.system == System::Etcd { late } else { cluster.timeout() / 2 };
         return Some(Start { earliest: Moment(from.0 - lease).max(began), ..Start::exactly(from) });
     }
-    if own.iter().any(says_so) || breaks || servers.all[last.leader].records.iter().any(stalls) {
+    if own.iter().any(says_so) || breaks || stalls.contains(&(last.leader, from)) {
         return Some(Start::exactly(from));
     }
     let Some(noticed) = noticed else {
@@ -129,8 +146,7 @@ fn longest(mut troubles: Vec<Trouble>, cluster: &Cluster) -> Vec<Trouble> {
 /// Joins the gaps, and the times in which the leader's writes failed.
 fn outages(cluster: &Cluster) -> Vec<Trouble> {
     let trouble = |effect, start, to| Trouble { effect, start, to, window: cluster.span };
-    let mut parts: Vec<Trouble> =
-        cluster.history.gaps.iter().map(|gap| trouble(Effect::NoLeader, start(cluster, gap), gap.to)).collect();
+    let mut parts: Vec<Trouble> = gaps(cluster).map(|(start, to)| trouble(Effect::NoLeader, start, to)).collect();
     for (me, server) in cluster.servers.all.iter().enumerate() {
         for record in
             server.records.iter().filter(|record| matches!(record.fact, Fact::WriteFails(_)) && record.count > 1)

@@ -10,6 +10,7 @@ use super::line::{Form, Level, Line, Style};
 use super::names;
 use super::peel::{Peeler, printable};
 use super::rows::{LONGEST, Row};
+use super::spread;
 use crate::moment::{Moment, SECOND, Stamp};
 
 /// A line with its place in the file.
@@ -53,31 +54,36 @@ impl Entries {
         forget_false_sources(&mut entries);
         self.order(&mut entries);
         self.clock.read(&mut entries);
-        let (mut places, mut sources) = (BTreeMap::new(), Vec::<Vec<Entry<'a>>>::new());
-        for entry in entries {
-            let place = places.get(&entry.line.source).copied().unwrap_or_else(|| {
-                places.insert(entry.line.source.clone(), sources.len());
-                sources.push(Vec::new());
-                sources.len() - 1
+        let mut sources = by_source(entries);
+        for entries in &mut sources {
+            entries.dedup_by(|next, last| {
+                let continues = continues(&last.line, &next.line);
+                if continues {
+                    append(&mut last.line, &next.line);
+                }
+                continues
             });
-            match sources[place].last_mut() {
-                Some(last) if continues(&last.line, &entry.line) => append(&mut last.line, &entry.line),
-                _ => sources[place].push(entry),
-            }
+            postpone_errors(entries);
         }
-        sources.iter_mut().for_each(|entries| postpone_errors(entries));
         sources
     }
 
     fn peel<'a>(&mut self, rows: &[Row], texts: &'a [Cow<'_, str>]) -> Vec<Entry<'a>> {
-        let mut peeled = Vec::with_capacity(rows.len());
-        let none = Envelope::default();
-        for (row, text) in rows.iter().zip(texts) {
-            self.peeler.peel(text, row.envelope.as_deref().unwrap_or(&none), &mut |line| peeled.push((row, line)));
+        let (pairs, none) = (Vec::from_iter(rows.iter().zip(texts)), Envelope::default());
+        let mut parts = spread::in_parts(&pairs, |pairs| {
+            let (mut peeled, mut new) = (Vec::with_capacity(pairs.len()), Vec::new());
+            for &(row, text) in pairs {
+                let outer = row.envelope.as_deref().unwrap_or(&none);
+                self.peeler.peel(text, outer, &mut new, &mut |line| peeled.push((row, line)));
+            }
+            (peeled, new)
+        });
+        for (peeled, new) in &mut parts {
+            self.peeler.learn(std::mem::take(new));
+            self.has_logged |= peeled.iter().any(|(_, line)| matches!(line, super::peel::Peeled::Line(_)));
         }
-        self.has_logged |= peeled.iter().any(|(_, line)| matches!(line, super::peel::Peeled::Line(_)));
-        let mut entries: Vec<Entry<'a>> = Vec::with_capacity(peeled.len());
-        for (row, peeled) in peeled {
+        let mut entries: Vec<Entry<'a>> = Vec::with_capacity(rows.len());
+        for (row, peeled) in parts.into_iter().flat_map(|(peeled, _)| peeled) {
             let (mut line, level) = self.peeler.finish(peeled);
             if let Some(file) = line.written.strip_prefix("==> ").and_then(|text| text.strip_suffix(" <==")) {
                 self.heading = names::server(file);
@@ -128,6 +134,23 @@ impl Entries {
             entries.sort_by_cached_key(|entry| entry.line.outer.map(utc));
         }
     }
+}
+
+/// Returns the entries of each source, in the order of their first lines.
+fn by_source(entries: Vec<Entry<'_>>) -> Vec<Vec<Entry<'_>>> {
+    if entries.first().is_some_and(|first| entries.iter().all(|entry| entry.line.source == first.line.source)) {
+        return vec![entries];
+    }
+    let (mut places, mut sources) = (BTreeMap::new(), Vec::<Vec<_>>::new());
+    for entry in entries {
+        let place = places.get(&entry.line.source).copied().unwrap_or_else(|| {
+            places.insert(entry.line.source.clone(), sources.len());
+            sources.push(Vec::new());
+            sources.len() - 1
+        });
+        sources[place].push(entry);
+    }
+    sources
 }
 
 /// Drops words that only look like names: a remark before one line, or an id that is new on each line.

@@ -83,8 +83,9 @@ impl<'a> Line<'a> {
     /// Reads a line without its neighbours.
     pub(crate) fn read(text: &'a str) -> Self {
         let mut peeler = super::peel::Peeler::default();
-        let mut lines = Vec::new();
-        peeler.peel(text, &super::envelope::Envelope::default(), &mut |line| lines.push(line));
+        let (mut lines, mut new) = (Vec::new(), Vec::new());
+        peeler.peel(text, &super::envelope::Envelope::default(), &mut new, &mut |line| lines.push(line));
+        peeler.learn(new);
         lines.into_iter().next().map(|peeled| peeler.finish(peeled).0).unwrap_or_default()
     }
 

@@ -8,6 +8,7 @@ use super::line::{Form, Level};
 use super::program::{self, Votes};
 use super::quote::{SHOWN, quote};
 use super::rows::{Batch, Rows};
+use super::spread;
 use super::writers::{self, Author, JUMP, Source};
 use crate::encoding::Encoding;
 use crate::explain::fact::{Fact, Name};
@@ -176,7 +177,7 @@ impl Log {
         let mut rows = std::mem::take(&mut self.batch).rows;
         let Some(last) = rows.last().map(|row| row.number) else { return };
         super::pager::repair(&mut rows);
-        let texts: Vec<_> = rows.iter().map(entries::text).collect();
+        let texts = spread::map(&rows, entries::text);
         let sources = self.entries.read(&rows, &texts);
         let named: usize = sources.iter().filter(|lines| lines[0].line.source.is_some()).map(Vec::len).sum();
         self.last_cut = sources.iter().flatten().find(|entry| entry.line.is_cut && entry.number == last).map(|_| last);
@@ -203,7 +204,7 @@ impl Log {
             let id = writers::id(&entry.line, &mut facts);
             (facts, id)
         };
-        let read: Vec<_> = entries.iter().map(read).collect();
+        let read = spread::map(&entries, read);
         let authors = source.authors(&entries, &read);
         if self.sources.len() < 4 * WRITERS {
             self.sources.push(source);
@@ -232,9 +233,9 @@ impl Log {
         self.reading.understood += u64::from(is_ours);
         self.reading.cut += u64::from(line.is_cut);
         // A stack trace has no fields to lose.
-        let is_trace = program::is_in_trace(line);
-        self.reading.stripped +=
-            u64::from(entry.is_exported && line.form == Form::Bare && facts.system.is_some() && !is_trace);
+        self.reading.stripped += u64::from(
+            entry.is_exported && line.form == Form::Bare && facts.system.is_some() && !program::is_in_trace(line),
+        );
         self.reading.logged += u64::from(line.form == Form::Logged);
         // A cut or wrapped line of JSON that nothing could be saved of.
         let is_piece = line.form == Form::Bare && (line.written.contains("\":\"") && line.written.contains("\",\""));

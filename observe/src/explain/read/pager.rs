@@ -22,17 +22,16 @@ pub(super) fn repair(rows: &mut Vec<Row>) {
         let may_be_full = row.bytes.len() > width || memchr::memchr(b'\t', &row.bytes).is_some();
         row.bytes.len() == width || may_be_full && columns(&row.bytes) == width
     };
-    let goes_on = |pair: &[Row]| {
+    let fulls: Vec<bool> = rows.iter().map(is_full).collect();
+    let goes_on = |(pair, is_full): (&[Row], &bool)| {
         let word = || pair[1].bytes.iter().take_while(|byte| **byte != b' ').count();
         let breaks_at_space = pair[0].bytes.ends_with(b" ") && pair[0].bytes.len() + word() >= width;
-        (is_full(&pair[0]) || breaks_at_space)
-            && pair[1].number == pair[0].number.wrapping_add(1)
-            && !begins(&pair[1], &rows[0])
+        (*is_full || breaks_at_space) && pair[1].number == pair[0].number.wrapping_add(1) && !begins(&pair[1], &rows[0])
     };
-    let joins: Vec<bool> = rows.windows(2).map(goes_on).collect();
+    let joins: Vec<bool> = rows.windows(2).zip(&fulls).map(goes_on).collect();
     let joined = joins.iter().filter(|joins| **joins).count();
-    let full = rows.iter().filter(|row| is_full(row)).count();
-    if joined >= 2 && joined * 2 > full {
+    let full = || rows.iter().zip(&fulls).filter(|(_, is_full)| **is_full).map(|(row, _)| row);
+    if joined >= 2 && joined * 2 > full().count() {
         let mut joins = joins.into_iter();
         rows.dedup_by(|next, row| {
             let joins = joins.next() == Some(true) && row.bytes.len() < super::rows::LONGEST / 2;
@@ -45,10 +44,10 @@ pub(super) fn repair(rows: &mut Vec<Row>) {
     }
     // Repetitions of one message have the same length without any pager.
     let letters = |row: &Row| row.bytes.iter().copied().filter(|c| matches!(c, b'g'..=b'z')).collect::<Vec<u8>>();
-    let messages: BTreeSet<Vec<u8>> = rows.iter().filter(|row| is_full(row)).map(letters).collect();
-    let is_marked = rows.iter().filter(|row| is_full(row)).all(|row| row.bytes.ends_with(b">"));
+    let messages: BTreeSet<Vec<u8>> = full().map(letters).collect();
+    let is_marked = full().all(|row| row.bytes.ends_with(b">"));
     let is_open = |row: &Row| row.bytes.iter().filter(|byte| **byte == b'"').count() % 2 == 1;
-    if is_marked || messages.len() >= 4 || rows.iter().any(|row| is_full(row) && is_open(row)) && messages.len() >= 2 {
+    if is_marked || messages.len() >= 4 || full().any(is_open) && messages.len() >= 2 {
         for row in rows.iter_mut().filter(|row| is_full(row) && !row.bytes.ends_with(b"\"}")) {
             row.is_cut = true;
         }

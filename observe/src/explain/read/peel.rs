@@ -25,12 +25,38 @@ pub(super) struct Peeler {
 }
 
 impl Peeler {
-    /// Calls `take` with each line in `text`. A collector can keep several lines in one value.
-    pub(super) fn peel<'a>(&mut self, text: &'a str, outer: &Envelope, take: &mut dyn FnMut(Peeled<'a>)) {
-        self.open(text, outer, 0, take);
+    /// Calls `take` with each line in `text`. A collector can keep several lines in one value. Unknown envelopes go to `new`.
+    pub(super) fn peel<'a>(
+        &self,
+        text: &'a str,
+        outer: &Envelope,
+        new: &mut Vec<String>,
+        take: &mut dyn FnMut(Peeled<'a>),
+    ) {
+        self.open(text, outer, 0, new, take);
     }
 
-    fn open<'a>(&mut self, text: &'a str, outer: &Envelope, depth: usize, take: &mut dyn FnMut(Peeled<'a>)) {
+    /// Remembers the envelopes that [`peel`](Self::peel) has found.
+    pub(super) fn learn(&mut self, new: Vec<String>) {
+        for shape in new {
+            if self.would_learn(&shape) {
+                self.shapes.push(shape);
+            }
+        }
+    }
+
+    fn would_learn(&self, envelope: &str) -> bool {
+        self.shapes.len() < SHAPES && !self.shapes.iter().any(|shape| like(envelope, shape) == Some(envelope.len()))
+    }
+
+    fn open<'a>(
+        &self,
+        text: &'a str,
+        outer: &Envelope,
+        depth: usize,
+        new: &mut Vec<String>,
+        take: &mut dyn FnMut(Peeled<'a>),
+    ) {
         let text = text.trim_start_matches('\u{feff}').trim_end();
         let Some((start, found)) = forms::find(text).filter(|_| depth < DEPTH) else {
             return take(Peeled::Bare(text.into(), outer.clone()));
@@ -39,9 +65,7 @@ impl Peeler {
         let envelope = if before.trim().is_empty() {
             outer.clone()
         } else {
-            if self.shapes.len() < SHAPES && !self.shapes.iter().any(|shape| like(before, shape) == Some(start)) {
-                self.shapes.push(before.to_owned());
-            }
+            new.extend(self.would_learn(before).then(|| before.to_owned()));
             Envelope::read(before).inside(outer)
         };
         let (envelope, inside) = match found {
@@ -55,7 +79,7 @@ impl Peeler {
             Found::Line(line) => return take(Peeled::Line(wrapped(line, envelope))),
         };
         for part in inside.trim_end().split('\n') {
-            self.open(&printable(part), &envelope, depth + 1, &mut |peeled| {
+            self.open(&printable(part), &envelope, depth + 1, new, &mut |peeled| {
                 take(match peeled {
                     Peeled::Line(line) => Peeled::Line(line.into_owned()),
                     Peeled::Bare(text, envelope) => Peeled::Bare(text.into_owned().into(), envelope),
