@@ -182,6 +182,29 @@ fn a_server_that_has_skipped_what_its_leader_has_applied_halts() {
 }
 
 #[test]
+fn the_status_names_the_server_that_delays_a_version() {
+    #[derive(Default, Serialize, Deserialize)]
+    struct Newer(Sum);
+    impl StateMachine for Newer {
+        type Command = Command;
+        type Answer = String;
+
+        const VERSION: u32 = 1;
+
+        fn apply(&mut self, command: Command, at: At) -> String {
+            self.0.apply(command, at)
+        }
+    }
+    let folder = create(2);
+    let newer = options::<Newer>().open(folder.join("1")).expect("it starts");
+    let _older = options::<Sum>().election_timeout(LIMIT * 10).open(folder.join("2")).expect("it starts");
+    let status = until("S2 is marked", || newer.status().wait().ok().filter(|status| status.older_members == [2]));
+    let marked =
+        Vec::from_iter(status.to_string().lines().filter(|line| line.contains("(older program)")).map(str::to_owned));
+    assert!(status.version == 0 && marked.len() == 1 && marked[0].starts_with("S2"), "{status}");
+}
+
+#[test]
 fn an_operator_skips_a_command_that_panics() {
     let folder = create(1);
     let (own, start) = (folder.join("1"), || options::<Sum>().open(folder.join("1")).expect("it starts"));

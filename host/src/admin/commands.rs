@@ -249,3 +249,14 @@ fn line(path: &str) -> Result<(u64, Peer)> {
         Err(peers) => Err(format!("{path}: has {} servers, but must have one", peers.len()).into()),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_command_with_wrong_arguments_gets_its_usage() {
+        assert_eq!(unknown("locks", &["skip", "data"]), "`skip data` is not a command; try `locks skip FOLDER ENTRY`");
+        assert_eq!(unknown("locks", &["skup"]), "`skup` is not a command; try `locks help`");
+    }
+}

@@ -218,6 +218,19 @@ mod tests {
     use crate::machine::tests::Pairs;
 
     #[test]
+    fn a_replacement_says_if_it_has_removed_nobody() {
+        let folder = Folder::new("stranger");
+        let line = crate::key(&folder, 1, free_address().into(), "").expect("a new folder");
+        crate::create(&folder, &line).expect("a new server");
+        let server = Raft::<Pairs>::options().open(&folder).expect("it starts");
+        let said = |new| change(&server, Some(9), new, |_| Ok(())).expect("nothing is sent");
+        let (itself, note) = ((1, server.me().clone()), "S9 was no member, so this command has removed no server.");
+        assert_eq!(said(Some(&itself)), Ok(format!("The voters are S1. {note} All servers have the same data.")));
+        assert_eq!(said(None), Err(Error::Refused("S9 is no member of the cluster".into())));
+        server.stop().wait().expect("it stops");
+    }
+
+    #[test]
     fn an_order_that_takes_long_gets_the_answer_of_the_server() {
         let folder = Folder::new("orders");
         let lines = [1, 2, 3]
