@@ -10,8 +10,10 @@ use crate::{process, workspace};
 
 /// Selects the core alone. In the whole workspace, the simulator enables all of the core's features.
 const CORE_ALONE: &str = "--package raftarium-core --lib";
-/// Selects the service crate with certificates. Their library takes long to build, so the workspace goes without it.
-const CERTIFICATES: &str = "--package raftarium --features rustls";
+/// Selects the service crate alone, as its users get it.
+const SERVICE_ALONE: &str = "--package raftarium";
+/// Selects the tests with certificates. Their library takes long to build, so the other tests go without it.
+const CERTIFICATES: &str = "--workspace --features raftarium/rustls --test tls";
 /// Selects the programs that use the core of a release, again without its features.
 const RELEASED_CORE: &str = "--package raftarium-released-api --no-default-features";
 /// Selects the page and the parts of the npm package.
@@ -37,7 +39,7 @@ pub(super) fn lint(part: Part, tools: &Tools) -> Result<()> {
             clippy(RELEASED_CORE),
             for_wasm(WEB),
         ]),
-        Part::Slow => process::run_all([clippy(CERTIFICATES), for_wasm(WASM_BENCHMARKS)]),
+        Part::Slow => process::run_all([clippy(SERVICE_ALONE), clippy(CERTIFICATES), for_wasm(WASM_BENCHMARKS)]),
     }
 }
 
@@ -45,9 +47,7 @@ pub(super) fn native(part: Part) -> Result<()> {
     let test = |which: &str| cargo(&format!("test --no-fail-fast {which}"));
     match part {
         Part::Default => process::run(&mut test("--workspace")),
-        Part::Slow => {
-            process::run_all([test(&format!("--workspace {SLOW_TESTS}")), test(&format!("{CERTIFICATES} --test tls"))])
-        }
+        Part::Slow => process::run_all([test(&format!("--workspace {SLOW_TESTS}")), test(CERTIFICATES)]),
     }
 }
 

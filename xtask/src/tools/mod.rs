@@ -18,9 +18,9 @@ use std::process::Command;
 use std::sync::OnceLock;
 
 use crate::error::{Error, Result};
-use crate::{say, workspace};
+use crate::{process, say, workspace};
 use folder::Folder;
-use program::Program;
+use program::{MICROMAMBA, Program};
 
 pub(crate) use rust_target::{BARE, WASM};
 
@@ -132,24 +132,29 @@ impl Tools {
         Ok(())
     }
 
-    /// Installs `program` from its release page. If that fails, installs it from its registry.
+    /// Installs `program` from the first source that works.
     fn install(&self, program: &Program, name: &str) -> Result<PathBuf> {
-        if let Some(archive) = program.archive.as_ref().filter(|_| self.release_pages_answer()) {
-            let installed = self.folder.install(name, |place| {
-                archive.unpack_to(place)?;
-                // A program for another version of the operating system may not run.
-                let runs = |folder: PathBuf| program.runs_as(&folder.join(program.name));
-                if program.find_in(place).is_some_and(runs) {
-                    return Ok(());
-                }
-                Err(Error::Repository(format!("the published {} does not run on this machine", program.name)))
-            });
-            match installed {
-                Ok(place) => return Ok(place),
-                Err(reason) => say::note(format_args!("{reason} Trying the registries instead.")),
+        let archive = program.archive.as_ref().filter(|_| self.release_pages_answer());
+        let has_conda_forge = || program.is_on_conda_forge && process::find(MICROMAMBA).is_some();
+        let from_conda_forge = || self.try_binary(program, name, |place| program.install_from_conda_forge(place));
+        archive
+            .and_then(|archive| self.try_binary(program, name, |place| archive.unpack_to(place)))
+            .or_else(|| has_conda_forge().then(from_conda_forge)?)
+            .map_or_else(|| self.folder.install(name, |place| program.install_from_registry(place)), Ok)
+    }
+
+    /// Installs a program that somebody else has built. Returns `None` if that fails, or if it doesn't run here.
+    fn try_binary(&self, program: &Program, name: &str, fill: impl FnOnce(&Path) -> Result<()>) -> Option<PathBuf> {
+        let installed = self.folder.install(name, |place| {
+            fill(place)?;
+            // A program for another version of the operating system may not run.
+            let runs = |folder: PathBuf| program.runs_as(&folder.join(program.name));
+            if program.find_in(place).is_some_and(runs) {
+                return Ok(());
             }
-        }
-        self.folder.install(name, |place| program.install_from_registry(place))
+            Err(Error::Repository(format!("the published {} does not run on this machine", program.name)))
+        });
+        installed.inspect_err(|reason| say::note(format_args!("{reason} Trying the next source instead."))).ok()
     }
 
     /// Whether release pages are reachable. Checks once per run, because the result is the same for every tool.

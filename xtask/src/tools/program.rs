@@ -1,7 +1,7 @@
 //! The programs that build the page and the npm package.
 //!
-//! Each program has two sources: the release page of its project, and a package registry for machines that cannot reach
-//! the page.
+//! A program comes from the release page of its project. Machines that cannot reach the page use conda-forge, if they have
+//! micromamba, or else a package registry.
 
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
 use std::fs;
@@ -15,6 +15,8 @@ use crate::{process, say, workspace};
 
 /// The newest version of Trunk that builds with every supported compiler. Trunk.toml asks for the same series.
 const TRUNK: &str = "0.21.14";
+/// The program that installs packages of conda-forge.
+pub(super) const MICROMAMBA: &str = "micromamba";
 
 /// A program in the version that this repository needs.
 #[derive(Debug)]
@@ -26,10 +28,12 @@ pub(super) struct Program {
     version: String,
     /// `None` if the project publishes no program for this machine.
     pub(super) archive: Option<Archive>,
+    /// Whether conda-forge has this version.
+    pub(super) is_on_conda_forge: bool,
     registry: Registry,
 }
 
-/// The second source of a program.
+/// The last source of a program.
 #[derive(Debug)]
 enum Registry {
     /// Builds the crate with these options, which takes some minutes.
@@ -50,8 +54,14 @@ impl Program {
             name: "wasm-bindgen",
             project: "wasm-bindgen",
             archive: Platform::here().map(|platform| Archive { url: url(&platform), levels: 1 }),
-            // Without `--locked`, because its lock file names a version of a crate that was yanked.
-            registry: Registry::Crates { package: "wasm-bindgen-cli", options: &[], minutes: 2 },
+            is_on_conda_forge: false,
+            // Without `--locked`, because its lock file names a version of a crate that was yanked. Only its test runner needs
+            // the default feature, TLS.
+            registry: Registry::Crates {
+                package: "wasm-bindgen-cli",
+                options: &["--bin", "wasm-bindgen", "--no-default-features"],
+                minutes: 3,
+            },
             version,
         })
     }
@@ -64,7 +74,8 @@ impl Program {
             project: "trunk",
             version: TRUNK.to_owned(),
             archive: Platform::here().map(|platform| Archive { url: url(platform), levels: 0 }),
-            registry: Registry::Crates { package: "trunk", options: &["--locked"], minutes: 3 },
+            is_on_conda_forge: true,
+            registry: Registry::Crates { package: "trunk", options: &["--locked"], minutes: 8 },
         }
     }
 
@@ -79,6 +90,7 @@ impl Program {
             project: "binaryen",
             version: pinned.trim_start_matches("version_").to_owned(),
             archive: Platform::here().map(|platform| Archive { url: url(platform), levels: 1 }),
+            is_on_conda_forge: false,
             registry: Registry::Npm { package: "binaryen" },
         })
     }
@@ -99,6 +111,17 @@ impl Program {
         let file = format!("{}{EXE_SUFFIX}", self.name);
         let folders = ["", "bin", "node_modules/.bin"].map(|folder| place.join(folder));
         folders.into_iter().find(|folder| folder.join(&file).is_file())
+    }
+
+    /// Installs the program from conda-forge into `place`. The libraries of the system must do, so that nothing else gets on PATH.
+    pub(super) fn install_from_conda_forge(&self, place: &Path) -> Result<()> {
+        let Self { project, version, .. } = self;
+        say::note(format_args!("installing {project} {version} from conda-forge, a few seconds"));
+        // micromamba wants to create the folder itself.
+        fs::remove_dir(place).map_err(Error::file("removing an empty folder"))?;
+        let mut micromamba = Command::new(MICROMAMBA);
+        micromamba.args("create --quiet --yes --no-deps --override-channels --channel conda-forge --prefix".split(' '));
+        process::run(micromamba.arg(place).arg(format!("{project}=={version}")))
     }
 
     /// Installs the program from its registry into `place`.
