@@ -130,6 +130,8 @@ pub(crate) struct Server<M: StateMachine> {
     gather: Gather,
     roster: Roster,
     snapshots: Snapshots,
+    /// The skips that the links carry. They can be ahead of those of the state machine.
+    skips: Skips,
     /// The servers whose data differs from this one's, each with an entry that only one side has skipped.
     dissenters: BTreeMap<NodeId, LogIndex>,
     /// The last entry of this leader that switches to a new version.
@@ -171,7 +173,7 @@ impl<M: StateMachine> Server<M> {
         let mut machine = Applier {
             state,
             last: node.applied_index(),
-            skips,
+            skips: skips.clone(),
             halted: None,
             facts: Arc::clone(&facts),
             desk: Arc::clone(&desk),
@@ -204,6 +206,7 @@ impl<M: StateMachine> Server<M> {
             gather: Gather::default(),
             roster,
             snapshots: Snapshots::default(),
+            skips,
             dissenters: BTreeMap::new(),
             switch: LogIndex::ZERO,
             may_be_new: true,
@@ -370,7 +373,7 @@ impl<M: StateMachine> Server<M> {
                     self.file_letters(letters);
                 }
             }
-            Input::Skips(other, fates) => self.apply(Job::Compare(other, fates)),
+            Input::Skips(other, fates) => self.hear_skips(other, fates),
             Input::Compared(compared) => self.compared_skips(compared),
             Input::Request(asker, Request::Propose(_)) if !self.replies.begin(asker) => {}
             Input::Request(asker, request) => {

@@ -56,6 +56,10 @@ pub(crate) enum Purpose {
     Link,
 }
 
+/// This byte follows an old purpose if the sender has tried a link first. That also fails if the other side is just restarting.
+/// Earlier releases ignore the byte. Later ones close the connection, so that the sender tries a link again.
+pub(super) const PREFERS_LINK: u8 = 1;
+
 /// An encrypted connection to another process.
 #[derive(Debug)]
 pub struct Connection {
@@ -137,8 +141,14 @@ impl Connection {
         stream.set_timeout(IDLE_MAX)?;
         let (way, other) = Way::accept(Arc::clone(&stream), identity)?;
         let connection = Self { way, stream, other };
-        let purpose = connection.receive()?;
-        Ok((connection, purpose))
+        match connection.receive_with(|frame| {
+            postcard::take_from_bytes(frame)
+                .map(|(purpose, rest)| (purpose, rest.first().copied()))
+                .map_err(io::Error::other)
+        })? {
+            (_, Some(PREFERS_LINK)) => Err(io::Error::other("the other side takes this server for an earlier release")),
+            (purpose, _) => Ok((connection, purpose)),
+        }
     }
 
     /// Sends an [encoded](encode) value as a frame.

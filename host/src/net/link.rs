@@ -9,7 +9,7 @@ use std::time::Duration;
 use raftarium_core::{Instant, LogIndex, Message, NodeId};
 use serde::{Deserialize, Serialize};
 
-use super::connection::{Connection, Purpose, connect, decode, encode};
+use super::connection::{Connection, PREFERS_LINK, Purpose, connect, decode, encode};
 use super::keys::Identity;
 use super::letters::Letter;
 use super::request::Parcel;
@@ -77,11 +77,11 @@ pub(super) struct Link {
 impl Link {
     /// Opens a link. `old` is the purpose that earlier releases know.
     pub(super) fn open(address: &Address, to: NodeId, identity: &Identity, old: Purpose) -> io::Result<Self> {
-        let open = |purpose: Purpose| Connection::open_for(connect(address)?, to, identity, &purpose);
-        let connection = open(Purpose::Link)?;
+        let connection = Connection::open_for(connect(address)?, to, identity, &Purpose::Link)?;
+        let open_old = || Connection::open_for(connect(address)?, to, identity, &(old, PREFERS_LINK));
         let (connection, about) = match connection.receive::<(u64, About)>() {
             Ok((_, about)) => (connection, Some(about)),
-            Err(error) if matches!(error.kind(), ErrorKind::UnexpectedEof) => (open(old)?, None),
+            Err(error) if matches!(error.kind(), ErrorKind::UnexpectedEof) => (open_old()?, None),
             Err(error) => return Err(error),
         };
         let now = Clock::start();

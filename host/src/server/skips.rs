@@ -15,7 +15,7 @@ use crate::net::link::Fate;
 use crate::storage::SKIPPED;
 
 /// The entries that any known server has skipped, with their fate on this one.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Skips(BTreeMap<LogIndex, Fate>);
 
 /// The result of a comparison with another server.
@@ -51,11 +51,25 @@ impl Skips {
 }
 
 impl<M: StateMachine> Server<M> {
-    pub(super) fn compared_skips(&mut self, Compared { other, fates, differs }: Compared) {
+    /// Takes the list of another server. A skip must reach the disk and the links before the commit of its entry does, so it
+    /// can't wait for the state machine. Only for committed entries does the state machine decide.
+    pub(super) fn hear_skips(&mut self, other: NodeId, fates: Vec<(LogIndex, Fate)>) {
+        let commit = self.node.hard_state().commit;
+        self.keep_skips(fates.iter().copied().filter(|(index, fate)| *fate == Fate::Skipped && *index > commit));
+        self.apply(Job::Compare(other, fates));
+    }
+
+    fn keep_skips(&mut self, new: impl IntoIterator<Item = (LogIndex, Fate)>) {
+        self.skips.0.extend(new);
+        let fates = self.skips.list();
         if self.links.carry_skips(&fates) {
             let skipped = fates.iter().filter(|(_, fate)| *fate == Fate::Skipped).map(|(index, _)| *index);
             self.send_to_disk(Task::File(SKIPPED, skipped_file(skipped).into()));
         }
+    }
+
+    pub(super) fn compared_skips(&mut self, Compared { other, fates, differs }: Compared) {
+        self.keep_skips(fates);
         if let Some(index) = differs
             && self.dissenters.insert(other, index).is_none()
         {

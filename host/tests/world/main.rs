@@ -44,6 +44,15 @@ fn the_operator_gets_advice_that_works() {
     }
 }
 
+/// In these seeds, a new server is killed just after it has heard of a skip.
+#[test]
+#[ignore = "slow"]
+fn a_new_server_keeps_a_skip() {
+    for seed in [39, 108] {
+        Test::<Sum>::new(add).faults(&[Fault::Panic, Fault::Members]).seeds(seed..seed + 1).run();
+    }
+}
+
 /// Floods, crowds and large commands take most of the time of a seed.
 #[test]
 #[ignore = "slow"]

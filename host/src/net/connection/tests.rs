@@ -69,6 +69,19 @@ impl Ends {
     }
 }
 
+#[test]
+fn a_server_that_restarts_is_not_taken_for_an_earlier_release() {
+    let (ends, listener) = (Ends::new("restart"), TcpListener::bind("127.0.0.1:0").expect("a free port"));
+    let address = listener.local_addr().expect("it is bound").into();
+    let accept = || Connection::accept(Arc::new(listener.accept()?.0), &ends.server).map(|(_, purpose)| purpose);
+    thread::scope(|scope| {
+        scope.spawn(|| crate::net::link::Link::open(&address, NodeId(1), &ends.client, Purpose::Peer).map(drop));
+        // The first connection ends before its first receipt.
+        assert!(matches!(accept(), Ok(Purpose::Link)));
+        assert!(accept().expect_err("it would carry no skips").to_string().contains("earlier release"));
+    });
+}
+
 fn joined(blocks: &[Vec<u8>]) -> Vec<u8> {
     blocks
         .iter()
