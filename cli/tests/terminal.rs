@@ -84,11 +84,15 @@ fn arguments_cannot_control_the_terminal() {
 
 /// Presses Ctrl-C as soon as the positions of the progress bars show some work.
 fn interrupted(arguments: &[&str], has_worked: fn(&[u64]) -> bool) -> Ended {
+    signalled("INT", arguments, has_worked)
+}
+
+fn signalled(signal: &str, arguments: &[&str], has_worked: fn(&[u64]) -> bool) -> Ended {
     let (folder, (screen, terminal)) = (Folder::new("interrupt"), Screen::open());
     let process =
         Process::spawn(command(&folder, arguments).env("TERM", "xterm").stdout(Stdio::piped()).stderr(terminal));
     wait_for("the progress bar shows some work", || has_worked(&screen.positions()));
-    process.signal("INT");
+    process.signal(signal);
     Ended { stderr: screen.text(), ..Ended::new(process.output()) }
 }
 
@@ -98,11 +102,13 @@ fn has_moved(positions: &[u64]) -> bool {
 
 #[test]
 fn ctrl_c_stops_fuzz_and_prints_the_summary() {
-    let output = interrupted(&["fuzz", "--json", "--seeds", "0..100000000", "--time", "1s"], has_moved);
-    let summary = output.objects().pop().expect("a summary");
-    assert_eq!((output.code, &summary["interrupted"]), (Some(130), &true.into()));
-    let done = summary["done"].as_u64().expect("a count");
-    assert!((1..100_000_000).contains(&done), "{done}");
+    for signal in ["INT", "TERM", "HUP"] {
+        let output = signalled(signal, &["fuzz", "--json", "--seeds", "0..100000000", "--time", "1s"], has_moved);
+        let summary = output.objects().pop().expect("a summary");
+        assert_eq!((output.code, &summary["interrupted"]), (Some(130), &true.into()));
+        let done = summary["done"].as_u64().expect("a count");
+        assert!((1..100_000_000).contains(&done), "{done}");
+    }
 }
 
 #[test]

@@ -1,24 +1,32 @@
 //! Handles Ctrl-C.
 
-use std::sync::OnceLock;
+use std::sync::Once;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 static INTERRUPTED: AtomicBool = AtomicBool::new(false);
-static WATCHED: OnceLock<bool> = OnceLock::new();
+static WATCHED: Once = Once::new();
 /// The exit code that shells use: 128 plus the number of the signal.
 const CODE: i32 = 130;
 
-/// Handles Ctrl-C from now on. The first one asks the program to finish, the second one exits at once.
+/// Handles Ctrl-C, SIGTERM and SIGHUP from now on. The first one asks the program to finish, the second one exits at once.
 pub(crate) fn watch() {
-    WATCHED.get_or_init(|| {
-        let watching = ctrlc::set_handler(|| {
-            if INTERRUPTED.swap(true, Ordering::SeqCst) {
-                std::process::exit(CODE);
+    // Where signals cannot be caught, they keep their default effect.
+    WATCHED.call_once(|| {
+        let _ = ctrlc::set_handler(interrupt);
+        #[cfg(unix)]
+        {
+            use signal_hook::consts::{SIGHUP, SIGTERM};
+            if let Ok(mut signals) = signal_hook::iterator::Signals::new([SIGTERM, SIGHUP]) {
+                std::thread::spawn(move || signals.forever().for_each(|_| interrupt()));
             }
-        });
-        // Where signals cannot be caught, Ctrl-C keeps its default effect.
-        watching.is_ok()
+        }
     });
+}
+
+fn interrupt() {
+    if INTERRUPTED.swap(true, Ordering::SeqCst) {
+        std::process::exit(CODE);
+    }
 }
 
 /// Whether Ctrl-C asked the program to finish.

@@ -149,3 +149,20 @@ fn a_backup_has_all_locks() {
     clients.work(2, 200);
     assert_eq!(clients.violations(), [""; 0]);
 }
+
+#[test]
+#[cfg(target_os = "linux")]
+fn a_server_under_nohup_ignores_sighup() {
+    use raftarium_kit::{Folder, Process, free_address, output, wait_for};
+
+    let (program, folder) = (env!("CARGO_BIN_EXE_locks"), Folder::new("nohup"));
+    let run = |words: &[&str]| output(Command::new(program).args(words).current_dir(&folder));
+    let line = run(&["key", "data", "1", &free_address().to_string(), &free_address().to_string()]).stdout;
+    fs::write(folder.join("servers"), line).expect("our folder");
+    assert!(run(&["create", "data", "servers"]).status.success());
+    let server = Process::spawn(Command::new("nohup").args([program, "serve", "data"]).current_dir(&folder));
+    wait_for("the server runs", || run(&["status", "data"]).status.success());
+    let status = fs::read_to_string(format!("/proc/{}/status", server.id())).expect("it runs");
+    let ignored = status.lines().find_map(|line| u64::from_str_radix(line.strip_prefix("SigIgn:")?.trim(), 16).ok());
+    assert_eq!(ignored.map(|signals| signals & 1), Some(1), "the lowest bit is SIGHUP");
+}
