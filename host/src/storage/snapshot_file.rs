@@ -2,6 +2,7 @@
 
 use std::io;
 use std::path::Path;
+use std::time::Duration;
 
 use super::files;
 use super::later::Later;
@@ -14,6 +15,8 @@ const STEP: usize = 256 << 10;
 /// After each step, the writer pauses for this many times the duration of the step. In the pauses, the disk and the CPU
 /// are free for the commands of clients.
 const REST: u32 = 3;
+/// The longest pause. A disk or the whole process can stall in a step, and a stop waits for the pause.
+const REST_MAX: Duration = Duration::from_secs(1);
 /// The length of a chunk for a follower, in bytes.
 const CHUNK: usize = 64 << 10;
 
@@ -42,7 +45,7 @@ pub(crate) fn write(path: &Path, state: Vec<u8>, later: &Later) -> Result<Snapsh
         let since = Clock::start();
         file.append(step)?;
         file.sync()?;
-        system().sleep(since.elapsed() * REST);
+        system().sleep((since.elapsed() * REST).min(REST_MAX));
     }
     Ok(Snapshot::read(path).map_err(|why| format!("{}: {why}", path.display()))?.0)
 }

@@ -79,3 +79,21 @@ fn a_start_on_a_full_disk_names_the_missing_space_and_changes_nothing() {
     };
     sys::simulated::run(0, start).expect("no panic");
 }
+
+#[test]
+fn a_snapshot_goes_on_soon_after_a_stall() {
+    let stall_once = || {
+        let (stall, later) = (Duration::from_secs(60), Later::start().expect("a thread"));
+        let (process, writer) = (sys::simulated::Process::new(0), later.clone());
+        sys::simulated::with(|world| world.machine(0).disk.sync_time = Duration::from_millis(10));
+        let (result, written) = sys::channel::unbounded();
+        let write = move || _ = result.send(snapshot_file::write(Path::new("/snapshot"), vec![7], &writer).is_ok());
+        process.spawn("writer", Box::new(write));
+        sys::system().sleep(Duration::from_millis(1));
+        process.pause(true);
+        sys::system().sleep(stall);
+        process.pause(false);
+        assert_eq!(written.recv_timeout(stall / 10), Ok(true));
+    };
+    sys::simulated::run(0, stall_once).expect("no panic");
+}
