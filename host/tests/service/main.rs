@@ -1,5 +1,7 @@
 //! Clusters in one process, used as a service uses them.
 
+mod halted;
+
 use std::collections::BTreeMap;
 use std::future::Future;
 use std::path::{Path, PathBuf};
