@@ -16,7 +16,7 @@ mod skips;
 mod snapshots;
 mod stop;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -45,7 +45,7 @@ use crate::net::letters::Letter;
 use crate::net::link::Fate;
 use crate::net::links::Links;
 use crate::net::request::{Reply, Request};
-use crate::state::{Applied, State};
+use crate::state::{Applied, Skip, State};
 use crate::status::Status;
 use crate::storage::disk::{self, Report, Task};
 use crate::storage::later::Later;
@@ -152,7 +152,7 @@ pub(crate) struct Parts<M: StateMachine> {
     pub(crate) storage: Storage,
     pub(crate) roster: Roster,
     /// The entries that an operator has skipped.
-    pub(crate) skipped: BTreeSet<LogIndex>,
+    pub(crate) skipped: BTreeMap<LogIndex, Skip>,
     pub(crate) later: Later,
     pub(crate) links: Arc<Links>,
     pub(crate) clock: Clock,
@@ -385,9 +385,9 @@ impl<M: StateMachine> Server<M> {
             Input::Reply(id, reply) => self.replied(id, reply),
             Input::Disk(report) => self.took_disk(now, report)?,
             Input::Applied(index) => self.node.applied(now, index)?,
-            Input::Unreadable(index) => self.send_to_disk(Task::File(FAILED, index.to_string().into())),
+            Input::Unreadable(index) => self.send_to_disk(Task::File(FAILED, Skip::Unreadable.line(index).into())),
             Input::Panicked(index, why) => {
-                self.send_to_disk(Task::File(FAILED, index.to_string().into()));
+                self.send_to_disk(Task::File(FAILED, Skip::Panicked.line(index).into()));
                 let remedy = format!("Either correct the program, or run `skip FOLDER {index}` for each failed server");
                 return Err(format!("the state machine has panicked at entry {index}: {why}. {remedy}").into());
             }

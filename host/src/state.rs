@@ -61,6 +61,31 @@ impl<M: StateMachine> Default for State<M> {
     }
 }
 
+/// The reason for a skip. It travels with the skip, because another program can find another fault in the same command.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub(crate) enum Skip {
+    /// This ends the session. Otherwise, a later copy of the command would panic again.
+    Panicked,
+    /// The session goes on, as it does on servers of an earlier release, which ignore such a command.
+    Unreadable,
+}
+
+impl Skip {
+    /// Returns the line for the files `failed` and `skipped`.
+    pub(crate) fn line(self, index: LogIndex) -> String {
+        match self {
+            Self::Panicked => index.to_string(),
+            Self::Unreadable => format!("{index} unreadable"),
+        }
+    }
+
+    pub(crate) fn parse(line: &str) -> Option<(LogIndex, Self)> {
+        let (index, skip) =
+            line.strip_suffix(" unreadable").map_or((line, Self::Panicked), |index| (index, Self::Unreadable));
+        Some((LogIndex(index.parse().ok()?), skip))
+    }
+}
+
 impl<M: StateMachine> State<M> {
     /// Returns the state of a cluster in which nobody has opened a session.
     #[cfg(test)]
@@ -89,9 +114,9 @@ impl<M: StateMachine> State<M> {
         At::new(index.0.saturating_add(self.era.offset), self.time.as_micros() / 1_000).with_version(self.era.version)
     }
 
-    /// Applies an entry. The result depends only on the entry and the state, so it is the same on all servers. `is_skipped`
-    /// says that the operator has told all of them to refuse it.
-    pub(crate) fn apply(&mut self, entry: &Entry, is_skipped: bool) -> Step<M::Answer> {
+    /// Applies an entry. The result depends only on the entry and the state, so it is the same on all servers. With `skip`, the
+    /// operator has told all of them to refuse it.
+    pub(crate) fn apply(&mut self, entry: &Entry, skip: Option<Skip>) -> Step<M::Answer> {
         let Payload::Command(bytes) = &entry.payload else { return Step::Applied(Ok(Applied::Done)) };
         let envelope = match Envelope::decode(bytes.clone()) {
             Ok(envelope) => envelope,
@@ -103,8 +128,8 @@ impl<M: StateMachine> State<M> {
             self.era.offset = self.time.as_micros().max(self.era.offset.saturating_add(GAP));
         }
         let at = self.at(entry.id.index);
-        if is_skipped {
-            self.skip(envelope, LogIndex(at.index));
+        if let Some(skip) = skip {
+            self.skip(skip, envelope, LogIndex(at.index));
             return Step::Applied(Err(Error::Refused("an operator has skipped this command".into())));
         }
         let mut limits = *self.sessions.limits();
@@ -142,13 +167,40 @@ impl<M: StateMachine> State<M> {
         Step::Applied(Ok(Applied::Done))
     }
 
-    fn skip(&mut self, mut envelope: Envelope, index: LogIndex) {
-        // A later copy of a command that panics might succeed, on a server that hasn't skipped this one.
-        if let Request::Command { session, command, .. } = &envelope.request
-            && encoding::decode::<M::Command>(command).is_ok()
-        {
+    fn skip(&mut self, skip: Skip, mut envelope: Envelope, index: LogIndex) {
+        if let (Skip::Panicked, Request::Command { session, .. }) = (skip, &envelope.request) {
             envelope.request = Request::Close { session: *session };
         }
         let _ = self.sessions.apply(index, &envelope);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use raftarium_core::sessions::{Sequence, SessionId};
+    use raftarium_core::{EntryId, Term};
+
+    use super::*;
+    use crate::machine::tests::Pairs;
+
+    /// During an upgrade, only some programs can read a command.
+    #[test]
+    fn a_skip_has_the_same_effect_whether_the_program_can_read_the_command_or_not() {
+        let readable = encoding::encode(&("x".to_owned(), "1".to_owned())).expect("a command");
+        for (skip, goes_on) in [(Skip::Panicked, false), (Skip::Unreadable, true)] {
+            assert_eq!(Skip::parse(&skip.line(LogIndex(2))), Some((LogIndex(2), skip)));
+            for command in [readable.clone(), vec![9]] {
+                let (mut state, session) = (State::<Pairs>::default(), SessionId(LogIndex(1)));
+                let mut apply = |index, request, skip| {
+                    let payload = Payload::Command(Envelope::from(request).encode().into());
+                    let step = state.apply(&Entry { id: EntryId::new(LogIndex(index), Term(1)), payload }, skip);
+                    matches!(step, Step::Applied(Ok(_)))
+                };
+                let (sequence, answered_below, command) = (Sequence(1), Sequence(1), command.into());
+                assert!(apply(1, Request::Open, None));
+                assert!(!apply(2, Request::Command { session, sequence, answered_below, command }, Some(skip)));
+                assert_eq!(apply(3, Request::KeepAlive { session }, None), goes_on, "{skip:?}");
+            }
+        }
     }
 }

@@ -1,6 +1,6 @@
 //! Creates the files of servers.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use raftarium_core::sessions::Envelope;
@@ -17,7 +17,7 @@ use crate::net::keys::{CLIENT, Identity};
 use crate::peer::{Peer, Servers};
 use crate::server::roster::Roster;
 use crate::state::control::Control;
-use crate::state::{State, stored};
+use crate::state::{Skip, State, stored};
 use crate::status::Status;
 use crate::storage::files;
 use crate::storage::later::Later;
@@ -202,33 +202,35 @@ fn check_lost(access: &Access, id: NodeId, membership: &Membership) -> Result<()
 /// If this server has not failed at this entry.
 pub fn skip(folder: impl AsRef<Path>, entry: u64) -> Result<()> {
     let folder = folder.as_ref();
-    if files::read_if_any(&folder.join(FAILED))?.is_none_or(|failed| failed != entry.to_string().as_bytes()) {
+    let failed =
+        files::read_if_any(&folder.join(FAILED))?.and_then(|line| Skip::parse(std::str::from_utf8(&line).ok()?));
+    let Some((index, skip)) = failed.filter(|(index, _)| index.0 == entry) else {
         return Err(format!(
             "{}: this server has not failed at entry {entry}. A server that still runs needs no `skip`",
             folder.display()
         )
         .into());
-    }
-    let lines = skipped_file(skipped(folder)?.into_iter().chain([LogIndex(entry)]));
+    };
+    let mut all = skipped(folder)?;
+    all.entry(index).or_insert(skip);
+    let lines = skipped_file(all.into_iter());
     files::replace(&folder.join(SKIPPED), files::ALL, lines.as_bytes())?;
     Ok(())
 }
 
 /// Returns the content of the file with these skipped entries.
-pub(crate) fn skipped_file(entries: impl Iterator<Item = LogIndex>) -> String {
-    entries.map(|entry| format!("{entry}\n")).collect()
+pub(crate) fn skipped_file(entries: impl Iterator<Item = (LogIndex, Skip)>) -> String {
+    entries.map(|(index, skip)| skip.line(index) + "\n").collect()
 }
 
 /// Returns the entries that an operator has skipped.
-pub(crate) fn skipped(folder: &Path) -> Result<BTreeSet<LogIndex>> {
+pub(crate) fn skipped(folder: &Path) -> Result<BTreeMap<LogIndex, Skip>> {
     let path = folder.join(SKIPPED);
     let text = files::read_if_any(&path)?.unwrap_or_default();
-    let entry = |word: &str| {
-        word.parse()
-            .map(LogIndex)
-            .map_err(|_| format!("{}: `{}` is no entry", path.display(), word.escape_debug()).into())
+    let entry = |line: &str| {
+        Skip::parse(line).ok_or_else(|| format!("{}: `{}` is no entry", path.display(), line.escape_debug()).into())
     };
-    String::from_utf8_lossy(&text).split_whitespace().map(entry).collect()
+    String::from_utf8_lossy(&text).lines().map(str::trim).filter(|line| !line.is_empty()).map(entry).collect()
 }
 
 /// Returns the newest membership in a log.

@@ -15,9 +15,12 @@ use super::letters::Letter;
 use super::request::Parcel;
 use crate::address::Address;
 use crate::clock::Clock;
+use crate::state::Skip;
 
 /// A link without receipts for this time is dead.
 const SILENCE_MAX: Duration = Duration::from_secs(2);
+/// An idle link asks for a receipt after this time. Otherwise, the next load would find out that it is dead.
+const IDLE_ASKS_AFTER: Duration = Duration::from_secs(1);
 /// The receiver sends a receipt after this time, or after [`PART`] bytes.
 pub(super) const RECEIPT_AFTER: Duration = Duration::from_millis(250);
 /// The sender looks for receipts, and for the end of the connection, at most this often.
@@ -45,7 +48,7 @@ pub(crate) enum Load {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Fate {
-    Skipped,
+    Skipped(Skip),
     Applied,
 }
 
@@ -122,10 +125,11 @@ impl Link {
         self.send_frame(&bytes[..1])
     }
 
-    /// Asks for the receipt of the last frames.
+    /// Asks for the receipt of the last frames, or for a sign of life.
     pub(super) fn idle(&mut self) -> io::Result<()> {
         self.look()?;
-        if self.in_flight() > 0 { self.send_frame(&[ASKS_FOR_RECEIPT]) } else { Ok(()) }
+        let asks = self.in_flight() > 0 || !self.is_old && self.waits.elapsed() > IDLE_ASKS_AFTER;
+        if asks { self.send_frame(&[ASKS_FOR_RECEIPT]) } else { Ok(()) }
     }
 
     fn send_frame(&mut self, frame: &[u8]) -> io::Result<()> {

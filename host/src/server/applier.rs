@@ -101,11 +101,11 @@ impl<M: StateMachine> Applier<M> {
     /// Returns `None` if the state machine halts at this entry.
     fn apply_one(&mut self, entry: &Entry) -> Option<Result<Applied<M::Answer>, Error>> {
         let (index, own) = (entry.id.index, M::VERSION);
-        let is_skipped = self.skips.has(index);
-        if is_skipped {
+        let skip = self.skips.of(index);
+        if skip.is_some() {
             tracing::warn!("entry {index} is refused, because an operator has skipped it");
         }
-        let applied = match self.state.apply(entry, is_skipped) {
+        let applied = match self.state.apply(entry, skip) {
             Step::Applied(applied) => applied,
             Step::Mark => {
                 self.mark(index);

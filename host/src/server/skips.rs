@@ -3,7 +3,7 @@
 //! Each link carries the list before any message. So a server learns of a skip before it can learn that the entry is committed,
 //! also if it joins later. A server that has already decided differently says so, and halts unless its leader agrees.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use raftarium_core::{LogIndex, NodeId};
 
@@ -12,6 +12,7 @@ use super::{Server, Task};
 use crate::admin::setup::skipped_file;
 use crate::machine::StateMachine;
 use crate::net::link::Fate;
+use crate::state::Skip;
 use crate::storage::SKIPPED;
 
 /// The entries that any known server has skipped, with their fate on this one.
@@ -27,13 +28,13 @@ pub(crate) struct Compared {
 }
 
 impl Skips {
-    pub(super) fn new(skipped: &BTreeSet<LogIndex>) -> Self {
-        Self(skipped.iter().map(|index| (*index, Fate::Skipped)).collect())
+    pub(super) fn new(skipped: &BTreeMap<LogIndex, Skip>) -> Self {
+        Self(skipped.iter().map(|(index, skip)| (*index, Fate::Skipped(*skip))).collect())
     }
 
-    /// Whether this server skips the entry.
-    pub(super) fn has(&self, index: LogIndex) -> bool {
-        self.0.get(&index) == Some(&Fate::Skipped)
+    /// Returns the reason if this server skips the entry.
+    pub(super) fn of(&self, index: LogIndex) -> Option<Skip> {
+        if let Fate::Skipped(skip) = self.0.get(&index)? { Some(*skip) } else { None }
     }
 
     pub(super) fn list(&self) -> Vec<(LogIndex, Fate)> {
@@ -42,8 +43,8 @@ impl Skips {
 
     /// Adopts the skips of another server, unless the state machine has passed them. It has applied all entries up to `last`.
     pub(super) fn compare(&mut self, other: NodeId, theirs: &[(LogIndex, Fate)], last: LogIndex) -> Compared {
-        for &(index, _) in theirs.iter().filter(|(_, fate)| *fate == Fate::Skipped) {
-            self.0.entry(index).or_insert(if index > last { Fate::Skipped } else { Fate::Applied });
+        for &(index, fate) in theirs.iter().filter(|(_, fate)| *fate != Fate::Applied) {
+            self.0.entry(index).or_insert(if index > last { fate } else { Fate::Applied });
         }
         let differs = theirs.iter().find(|(index, fate)| self.0.get(index).is_some_and(|own| own != fate));
         Compared { other, fates: self.list(), differs: differs.map(|(index, _)| *index) }
@@ -55,7 +56,10 @@ impl<M: StateMachine> Server<M> {
     /// can't wait for the state machine. Only for committed entries does the state machine decide.
     pub(super) fn hear_skips(&mut self, other: NodeId, fates: Vec<(LogIndex, Fate)>) {
         let commit = self.node.hard_state().commit;
-        self.keep_skips(fates.iter().copied().filter(|(index, fate)| *fate == Fate::Skipped && *index > commit));
+        let is_new = |(index, fate): &&(LogIndex, Fate)| {
+            *fate != Fate::Applied && *index > commit && self.skips.of(*index).is_none()
+        };
+        self.keep_skips(Vec::from_iter(fates.iter().filter(is_new).copied()));
         self.apply(Job::Compare(other, fates));
     }
 
@@ -63,7 +67,7 @@ impl<M: StateMachine> Server<M> {
         self.skips.0.extend(new);
         let fates = self.skips.list();
         if self.links.carry_skips(&fates) {
-            let skipped = fates.iter().filter(|(_, fate)| *fate == Fate::Skipped).map(|(index, _)| *index);
+            let skipped = fates.iter().filter_map(|(index, _)| Some((*index, self.skips.of(*index)?)));
             self.send_to_disk(Task::File(SKIPPED, skipped_file(skipped).into()));
         }
     }

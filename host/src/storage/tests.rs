@@ -89,9 +89,9 @@ fn a_snapshot_goes_on_soon_after_a_stall() {
         let (result, written) = sys::channel::unbounded();
         let write = move || _ = result.send(snapshot_file::write(Path::new("/snapshot"), vec![7], &writer).is_ok());
         process.spawn("writer", Box::new(write));
-        sys::system().sleep(Duration::from_millis(1));
+        system().sleep(Duration::from_millis(1));
         process.pause(true);
-        sys::system().sleep(stall);
+        system().sleep(stall);
         process.pause(false);
         assert_eq!(written.recv_timeout(stall / 10), Ok(true));
     };

@@ -199,6 +199,17 @@ impl Cluster {
     }
 
     fn send_large(&mut self) -> Checked {
+        self.send_one_large()?;
+        if self.dice.one_in(8) {
+            // The links for urgent messages are idle now, and the next large command needs them.
+            self.pass(Duration::from_millis(500))?;
+            simulated::with(|world| world.silence_idle(Duration::from_millis(300)));
+            self.send_one_large()?;
+        }
+        Ok(())
+    }
+
+    fn send_one_large(&mut self) -> Checked {
         self.calm()?;
         // Earlier faults can still cause an election.
         self.pass(Duration::from_secs(5))?;

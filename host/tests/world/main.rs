@@ -53,6 +53,13 @@ fn a_new_server_keeps_a_skip() {
     }
 }
 
+/// In this seed, an idle link falls silent between two large commands.
+#[test]
+#[ignore = "slow"]
+fn an_idle_link_that_falls_silent_is_replaced() {
+    Test::<Sum>::new(add).faults(&[Fault::LargeCommand]).seeds(8..9).run();
+}
+
 /// Floods, crowds and large commands take most of the time of a seed.
 #[test]
 #[ignore = "slow"]

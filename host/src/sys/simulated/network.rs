@@ -84,6 +84,15 @@ impl Network {
 }
 
 impl World {
+    /// Connections without a packet in either direction for this time fall silent, as behind a firewall that forgets them.
+    pub(crate) fn silence_idle(&mut self, time: Duration) {
+        // The two directions of a connection have successive numbers.
+        let mut pipes = Vec::from_iter(self.network.pipes.values_mut());
+        for both in pipes.chunks_mut(2).filter(|both| both.iter().all(|pipe| pipe.free + time < self.now)) {
+            both.iter_mut().for_each(|pipe| pipe.is_silent = true);
+        }
+    }
+
     /// Resets the open connections of a machine.
     pub(crate) fn reset(&mut self, machine: MachineId) {
         for (bell, pipe) in self.network.of(machine) {
