@@ -53,7 +53,7 @@ pub use timeline::{
 pub use trial::ending::{Demand, Ending, RECOVERY_TIMEOUTS, SlowLinks};
 pub use trial::shrink::{Shrunk, shrink, shrink_by};
 pub use trial::{Broken, Finding, Missing, Trial, Verdict};
-pub use words::{hindsight, story, why};
+pub use words::{figure, hindsight, story, why};
 pub use world::World;
 pub use world::clock::DRIFT_PPM_MAX;
 pub use world::driver::Driver;

@@ -7,6 +7,7 @@ mod branches;
 mod clients;
 mod compare;
 mod faults;
+mod figure;
 mod format;
 mod membership;
 mod network;

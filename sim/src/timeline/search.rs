@@ -90,6 +90,27 @@ impl Timeline {
         causes
     }
 
+    /// Passes each step and its records to `observe`, from a moment before a record on, while it returns `true`.
+    pub(crate) fn replay_from(&self, id: RecordId, observe: impl FnMut(&World, &[Record]) -> bool) {
+        self.go_on(self.checkpoints.latest(self.tree.path(), |kept| kept.world.record_count() <= id.0), observe);
+    }
+
+    /// Returns the world right before the event that produced a record.
+    pub(crate) fn world_before(&self, id: RecordId) -> Option<World> {
+        let kept = self.checkpoints.latest(self.tree.path(), |kept| kept.world.record_count() <= id.0);
+        let mut steps = kept.world.steps();
+        self.go_on(kept, |world, _| {
+            let is_before = world.record_count() <= id.0;
+            steps = if is_before { world.steps() } else { steps };
+            is_before
+        });
+        let (mut world, mut carried_out) = (kept.world.clone(), kept.carried_out);
+        while world.steps() < steps {
+            world.step_with(&self.commands, &mut carried_out, RUN_END).then_some(())?;
+        }
+        Some(world)
+    }
+
     /// Goes to the state after a known number of steps.
     pub(super) fn seek_step(&mut self, steps: u64) {
         self.go_back(|kept| kept.world.steps() <= steps);

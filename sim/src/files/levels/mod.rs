@@ -6,6 +6,7 @@
 mod defence;
 mod file;
 mod moves;
+mod receipts;
 mod search;
 mod torn;
 
@@ -18,6 +19,7 @@ use serde::{Deserialize, Serialize};
 pub use defence::{Breach, Defence};
 pub use file::{Habit, LevelError};
 pub use moves::{Move, Moves, MovesError, Timed as TimedMove};
+pub use receipts::{Receipt, entry_at, fork, receipts, telling_indexes};
 pub use search::{Grid, Position, SEARCH_SERVERS_MAX, Search};
 pub use torn::{Torn, first_values, holds, is_confirmed, promise, torn, written_in};
 

@@ -6,6 +6,7 @@ use alloc::vec::Vec;
 
 use raftarium_core::{EntryId, Role, Term};
 
+use super::receipts::entry_at;
 use crate::model::op::Op;
 use crate::model::request::{Answer, Request, RequestStatus};
 use crate::model::rule::Rule;
@@ -32,7 +33,7 @@ const fn is_write(op: &Op) -> bool {
 }
 
 /// Returns the confirmed writes with their entries, newest first.
-fn confirmed(view: &View) -> impl Iterator<Item = (&Request, EntryId)> {
+pub(super) fn confirmed(view: &View) -> impl Iterator<Item = (&Request, EntryId)> {
     view.requests.iter().rev().filter_map(|request| match &request.status {
         RequestStatus::Answered { answer: Answer::Committed { entry, .. }, .. } if is_write(&request.op) => {
             Some((request, *entry))
@@ -104,35 +105,43 @@ pub fn torn(view: &View) -> Option<Torn> {
 }
 
 /// Finds a leader that misses a confirmed write. If there are two, the one that reaches more servers comes first.
-fn lost(view: &View) -> Option<Torn> {
+fn forgetful_leader(view: &View) -> Option<&ServerView> {
     let reaches = |leader: &&ServerView| {
         let is_cut = |other: &ServerView| view.cuts.iter().any(|cut| (cut.from, cut.to) == (leader.id, other.id));
         view.servers.iter().filter(|other| other.role.is_some() && !is_cut(other)).count()
     };
     let leaders = || view.servers.iter().filter(|server| server.role == Some(Role::Leader));
-    let first = leaders().max_by_key(|leader| (reaches(leader), leader.term))?;
-    misses(view, first).or_else(|| leaders().find_map(|leader| misses(view, leader)))
+    let first = leaders().max_by_key(|leader| (reaches(leader), leader.term));
+    first.into_iter().chain(leaders()).find(|leader| misses(view, leader).next().is_some())
 }
 
-/// Finds the newest confirmed write that a leader does not have. It will remove this write from all logs.
+fn lost(view: &View) -> Option<Torn> {
+    let leader = forgetful_leader(view)?;
+    let (id, write) = (leader.id, misses(view, leader).next()?.0.op.to_string());
+    let says = format!("{id} leads now, and its log has no {write}. The client was told that {write} is safe.");
+    Some(Torn { says, lost: Some(write) })
+}
+
+/// Returns the entries of the confirmed writes that a leader misses.
+pub(super) fn lost_entries(view: &View) -> Vec<EntryId> {
+    forgetful_leader(view).into_iter().flat_map(|leader| misses(view, leader)).map(|(_, entry)| entry).collect()
+}
+
+/// Returns the confirmed writes that a leader does not have, newest first. It will remove them from all logs.
 ///
 /// A leader of an earlier term may miss newer writes, as long as it does not commit others in their place. It steps down
 /// when it learns about the newer term.
-fn misses(view: &View, leader: &ServerView) -> Option<Torn> {
+fn misses<'a>(view: &'a View, leader: &'a ServerView) -> impl Iterator<Item = (&'a Request, EntryId)> {
     let is_newest = view.servers.iter().all(|server| server.term <= leader.term);
-    let replaces = |entry: EntryId| is_newest || entry.index <= leader.commit;
-    let first = leader.log.first().map(|entry| entry.id.index);
+    let replaces = move |entry: EntryId| is_newest || entry.index <= leader.commit;
+    // Earlier entries are in the snapshot.
     let has = |entry: EntryId| {
-        // Earlier entries are in the snapshot.
-        entry.index <= leader.base.index
-            || first
-                .and_then(|first| leader.log.get(usize::try_from(entry.index.0.checked_sub(first.0)?).ok()?))
-                .is_some_and(|kept| kept.id == entry)
+        entry.index <= leader.base.index || entry_at(leader, entry.index).is_some_and(|kept| kept.id == entry)
     };
-    let (request, _) = confirmed(view).find(|(_, entry)| replaces(*entry) && !has(*entry))?;
-    let (id, write) = (leader.id, request.op.to_string());
-    let says = format!("{id} leads now, and its log has no {write}. The client was told that {write} is safe.");
-    Some(Torn { says, lost: Some(write) })
+    // A client that repeats a write can put it into another entry, too.
+    let has_copy =
+        |op: &Op| matches!(op, Op::Put { .. }) && leader.log.iter().any(|entry| entry.op.as_ref() == Some(op));
+    confirmed(view).filter(move |(request, entry)| replaces(*entry) && !has(*entry) && !has_copy(&request.op))
 }
 
 /// Names two different writes that two servers have applied in the same place of their logs.

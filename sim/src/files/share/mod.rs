@@ -21,6 +21,7 @@ pub(crate) mod found;
 pub(crate) mod likeness;
 mod pack;
 pub(crate) mod plain;
+pub mod text;
 pub mod trace;
 
 use alloc::borrow::ToOwned;

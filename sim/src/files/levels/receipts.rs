@@ -1,0 +1,69 @@
+//! The receipts of the clients beside the logs of the servers.
+
+use alloc::collections::BTreeSet;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use raftarium_core::{EntryId, LogIndex};
+
+use super::torn::{confirmed, lost_entries};
+use crate::model::request::Request;
+use crate::world::view::{EntryView, ServerView, View};
+
+/// A confirmed write, at its place in the log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Receipt {
+    /// The entry that the leader has confirmed.
+    pub entry: EntryId,
+    /// The write, such as `x=3`.
+    pub write: String,
+    /// Whether a leader lacks the entry, and replaces it.
+    pub is_lost: bool,
+}
+
+/// Returns all confirmed writes, newest first.
+#[must_use]
+pub fn receipts(view: &View) -> Vec<Receipt> {
+    let lost = lost_entries(view);
+    let receipt = |(request, entry): (&Request, _)| Receipt {
+        entry,
+        write: request.op.to_string(),
+        is_lost: lost.contains(&entry),
+    };
+    confirmed(view).map(receipt).collect()
+}
+
+/// Returns the entry of a server at an index.
+#[must_use]
+pub fn entry_at(server: &ServerView, index: LogIndex) -> Option<&EntryView> {
+    server.log.get(usize::try_from(index.0.checked_sub(server.log.first()?.id.index.0)?).ok()?)
+}
+
+/// Returns the first index at which two logs have different entries.
+#[must_use]
+pub fn fork(view: &View) -> Option<LogIndex> {
+    let differs = |entry: &&EntryView| {
+        view.servers.iter().filter_map(|other| entry_at(other, entry.id.index)).any(|other| other.id != entry.id)
+    };
+    view.servers.iter().filter_map(|server| server.log.iter().find(differs)).map(|entry| entry.id.index).min()
+}
+
+/// Returns up to `most` indexes that tell the most about the logs, in order: the lost writes, the fork, and the end.
+#[must_use]
+pub fn telling_indexes(view: &View, most: usize) -> Vec<LogIndex> {
+    let receipts = receipts(view);
+    let lost = || receipts.iter().filter(|receipt| receipt.is_lost).map(|receipt| receipt.entry.index.0);
+    let ends = || view.servers.iter().map(|server| server.log.last().map_or(server.base, |last| last.id).index.0);
+    let last = ends().max().unwrap_or(0);
+    let parts = lost().min().or(fork(view).map(|index| index.0)).or(ends().min().map(|shortest| shortest + 1));
+    let newest = receipts.first().map(|receipt| receipt.entry.index.0);
+    let wanted = [lost().max(), parts, parts.map(|index| index - 1), newest].into_iter().flatten();
+    let mut chosen = BTreeSet::new();
+    for index in wanted.filter(|index| *index <= last || lost().any(|lost| lost == *index)).chain((1..=last).rev()) {
+        if chosen.len() < most && index > 0 {
+            chosen.insert(index);
+        }
+    }
+    chosen.into_iter().map(LogIndex).collect()
+}

@@ -1,0 +1,151 @@
+//! Figure 2 of the paper for one message: its fields, and the receiver's rules with the real values in them.
+//!
+//! A copy of the receiver's node handles the message, and its events say which rule has decided.
+
+mod rules;
+
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use alloc::{format, vec};
+use core::time::Duration;
+
+use raftarium_core::{AppendReply, Ballot, Body, Entry, Message, Output};
+
+use crate::model::packet::PacketId;
+use crate::model::trace::{Record, TraceEvent};
+use crate::timeline::Timeline;
+use crate::world::World;
+use crate::world::view::PacketView;
+
+/// The longest time that a reply waits for the disk, before the search for it ends.
+const REPLY_WITHIN: Duration = Duration::from_secs(2);
+
+/// A message under the names of the paper.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Figure {
+    /// The name of the call, such as `AppendEntries`.
+    pub name: &'static str,
+    /// The names and values of its fields.
+    pub fields: Vec<(&'static str, String)>,
+    /// The receiver's rules, in their order. Empty until the message has arrived.
+    pub rules: Vec<Ruling>,
+    /// The reply, if the receiver sends one.
+    pub reply: Option<PacketView>,
+}
+
+/// A rule of the receiver.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Ruling {
+    /// The rule as a question, such as "Is the term current?".
+    pub asks: &'static str,
+    /// The answer, with the real values. `None` if an earlier rule has ended the call.
+    pub finds: Option<String>,
+    /// Whether this rule has decided the outcome.
+    pub decides: bool,
+}
+
+/// Describes a packet at the current moment. `None` if it is no call of the paper, or is neither in flight nor delivered.
+#[must_use]
+pub fn figure(timeline: &Timeline, packet: PacketId) -> Option<Figure> {
+    if let Some(message) = timeline.world().message(packet) {
+        return describe(message);
+    }
+    let is_it = |record: &&Record| matches!(record.what, TraceEvent::Delivered { packet: id, .. } if id == packet);
+    let arrival = timeline.records().iter().rev().find(is_it)?;
+    let world = timeline.world_before(arrival.id)?;
+    let message = world.message(packet)?;
+    let mut figure = describe(message)?;
+    let server = world.servers().iter().find(|server| server.id == message.to)?;
+    let (before, mut events, mut reply) = (server.node()?, Vec::new(), None);
+    let mut node = before.clone();
+    while node.poll().is_some() {}
+    let result = node.receive(server.time(arrival.at), message.clone());
+    while let Some(output) = node.poll() {
+        match output {
+            Output::Event(event) => events.push(event),
+            // A slow disk sends an early reply first.
+            Output::Send { message: sent, .. } if sent.to == message.from && is_reply(&sent) => reply = Some(sent),
+            _ => {}
+        }
+    }
+    figure.rules = match result {
+        Ok(()) => rules::of(message, before, &events),
+        Err(why) => vec![Ruling { asks: "Is the message valid?", finds: Some(format!("No: {why}.")), decides: true }],
+    };
+    figure.reply = reply.and_then(|reply| sent_after(timeline, arrival, &reply));
+    Some(figure)
+}
+
+const fn is_reply(message: &Message) -> bool {
+    matches!(message.body, Body::VoteReply(_) | Body::AppendReply(_) | Body::SnapshotReply(_))
+}
+
+/// Finds the packet with `message`. It can leave after the current moment.
+fn sent_after(timeline: &Timeline, arrival: &Record, message: &Message) -> Option<PacketView> {
+    let mut found = None;
+    timeline.replay_from(arrival.id, |world: &World, fresh| {
+        let mut sent = fresh.iter().filter(|record| record.id > arrival.id).filter_map(|record| match record.what {
+            TraceEvent::Sent { packet, .. } => Some(packet),
+            _ => None,
+        });
+        let id = sent.find(|id| world.message(*id) == Some(message));
+        found = id.and_then(|id| world.packets().find(|packet| packet.id == id));
+        id.is_none() && world.now() < arrival.at + REPLY_WITHIN
+    });
+    found
+}
+
+fn describe(message: &Message) -> Option<Figure> {
+    let field = |name, value: &dyn ToString| (name, value.to_string());
+    let (name, own) = match &message.body {
+        Body::AppendRequest(request) => (
+            "AppendEntries",
+            vec![
+                field("leaderId", &message.from),
+                field("prevLogIndex", &request.prev.index),
+                field("prevLogTerm", &request.prev.term),
+                field("entries", &entries(&request.entries)),
+                field("leaderCommit", &request.commit),
+            ],
+        ),
+        Body::AppendReply(AppendReply::Accepted { matched, .. }) => {
+            ("AppendEntries reply", vec![field("success", &true), field("matches up to", matched)])
+        }
+        Body::AppendReply(AppendReply::Rejected { hint, .. }) => {
+            ("AppendEntries reply", vec![field("success", &false), field("may match up to", &hint.index)])
+        }
+        Body::VoteRequest(request) => (
+            if request.ballot == Ballot::PreVote { "RequestVote, as a pre-vote" } else { "RequestVote" },
+            vec![
+                field("candidateId", &message.from),
+                field("lastLogIndex", &request.last.index),
+                field("lastLogTerm", &request.last.term),
+            ],
+        ),
+        Body::VoteReply(reply) => ("RequestVote reply", vec![field("voteGranted", &reply.granted)]),
+        Body::SnapshotChunk(chunk) => (
+            "InstallSnapshot",
+            vec![
+                field("leaderId", &message.from),
+                field("lastIncludedIndex", &chunk.last.index),
+                field("lastIncludedTerm", &chunk.last.term),
+                field("offset", &chunk.offset),
+                field("data", &format!("{} bytes", chunk.data.len())),
+                field("done", &chunk.done),
+            ],
+        ),
+        _ => return None,
+    };
+    let fields = [field("term", &message.term)].into_iter().chain(own).collect();
+    Some(Figure { name, fields, rules: Vec::new(), reply: None })
+}
+
+fn entries(entries: &[Entry]) -> String {
+    match entries {
+        [] => "none: a heartbeat".to_string(),
+        [only] => only.id.to_string(),
+        [first, .., last] => format!("{} to {}", first.id, last.id),
+    }
+}
