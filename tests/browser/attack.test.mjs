@@ -97,18 +97,22 @@ for (const [way, begin] of Object.entries(WAYS)) {
       await attack(page, hands, moves(level.solution));
       assert.match(await panel(page).innerText(), /It lied! You needed \d/, file);
       await hands.button("Switch the rule on, same attack");
-      await page.getByText("The rule is on", { exact: true }).waitFor();
+      await page.getByText("With the rule", { exact: true }).waitFor();
       await hands.button("Skip ahead");
       await panel(page).getByText(level.rule.name).waitFor();
-      await hands.button(/^Next: /);
+      assert.equal(await page.getByRole("region", { name: "The promise without the rule" }).locator(".slip.torn").count(), 1, file);
+      assert.match(await page.getByRole("region", { name: "The promise with the rule" }).innerText(), /✓|no promise so far/, file);
+      await hands.button("Next attack");
     }
+    for (const name of ["Hint", "Hint", "Hint", "I give up"]) await begin(page, person).button(name);
+    await panel(page).getByText("You made Raft lie in 9 of 9 attacks, with 15 moves.").waitFor();
     assert.deepEqual(problems, []);
   });
 }
 
 test("a first visit begins with a running attack", async (t) => {
   const { page, person, problems } = await meet(visit, t, "", { wishes: { first: true } });
-  await panel(page).getByText("Make it lie.").waitFor();
+  await panel(page).getByText("Can you make them lie?").waitFor();
   const now = async () => Number(await page.locator("main").getAttribute("data-now"));
   const before = await now();
   await eventually("the cluster runs", async () => (await now()) > before);
@@ -117,6 +121,26 @@ test("a first visit begins with a running attack", async (t) => {
   await eventually("the address has the attack", async () => /^#attack=01-[a-z-]+&moves=/.test(await page.evaluate(() => location.hash)));
   await page.reload();
   await panel(page).getByText("Somebody made this cluster lie, in 1 move.").waitFor();
+  assert.deepEqual(problems, []);
+});
+
+test("the first moves of newcomers win or teach, and the next visit continues", async (t) => {
+  const { page, person, problems } = await meet(visit, t, "", { wishes: { first: true } });
+  await person.server("S3").click();
+  await panel(page).getByText("S1 leads 4 of 5 members. That is still a majority.").waitFor();
+  await person.button("I'd rather read").waitFor();
+  const { x, y } = await person.place("S1");
+  await page.mouse.move(x + 75, y);
+  await page.mouse.down();
+  for (let turn = 0.2; turn < 6; turn += 0.2) await page.mouse.move(x + 75 * Math.cos(turn), y + 75 * Math.sin(turn));
+  await page.mouse.up();
+  await panel(page).getByText("S1 leads only 1 of 5 members.").waitFor();
+  await person.button("Start again").click();
+  await person.server("S1").click();
+  await panel(page).getByText("Watch the red entries.").waitFor();
+  await panel(page).getByText(/No log has x=\d+ any more/).waitFor();
+  await page.goto(`${visit.url}?again`);
+  await panel(page).getByRole("heading", { name: "Are two votes enough?" }).waitFor();
   assert.deepEqual(problems, []);
 });
 

@@ -17,13 +17,13 @@ const torn = async (/** @type {Person} */ person) => {
 const held = async (/** @type {Person} */ person) => {
   await torn(person);
   await person.page.keyboard.press("ArrowRight");
-  await person.page.getByText("The rule is on", { exact: true }).waitFor();
+  await person.page.getByText("With the rule", { exact: true }).waitFor();
   await person.page.keyboard.press("ArrowRight");
   await person.page.getByRole("button", { name: "Start again" }).waitFor();
 };
 
 /** @type {Record<string, Screen>} */
-export const ATTACKS = Object.fromEntries(
+const LEVELS = Object.fromEntries(
   readdirSync(folder)
     .filter((file) => file.endsWith(".json"))
     .sort()
@@ -35,3 +35,12 @@ export const ATTACKS = Object.fromEntries(
       return solution ? [before, [`torn-${number}`, [link, torn]], [`held-${number}`, [link, held]]] : [before];
     }),
 );
+
+/** @param {Person} person */
+const ending = async (person) => {
+  for (const name of ["Hint", "Hint", "Hint", "I give up"]) await person.button(name).click();
+  await person.button("Share your score").waitFor();
+};
+
+/** @type {Record<string, Screen>} */
+export const ATTACKS = { ...LEVELS, ending: ["#attack=10", ending] };

@@ -1,6 +1,7 @@
 // The course: a first visit, every lesson from the first beat to the last, the exam, and views for teachers.
 
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import { startVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
@@ -49,7 +50,7 @@ test("the course continues at its last beat", async (t) => {
   const text = await panel(page).innerText();
   await page.goto(visit.url);
   await eventually("the lesson continues", async () => (await panel(page).innerText()) === text);
-  await person.button("Open in the lab").click();
+  await person.goTo("Lab");
   await person.button("Play").waitFor();
   await page.goto(`${visit.url}?again`);
   await person.button("Send").waitFor();
@@ -57,7 +58,7 @@ test("the course continues at its last beat", async (t) => {
   assert.deepEqual(problems, []);
 });
 
-test("a beat plays after its text, repeats on demand, and waits for the student", async (t) => {
+test("a beat plays at once, repeats on demand, and waits for the student", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#lesson=3&beat=3");
   const now = async () => Number(await page.locator("main").getAttribute("data-now"));
   const from = await now();
@@ -67,9 +68,6 @@ test("a beat plays after its text, repeats on demand, and waits for the student"
   await eventually("the motion repeats", async () => (await now()) < stopped);
   await eventually("it reaches the same end", async () => (await now()) === stopped);
   await person.button("Next").click();
-  await person.button("Play").waitFor();
-  assert.equal(await now(), stopped, "the next beat first shows its text");
-  await page.keyboard.press("r");
   await eventually("the next beat continues there", async () => (await now()) > stopped);
   assert.deepEqual(problems, []);
 });
@@ -88,6 +86,18 @@ for (const [way, turns] of Object.entries(WAYS)) {
     assert.deepEqual(problems, []);
   });
 }
+
+test("an own exercise travels whole in its link, also to the presenter view", async (t) => {
+  const file = new URL("exercise-link.txt", new URL("../released/", import.meta.url));
+  const { page, problems } = await meet(visit, t, (await readFile(file, "utf8")).trim(), STILL);
+  await panel(page).getByText("Kann der Client noch schreiben?").waitFor();
+  const other = await meet(visit, t, `?view=present${await hash(page)}`, STILL);
+  await answers(other.page).getByText("Ja", { exact: true }).click();
+  await panel(other.page).getByText("Right. Zwei Server genügen.").waitFor();
+  const cut = await meet(visit, t, (await hash(page)).slice(0, 90));
+  await cut.page.getByText("cannot be shown").waitFor();
+  assert.deepEqual([...problems, ...other.problems], []);
+});
 
 test("two majorities share a server", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#lesson=1&beat=7", STILL);
@@ -161,13 +171,13 @@ test("the result of the exam leads back to the lessons", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#lesson=16", STILL);
   await answers(page).getByText("Nobody can win").click();
   await panel(page).getByText("Not quite.").waitFor();
-  await person.button("Lessons").click();
+  await person.goTo("Learn");
   await person.button("Result of the exam").click();
   const rows = page.getByRole("dialog").getByRole("row");
   assert.match(await rows.first().innerText(), /6\. A lost vote\s+✗ wrong\s+Lesson 7/, "wrong answers come first");
   await person.button("Repeat lesson 7").click();
   await page.getByText("What must be on disk", { exact: true }).waitFor();
-  await person.button("Lessons").click();
+  await person.goTo("Learn");
   await person.button("Result of the exam").click();
   await person.button("6. A lost vote").click();
   await page.getByText("A lost vote", { exact: true }).waitFor();

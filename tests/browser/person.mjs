@@ -30,7 +30,7 @@ const PANELS = {
   Share: "Share",
   Settings: "Settings of this page",
   More: "More about time",
-  Check: "Checks",
+  Checks: "Checks",
 };
 
 /**
@@ -147,9 +147,17 @@ export class Person {
 
   /** Leaves the lesson for the lab, at this moment. */
   async enterLab() {
-    // Its name is short on a phone.
-    await this.page.getByRole("button", { name: /^(Open in the lab|Lab)$/ }).click();
+    await this.goTo("Lab");
     await this.slider.waitFor();
+  }
+
+  /** Chooses a place in the header. Narrow screens have the places in a panel. */
+  async goTo(place) {
+    const places = this.page.getByRole("navigation", { name: "Places" });
+    const panel = places.getByRole("button", { name: /^Place:/ });
+    await places.waitFor();
+    if (await panel.isVisible()) await panel.click();
+    await places.getByRole("button", { name: place, exact: true }).click();
   }
 
   async play(speed = "1×") {
@@ -395,7 +403,7 @@ export class Person {
   async facts() {
     // Read them all at once, because facts appear and disappear while the run plays.
     const pairs = await this.inspector.evaluate((inspector) =>
-      [...inspector.querySelectorAll("dt")].map((term) => [term.textContent, term.nextElementSibling.textContent]),
+      [...inspector.querySelectorAll("dt")].map((term) => [term.firstChild.textContent, term.nextElementSibling.textContent]),
     );
     return Object.fromEntries(pairs);
   }

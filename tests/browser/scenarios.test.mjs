@@ -69,7 +69,7 @@ test("a scenario can be found with the keyboard, and is told in beats", async (t
   for (const key of ["ArrowDown", "ArrowUp", "Enter"]) await page.keyboard.press(key);
   await title(page, "8. A majority is not enough (Figure 8)").waitFor();
   assert.equal(await hash(page), "#scenario=08-figure-8");
-  const checks = await (await person.open("Check")).innerText();
+  const checks = await (await person.open("Checks")).innerText();
   assert.match(checks, /^Everything happened as described\./);
   assert.match(checks, /✓ /);
   assert.doesNotMatch(checks, /[✗?] /);
@@ -174,7 +174,9 @@ test("a scenario can be opened from a file, and an error names its line", async 
   assert.equal(await person.lesson.count(), 0);
   await give("mine.json", text.replace("Network partition", "Mine"));
   await title(page, "5. Mine").waitFor();
-  await eventually("the address contains the run", async () => (await hash(page)).startsWith("#run=1."));
+  await eventually("the address contains the file", async () => (await hash(page)).startsWith("#own=1."));
+  await page.reload();
+  await title(page, "5. Mine").waitFor();
   assert.deepEqual(problems, []);
 });
 

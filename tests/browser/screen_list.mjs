@@ -1,6 +1,7 @@
 // Every kind of screen of the page: the run in the address, the steps that lead to the screen, and the person's
 // preferences. `looks.test.mjs` checks these screens, and `screens.mjs` takes pictures of them.
 
+import { readFileSync } from "node:fs";
 import { ATTACKS } from "./attack_screens.mjs";
 import { library, manyTerms, outcome, partition, refused, work } from "./moments.mjs";
 
@@ -35,6 +36,18 @@ export const SCREENS = {
     await person.pressLink("S1", "S3");
   }],
   message: [RUN, (person) => person.shortcut("n")],
+  "message-rules": ["#seed=42&at=166", async (person) => {
+    await person.shortcut("n");
+    await person.page.getByRole("button", { name: /do with it/ }).click();
+    await person.button("Step through").waitFor();
+  }],
+  "exercise-form": [RUN, (person) => person.pick("Share", "Make an exercise…")],
+  class: [readFileSync(new URL("../released/result-link.txt", import.meta.url), "utf8").trim(), (person) => person.page.getByRole("table").last().waitFor()],
+  task: ["#lesson=5&beat=99", async (person) => {
+    await person.button("Try it in the lab").click();
+    await person.slider.waitFor();
+    await person.pause();
+  }],
   terms: [RUN, (person) => manyTerms(person, 5)],
   values: [RUN, async (person) => {
     for (const [client, key, value] of [["C1", "greeting", "good evening, ladies and gentlemen"], ["C2", "path", "/usr/share/dict/words"]]) {

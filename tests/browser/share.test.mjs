@@ -107,14 +107,15 @@ test("a trace contains all records and opens as its run, but a later format is r
   assert.equal(name, "raftarium-42-trace.json");
   const text = bytes.toString();
   const trace = JSON.parse(text);
-  assert.deepEqual([trace.version, trace.until, trace.run.world.servers], [1, 600, 7]);
+  // In the lab, each server gets the usual timeouts, which takes a microsecond.
+  assert.deepEqual([trace.version, trace.until, trace.run.world.servers], [1, 600.007, 7]);
   assert.ok(trace.records.length > 100 && trace.records.every(({ id, cause }, place) => id === place && (cause === null || cause < id)));
 
   await give(met, "trace.json", text.replace('"version":1', '"version":2'));
   await reported(met, /trace\.json: .*version `2`/);
   await give(met, "trace.json", text);
   await eventually("the address contains the run", async () => (await hash(page)).startsWith("#run=1."));
-  assert.equal(await person.now(), 600);
+  assert.equal(await page.locator("main").getAttribute("data-now"), "600007");
   assert.equal((await person.servers()).length, 7);
   assert.deepEqual(problems, []);
 });
@@ -144,7 +145,7 @@ test("a run saved as a scenario leads to the same state on another page", async 
   const other = await meet(visit, t, "#seed=7&at=100", { media: { reducedMotion: "reduce" } });
   await give(other, name, text);
   await other.page.getByRole("banner").getByText(title, { exact: true }).waitFor();
-  const checks = async () => (await other.person.open("Check")).innerText();
+  const checks = async () => (await other.person.open("Checks")).innerText();
   assert.match(await checks(), /^Everything happened as described\./);
   await other.page.keyboard.press("Escape");
   await other.person.readTo("S2 loses power.");

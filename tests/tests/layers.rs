@@ -12,7 +12,9 @@ const LAYERS: [(&str, &[&str]); 2] = [
             "browser widgets",
             "facts",
             "state",
-            "actions app attack clients cluster compare learn logs operate stories time yours",
+            "common",
+            "actions attack clients cluster compare learn logs operate stories teach time yours",
+            "app",
         ],
     ),
 ];

@@ -9,9 +9,10 @@
 //! - `learn`: lessons, scenarios and broken rules, told in beats
 //! - `operate`: plans, the autopilot and measurements
 //! - `stories`: the library
+//! - `teach`: own exercises, and the results of a class
 //! - `compare`: two clusters side by side
 //!
-//! `state` holds the displayed run, and every change is an `Action`. `facts` has plain data about a run. `facts`, `widgets`
+//! `common` has the parts that several places use. `state` holds the displayed run, and every change is an `Action`. `facts` has plain data about a run. `facts`, `widgets`
 //! and `browser` know nothing of the state.
 //!
 //! The page contains no protocol code. It only shows the simulation, through a `View`.
@@ -22,6 +23,7 @@ mod attack;
 mod browser;
 mod clients;
 mod cluster;
+mod common;
 mod compare;
 mod facts;
 #[cfg(test)]
@@ -33,6 +35,7 @@ mod opening;
 mod operate;
 mod state;
 mod stories;
+mod teach;
 mod time;
 mod widgets;
 mod yours;

@@ -6,7 +6,6 @@ pub(crate) mod inspector;
 pub(crate) mod menu;
 pub(crate) mod palette;
 pub(crate) mod press;
-pub(crate) mod questions;
 pub(crate) mod repeats;
 pub(crate) mod verbs;
 

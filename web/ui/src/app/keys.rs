@@ -1,10 +1,7 @@
 //! Keyboard shortcuts.
 
-use gloo_events::EventListener;
-use std::cell::Cell;
-
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, KeyboardEvent};
+use web_sys::{Element, KeyboardEvent};
 
 use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::levels::Move;
@@ -13,7 +10,8 @@ use raftarium_sim::why::{Asks, Question, Thing};
 use crate::actions::press;
 use crate::actions::verbs::by_key;
 use crate::app::wishes;
-use crate::browser::{document, focus, on_event_first};
+use crate::browser::document;
+use crate::common::focus::is_clicked;
 use crate::state::attack::{Attack, Ploy, Stage};
 use crate::state::learning::Turn;
 use crate::state::{Action, Menu, Selection, State, Subject, Table};
@@ -36,32 +34,6 @@ pub(crate) const KEYS: [(&str, &str); 15] = [
     ("Tab, then arrows", "move between servers or links"),
     ("?", "show this help"),
 ];
-
-thread_local! {
-    /// Whether the user last moved the focus with the Tab key, and not with the mouse.
-    static TABBED: Cell<bool> = const { Cell::new(false) };
-}
-
-/// Whether a click moved the focus. The space bar then belongs to the page, and would otherwise repeat the click.
-pub(crate) fn is_clicked() -> bool {
-    !TABBED.get()
-}
-
-/// Moves the focus with a key to the element with this id.
-pub(crate) fn move_to(id: &str) {
-    TABBED.set(true);
-    focus(id);
-}
-
-/// Records how the focus moves, until the listeners are dropped.
-pub(crate) fn watch_focus() -> [EventListener; 2] {
-    let tabbed = |event: Event| {
-        if event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "Tab") {
-            TABBED.set(true);
-        }
-    };
-    [on_event_first(document(), "keydown", tabbed), on_event_first(document(), "pointerdown", |_| TABBED.set(false))]
-}
 
 /// Returns the action for a key. `None` if the key has no action, or if the focused element needs it.
 pub(crate) fn meaning(event: &KeyboardEvent, state: &State) -> Option<Action> {
@@ -117,10 +89,10 @@ fn in_attack(key: &str, focus: Focus, attack: &Attack, now: Instant) -> Option<A
         "l" => ploy(Ploy::Strike(Move::Lose)),
         "r" => ploy(Ploy::Restart),
         "ArrowRight" | "PageDown" => match attack.stage {
-            Stage::Open => ploy(Ploy::Skip),
+            Stage::Open | Stage::Doomed(..) => ploy(Ploy::Skip),
             Stage::Torn(_) => ploy(Ploy::RuleOn),
             Stage::Again(until, _) if now < until => ploy(Ploy::Skip),
-            Stage::Again(..) => ploy(Ploy::Next),
+            Stage::Again(..) | Stage::Ending => ploy(Ploy::Next),
         },
         _ => Some(Action::Select(Selection::Server(NodeId(key.parse().ok().filter(|id| *id > 0)?)))),
     }

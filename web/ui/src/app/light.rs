@@ -5,7 +5,7 @@ use std::rc::Rc;
 use raftarium_sim::View;
 use yew::prelude::*;
 
-use crate::app::pointing;
+use crate::common::pointing;
 use crate::state::learning::Learning;
 use crate::state::{Action, Pointed, latest, use_dispatch};
 

@@ -5,11 +5,9 @@ pub(crate) mod help;
 pub(crate) mod keys;
 pub(crate) mod light;
 pub(crate) mod page_settings;
-pub(crate) mod pointing;
 pub(crate) mod remember;
 pub(crate) mod rules;
 pub(crate) mod saving;
-pub(crate) mod share;
 pub(crate) mod shared_run;
 pub(crate) mod top_bar;
 pub(crate) mod turns;
@@ -33,21 +31,22 @@ use crate::app::light::Light;
 use crate::app::remember::{last_visit, use_remember};
 use crate::app::rules::{Checked, Rules};
 use crate::app::saving::Saving;
-use crate::app::share::use_drop;
 use crate::app::shared_run::{SavedEvents, Warning};
 use crate::app::top_bar::TopBar;
 use crate::app::turns::use_turns;
-use crate::attack::{AttackPanel, attack_bar, clusters, receipt};
+use crate::attack::{AttackPanel, attack_bar, clusters};
 use crate::browser::black_box;
 use crate::browser::frames::Frames;
 use crate::browser::shape::use_shape;
 use crate::browser::{document, location, on_event, prefers_reduced_motion, window};
 use crate::clients::Clients;
 use crate::cluster::Cluster;
+use crate::common::share::use_drop;
 use crate::compare::{ChooseForm, halves, versus};
 use crate::facts::progress::Progress;
 use crate::learn::data::data;
 use crate::learn::result::ExamResult;
+use crate::learn::task::task_bar;
 use crate::learn::{BeatPanel, LessonBar};
 use crate::logs::Log;
 use crate::logs::machines::Machines;
@@ -60,6 +59,7 @@ use crate::state::{
     About, Action, Dispatch, News, Pointed, Settings, Shelf, State, Table, Wanted, latest, set_latest, use_dispatch,
 };
 use crate::stories::library::{Library, use_wanted};
+use crate::teach::Teach;
 use crate::time::events::Events;
 use crate::time::space_time::SpaceTime;
 use crate::time::{are_beside, time_bar};
@@ -110,11 +110,13 @@ pub(crate) fn App() -> Html {
             if let Some(reopened) = state.reopened.as_ref().filter(|_| state.warns) {
                 <Warning reopened={Rc::clone(reopened)} />
             }
+            if let Some(task) = state.task {
+                { task_bar(&dispatch, task) }
+            }
             <Repeats schedule={Rc::clone(&state.schedule)} />
             <main class={classes!("places", state.other.as_ref().filter(|_| state.learning.is_none()).map(|_| "comparing"), state.learning.as_ref().map(|_| "learning"), state.attack().map(Attack::class), state.playing.then_some("playing"))} data-now={state.now.as_micros().to_string()}>
                 if let Some(attack) = state.attack() {
-                    { clusters(state) }
-                    { receipt(state, attack) }
+                    { clusters(state, attack) }
                 } else if state.other.is_some() {
                     { versus(&dispatch, state) }
                     { halves(state) }
@@ -126,6 +128,7 @@ pub(crate) fn App() -> Html {
                         pointed={state.pointed}
                         ease={state.ease}
                         {mistaken}
+                        cargo={state.learning.as_ref().map(|_| state.cargo()).unwrap_or_default()}
                     />
                     if state.table == Table::Tickets {
                         <Tickets view={Rc::clone(&logs.view)} clients={state.setup.clients} />
@@ -166,7 +169,7 @@ pub(crate) fn App() -> Html {
             if let Some(attack) = state.attack() {
                 <AttackPanel attack={attack.clone()} view={Rc::clone(&state.view)} playing={state.playing} over={attack.ends().is_some_and(|end| state.now >= end)} notice={state.notice.clone()} />
             } else if let Some(learning) = &state.learning {
-                <BeatPanel learning={Rc::clone(learning)} notice={state.notice.clone()} reading={!state.reading.is_zero()} />
+                <BeatPanel learning={Rc::clone(learning)} notice={state.notice.clone()} view={Rc::clone(&state.view)} />
             } else {
                 { time_bar(state, &told) }
             }
@@ -190,6 +193,9 @@ pub(crate) fn App() -> Html {
             }
             if state.result_open {
                 <ExamResult progress={Rc::clone(&state.progress)} />
+            }
+            if let Some(open) = state.teaching {
+                <Teach {open} results={state.results.clone()} />
             }
             if state.help_open {
                 <Help />
@@ -264,6 +270,9 @@ fn first_state() -> State {
             if let Some((name, beat)) = progress.place.clone().filter(|_| !by_link) {
                 state.wanted = Some(Rc::new(Wanted { beat, ..Wanted::new(Shelf::Lessons, name) }));
             }
+            if let Some(number) = progress.attack.filter(|_| !by_link) {
+                state.wanted = Some(Rc::new(Wanted::new(Shelf::Attacks, number.to_string())));
+            }
             state.progress = Rc::new(progress);
         }
     }
@@ -282,6 +291,11 @@ fn first_run() -> State {
             // The run is paused until the lesson is loaded.
             let mut state = State::new(Address::default().setup(), false);
             state.wanted = Some(Rc::new(wanted));
+            state
+        }
+        Ok(Asked::Result(link)) => {
+            let mut state = State::new(Address::default().setup(), false);
+            state.add_results(&link);
             state
         }
         Ok(Asked::Yours) => {
@@ -339,7 +353,7 @@ fn use_keys(dispatch: &Dispatch) {
                 dispatch.emit(action);
             }
         });
-        let focus = keys::watch_focus();
+        let focus = crate::common::focus::watch_focus();
         move || drop((listener, focus))
     });
 }
@@ -413,6 +427,7 @@ fn use_address(run_version: u64, waits: bool, moment: Option<Instant>, dispatch:
             match address::parse(&location::accept(&event)) {
                 Ok(Asked::Run(stored, schedule)) => dispatch.emit(Action::Open(stored, schedule)),
                 Ok(Asked::Lesson(wanted)) => dispatch.emit(Action::Want(wanted)),
+                Ok(Asked::Result(link)) => dispatch.emit(Action::AddResults(link)),
                 Ok(Asked::Yours) => dispatch.emit(Action::ShowYours(Some(Vec::new()))),
                 Err(error) => {
                     location::write(&shown.borrow());

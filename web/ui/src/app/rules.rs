@@ -4,10 +4,10 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::{Check, Rule, View};
 use yew::prelude::*;
 
+use crate::common::time_link::time_link;
 use crate::operate::calculate::Calculate;
 use crate::operate::task::Kind;
 use crate::state::{Action, on, use_dispatch};
-use crate::time::time_link::time_link;
 use crate::widgets::count;
 use crate::widgets::drop::drop_down;
 

@@ -3,8 +3,8 @@
 use js_sys::Array;
 use yew::prelude::*;
 
-use crate::app::share::{JSON, save_run, save_text, tell};
 use crate::browser::{document, files, picture};
+use crate::common::share::{JSON, save_run, save_text, tell};
 use crate::state::learning::Learning;
 use crate::state::{About, Action, Dispatch, State, latest, on, use_dispatch};
 use crate::time::sentence::said;

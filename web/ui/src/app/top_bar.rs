@@ -9,8 +9,9 @@ use yew::prelude::*;
 
 use crate::actions::open_menu;
 use crate::app::page_settings::PageSettings;
-use crate::app::share::share;
 use crate::browser::random;
+use crate::common::header::{Place, places};
+use crate::common::share::share;
 use crate::state::address::{Address, SERVERS, parse_seed, parse_servers};
 use crate::state::learning::Turn;
 use crate::state::news::Voice;
@@ -39,9 +40,12 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn TopBar(props: &Props) -> Html {
     let dispatch = use_dispatch();
+    let help = drop_item("page-settings", "Help", None, on(&dispatch, Action::ShowHelp(true)));
+    let settings =
+        html! { <><PageSettings voice={props.voice} ease={props.ease} /><div class="narrow-only">{ help }</div></> };
     html! {
         <header class="bar">
-            { brand() }
+            { places(&dispatch, Place::Lab) }
             if let Some(offer) = &props.offer {
                 <button type="button" class="button offer" title={format!("Your last run: {}", offer.words)} onclick={on(&dispatch, Action::TakeOffer)}>
                     { "Continue last run" }
@@ -50,8 +54,6 @@ pub(crate) fn TopBar(props: &Props) -> Html {
             if let Some(title) = &props.told {
                 <button type="button" class="button offer" {title} onclick={on(&dispatch, Action::Learn(Turn::Return))}>{ "Back to the lesson" }</button>
             }
-            <button type="button" class="button wide-only" title="Learn Raft in ten lessons" onclick={on(&dispatch, Action::ShowLibrary(Some(Shelf::Lessons)))}>{ "Learn" }</button>
-            { to_yours(&dispatch) }
             { drop_down(NEW_RUN, "New run", html! { "New run" }, new_run(&dispatch, Address::of(&props.setup), &props.notice)) }
             <button
                 type="button"
@@ -66,32 +68,12 @@ pub(crate) fn TopBar(props: &Props) -> Html {
             <button type="button" class="button" aria-haspopup="dialog" aria-keyshortcuts="/ Control+K" title="Search all actions (/)" onclick={on(&dispatch, Action::ShowPalette(true))}>
                 <span class="narrow-only">{ icon(Picture::Search) }</span><span class="word">{ "Actions" }</span>
             </button>
-            { drop_down("page-settings", "Settings of this page", html! { <>{ icon(Picture::Sliders) }<span class="unseen">{ "Settings" }</span></> }, html! { <PageSettings voice={props.voice} ease={props.ease} /> }) }
-            <button type="button" class="button square" aria-label="Help" aria-keyshortcuts="?" title="Help (?)" onclick={on(&dispatch, Action::ShowHelp(true))}>
+            { drop_down("page-settings", "Settings of this page", html! { <>{ icon(Picture::Sliders) }<span class="unseen">{ "Settings" }</span></> }, settings) }
+            <button type="button" class="button square help-button" aria-label="Help" aria-keyshortcuts="?" title="Help (?)" onclick={on(&dispatch, Action::ShowHelp(true))}>
                 { "?" }
             </button>
         </header>
     }
-}
-
-/// Returns the name of the page.
-pub(crate) fn brand() -> Html {
-    html! {
-        <h1>
-            <svg class="logo" viewBox="0 0 24 24" width="24" height="24" aria-hidden="true">
-                <circle class="lead" cx="12" cy="4.6" r="3.4" />
-                <circle cx="20" cy="10.4" r="2.3" /><circle cx="17" cy="19.4" r="2.3" />
-                <circle cx="7" cy="19.4" r="2.3" /><circle cx="4" cy="10.4" r="2.3" />
-            </svg>
-            <span>{ "Raftarium" }</span>
-        </h1>
-    }
-}
-
-/// Returns the button to the logs of a real cluster.
-pub(crate) fn to_yours(dispatch: &Dispatch) -> Html {
-    let onclick = on(dispatch, Action::ShowYours(Some(Vec::new())));
-    html! { <button type="button" class="button wide-only" title="Why did it have no leader? Answered from its logs" {onclick}>{ "Your cluster" }</button> }
 }
 
 /// Returns the fields for the seed and the number of servers, and other ways to start.

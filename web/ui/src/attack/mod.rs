@@ -1,56 +1,59 @@
 //! "Make it lie": the receipt of a client, and the tools to make the cluster lose the confirmed write.
 
+mod ending;
+mod evidence;
 mod outcome;
 mod panel;
 mod picker;
-mod receipt;
 
 use std::rc::Rc;
 
 use raftarium_sim::levels::Shows;
 use yew::prelude::*;
 
-use crate::app::share::share;
-use crate::app::top_bar::{brand, to_yours};
+use crate::attack::evidence::Evidence;
 use crate::cluster::{Cluster, Line};
-use crate::learn::LESSONS;
+use crate::common::header::{Place, places};
+use crate::common::share::share;
+use crate::facts::progress::LESSONS;
+use crate::facts::slip::{Promise, Slip};
 use crate::state::attack::{Attack, Stage};
-use crate::state::learning::Turn;
-use crate::state::{Action, Dispatch, Pointed, Selection, Shelf, Side, State, on};
+use crate::state::{Dispatch, Pointed, Selection, Shelf, Side, State};
 use crate::widgets::drop::drop_down;
 
 pub(crate) use panel::AttackPanel;
-pub(crate) use receipt::receipt;
 
 /// Returns the bar above an attack.
 pub(crate) fn attack_bar(dispatch: &Dispatch, attack: &Attack) -> Html {
     let number = (attack.level.number > 0).then(|| format!("Attack {} of {LESSONS} · ", attack.level.number));
     html! {
         <header class="bar lesson">
-            { brand() }
+            { places(dispatch, Place::Learn(Shelf::Attacks)) }
             <p class="place">
                 <span><span class="wide-only">{ number }</span><strong>{ &attack.level.title }</strong></span>
             </p>
-            <div class="wide-only">{ drop_down("share", "Share", html! { "Share" }, share(dispatch)) }</div>
-            <button type="button" class="button" onclick={on(dispatch, Action::ShowLibrary(Some(Shelf::Attacks)))}>{ Shelf::Attacks.title() }</button>
-            { to_yours(dispatch) }
-            <button type="button" class="button" title="Continue on your own, at this moment" onclick={on(dispatch, Action::Learn(Turn::Lab))}>
-                <span class="wide-only">{ "Open in the lab" }</span><span class="narrow-only">{ "Lab" }</span>
-            </button>
+            if !attack.welcomes {
+                <div class="wide-only">{ drop_down("share", "Share", html! { "Share" }, share(dispatch)) }</div>
+            }
         </header>
     }
 }
 
-/// Returns the attacked cluster. When the attack runs again, there are two: the rule is off in the first, and on in the
-/// second.
-pub(crate) fn clusters(state: &State) -> Html {
-    let line = match state.attack().map(|attack| attack.level.shows) {
-        Some(Shows::First) => Line::Values,
-        Some(Shows::Newest) | None => Line::Write,
-    };
-    let one = |of: &State, side: Side, title: Option<&'static str>| {
+/// Returns the attacked cluster and its promise. When the attack runs again, there are two of each: the rule is off in the
+/// first, and on in the second.
+pub(crate) fn clusters(state: &State, attack: &Attack) -> Html {
+    let line = if attack.level.shows == Shows::First { Line::Term } else { Line::Write };
+    let is_first_look = attack.is_first_level() && attack.moves.0.is_empty();
+    let one = |of: &State, side: Side, title: Option<&'static str>, slip: Slip| {
+        // Where logs disagree without the rule, people look for the same place with the rule.
+        let columns =
+            state.other.as_ref().filter(|_| attack.promise == Promise::OneLog).map_or(of, |other| &other.state);
+        let columns = (!is_first_look).then(|| Rc::clone(&columns.view));
         html! {
             <ContextProvider<Side> context={side} key={side.id("side")}>
+                if let Some(title) = title {
+                    <h2 class={side.class()}>{ title }</h2>
+                }
                 <Cluster
                     view={Rc::clone(&of.view)}
                     setup={Rc::clone(&of.setup)}
@@ -58,17 +61,23 @@ pub(crate) fn clusters(state: &State) -> Html {
                     pointed={Pointed::Nothing}
                     ease={state.ease}
                     mistaken={Rc::new(Vec::new())}
+                    cargo={of.cargo()}
+                    is_attacked=true
+                    has_hand={is_first_look}
                     {line}
-                    {title}
                 />
+                <Evidence view={Rc::clone(&of.view)} {slip} {side} {columns} />
             </ContextProvider<Side>>
         }
     };
-    let is_again = state.attack().is_some_and(|attack| matches!(attack.stage, Stage::Again(..)));
-    match &state.other {
-        Some(other) if is_again => html! {
-            <>{ one(&other.state, Side::B, Some("The rule is off")) }{ one(state, Side::A, Some("The rule is on")) }</>
+    match (&attack.stage, &state.other) {
+        (Stage::Ending, _) => ending::tally(&state.progress),
+        (Stage::Again(..), Some(other)) => html! {
+            <>
+                { one(&other.state, Side::B, Some("Without the rule"), attack.slip(&other.state.view, state.now)) }
+                { one(state, Side::A, Some("With the rule"), attack.promise.kept(&state.view)) }
+            </>
         },
-        _ => one(state, Side::Only, None),
+        _ => one(state, Side::Only, None, attack.slip(&state.view, state.now)),
     }
 }

@@ -1,11 +1,12 @@
 //! The outcome of an attack, and the repetition with the rule on. These functions load after the first picture.
 
-use raftarium_sim::levels::{Torn, is_confirmed, promise};
+use raftarium_sim::View;
+use raftarium_sim::levels::Torn;
 use yew::prelude::*;
 
-use crate::app::share::copy_attack;
 use crate::attack::panel::{Props, play};
-use crate::learn::LESSONS;
+use crate::common::share::copy_attack;
+use crate::common::words::coloured;
 use crate::state::attack::{Attack, By, Ploy};
 use crate::state::{Action, Dispatch, Shelf, Wanted, latest, on};
 use crate::widgets::count;
@@ -17,11 +18,22 @@ pub(super) fn shown(attack: &Attack) -> Html {
         By::Page => format!("This is the shortest attack. It needs {moves}."),
         By::You | By::Link => format!("Somebody made this cluster lie, in {moves}. Watch the receipt."),
     };
-    html! { <p><strong>{ text }</strong></p> }
+    html! { <h2>{ text }</h2> }
+}
+
+/// Announces the loss of a write.
+#[inline(never)]
+pub(super) fn doomed(torn: &Torn, view: &View) -> Html {
+    html! {
+        <>
+            <h2>{ coloured(&format!("A leader has no {}.", torn.lost.as_deref().unwrap_or_default()), view) }</h2>
+            <p class="task">{ "Now all faults end, and this leader gets another write. It copies its log to the others. Watch the red entries." }</p>
+        </>
+    }
 }
 
 #[inline(never)]
-pub(super) fn outcome(attack: &Attack, torn: &Torn) -> Html {
+pub(super) fn outcome(attack: &Attack, torn: &Torn, view: &View) -> Html {
     let moves = count(attack.moves.0.len() as u64, "move", "moves");
     let title = match attack.by {
         By::You => format!("It lied! You needed {moves}."),
@@ -36,8 +48,8 @@ pub(super) fn outcome(attack: &Attack, torn: &Torn) -> Html {
     });
     html! {
         <>
-            <p><strong>{ title }</strong></p>
-            <p class="task">{ &torn.says }</p>
+            <h2>{ title }</h2>
+            <p class="task">{ coloured(&torn.says, view) }</p>
             if attack.level.off.is_none() {
                 <p class="task">{ "All rules were on, so this is a bug. Please report it, with the link to this page." }</p>
             } else if let Some(better) = better {
@@ -80,57 +92,43 @@ pub(super) fn again(props: &Props, torn: &Torn) -> Html {
     if !props.over {
         return html! {
             <>
-                <p><strong>{ "The same moves again." }</strong></p>
-                <p class="task">{ format!("The rule is on in one of the clusters: “{}”", off.says) }</p>
+                <h2>{ "The same moves again." }</h2>
+                <p class="task">{ format!("One of the clusters has the rule: “{}”", off.says) }</p>
             </>
         };
     }
-    let held = match (&torn.lost, promise(&props.view)) {
-        (Some(lost), None) if !is_confirmed(&props.view, lost) => {
-            format!("With the rule, {lost} gets lost, too. But nobody has confirmed it.")
-        }
-        (Some(lost), Some(newest)) if !is_confirmed(&props.view, lost) => {
-            format!("With the rule, nobody confirms {lost} too early. The last receipt is {newest}, and it holds.")
-        }
-        (Some(lost), _) => format!("With the rule, {lost} survives."),
-        (None, _) => "With the rule, the cluster keeps its promise.".to_owned(),
-    };
     html! {
         <>
-            <p><strong>{ held }</strong></p>
-            <p class="task"><strong>{ format!("{}. ", off.name) }</strong>{ &off.reason }</p>
-            <p class="source"><a href="https://raft.github.io/" target="_blank" rel="noopener">{ &off.chapter }</a></p>
+            <h2>{ "Same attack. With the rule, the cluster keeps its promise." }</h2>
+            <p class="task">{ coloured(&props.attack.promise.held(torn, &props.view), &props.view) }</p>
+            <p class="task">
+                <strong>{ format!("{}. ", off.name) }</strong>{ &off.reason }{ " " }
+                <span class="source"><a href="https://raft.github.io/" target="_blank" rel="noopener">{ &off.chapter }</a></span>
+            </p>
         </>
     }
 }
 
-/// Returns the ways on from the end of a level.
+/// Returns the ways on from the end of a level. The path leads to its lesson, and from there to the next attack.
 #[inline(never)]
 pub(super) fn onwards(dispatch: &Dispatch, props: &Props) -> Html {
     let attack = &props.attack;
     if !props.over {
         return play(dispatch, props);
     }
-    // People who follow the course get the next lesson. Others go on with the attacks.
-    let number = attack.level.number;
-    let follows_course = latest().progress.has_lesson(number);
-    let shown = if follows_course { number + 1 } else { number };
-    let lesson = (number > 0).then(|| {
-        let wanted = Wanted::new(Shelf::Lessons, shown.to_string());
-        let class = classes!("button", follows_course.then_some("primary"));
-        let name = if shown > LESSONS { "To the exam".to_owned() } else { format!("Lesson {shown}") };
-        html! { <button key="lesson" type="button" {class} onclick={on(dispatch, Action::Want(wanted))}>{ name }</button> }
-    });
+    let path = latest().after_attack(attack);
+    let has_lesson = path.shelf == Shelf::Lessons;
     let next = Wanted { beside: 1, ..Wanted::new(Shelf::Attacks, attack.name.clone().unwrap_or_default()) };
     html! {
         <>
             <button key="restart" type="button" class="button" onclick={on(dispatch, Action::Attack(Ploy::Restart))}>{ "Start again" }</button>
             { share(dispatch, attack) }
-            if !follows_course { { lesson.clone() } }
             if let Some(title) = &attack.next_title {
-                <button key="next" type="button" class={classes!("button", (!follows_course).then_some("primary"))} onclick={on(dispatch, Action::Want(next))}>{ format!("Next: {title}") }</button>
+                <button key="next" type="button" class={classes!("button", (!has_lesson).then_some("primary"))} title={title.clone()} onclick={on(dispatch, Action::Want(next))}>{ "Next attack" }</button>
             }
-            if follows_course { { lesson } }
+            if has_lesson {
+                <button key="lesson" type="button" class="button primary" onclick={on(dispatch, Action::Want(path.clone()))}>{ format!("Why? Lesson {}", path.name) }</button>
+            }
         </>
     }
 }

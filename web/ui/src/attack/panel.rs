@@ -7,8 +7,11 @@ use raftarium_sim::core::NodeId;
 use raftarium_sim::levels::Move;
 use yew::prelude::*;
 
-use crate::attack::outcome::{after, again, onwards, outcome, shown};
+use crate::attack::ending;
+use crate::attack::outcome::{after, again, doomed, onwards, outcome, shown};
 use crate::attack::picker::picker;
+use crate::common::words::coloured;
+use crate::facts::slip::situation;
 use crate::state::attack::{Attack, By, Ploy, Stage};
 use crate::state::learning::Turn;
 use crate::state::{About, Action, Dispatch, Notice, on, use_dispatch};
@@ -31,7 +34,7 @@ pub(super) enum Tool {
     Crash,
 }
 
-/// The panel below the cluster.
+/// The text and the buttons beside the cluster.
 #[component]
 pub(crate) fn AttackPanel(props: &Props) -> Html {
     let dispatch = use_dispatch();
@@ -40,8 +43,10 @@ pub(crate) fn AttackPanel(props: &Props) -> Html {
     let (text, buttons) = match &attack.stage {
         Stage::Open if attack.by == By::You => (task(attack, &props.view), tools(&dispatch, props, &tool)),
         Stage::Open => (shown(attack), html! { { play(&dispatch, props) } }),
-        Stage::Torn(torn) => (outcome(attack, torn), after(&dispatch, attack)),
+        Stage::Doomed(_, torn) => (doomed(torn, &props.view), html! { { play(&dispatch, props) } }),
+        Stage::Torn(torn) => (outcome(attack, torn, &props.view), after(&dispatch, attack)),
         Stage::Again(_, torn) => (again(props, torn), onwards(&dispatch, props)),
+        Stage::Ending => (ending::text(), ending::buttons(&dispatch)),
     };
     html! {
         <section class="panel beat attack" id="lesson" aria-label="Attack">
@@ -62,12 +67,22 @@ pub(crate) fn AttackPanel(props: &Props) -> Html {
 
 fn task(attack: &Attack, view: &View) -> Html {
     let is_down = view.servers.iter().any(|server| server.role.is_none());
+    let news = attack.failure.as_ref().map(|(failure, _)| failure.clone());
+    let news = news.or_else(|| (!attack.moves.0.is_empty()).then(|| situation(view)));
     html! {
         <>
-            <p><strong>{ "Raft promises that a confirmed write is never lost. Make it lie." }</strong></p>
-            <p class="task">{ &attack.level.task }if is_down { { " Click a crashed server to restart it." } }</p>
-            if let Some((failure, _)) = &attack.failure {
-                <p class="failed">{ failure }</p>
+            if attack.is_first_level() {
+                <h2>{ "Five servers, one promise." }<br />{ "Can you make them lie?" }</h2>
+                <p class="task">{ "Raft keeps copies of data equal while machines crash. Its promise: a confirmed write is never lost." }</p>
+            } else {
+                <h2>{ &attack.level.title }</h2>
+                if let Some(off) = &attack.level.off {
+                    <p class="rule-off"><span>{ "This rule is off: " }</span>{ &off.says }</p>
+                }
+            }
+            <p class="task">{ coloured(&attack.level.task, view) }if is_down { { " Click a crashed server to restart it." } }</p>
+            if let Some(news) = news {
+                <p class="failed">{ coloured(&news, view) }</p>
             }
             { for attack.level.hints.iter().take(attack.hints).map(|hint| html! { <p class="source">{ hint }</p> }) }
         </>
@@ -88,6 +103,13 @@ fn tools(dispatch: &Dispatch, props: &Props, tool: &UseStateHandle<Option<Tool>>
         html! { <button key={name} type="button" class="button" aria-expanded={pressed.to_string()} disabled={left == Some(0)} {onclick}>{ label(name, left) }</button> }
     };
     let level = &attack.level;
+    let read = html! {
+        <button key="read" type="button" class="button" onclick={on(dispatch, Action::Learn(Turn::Start))}>{ "I'd rather read" }</button>
+    };
+    // The first move needs no tool: a line, a click or the key Enter on a server cuts the network.
+    if attack.welcomes {
+        return html! { <>{ pause(dispatch, props) }{ hint(dispatch, attack) }{ read }</> };
+    }
     let lost_cause = attack.failure.is_some() && !attack.can_go_on(&props.view);
     html! {
         <>
@@ -103,13 +125,13 @@ fn tools(dispatch: &Dispatch, props: &Props, tool: &UseStateHandle<Option<Tool>>
                 }
                 { play(dispatch, props) }
             </div>
-            if attack.welcomes {
-                <button key="read" type="button" class="button" onclick={on(dispatch, Action::Learn(Turn::Start))}>{ "I'd rather read" }</button>
-            } else if let Some(fewest) = attack.fewest() {
-                <p key="best" class="best">{ format!("Possible in {}", count(fewest as u64, "move", "moves")) }</p>
-            }
             <button key="restart" type="button" class={classes!("button", lost_cause.then_some("primary"))} disabled={attack.moves.0.is_empty()} onclick={ploy(Ploy::Restart)}>{ "Start again" }</button>
             { hint(dispatch, attack) }
+            if attack.is_first_level() {
+                { read }
+            } else if let Some(fewest) = attack.fewest() {
+                <p key="best" class="best">{ format!("Shortest attack: {}", count(fewest as u64, "move", "moves")) }</p>
+            }
         </>
     }
 }
@@ -121,7 +143,7 @@ fn hint(dispatch: &Dispatch, attack: &Attack) -> Html {
     } else if attack.fewest().is_some() {
         ("Show me", Ploy::Solve)
     } else if attack.level.off.is_none() {
-        ("Go on", Ploy::GiveUp)
+        ("I give up", Ploy::GiveUp)
     } else {
         // The hints of the first visit follow with the file of its level.
         ("Hint", Ploy::Hint)
@@ -129,13 +151,17 @@ fn hint(dispatch: &Dispatch, attack: &Attack) -> Html {
     html! { <button key="hint" type="button" class="button" onclick={on(dispatch, Action::Attack(ploy))}>{ name }</button> }
 }
 
-pub(super) fn play(dispatch: &Dispatch, props: &Props) -> Html {
+fn pause(dispatch: &Dispatch, props: &Props) -> Html {
     let name = if props.playing { "Pause" } else { "Play" };
+    html! { <button key="pause" type="button" class="button pause" title={format!("{name} (Space)")} onclick={on(dispatch, Action::PlayOrPause)}>{ name }</button> }
+}
+
+pub(super) fn play(dispatch: &Dispatch, props: &Props) -> Html {
     let skip = on(dispatch, Action::Attack(Ploy::Skip));
     html! {
         <>
-            <button type="button" class="button" title={format!("{name} (Space)")} onclick={on(dispatch, Action::PlayOrPause)}>{ name }</button>
-            <button type="button" class="button" title="Skip 0.1 s (→)" onclick={skip}>{ "Skip ahead" }</button>
+            { pause(dispatch, props) }
+            <button key="skip" type="button" class="button" title="Skip ahead (→)" onclick={skip}>{ "Skip ahead" }</button>
         </>
     }
 }

@@ -5,10 +5,10 @@ use std::rc::Rc;
 use raftarium_sim::{Request, RequestId, View};
 use yew::prelude::*;
 
-use crate::actions::questions::of_request;
 use crate::clients::request::{asked, standing, status};
+use crate::common::questions::of_request;
+use crate::common::time_link::time_link;
 use crate::state::{Action, Dispatch, on, use_dispatch};
-use crate::time::time_link::time_link;
 
 /// The maximum number of requests in the list.
 const MOST: usize = 50;

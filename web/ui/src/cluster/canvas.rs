@@ -13,7 +13,7 @@ use crate::browser::shape::shape;
 use crate::browser::theme;
 use crate::cluster::paint::{Palette, Picture, paint};
 use crate::cluster::ring::Ring;
-use crate::state::Selection;
+use crate::state::{Cargo, Selection};
 use crate::widgets::geometry::{Size, px};
 
 #[derive(Properties, PartialEq)]
@@ -23,6 +23,7 @@ pub(crate) struct Props {
     pub(crate) selection: Selection,
     /// The longest possible lease.
     pub(crate) longest: Duration,
+    pub(crate) cargo: Cargo,
 }
 
 /// The canvas. It is the only part of the picture that is drawn again with every frame.
@@ -44,14 +45,15 @@ pub(crate) fn Canvas(props: &Props) -> Html {
     });
     use_effect({
         let (node, palette) = (node.clone(), Rc::clone(&palette));
-        let Props { ring, view, selection, longest } = props;
+        let Props { ring, view, selection, longest, cargo } = props;
+        let cargo = Rc::clone(cargo);
         let (ring, view, selection, longest) = (Rc::clone(ring), Rc::clone(view), *selection, *longest);
         move || {
             let Some(canvas) = node.cast::<HtmlCanvasElement>() else { return };
             let Some(context) = fit(&canvas, ring.size) else { return };
             let mut palette = palette.borrow_mut();
             let palette = palette.get_or_insert_with(|| Palette::read(&canvas));
-            paint(&context, palette, &Picture { ring: &ring, view: &view, now, selection, longest });
+            paint(&context, palette, &Picture { ring: &ring, view: &view, now, selection, longest, cargo: &cargo });
         }
     });
     let Size { width, height } = props.ring.size;

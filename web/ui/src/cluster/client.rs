@@ -30,7 +30,7 @@ pub(crate) fn clients(ring: &Ring, view: &View) -> Html {
             <g key={number} class="client" data-subject={Subject::Client(client).mark()}>
                 { way(ring, request, place) }
                 <rect x={px(x)} y={px(y)} width={px(half_width * 2.0)} height={px(half_height * 2.0)} rx="7" />
-                <text class="name" x={px(place.x)} y={px(place.y + 4.5)}>{ client.to_string() }</text>
+                <text class="name" x={px(place.x)} y={px(place.y + 4.5)}>{ if ring.clients.len() == 1 { "Client".to_owned() } else { client.to_string() } }</text>
                 <text {class} x={px(caption_x)} y={px(caption_y)}>{ words }</text>
             </g>
         })

@@ -8,21 +8,41 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::browser::place_in;
-use crate::cluster::partition::sides;
+use crate::cluster::partition::separated;
 use crate::cluster::ring::Ring;
 use crate::state::{About, Action, use_dispatch};
-use crate::widgets::geometry::{Point, px};
+use crate::widgets::geometry::{Point, px, xy};
 
 /// The minimum length of a line, in pixels. A shorter one counts as a click on the background.
 const SHORTEST: f64 = 24.0;
+/// The length of the straight pieces of a line, and their maximum number.
+const PIECE: f64 = 8.0;
+const POINTS_MAX: usize = 500;
 
 /// A line that the user is drawing.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Drawn {
-    pub(crate) start: Point,
-    pub(crate) end: Point,
+    points: Vec<Point>,
     /// The servers on each side: `S1 and S2 | S3`. `None` if all servers are on one side.
     pub(crate) parts: Option<String>,
+}
+
+impl Drawn {
+    /// Whether the pointer has moved too far for a click.
+    fn is_line(&self) -> bool {
+        self.points.iter().any(|point| point.distance(self.points[0]) >= SHORTEST)
+    }
+
+    /// Returns the line after the pointer has reached `end`.
+    fn to(&self, end: Point) -> Self {
+        let mut points = self.points.clone();
+        // The last point follows the pointer, until it is far enough from the one before.
+        if matches!(points[..], [.., before, last] if before.distance(last) < PIECE) || points.len() >= POINTS_MAX {
+            points.pop();
+        }
+        points.push(end);
+        Self { points, parts: None }
+    }
 }
 
 /// The listeners of the picture. A line can begin anywhere, also on a server.
@@ -50,7 +70,7 @@ pub(crate) fn use_drawing(
         move |drawn: Option<Drawn>| {
             *latest.borrow_mut() = drawn.clone();
             // A short line is a click.
-            state.set(drawn.filter(|drawn| drawn.start.distance(drawn.end) >= SHORTEST));
+            state.set(drawn.filter(Drawn::is_line));
         }
     };
     let onpointerdown = {
@@ -62,44 +82,39 @@ pub(crate) fn use_drawing(
             if is_ground(&event) {
                 hold(&event);
             }
-            let start = place(&event);
-            set(Some(Drawn { start, end: start, parts: None }));
+            set(Some(Drawn { points: vec![place(&event)], parts: None }));
         })
     };
     let onpointermove = {
         let (set, latest) = (set.clone(), Rc::clone(&latest));
         let (ring, view) = (Rc::clone(ring), Rc::clone(view));
         Callback::from(move |event: PointerEvent| {
-            let start = latest.borrow().as_ref().map(|drawn| drawn.start);
-            if let Some(start) = start {
-                let end = place(&event);
-                // From now on, this is no click on a server.
-                if start.distance(end) >= SHORTEST {
-                    hold(&event);
-                }
-                let parts = parted(&ring, &view, start, end).map(|groups| {
-                    let [one, other] = groups.map(|group| crate::widgets::list(&group));
-                    format!("{one} | {other}")
-                });
-                set(Some(Drawn { start, end, parts }));
+            let Some(drawn) = latest.borrow().as_ref().map(|drawn| drawn.to(place(&event))) else { return };
+            // From now on, this is no click on a server.
+            if drawn.is_line() {
+                hold(&event);
             }
+            let parts = parted(&ring, &view, &drawn).map(|groups| {
+                let [one, other] = groups.map(|group| crate::widgets::list(&group));
+                format!("{one} | {other}")
+            });
+            set(Some(Drawn { parts, ..drawn }));
         })
     };
     let onpointerup = {
         let (set, latest) = (set.clone(), Rc::clone(&latest));
         let (ring, view) = (Rc::clone(ring), Rc::clone(view));
         Callback::from(move |event: PointerEvent| {
-            let start = latest.borrow().as_ref().map(|drawn| drawn.start);
+            let drawn = latest.borrow().as_ref().map(|drawn| drawn.to(place(&event)));
             set(None);
-            let Some(start) = start else { return };
-            let end = place(&event);
-            if start.distance(end) < SHORTEST {
+            let Some(drawn) = drawn else { return };
+            if !drawn.is_line() {
                 if is_ground(&event) {
                     onpress.emit(());
                 }
                 return;
             }
-            dispatch.emit(if let Some(groups) = parted(&ring, &view, start, end) {
+            dispatch.emit(if let Some(groups) = parted(&ring, &view, &drawn) {
                 Action::Do(Command::Partition { groups: groups.into() })
             } else {
                 let words = "All servers are on one side of this line. Draw it between them.".to_owned();
@@ -129,12 +144,12 @@ fn picture(event: &PointerEvent) -> Element {
 }
 
 /// Returns the servers on each side of a line.
-fn parted(ring: &Ring, view: &View, start: Point, end: Point) -> Option<[Vec<NodeId>; 2]> {
-    if start.distance(end) < SHORTEST {
+fn parted(ring: &Ring, view: &View, drawn: &Drawn) -> Option<[Vec<NodeId>; 2]> {
+    if !drawn.is_line() {
         return None;
     }
     let names = |group: Vec<usize>| group.into_iter().filter_map(|at| Some(view.servers.get(at)?.id)).collect();
-    sides(ring, start, end).map(|groups| groups.map(names))
+    separated(ring, &drawn.points).map(|groups| groups.map(names))
 }
 
 /// Returns the position of the pointer in the picture.
@@ -144,12 +159,13 @@ fn place(event: &PointerEvent) -> Point {
 
 /// Draws the line, with the names of the servers on each side.
 pub(crate) fn line(drawn: &Drawn) -> Html {
-    let Drawn { start, end, parts } = drawn;
+    let Drawn { points, parts } = drawn;
+    let middle = points[points.len() / 2];
     html! {
         <g class="drawn" aria-hidden="true">
-            <line x1={px(start.x)} y1={px(start.y)} x2={px(end.x)} y2={px(end.y)} />
+            <polyline points={points.iter().map(|point| xy(*point)).collect::<Vec<_>>().join(" ")} />
             if let Some(parts) = parts {
-                <text x={px((start.x + end.x) / 2.0)} y={px((start.y + end.y) / 2.0 - 12.0)}>{ parts }</text>
+                <text x={px(middle.x)} y={px(middle.y - 12.0)}>{ parts }</text>
             }
         </g>
     }

@@ -5,9 +5,9 @@ use std::rc::Rc;
 use raftarium_sim::core::NodeId;
 use yew::prelude::*;
 
-use crate::app::keys;
 use crate::cluster::carries::{Oddity, Odds, Way};
 use crate::cluster::ring::Ring;
+use crate::common::focus;
 use crate::facts::names::{self, LinkState};
 use crate::facts::reach::Reach;
 use crate::state::{Action, Selection, use_dispatch, use_side};
@@ -62,7 +62,7 @@ pub(crate) fn Links(props: &Props) -> Html {
             let (current, ids) = (current.setter(), Rc::clone(&ids));
             Callback::from(move |event: KeyboardEvent| {
                 let next = match event.key().as_str() {
-                    " " if keys::is_clicked() => return,
+                    " " if focus::is_clicked() => return,
                     "Enter" | " " => {
                         event.prevent_default();
                         return toggle();
@@ -73,7 +73,7 @@ pub(crate) fn Links(props: &Props) -> Html {
                 };
                 event.prevent_default();
                 current.set(next);
-                ids.get(next).into_iter().for_each(|id| keys::move_to(id));
+                ids.get(next).into_iter().for_each(|id| focus::move_to(id));
             })
         };
         let (start, end) = between_rims(from, props.ring.radius, to, props.ring.radius);

@@ -7,6 +7,7 @@ pub(crate) mod cut;
 pub(crate) mod disc;
 pub(crate) mod draw;
 pub(crate) mod flight;
+pub(crate) mod hand;
 pub(crate) mod link;
 pub(crate) mod machinery;
 pub(crate) mod mark;
@@ -22,7 +23,7 @@ pub(crate) mod wait;
 use std::rc::Rc;
 
 use raftarium_sim::core::NodeId;
-use raftarium_sim::{Command, ServerView, Setup, View, levels};
+use raftarium_sim::{Command, Setup, View, levels};
 use yew::prelude::*;
 
 use crate::browser::size::use_size;
@@ -40,7 +41,7 @@ use crate::cluster::ring::Ring;
 use crate::cluster::server::Servers;
 use crate::facts::names;
 use crate::facts::reach::Reach;
-use crate::state::{Action, Dispatch, Ease, Pointed, Selection, Side, on, use_dispatch, use_side};
+use crate::state::{Action, Cargo, Dispatch, Ease, Pointed, Selection, Side, on, use_dispatch, use_side};
 use crate::widgets::geometry::{Point, Size, px, px_hundredths};
 
 /// The size before the element is measured, as in the opening view. Browsers scale it.
@@ -58,9 +59,14 @@ pub(crate) struct Props {
     pub(crate) mistaken: Rc<Vec<NodeId>>,
     #[prop_or_default]
     pub(crate) line: Line,
-    /// A visible title. By default, only screen readers get one.
     #[prop_or_default]
-    pub(crate) title: Option<&'static str>,
+    pub(crate) cargo: Cargo,
+    /// An attack shows only the links of the leader.
+    #[prop_or_default]
+    pub(crate) is_attacked: bool,
+    /// Whether a hand shows how to cut S1 off.
+    #[prop_or_default]
+    pub(crate) has_hand: bool,
 }
 
 /// The second line in the disc of a server.
@@ -70,8 +76,6 @@ pub(crate) enum Line {
     Term,
     /// The newest write in the server's log.
     Write,
-    /// The values of the first writes in the server's log.
-    Values,
 }
 
 /// The ring of servers, with all clients, links and messages.
@@ -104,26 +108,20 @@ pub(crate) fn Cluster(props: &Props) -> Html {
         let handle =
             line.as_ref().map_or(Point::new(ring.size.width - 44.0, ring.size.height - 24.0), |line| line.handle);
         let longest = props.setup.raft.election_timeout_min;
-        let of = ring
-            .many
+        let of = (ring.many || props.is_attacked)
             .then(|| links_of(selection, names::leader(view).map(|leader| leader.id), &mut subject.borrow_mut()));
         let besides = Besides { usual: &props.setup.disk, mistaken: &props.mistaken };
         let mut shown = discs(view, reach, &besides);
-        let holds = match props.line {
-            Line::Term => None,
-            Line::Write => Some(levels::holds as fn(&ServerView) -> String),
-            Line::Values => Some(levels::first_values as fn(&ServerView) -> String),
-        };
-        if let Some(holds) = holds {
+        if props.line == Line::Write {
             for (disc, server) in shown.iter_mut().zip(&view.servers) {
-                let write = holds(server);
+                let write = levels::holds(server);
                 disc.written = levels::written_in(server);
                 disc.name.extend([", ", if write.is_empty() { "empty" } else { &write }]);
                 disc.holds = Some(write);
             }
         }
         let view_box = format!("0 0 {} {}", px(ring.size.width), px(ring.size.height));
-        let canvas = html! { <Canvas ring={Rc::clone(ring)} view={Rc::clone(view)} {selection} {longest} /> };
+        let canvas = html! { <Canvas ring={Rc::clone(ring)} view={Rc::clone(view)} {selection} {longest} cargo={Rc::clone(&props.cargo)} /> };
         let links = html! { <Links ring={Rc::clone(ring)} reach={Rc::clone(reach)} odds={Rc::clone(&odds)} {selection} {parted} {of} /> };
         html! {
             <>
@@ -168,6 +166,8 @@ pub(crate) fn Cluster(props: &Props) -> Html {
                     <Messages stage={node.clone()} ring={Rc::clone(ring)} view={Rc::clone(view)} {selection} pointed={props.pointed} />
                     if let Some(drawn) = &*drawn {
                         { draw::line(drawn) }
+                    } else if let (true, Some(&first)) = (props.has_hand, ring.servers.first()) {
+                        { hand::hand(ring, first) }
                     }
                 </svg>
                 // The servers of a large cluster cover the messages. Otherwise, messages are in front.
@@ -182,7 +182,7 @@ pub(crate) fn Cluster(props: &Props) -> Html {
     };
     html! {
         <section class={classes!("panel", "cluster", side.class())} id={side.id("cluster")} tabindex="-1" aria-labelledby={side.id("cluster-title")}>
-            <h2 class={(side == Side::Only).then_some("unseen")} id={side.id("cluster-title")}>{ props.title.map_or_else(|| side.title("Cluster"), ToOwned::to_owned) }</h2>
+            <h2 class={(side == Side::Only || props.is_attacked).then_some("unseen")} id={side.id("cluster-title")}>{ side.title("Cluster") }</h2>
             <div class="stage" ref={node}>{ picture }</div>
             if odds.everywhere.is_empty() {
                 <p class="hint">{ "Click a server, or a link to cut it. Draw a line to split the network. Undo with z." }</p>

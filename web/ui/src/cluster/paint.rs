@@ -6,7 +6,7 @@ use std::f64::consts::{FRAC_PI_2, PI};
 use std::time::Duration;
 
 use raftarium_sim::core::{Instant, Term, Timer};
-use raftarium_sim::{PacketKind, ServerView, View};
+use raftarium_sim::{PacketId, PacketKind, ServerView, View};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, Path2d};
 
 use crate::browser::window;
@@ -93,6 +93,8 @@ pub(crate) struct Picture<'a> {
     pub(crate) selection: Selection,
     /// The longest possible lease.
     pub(crate) longest: Duration,
+    /// The labels of messages.
+    pub(crate) cargo: &'a [(PacketId, String)],
 }
 
 /// Draws all countdowns, disk writes and messages.
@@ -118,7 +120,14 @@ pub(crate) fn paint(context: &CanvasRenderingContext2d, palette: &Palette, pictu
         context.save();
         let _ = context.translate(mark.flight.place.x, mark.flight.place.y);
         let _ = context.scale(size, size);
-        message(context, palette, &mark);
+        match picture.cargo.iter().find(|(id, _)| *id == mark.packet.id && !mark.flight.lost && !ring.crowded) {
+            Some((_, write)) => {
+                let scale = if ring.tight { 1.0 } else { 1.25 };
+                let _ = context.scale(scale, scale);
+                labelled(context, palette, &mark, write);
+            }
+            None => message(context, palette, &mark),
+        }
         if matches!(selection, Selection::Packet(chosen) if chosen.id == mark.packet.id) {
             context.begin_path();
             let _ = context.arc(0.0, 0.0, 14.0, 0.0, 2.0 * PI);
@@ -179,6 +188,15 @@ fn countdowns(
         }
         context.restore();
     }
+}
+
+/// Draws a message with its write at the origin.
+fn labelled(context: &CanvasRenderingContext2d, palette: &Palette, mark: &Mark<'_>, write: &str) {
+    const SHORT: &str = "M-12 -8H12Q16 -8 16 -4V4Q16 8 12 8H-12Q-16 8 -16 4V-4Q-16 -8 -12 -8Z";
+    const LONG: &str = "M-20 -8H20Q24 -8 24 -4V4Q24 8 20 8H-20Q-24 8 -24 4V-4Q-24 -8 -20 -8Z";
+    let outline = if write.len() > 4 { LONG } else { SHORT };
+    shape(context, outline, palette.panel(), palette.term(mark.packet.what.term), 2.0);
+    text(context, write, palette.ink(), 0.5);
 }
 
 /// Draws a message at the origin.

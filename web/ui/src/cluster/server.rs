@@ -5,9 +5,9 @@ use std::rc::Rc;
 use raftarium_sim::core::NodeId;
 use yew::prelude::*;
 
-use crate::app::keys;
 use crate::cluster::disc::{Badge, Disc};
 use crate::cluster::ring::Ring;
+use crate::common::focus;
 use crate::state::{Action, Selection, use_dispatch, use_side};
 use crate::widgets::geometry::{Point, px, px_hundredths};
 use crate::widgets::term;
@@ -44,7 +44,7 @@ pub(crate) fn Servers(props: &Props) -> Html {
         let current = current.setter();
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             let next = match event.key().as_str() {
-                " " if keys::is_clicked() => return,
+                " " if focus::is_clicked() => return,
                 "Enter" | " " => {
                     event.prevent_default();
                     return select();
@@ -55,7 +55,7 @@ pub(crate) fn Servers(props: &Props) -> Html {
             };
             event.prevent_default();
             current.set(next);
-            keys::move_to(&side.id(&format!("server-{}", next + 1)));
+            focus::move_to(&side.id(&format!("server-{}", next + 1)));
         });
         let selected = props.selected == Some(id);
         let tabindex = if at == reachable { "0" } else { "-1" };

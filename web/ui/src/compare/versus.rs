@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
+use crate::common::time_link::time_link;
 use crate::compare::words::{advice, broken, outcome, sides};
 use crate::state::{Action, Dispatch, Side, State, on};
-use crate::time::time_link::time_link;
 use crate::widgets::seconds;
 
 /// Shows the outcome of the comparison so far, the settings of both clusters, and their first difference.

@@ -95,7 +95,15 @@ impl Lives {
     /// Returns the successive leaders up to `now`. A leader that is elected again counts once.
     pub(crate) fn leaders(&self, now: Instant) -> Vec<NodeId> {
         let leads = |phase: &&Phase| phase.at <= now && phase.role == Some(Role::Leader);
-        let mut leaders: Vec<NodeId> = self.phases.iter().filter(leads).map(|phase| phase.server).collect();
+        // An old leader that resumes after a pause is no new one.
+        let mut term = Term(0);
+        let is_new = move |phase: &&Phase| {
+            let is_new = phase.term > term;
+            term = term.max(phase.term);
+            is_new
+        };
+        let mut leaders: Vec<NodeId> =
+            self.phases.iter().filter(leads).filter(is_new).map(|phase| phase.server).collect();
         leaders.dedup();
         leaders
     }
@@ -151,6 +159,18 @@ mod tests {
         let mut lives = Lives::default();
         timeline.all_records().iter().for_each(|record| lives.read(record));
         lives
+    }
+
+    #[test]
+    fn an_old_leader_that_resumes_is_no_new_leader() {
+        let mut timeline = fixture::settled(5);
+        let server = leader(&timeline.view()).expect("a leader after a second").id;
+        for command in [Command::Pause { server }, Command::Resume { server }] {
+            timeline.dispatch(command).expect("the server is running");
+            timeline.advance(std::time::Duration::from_secs(1));
+        }
+        let now = leader(&timeline.view()).expect("another leader").id;
+        assert_eq!(read(&timeline).leaders(timeline.now()), [server, now]);
     }
 
     #[test]

@@ -12,5 +12,8 @@ pub(crate) mod names;
 pub(crate) mod overwritten;
 pub(crate) mod progress;
 pub(crate) mod reach;
+pub(crate) mod results;
 pub(crate) mod script;
+pub(crate) mod slip;
 pub(crate) mod sorts;
+pub(crate) mod tasks;

@@ -5,13 +5,19 @@
 pub(crate) struct Progress {
     /// The current lesson, and its beat, from 0.
     pub(crate) place: Option<(String, usize)>,
+    /// The attack with which the next visit continues, if there is no current lesson.
+    pub(crate) attack: Option<u32>,
     done: Vec<String>,
     /// The first answer to each exercise, and whether it was right.
     answers: Vec<(String, bool)>,
+    /// The text of each such answer.
+    texts: Vec<(String, String)>,
 }
 
 /// The number of the first exercise. The lessons of the course have lower numbers.
 pub(crate) const EXAM: u32 = 11;
+/// The number of lessons in the course. Each has an attack.
+pub(crate) const LESSONS: u32 = EXAM - 1;
 
 /// Whether a file is an exercise of the exam.
 fn is_exercise(name: &str) -> bool {
@@ -25,6 +31,10 @@ impl Progress {
         for word in text.split(' ').filter(|word| !word.is_empty()) {
             if let Some((name, beat)) = word.strip_prefix('@').and_then(|place| place.split_once('/')) {
                 progress.place = beat.parse().ok().map(|beat| (name.to_owned(), beat));
+            } else if let Some((name, text)) = word.strip_prefix(':').and_then(|word| word.split_once(':')) {
+                progress.texts.push((name.to_owned(), text.trim_end_matches(':').replace('_', " ")));
+            } else if let Some(number) = word.strip_prefix('>') {
+                progress.attack = number.parse().ok();
             } else if let Some(name) = word.strip_suffix('+') {
                 progress.answers.push((name.to_owned(), true));
             } else if let Some(name) = word.strip_suffix('!') {
@@ -39,22 +49,25 @@ impl Progress {
     /// Returns the text to store.
     pub(crate) fn to_text(&self) -> String {
         let place = self.place.iter().map(|(name, beat)| format!("@{name}/{beat}"));
+        let place = place.chain(self.attack.map(|number| format!(">{number}")));
         let answers = self.answers.iter().map(|(name, right)| format!("{name}{}", if *right { '+' } else { '!' }));
-        place.chain(self.done.iter().cloned()).chain(answers).collect::<Vec<_>>().join(" ")
+        let texts = self.texts.iter().map(|(name, text)| format!(":{name}:{}:", text.replace(' ', "_")));
+        place.chain(self.done.iter().cloned()).chain(answers).chain(texts).collect::<Vec<_>>().join(" ")
     }
 
     /// Records that the student has reached a beat. The last beat finishes the lesson.
     pub(crate) fn reached(&mut self, name: &str, beat: usize, ends: bool) {
-        self.place = Some((name.to_owned(), beat));
+        (self.place, self.attack) = (Some((name.to_owned(), beat)), None);
         if ends && !self.has(name) {
             self.done.push(name.to_owned());
         }
     }
 
     /// Records an answer. In the exam, only the first answer to each question counts.
-    pub(crate) fn answered(&mut self, name: &str, right: bool) {
+    pub(crate) fn answered(&mut self, name: &str, right: bool, text: &str) {
         if is_exercise(name) && self.answer(name).is_none() {
             self.answers.push((name.to_owned(), right));
+            self.texts.push((name.to_owned(), text.to_owned()));
         }
     }
 
@@ -73,12 +86,20 @@ impl Progress {
 
     /// Records that the student has left the course for the lab.
     pub(crate) fn left(&mut self) {
-        self.place = None;
+        (self.place, self.attack) = (None, None);
+    }
+
+    /// Records that the path continues with this attack, if it exists.
+    pub(crate) fn attacks(&mut self, number: u32) {
+        if (1..=LESSONS).contains(&number) {
+            (self.place, self.attack) = (None, Some(number));
+        }
     }
 
     /// Deletes all answers in the exam.
     pub(crate) fn forget_exam(&mut self) {
         self.answers.clear();
+        self.texts.clear();
         self.done.retain(|name| !is_exercise(name));
     }
 
@@ -95,9 +116,18 @@ impl Progress {
 
     /// Whether the student has solved the attack with this number.
     pub(crate) fn has_attack(&self, number: u32) -> bool {
-        self.done
-            .iter()
-            .any(|name| name.contains('=') && name.split('-').next().and_then(|own| own.parse().ok()) == Some(number))
+        self.moves_in(number).is_some()
+    }
+
+    /// Like [`fewest`](Self::fewest), for the attack with this number.
+    pub(crate) fn moves_in(&self, number: u32) -> Option<usize> {
+        let mut solved = self.done.iter().filter_map(|done| done.split_once('='));
+        solved.find(|(name, _)| name.split('-').next().and_then(|own| own.parse().ok()) == Some(number))?.1.parse().ok()
+    }
+
+    /// Returns the text of the first answer to this exercise. Earlier versions did not store it.
+    pub(crate) fn text_of(&self, name: &str) -> &str {
+        self.texts.iter().find(|(other, _)| other == name).map_or("", |(_, text)| text)
     }
 
     /// Whether the first answer to this exercise was right. `None` if there is no answer.
@@ -116,9 +146,9 @@ mod tests {
         progress.reached("01-one", 3, false);
         progress.reached("02-two", 8, true);
         for (name, right) in [("02-two", true), ("11-logs", false), ("11-logs", true), ("12-safe", true)] {
-            progress.answered(name, right);
+            progress.answered(name, right, "x=1 stays!");
         }
-        assert_eq!(progress.to_text(), "@02-two/8 02-two 11-logs! 12-safe+");
+        assert_eq!(progress.to_text(), "@02-two/8 02-two 11-logs! 12-safe+ :11-logs:x=1_stays!: :12-safe:x=1_stays!:");
         assert_eq!(Progress::read(&progress.to_text()), progress);
         assert_eq!((progress.has("01-one"), progress.has("02-two")), (false, true));
         assert_eq!(progress.answer("11-logs"), Some(false), "only the first answer counts");

@@ -3,26 +3,29 @@
 pub(crate) mod data;
 mod reports;
 pub(crate) mod result;
+pub(crate) mod task;
 
 use std::rc::Rc;
 
+use raftarium_sim::View;
 use raftarium_sim::core::{Mistake, NodeId};
 use raftarium_sim::gallery::{Lesson, LessonKind, Question};
 use raftarium_sim::story::commas;
 use yew::prelude::*;
 
-use crate::app::share::share;
-use crate::app::top_bar::brand;
 use crate::browser::{document, focus};
-use crate::facts::progress::EXAM;
+use crate::common::header::{Place, places};
+use crate::common::share::share;
+use crate::common::words::coloured;
+use crate::facts::progress::{EXAM, LESSONS};
 use crate::learn::reports::Reports;
 use crate::state::learning::{Learning, Taught, Turn};
+use crate::state::teaching::Teaching;
 use crate::state::{About, Action, Dispatch, Notice, Shelf, latest, on, use_dispatch};
 use crate::widgets::drop::drop_down;
 use crate::widgets::icon::{Picture, icon};
 
-/// The number of lessons in the course, and of exercises in the exam.
-pub(crate) const LESSONS: u32 = EXAM - 1;
+/// The number of exercises in the exam.
 const EXERCISES: u32 = 12;
 /// With more beats, numbers replace the dots.
 const DOTS_MAX: usize = 12;
@@ -31,14 +34,16 @@ const TEXT: &str = "beat-text";
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub(crate) learning: Rc<Learning>,
-    #[prop_or_default]
-    pub(crate) notice: Option<Rc<Notice>>,
-    /// Whether the run of the beat has not begun, because the student is still reading.
-    #[prop_or_default]
-    pub(crate) reading: bool,
 }
 
-/// The bar above a lesson: its title, the current beat, the checks, and the way to the lab.
+#[derive(Properties, PartialEq)]
+pub(crate) struct BeatProps {
+    pub(crate) learning: Rc<Learning>,
+    pub(crate) notice: Option<Rc<Notice>>,
+    pub(crate) view: Rc<View>,
+}
+
+/// The bar above a lesson: its title, the current beat, and the checks.
 #[component]
 pub(crate) fn LessonBar(props: &Props) -> Html {
     let dispatch = use_dispatch();
@@ -50,25 +55,26 @@ pub(crate) fn LessonBar(props: &Props) -> Html {
     let story = taught.filter(|taught| taught.course().is_none());
     html! {
         <header class="bar lesson">
-            { brand() }
+            { places(&dispatch, Place::Learn(shelf)) }
             { for taught.map(place) }
             if let Some(taught) = story {
-                { drop_down("checks", "Checks", html! { "Check" }, checks(&taught.lesson)) }
+                { drop_down("checks", "Checks", html! { "Checks" }, checks(&taught.lesson)) }
             }
             if taught.is_some() {
                 <div class="wide-only">{ drop_down("share", "Share", html! { "Share" }, share(&dispatch)) }</div>
             }
-            <button type="button" class="button" onclick={on(&dispatch, Action::ShowLibrary(Some(shelf)))}>{ shelf.title() }</button>
-            <button type="button" class="button" title="Continue on your own, at this moment" onclick={on(&dispatch, Action::Learn(Turn::Lab))}>
-                <span class="wide-only">{ "Open in the lab" }</span><span class="narrow-only">{ "Lab" }</span>
-            </button>
         </header>
     }
 }
 
 fn place(taught: &Taught) -> Html {
     let name = match taught.number() {
-        0 => if taught.lesson.kind == LessonKind::Mistake { "Broken rule" } else { "Scenario" }.to_owned(),
+        0 => match taught.lesson.kind {
+            LessonKind::Mistake => "Broken rule",
+            LessonKind::Course => "Exercise",
+            LessonKind::Scenario | LessonKind::Run => "Scenario",
+        }
+        .to_owned(),
         number if number >= EXAM => format!("Exercise {} of {EXERCISES}", number - LESSONS),
         number => format!("Lesson {number} of {LESSONS}"),
     };
@@ -118,7 +124,7 @@ fn checks(lesson: &Lesson) -> Html {
 
 /// The text of the current beat, with its question and the buttons.
 #[component]
-pub(crate) fn BeatPanel(props: &Props) -> Html {
+pub(crate) fn BeatPanel(props: &BeatProps) -> Html {
     let dispatch = use_dispatch();
     // A pressed answer disappears. The keyboard then continues at the text.
     use_effect_with(Rc::clone(&props.learning), |learning| {
@@ -129,7 +135,7 @@ pub(crate) fn BeatPanel(props: &Props) -> Html {
     });
     let (text, buttons) = match &*props.learning {
         Learning::Loading | Learning::Attack(_) => (html! { <p>{ "Loading the lesson…" }</p> }, Html::default()),
-        Learning::Lesson(taught) => (text(taught), buttons(&dispatch, taught, props.reading)),
+        Learning::Lesson(taught) => (text(taught, &props.view), buttons(&dispatch, taught)),
     };
     let exam = matches!(&*props.learning, Learning::Lesson(taught) if taught.number() >= EXAM);
     html! {
@@ -147,7 +153,7 @@ pub(crate) fn BeatPanel(props: &Props) -> Html {
     }
 }
 
-fn text(taught: &Taught) -> Html {
+fn text(taught: &Taught, view: &View) -> Html {
     let Some(beat) = taught.shown() else { return Html::default() };
     let verdict = taught.verdict.map(|right| if right { "Right. " } else { "Not quite. " });
     let mistakes = (taught.lesson.kind == LessonKind::Mistake).then_some(taught.lesson.run.setup.raft.mistakes);
@@ -163,7 +169,7 @@ fn text(taught: &Taught) -> Html {
                 if let Some(verdict) = verdict {
                     <strong>{ verdict }</strong>
                 }
-                { &beat.says }
+                { coloured(&beat.says, view) }
             </p>
             if let Some(question) = &beat.question {
                 <p class="question">{ &question.text }</p>
@@ -213,7 +219,7 @@ fn answers(dispatch: &Dispatch, taught: &Taught, question: &Question) -> Html {
     html! { <div key="answers" class="choices" role="group" aria-label="Answers">{ buttons }</div> }
 }
 
-fn buttons(dispatch: &Dispatch, taught: &Taught, reading: bool) -> Html {
+fn buttons(dispatch: &Dispatch, taught: &Taught) -> Html {
     let turn = |turn| on(dispatch, Action::Learn(turn));
     let back = html! {
         <button key="back" type="button" class="button" disabled={taught.begins() && taught.number() <= 1 && taught.course().is_some()} title="Back (←)" onclick={turn(Turn::Back)}>{ "Back" }</button>
@@ -225,6 +231,7 @@ fn buttons(dispatch: &Dispatch, taught: &Taught, reading: bool) -> Html {
             { dots(taught) }
             if count <= DOTS_MAX { { format!("{at} of {count}") } }
             if !taught.ends() && taught.question().is_none() { { " · next: →" } }
+            if taught.question().is_some() { { " · answer: 1, 2 … · reveal: b" } }
         </p>
     };
     if let Some(question) = taught.question() {
@@ -245,6 +252,7 @@ fn buttons(dispatch: &Dispatch, taught: &Taught, reading: bool) -> Html {
         "Your result"
     };
     let attack = latest().attack_after(taught);
+    let has_task = taught.ends() && (1..=LESSONS).contains(&taught.number());
     let go = if attack.is_some() {
         turn(Turn::NextLesson)
     } else if taught.number() == LESSONS + EXERCISES && taught.ends() {
@@ -257,19 +265,25 @@ fn buttons(dispatch: &Dispatch, taught: &Taught, reading: bool) -> Html {
             { back }
             { steps }
             if taught.moves() && !latest().ease.still {
-                <button key="again" type="button" class="button again" title={if reading { "Play now (r)" } else { "Play again (r)" }} onclick={turn(Turn::Again)}>
-                    { icon(if reading { Picture::Play } else { Picture::Dice }) }
-                    <span class="wide-only">{ if reading { "Play" } else { "Again" } }</span>
+                <button key="again" type="button" class="button again" aria-label="Again" title="Play again (r)" onclick={turn(Turn::Again)}>
+                    { icon(Picture::Play) }
+                    <span class="wide-only">{ "Again" }</span>
                 </button>
             }
-            if taught.ends() && attack.is_none() {
+            if taught.ends() && !has_task {
                 <button key="lab" type="button" class="button" onclick={turn(Turn::Lab)}>{ "Try it in the lab" }</button>
             }
-            if !taught.ends() || taught.place.is_some() {
-                <button key="next" type="button" class={classes!("button", attack.is_none().then_some("primary"))} title="Next (→)" onclick={go}>{ next }</button>
-            }
             if attack.is_some() {
-                <button key="attack" type="button" class="button primary" title="Make it lie (→)" onclick={turn(Turn::Next)}>{ "Now make it lie" }</button>
+                <button key="attack" type="button" class="button" title="Make it lie (→)" onclick={turn(Turn::Next)}>{ "Make it lie" }</button>
+            }
+            if !taught.ends() || taught.place.is_some() {
+                <button key="next" type="button" class={classes!("button", (!has_task).then_some("primary"))} title={attack.is_none().then_some("Next (→)")} onclick={go}>{ next }</button>
+            }
+            if taught.ends() && taught.own.is_some() && !taught.given.is_empty() {
+                <button key="send" type="button" class="button primary" onclick={on(dispatch, Action::Teach(Some(Teaching::Send)))}>{ "Send your result" }</button>
+            }
+            if has_task {
+                <button key="task" type="button" class="button primary" onclick={turn(Turn::Task)}>{ "Try it in the lab" }</button>
             }
         </>
     }

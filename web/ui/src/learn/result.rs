@@ -5,9 +5,11 @@ use std::rc::Rc;
 use serde_json::json;
 use yew::prelude::*;
 
-use crate::app::share::save_text;
 use crate::browser::window;
+use crate::common::send::SendResult;
+use crate::common::share::save_text;
 use crate::facts::progress::{EXAM, Progress};
+use crate::facts::results::Given;
 use crate::state::{Action, Shelf, Wanted, on, use_dispatch};
 use crate::stories::library::list;
 use crate::stories::shelf::Card;
@@ -79,6 +81,14 @@ pub(crate) fn ExamResult(props: &Props) -> Html {
         let text = json!({ "exam": "Raftarium", "right": right, "of": answers.len(), "answers": list }).to_string();
         Callback::from(move |_: MouseEvent| save_text(&dispatch, "The result", "raftarium-exam.json", &text))
     };
+    let given = |&(card, answer): &(&Card, Option<bool>)| {
+        Some(Given {
+            question: card.title.clone(),
+            answer: props.progress.text_of(&card.name).to_owned(),
+            is_right: answer?,
+        })
+    };
+    let given: Vec<_> = answers.iter().filter_map(given).collect();
     let print = Callback::from(|_: MouseEvent| _ = window().print());
     let again = {
         let (dispatch, begin) = (dispatch.clone(), open(EXAM.to_string()));
@@ -94,6 +104,7 @@ pub(crate) fn ExamResult(props: &Props) -> Html {
                 { modal.close_button() }
             </div>
             <table>{ for rows }</table>
+            <SendResult answers={given} />
             <div class="actions">
                 <button type="button" class="button" onclick={again}>{ "Start again" }</button>
                 <button type="button" class="button" onclick={save}>{ "Save as JSON" }</button>

@@ -6,12 +6,12 @@ use js_sys::Array;
 use raftarium_sim::core::Instant;
 use yew::prelude::*;
 
-use crate::app::share::tell;
 use crate::browser::files;
 use crate::browser::worker::Calculation;
+use crate::common::share::tell;
+use crate::common::time_link::time_link;
 use crate::operate::task::{Answer, Drawn, Kind, Message, Task};
 use crate::state::{Action, Dispatch, latest, use_dispatch};
-use crate::time::time_link::time_link;
 
 #[derive(Clone, PartialEq)]
 enum Stage {

@@ -12,11 +12,11 @@ use raftarium_sim::swarm::operator::Goal;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
+use crate::common::time_link::time_link;
 use crate::operate::calculate::Calculate;
 use crate::operate::task::Kind;
 use crate::state::operating::{Order, Progress};
 use crate::state::{Action, Dispatch, Operating, on, use_dispatch};
-use crate::time::time_link::time_link;
 use crate::widgets::icon::{Picture, icon};
 
 #[derive(Properties, PartialEq)]

@@ -149,6 +149,12 @@ pub(crate) enum Action {
     ShowResult(bool),
     /// Deletes all answers in the exam.
     ForgetExam,
+    CloseTask,
+    /// Opens or closes a dialog for teachers.
+    Teach(Option<super::teaching::Teaching>),
+    /// Replaces the results of the class.
+    SetResults(String),
+    AddResults(String),
 }
 
 impl Action {
@@ -182,6 +188,9 @@ impl Action {
                 | Self::ShowSaving(_)
                 | Self::ShowResult(_)
                 | Self::ForgetExam
+                | Self::Teach(_)
+                | Self::SetResults(_)
+                | Self::AddResults(_)
                 | Self::ShowLibrary(_)
                 | Self::Want(_)
                 | Self::CannotFetch(_)

@@ -6,8 +6,9 @@ use std::ops::RangeInclusive;
 use raftarium_sim::core::Instant;
 use raftarium_sim::gallery::{Lesson, LessonError, LessonKind};
 use raftarium_sim::levels::{Level, MovesError};
-use raftarium_sim::{SERVERS_MAX, Setup, ShareError, Shared, Stored};
+use raftarium_sim::{SERVERS_MAX, Setup, ShareError, Shared, Stored, share};
 
+use crate::facts::results::RESULT;
 use crate::state::{About, Scheduled, Shelf, Wanted, schedule};
 
 /// The allowed numbers of servers.
@@ -126,10 +127,15 @@ pub(crate) enum Asked {
     Lesson(Wanted),
     /// The place for the logs of a real cluster.
     Yours,
+    /// The link with the result of a student.
+    Result(String),
 }
 
 /// The address of "Your cluster".
 pub(crate) const YOURS: &str = "#your-cluster";
+
+/// The start of the address of an own lesson.
+pub(crate) const OWN: &str = "own=";
 
 /// Reads the part of a URL after `#`. Missing values get their defaults.
 ///
@@ -139,6 +145,14 @@ pub(crate) const YOURS: &str = "#your-cluster";
 pub(crate) fn parse(text: &str) -> Result<Asked, AddressError> {
     if text == YOURS {
         return Ok(Asked::Yours);
+    }
+    if text.starts_with(RESULT) {
+        return Ok(Asked::Result(text.to_owned()));
+    }
+    if let Some(own) = text.trim_start_matches('#').strip_prefix(OWN) {
+        let (own, beat) = own.split_once("&beat=").unwrap_or((own, "1"));
+        let (own, beat) = (Some(share::text::from_link(own)?.into()), parse_beat(beat)?);
+        return Ok(Asked::Lesson(Wanted { own, beat, ..Wanted::new(Shelf::Lessons, "") }));
     }
     for shelf in [Shelf::Lessons, Shelf::Scenarios, Shelf::Mistakes, Shelf::Attacks] {
         let named = text.trim_start_matches('#').strip_prefix(shelf.one());
@@ -152,8 +166,7 @@ pub(crate) fn parse(text: &str) -> Result<Asked, AddressError> {
         if let Some(given) = rest.strip_prefix("moves=") {
             wanted.moves = given.parse().map_err(AddressError::Moves)?;
         } else if let Some(given) = rest.strip_prefix("beat=") {
-            let number = number(given).and_then(|beat| usize::try_from(beat).ok()).and_then(|beat| beat.checked_sub(1));
-            wanted.beat = number.ok_or_else(|| AddressError::Beat { given: short(given) })?;
+            wanted.beat = parse_beat(given)?;
         } else {
             wanted.at = Shared::from_link(rest)?.at;
         }
@@ -164,6 +177,12 @@ pub(crate) fn parse(text: &str) -> Result<Asked, AddressError> {
     can_show(&run.setup)?;
     let schedule = schedule::from_link(text, run).map_err(|given| AddressError::Repeat { given: short(&given) })?;
     Ok(Asked::Run(Box::new(stored), schedule))
+}
+
+/// Reads the number of a beat, and returns its index.
+fn parse_beat(given: &str) -> Result<usize, AddressError> {
+    let index = number(given).and_then(|beat| usize::try_from(beat).ok()).and_then(|beat| beat.checked_sub(1));
+    index.ok_or_else(|| AddressError::Beat { given: short(given) })
 }
 
 /// The content of a file.

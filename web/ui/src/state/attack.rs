@@ -3,11 +3,13 @@
 use std::rc::Rc;
 use std::time::Duration;
 
-use raftarium_sim::core::{Instant, Mistake, Mistakes, NodeId, Term};
-use raftarium_sim::levels::{Level, Move, Moves, TimedMove, Tools, Torn, promise, torn};
-use raftarium_sim::{ClientId, Command, Difference, Run, Shared, Timed, View, World};
+use raftarium_sim::core::{Instant, Mistake, NodeId, Term};
+use raftarium_sim::levels::{Level, Move, Moves, Shows, TimedMove, Tools, Torn, fork, receipts, torn};
+use raftarium_sim::{Command, Difference, Run, Shared, View, World};
 
-use crate::facts::names::leader;
+use crate::facts::names::{is_cut_off, leader};
+use crate::facts::progress::{EXAM, LESSONS};
+use crate::facts::slip::{Promise, Slip, has};
 use crate::state::address::Address;
 use crate::state::learning::Learning;
 use crate::state::{About, Action, Selection, Shelf, State, Wanted, first_level};
@@ -15,9 +17,9 @@ use crate::state::{About, Action, Selection, Shelf, State, Wanted, first_level};
 /// The simulated time per second. A message then takes a quarter of a second, and an election several seconds.
 const PER_SECOND: Duration = Duration::from_millis(40);
 /// The longest time in which the page repeats an attack, in seconds.
-const AGAIN_MAX: u64 = 12;
-/// How long the repetition continues after the moment of the broken promise, so that people see the next leader.
-const AFTERMATH: Duration = Duration::from_millis(400);
+const AGAIN_MAX: u64 = 8;
+/// The same for the overwriting of a lost write.
+const DOOMED_MAX: u64 = 4;
 /// The time that people can skip, and how often the page looks at the cluster meanwhile.
 const SKIP: Duration = Duration::from_millis(100);
 const GLANCE: Duration = Duration::from_millis(2);
@@ -40,9 +42,13 @@ pub(crate) struct Attack {
     /// Whether the next answer to a client gets lost.
     pub(crate) lies_in_wait: bool,
     /// The term of the leader at the last move.
-    led: Term,
+    pub(super) led: Term,
     /// The reason why the moves have not lost any data so far, such as "S4 won, but it has x=3.", and the leader then.
     pub(crate) failure: Option<(String, Option<NodeId>)>,
+    /// The promise that the attack has broken, or else the one that the level is about.
+    pub(crate) promise: Promise,
+    /// The moment at which the cluster has broken it.
+    pub(super) broke: Instant,
     /// Whether this is the beginning of a first visit.
     pub(crate) welcomes: bool,
 }
@@ -63,10 +69,14 @@ pub(crate) enum By {
 pub(crate) enum Stage {
     /// The attack is under way.
     Open,
+    /// A leader lacks a confirmed write, and all faults have ended. At this time, no log has the write any more.
+    Doomed(Instant, Torn),
     /// The cluster has broken its promise.
     Torn(Torn),
     /// The same attack runs with and without the rule, until this time.
     Again(Instant, Torn),
+    /// The game is over.
+    Ending,
 }
 
 /// A level that is ready to be attacked.
@@ -94,13 +104,15 @@ pub(crate) enum Ploy {
     RuleOn,
     /// Finishes a level that nobody can solve.
     GiveUp,
-    /// Opens the next lesson if people follow the course, and otherwise the next level.
+    /// Goes to the next station of the path.
     Next,
 }
 
 impl Attack {
     fn new(level: Level) -> Self {
         Self {
+            promise: if level.shows == Shows::First { Promise::OneLog } else { Promise::Receipt },
+            broke: Instant::ZERO,
             level: Rc::new(level),
             name: None,
             next_title: None,
@@ -118,7 +130,7 @@ impl Attack {
     /// Returns the class of the page. Two clusters need another layout.
     pub(crate) const fn class(&self) -> &'static str {
         match self.stage {
-            Stage::Open | Stage::Torn(_) => "attacking",
+            Stage::Open | Stage::Doomed(..) | Stage::Torn(_) | Stage::Ending => "attacking",
             Stage::Again(..) => "attacking again",
         }
     }
@@ -133,11 +145,26 @@ impl Attack {
         Some(self.level.solution.0.len()).filter(|count| *count > 0)
     }
 
-    /// Returns the time at which the repetition ends.
+    pub(crate) fn is_first_level(&self) -> bool {
+        self.name.as_deref() == Some(first_level::NAME)
+    }
+
+    /// Returns the slip of the cluster in which the rule is off.
+    pub(crate) fn slip(&self, view: &View, now: Instant) -> Slip {
+        match &self.stage {
+            Stage::Torn(torn) | Stage::Again(_, torn) if now >= self.broke => self.promise.torn(torn, view),
+            Stage::Doomed(_, Torn { lost: Some(write), .. }) => {
+                Slip { promise: write.clone(), ..self.promise.kept(view) }
+            }
+            _ => self.promise.kept(view),
+        }
+    }
+
+    /// Returns the time at which the page stops playing by itself.
     pub(crate) const fn ends(&self) -> Option<Instant> {
         match self.stage {
-            Stage::Again(until, _) => Some(until),
-            Stage::Open | Stage::Torn(_) => None,
+            Stage::Doomed(until, _) | Stage::Again(until, _) => Some(until),
+            Stage::Open | Stage::Torn(_) | Stage::Ending => None,
         }
     }
 
@@ -146,7 +173,11 @@ impl Attack {
         if self.moves.0.is_empty() {
             return None;
         }
-        let write = promise(view)?;
+        if self.is_spoilt(view) {
+            return Some(("The leader has replaced the wrong entry, so all logs agree. Start again.".to_owned(), None));
+        }
+        let receipt = receipts(view).into_iter().next()?;
+        let write = &receipt.write;
         let is_late = view.now > self.level.at(self.moves.last()) + PATIENCE;
         let leader = leader(view);
         // In one level, fewer servers are enough.
@@ -155,6 +186,7 @@ impl Attack {
             _ if is_late && !fewer && !view.status().works_without(|_| false) => {
                 "Too few servers are left to elect a leader or to confirm a write.".to_owned()
             }
+            Some(leader) if !has(leader, &receipt) => return None,
             Some(leader) if leader.term > self.led => {
                 format!("{} won, but it has {write}, so nothing is lost.", leader.id)
             }
@@ -164,9 +196,15 @@ impl Attack {
         Some((why, leader.map(|leader| leader.id)))
     }
 
+    /// Whether a level about different logs has none left.
+    fn is_spoilt(&self, view: &View) -> bool {
+        self.level.shows == Shows::First && fork(view).is_none()
+    }
+
     /// Whether another move can still help: a tool, a repair or a restart.
     pub(crate) fn can_go_on(&self, view: &View) -> bool {
-        !self.tools().are_used_up() || !view.cuts.is_empty() || view.servers.iter().any(|server| server.role.is_none())
+        let can_repair = !view.cuts.is_empty() || view.servers.iter().any(|server| server.role.is_none());
+        (can_repair || !self.tools().are_used_up()) && !self.is_spoilt(view)
     }
 }
 
@@ -179,7 +217,7 @@ impl State {
     }
 
     /// Changes the displayed attack.
-    fn edit_attack(&mut self, edit: impl FnOnce(&mut Attack)) {
+    pub(super) fn edit_attack(&mut self, edit: impl FnOnce(&mut Attack)) {
         if let Some(Learning::Attack(attack)) = self.learning.as_mut().map(Rc::make_mut) {
             edit(attack);
         }
@@ -194,6 +232,9 @@ impl State {
             .is_some_and(|shown| shown.next_title.is_none() && shown.level.run == level.run && moves.0.is_empty())
         {
             return self.edit_attack(|attack| (attack.level, attack.next_title) = (Rc::new(level), next));
+        }
+        if name.is_some() {
+            Rc::make_mut(&mut self.progress).attacks(level.number);
         }
         self.begin_attack(Attack {
             name,
@@ -232,7 +273,7 @@ impl State {
     }
 
     /// Shows a run at the moment `at`. With a difference, a second cluster appears.
-    fn show_run(&mut self, run: Run, with: Option<Difference>, at: Instant) -> bool {
+    pub(super) fn show_run(&mut self, run: Run, with: Option<Difference>, at: Instant) -> bool {
         match Self::open(Shared { at: Some(at), with, ..run.into() }, false) {
             Ok(fresh) => {
                 self.replace_by(fresh);
@@ -250,7 +291,12 @@ impl State {
     /// Carries out an action of the picture as a move: a click on a server, or a line across the network.
     pub(crate) fn act_in_attack(&mut self, action: Action) {
         let is_up = |id: NodeId| self.view.servers.iter().any(|server| server.id == id && server.role.is_some());
+        let only_cuts = self
+            .attack()
+            .is_some_and(|attack| attack.level.tools.crash == Some(0) && attack.level.tools.cut != Some(0));
         let what = match action {
+            Action::Select(Selection::Server(id)) if is_up(id) && only_cuts && is_cut_off(&self.view, id) => Move::Heal,
+            Action::Select(Selection::Server(id)) if is_up(id) && only_cuts => Move::Cut(vec![id]),
             Action::Select(Selection::Server(id)) if is_up(id) => Move::Crash(id),
             Action::Select(Selection::Server(id)) => Move::Restart(id),
             Action::Do(Command::Partition { groups }) => {
@@ -268,8 +314,8 @@ impl State {
     fn can_play(&self) -> bool {
         self.attack().is_some_and(|attack| match attack.stage {
             Stage::Open => true,
-            Stage::Torn(_) => false,
-            Stage::Again(until, _) => self.now < until,
+            Stage::Torn(_) | Stage::Ending => false,
+            Stage::Doomed(until, _) | Stage::Again(until, _) => self.now < until,
         })
     }
 
@@ -282,6 +328,7 @@ impl State {
             lies_in_wait: false,
             failure: None,
             welcomes: false,
+            promise: Attack::new(Level::clone(&attack.level)).promise,
             ..attack.clone()
         };
         if attack.welcomes && attack.level.hints.is_empty() {
@@ -294,20 +341,22 @@ impl State {
             Ploy::Solve => self.begin_attack(fresh(attack.level.solution.clone(), By::Page)),
             Ploy::Hint => self.edit_attack(|attack| attack.hints += 1),
             Ploy::RuleOn => self.switch_rule_on(&attack),
-            Ploy::Next if self.progress.has_lesson(attack.level.number) => {
-                let next = attack.level.number + 1;
-                self.wanted = Some(Rc::new(Wanted::new(Shelf::Lessons, next.to_string())));
-            }
             Ploy::GiveUp => {
-                if let Some(name) = &attack.name {
-                    Rc::make_mut(&mut self.progress).torn(name, 0);
-                }
-                self.plot(Ploy::Next);
+                let Some(name) = &attack.name else { return self.plot(Ploy::Next) };
+                Rc::make_mut(&mut self.progress).torn(name, 0);
+                self.edit_attack(|attack| attack.stage = Stage::Ending);
+                self.playing = false;
             }
-            Ploy::Next => {
-                let name = attack.name.unwrap_or_default();
-                self.wanted = Some(Rc::new(Wanted { beside: 1, ..Wanted::new(Shelf::Attacks, name) }));
-            }
+            Ploy::Next => self.wanted = Some(Rc::new(self.after_attack(&attack))),
+        }
+    }
+
+    /// Returns the next station of the path: the lesson of an attack, and otherwise the next attack.
+    pub(crate) fn after_attack(&self, attack: &Attack) -> Wanted {
+        match attack.level.number {
+            number @ 1.. if !self.progress.has_lesson(number) => Wanted::new(Shelf::Lessons, number.to_string()),
+            LESSONS => Wanted::new(Shelf::Lessons, EXAM.to_string()),
+            _ => Wanted { beside: 1, ..Wanted::new(Shelf::Attacks, attack.name.clone().unwrap_or_default()) },
         }
     }
 
@@ -363,7 +412,7 @@ impl State {
     pub(crate) fn judge_attack(&mut self) {
         let Some(attack) = self.attack() else { return };
         if attack.stage != Stage::Open {
-            return;
+            return self.end_aftermath();
         }
         if attack.lies_in_wait {
             let attack = attack.clone();
@@ -376,7 +425,8 @@ impl State {
         });
         let Some(found) = found else {
             let now_leads = leader(&self.view).map(|leader| leader.id);
-            let is_old = attack.failure.as_ref().is_none_or(|(_, then)| *then != now_leads);
+            let is_old =
+                attack.failure.as_ref().is_none_or(|(_, then)| *then != now_leads) || attack.is_spoilt(&self.view);
             if attack.by == By::You && is_old {
                 let failure = attack.why_not_torn(&self.view);
                 if failure != attack.failure {
@@ -385,51 +435,41 @@ impl State {
             }
             return;
         };
-        let done = (attack.by == By::You).then(|| (attack.name.clone(), attack.moves.0.len()));
-        if let Some((Some(name), moves)) = done {
-            Rc::make_mut(&mut self.progress).torn(&name, moves);
+        let attack = attack.clone();
+        if let (By::You, Some(name)) = (attack.by, &attack.name) {
+            let progress = Rc::make_mut(&mut self.progress);
+            progress.torn(name, attack.moves.0.len());
+            progress.attacks(attack.level.number + 1);
         }
-        self.edit_attack(|attack| attack.stage = Stage::Torn(found));
-        self.playing = false;
+        let (promise, broke) = (Promise::broken(&found, &self.view), self.now);
+        self.edit_attack(|attack| (attack.promise, attack.broke) = (promise, broke));
+        self.begin_aftermath(found);
         // The address gets the moves.
         self.run_version += 1;
-    }
-
-    /// Repeats the attack in two clusters. All rules are on in the first one.
-    fn switch_rule_on(&mut self, attack: &Attack) {
-        let Stage::Torn(found) = attack.stage.clone() else { return };
-        let (until, mut run) = (self.now + AFTERMATH, self.timeline.borrow().run());
-        // Without new writes, the difference stays visible.
-        let clients = (1..=run.setup.clients).map(|client| Command::GiveUp { client: ClientId(client) });
-        run.commands.extend(clients.map(|command| Timed { at: self.now, command }));
-        let mistakes: Vec<_> = std::mem::replace(&mut run.setup.raft.mistakes, Mistakes::NONE).iter().collect();
-        if self.show_run(run, Some(Difference { settings: Vec::new(), mistakes }), attack.level.begins) {
-            let stage = Stage::Again(until, found);
-            self.learning = Some(Rc::new(Learning::Attack(Attack { stage, ..attack.clone() })));
-            if self.ease.still {
-                self.go(|timeline| timeline.seek(until));
-            } else {
-                self.playing = true;
-            }
-        }
     }
 
     /// Returns the simulated time per second of real time. `None` outside of attacks.
     pub(crate) fn pace_of_attack(&self) -> Option<Duration> {
         let attack = self.attack()?;
-        let Stage::Again(until, _) = attack.stage else { return Some(PER_SECOND) };
-        let whole = until.since(attack.level.begins).as_micros() as u64 / AGAIN_MAX;
+        let whole = match attack.stage {
+            Stage::Again(until, _) => until.since(attack.level.begins).as_micros() as u64 / AGAIN_MAX,
+            Stage::Doomed(until, _) => until.since(attack.broke).as_micros() as u64 / DOOMED_MAX,
+            Stage::Open | Stage::Torn(_) | Stage::Ending => 0,
+        };
         Some(Duration::from_micros(whole).max(PER_SECOND))
     }
 
     /// Returns the link to the displayed attack.
     pub(crate) fn link_of_attack(attack: &Attack) -> Option<String> {
         let name = attack.name.as_ref()?;
-        let is_open = attack.stage == Stage::Open && attack.by == By::You;
+        let is_open = attack.stage == Stage::Open && attack.by == By::You || attack.stage == Stage::Ending;
         let moves = if is_open { String::new() } else { format!("&moves={}", attack.moves) };
         Some(format!("#{}={name}{moves}", Shelf::Attacks.one()))
     }
 }
+
+#[cfg(test)]
+mod sentences;
 
 #[cfg(test)]
 mod tests {
@@ -464,7 +504,7 @@ mod tests {
         let skips = |count| vec![ploy(Ploy::Skip); count];
         let waits = after(after(opened(""), [cut(&[4, 5])]), skips(5));
         assert_eq!(attack(&waits).stage, Stage::Open);
-        let torn = after(after(waits, [ploy(Ploy::Strike(Move::Heal))]), skips(10));
+        let torn = after(after(waits, [ploy(Ploy::Strike(Move::Heal))]), skips(11));
         assert!(matches!(&attack(&torn).stage, Stage::Torn(torn) if torn.lost.is_some()));
         let link = torn.link(None).expect("a short link");
         let Ok(Asked::Lesson(wanted)) = parse(&link) else { panic!("{link}") };

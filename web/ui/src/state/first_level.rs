@@ -56,7 +56,7 @@ pub(crate) fn first_level() -> Level {
         off: Some(RuleOff { says: text("says"), name: text("name"), reason: text("reason"), chapter: text("chapter") }),
         task: text("task"),
         hints: Vec::new(),
-        tools: Tools { cut: Some(1), crash: Some(1), lose: Some(0) },
+        tools: Tools { cut: None, crash: Some(0), lose: Some(0) },
         shows: Shows::Newest,
         solution: Moves::default(),
         run: run(),

@@ -62,7 +62,7 @@ impl Offer {
     pub(crate) fn read(link: &str) -> Option<Self> {
         let asked = address::parse(link).ok()?;
         let words = match &asked {
-            Asked::Yours => return None,
+            Asked::Yours | Asked::Result(_) => return None,
             Asked::Lesson(wanted) => format!("the {} {}", wanted.shelf.one(), wanted.name),
             Asked::Run(stored, _) => {
                 let Shared { run, at, .. } = &stored.shared;
@@ -101,7 +101,7 @@ impl State {
         let Some(offer) = self.offer.take() else { return };
         match offer.asked.clone() {
             Asked::Lesson(wanted) => self.wanted = Some(Rc::new(wanted)),
-            Asked::Yours => {}
+            Asked::Yours | Asked::Result(_) => {}
             Asked::Run(stored, schedule) => self.open_run(*stored, schedule, self.playing),
         }
         self.selection = Selection::Nothing;

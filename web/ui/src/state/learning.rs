@@ -9,6 +9,7 @@ use raftarium_sim::scenario::Focus;
 use raftarium_sim::{Command, Op, Run, Shared, Timed};
 
 use crate::facts::progress::EXAM;
+use crate::facts::results::Given;
 use crate::state::attack::Attack;
 use crate::state::{About, Entry, Opened, Pointed, Shelf, State, Wanted};
 
@@ -16,8 +17,8 @@ use crate::state::{About, Entry, Opened, Pointed, Shelf, State, Wanted};
 /// travels for more than a second.
 const BEAT: (Duration, Duration) = (Duration::from_millis(1_500), Duration::from_secs(6));
 const PER_SECOND: Duration = Duration::from_millis(8);
-/// The time to read a word. A beat plays after its text.
-const WORD: Duration = Duration::from_millis(240);
+/// The time in which a beat shows the motion that the student has not seen of the previous one, in tenths of a second.
+const HURRY: u32 = 6;
 
 /// The content of the page while somebody learns.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,6 +38,8 @@ pub(crate) struct Taught {
     pub(crate) place: Option<(Shelf, String)>,
     /// The title of the next lesson in the list.
     pub(crate) next_title: Option<String>,
+    /// The text of a lesson that doesn't come with the page. Its link contains it.
+    pub(crate) own: Option<Rc<str>>,
     path: Rc<Path>,
     /// The current beat of the lesson, from 0.
     pub(crate) beat: usize,
@@ -44,6 +47,8 @@ pub(crate) struct Taught {
     answer: Option<(usize, usize)>,
     /// Whether the last answer was right, until the next beat.
     pub(crate) verdict: Option<bool>,
+    /// The first answer to each question.
+    pub(crate) given: Vec<Given>,
     /// The servers that the student has marked: first one group, then the other.
     marks: Vec<NodeId>,
 }
@@ -62,10 +67,12 @@ pub(crate) enum Turn {
     Answer(usize),
     /// Gives the right answer, or marks the next server.
     Reveal,
-    /// Plays the beat once more, or at once if the student is still reading. Takes back all marks.
+    /// Plays the beat once more. Takes back all marks.
     Again,
     /// Continues in the lab, at this moment.
     Lab,
+    /// Opens the task of the lesson in the lab.
+    Task,
     /// Returns from the lab.
     Return,
 }
@@ -168,7 +175,11 @@ impl Taught {
         };
         // With only one answer, there is no choice.
         let verdict = (self.question()?.choices.len() > 1).then_some(choice.right);
-        Some(Self { verdict, ..next })
+        let (question, mut given) = (self.question()?.text.clone(), self.given.clone());
+        if verdict.is_some() && given.iter().all(|given| given.question != question) {
+            given.push(Given { question, answer: choice.text.clone(), is_right: choice.right });
+        }
+        Some(Self { verdict, given, ..next })
     }
 
     /// Marks a server for the current group, or takes its mark back.
@@ -201,7 +212,7 @@ impl Taught {
 impl State {
     /// Opens a lesson at a beat or at a time. A file without texts opens as a run in the lab.
     pub(crate) fn open_lesson(&mut self, opened: Opened) {
-        let Opened { mut lesson, place, at, beat, next: next_title } = opened;
+        let Opened { mut lesson, place, at, beat, next: next_title, own } = opened;
         self.wanted = None;
         let Some(path) = lesson.path.take().filter(|path| !path.beats.is_empty()) else {
             let at = Some(at.unwrap_or(lesson.at)).filter(|at| *at > Instant::ZERO);
@@ -209,10 +220,21 @@ impl State {
         };
         let beat = at.map_or(beat, |at| path.beats.iter().rposition(|beat| beat.since <= at).unwrap_or(0));
         let (lesson, path) = (Rc::new(lesson), Rc::new(path));
-        let taught = Taught { lesson, place, next_title, path, beat: 0, answer: None, verdict: None, marks: vec![] };
+        let taught = Taught {
+            lesson,
+            place,
+            next_title,
+            own,
+            path,
+            beat: 0,
+            answer: None,
+            verdict: None,
+            given: vec![],
+            marks: vec![],
+        };
         self.show_beat(taught.at(beat), true);
         if let Some(at) = at {
-            (self.playing, self.reading) = (false, Duration::ZERO);
+            self.playing = false;
             self.go(|timeline| timeline.seek(at));
         }
     }
@@ -231,7 +253,7 @@ impl State {
                             self.show_beat(Taught::clone(&taught), true);
                         }
                     }
-                    Turn::NextLesson | Turn::Back | Turn::Answer(_) | Turn::Reveal | Turn::Again => {}
+                    Turn::NextLesson | Turn::Back | Turn::Answer(_) | Turn::Reveal | Turn::Again | Turn::Task => {}
                 };
             }
         };
@@ -242,18 +264,19 @@ impl State {
             Turn::Answer(answer) => Some(answer),
             Turn::Reveal => taught.choice(|choice| choice.right),
             Turn::Next => taught.question().filter(|question| question.choices.len() == 1).map(|_| 0),
-            Turn::Start | Turn::NextLesson | Turn::Again | Turn::Back | Turn::Lab | Turn::Return => None,
+            Turn::Start | Turn::NextLesson | Turn::Again | Turn::Back | Turn::Lab | Turn::Task | Turn::Return => None,
         };
         if let Some(next) = answer.and_then(|answer| taught.answered(answer)) {
-            if let (Some(name), Some(right)) = (taught.course(), next.verdict) {
-                Rc::make_mut(&mut self.progress).answered(name, right);
+            if let (Some(name), Some(first)) = (taught.course(), next.given.first()) {
+                Rc::make_mut(&mut self.progress).answered(name, first.is_right, &first.answer);
             }
             return self.show_beat(next, true);
         }
         match turn {
             Turn::Next => match taught.next() {
                 // An answer may have its own run.
-                Some(next) => self.show_beat(next.clone(), next.answer.is_some() != taught.answer.is_some()),
+                Some(next) if next.answer.is_some() != taught.answer.is_some() => self.show_beat(next, true),
+                Some(next) => self.go_on_to(next),
                 None if taught.ends() => match self.attack_after(taught) {
                     Some(attack) => self.wanted = Some(Rc::new(attack)),
                     None => self.want_beside(taught, 1),
@@ -263,12 +286,8 @@ impl State {
             Turn::NextLesson => self.want_beside(taught, 1),
             Turn::Back if taught.begins() => self.want_beside(taught, -1),
             Turn::Back => self.show_beat(taught.back(), true),
-            Turn::Again => {
-                if self.reading.is_zero() {
-                    self.show_beat(Taught { marks: Vec::new(), ..taught.clone() }, false);
-                }
-                self.reading = Duration::ZERO;
-            }
+            Turn::Again => self.show_beat(Taught { marks: Vec::new(), ..taught.clone() }, false),
+            Turn::Task => self.begin_task(taught),
             Turn::Lab => self.leave_course(Some(taught)),
             Turn::Start | Turn::Answer(_) | Turn::Reveal | Turn::Return => {}
         }
@@ -316,10 +335,20 @@ impl State {
         }
     }
 
+    /// Shows the next beat of the same run. Its motion begins with the part that the student has not seen so far.
+    fn go_on_to(&mut self, next: Taught) {
+        let seen = self.now;
+        self.show_beat(next, false);
+        if seen < self.now && !self.ease.still {
+            (self.hurry, self.playing) = (self.now.since(seen) * 10 / HURRY, true);
+            self.go(|timeline| timeline.seek(seen));
+        }
+    }
+
     /// Shows a beat. With `afresh`, opens its run first, because the page shows another one.
     fn show_beat(&mut self, taught: Taught, afresh: bool) {
         let Some((path, beat)) = taught.here() else { return };
-        let (from, until, words) = (beat.from, beat.until, beat.says.split_whitespace().count() as u32);
+        let (from, until) = (beat.from, beat.until);
         if afresh {
             match Self::open(Shared { at: Some(from), ..path.run.clone().into() }, false) {
                 Ok(fresh) => self.replace_by(fresh),
@@ -330,23 +359,11 @@ impl State {
         let at = if self.ease.still { until } else { from };
         self.go(|timeline| timeline.seek(at));
         self.playing = from < until && !self.ease.still;
-        self.reading = if self.playing { WORD * words } else { Duration::ZERO };
         self.run_version += 1;
         if let Some(name) = taught.course() {
             Rc::make_mut(&mut self.progress).reached(name, taught.beat, taught.ends());
         }
         self.learning = Some(Rc::new(Learning::Lesson(taught)));
-    }
-
-    /// Continues the run in the lab, from this moment on.
-    fn leave_course(&mut self, taught: Option<&Taught>) {
-        let (now, run) = (self.now, self.timeline.borrow().run());
-        // The rest of the lesson would disturb the student's own actions.
-        let commands = run.commands.into_iter().filter(|timed| timed.at <= now).collect();
-        self.open_run(Shared { at: Some(now), ..Run { commands, ..run }.into() }.into(), Vec::new(), false);
-        self.playing = now == Instant::ZERO && !self.ease.still;
-        Rc::make_mut(&mut self.progress).left();
-        self.told = taught.cloned().map(Rc::new);
     }
 
     /// Whether the page shows the logs.
@@ -377,6 +394,10 @@ impl State {
             _ => None,
         };
         let Some(beat) = beat else { return Duration::from_micros(self.speed.simulated(real)) };
+        if self.now < beat.from {
+            let hurried = Duration::from_micros(real.saturating_mul(self.hurry.as_micros() as u64) / 1_000_000);
+            return hurried.max(Duration::from_micros(1)).min(beat.from.since(self.now));
+        }
         let length = beat.until.since(beat.from);
         let seconds = length.as_micros() as u64 * 1_000_000 / PER_SECOND.as_micros() as u64;
         let takes = Duration::from_micros(seconds).clamp(BEAT.0, BEAT.1);
@@ -443,7 +464,7 @@ mod tests {
         let lesson = Lesson::read(text).expect("a valid lesson");
         let place = Some((Shelf::Lessons, "04-the-leader-crashes".to_owned()));
         let state = Rc::new(State::new(Address::default().setup(), true));
-        state.reduce(Action::OpenLesson(Box::new(Opened { lesson, place, at: None, beat, next: None })))
+        state.reduce(Action::OpenLesson(Box::new(Opened { lesson, place, at: None, beat, next: None, own: None })))
     }
 
     fn taught(state: &State) -> &Taught {
@@ -467,22 +488,32 @@ mod tests {
     }
 
     #[test]
-    fn a_beat_plays_after_its_text_and_again_at_once() {
+    fn a_beat_moves_at_once_and_next_skips_no_motion() {
+        let frames = |state: Rc<State>, count| (0..count).fold(state, |state, _| state.reduce(Action::Frame(20_000)));
         let start = opened(0);
-        let frames = |state: Rc<State>, seconds: u64| {
-            (0..seconds * 50).fold(state, |state, _| state.reduce(Action::Frame(20_000)))
+        let begun = frames(Rc::clone(&start), 1);
+        assert!(begun.now > start.now);
+        let next = after(Rc::clone(&begun), [Turn::Next]);
+        let Beat { from, until, .. } = *taught(&next).shown().expect("a beat");
+        assert_eq!((taught(&next).beat, next.now), (1, begun.now));
+        let hurried = frames(next, 15);
+        assert!(begun.now < hurried.now && hurried.now < from);
+        let own = frames(hurried, 20);
+        assert!(from < own.now && own.now < until);
+        let again = after(frames(own, 400), [Turn::Again]);
+        assert_eq!((again.now, again.playing), (from, true));
+    }
+
+    #[test]
+    fn an_erased_entry_does_not_hide_its_successor_in_a_later_beat() {
+        let splits = include_str!("../../../../static/lessons/05-the-network-splits.json");
+        let shows_erased = |beat| {
+            let frames = std::iter::successors(Some(open(splits, beat)), |state| {
+                Some(Rc::clone(state).reduce(Action::Frame(200_000)))
+            });
+            frames.skip(1).take(30).any(|state| !state.overwritten().is_empty())
         };
-        // The text has 23 words.
-        let read = frames(Rc::clone(&start), 5);
-        assert_eq!((read.now, read.reading.is_zero()), (start.now, false));
-        let played = frames(read, 8);
-        let until = taught(&played).shown().expect("a beat").until;
-        assert_eq!((played.now, played.playing), (until, false));
-        let again = after(played, [Turn::Again]);
-        assert_eq!((again.now, again.playing), (start.now, true));
-        assert!(frames(again, 1).now > start.now);
-        // The same key ends the time to read.
-        assert!(frames(after(Rc::clone(&start), [Turn::Again]), 1).now > start.now);
+        assert_eq!([4, 8].map(shows_erased), [true, false]);
     }
 
     #[test]
@@ -526,7 +557,9 @@ mod tests {
     fn the_lab_continues_without_the_rest_of_the_lesson() {
         let state = opened(1);
         let lab = after(Rc::clone(&state), [Turn::Lab]);
-        assert_eq!((lab.now, lab.view.hash, lab.learning.is_none()), (state.now, state.view.hash, true));
+        let logs = |state: &State| state.view.servers.iter().map(|server| server.log.clone()).collect::<Vec<_>>();
+        assert!(lab.learning.is_none() && lab.now.since(state.now) < Duration::from_micros(10));
+        assert_eq!(logs(&lab), logs(&state));
         let later = lab.reduce(Action::Seek(Instant::from_millis(5_000)));
         assert!(later.view.servers.iter().all(|server| server.role.is_some()), "S1 crashes only in the lesson");
     }

@@ -1,14 +1,17 @@
 //! The lessons, scenarios and mistakes that come with the page, and the link to the displayed one.
 
+use std::rc::Rc;
+
 use raftarium_sim::core::Instant;
 use raftarium_sim::gallery::Lesson;
 use raftarium_sim::levels::Moves;
 use raftarium_sim::scenario::{Scenario, Untold};
+use raftarium_sim::share::text;
 use raftarium_sim::{ShareError, Stored, World};
 
 use crate::state::State;
-use crate::state::address::YOURS;
-use crate::state::learning::Learning;
+use crate::state::address::{OWN, YOURS};
+use crate::state::learning::{Learning, Taught};
 
 /// A list of lessons that come with the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -66,11 +69,13 @@ pub(crate) struct Wanted {
     pub(crate) beside: isize,
     /// The moves of a shared attack.
     pub(crate) moves: Moves,
+    /// The text of the lesson, if the link has brought it.
+    pub(crate) own: Option<Rc<str>>,
 }
 
 impl Wanted {
     pub(crate) fn new(shelf: Shelf, name: impl Into<String>) -> Self {
-        Self { shelf, name: name.into(), at: None, beat: 0, beside: 0, moves: Moves::default() }
+        Self { shelf, name: name.into(), at: None, beat: 0, beside: 0, moves: Moves::default(), own: None }
     }
 }
 
@@ -84,6 +89,8 @@ pub(crate) struct Opened {
     pub(crate) beat: usize,
     /// The title of the next lesson in the list.
     pub(crate) next: Option<String>,
+    /// The text of a lesson that doesn't come with the page.
+    pub(crate) own: Option<Rc<str>>,
 }
 
 impl State {
@@ -112,6 +119,9 @@ impl State {
                 Some(link) => return Ok(link),
                 None => None,
             },
+            Some(Learning::Lesson(Taught { own: Some(own), beat, .. })) => {
+                return Ok(format!("#{OWN}{}&beat={}", text::to_link(own)?, beat + 1));
+            }
             Some(Learning::Lesson(taught)) => taught.place.as_ref().map(|place| (place, taught.beat)),
             None => None,
         };
@@ -153,9 +163,12 @@ mod tests {
 
     fn opened(shelf: Shelf, name: &str, text: &str, at: Option<Instant>) -> Rc<State> {
         let lesson = Lesson::read(text).expect("a valid lesson");
-        let opened = Opened { lesson, place: Some((shelf, name.into())), at, beat: 0, next: None };
+        let opened = Opened { lesson, place: Some((shelf, name.into())), at, beat: 0, next: None, own: None };
         after(start(), [Action::OpenLesson(Box::new(opened))])
     }
+
+    /// In this time, a beat shows the rest of the previous ones.
+    const SECOND: Action = Action::Frame(1_000_000);
 
     fn learn(turn: Turn) -> Action {
         Action::Learn(turn)
@@ -184,7 +197,7 @@ mod tests {
 
     #[test]
     fn the_lab_leads_back_to_the_lesson() {
-        let state = after(opened(Shelf::Scenarios, "07-fast-backup", FAST_BACKUP, None), [learn(Turn::Next)]);
+        let state = after(opened(Shelf::Scenarios, "07-fast-backup", FAST_BACKUP, None), [learn(Turn::Next), SECOND]);
         let lab = after(Rc::clone(&state), [learn(Turn::Lab), Action::Do(Command::Crash { server: NodeId(3) })]);
         assert!(lab.link(None).is_ok_and(|link| link.starts_with("#run=")));
         let again = after(lab, [learn(Turn::Return)]);
@@ -197,7 +210,7 @@ mod tests {
         let state = opened(Shelf::Mistakes, "01-commit-earlier-terms", FIGURE_8, None);
         let Some(Learning::Lesson(taught)) = state.learning.as_deref() else { panic!("a lesson") };
         let turns = vec![learn(Turn::Next); taught.len() - 1];
-        let broken = after(Rc::clone(&state), turns);
+        let broken = after(after(Rc::clone(&state), turns), [SECOND]);
         assert!(state.view.violations.is_empty() && broken.view.violations.len() == 1);
         let found = broken.now;
         let frame = Action::Frame(u64::MAX / 1_000_000_000);
@@ -217,7 +230,7 @@ mod tests {
         assert_eq!((&lesson.title, &lesson.source), (&told.title, &told.source));
         assert!(lesson.outcome.as_ref().is_some_and(|outcome| outcome.expected));
         let end = lesson.steps.last().and_then(|step| step.at).expect("the last step was reached");
-        let opened = Opened { lesson, place: None, at: Some(end), beat: 0, next: None };
+        let opened = Opened { lesson, place: None, at: Some(end), beat: 0, next: None, own: None };
         let again = after(Rc::clone(&state), [Action::Begin(Address::default()), Action::OpenLesson(Box::new(opened))]);
         assert_eq!((again.now, again.view.step, again.view.hash), (state.now, state.view.step, state.view.hash));
     }

@@ -2,6 +2,7 @@
 
 pub(crate) mod action;
 pub(crate) mod address;
+pub(crate) mod aftermath;
 pub(crate) mod attack;
 pub(crate) mod branches;
 pub(crate) mod compare;
@@ -27,17 +28,23 @@ pub(crate) mod side;
 pub(crate) mod speed;
 pub(crate) mod subject;
 pub(crate) mod table;
+pub(crate) mod task;
+pub(crate) mod teaching;
 pub(crate) mod why;
 
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 use std::time::Duration;
 
-use raftarium_sim::core::{Instant, NodeId};
+use raftarium_sim::core::{Body, Instant, NodeId};
+use raftarium_sim::levels::entry_at;
 use raftarium_sim::share::trace;
 use raftarium_sim::swarm::Chaos;
-use raftarium_sim::{ClientId, Record, RequestId, RunError, Setup, Shared, Timeline, View, World};
+use raftarium_sim::{
+    ClientId, PacketId, PacketView, Record, RequestId, RunError, Setup, Shared, Timeline, View, World,
+};
 use web_sys::File;
+use yew::AttrValue;
 
 use crate::facts::branches::Branches;
 use crate::facts::diagram::first_wrong;
@@ -46,6 +53,7 @@ use crate::facts::forms::Sheet;
 use crate::facts::jump::Jump;
 use crate::facts::overwritten::{Overwritten, overwritten};
 use crate::facts::progress::Progress;
+use crate::facts::tasks::Task;
 use crate::state::learning::{Learning, Taught};
 use crate::state::news::{Sentence, Voice};
 
@@ -109,9 +117,15 @@ pub(crate) struct State {
     pub(crate) saved_events_open: bool,
     /// The lesson. `None` in the lab.
     pub(crate) learning: Option<Rc<Learning>>,
-    /// The time left to read the text of a beat, before its run plays.
-    pub(crate) reading: Duration,
+    /// The simulated time per second, while a beat shows the rest of the previous one.
+    pub(crate) hurry: Duration,
+    /// The task of a cluster that has come from a lesson.
+    pub(crate) task: Option<Task>,
     pub(crate) progress: Rc<Progress>,
+    /// The open dialog for teachers.
+    pub(crate) teaching: Option<teaching::Teaching>,
+    /// The results of a class, as the teacher has pasted them.
+    pub(crate) results: AttrValue,
     /// Whether the result of the exam is open.
     pub(crate) result_open: bool,
     /// The server to preselect in the client form, and a counter that increases with each such choice.
@@ -164,6 +178,9 @@ pub(crate) struct State {
     /// Increases with every change of the run, and therefore of its link.
     pub(crate) run_version: u64,
 }
+
+/// The labels of messages.
+pub(crate) type Cargo = Rc<[(PacketId, String)]>;
 
 /// An error message.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -273,8 +290,11 @@ impl State {
             voice: Voice::default(),
             ease: Ease::default(),
             learning: None,
-            reading: Duration::ZERO,
+            hurry: Duration::ZERO,
+            task: None,
             progress: Rc::default(),
+            teaching: None,
+            results: AttrValue::default(),
             result_open: false,
             propose_to: (None, 0),
             ask_as: None,
@@ -329,9 +349,15 @@ impl State {
         Ref::map(self.timeline.borrow(), Timeline::all_records)
     }
 
-    /// Returns the entries that were erased shortly before now.
+    /// Returns the entries that were erased shortly before now. In a later beat, they would hide their successors.
     pub(crate) fn overwritten(&self) -> Vec<Overwritten> {
-        overwritten(self.timeline.borrow().records(), self.now)
+        let begins = match self.learning.as_deref() {
+            Some(Learning::Lesson(taught)) => taught.shown().map(|beat| beat.from).filter(|from| *from < self.now),
+            _ => None,
+        };
+        let timeline = self.timeline.borrow();
+        let earlier = timeline.records().partition_point(|record| Some(record.at) < begins);
+        overwritten(&timeline.records()[earlier..], self.now)
     }
 
     /// Returns the servers that break a rule on purpose.
@@ -339,6 +365,20 @@ impl State {
         let timeline = self.timeline.borrow();
         let errs = |id: &NodeId| timeline.world().settings(*id).is_some_and(|settings| !settings.mistakes.is_empty());
         self.view.servers.iter().map(|server| server.id).filter(errs).collect()
+    }
+
+    /// Returns the last write in each message with entries, if it is short enough for a label.
+    pub(crate) fn cargo(&self) -> Cargo {
+        let timeline = self.timeline.borrow();
+        let label = |packet: &PacketView| {
+            let Body::AppendRequest(request) = &timeline.world().message(packet.id)?.body else { return None };
+            let last = request.entries.last()?.id;
+            let mut stored = self.view.servers.iter().filter_map(|server| entry_at(server, last.index));
+            let write = stored.find(|entry| entry.id == last)?.op.as_ref()?.to_string();
+            let more = if request.entries.len() > 1 { "… " } else { "" };
+            (write.len() <= 6).then(|| (packet.id, format!("{more}{write}")))
+        };
+        self.view.packets.iter().filter_map(label).collect()
     }
 
     /// Returns the first request with an answer that is not linearizable.
@@ -399,6 +439,7 @@ impl State {
             || self.palette_open
             || self.library_open.is_some()
             || self.saving
+            || self.teaching.is_some()
             || self.result_open
             || self.saved_events_open
     }

@@ -47,9 +47,6 @@ impl Reducible for State {
             Action::Frame(_) if state.is_covered() => return self,
             // The browser had already scheduled this frame when playback stopped.
             Action::Frame(_) if !state.playing => {}
-            Action::Frame(real) if !state.reading.is_zero() => {
-                state.reading = state.reading.saturating_sub(Duration::from_micros(real));
-            }
             Action::Frame(real) => {
                 let stop = state.next_stop();
                 let simulated = state.simulated(real);
@@ -57,7 +54,7 @@ impl Reducible for State {
                 if state.now >= stop.unwrap_or_else(|| state.with_world(World::last_moment)) {
                     state.playing = false;
                 }
-                if !Rc::ptr_eq(&self.view, &state.view) {
+                if !Rc::ptr_eq(&self.view, &state.view) || !state.playing {
                     state.judge_attack();
                 }
                 state.frame = state.playing.then(|| self.frame.unwrap_or_default().after(real));
@@ -223,7 +220,12 @@ impl Reducible for State {
             Action::OpenLevel(opened) => state.open_level(*opened),
             Action::ShowResult(open) => state.result_open = open,
             Action::ForgetExam => Rc::make_mut(&mut state.progress).forget_exam(),
+            Action::Teach(open) => state.teaching = open,
+            Action::SetResults(text) => state.results = text.into(),
+            Action::AddResults(text) => state.add_results(&text),
+            Action::CloseTask => state.task = None,
         }
+        state.task = state.task.map(|task| task.after(&state.view));
         set_latest(&state);
         Rc::new(state)
     }
@@ -254,6 +256,7 @@ impl State {
             ease: self.ease,
             learning: self.learning.take(),
             progress: Rc::clone(&self.progress),
+            results: self.results.clone(),
             propose_to: (None, self.propose_to.1),
             selection,
             ..fresh

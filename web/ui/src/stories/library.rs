@@ -7,7 +7,7 @@ use raftarium_sim::levels::Level;
 use yew::prelude::*;
 
 use crate::browser::{fetch, location};
-use crate::state::address::{self, Asked};
+use crate::state::address::{self, Asked, Parsed};
 use crate::state::attack::OpenedLevel;
 use crate::state::{Action, Dispatch, Opened, Shelf, Wanted, latest, on, use_dispatch};
 use crate::stories::shelf::{Card, Cards};
@@ -167,11 +167,29 @@ pub(crate) fn use_wanted(wanted: &Option<Rc<Wanted>>, dispatch: &Dispatch) {
     use_effect_with(wanted.clone(), move |wanted| {
         // A later choice ends this one, also while its files load.
         let current = Rc::new(());
-        if let Some(wanted) = wanted.clone() {
-            find(wanted, Rc::downgrade(&current), dispatch);
+        match wanted.clone().map(|wanted| (wanted.own.clone(), wanted)) {
+            Some((Some(own), wanted)) => dispatch.emit(open_own(own, wanted.beat)),
+            Some((None, wanted)) => find(wanted, Rc::downgrade(&current), dispatch),
+            None => {}
         }
         move || drop(current)
     });
+}
+
+#[inline(never)]
+fn open_own(text: Rc<str>, beat: usize) -> Action {
+    match address::parse_file(&text) {
+        Ok(Parsed::Lesson(lesson)) => Action::OpenLesson(Box::new(Opened {
+            lesson: *lesson,
+            place: None,
+            at: None,
+            beat,
+            next: None,
+            own: Some(text),
+        })),
+        Ok(_) => Action::CannotFetch("This link has no lesson in it.".to_owned()),
+        Err(why) => Action::CannotFetch(why),
+    }
 }
 
 fn find(wanted: Rc<Wanted>, current: Weak<()>, dispatch: Dispatch) {
@@ -213,7 +231,7 @@ fn open(wanted: &Rc<Wanted>, name: String, next: Option<String>, current: Weak<(
                 push(&wanted, &name);
                 let place = Some((shelf, name.clone()));
                 let (at, beat, next) = (wanted.at, wanted.beat, next.clone());
-                Action::OpenLesson(Box::new(Opened { lesson, place, at, beat, next }))
+                Action::OpenLesson(Box::new(Opened { lesson, place, at, beat, next, own: None }))
             }
             Some(Err(error)) => Action::CannotFetch(format!("The {} “{name}” cannot be shown: {error}.", shelf.one())),
             None => {

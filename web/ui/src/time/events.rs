@@ -10,7 +10,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::actions::inspector::why::Answer;
-use crate::actions::questions::of_record;
+use crate::common::questions::of_record;
 use crate::facts::chronicle::{Reign, lasted};
 use crate::facts::sorts::{Sort, concerns};
 use crate::state::{Action, Explained, State, latest, on, use_dispatch};

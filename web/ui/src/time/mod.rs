@@ -9,7 +9,6 @@ pub(crate) mod lanes;
 pub(crate) mod sentence;
 pub(crate) mod slider;
 pub(crate) mod space_time;
-pub(crate) mod time_link;
 
 use std::rc::Rc;
 

@@ -7,7 +7,7 @@ use raftarium_sim::story::sentence_in;
 use raftarium_sim::why::{Asks, Question, Thing};
 use yew::prelude::*;
 
-use crate::actions::questions::of_record;
+use crate::common::questions::of_record;
 use crate::compare::words::broken;
 use crate::state::{About, Action, Notice, State, on, use_dispatch};
 use crate::widgets::icon::{Picture, icon};

@@ -7,13 +7,14 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::browser::clipboard;
+use crate::common::header::to_lab;
 use crate::state::{About, Action, Dispatch, use_dispatch};
 use crate::widgets::count;
+use crate::yours::details;
 use crate::yours::lanes::Lanes;
 use crate::yours::picture::{title, uncertain};
 use crate::yours::replay::{Replay, replay};
 use crate::yours::window::Window;
-use crate::yours::{details, to_lab};
 
 /// More doubts about files than this are folded away.
 const DOUBTS: usize = 2;

@@ -18,10 +18,9 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::app::top_bar::brand;
 use crate::browser::{document, element, fetch, focus, folders};
-use crate::state::learning::Turn;
-use crate::state::{About, Action, Dispatch, Notice, Shelf, latest, on, use_dispatch};
+use crate::common::header::{Place, places};
+use crate::state::{About, Action, Notice, use_dispatch};
 use crate::yours::answer::{Answer, Answered};
 
 /// The logs of an example, next to the page.
@@ -104,10 +103,6 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
             }
         });
     }
-    let leave = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |_: MouseEvent| to_lab(&dispatch))
-    };
     let again = {
         let phase = phase.setter();
         Callback::from(move |_: MouseEvent| phase.set(Phase::Start))
@@ -118,11 +113,8 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
     };
     html! {
         <>
-            <header class="bar yours-bar">
-                { brand() }
-                <button type="button" class="button" onclick={on(&dispatch, Action::ShowLibrary(Some(Shelf::Lessons)))}>{ "Learn" }</button>
-                <button type="button" class="button" onclick={leave}>{ "Lab" }</button>
-                <button type="button" class="button current" aria-current="page" onclick={again.clone()}>{ "Your cluster" }</button>
+            <header class="bar">
+                { places(&dispatch, Place::Yours(again.clone())) }
             </header>
             <main class="yours" id="yours" tabindex="-1">
                 { match &*phase {
@@ -149,14 +141,6 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
                 }
             </main>
         </>
-    }
-}
-
-/// Returns to the lab, or to the lesson that was open.
-fn to_lab(dispatch: &Dispatch) {
-    dispatch.emit(Action::ShowYours(None));
-    if latest().learning.is_some() {
-        dispatch.emit(Action::Learn(Turn::Lab));
     }
 }
 

@@ -1,6 +1,7 @@
 //! The inspector: details and actions for the selected element, and answers to questions about it.
 
 pub(crate) mod entry;
+mod figure;
 pub(crate) mod link;
 pub(crate) mod packet;
 pub(crate) mod server;
@@ -70,6 +71,11 @@ pub(crate) fn Inspector(_: &Props) -> Html {
             { content }
         </aside>
     }
+}
+
+/// A row in a list of facts, with the name that Figure 2 of the paper has for it.
+pub(crate) fn variable(name: &'static str, in_paper: &'static str, value: String) -> Html {
+    html! { <><dt>{ name }<code>{ in_paper }</code></dt><dd>{ value }</dd></> }
 }
 
 /// A row in a list of facts.

@@ -5,8 +5,9 @@ use yew::prelude::*;
 
 use crate::actions::buttons;
 use crate::actions::inspector::fact;
-use crate::state::{Dispatch, State, Subject};
-use crate::time::time_link::time_link;
+use crate::actions::inspector::figure::FigureCard;
+use crate::common::time_link::time_link;
+use crate::state::{Dispatch, State, Subject, latest};
 use crate::widgets::term;
 use raftarium_sim::story::packet::name;
 
@@ -25,9 +26,12 @@ pub(crate) fn packet_facts(dispatch: &Dispatch, state: &State, selected: PacketV
     html! {
         <>
             <div class="head"><h2>{ "Message" }</h2><span class={classes!("tag", class)}>{ name(packet.what) }</span></div>
-            <dl class="facts">
+            <dl class="facts route">
                 { fact("From", packet.from.to_string()) }
                 { fact("To", packet.to.to_string()) }
+            </dl>
+            <FigureCard key={packet.id.0} {packet} is_in_flight={now.is_some()} of={(latest().run_version, latest().side)} />
+            <dl class="facts">
                 if let Some(term) = packet.what.term {
                     { fact("Term", term.to_string()) }
                 }

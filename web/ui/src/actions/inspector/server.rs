@@ -6,12 +6,12 @@ use raftarium_sim::ops::ClusterStatus;
 use yew::prelude::*;
 
 use crate::actions::buttons;
-use crate::actions::inspector::fact;
+use crate::actions::inspector::{fact, variable};
 use crate::cluster::disc::Standing;
 use crate::cluster::machinery;
+use crate::common::time_link::time_link;
 use crate::facts::names;
 use crate::state::{Dispatch, State, Subject};
-use crate::time::time_link::time_link;
 use crate::widgets::term;
 
 /// Shows the state of a server, its next timer, and actions for it.
@@ -32,10 +32,11 @@ pub(crate) fn server_facts(dispatch: &Dispatch, state: &State, id: NodeId) -> Ht
             </div>
             { buttons(dispatch, state, Subject::Server(id), &id.to_string()) }
             <dl class="facts">
-                { fact("Term", server.term.to_string()) }
-                { fact("Voted for", server.vote.map_or_else(|| "nobody".to_owned(), |vote| vote.to_string())) }
+                { variable("Term", "currentTerm", server.term.to_string()) }
+                { variable("Voted for", "votedFor", server.vote.map_or_else(|| "nobody".to_owned(), |vote| vote.to_string())) }
                 { fact("Known leader", server.leader.map_or_else(|| "none".to_owned(), |leader| leader.to_string())) }
-                { fact("Committed / applied", format!("{} / {}", server.commit, server.applied)) }
+                { variable("Committed", "commitIndex", server.commit.to_string()) }
+                { variable("Applied", "lastApplied", server.applied.to_string()) }
                 { fact("Last entry", server.log.last().map_or_else(|| "none".to_owned(), |last| last.id.to_string())) }
                 if server.base != EntryId::ZERO {
                     { fact("Snapshot", format!("up to {}", server.base)) }
@@ -147,7 +148,7 @@ fn followers(server: &ServerView) -> Html {
         <>
             <h3 id="followers-title">{ "Followers" }</h3>
             <table class="followers" aria-labelledby="followers-title">
-                <thead><tr><th scope="col">{ "server" }</th><th scope="col">{ "match" }</th><th scope="col">{ "next" }</th><th scope="col">{ "in flight" }</th></tr></thead>
+                <thead><tr><th scope="col">{ "server" }</th><th scope="col">{ "matchIndex" }</th><th scope="col">{ "nextIndex" }</th><th scope="col">{ "in flight" }</th></tr></thead>
                 <tbody>{ for rows }</tbody>
             </table>
         </>

@@ -3,8 +3,8 @@
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
-use crate::app::share;
 use crate::browser::document;
+use crate::common::share;
 use crate::state::Dispatch;
 
 /// A panel, a tool or another view of the page.

@@ -5,9 +5,9 @@ use raftarium_sim::swarm::Chaos;
 use raftarium_sim::why::Asks;
 use raftarium_sim::{Command, DiskSettings, LinkSettings, ServerView, View, World};
 
-use crate::actions::questions;
 use crate::actions::verbs::Verb;
 use crate::actions::verbs::verb::Does;
+use crate::common::questions;
 use crate::facts::digest::Digest;
 use crate::facts::forms::presets::preset;
 use crate::facts::forms::{Fault, Form, settings};

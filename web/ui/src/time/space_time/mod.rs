@@ -12,9 +12,9 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::{Address, PacketId};
 use yew::prelude::*;
 
-use crate::app::pointing::SPEAKS_FOR_ITSELF;
 use crate::browser::shape::shape;
 use crate::browser::size::use_size;
+use crate::common::pointing::SPEAKS_FOR_ITSELF;
 use crate::facts::diagram::{Scene, line_words, summary};
 use crate::state::{Action, Pointed, Selection, State, use_dispatch};
 use crate::time::space_time::canvas::Canvas;

@@ -12,6 +12,7 @@ use yew::prelude::*;
 use crate::browser::{clipboard, document, element, files, folders, location, on_event, window};
 use crate::state::address::{Parsed, parse_file};
 use crate::state::attack::OpenedLevel;
+use crate::state::teaching::Teaching;
 use crate::state::{About, Action, Dispatch, Opened, Shelf, State, latest, on, recorded};
 use crate::widgets::drop::drop_item;
 
@@ -38,8 +39,9 @@ pub(crate) fn share(dispatch: &Dispatch) -> Html {
         let dispatch = dispatch.clone();
         Callback::from(move |_: MouseEvent| with_link(&dispatch, act))
     };
+    let is_lab = latest().learning.is_none();
     // Lessons have their own keys.
-    let save_key = latest().learning.is_none().then_some("s");
+    let save_key = is_lab.then_some("s");
     html! {
         <>
             { drop_item(PANEL, "Copy a link to this moment", None, on_link(copy_link)) }
@@ -47,6 +49,10 @@ pub(crate) fn share(dispatch: &Dispatch) -> Html {
             { drop_item(PANEL, "Embed in slides", None, on_link(embed)) }
             { drop_item(PANEL, "Save as…", save_key, on(dispatch, Action::ShowSaving(true))) }
             { drop_item(PANEL, "Open a file…", None, open) }
+            if is_lab {
+                { drop_item(PANEL, "Make an exercise…", None, on(dispatch, Action::Teach(Some(Teaching::Exercise)))) }
+            }
+            { drop_item(PANEL, "Results of a class…", None, on(dispatch, Action::Teach(Some(Teaching::Class)))) }
             <input id="run-file" type="file" accept=".json,application/json,.flight,.jsonl,.ndjson" multiple=true aria-label="File to open" hidden=true {onchange} />
         </>
     }
@@ -94,6 +100,12 @@ pub(crate) fn copy_attack(dispatch: &Dispatch) {
     copy(dispatch, &link, "Link copied. It shows your attack, and asks for a better one.", MISSED);
 }
 
+/// Copies a text about the own attacks, with the link to the first one.
+pub(crate) fn copy_score(dispatch: &Dispatch, text: &str) {
+    let text = format!("{text} {}#{}=1", location::page(), Shelf::Attacks.one());
+    copy(dispatch, &text, "Your score and a link are copied.", MISSED);
+}
+
 /// The error message if a link cannot be copied.
 const MISSED: &str = "The link could not be copied. Copy the address of this page instead.";
 
@@ -139,6 +151,10 @@ pub(crate) fn tell(dispatch: &Dispatch, what: &str, name: &str, done: bool) {
 
 /// Opens the recordings of real servers, the run or the logs in `files`.
 fn take_all(dispatch: &Dispatch, files: Vec<File>) {
+    if latest().teaching == Some(Teaching::Class) || files.iter().any(|file| file.name().starts_with("raftarium-exam"))
+    {
+        return files.iter().for_each(|file| take_results(dispatch, file));
+    }
     if files.iter().any(|file| file.name().ends_with(".flight")) {
         let dispatch = dispatch.clone();
         return files::read_bytes(files, move |read| {
@@ -154,6 +170,13 @@ fn take_all(dispatch: &Dispatch, files: Vec<File>) {
         [file] if file.name().ends_with(".json") && latest().yours.is_none() => take(dispatch, file),
         _ => dispatch.emit(Action::ShowYours(Some(files))),
     }
+}
+
+fn take_results(dispatch: &Dispatch, file: &File) {
+    let dispatch = dispatch.clone();
+    files::read(file, move |text| {
+        dispatch.emit(text.map_or_else(|why| Action::Complain(About::Address, why), Action::AddResults))
+    });
 }
 
 /// The largest recording of another Raft, in bytes.
@@ -181,19 +204,19 @@ fn take_lines(dispatch: &Dispatch, file: File) {
 /// Opens the run, scenario or trace in `file`.
 fn take(dispatch: &Dispatch, file: &File) {
     let (dispatch, name) = (dispatch.clone(), file.name());
-    files::read(file, move |text| match text.map(|text| parse_file(&text)) {
-        Ok(Ok(Parsed::Level(level))) => {
+    files::read(file, move |text| match text.map(|text| parse_file(&text).map(|parsed| (parsed, text))) {
+        Ok(Ok((Parsed::Level(level), _))) => {
             let opened = OpenedLevel { level: *level, name: None, next: None, moves: Moves::default() };
             dispatch.emit(Action::OpenLevel(Box::new(opened)));
             dispatch.emit(Action::Tell(format!("Opened the attack in {name}.")));
         }
-        Ok(Ok(Parsed::Run(stored))) => {
+        Ok(Ok((Parsed::Run(stored), _))) => {
             dispatch.emit(Action::Open(stored, Vec::new()));
             dispatch.emit(Action::Pause);
             dispatch.emit(Action::Tell(format!("Opened the run in {name}.")));
         }
-        Ok(Ok(Parsed::Lesson(lesson))) => {
-            let opened = Opened { lesson: *lesson, place: None, at: None, beat: 0, next: None };
+        Ok(Ok((Parsed::Lesson(lesson), text))) => {
+            let opened = Opened { lesson: *lesson, place: None, at: None, beat: 0, next: None, own: Some(text.into()) };
             let what = match opened.lesson.kind {
                 LessonKind::Scenario => "scenario",
                 LessonKind::Mistake => "mistake",

@@ -33,6 +33,9 @@ pub(crate) fn listen(hear: impl Fn(Pointed) + 'static) -> [EventListener; 4] {
 
 fn target(event: &Event) -> Option<Pointed> {
     let element = event.target()?.dyn_into::<Element>().ok()?;
+    if let Some(word) = element.closest("[data-points]").ok().flatten() {
+        return word.get_attribute("data-points").map(|id| Pointed::from_id(&id));
+    }
     let named = element.closest("[id]").ok().flatten();
     let id = named.map(|named| named.id()).unwrap_or_default();
     (id != SPEAKS_FOR_ITSELF).then(|| Pointed::from_id(&id))

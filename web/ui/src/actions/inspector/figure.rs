@@ -1,0 +1,75 @@
+//! A message as Figure 2 of the paper has it: its fields, and the rules of its receiver.
+
+use raftarium_sim::PacketView;
+use raftarium_sim::figure::{Figure, Ruling, figure};
+use yew::prelude::*;
+
+use crate::actions::inspector::fact;
+use crate::state::{Action, Selection, Side, latest, on, use_dispatch};
+
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub(super) packet: PacketView,
+    pub(super) is_in_flight: bool,
+    /// The run and the cluster, because each has its own packets.
+    pub(super) of: (u64, Side),
+}
+
+/// The fields of a message. After its arrival, also the receiver's rules, and the way to the reply.
+#[component]
+pub(super) fn FigureCard(props: &Props) -> Html {
+    let (dispatch, packet) = (use_dispatch(), props.packet);
+    let found =
+        use_memo((packet.id, props.is_in_flight, props.of), |(id, ..)| figure(&latest().inspected().borrow(), *id));
+    // The number of answered rules, while somebody steps through them.
+    let steps = use_state_eq(|| None::<usize>);
+    let Some(Figure { name, fields, rules, reply, .. }) = &*found else { return Html::default() };
+    let reached = rules.iter().filter(|rule| rule.finds.is_some()).count();
+    let shown = steps.unwrap_or(reached);
+    let step = {
+        let steps = steps.setter();
+        let next = Some(if shown < reached { shown + 1 } else { 0 });
+        Callback::from(move |_: MouseEvent| steps.set(next))
+    };
+    let follow = reply.filter(|reply| reply.lost.is_none()).map(|reply| {
+        let dispatch = dispatch.clone();
+        let onclick = Callback::from(move |_: MouseEvent| {
+            dispatch.emit(Action::PauseAt(reply.arrives));
+            dispatch.emit(Action::Select(Selection::Packet(reply)));
+        });
+        html! { <button key="reply" type="button" class="button" {onclick}>{ format!("What does {} do with the reply?", packet.from) }</button> }
+    });
+    let can_arrive = props.is_in_flight && packet.lost.is_none() && packet.held.is_none();
+    html! {
+        <section class="figure" aria-label="Figure 2">
+            <h3>{ *name }</h3>
+            if !rules.is_empty() {
+                <ol aria-label={format!("The rules of {}", packet.to)} aria-live="polite">
+                    { for rules.iter().enumerate().map(|(at, rule)| ruling(rule, at < shown)) }
+                </ol>
+            }
+            <div class="actions">
+                if can_arrive {
+                    <button type="button" class="button" onclick={on(&dispatch, Action::PauseAt(packet.arrives))}>{ format!("What does {} do with it?", packet.to) }</button>
+                } else if reached > 1 {
+                    <button type="button" class="button" onclick={step}>{ if shown < reached { "Next rule" } else { "Step through" } }</button>
+                }
+                { follow }
+            </div>
+            <dl class="facts">{ for fields.iter().map(|(name, value)| fact(name, value.clone())) }</dl>
+        </section>
+    }
+}
+
+fn ruling(rule: &Ruling, is_answered: bool) -> Html {
+    let finds = rule.finds.as_ref().filter(|_| is_answered);
+    let decides = rule.decides && is_answered;
+    html! {
+        <li class={classes!(decides.then_some("decides"), finds.is_none().then_some("open"))}>
+            <p>{ rule.asks }if decides { <span class="unseen">{ " This rule decides." }</span> }</p>
+            if let Some(finds) = finds {
+                <p class="finds">{ finds }</p>
+            }
+        </li>
+    }
+}

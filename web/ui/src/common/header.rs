@@ -1,0 +1,65 @@
+//! The start of the header, which is the same everywhere: the name of the page, and its places.
+
+use yew::prelude::*;
+
+use crate::state::learning::Turn;
+use crate::state::{Action, Dispatch, Shelf, latest, on};
+use crate::widgets::drop::{drop_down, drop_item};
+
+/// The id of the panel that has the places on a phone.
+const PANEL: &str = "places";
+
+/// A place of the page.
+#[derive(Clone, PartialEq)]
+pub(crate) enum Place {
+    /// The lessons or attacks of this shelf.
+    Learn(Shelf),
+    Lab,
+    /// The callback returns to the start of this place.
+    Yours(Callback<MouseEvent>),
+}
+
+/// Returns the name of the page, and a button for each place.
+pub(crate) fn places(dispatch: &Dispatch, here: Place) -> Html {
+    let to_yours = on(dispatch, Action::ShowYours(Some(Vec::new())));
+    let (current, shelf, yours) = match here {
+        Place::Learn(shelf) => (0, shelf, to_yours),
+        Place::Lab => (1, Shelf::Lessons, to_yours),
+        Place::Yours(again) => (2, Shelf::Lessons, again),
+    };
+    let lab = dispatch.clone();
+    let all = [
+        ("Learn", "Attacks, lessons and scenarios", on(dispatch, Action::ShowLibrary(Some(shelf)))),
+        ("Lab", "Use and break this cluster on your own", Callback::from(move |_| to_lab(&lab))),
+        ("Your cluster", "Why did it have no leader? Answered from its logs", yours),
+    ];
+    let tabs = all.iter().enumerate().map(|(at, (name, title, onclick))| {
+        html! { <button type="button" title={*title} aria-current={(at == current).then_some("page")} {onclick}>{ *name }</button> }
+    });
+    let items = all.iter().map(|(name, _, onclick)| drop_item(PANEL, name, None, onclick.clone())).collect();
+    let face = html! { <><span class="unseen">{ "Place: " }</span>{ all[current].0 }</> };
+    html! {
+        <>
+            <h1>
+                <svg class="logo" viewBox="0 0 24 24" width="24" height="24" aria-hidden="true">
+                    <circle class="lead" cx="12" cy="4.6" r="3.4" />
+                    <circle cx="20" cy="10.4" r="2.3" /><circle cx="17" cy="19.4" r="2.3" />
+                    <circle cx="7" cy="19.4" r="2.3" /><circle cx="4" cy="10.4" r="2.3" />
+                </svg>
+                <span>{ "Raftarium" }</span>
+            </h1>
+            <nav aria-label="Places">{ for tabs }{ drop_down(PANEL, "Places", face, items) }</nav>
+        </>
+    }
+}
+
+/// Goes to the lab. The cluster of a lesson or an attack comes along.
+pub(crate) fn to_lab(dispatch: &Dispatch) {
+    let state = latest();
+    if state.yours.is_some() {
+        dispatch.emit(Action::ShowYours(None));
+    }
+    if state.learning.is_some() {
+        dispatch.emit(Action::Learn(Turn::Lab));
+    }
+}

@@ -1,0 +1,10 @@
+//! The parts that several panels use. They know the state, but no panel.
+
+pub(crate) mod focus;
+pub(crate) mod header;
+pub(crate) mod pointing;
+pub(crate) mod questions;
+pub(crate) mod send;
+pub(crate) mod share;
+pub(crate) mod time_link;
+pub(crate) mod words;

@@ -1,0 +1,50 @@
+//! Puts the answers of a student into a link.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::browser::{clipboard, location};
+use crate::facts::results::{Given, Sent};
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) answers: Vec<Given>,
+}
+
+/// A field for the name, and the link for the teacher.
+#[component]
+pub(crate) fn SendResult(props: &Props) -> Html {
+    let (name, copied) = (use_state_eq(String::new), use_state_eq(|| None::<bool>));
+    let oninput = {
+        let (name, copied) = (name.setter(), copied.setter());
+        Callback::from(move |event: InputEvent| {
+            name.set(event.target_unchecked_into::<HtmlInputElement>().value());
+            copied.set(None);
+        })
+    };
+    let link = Sent { name: name.trim().to_owned(), answers: props.answers.clone() }.to_link();
+    let link = link.map(|link| format!("{}{link}", location::page().split('?').next().unwrap_or_default()));
+    let says = match (&link, *copied) {
+        (Err(error), _) => format!("The result has no link: {error}."),
+        (Ok(_), None) => {
+            "The link contains your name and your first answers. Only people who get it can see them.".to_owned()
+        }
+        (Ok(_), Some(true)) => "The link is copied. Send it to your teacher.".to_owned(),
+        (Ok(link), Some(false)) => format!("The browser could not copy the link. Here it is: {link}"),
+    };
+    let onsubmit = Callback::from(move |event: SubmitEvent| {
+        event.prevent_default();
+        let copied = copied.setter();
+        link.iter().for_each(|link| {
+            let copied = copied.clone();
+            clipboard::copy(link, move |done| copied.set(Some(done)));
+        });
+    });
+    html! {
+        <form class="send" {onsubmit}>
+            <label>{ "Your name" }<input type="text" required=true maxlength="80" autocomplete="name" value={(*name).clone()} {oninput} /></label>
+            <button class="button">{ "Copy a link for your teacher" }</button>
+            <p class="muted" role="status">{ says }</p>
+        </form>
+    }
+}

@@ -1,0 +1,142 @@
+//! The answers of students, in links and files.
+
+use raftarium_sim::ShareError;
+use raftarium_sim::share::text;
+use serde_json::{Value, json};
+
+/// The start of the address of a result.
+pub(crate) const RESULT: &str = "#result=";
+
+/// The first answer to a question.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Given {
+    pub(crate) question: String,
+    /// Empty if it is not known.
+    pub(crate) answer: String,
+    pub(crate) is_right: bool,
+}
+
+/// The result of a student.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Sent {
+    pub(crate) name: String,
+    pub(crate) answers: Vec<Given>,
+}
+
+impl Sent {
+    pub(crate) fn to_link(&self) -> Result<String, ShareError> {
+        let one = |given: &Given| json!({ "title": given.question, "answer": given.answer, "right": given.is_right });
+        let answers: Vec<_> = self.answers.iter().map(one).collect();
+        Ok(format!("{RESULT}{}", text::to_link(&json!({ "name": self.name, "answers": answers }).to_string())?))
+    }
+
+    /// Reads the text in a link, or the saved file of an exam. Questions without an answer are left out.
+    fn read(text: &str) -> Option<Self> {
+        let result: Value = serde_json::from_str(text).ok()?;
+        let text = |object: &Value, key: &str| object.get(key).and_then(Value::as_str).map(str::to_owned);
+        let given = |one: &Value| {
+            let (question, answer) = (text(one, "title")?, text(one, "answer").unwrap_or_default());
+            Some(Given { question, answer, is_right: one.get("right")?.as_bool()? })
+        };
+        let answered = result.get("answers")?.as_array()?.iter().filter(|one| one.get("right") != Some(&Value::Null));
+        Some(Self {
+            name: text(&result, "name").unwrap_or_default(),
+            answers: answered.map(given).collect::<Option<_>>()?,
+        })
+    }
+}
+
+/// The results in a text.
+#[derive(Debug, Default, PartialEq)]
+pub(crate) struct Class {
+    pub(crate) results: Vec<Sent>,
+    /// A sentence for each result that is not counted.
+    pub(crate) unread: Vec<String>,
+}
+
+/// The answers of a class to one question.
+#[derive(Debug, PartialEq)]
+pub(crate) struct Missed {
+    pub(crate) question: String,
+    pub(crate) answered: usize,
+    pub(crate) wrong: usize,
+    /// The most common wrong answer.
+    pub(crate) favourite: String,
+}
+
+impl Class {
+    /// Finds links anywhere in a text, such as an email, and lines with the JSON of an exam.
+    pub(crate) fn read(text: &str) -> Self {
+        let mut class = Self::default();
+        for (number, line) in (1..).zip(text.lines()) {
+            let is_part = |letter: char| letter.is_ascii_alphanumeric() || matches!(letter, '.' | '-' | '_');
+            let links =
+                line.split(RESULT).skip(1).map(|rest| rest.split(|letter| !is_part(letter)).next().unwrap_or_default());
+            let texts = links.map(|link| text::from_link(link.trim_end_matches('.')).ok());
+            let file = line.trim_start().starts_with('{').then(|| Some(line.to_owned()));
+            for sent in texts.chain(file).map(|text| Sent::read(&text?)) {
+                match sent {
+                    None => class.unread.push(format!("Line {number} has a damaged or incomplete result.")),
+                    Some(sent) if !sent.name.is_empty() && class.results.contains(&sent) => {
+                        class.unread.push(format!("Line {number} repeats the result of {}.", sent.name));
+                    }
+                    Some(sent) => class.results.push(sent),
+                }
+            }
+        }
+        class
+    }
+
+    /// Returns all questions. Those with the most wrong answers come first.
+    pub(crate) fn missed(&self) -> Vec<Missed> {
+        let mut all: Vec<Missed> = Vec::new();
+        let answers = || self.results.iter().flat_map(|sent| &sent.answers);
+        for question in answers().map(|given| &given.question) {
+            if all.iter().all(|missed| missed.question != *question) {
+                let own = || answers().filter(|given| given.question == *question);
+                let wrong: Vec<&String> = own().filter(|given| !given.is_right).map(|given| &given.answer).collect();
+                let known = wrong.iter().filter(|answer| !answer.is_empty());
+                let favourite = known.max_by_key(|answer| wrong.iter().filter(|other| other == answer).count());
+                let favourite = favourite.map_or_else(String::new, |answer| (*answer).clone());
+                let missed =
+                    Missed { question: question.clone(), answered: own().count(), wrong: wrong.len(), favourite };
+                all.insert(all.partition_point(|other| other.wrong >= missed.wrong), missed);
+            }
+        }
+        all
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn link(name: &str, answers: [(&str, bool); 2]) -> String {
+        let given = |(question, (answer, is_right)): (&str, (&str, bool))| Given {
+            question: question.into(),
+            answer: answer.into(),
+            is_right,
+        };
+        Sent { name: name.into(), answers: ["Wer führt?", "Safe?"].into_iter().zip(answers).map(given).collect() }
+            .to_link()
+            .expect("a link")
+    }
+
+    #[test]
+    fn a_class_is_summed_up_and_no_result_vanishes() {
+        let [a, b] = ["A", "B"].map(|name| link(name, [("S1", true), ("Yes", false)]));
+        let c = link("C", [("S2", false), ("Perhaps", false)]);
+        let file =
+            r#"{"exam":"Raftarium","answers":[{"title":"Safe?","right":true},{"title":"Wer führt?","right":null}]}"#;
+        let text = format!(
+            "Hello,\r\nmine is <https://example.org/{a}>, and {b}.\r\n\"{c}\";{a}\n{}\n{file}",
+            &b[..b.len() - 9]
+        );
+        let class = Class::read(&text);
+        assert_eq!(class.results.iter().map(|sent| &*sent.name).collect::<Vec<_>>(), ["A", "B", "C", ""]);
+        assert_eq!(class.unread, ["Line 3 repeats the result of A.", "Line 4 has a damaged or incomplete result."]);
+        let missed = class.missed();
+        let missed: Vec<_> = missed.iter().map(|it| (&*it.question, it.wrong, it.answered, &*it.favourite)).collect();
+        assert_eq!(missed, [("Safe?", 3, 4, "Yes"), ("Wer führt?", 1, 3, "S2")]);
+    }
+}
