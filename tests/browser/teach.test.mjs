@@ -32,6 +32,9 @@ test("an exercise from the form reaches the students, and their answers reach th
   for (const [name, text] of Object.entries({ ...texts, "The explanation after the answer": "It is." })) await person.field(name).fill(text);
   await person.button("Open the exercise").click();
   await page.getByText("Mark at least one answer as right").waitFor();
+  // The form keeps its text when it closes.
+  await page.keyboard.press("Escape");
+  await person.pick("Share", "Make an exercise…");
   await page.getByRole("checkbox", { name: "Answer 2 is right" }).check();
   await person.button("Open the exercise").click();
   const link = await eventually("the address has the exercise", () => page.evaluate(() => location.hash.startsWith("#own=") && location.hash));

@@ -7,7 +7,7 @@ use raftarium_sim::levels::{Receipt, entry_at, fork, receipts, telling_indexes};
 use raftarium_sim::{EntryView, ServerView, View};
 use yew::prelude::*;
 
-use crate::facts::slip::Slip;
+use crate::facts::slip::{Slip, has};
 use crate::state::Side;
 use crate::widgets::term;
 
@@ -68,8 +68,12 @@ fn logs(view: &View, columns: &View) -> Html {
         };
         row(html! { <span data-points={format!("server-{}", server.id.0)}>{ server.id.to_string() }</span> }, &cell)
     };
-    let lost = receipts.iter().any(|receipt| receipt.is_lost);
-    let legend = if lost { "Red: a leader lacks it, and erases it." } else { "Dashed: not committed yet." };
+    let lost = || receipts.iter().filter(|receipt| receipt.is_lost);
+    let legend = match (lost().next(), lost().any(|lost| view.servers.iter().any(|server| has(server, lost)))) {
+        (None, _) => "Dashed: not committed yet.",
+        (Some(_), true) => "Red: a leader lacks it, and will erase it.",
+        (Some(_), false) => "Red: confirmed, and erased.",
+    };
     html! {
         <table class="ledger">
             <caption><span class="unseen">{ "The confirmed writes, and the log of each server. " }</span>{ legend }</caption>

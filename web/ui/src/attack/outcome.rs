@@ -99,7 +99,7 @@ pub(super) fn again(props: &Props, torn: &Torn) -> Html {
     }
     html! {
         <>
-            <h2>{ "Same attack. With the rule, the cluster keeps its promise." }</h2>
+            <h2>{ "The same attack, stopped at the damage. With the rule, the promise holds." }</h2>
             <p class="task">{ coloured(&props.attack.promise.held(torn, &props.view), &props.view) }</p>
             <p class="task">
                 <strong>{ format!("{}. ", off.name) }</strong>{ &off.reason }{ " " }

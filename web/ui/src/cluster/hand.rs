@@ -22,7 +22,7 @@ pub(super) fn hand(ring: &Ring, place: Point) -> Html {
         <g class="hand" aria-hidden="true">
             <path class="way" d={path.clone()} pathLength="1" />
             <path class="finger" d={HAND} style={format!("offset-path:path('{path}')")} />
-            <text x={px((ring.centre.x * 2.0 - place.x + ring.radius).min(ring.size.width - 8.0))} y={px((place.y - ring.radius - 20.0).max(16.0))}>{ "Draw a line to cut" }</text>
+            <text x={px((ring.centre.x * 2.0 - place.x + ring.radius).min(ring.size.width - 8.0))} y={px((place.y - ring.radius - 48.0).max(16.0))}>{ "Draw a line to cut" }</text>
         </g>
     }
 }

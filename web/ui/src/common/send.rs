@@ -27,7 +27,7 @@ pub(crate) fn SendResult(props: &Props) -> Html {
     let says = match (&link, *copied) {
         (Err(error), _) => format!("The result has no link: {error}."),
         (Ok(_), None) => {
-            "The link contains your name and your first answers. Only people who get it can see them.".to_owned()
+            "The link contains your name, and the first answers that this page remembers. Only people who get it can see them.".to_owned()
         }
         (Ok(_), Some(true)) => "The link is copied. Send it to your teacher.".to_owned(),
         (Ok(link), Some(false)) => format!("The browser could not copy the link. Here it is: {link}"),

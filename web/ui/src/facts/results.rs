@@ -69,6 +69,11 @@ impl Class {
     pub(crate) fn read(text: &str) -> Self {
         let mut class = Self::default();
         for (number, line) in (1..).zip(text.lines()) {
+            // Pasted links can follow each other without a space.
+            let line = &line.replace("http://", " ").replace("https://", " ");
+            if !line.contains(RESULT) && line.contains('#') && line.contains('=') && !line.contains('{') {
+                class.unread.push(format!("Line {number} has a link without a result."));
+            }
             let is_part = |letter: char| letter.is_ascii_alphanumeric() || matches!(letter, '.' | '-' | '_');
             let links =
                 line.split(RESULT).skip(1).map(|rest| rest.split(|letter| !is_part(letter)).next().unwrap_or_default());
@@ -129,12 +134,19 @@ mod tests {
         let file =
             r#"{"exam":"Raftarium","answers":[{"title":"Safe?","right":true},{"title":"Wer führt?","right":null}]}"#;
         let text = format!(
-            "Hello,\r\nmine is <https://example.org/{a}>, and {b}.\r\n\"{c}\";{a}\n{}\n{file}",
+            "Hello,\r\nmine is <https://example.org/{a}>, and {b}.\r\n{c}https://example.org/{a}\n{}\n{file}\nhttps://example.org/#own=1.abc",
             &b[..b.len() - 9]
         );
         let class = Class::read(&text);
         assert_eq!(class.results.iter().map(|sent| &*sent.name).collect::<Vec<_>>(), ["A", "B", "C", ""]);
-        assert_eq!(class.unread, ["Line 3 repeats the result of A.", "Line 4 has a damaged or incomplete result."]);
+        assert_eq!(
+            class.unread,
+            [
+                "Line 3 repeats the result of A.",
+                "Line 4 has a damaged or incomplete result.",
+                "Line 6 has a link without a result."
+            ]
+        );
         let missed = class.missed();
         let missed: Vec<_> = missed.iter().map(|it| (&*it.question, it.wrong, it.answered, &*it.favourite)).collect();
         assert_eq!(missed, [("Safe?", 3, 4, "Yes"), ("Wer führt?", 1, 3, "S2")]);

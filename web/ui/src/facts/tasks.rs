@@ -1,7 +1,7 @@
 //! The short tasks on a running cluster that follow the lessons.
 
 use raftarium_sim::core::Term;
-use raftarium_sim::{Answer, RequestStatus, ServerView, View};
+use raftarium_sim::{Answer, Op, RequestStatus, ServerView, View};
 
 use crate::facts::names::leader;
 
@@ -76,7 +76,10 @@ const TASKS: [(Steps, &str); 11] = [
     ),
     (
         &[
-            (Voters(4), "Open the menu of a follower with a right-click or a long press. Under “Members”, remove it."),
+            (
+                Voters(4),
+                "Open the menu of a follower with a right-click or a long press. Under “Membership”, remove it.",
+            ),
             WRITE,
         ],
         "Three of four members are a majority now.",
@@ -139,15 +142,18 @@ impl Task {
     }
 
     fn reaches(self, goal: Goal, view: &View) -> bool {
-        let answered = |is: fn(&Answer) -> bool| {
-            let mut new = view.requests.iter().skip(self.requests);
-            new.any(|request| matches!(&request.status, RequestStatus::Answered { answer, .. } if is(answer)))
+        let succeeded = |reads: bool| {
+            view.requests.iter().skip(self.requests).any(|request| {
+                let RequestStatus::Answered { answer, .. } = &request.status else { return false };
+                matches!(answer, Answer::Committed { .. } | Answer::Read { .. })
+                    && matches!(request.op, Op::Get { .. } | Op::Read { .. }) == reads
+            })
         };
         let down = view.servers.iter().filter(|server| server.role.is_none()).count();
         let last = |server: &ServerView| server.log.last().map(|entry| entry.id);
         match (goal, leader(view)) {
-            (Written, _) => answered(|answer| matches!(answer, Answer::Committed { .. })),
-            (Read, _) => answered(|answer| matches!(answer, Answer::Read { .. })),
+            (Written, _) => succeeded(false),
+            (Read, _) => succeeded(true),
             (Down(count), _) => down >= count,
             (NoLeader, leader) => leader.is_none(),
             (_, None) => false,

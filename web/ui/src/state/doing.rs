@@ -195,7 +195,10 @@ impl State {
             (Some(at), false) => at + count - 1,
         };
         match packets.get(next % count.max(1)).copied() {
-            Some(packet) => (self.selection, self.sheet, self.events_open) = (Selection::Packet(packet), None, false),
+            Some(packet) => {
+                (self.selection, self.sheet, self.events_open) = (Selection::Packet(packet), None, false);
+                self.notice = None;
+            }
             None => self.complain(About::Command, "There are no messages in flight right now.".into()),
         }
     }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use raftarium_sim::core::{Instant, Settings};
-use raftarium_sim::{ClientId, Command, LinkSettings, Run, Shared};
+use raftarium_sim::{Command, LinkSettings, Request, RequestStatus, Run, Shared};
 
 use crate::facts::tasks::Task;
 use crate::state::address::Address;
@@ -25,8 +25,12 @@ impl State {
         self.open_run(Shared { at: Some(now), ..Run { commands, ..run }.into() }.into(), Vec::new(), false);
         let is_course = taught.is_some_and(|taught| taught.course().is_some());
         self.allow_elections(taught);
-        // The clients of an attack would be busy with their own requests.
-        for client in (1..=self.setup.clients).map(ClientId).filter(|_| was_attack) {
+        // The student needs free clients. Those of an attack never rest, and others can wait for a crashed server.
+        let is_down = |id| self.view.servers.iter().any(|server| server.id == id && server.role.is_none());
+        let is_stuck = |request: &&Request| {
+            request.status == RequestStatus::Waiting && (was_attack || is_course && is_down(request.server))
+        };
+        for client in Vec::from_iter(self.view.requests.iter().filter(is_stuck).map(|request| request.client)) {
             let _ = self.try_dispatch(Command::GiveUp { client });
         }
         self.playing = (is_course || now == Instant::ZERO) && !self.ease.still;
@@ -74,7 +78,7 @@ mod tests {
 
     use raftarium_sim::core::{Change, NodeId};
     use raftarium_sim::gallery::Lesson;
-    use raftarium_sim::{Op, ReadBy};
+    use raftarium_sim::{ClientId, Op};
 
     use super::*;
     use crate::facts::names::leader;
@@ -141,7 +145,7 @@ mod tests {
         let crash = |ids: &[u64]| ids.iter().map(|id| Command::Crash { server: NodeId(*id) }).collect::<Vec<_>>();
         let restart = |ids: &[u64]| ids.iter().map(|id| Command::Restart { server: NodeId(*id) }).collect::<Vec<_>>();
         let cut = |server| vec![Command::Partition { groups: vec![vec![server]] }];
-        let read = request(ClientId(1), Op::Read { key: "mine".into(), by: ReadBy::Index });
+        let read = request(ClientId(1), Op::Get { key: "mine".into() });
         let remove =
             Command::ChangeMembership { server: one, changes: vec![Change::Remove(two)], how: Default::default() };
         let solutions = [

@@ -1,5 +1,7 @@
 //! The form that turns the displayed run into an exercise.
 
+use std::cell::RefCell;
+
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -13,6 +15,14 @@ pub(super) struct Props {
     pub(super) modal: Modal,
 }
 
+/// The ids of all fields.
+const FIELDS: &str = "title says question reason answer-1 answer-2 answer-3 answer-4 right-1 right-2 right-3 right-4";
+
+thread_local! {
+    /// The text and the tick of each field. They stay when the form closes, so that a teacher can correct an exercise.
+    static DRAFT: RefCell<Vec<(String, bool)>> = const { RefCell::new(Vec::new()) };
+}
+
 fn input(id: &str) -> Option<HtmlInputElement> {
     element(&format!("exercise-{id}")).map(wasm_bindgen::JsCast::unchecked_into)
 }
@@ -24,6 +34,15 @@ fn field(id: &str, label: &str, required: bool) -> Html {
 #[component]
 pub(super) fn ExerciseForm(props: &Props) -> Html {
     let (dispatch, modal, error) = (use_dispatch(), props.modal.clone(), use_state_eq(|| None::<String>));
+    let inputs = || FIELDS.split(' ').filter_map(input);
+    let oninput =
+        Callback::from(move |_: InputEvent| DRAFT.set(inputs().map(|it| (it.value(), it.checked())).collect()));
+    use_effect_with((), move |()| {
+        for (input, (text, is_ticked)) in inputs().zip(DRAFT.with_borrow(Clone::clone)) {
+            input.set_value(&text);
+            input.set_checked(is_ticked);
+        }
+    });
     let refuse = error.setter();
     let onsubmit = Callback::from(move |event: SubmitEvent| {
         event.prevent_default();
@@ -55,7 +74,7 @@ pub(super) fn ExerciseForm(props: &Props) -> Html {
         }
     };
     html! {
-        <form {onsubmit}>
+        <form {onsubmit} {oninput}>
             <p class="muted">{ "Students see the cluster at this moment, and answer your question. Then the rest of your run plays." }</p>
             { field("title", "Title", true) }
             { field("says", "The situation", true) }
