@@ -364,7 +364,11 @@ export class Person {
     await this.choice("Client").waitFor();
   }
 
-  /** Fills in the given fields, leaves the others as they are, and sends the request. */
+  /**
+   * Fills in the given fields, leaves the others as they are, and sends the request.
+   *
+   * @param {{ client?: string, server?: string, op?: string, key?: string, value?: string }} fields
+   */
   async ask({ client, server, op, key, value }) {
     if (client) {
       await this.showOptions();
