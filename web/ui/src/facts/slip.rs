@@ -93,9 +93,11 @@ impl Promise {
     }
 }
 
-/// Whether a server has a confirmed write.
+/// Whether a server has a confirmed write. A client that repeats a write can put it into another entry, too.
 pub(crate) fn has(server: &ServerView, receipt: &Receipt) -> bool {
+    let is_copy = |op: &Op| matches!(op, Op::Put { .. }) && op.to_string() == receipt.write;
     entry_at(server, receipt.entry.index).is_some_and(|entry| entry.id == receipt.entry)
+        || server.log.iter().rev().filter_map(|entry| entry.op.as_ref()).any(is_copy)
 }
 
 /// Says who leads, and whether it has a majority.

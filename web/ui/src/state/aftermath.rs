@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use raftarium_sim::core::{Instant, Mistakes, Role};
 use raftarium_sim::levels::{Torn, receipts};
-use raftarium_sim::{ClientId, Command, Difference, EntryView, Op, Run, Timed, Timeline};
+use raftarium_sim::{ClientId, Command, Difference, Op, Run, Timed, Timeline};
 
 use crate::facts::slip::has;
 use crate::state::State;
@@ -56,8 +56,7 @@ impl State {
         timeline.seek(self.now);
         let is_erased = |_: &usize| {
             timeline.advance(LOOK);
-            let is_it = |entry: &EntryView| entry.op.as_ref().is_some_and(|op| op.to_string() == lost.write);
-            !timeline.view().servers.iter().any(|server| server.log.iter().any(is_it))
+            !timeline.view().servers.iter().any(|server| has(server, &lost))
         };
         (0..LOOKS).find(is_erased).map(|_| (run, timeline.now()))
     }
