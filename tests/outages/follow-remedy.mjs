@@ -34,7 +34,7 @@ const REPAIRS = [
 ];
 /** Steps that change nothing here. */
 const REMARK =
-  /^(Another fault|Find |Look for |Check |Choose |Then run three|There is nothing|The cluster takes writes|If no majority|If a server runs but|If the alarm returns|Only a majority|In Kubernetes|Give Raft's data its own|Give the server its own|Restart each server that got|Set --initial-advertise-peer-urls|On .*, look for other programs)/;
+  /^(Another fault|Find |Look for |Check |Choose |Then run three|There is nothing|The cluster takes writes|If no majority|If a server runs but|If the alarm returns|Only a majority|In Kubernetes|Give Raft's data its own|Give the server its own|Set --initial-advertise-peer-urls|On .*, look for other programs)/;
 const PROCESS = /^(Stop|Start|Restart) (.+?)(?: with (--.+?))?(?:, one at a time)?\.(?: |$)/;
 
 const [recording = "", description = ""] = process.argv.slice(2);
@@ -154,18 +154,20 @@ async function carryOut(/** @type {Step} */ step) {
   for (const { kind, to } of expected.faults) {
     if (to === null && repairs.some(([, kinds]) => kinds.test(kind))) await heal(kind);
   }
-  const name = step.server ?? Object.keys(servers)[0] ?? "";
-  for (const line of step.commands.map((command) => fill(command, name))) {
-    // The commands beside advice only look at the machine.
-    const isLook = repairs.length > 0 || line.startsWith("iostat");
-    const mayRepeat = / (member (add|list|update)|endpoint (health|status))/.test(line);
-    await until(line, () => succeeds(line, name) || isLook, mayRepeat ? 40 : 0);
+  const several = /^On (.+? and \S+), /.exec(step.text)?.[1]?.split(/, | and /);
+  for (const name of step.server ? [step.server] : (several ?? Object.keys(servers).slice(0, 1))) {
+    for (const line of step.commands.map((command) => fill(command, name))) {
+      // The commands beside advice only look at the machine.
+      const isLook = repairs.length > 0 || line.startsWith("iostat");
+      const mayRepeat = / (member (add|list|update)|endpoint (health|status))/.test(line);
+      await until(line, () => succeeds(line, name) || isLook, mayRepeat ? 40 : 0);
+    }
   }
   if (step.commands.length > 0 || REMARK.test(step.text)) return;
   const [, verb, who = "", flags] = PROCESS.exec(step.text) ?? [];
   if (!verb && repairs.length === 0) throw new Error(`can't carry out: ${step.text}`);
   if (!verb) return;
-  for (const each of who === "all servers" ? Object.keys(servers) : who.split(/, | and /)) {
+  for (const each of /^(all servers|each server)/.test(who) ? Object.keys(servers) : who.split(/, | and /)) {
     const server = named(each);
     if (verb !== "Start") await stop(server);
     if (step.text.includes("Take --force-new-cluster out")) {

@@ -39,7 +39,7 @@ pub(crate) enum Fault {
     Damaged,
     /// The data folder was emptied, or replaced by an old copy.
     Forgot,
-    /// The servers started with empty folders, and lead an empty cluster. Only the others have the data.
+    /// A majority started with empty folders or cut logs, and leads without the data. Only the others have it.
     EmptyMajority,
     /// The server was forced to form a new cluster without the others.
     Forced,

@@ -223,8 +223,20 @@ fn a_peer_that_ends_at_each_start_is_not_back() {
     assert!(report.cause.text.starts_with("cp-b didn't run any more"), "{}", report.text());
 }
 
+fn by_hand(name: &str) -> Case {
+    cases::in_folder("").into_iter().find(|case| case.name == name).expect("a case")
+}
+
 fn one_of_two_is_back() -> Case {
-    cases::in_folder("").into_iter().find(|case| case.name == "recorded-one-of-two-is-back").expect("a case")
+    by_hand("recorded-one-of-two-is-back")
+}
+
+#[test]
+fn a_majority_whose_logs_were_cut_off_is_restored_from_the_intact_server() {
+    let report = report(&by_hand("recorded-kubeadm-two-logs-cut-off").files);
+    assert_eq!(report.cause.code, Code::DataLost);
+    assert!(report.remedy.contains("The real data is on cp1"), "{}", report.remedy);
+    assert!(report.text().contains("--bump-revision"), "{}", report.text());
 }
 
 #[test]

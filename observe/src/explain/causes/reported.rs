@@ -38,7 +38,7 @@ const REPORTED: [(Meaning, Fault, &str, &str); 17] = [
         Meaning::Forgot,
         Fault::Forgot,
         "data lost",
-        "The cluster knows of entries that {} had confirmed and now lacks. The data folder was emptied, or replaced by an old copy.",
+        "The cluster knows of entries that {} had confirmed and now lacks. The data folder was emptied, damaged, or replaced by an old copy.",
     ),
     (
         Meaning::OtherVersion,
@@ -74,7 +74,13 @@ const REPORTED: [(Meaning, Fault, &str, &str); 17] = [
 ];
 
 pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
-    REPORTED.iter().filter_map(|row| reported(case, row)).chain(emptied(case)).chain(forced(case)).collect()
+    REPORTED
+        .iter()
+        .filter_map(|row| reported(case, row))
+        .chain(emptied(case))
+        .chain(cut_short(case))
+        .chain(forced(case))
+        .collect()
 }
 
 fn reported<'a>(
@@ -181,6 +187,35 @@ fn emptied<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         ),
     };
     Some(candidate.on(servers).marking(&found, |_| "starts empty".to_owned()))
+}
+
+/// etcd repairs a damaged log by cutting it off. If a majority does so, it elects a leader that lacks committed entries.
+fn cut_short<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let is = |fact: &Fact, wanted: &str| matches!(fact, Fact::Setting { key, .. } if *key == wanted);
+    let repairs = case.find(|fact| is(fact, "repaired"));
+    let index = |(server, repair): Said<'a>, wanted: &str| {
+        let later =
+            case.server(server).between(repair.at.0, i64::MAX).iter().skip_while(|line| line.fact == Fact::Starts);
+        let line = later.take_while(|line| line.fact != Fact::Starts).find(|line| is(&line.fact, wanted))?;
+        let Fact::Setting { value, .. } = &line.fact else { return None };
+        Some((value.parse::<u64>().ok()?, line))
+    };
+    let cut = |said: &Said<'a>| Some((*said, index(*said, "last-index")?, index(*said, "applied-index")?));
+    let cut: Vec<_> = repairs.iter().filter_map(cut).filter(|(_, last, applied)| last.0 < applied.0).collect();
+    let found: Vec<Said<'a>> = cut.iter().map(|(said, ..)| *said).collect();
+    let servers: BTreeSet<usize> = found.iter().map(|said| said.0).collect();
+    // One server alone can apply an entry before its own disk has it.
+    let (last, applied) = (cut.iter().map(|one| one.1.0).max()?, cut.iter().map(|one| one.2.0).min()?);
+    if servers.len() <= case.voters() / 2 || !case.knows_voters() || last >= applied {
+        return None;
+    }
+    let text = format!(
+        "etcd cut off the damaged log of {} after index {last} at most, although index {applied} was committed. They are a majority, so a leader can lack these entries. Then new writes are ignored, or the data differ.",
+        case.names(&servers)
+    );
+    let lines = cut.iter().flat_map(|(said, last, applied)| [said.1, last.1, applied.1]);
+    let candidate = Candidate::new(Fault::EmptyMajority, Proof::Shown, text, lines).on_all();
+    Some(candidate.on(servers).marking(&found, |_| "log cut off".to_owned()))
 }
 
 /// Somebody forced a server to form a new cluster.

@@ -9,6 +9,7 @@ use crate::explain::catalogue::Meaning;
 use crate::explain::fact::{Fact, Failure, Role};
 use crate::explain::fault::Fault;
 use crate::explain::incident::{Effect, Mark};
+use crate::explain::record::Record;
 use crate::explain::states::START;
 use crate::explain::systems::System;
 use crate::explain::words::{length, message};
@@ -294,7 +295,8 @@ fn hung_start<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         // The host of a stopped program refuses connections.
         let is_waiting = |at: i64| at - absence.from.0 > START && opened.is_none_or(|opened| at < opened);
         let mut accepted = absence.fails(|why| why == Failure::Silent);
-        banner.or_else(|| Some(accepted.find(|(witness, line)| hears(*witness) && is_waiting(line.at.0))?.1))
+        let timeout = accepted.find(|(witness, line)| hears(*witness) && is_waiting(line.at.0));
+        banner.or(timeout.map(|said| said.1)).or_else(|| last_refusal(case, absence, opened?))
     };
     let may_hang = matches!(case.cluster.system, System::Consul | System::Nomad);
     let stopped = case.absent.iter().filter(|absence| may_hang && absence.away == Away::Stopped);
@@ -308,6 +310,22 @@ fn hung_start<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     candidate.lines = hung.iter().filter_map(|absence| absence.own.first().copied()).chain(signs).take(6).collect();
     candidate.marks.iter_mut().for_each(|mark| mark.label = "start hangs".to_owned());
     Some(candidate.check("lslocks, while the start hangs: look for raft.db"))
+}
+
+/// Returns the leader's last line about a refused connection, if it then waited in silence until the server's Raft ran.
+/// A leader reports each failed heartbeat, but a handshake of TLS has no timeout.
+fn last_refusal<'a>(case: &Case<'a>, absence: &Absence<'a>, opened: i64) -> Option<&'a Record> {
+    let leader = case.leader().filter(|_| !case.trouble.is_outage())?;
+    let why = |record: &Record| match &record.fact {
+        Fact::Unreachable { why: Failure::Other, .. } => None,
+        Fact::Unreachable { peer, why } if case.named(peer) == Some(absence.server) => Some(*why),
+        _ => None,
+    };
+    let log = case.server(leader);
+    let last =
+        log.between(absence.from.0, opened).iter().filter(|line| why(line).is_some()).max_by_key(|line| line.until)?;
+    let goes_on = log.span.is_some_and(|(_, end)| end.0 >= opened);
+    (why(last) == Some(Failure::Refused) && opened - last.until.0 > 2 * START && goes_on).then_some(last)
 }
 
 /// A server ended, and the logs don't name a cause that is known here.

@@ -66,7 +66,7 @@ pub(super) fn recover(plan: &mut Plan<'_>) {
             }
         }
         Fault::EmptyMajority if cluster.left(&bad) > 0 => {
-            plan.stop(&bad, &format!("The real data is on {real}, and an empty cluster can overwrite it."));
+            plan.stop(&bad, &format!("The real data is on {real}, and a leader without it can overwrite it."));
         }
         Fault::Forced if cluster.left(&bad) > 0 => {
             plan.say("If you forced the new cluster on purpose, keep it, add the others as new members, and skip these steps.");
