@@ -376,7 +376,7 @@ test("a form splits the network, with a bridge between the sides", async (t) => 
   await person.button("Faults").click();
   await person.menu.getByRole("menuitem", { name: "Split the network…" }).click();
   const form = person.form("Split the network");
-  const sides = { S1: "left", S2: "left", S3: "both: a bridge", S4: "right", S5: "right" };
+  const sides = { S1: "group 1", S2: "group 1", S3: "bridge", S4: "group 2", S5: "group 2" };
   for (const [id, side] of Object.entries(sides)) await form.getByRole("combobox", { name: id }).selectOption(side);
   await form.getByRole("button", { name: "Split" }).click();
   await form.waitFor({ state: "detached" });

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { startVisit } from "./harness.mjs";
-import { meet } from "./person.mjs";
+import { eventually, meet } from "./person.mjs";
 
 /** @type {Awaited<ReturnType<typeof startVisit>>} */
 let visit;
@@ -28,21 +28,77 @@ test("a lesson leads to a task on a running cluster, and from there to the next 
   assert.deepEqual(problems, []);
 });
 
-test("each place leads to each other one, and the lab then elects and commits", async (t) => {
-  for (const suffix of ["#attack=10", "#lesson=4&beat=3", "#your-cluster"]) {
-    const { page, person, problems } = await meet(visit, t, suffix);
-    await page.getByRole("main").waitFor();
-    if (suffix !== "#your-cluster") await page.locator("header .place").waitFor();
+/** The address of each place, and a text that it shows. */
+const PLACES = {
+  "the first screen": ["", "I'd rather read"],
+  "an attack": ["#attack=10", "Attack 10 of 10"],
+  "a lesson": ["#lesson=4&beat=3", "Which server can win?"],
+  "an exercise": ["#lesson=16", "Nobody can win"],
+  "a scenario": ["#scenario=8&beat=3", "(a) S1 leads term 2."],
+  "a broken rule": ["#mistake=1", "The rule:"],
+  "Your cluster": ["#your-cluster", "Your cluster"],
+};
+
+for (const [name, [suffix, words]] of Object.entries(PLACES)) {
+  test(`${name} leads to each other place, and the lab then elects and commits`, async (t) => {
+    const { page, person, problems } = await meet(visit, t, suffix, { wishes: { first: suffix === "" } });
+    const text = page.getByText(words).first();
+    await text.waitFor();
     await person.goTo("Learn");
     await page.getByRole("tab", { name: "Lessons" }).waitFor();
     await page.keyboard.press("Escape");
+    await text.waitFor();
     await person.goTo("Your cluster");
     await person.enterLab();
+    // A broken rule can leave servers down.
+    if (name === "a broken rule") await person.say("clear all faults");
     await person.playUntil("there is a leader", () => person.leader());
-    await person.ask({ client: "C1", key: "mine", value: "1" });
+    await person.ask({ key: "mine", value: "1" });
     await person.playUntil("it is committed", async () => (await person.request("put mine=1"))?.outcome.includes("committed"));
+    if (/^#(lesson|scenario|mistake)/.test(suffix)) {
+      await person.button("Back to the lesson").click();
+      await text.waitFor();
+    }
     assert.deepEqual(problems, []);
+  });
+}
+
+test("a slider plays a cluster of each size, and a click on a server makes the next move", async (t) => {
+  const { page, person, problems } = await meet(visit, t, "#lesson=1&beat=8", { media: { reducedMotion: "reduce" } });
+  await page.getByRole("slider", { name: "Number of servers" }).focus();
+  for (const [count, words] of /** @type {const} */ ([[2, "two"], [3, "three"], [4, "four"]])) {
+    await page.keyboard.press("ArrowRight");
+    await person.lesson.getByText(`With ${words} servers`).waitFor();
+    assert.equal((await person.servers()).length, count);
   }
+  await page.keyboard.press("Home");
+  await person.lesson.getByText("Any two majorities").waitFor();
+  await page.keyboard.press("End");
+  await person.button("Next").click();
+  await person.lesson.getByText("is called consensus").waitFor();
+  assert.equal((await person.servers()).length, 5);
+  await page.goto(`${visit.url}#lesson=3&beat=4`);
+  await person.lesson.getByText("Click S5 to crash it.").waitFor();
+  await person.server("S5").click();
+  await person.lesson.getByText("S5 crashes, and misses two writes.").waitFor();
+  assert.deepEqual(problems, []);
+});
+
+test("a second line splits the network in three", async (t) => {
+  const { person, problems } = await meet(visit, t, "#seed=42&at=1000");
+  await person.drawAround(["S1", "S2"]);
+  await person.drawAround(["S3"]);
+  // Only S1 and S2, and S4 and S5, still reach each other.
+  assert.equal((await person.cuts()).length, 8);
+  assert.deepEqual(problems, []);
+});
+
+test("a presented lab has a button for a write", async (t) => {
+  const { person, problems } = await meet(visit, t, "?view=present#seed=42&at=1000");
+  await person.button("Write").click();
+  await person.button("Play").click();
+  await eventually("all servers have it", async () => (await person.holders("x=1")).length === 5);
+  assert.deepEqual(problems, []);
 });
 
 test("a message shows its fields, the rule that decides, and the way of its reply", async (t) => {

@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
+import { fileURLToPath } from "node:url";
 import { startVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
 
@@ -70,5 +71,18 @@ test("the result of the exam has the chosen answers, also after another visit", 
     await teacher.page.getByRole("row", { name: "6. A lost vote 1 of 1 Nobody can win" }).waitFor();
     await teacher.page.getByText("Student 1: 0 of 1 right").waitFor();
   }
+  assert.deepEqual(problems, []);
+});
+
+test("a teacher drops a file with results on the open dialog", async (t) => {
+  const { page, person, problems } = await meet(visit, t, "#seed=42");
+  await person.pick("Share", "Results of a class…");
+  await page.getByText("Results are self-reported").waitFor();
+  const devtools = await visit.context.newCDPSession(page);
+  const data = { items: [], files: [fileURLToPath(new URL("../released/result-link.txt", import.meta.url))], dragOperationsMask: 1 };
+  for (const type of /** @type {const} */ (["dragEnter", "dragOver", "drop"])) {
+    await devtools.send("Input.dispatchDragEvent", { type, x: 640, y: 300, data });
+  }
+  await page.getByText("Student 1: 0 of 1 right").waitFor();
   assert.deepEqual(problems, []);
 });

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use raftarium_sim::gallery::{Beat, Lesson, Path};
+use raftarium_sim::gallery::{Beat, Lesson, Path, Question};
 use raftarium_sim::scenario::{Group, Scenario};
 
 /// The most words that a beat may have, with its question.
@@ -21,7 +21,7 @@ fn folder() -> PathBuf {
 }
 
 /// Returns the name and the content of each lesson.
-fn lessons() -> Vec<(String, String, Scenario)> {
+pub(crate) fn lessons() -> Vec<(String, String, Scenario)> {
     let files = fs::read_dir(folder()).expect("the folder of the lessons").map(|file| file.expect("a file").path());
     let mut files: Vec<PathBuf> = files.filter(|path| !path.ends_with("README.md")).collect();
     files.sort();
@@ -89,18 +89,32 @@ fn every_lesson_is_short_and_asks_something() {
         assert!(time <= LESSON_MAX, "{name} takes {time:?}");
         let questions: Vec<_> = path.beats.iter().filter_map(|beat| beat.question.as_ref()).collect();
         assert!(!questions.is_empty(), "{name}");
-        for question in questions.into_iter().filter(|question| question.mark.is_none()) {
+        for question in questions.into_iter().filter(|question| question.mark.is_none() && !question.is_slider()) {
             assert!(
                 question.choices.iter().any(|choice| choice.right),
                 "{name}: “{}” has no right answer",
                 question.text
             );
             assert!(
-                question.choices.iter().any(|choice| !choice.right),
+                is_move(question) || question.choices.iter().any(|choice| !choice.right),
                 "{name}: “{}” has no wrong answer",
                 question.text
             );
         }
+    }
+}
+
+/// Whether the reader makes the next thing happen, with a click on a server.
+fn is_move(question: &Question) -> bool {
+    matches!(&question.choices[..], [only] if only.server.is_some())
+}
+
+#[test]
+fn the_reader_acts_at_least_every_third_beat() {
+    for (name, text, _) in lessons().into_iter().filter(|(_, _, lesson)| lesson.group == Group::Course) {
+        let path = Lesson::read(&text).expect("a lesson").path.expect("a lesson has beats");
+        let idle = path.beats.windows(3).position(|three| three.iter().all(|beat| beat.question.is_none()));
+        assert_eq!(idle, None, "{name}: three beats without an action follow the beat with this number");
     }
 }
 

@@ -39,7 +39,8 @@ impl Compiler {
 pub(crate) fn check(paths: &[&str], names: &[String], compiler: Compiler) -> Result<Vec<String>, String> {
     let unmatched = paths.iter().copied().filter(|path| !names.iter().any(|name| name.contains(path)));
     // The private modules of `core` differ between versions of Rust. Cargo.lock fixes those of all other crates.
-    let may_exist = |path: &&str| compiler == Compiler::Other && (path.starts_with("core::") || is_in_sources(path));
+    let is_rusts = |path: &str| path.starts_with("core::") || path.starts_with("std::");
+    let may_exist = |path: &&str| compiler == Compiler::Other && (is_rusts(path) || is_in_sources(path));
     let (inlined, gone): (Vec<_>, Vec<_>) = unmatched.partition(may_exist);
     if !gone.is_empty() {
         return Err(format!(
@@ -55,6 +56,7 @@ pub(crate) fn check(paths: &[&str], names: &[String], compiler: Compiler) -> Res
 /// Whether `path` names a module of our crates, or an item in such a module.
 pub(crate) fn is_in_sources(path: &str) -> bool {
     // The name of a method looks like `<module::Type>::method`. `inner_fn` is the body of a hook of Yew.
+    let path = path.split_once(" as ").map_or(path, |(own, _)| own);
     let mut segments = path.split("::").map(|segment| segment.trim_end_matches('>')).peekable();
     let Some(name) = segments.next().and_then(|name| name.strip_prefix("raftarium_")) else { return false };
     let mut folder = Path::new(ROOT).join(if name == "ui" { "web/ui" } else { name }).join("src");
@@ -74,7 +76,7 @@ pub(crate) fn is_in_sources(path: &str) -> bool {
     let words: Vec<&str> = source.split(|c: char| !c.is_alphanumeric() && c != '_').collect();
     let defines =
         |item| words.windows(2).any(|two| ["fn", "struct", "enum", "impl"].contains(&two[0]) && two[1] == item);
-    segments.take_while(|segment| *segment != "inner_fn").all(defines)
+    segments.take_while(|segment| *segment != "inner_fn" && !segment.starts_with('{')).all(defines)
 }
 
 #[cfg(test)]

@@ -65,8 +65,17 @@ pub struct Choice {
     pub path: Path,
 }
 
+impl Question {
+    /// Whether the answers are the positions of a slider: there are at least three, none is right, and each one has beats.
+    #[must_use]
+    pub fn is_slider(&self) -> bool {
+        self.choices.len() > 2 && self.choices.iter().all(|choice| !choice.right && !choice.path.beats.is_empty())
+    }
+}
+
 impl Path {
-    /// Divides a run into beats, without its first `known` steps. Each step with a text or a question has a beat.
+    /// Divides a run into beats, without its first `known` steps. Each step with a text or a question has a beat. In the
+    /// course, a question without a text joins the previous beat.
     ///
     /// In the course, a beat lasts until the next step with a text. Elsewhere, it stops as soon as its text is true. So the
     /// wait for a step belongs to the beat of this step if it has a text, and otherwise to the previous beat. After
@@ -100,6 +109,12 @@ impl Path {
                 continue;
             }
             let question = step.ask.as_ref().map(|ask| question(scenario, number, ask)).transpose()?;
+            let joins = !is_story && step.say.is_none();
+            if let Some(last) = path.beats.last_mut().filter(|last| joins && last.question.is_none()) {
+                last.question = question;
+                last.focus.extend(&step.focus);
+                continue;
+            }
             let beat = path.add(until, says);
             beat.from = if is_story { beat.from.max(begins) } else { now.at };
             beat.since = now.at;

@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 pub use defence::{Breach, Defence};
 pub use file::{Habit, LevelError};
 pub use moves::{Move, Moves, MovesError, Timed as TimedMove};
-pub use receipts::{Receipt, entry_at, fork, receipts, telling_indexes};
+pub use receipts::{Receipt, entry_at, fork, has_write, receipts, telling_indexes};
 pub use search::{Grid, Position, SEARCH_SERVERS_MAX, Search};
 pub use torn::{Torn, first_values, holds, is_confirmed, promise, torn, written_in};
 

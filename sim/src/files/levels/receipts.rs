@@ -7,6 +7,7 @@ use alloc::vec::Vec;
 use raftarium_core::{EntryId, LogIndex};
 
 use super::torn::{confirmed, lost_entries};
+use crate::model::op::Op;
 use crate::model::request::Request;
 use crate::world::view::{EntryView, ServerView, View};
 
@@ -38,6 +39,17 @@ pub fn receipts(view: &View) -> Vec<Receipt> {
 #[must_use]
 pub fn entry_at(server: &ServerView, index: LogIndex) -> Option<&EntryView> {
     server.log.get(usize::try_from(index.0.checked_sub(server.log.first()?.id.index.0)?).ok()?)
+}
+
+/// Whether a server has the `write` that was confirmed in `entry`. A client that repeats a write can put it into another
+/// entry, too.
+#[must_use]
+pub fn has_write(server: &ServerView, entry: EntryId, write: &impl ToString) -> bool {
+    entry_at(server, entry.index).is_some_and(|kept| kept.id == entry) || {
+        let write = write.to_string();
+        let mut ops = server.log.iter().rev().filter_map(|entry| entry.op.as_ref());
+        ops.any(|op| matches!(op, Op::Put { .. }) && op.to_string() == write)
+    }
 }
 
 /// Returns the first index at which two logs have different entries.

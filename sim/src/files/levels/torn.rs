@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 
 use raftarium_core::{EntryId, Role, Term};
 
-use super::receipts::entry_at;
+use super::receipts::has_write;
 use crate::model::op::Op;
 use crate::model::request::{Answer, Request, RequestStatus};
 use crate::model::rule::Rule;
@@ -135,13 +135,8 @@ fn misses<'a>(view: &'a View, leader: &'a ServerView) -> impl Iterator<Item = (&
     let is_newest = view.servers.iter().all(|server| server.term <= leader.term);
     let replaces = move |entry: EntryId| is_newest || entry.index <= leader.commit;
     // Earlier entries are in the snapshot.
-    let has = |entry: EntryId| {
-        entry.index <= leader.base.index || entry_at(leader, entry.index).is_some_and(|kept| kept.id == entry)
-    };
-    // A client that repeats a write can put it into another entry, too.
-    let has_copy =
-        |op: &Op| matches!(op, Op::Put { .. }) && leader.log.iter().any(|entry| entry.op.as_ref() == Some(op));
-    confirmed(view).filter(move |(request, entry)| replaces(*entry) && !has(*entry) && !has_copy(&request.op))
+    let has = |entry: EntryId, op: &Op| entry.index <= leader.base.index || has_write(leader, entry, op);
+    confirmed(view).filter(move |(request, entry)| replaces(*entry) && !has(*entry, &request.op))
 }
 
 /// Names two different writes that two servers have applied in the same place of their logs.

@@ -44,6 +44,11 @@ fn told(record: &Record, records: &[Record], setup: Option<&Setup>) -> String {
         TraceEvent::Commanded(command) => {
             changes::changed(record, records, setup).unwrap_or_else(|| commanded(command))
         }
+        TraceEvent::Node { server, event: Event::MembershipChanged { membership } }
+            if is_caught_up(record, records) =>
+        {
+            format!("{server} has caught up by snapshot, which also names the members: {}.", voting(membership))
+        }
         TraceEvent::CommandRefused { error, .. } => format!("The command failed: {error}."),
         TraceEvent::Started { server, .. } if is_new(record, records) => format!("{server} starts with an empty disk."),
         TraceEvent::Started { server, hard_state, last } if is_restart(record) => {
@@ -305,6 +310,15 @@ fn changed(change: &Change) -> String {
         Change::Remove(server) => format!("{server} is removed"),
         Change::SetContext(server, _) => format!("{server} gets a context"),
     }
+}
+
+/// Whether the server of `record` has installed a snapshot in the same moment.
+fn is_caught_up(record: &Record, records: &[Record]) -> bool {
+    let TraceEvent::Node { server, .. } = record.what else { return false };
+    let before = records[..records.partition_point(|earlier| earlier.id < record.id)].iter().rev();
+    before.take_while(|earlier| earlier.at == record.at).any(|earlier| {
+        matches!(earlier.what, TraceEvent::Node { server: other, event: Event::SnapshotInstalled { .. } } if other == server)
+    })
 }
 
 fn node(server: NodeId, event: &Event) -> String {

@@ -14,7 +14,7 @@ use crate::browser::document;
 use crate::common::focus::is_clicked;
 use crate::state::attack::{Attack, Ploy, Stage};
 use crate::state::learning::Turn;
-use crate::state::{Action, Menu, Selection, State, Subject, Table};
+use crate::state::{Action, Menu, Panel, Selection, State, Subject, Table};
 
 /// The general shortcuts, for the help. The help adds the shortcuts of the menu actions itself.
 pub(crate) const KEYS: [(&str, &str); 15] = [
@@ -37,7 +37,12 @@ pub(crate) const KEYS: [(&str, &str); 15] = [
 
 /// Returns the action for a key. `None` if the key has no action, or if the focused element needs it.
 pub(crate) fn meaning(event: &KeyboardEvent, state: &State) -> Option<Action> {
-    if event.default_prevented() || event.alt_key() || state.help_open || state.is_covered() || state.yours.is_some() {
+    if event.default_prevented()
+        || event.alt_key()
+        || state.dialog.is_some()
+        || state.is_covered()
+        || state.yours.is_some()
+    {
         return None;
     }
     // The browser closes an open panel with this key.
@@ -71,6 +76,7 @@ pub(crate) fn meaning(event: &KeyboardEvent, state: &State) -> Option<Action> {
 /// Returns the turn for a key in a lesson. The keys of a clicker for presentations are among them.
 fn in_lesson(key: &str, focus: Focus) -> Option<Turn> {
     match key {
+        "ArrowRight" | "ArrowLeft" if focus == Focus::Text => None,
         "ArrowRight" | "PageDown" => Some(Turn::Next),
         " " | "Enter" if focus == Focus::Nothing => Some(Turn::Next),
         "ArrowLeft" | "PageUp" | "Backspace" => Some(Turn::Back),
@@ -120,7 +126,7 @@ fn menu(event: &KeyboardEvent, state: &State) -> Action {
 fn action(key: &str, focus: Focus, state: &State) -> Option<Action> {
     // A new selection would close the form, and its input would be lost.
     let selects = matches!(key, "n" | "N") || key.parse::<u64>().is_ok();
-    if selects && (state.sheet.is_some() || state.choosing) {
+    if selects && (state.sheet.is_some() || state.has_open(Panel::Compare)) {
         return None;
     }
     match key {
@@ -210,7 +216,7 @@ mod tests {
     #[test]
     fn an_open_form_keeps_its_input() {
         let mut state = State::clone(&start());
-        state.choosing = true;
+        state.panel = Some(Panel::Compare);
         for key in ["5", "n", "N"] {
             assert_eq!(action(key, Focus::Nothing, &state), None, "{key}");
         }

@@ -56,7 +56,8 @@ use crate::state::address::{self, Address, Asked, YOURS};
 use crate::state::attack::Attack;
 use crate::state::learning::Learning;
 use crate::state::{
-    About, Action, Dispatch, News, Pointed, Settings, Shelf, State, Table, Wanted, latest, set_latest, use_dispatch,
+    About, Action, Dialog, Dispatch, News, Panel, Pointed, Settings, Shelf, State, Table, Wanted, latest, set_latest,
+    use_dispatch,
 };
 use crate::stories::library::{Library, use_wanted};
 use crate::teach::Teach;
@@ -84,7 +85,7 @@ pub(crate) fn App() -> Html {
     use_frames(state.playing, &dispatch);
     let shape = use_shape();
     let messages = are_beside(state);
-    let low = logs.space_time_open && !shape.is_wide();
+    let low = if shape.is_wide() { !shape.high } else { logs.space_time_open };
 
     html! {
         <ContextProvider<Dispatch> context={dispatch.clone()}><ContextProvider<Instant> context={state.now}>
@@ -156,11 +157,11 @@ pub(crate) fn App() -> Html {
                 }
                 if state.learning.is_some() {
                     // A lesson has no other panels.
-                } else if state.choosing {
+                } else if state.has_open(Panel::Compare) {
                     <ChooseForm setup={Rc::clone(&state.setup)} />
-                } else if state.operate_open {
+                } else if state.has_open(Panel::Operate) {
                     <Operate status={asked.view.status()} operating={Rc::clone(&state.operating)} />
-                } else if state.events_open {
+                } else if state.has_open(Panel::Events) {
                     <Events count={told.shown().record_count()} run={told.run_version} servers={told.shown().view.servers.len()} why={told.why.clone()} />
                 } else if state.inspects() {
                     { inspector(&told.shown()) }
@@ -179,28 +180,22 @@ pub(crate) fn App() -> Html {
             if let Some(menu) = state.menu {
                 <VerbMenu key={menu.subject.mark()} {menu} />
             }
-            if state.palette_open {
-                <Palette />
-            }
-            if let Some(shelf) = state.library_open {
-                <Library {shelf} />
-            }
-            if state.saving {
-                <Saving />
-            }
-            if let Some(reopened) = state.reopened.as_ref().filter(|_| state.saved_events_open) {
-                <SavedEvents reopened={Rc::clone(reopened)} />
-            }
-            if state.result_open {
-                <ExamResult progress={Rc::clone(&state.progress)} />
-            }
-            if let Some(open) = state.teaching {
-                <Teach {open} results={state.results.clone()} />
-            }
-            if state.help_open {
-                <Help />
-            }
+            { for state.dialog.map(|open| dialog(state, open)) }
         </ContextProvider<Instant>></ContextProvider<Dispatch>>
+    }
+}
+
+fn dialog(state: &State, open: Dialog) -> Html {
+    match open {
+        Dialog::Palette => html! { <Palette /> },
+        Dialog::Library(shelf) => html! { <Library {shelf} /> },
+        Dialog::Saving => html! { <Saving /> },
+        Dialog::SavedEvents => {
+            state.reopened.iter().map(|reopened| html! { <SavedEvents reopened={Rc::clone(reopened)} /> }).collect()
+        }
+        Dialog::Result => html! { <ExamResult progress={Rc::clone(&state.progress)} /> },
+        Dialog::Teaching(open) => html! { <Teach {open} results={state.results.clone()} /> },
+        Dialog::Help => html! { <Help /> },
     }
 }
 

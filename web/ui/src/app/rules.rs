@@ -82,15 +82,14 @@ pub(crate) fn Rules(props: &Props) -> Html {
         </>
     };
     let hindsight = html! {
-        <Calculate key={props.run} name="Find the causes" says="Which events led to the broken rule, or to the last outage of 5 seconds? The search takes up to half a minute." kind={Kind::Hindsight} />
+        <Calculate key={props.run} name="Find the causes" says="Which events led to the broken rule, or to a time without a leader? The search takes up to half a minute." kind={Kind::Hindsight} />
     };
     let operate = on(&dispatch, Action::ShowOperate(true));
     html! {
         <section class={classes!("rules", class)} aria-label="Safety rules">
             { drop_down("rules", "Safety rules", face, list) }
             { drop_down("hindsight", "What went wrong", html! { "What went wrong?" }, hindsight) }
-            <button type="button" class="button" title="See what can still fail, and plan changes" onclick={operate.clone()}>{ &props.losses }</button>
-            <button type="button" class="button" title="Replace servers safely, and find good timeouts" onclick={operate}>{ "Plans, timeouts" }</button>
+            <button type="button" class="button" title="See what can still fail, replace servers safely, and find good timeouts" onclick={operate}>{ &props.losses }</button>
         </section>
     }
 }

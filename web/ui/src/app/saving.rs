@@ -104,7 +104,11 @@ fn drawn(state: &State) -> Option<String> {
         Some(Learning::Lesson(taught)) => {
             (format!("{} · {now}", taught.lesson.title), taught.shown().map(|beat| beat.says.clone()))
         }
-        _ => (now, Some(said(state).text)),
+        _ => {
+            let said = said(state);
+            let earlier = said.at.map(seconds).filter(|at| *at != now);
+            (now, Some(earlier.map_or(String::new(), |at| format!("At {at}: ")) + &said.text))
+        }
     };
     let find = |selector| document().query_selector(selector).ok().flatten();
     let parts: Vec<_> = [find("#cluster .stage"), find("main .panel.log")].into_iter().flatten().collect();

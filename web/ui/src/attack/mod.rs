@@ -75,7 +75,7 @@ pub(crate) fn clusters(state: &State, attack: &Attack) -> Html {
         (Stage::Again(..), Some(other)) => html! {
             <>
                 { one(&other.state, Side::B, Some("Without the rule"), attack.slip(&other.state.view, state.now)) }
-                { one(state, Side::A, Some("With the rule"), attack.promise.kept(&state.view)) }
+                { one(state, Side::A, Some("With the rule"), attack.promise.with_rule(&state.view)) }
             </>
         },
         _ => one(state, Side::Only, None, attack.slip(&state.view, state.now)),

@@ -1,7 +1,7 @@
 //! The outcome of an attack, and the repetition with the rule on. These functions load after the first picture.
 
 use raftarium_sim::View;
-use raftarium_sim::levels::Torn;
+use raftarium_sim::levels::{self, Torn};
 use yew::prelude::*;
 
 use crate::attack::panel::{Props, play};
@@ -94,6 +94,14 @@ pub(super) fn again(props: &Props, torn: &Torn) -> Html {
             <>
                 <h2>{ "The same moves again." }</h2>
                 <p class="task">{ format!("One of the clusters has the rule: “{}”", off.says) }</p>
+            </>
+        };
+    }
+    if let Some(still) = levels::torn(&props.view) {
+        return html! {
+            <>
+                <h2>{ "This rule is not enough: the promise breaks here, too." }</h2>
+                <p class="task">{ coloured(&still.says, &props.view) }</p>
             </>
         };
     }

@@ -56,6 +56,8 @@ pub(crate) fn svg(heading: &str, sentence: &str, parts: &[Element]) -> Result<St
     let width = drawn.iter().map(|part| part.width + GAP).sum::<f64>() + GAP;
     let body = style(&document().body().ok_or(JsValue::NULL)?.into())?;
     let (ink, family) = (body.get_property_value("color")?, body.get_property_value("font-family")?);
+    // A file lacks the typeface of the page, so its lines are measured without it.
+    let family = family.trim_start_matches("Inter, ");
     let family = family.replace('"', "'");
     let mut inside = format!(
         "<text x=\"{GAP}\" y=\"{}\" fill=\"{ink}\" font-size=\"15\" opacity=\"0.75\">{}</text>",

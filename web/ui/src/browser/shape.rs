@@ -70,7 +70,7 @@ impl Shape {
             low: matches("(max-height: 849px)"),
             narrow: matches("(max-width: 759px)"),
             two: matches("(min-width: 1100px)"),
-            three: matches("(min-width: 1600px) and (min-height: 850px)"),
+            three: matches("(min-width: 1400px) and (min-height: 850px)"),
             type_scale: type_scale(),
             sharp: if IN_BROWSER { within(window().device_pixel_ratio(), 1.0, 3.0) } else { 1.0 },
         }

@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use crate::browser::focus;
 use crate::clients::ask::{Asked, RETRIES};
+use crate::facts::clients::first_free;
 use crate::state::{About, Action, use_dispatch};
 use crate::widgets::choice::Choice;
 
@@ -156,11 +157,6 @@ pub(crate) fn AskForm(props: &Props) -> Html {
 fn choices(none: String, all: impl Iterator<Item = (u64, String)>) -> Vec<(AttrValue, AttrValue)> {
     let all = all.map(|(number, name)| (number.to_string().into(), name.into()));
     core::iter::once((AttrValue::default(), none.into())).chain(all).collect()
-}
-
-/// Returns the first client that is not waiting for an answer. If all clients are waiting, returns the first one.
-fn first_free(waiting: &[ClientId], clients: u32) -> ClientId {
-    (1..=clients).map(ClientId).find(|client| !waiting.contains(client)).unwrap_or(ClientId(1))
 }
 
 #[cfg(test)]

@@ -8,11 +8,12 @@ pub(crate) mod requests;
 use std::rc::Rc;
 
 use raftarium_sim::core::NodeId;
-use raftarium_sim::{ClientId, Request, RequestStatus, View};
+use raftarium_sim::{ClientId, View};
 use yew::prelude::*;
 
 use crate::clients::form::AskForm;
 use crate::clients::requests::Requests;
+use crate::facts::clients::waiting;
 use crate::facts::names;
 use crate::state::latest;
 
@@ -32,8 +33,7 @@ pub(crate) struct Props {
 pub(crate) fn Clients(props: &Props) -> Html {
     let Props { view, clients, propose_to, ask_as } = props;
     let wrong = if view.violations.is_empty() { None } else { latest().shown().first_wrong() };
-    let waits = |request: &&Request| request.status == RequestStatus::Waiting;
-    let waiting: Vec<ClientId> = view.requests.iter().filter(waits).map(|request| request.client).collect();
+    let waiting = waiting(view);
     html! {
         <section class="panel clients" id="clients" aria-label="Clients">
             <AskForm leader={names::leader(view).map(|leader| leader.id)} servers={view.servers.len()} clients={*clients} {waiting} propose_to={*propose_to} ask_as={*ask_as} />

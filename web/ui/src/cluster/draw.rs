@@ -10,7 +10,8 @@ use yew::prelude::*;
 use crate::browser::place_in;
 use crate::cluster::partition::separated;
 use crate::cluster::ring::Ring;
-use crate::state::{About, Action, use_dispatch};
+use crate::facts::reach::Reach;
+use crate::state::{About, Action, latest, use_dispatch};
 use crate::widgets::geometry::{Point, px, xy};
 
 /// The minimum length of a line, in pixels. A shorter one counts as a click on the background.
@@ -94,10 +95,8 @@ pub(crate) fn use_drawing(
             if drawn.is_line() {
                 hold(&event);
             }
-            let parts = parted(&ring, &view, &drawn).map(|groups| {
-                let [one, other] = groups.map(|group| crate::widgets::list(&group));
-                format!("{one} | {other}")
-            });
+            let parts = parted(&ring, &view, &drawn)
+                .map(|groups| groups.iter().map(|group| crate::widgets::list(group)).collect::<Vec<_>>().join(" | "));
             set(Some(Drawn { parts, ..drawn }));
         })
     };
@@ -115,7 +114,7 @@ pub(crate) fn use_drawing(
                 return;
             }
             dispatch.emit(if let Some(groups) = parted(&ring, &view, &drawn) {
-                Action::Do(Command::Partition { groups: groups.into() })
+                Action::Do(Command::Partition { groups })
             } else {
                 let words = "All servers are on one side of this line. Draw it between them.".to_owned();
                 Action::Complain(About::Command, words)
@@ -143,13 +142,19 @@ fn picture(event: &PointerEvent) -> Element {
     target.closest("svg").ok().flatten().unwrap_or(target)
 }
 
-/// Returns the servers on each side of a line.
-fn parted(ring: &Ring, view: &View, drawn: &Drawn) -> Option<[Vec<NodeId>; 2]> {
+/// Returns the groups of servers after a line. In the lab, it divides the groups that earlier lines have left.
+fn parted(ring: &Ring, view: &View, drawn: &Drawn) -> Option<Vec<Vec<NodeId>>> {
     if !drawn.is_line() {
         return None;
     }
-    let names = |group: Vec<usize>| group.into_iter().filter_map(|at| Some(view.servers.get(at)?.id)).collect();
-    separated(ring, &drawn.points).map(|groups| groups.map(names))
+    let earlier =
+        if latest().learning.is_none() { Reach::of(view).groups() } else { vec![(0..view.servers.len()).collect()] };
+    let sides = separated(ring, &drawn.points)?;
+    let part = |side: &[usize], group: &[usize]| -> Vec<NodeId> {
+        side.iter().filter(|at| group.contains(at)).filter_map(|at| Some(view.servers.get(*at)?.id)).collect()
+    };
+    let parts = sides.iter().flat_map(|side| earlier.iter().map(|group| part(side, group)));
+    Some(parts.filter(|part| !part.is_empty()).collect())
 }
 
 /// Returns the position of the pointer in the picture.

@@ -11,7 +11,7 @@ use crate::common::focus;
 use crate::facts::names::{self, LinkState};
 use crate::facts::reach::Reach;
 use crate::state::{Action, Selection, use_dispatch, use_side};
-use crate::widgets::geometry::{Point, between_rims, px};
+use crate::widgets::geometry::{Point, between_rims, px, xy};
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -87,7 +87,7 @@ pub(crate) fn Links(props: &Props) -> Html {
             <g
                 key={ids[at].clone()}
                 id={ids[at].clone()}
-                class={classes!("link", cut.then_some("cut"), props.parted.then_some("parted"), selected.then_some("selected"))}
+                class={classes!("link", cut.then_some("cut"), (cut && state != LinkState::Cut).then_some("one-way"), props.parted.then_some("parted"), selected.then_some("selected"))}
                 role="button"
                 tabindex={if at == reachable { "0" } else { "-1" }}
                 aria-label={format!("{}{}", names::link(state, a, b), props.odds.words(a, b))}
@@ -107,7 +107,8 @@ pub(crate) fn Links(props: &Props) -> Html {
     html! { <g>{ for links }</g> }
 }
 
-/// Draws a cross on a cut link. If only one direction is cut, the cross is near the end that receives no messages.
+/// Draws a cross on a cut link. If only one direction is cut, the cross is near the end that receives no messages, and
+/// an arrow points to the other end.
 fn mark(state: LinkState, start: Point, end: Point) -> Html {
     let part = match state {
         LinkState::Connected => return Html::default(),
@@ -117,7 +118,17 @@ fn mark(state: LinkState, start: Point, end: Point) -> Html {
     };
     let Point { x, y } = start.toward(end, part);
     let d = format!("M{} {}l9 9m0 -9l-9 9", px(x - 4.5), px(y - 4.5));
-    html! { <path class="cross" {d} /> }
+    let (tip, along) = (start.toward(end, if part > 0.5 { 0.1 } else { 0.9 }), start.direction(end));
+    let back = tip.along(along, if part > 0.5 { 11.0 } else { -11.0 });
+    let wing = |side: f64| xy(back.along(Point::new(-along.y, along.x), side));
+    html! {
+        <>
+            <path class="cross" {d} />
+            if state != LinkState::Cut {
+                <path class="arrow" d={format!("M{}L{}L{}Z", wing(5.5), xy(tip), wing(-5.5))} />
+            }
+        </>
+    }
 }
 
 /// Draws a badge for each changed setting of a link, near its middle. If only one direction has changed, the badge is

@@ -13,7 +13,7 @@ use crate::browser::{clipboard, document, element, files, folders, location, on_
 use crate::state::address::{Parsed, parse_file};
 use crate::state::attack::OpenedLevel;
 use crate::state::teaching::Teaching;
-use crate::state::{About, Action, Dispatch, Opened, Shelf, State, latest, on, recorded};
+use crate::state::{About, Action, Dialog, Dispatch, Opened, Shelf, State, latest, on, recorded};
 use crate::widgets::drop::drop_item;
 
 /// The MIME type of JSON.
@@ -151,7 +151,8 @@ pub(crate) fn tell(dispatch: &Dispatch, what: &str, name: &str, done: bool) {
 
 /// Opens the recordings of real servers, the run or the logs in `files`.
 fn take_all(dispatch: &Dispatch, files: Vec<File>) {
-    if latest().teaching == Some(Teaching::Class) || files.iter().any(|file| file.name().starts_with("raftarium-exam"))
+    if latest().dialog == Some(Dialog::Teaching(Teaching::Class))
+        || files.iter().any(|file| file.name().starts_with("raftarium-exam"))
     {
         return files.iter().for_each(|file| take_results(dispatch, file));
     }

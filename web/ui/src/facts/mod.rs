@@ -2,6 +2,7 @@
 
 pub(crate) mod branches;
 pub(crate) mod chronicle;
+pub(crate) mod clients;
 pub(crate) mod diagram;
 pub(crate) mod digest;
 pub(crate) mod forks;
@@ -17,3 +18,4 @@ pub(crate) mod script;
 pub(crate) mod slip;
 pub(crate) mod sorts;
 pub(crate) mod tasks;
+pub(crate) mod troubles;

@@ -1,7 +1,7 @@
 //! The promise that an attack is about, and the sentences about its state.
 
 use raftarium_sim::core::Role;
-use raftarium_sim::levels::{self, Receipt, Torn, entry_at};
+use raftarium_sim::levels::{self, Receipt, Torn};
 use raftarium_sim::{Op, Request, RequestStatus, Rule, ServerView, View};
 
 use crate::facts::names::leader;
@@ -53,6 +53,11 @@ impl Promise {
         Slip { title, promise, verdict: verdict.to_owned(), is_torn: false }
     }
 
+    /// Returns the slip of the cluster with the rule. In a level from elsewhere, the rule may not be enough.
+    pub(crate) fn with_rule(self, view: &View) -> Slip {
+        levels::torn(view).map_or_else(|| self.kept(view), |torn| self.torn(&torn, view))
+    }
+
     /// Returns the slip after the cluster has broken the promise.
     pub(crate) fn torn(self, torn: &Torn, view: &View) -> Slip {
         let kept = self.kept(view);
@@ -93,11 +98,9 @@ impl Promise {
     }
 }
 
-/// Whether a server has a confirmed write. A client that repeats a write can put it into another entry, too.
+/// Whether a server has a confirmed write.
 pub(crate) fn has(server: &ServerView, receipt: &Receipt) -> bool {
-    let is_copy = |op: &Op| matches!(op, Op::Put { .. }) && op.to_string() == receipt.write;
-    entry_at(server, receipt.entry.index).is_some_and(|entry| entry.id == receipt.entry)
-        || server.log.iter().rev().filter_map(|entry| entry.op.as_ref()).any(is_copy)
+    levels::has_write(server, receipt.entry, &receipt.write)
 }
 
 /// Says who leads, and whether it has a majority.

@@ -3,6 +3,7 @@
 pub(crate) mod data;
 mod reports;
 pub(crate) mod result;
+mod slider;
 pub(crate) mod task;
 
 use std::rc::Rc;
@@ -24,6 +25,7 @@ use crate::state::teaching::Teaching;
 use crate::state::{About, Action, Dispatch, Notice, Shelf, latest, on, use_dispatch};
 use crate::widgets::drop::drop_down;
 use crate::widgets::icon::{Picture, icon};
+use crate::widgets::unnumbered;
 
 /// The number of exercises in the exam.
 const EXERCISES: u32 = 12;
@@ -80,7 +82,7 @@ fn place(taught: &Taught) -> Html {
     };
     html! {
         <p class="place">
-            <span><span class="wide-only">{ format!("{name} · ") }</span><strong>{ &taught.lesson.title }</strong></span>
+            <span><span class="wide-only">{ format!("{name} · ") }</span><strong>{ unnumbered(&taught.lesson.title) }</strong></span>
             { dots(taught) }
         </p>
     }
@@ -171,7 +173,7 @@ fn text(taught: &Taught, view: &View) -> Html {
                 }
                 { coloured(&beat.says, view) }
             </p>
-            if let Some(question) = &beat.question {
+            if let Some(question) = beat.question.as_ref().filter(|question| !question.is_slider()) {
                 <p class="question">{ &question.text }</p>
             }
             if let Some((groups, size)) = taught.groups() {
@@ -264,6 +266,9 @@ fn buttons(dispatch: &Dispatch, taught: &Taught) -> Html {
         <>
             { back }
             { steps }
+            if let Some((question, chosen)) = taught.slider() {
+                { slider::slider(dispatch, question, chosen) }
+            }
             if taught.moves() && !latest().ease.still {
                 <button key="again" type="button" class="button again" aria-label="Again" title="Play again (r)" onclick={turn(Turn::Again)}>
                     { icon(Picture::Play) }

@@ -60,7 +60,8 @@ pub(crate) fn Log(props: &Props) -> Html {
     let (count, last) = (props.view.servers.len(), last_index(&props.view));
     let shape = shape();
     let low = props.low || shape.narrow || shape.large && !shape.high;
-    let metrics = Metrics::of(&props.view, shape.is_tall() || props.roomy && !shape.narrow, low);
+    let metrics =
+        Metrics::of(&props.view, shape.is_tall() || props.roomy && !shape.narrow, low).fitted(frame.width, last);
     let left = (!scrolled.follows).then_some(scrolled.left);
     let window = Window::new(metrics, frame, (left, scrolled.top), count, last);
     let grid = Grid::new(&props.view, metrics, window, &props.gone, props.selection.server());

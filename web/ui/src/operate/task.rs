@@ -13,6 +13,7 @@ use raftarium_sim::{Setup, Shared, hindsight};
 use serde::{Deserialize, Serialize};
 
 use crate::browser::worker;
+use crate::facts::troubles::troubles;
 use crate::state::State;
 
 /// The kinds of calculations.
@@ -32,6 +33,8 @@ pub(crate) enum Task {
         /// The run as JSON.
         run: String,
         until_us: u64,
+        /// The smaller troubles of the run, with their times.
+        troubles: Vec<(u64, String)>,
     },
     /// How does a plan fare while a server crashes?
     Rehearsal {
@@ -114,7 +117,11 @@ impl Task {
     pub(crate) fn new(kind: Kind, state: &State) -> Self {
         let cluster = Cluster::of(&state.setup);
         match kind {
-            Kind::Hindsight => Self::Hindsight { run: state.shared(None).to_json(), until_us: state.now.as_micros() },
+            Kind::Hindsight => Self::Hindsight {
+                run: state.shared(None).to_json(),
+                until_us: state.now.as_micros(),
+                troubles: state.with_world(|world| troubles(&state.digest.chronicle, world, state.now)),
+            },
             Kind::Elections => Self::Elections { cluster },
             Kind::Load => Self::Load { cluster },
             Kind::Rehearsal => {
@@ -132,7 +139,9 @@ impl Task {
     /// Does the work, and reports the number of finished parts and of all parts.
     fn work(self, progress: impl Fn(u32, u32)) -> Answer {
         match self {
-            Self::Hindsight { run, until_us } => hindsight(&run, Instant::from_micros(until_us), progress),
+            Self::Hindsight { run, until_us, troubles } => {
+                hindsight(&run, Instant::from_micros(until_us), troubles, progress)
+            }
             Self::Rehearsal { voters, wanted, down } => {
                 let members = |voters: Vec<NodeId>| Membership::new(voters).unwrap_or_default();
                 let goal =
@@ -153,7 +162,7 @@ pub(crate) fn run(task: &str) {
     send(&Message::Done(answer));
 }
 
-fn hindsight(run: &str, until: Instant, progress: impl Fn(u32, u32)) -> Answer {
+fn hindsight(run: &str, until: Instant, troubles: Vec<(u64, String)>, progress: impl Fn(u32, u32)) -> Answer {
     let run = Shared::from_json(run).expect("the page wrote it").run;
     let mut moments = 0;
     let bad = |moment: &Moment| {
@@ -163,8 +172,8 @@ fn hindsight(run: &str, until: Instant, progress: impl Fn(u32, u32)) -> Answer {
         Some(u32::try_from(bad).unwrap_or(FUTURES))
     };
     let Ok(Some(found)) = hindsight::find(&run, until, FUTURES, bad) else {
-        let says = "So far, no rule is broken, and there was no outage of 5 seconds.";
-        return Answer { says: says.into(), ..Answer::default() };
+        let rest = if troubles.is_empty() { "no leader was lost, and no fault lasts." } else { "but this went wrong:" };
+        return Answer { says: format!("So far, no rule is broken, {rest}"), events: troubles, ..Answer::default() };
     };
     let percent = |bad: u32| bad * 100 / FUTURES;
     let turns = found.turns.iter().map(|turn| {
@@ -245,7 +254,12 @@ fn us(time: Duration) -> u64 {
 
 #[cfg(test)]
 mod tests {
+    use raftarium_sim::{Command, DiskSettings};
+
     use super::*;
+    use crate::facts::names::leader;
+    use crate::fixture::{after, at, start};
+    use crate::state::Action;
 
     /// Sends the task through JSON, as the page does.
     fn answer(task: &Task) -> Answer {
@@ -268,5 +282,21 @@ mod tests {
     fn a_measurement_has_charts() {
         let cluster = Cluster::of(&Setup { servers: 3, ..Setup::default() });
         assert_eq!(answer(&Task::Load { cluster }).charts.len(), 2);
+    }
+
+    #[test]
+    fn a_short_outage_and_a_slow_disk_are_named() {
+        let of = |state: &State| state.with_world(|world| troubles(&state.digest.chronicle, world, state.now));
+        let state = after(start(), [at(1_000)]);
+        assert_eq!(of(&state), []);
+        let server = leader(&state.view).expect("a leader").id;
+        let slow = Command::SetDisk { server, settings: DiskSettings { stalled: true, ..state.setup.disk } };
+        let state = after(state, [Action::Do(Command::Crash { server }), Action::Do(slow), at(3_000)]);
+        let words: Vec<String> = of(&state).into_iter().map(|(_, words)| words).collect();
+        assert!(words[0].starts_with("No leader for 0.") && words[0].contains(&format!("{server}")), "{words:?}");
+        assert_eq!(
+            words[1..],
+            [format!("The disk of {server} is still slow or faulty."), format!("{server} is still down.")]
+        );
     }
 }

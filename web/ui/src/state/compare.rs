@@ -7,7 +7,7 @@ use std::time::Duration;
 use raftarium_sim::{Difference, DifferenceError, Lockstep, Parting, RUN_END, RecordId, Timeline, TraceEvent};
 
 use crate::state::news::{Sentence, Weight};
-use crate::state::{About, News, Side, State, last_run};
+use crate::state::{About, News, Panel, Side, State, last_run};
 use crate::widgets::seconds;
 use crate::widgets::sentence;
 
@@ -74,7 +74,8 @@ impl State {
         last_run::begin(self.timeline.borrow().run());
         state.speed = self.speed;
         self.other = Some(Rc::new(Other { state, lockstep }));
-        (self.side, self.choosing, self.sheet, self.why) = (Side::A, false, None, None);
+        (self.side, self.sheet, self.why) = (Side::A, None, None);
+        self.show_panel(Panel::Compare, false);
         self.run_version += 1;
         Ok(())
     }
@@ -159,7 +160,7 @@ impl State {
                 playing: self.playing,
                 propose_to: self.propose_to,
                 ask_as: self.ask_as,
-                events_open: self.events_open,
+                panel: self.panel,
                 ..other.state.clone()
             },
             (Some(_) | None, _) => self.clone(),

@@ -19,7 +19,7 @@ impl State {
     pub(crate) fn fill(&mut self, form: Form) {
         let sheet = self.with_world(|world| Sheet::new(form, &self.view, world));
         self.sheet = Some(Rc::new(sheet));
-        self.events_open = false;
+        self.panel = None;
     }
 
     pub(crate) fn submit(&mut self, fields: &[Field]) {
@@ -196,7 +196,7 @@ impl State {
         };
         match packets.get(next % count.max(1)).copied() {
             Some(packet) => {
-                (self.selection, self.sheet, self.events_open) = (Selection::Packet(packet), None, false);
+                (self.selection, self.sheet, self.panel, self.why) = (Selection::Packet(packet), None, None, None);
                 self.notice = None;
             }
             None => self.complain(About::Command, "There are no messages in flight right now.".into()),

@@ -8,7 +8,7 @@ use raftarium_sim::Shared;
 use crate::facts::jump::Jump;
 use crate::state::address::{self, Asked};
 use crate::state::learning::Learning;
-use crate::state::{Selection, Speed, State, Table};
+use crate::state::{Panel, Selection, Speed, State, Table};
 use crate::widgets::{count, seconds};
 
 /// The settings of the page that the browser stores.
@@ -78,7 +78,7 @@ impl Offer {
 impl State {
     /// Returns the current settings.
     pub(crate) fn settings(&self) -> Settings {
-        let (speed, jump, events_open) = (self.speed, self.jump, self.events_open);
+        let (speed, jump, events_open) = (self.speed, self.jump, self.has_open(Panel::Events));
         let (space_time_open, table) = (self.space_time_open, self.table);
         Settings { speed, jump, events_open, space_time_open, table }
     }
@@ -86,7 +86,14 @@ impl State {
     /// Applies `settings`.
     pub(crate) fn with(self, settings: Settings) -> Self {
         let Settings { speed, jump, events_open, space_time_open, table } = settings;
-        Self { speed, jump, events_open, space_time_open, table: table.or_tickets(self.table), ..self }
+        Self {
+            speed,
+            jump,
+            panel: events_open.then_some(Panel::Events),
+            space_time_open,
+            table: table.or_tickets(self.table),
+            ..self
+        }
     }
 
     /// Returns the link to store for the next visit. `None` if there are no commands and no lesson.

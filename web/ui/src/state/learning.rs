@@ -65,6 +65,8 @@ pub(crate) enum Turn {
     Back,
     /// Gives the answer with this index, or marks the server with this index.
     Answer(usize),
+    /// Moves the slider to the answer with this index, or back to its start.
+    Slide(Option<usize>),
     /// Gives the right answer, or marks the next server.
     Reveal,
     /// Plays the beat once more. Takes back all marks.
@@ -100,9 +102,15 @@ impl Taught {
         let question = self.shown()?.question.as_ref()?;
         let waits = match question.mark {
             Some(size) => self.marks.len() < 2 * size as usize,
-            None => !question.choices.is_empty(),
+            None => !question.choices.is_empty() && !question.is_slider(),
         };
         waits.then_some(question)
+    }
+
+    /// Returns the slider of this beat, and the index of its answer.
+    pub(crate) fn slider(&self) -> Option<(&Question, Option<usize>)> {
+        let question = self.path.beats.get(self.beat)?.question.as_ref().filter(|question| question.is_slider())?;
+        Some((question, self.answer.map(|(answer, _)| answer)))
     }
 
     /// Returns the two groups of marked servers, and the size of a complete group. `None` without a question for them.
@@ -253,24 +261,34 @@ impl State {
                             self.show_beat(Taught::clone(&taught), true);
                         }
                     }
-                    Turn::NextLesson | Turn::Back | Turn::Answer(_) | Turn::Reveal | Turn::Again | Turn::Task => {}
+                    _ => {}
                 };
             }
         };
         if let Some(next) = self.with_mark(taught, turn) {
             return self.learning = Some(Rc::new(Learning::Lesson(next)));
         }
+        let position = match turn {
+            Turn::Slide(position) => Some(position),
+            Turn::Answer(position) => Some(Some(position)),
+            _ => None,
+        };
+        if let (Some((slider, _)), Some(position)) = (taught.slider(), position) {
+            let answer = position.map(|position| (position.min(slider.choices.len() - 1), 0));
+            return self.show_beat(Taught { answer, ..taught.at(taught.beat) }, true);
+        }
         let answer = match turn {
             Turn::Answer(answer) => Some(answer),
             Turn::Reveal => taught.choice(|choice| choice.right),
             Turn::Next => taught.question().filter(|question| question.choices.len() == 1).map(|_| 0),
-            Turn::Start | Turn::NextLesson | Turn::Again | Turn::Back | Turn::Lab | Turn::Task | Turn::Return => None,
+            _ => None,
         };
         if let Some(next) = answer.and_then(|answer| taught.answered(answer)) {
             if let (Some(name), Some(first)) = (taught.course(), next.given.first()) {
                 Rc::make_mut(&mut self.progress).answered(name, first.is_right, &first.answer);
             }
-            return self.show_beat(next, true);
+            let is_same_run = next.answer.is_none() && taught.answer.is_none() && next.beat > taught.beat;
+            return if is_same_run { self.go_on_to(next) } else { self.show_beat(next, true) };
         }
         match turn {
             Turn::Next => match taught.next() {
@@ -289,7 +307,7 @@ impl State {
             Turn::Again => self.show_beat(Taught { marks: Vec::new(), ..taught.clone() }, false),
             Turn::Task => self.begin_task(taught),
             Turn::Lab => self.leave_course(Some(taught)),
-            Turn::Start | Turn::Answer(_) | Turn::Reveal | Turn::Return => {}
+            Turn::Start | Turn::Answer(_) | Turn::Slide(_) | Turn::Reveal | Turn::Return => {}
         }
     }
 

@@ -16,6 +16,7 @@ pub(crate) mod learning;
 pub(crate) mod lesson;
 pub(crate) mod lit;
 pub(crate) mod news;
+pub(crate) mod open;
 pub(crate) mod operating;
 pub(crate) mod pace;
 pub(crate) mod pointed;
@@ -46,6 +47,7 @@ use raftarium_sim::{
 use web_sys::File;
 use yew::AttrValue;
 
+pub(crate) use self::open::{Dialog, Panel};
 use crate::facts::branches::Branches;
 use crate::facts::diagram::first_wrong;
 use crate::facts::digest::Digest;
@@ -113,8 +115,6 @@ pub(crate) struct State {
     pub(crate) reopened: Option<Rc<reopened::Reopened>>,
     /// Whether the page warns that this version plays the run differently.
     pub(crate) warns: bool,
-    /// Whether the saved events of a trace are open.
-    pub(crate) saved_events_open: bool,
     /// The lesson. `None` in the lab.
     pub(crate) learning: Option<Rc<Learning>>,
     /// The simulated time per second, while a beat shows the rest of the previous one.
@@ -122,30 +122,19 @@ pub(crate) struct State {
     /// The task of a cluster that has come from a lesson.
     pub(crate) task: Option<Task>,
     pub(crate) progress: Rc<Progress>,
-    /// The open dialog for teachers.
-    pub(crate) teaching: Option<teaching::Teaching>,
     /// The results of a class, as the teacher has pasted them.
     pub(crate) results: AttrValue,
-    /// Whether the result of the exam is open.
-    pub(crate) result_open: bool,
     /// The server to preselect in the client form, and a counter that increases with each such choice.
     pub(crate) propose_to: (Option<NodeId>, u32),
     /// The client to preselect in the client form.
     pub(crate) ask_as: Option<ClientId>,
-    pub(crate) events_open: bool,
-    /// Whether the panel for operators is open.
-    pub(crate) operate_open: bool,
+    pub(crate) panel: Option<Panel>,
+    pub(crate) dialog: Option<Dialog>,
     pub(crate) operating: Rc<Operating>,
     pub(crate) space_time_open: bool,
     pub(crate) table: Table,
     /// The kind of marks to jump to.
     pub(crate) jump: Jump,
-    pub(crate) help_open: bool,
-    pub(crate) palette_open: bool,
-    /// The list that is open in the library.
-    pub(crate) library_open: Option<Shelf>,
-    /// Whether the save dialog is open.
-    pub(crate) saving: bool,
     /// The run of the last visit.
     pub(crate) offer: Option<Rc<Offer>>,
     /// The lesson that is being fetched.
@@ -171,8 +160,6 @@ pub(crate) struct State {
     pub(crate) other: Option<Rc<Other>>,
     /// The cluster in the inspector.
     pub(crate) side: Side,
-    /// Whether the form for a new comparison is open.
-    pub(crate) choosing: bool,
     /// Increases with every action.
     version: u64,
     /// Increases with every change of the run, and therefore of its link.
@@ -293,21 +280,15 @@ impl State {
             hurry: Duration::ZERO,
             task: None,
             progress: Rc::default(),
-            teaching: None,
             results: AttrValue::default(),
-            result_open: false,
             propose_to: (None, 0),
             ask_as: None,
-            events_open: false,
-            operate_open: false,
+            panel: None,
+            dialog: None,
             operating: Rc::default(),
             space_time_open: false,
             table,
             jump: Jump::Any,
-            help_open: false,
-            palette_open: false,
-            library_open: None,
-            saving: false,
             offer: None,
             wanted: None,
             told: None,
@@ -321,12 +302,10 @@ impl State {
             foreign: None,
             reopened: None,
             warns: false,
-            saved_events_open: false,
             chaos: None,
             schedule: Rc::default(),
             other: None,
             side: Side::Only,
-            choosing: false,
             version: 0,
             run_version: 0,
         }
@@ -431,16 +410,5 @@ impl State {
     /// Whether the inspector has something to show.
     pub(crate) fn inspects(&self) -> bool {
         self.selection != Selection::Nothing || self.sheet.is_some() || self.why.is_some()
-    }
-
-    /// Whether a menu or a dialog covers the page. Time stops meanwhile.
-    pub(crate) const fn is_covered(&self) -> bool {
-        self.menu.is_some()
-            || self.palette_open
-            || self.library_open.is_some()
-            || self.saving
-            || self.teaching.is_some()
-            || self.result_open
-            || self.saved_events_open
     }
 }

@@ -87,7 +87,7 @@ mod tests {
         {
             let state = after(Rc::clone(&before), [action]);
             assert_eq!(state.notice.as_ref().map(|notice| notice.text.as_str()), Some(UNCHANGED));
-            assert_eq!((&state.view, state.saving, state.choosing), (&before.view, false, false));
+            assert_eq!((&state.view, state.dialog, state.panel), (&before.view, None, None));
         }
         assert_eq!(before.link(None).as_deref(), Ok(""));
     }

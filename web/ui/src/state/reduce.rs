@@ -11,7 +11,10 @@ use crate::facts::digest::Digest;
 use crate::facts::names::LinkState;
 use crate::state::learning::Learning;
 use crate::state::news::{Sentence, Weight, weight};
-use crate::state::{About, Action, News, Notice, Pace, Selection, State, last_run, recorded, set_latest};
+use crate::state::teaching::Teaching;
+use crate::state::{
+    About, Action, Dialog, News, Notice, Pace, Panel, Selection, Shelf, State, last_run, recorded, set_latest,
+};
 use raftarium_sim::story::sentence_in;
 
 /// The longest simulated time in which a jump looks for the next mark, and its steps.
@@ -93,10 +96,9 @@ impl Reducible for State {
                     state.why = None;
                 }
                 state.selection = selection;
-                (state.sheet, state.choosing) = (None, false);
-                // The inspector takes the place of these panels.
-                state.events_open &= selection == Selection::Nothing;
-                state.operate_open &= selection == Selection::Nothing;
+                state.sheet = None;
+                // The inspector takes the place of the panel.
+                state.panel = state.panel.filter(|panel| selection == Selection::Nothing && *panel != Panel::Compare);
             }
             Action::Ask { client, server, op, retries } => {
                 state.frame = self.frame.map(Pace::asked);
@@ -120,13 +122,13 @@ impl Reducible for State {
             Action::Submit(fields) => state.submit(&fields),
             Action::CloseForm => state.sheet = None,
             Action::ShowMenu(menu) => state.menu = menu,
-            Action::ShowPalette(open) => state.palette_open = open,
+            Action::ShowPalette(open) => state.show_dialog(Dialog::Palette, open),
             Action::SetChaos(chaos) => state.set_chaos(chaos),
             Action::EndRepeat(fault) => state.end_repeat(fault),
             Action::SwitchBranch(id) => state.switch_branch(id),
             Action::RenameBranch(id, name) => state.rename_branch(id, &name),
             Action::DeleteBranch(id) => state.delete_branch(id),
-            Action::Choose(open) => state.choosing = open,
+            Action::Choose(open) => state.show_panel(Panel::Compare, open),
             Action::Compare(difference) => state.begin_comparing(difference),
             Action::LookInto(side) => state.side = side,
             Action::ToParting => state.go_to_parting(),
@@ -136,7 +138,7 @@ impl Reducible for State {
             Action::NextMessage(forward) => state.select_next_message(forward),
             Action::CutOrHeal(from, to) => {
                 let both = true;
-                state.selection = Selection::link(from, to);
+                (state.selection, state.why) = (Selection::link(from, to), None);
                 state.dispatch_all(vec![match LinkState::of(&state.view, from, to) {
                     LinkState::Connected => Command::Cut { from, to, both },
                     LinkState::CutThere | LinkState::CutBack | LinkState::Cut => Command::Heal { from, to, both },
@@ -174,10 +176,10 @@ impl Reducible for State {
             }
             Action::OpenLesson(opened) => state.open_lesson(*opened),
             Action::TakeOffer => state.take_offer(),
-            Action::ShowSaving(open) => state.saving = open,
+            Action::ShowSaving(open) => state.show_dialog(Dialog::Saving, open),
             // The library closes after a choice, while the story still loads.
-            Action::ShowLibrary(None) => state.library_open = None,
-            Action::ShowLibrary(shelf) => (state.library_open, state.wanted) = (shelf, None),
+            Action::ShowLibrary(None) => state.show_dialog(Dialog::Library(Shelf::Lessons), false),
+            Action::ShowLibrary(shelf) => (state.dialog, state.wanted) = (shelf.map(Dialog::Library), None),
             Action::Tell(text) => {
                 state.complain(About::Success, text.clone());
                 state.news = Rc::new(News {
@@ -188,17 +190,12 @@ impl Reducible for State {
             Action::Complain(about, text) => state.complain(about, text),
             Action::DismissNotice => state.notice = None,
             Action::DismissWarning => state.warns = false,
-            Action::ShowSavedEvents(open) => state.saved_events_open = open,
-            Action::ShowEvents(open) => {
-                state.events_open = open;
-                // These panels would cover the list.
-                state.operate_open &= !open;
-                state.choosing &= !open;
-            }
+            Action::ShowSavedEvents(open) => state.show_dialog(Dialog::SavedEvents, open),
+            Action::ShowEvents(open) => state.show_panel(Panel::Events, open),
             Action::ShowOperate(open) => {
-                state.operate_open = open;
+                state.show_panel(Panel::Operate, open);
                 if open {
-                    (state.selection, state.sheet, state.why, state.choosing) = (Selection::Nothing, None, None, false);
+                    (state.selection, state.sheet, state.why) = (Selection::Nothing, None, None);
                 }
             }
             Action::Operate(order) => state.order(order),
@@ -212,15 +209,15 @@ impl Reducible for State {
                 state.playing = false;
                 state.run_version += 1;
             }
-            Action::ShowHelp(open) => state.help_open = open,
+            Action::ShowHelp(open) => state.show_dialog(Dialog::Help, open),
             Action::SetVoice(voice) => state.voice = voice,
             Action::SetEase(ease) => state.ease = ease,
             Action::Learn(turn) => state.turn(turn),
             Action::Attack(ploy) => state.plot(ploy),
             Action::OpenLevel(opened) => state.open_level(*opened),
-            Action::ShowResult(open) => state.result_open = open,
+            Action::ShowResult(open) => state.show_dialog(Dialog::Result, open),
             Action::ForgetExam => Rc::make_mut(&mut state.progress).forget_exam(),
-            Action::Teach(open) => state.teaching = open,
+            Action::Teach(open) => state.show_dialog(Dialog::Teaching(open.unwrap_or(Teaching::Class)), open.is_some()),
             Action::SetResults(text) => state.results = text.into(),
             Action::AddResults(text) => state.add_results(&text),
             Action::CloseTask => state.task = None,
@@ -247,7 +244,7 @@ impl State {
             version: self.version,
             run_version: self.run_version + 1,
             speed: self.speed,
-            events_open: self.events_open,
+            panel: self.panel.filter(|panel| *panel == Panel::Events),
             space_time_open: self.space_time_open,
             table: self.table.or_tickets(fresh.table),
             jump: self.jump,

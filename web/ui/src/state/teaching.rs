@@ -4,9 +4,9 @@ use raftarium_sim::scenario::Scenario;
 use serde_json::{Value, json};
 
 use crate::facts::results::Given;
-use crate::state::State;
 use crate::state::address::parse_file;
 use crate::state::learning::Learning;
+use crate::state::{Dialog, State};
 
 /// The shortest time that an exercise plays after its question, in microseconds.
 const AFTER: u64 = 400_000;
@@ -74,7 +74,7 @@ impl State {
     /// Adds results to those of the class, and shows them.
     pub(crate) fn add_results(&mut self, text: &str) {
         self.results = format!("{}\n{}\n", self.results.trim(), text.trim()).trim_start().to_owned().into();
-        self.teaching = Some(Teaching::Class);
+        self.dialog = Some(Dialog::Teaching(Teaching::Class));
     }
 }
 

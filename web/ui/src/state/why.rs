@@ -7,7 +7,7 @@ use raftarium_sim::why::{Cause, Explanation, Question, Thing, why};
 use raftarium_sim::{RecordId, View};
 
 use crate::state::news::{Sentence, Weight};
-use crate::state::{About, Entry, News, Selection, Side, State};
+use crate::state::{About, Entry, News, Panel, Selection, Side, State};
 
 /// A question with its answer.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,9 +28,9 @@ impl State {
             Ok(explanation) => {
                 self.playing = false;
                 self.notice = None;
-                let event = event.filter(|_| self.events_open);
+                let event = event.filter(|_| self.has_open(Panel::Events));
                 self.select(question.about);
-                self.events_open = event.is_some();
+                self.show_panel(Panel::Events, event.is_some());
                 let all = explanation.causes.iter().map(|cause| cause.words.clone());
                 let sentences = std::iter::once(question.to_string()).chain(all);
                 // Screen readers announce an answer before all events.
@@ -77,13 +77,13 @@ impl State {
 
     /// Selects the object of a cause. If the answer is in the list of events, the list stays open.
     fn select_beside(&mut self, about: Thing) {
-        let stays = self.events_open && self.why.as_ref().is_some_and(|why| why.event.is_some());
+        let stays = self.has_open(Panel::Events) && self.why.as_ref().is_some_and(|why| why.event.is_some());
         self.select(about);
-        self.events_open = stays;
+        self.show_panel(Panel::Events, stays);
     }
 
     fn select(&mut self, about: Thing) {
-        (self.sheet, self.events_open) = (None, false);
+        (self.sheet, self.panel) = (None, None);
         // Keep the selection if the page does not show the subject.
         self.selection = selection(&self.view, about).unwrap_or(self.selection);
     }

@@ -8,7 +8,7 @@ use serde::Deserialize;
 
 use crate::facts::progress::EXAM;
 use crate::state::Shelf;
-use crate::widgets::count;
+use crate::widgets::{count, unnumbered};
 
 /// A list of scenarios or mistakes, sorted by group.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
@@ -38,8 +38,7 @@ pub(crate) struct Card {
 impl Card {
     /// Returns the title without its number and without a full stop.
     pub(crate) fn short_title(&self) -> &str {
-        let unnumbered = self.title.split_once(". ").filter(|(number, _)| number.parse::<u32>().is_ok());
-        unnumbered.map_or(&*self.title, |(_, title)| title).trim_end_matches('.')
+        unnumbered(&self.title).trim_end_matches('.')
     }
 }
 
@@ -68,22 +67,24 @@ impl Cards {
     pub(crate) fn read(shelf: Shelf, text: &str) -> Result<Self, Unreadable> {
         match shelf {
             Shelf::Lessons | Shelf::Scenarios | Shelf::Attacks => {
-                serde_json::from_str(text).map(Self::of_scenarios).map_err(|_| Unreadable)
+                serde_json::from_str(text).map(|list| Self::of_scenarios(shelf, list)).map_err(|_| Unreadable)
             }
             Shelf::Mistakes => serde_json::from_str(text).map(Self::of_mistakes).map_err(|_| Unreadable),
         }
     }
 
-    fn of_scenarios(Scenarios { scenarios }: Scenarios) -> Self {
+    fn of_scenarios(shelf: Shelf, Scenarios { scenarios }: Scenarios) -> Self {
         let is_used = |group: &Group| scenarios.iter().any(|scenario| scenario.group == *group);
         let groups: Vec<Group> = Group::ALL.into_iter().filter(is_used).collect();
         let mut cards: Vec<Card> = Vec::new();
         for scenario in &scenarios {
             let number = if scenario.group == Group::Exam { scenario.number + 1 - EXAM } else { scenario.number };
+            // The numbers of scenarios follow neither their groups nor their variants.
+            let is_ordered = shelf != Shelf::Scenarios;
             cards.push(Card {
                 name: stem(&scenario.file),
                 group: groups.iter().position(|group| *group == scenario.group).unwrap_or(0),
-                title: format!("{number}. {}", scenario.title),
+                title: if is_ordered { format!("{number}. {}", scenario.title) } else { scenario.title.clone() },
                 source: scenario.chapter.clone(),
                 look: scenario.look.clone(),
                 more: Vec::new(),

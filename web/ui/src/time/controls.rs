@@ -2,11 +2,13 @@
 
 use std::rc::Rc;
 
+use raftarium_sim::Op;
 use raftarium_sim::core::Instant;
 use yew::prelude::*;
 
+use crate::facts::clients::{first_free, waiting};
 use crate::facts::jump::Jump;
-use crate::state::{Action, Dispatch, Notice, Speed, State, Table, on, use_dispatch};
+use crate::state::{Action, Dispatch, Notice, Panel, Speed, State, Table, latest, on, use_dispatch};
 use crate::time::sentence::{Said, Sentence, said};
 use crate::widgets::choice::Choice;
 use crate::widgets::drop::{drop_down, drop_item};
@@ -43,7 +45,7 @@ impl Props {
             jump: state.jump,
             has_previous: state.jump.previous(&state.digest.marks, state.now).is_some(),
             open: [
-                state.events_open,
+                state.has_open(Panel::Events),
                 state.space_time_open,
                 state.table == Table::Machines,
                 state.table == Table::Tickets,
@@ -91,6 +93,8 @@ pub(crate) fn Controls(props: &Props) -> Html {
             <button type="button" class="button square" aria-label="Newest moment" aria-keyshortcuts="End" aria-disabled={(!props.earlier).to_string()} title="Newest moment (End)" onclick={on(dispatch, Action::SeekBy(i64::MAX))}>
                 { icon(Picture::Newest) }
             </button>
+            // Only the views for others show it, because they have no form for requests.
+            <button type="button" class="button write" title="A client writes the next number to x" onclick={write(dispatch)}>{ "Write" }</button>
             <Now playing={props.playing} />
             <Sentence notice={props.notice.clone()} said={props.said.clone()} />
             <Choice
@@ -104,6 +108,16 @@ pub(crate) fn Controls(props: &Props) -> Html {
             { drop_down(MORE, "More about time", html! { "More" }, html! { <More ..props.more.clone() /> }) }
         </div>
     }
+}
+
+fn write(dispatch: &Dispatch) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |_| {
+        let state = latest();
+        let op = Op::Put { key: "x".to_owned(), value: (state.view.requests.len() + 1).to_string() };
+        let client = first_free(&waiting(&state.view), state.setup.clients);
+        dispatch.emit(Action::Ask { client, server: None, op, retries: None });
+    })
 }
 
 #[derive(Properties, PartialEq)]

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
+use raftarium_sim::core::Instant;
 use raftarium_sim::story::sentence_in;
 use raftarium_sim::why::{Asks, Question, Thing};
 use yew::prelude::*;
@@ -19,6 +20,8 @@ const NOTICE_MS: u32 = 9_000;
 #[derive(Clone, PartialEq)]
 pub(crate) struct Said {
     pub(crate) text: String,
+    /// The time of its event.
+    pub(crate) at: Option<Instant>,
     /// The action that explains it.
     why: Option<Action>,
     /// Whether it reports a broken rule.
@@ -29,10 +32,16 @@ pub(crate) struct Said {
 pub(crate) fn said(state: &State) -> Said {
     if let (Some(text), None) = (broken(&state.view), &state.other) {
         let question = Question { asks: Asks::Broken, about: Thing::Violation(0) };
-        return Said { text, why: Some(Action::Why(question)), broken: true };
+        return Said {
+            text,
+            at: state.view.violations.first().map(|first| first.at),
+            why: Some(Action::Why(question)),
+            broken: true,
+        };
     }
     latest(state).unwrap_or_else(|| Said {
         text: "No leader yet. The first countdown to end starts an election.".to_owned(),
+        at: None,
         why: None,
         broken: false,
     })
@@ -50,7 +59,7 @@ fn latest(state: &State) -> Option<Said> {
     // A step ends exactly at its event, which is then interesting even if it is small.
     let record = if !state.playing && last.at == state.now && notable.at < last.at { last } else { notable };
     let why = of_record(record).map(|question| Action::WhyOf(record.id, record.at, question));
-    Some(Said { text: sentence_in(record, &records, &state.setup), why, broken: false })
+    Some(Said { text: sentence_in(record, &records, &state.setup), at: Some(record.at), why, broken: false })
 }
 
 #[derive(Properties, PartialEq)]

@@ -25,3 +25,8 @@ pub(crate) fn sentence(text: &str) -> String {
     let first = characters.next().map(|first| first.to_ascii_uppercase());
     first.into_iter().chain(characters).chain(['.']).collect()
 }
+
+/// Returns a title without its number.
+pub(crate) fn unnumbered(title: &str) -> &str {
+    title.split_once(". ").filter(|(number, _)| number.parse::<u32>().is_ok()).map_or(title, |(_, title)| title)
+}

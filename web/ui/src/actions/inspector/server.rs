@@ -90,6 +90,9 @@ fn values(server: &ServerView) -> String {
 fn waits_for(dispatch: &Dispatch, server: &ServerView) -> Html {
     let id = server.id;
     let Some(deadline) = server.deadline else {
+        if server.role.is_some() {
+            return html! { <p class="why">{ format!("{id} has no vote, so it starts no election. It waits for messages from a leader.") }</p> };
+        }
         return html! { <p class="why">{ format!("{id} is down. It lost everything that was not on its disk, and reads the rest when it restarts.") }</p> };
     };
     if server.paused {

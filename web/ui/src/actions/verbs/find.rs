@@ -352,14 +352,14 @@ mod tests {
     fn the_search_knows_the_words_that_people_type() {
         for (text, one) in [
             ("flap", "Let a link flap…"),
-            ("flap", "31. Flapping link"),
-            ("two leaders", "5. Network partition"),
-            ("split brain", "5. Network partition"),
+            ("flap", "Flapping link"),
+            ("two leaders", "Network partition"),
+            ("split brain", "Network partition"),
             ("slide", "Embed in slides"),
             ("slides", "Presenter view"),
             ("projector", "Presenter view"),
             ("slow disk", "Slow the disk of a server…"),
-            ("slow disk", "29. Slow leader disk"),
+            ("slow disk", "Slow leader disk"),
             ("latency", "Set latency and loss of all links…"),
             ("packet loss", "Set latency and loss of all links…"),
             ("kill", "Crash a server…"),

@@ -13,7 +13,7 @@ use crate::facts::forms::presets::preset;
 use crate::facts::forms::{Fault, Form, settings};
 use crate::facts::names;
 use crate::facts::reach::is_cut;
-use crate::state::{About, Action, Scheduled, State, Subject, Table};
+use crate::state::{About, Action, Panel, Scheduled, State, Subject, Table};
 
 /// The current state, as far as verbs depend on it.
 #[derive(Clone, Copy)]
@@ -47,7 +47,7 @@ impl State {
     /// Calls `look` with the data that menus and forms need.
     pub(crate) fn with_scene<T>(&self, look: impl FnOnce(&Scene<'_>) -> T) -> T {
         let (view, chaos, schedule) = (&*self.view, self.chaos, &self.schedule[..]);
-        let open = Open { events: self.events_open, diagram: self.space_time_open, table: self.table };
+        let open = Open { events: self.has_open(Panel::Events), diagram: self.space_time_open, table: self.table };
         self.with_world(|world| look(&Scene { view, world, chaos, schedule, open, digest: Some(&self.digest) }))
     }
 

@@ -8,6 +8,7 @@ pub(crate) mod network;
 pub(crate) mod presets;
 pub(crate) mod repeat;
 pub(crate) mod settings;
+mod table;
 
 use raftarium_sim::core::NodeId;
 use raftarium_sim::{Command, View, World};

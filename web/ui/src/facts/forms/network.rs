@@ -8,7 +8,7 @@ use crate::facts::forms::field::{Field, Filled};
 
 pub(crate) const LINK_ABOUT: &str = "The new values apply to messages that are sent from now on.";
 pub(crate) const FILTER_ABOUT: &str = "Messages of unchecked kinds are lost.";
-pub(crate) const SPLIT_ABOUT: &str = "A server on both sides is a bridge between them.";
+pub(crate) const SPLIT_ABOUT: &str = "Servers reach only their own group. A bridge reaches all groups.";
 
 fn settings(link: Option<(NodeId, NodeId)>, view: &View, world: &World) -> LinkSettings {
     let found = link.and_then(|ends| view.links.iter().find(|link| (link.from, link.to) == ends));
@@ -92,21 +92,30 @@ pub(crate) fn filter_commands(a: NodeId, b: NodeId, filled: &Filled<'_>) -> Vec<
     vec![Command::Filter { from, to, both, classes }]
 }
 
+const BRIDGE: &str = "bridge";
+
+/// Returns a name for as many groups as there are servers.
+fn group_names(view: &View) -> Vec<String> {
+    (1..=view.servers.len().max(2)).map(|number| format!("group {number}")).collect()
+}
+
 pub(crate) fn split_fields(view: &View) -> Vec<Field> {
-    let sides = [("left", "left"), ("right", "right"), ("both", "both: a bridge")];
+    let names = group_names(view);
+    let options: Vec<(&str, &str)> = names.iter().map(|name| (&**name, &**name)).chain([(BRIDGE, BRIDGE)]).collect();
     let half = view.servers.len().div_ceil(2);
-    let side = |at: usize| if at < half { "left" } else { "right" };
-    let field = |(at, id): (usize, NodeId)| Field::choice(&id.to_string(), &id.to_string(), side(at), &sides);
-    view.servers.iter().map(|server| server.id).enumerate().map(field).collect()
+    let field = |(at, id): (usize, String)| Field::choice(&id, &id, &names[usize::from(at >= half)], &options);
+    view.servers.iter().map(|server| server.id.to_string()).enumerate().map(field).collect()
 }
 
 pub(crate) fn split_commands(view: &View, filled: &Filled<'_>) -> Vec<Command> {
-    let side = |not: &str| -> Vec<NodeId> {
-        view.servers.iter().map(|server| server.id).filter(|id| filled.chosen(&id.to_string()) != not).collect()
+    let those = |names: &[&str]| -> Vec<NodeId> {
+        let all = view.servers.iter().map(|server| server.id);
+        all.filter(|id| names.contains(&filled.chosen(&id.to_string()))).collect()
     };
-    let groups: Vec<Vec<NodeId>> =
-        [side("right"), side("left")].into_iter().filter(|group| !group.is_empty()).collect();
-    vec![Command::Partition { groups }]
+    let names = group_names(view);
+    let used = names.iter().filter(|name| !those(&[name]).is_empty());
+    let groups: Vec<Vec<NodeId>> = used.map(|name| those(&[name, BRIDGE])).collect();
+    vec![if groups.is_empty() { Command::HealAll } else { Command::Partition { groups } }]
 }
 
 #[cfg(test)]
@@ -136,8 +145,12 @@ mod tests {
         let groups = |fields: &[Field]| split_commands(&view, &Filled(fields));
         assert_eq!(groups(&fields), [Command::Partition { groups: vec![ids(&[1, 2, 3]), ids(&[4, 5])] }]);
         if let Value::Choice { chosen, .. } = &mut fields[2].value {
-            "both".clone_into(chosen);
+            BRIDGE.clone_into(chosen);
         }
         assert_eq!(groups(&fields), [Command::Partition { groups: vec![ids(&[1, 2, 3]), ids(&[3, 4, 5])] }]);
+        if let Value::Choice { chosen, .. } = &mut fields[4].value {
+            "group 5".clone_into(chosen);
+        }
+        assert_eq!(groups(&fields), [Command::Partition { groups: vec![ids(&[1, 2, 3]), ids(&[3, 4]), ids(&[3, 5])] }]);
     }
 }

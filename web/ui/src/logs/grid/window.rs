@@ -18,6 +18,9 @@ const AROUND: usize = 3;
 const STEP: usize = 4;
 /// The smallest number of columns. Empty ones show that the log will grow.
 const LEAST: u64 = 8;
+/// The widest and the narrowest column that shows only a term, in pixels.
+const BARE: f64 = 52.0;
+const NARROWEST: f64 = 30.0;
 
 /// The height of the rows. It depends on the number of servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -77,7 +80,7 @@ impl Metrics {
             // Only the terms matter, and more of them fit side by side.
             let (space, least) = match (longest(0) > 0.0, tall) {
                 (false, false) => (0.0, 38.0),
-                (false, true) => (0.0, 52.0),
+                (false, true) => (0.0, BARE),
                 (true, false) => (22.0 + term, 38.0),
                 (true, true) => (24.0 + term, 70.0),
             };
@@ -92,6 +95,16 @@ impl Metrics {
 }
 
 impl Metrics {
+    /// Narrows columns that show only a term, if the logs up to `last` then fit into a frame of this width.
+    pub(crate) fn fitted(self, width: f64, last: u64) -> Self {
+        let fits = ((width - self.side) / (last + 1) as f64).floor();
+        if self.column <= BARE && (NARROWEST..self.column).contains(&fits) {
+            Self { column: fits, ..self }
+        } else {
+            self
+        }
+    }
+
     /// Returns the distance of a column from the left edge.
     pub(crate) fn left(self, index: u64) -> f64 {
         self.side + index.saturating_sub(1) as f64 * self.column

@@ -66,7 +66,7 @@ pub(crate) fn SpaceTime(props: &Props) -> Html {
     let shape = shape();
     let unit = shape.type_scale;
     // Beside an open panel, other lines need more height.
-    let narrowed = state.inspects() || state.events_open || state.operate_open || state.choosing;
+    let narrowed = state.inspects() || state.panel.is_some();
     let room = if shape.high && !shape.large && !narrowed {
         Room::Much
     } else if shape.low && shape.has_columns() {

@@ -1,0 +1,152 @@
+//! Checks the servers, values and counts in the sentences of every beat and every answer against the simulated state.
+
+use raftarium_sim::core::{Instant, NodeId, Role};
+use raftarium_sim::gallery::{Beat, Lesson, Path};
+use raftarium_sim::{ServerView, Timeline, View};
+
+use crate::course::lessons;
+
+const NUMBERS: [&str; 8] = ["no", "one", "two", "three", "four", "five", "six", "seven"];
+/// A sentence with such a word is about another world, or about the future.
+const UNREAL: [&str; 11] =
+    ["suppose", "if", "would", "could", "can", "can't", "may", "should", "will", "think", "without"];
+
+fn server<'a>(view: &'a View, word: &str) -> Option<&'a ServerView> {
+    let id = NodeId(word.strip_prefix('S')?.parse().ok()?);
+    view.servers.iter().find(|server| server.id == id)
+}
+
+fn is_server(word: &str) -> bool {
+    word.strip_prefix('S').is_some_and(|number| number.parse::<u64>().is_ok())
+}
+
+fn number(word: &str) -> Option<usize> {
+    NUMBERS.iter().position(|name| name.eq_ignore_ascii_case(word)).or(word.parse().ok())
+}
+
+fn copies(view: &View, write: &str) -> usize {
+    let has = |server: &&ServerView| server.log.iter().flat_map(|entry| &entry.op).any(|op| op.to_string() == write);
+    view.servers.iter().filter(has).count()
+}
+
+/// Judges the statement with which these words begin. `None` if they begin with none.
+fn holds(words: &[&str], view: &View) -> Option<bool> {
+    let is = |name: &str, wanted: &dyn Fn(&ServerView) -> bool| server(view, name).is_some_and(wanted);
+    let leads = |server: &ServerView| server.role == Some(Role::Leader);
+    Some(match *words {
+        [name, "leads", "term", term, ..] | [name, "still", "leads", "term", term, ..] if is_server(name) => {
+            is(name, &|server| leads(server) && server.term.0.to_string() == term)
+        }
+        [name, "leads" | "wins", ..]
+        | [name, "becomes" | "stays", "the", "leader", ..]
+        | [name, "the", "leader", ..]
+        | ["elect", name, ..]
+            if is_server(name) =>
+        {
+            is(name, &leads)
+        }
+        [name, "crashes", ..] | [name, "is", "down", ..] if is_server(name) => {
+            is(name, &|server| server.role.is_none())
+        }
+        [name, "restarts", ..] | [name, "is", "back", ..] if is_server(name) => {
+            is(name, &|server| server.role.is_some())
+        }
+        [name, "steps", "down", ..] if is_server(name) => is(name, &|server| !leads(server)),
+        [name, "asks", "for", "votes", ..] | [name, "starts", "an", "election", ..] if is_server(name) => {
+            is(name, &|server| server.role == Some(Role::Candidate))
+        }
+        [name, "is", "cut", "off", ..] if is_server(name) => {
+            is(name, &|server| view.cuts.iter().any(|cut| cut.from == server.id))
+        }
+        [name, "has", write, ..] if is_server(name) && write.contains('=') => {
+            is(name, &|server| server.log.iter().flat_map(|entry| &entry.op).any(|op| op.to_string() == write))
+        }
+        [write, "is", "committed", ..] if write.contains('=') => {
+            let mut entries = view.servers.iter().flat_map(|server| &server.log);
+            entries.any(|entry| entry.committed && entry.op.as_ref().is_some_and(|op| op.to_string() == write))
+        }
+        [count, "of", "five", "servers", "have", write, ..]
+        | [count, "of", "five", "servers", "now", "have", write, ..]
+        | ["All", count, "logs", "now", "contain", write, ..]
+        | [write, "is", "on", count, ..]
+            if write.contains('=') =>
+        {
+            Some(copies(view, write)) == Some(number(count)?)
+        }
+        ["With", count, "servers", ..] => view.servers.len() == number(count)?,
+        ["term", term, ..] => {
+            let term = term.parse::<u64>().ok()?;
+            view.servers.iter().any(|server| server.term.0 >= term)
+        }
+        [write, ..] if write.contains('=') => {
+            let is_value =
+                |server: &ServerView| server.state.iter().any(|pair| format!("{}={}", pair.key, pair.value) == write);
+            copies(view, write) > 0
+                || view.requests.iter().any(|request| request.op.to_string() == write)
+                || view.servers.iter().any(is_value)
+        }
+        [name, ..] if is_server(name) => server(view, name).is_some(),
+        _ => return None,
+    })
+}
+
+/// Returns each state that a beat shows. Commands take effect just after their moment.
+fn states(timeline: &mut Timeline, beat: &Beat) -> Vec<View> {
+    timeline.seek(Instant::from_micros(beat.from.as_micros().saturating_sub(1)));
+    let mut views = vec![timeline.view()];
+    while timeline.step_forward() && timeline.now() <= beat.until {
+        views.push(timeline.view());
+    }
+    views
+}
+
+/// Returns the number of checked statements in a path and in its answers, and adds the false ones to `wrong`.
+fn check(path: &Path, wrong: &mut Vec<String>) -> usize {
+    let mut timeline = Timeline::replay(path.run.clone()).expect("a run");
+    let mut checked = 0;
+    for beat in &path.beats {
+        let views = states(&mut timeline, beat);
+        for sentence in beat.says.split(['.', '?']) {
+            let words: Vec<&str> = sentence.split([' ', ',', ':']).filter(|word| !word.is_empty()).collect();
+            if words.iter().any(|word| UNREAL.contains(&&*word.to_lowercase())) {
+                continue;
+            }
+            for rest in (0..words.len()).map(|at| &words[at..]).filter(|rest| holds(rest, &views[0]).is_some()) {
+                checked += 1;
+                if !views.iter().any(|view| holds(rest, view) == Some(true)) {
+                    wrong.push(format!("“{}” in “{}”", rest.join(" "), beat.says));
+                }
+            }
+        }
+        let answers = beat.question.iter().flat_map(|question| &question.choices);
+        checked += answers.map(|answer| check(&answer.path, wrong)).sum::<usize>();
+    }
+    checked
+}
+
+fn path(text: &str) -> Path {
+    Lesson::read(text).expect("a lesson").path.expect("a lesson has beats")
+}
+
+#[test]
+fn the_sentences_of_every_beat_and_every_answer_are_true() {
+    let mut wrong = Vec::new();
+    let checked: usize = lessons().iter().map(|(_, text, _)| check(&path(text), &mut wrong)).sum();
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(checked > 500, "only {checked} statements were understood");
+}
+
+#[test]
+fn a_wrong_server_value_or_count_is_noticed() {
+    let (_, text, _) = lessons().swap_remove(5);
+    for (right, changed) in [
+        ("S1 leads term 2", "S2 leads term 2"),
+        ("S1 leads term 2", "S1 leads term 3"),
+        ("A client writes x=3", "A client writes x=8"),
+        ("Three of five servers now", "Four of five servers now"),
+    ] {
+        let mut wrong = Vec::new();
+        check(&path(&text.replace(right, changed)), &mut wrong);
+        assert!(wrong.iter().any(|words| words.contains(changed)), "{changed}: {wrong:?}");
+    }
+}
