@@ -275,6 +275,7 @@ impl<M: StateMachine> Server<M> {
             self.hand_over(now, true);
         }
         self.raise_version();
+        self.offer_snapshot();
         self.mend_snapshot();
         Ok(())
     }
@@ -311,7 +312,10 @@ impl<M: StateMachine> Server<M> {
                     let entries = entries.to_vec();
                     self.apply_entries(entries);
                 }
-                Output::TakeSnapshot(_) => self.want_snapshot(),
+                Output::TakeSnapshot(_) => {
+                    self.snapshots.is_wanted = true;
+                    self.offer_snapshot();
+                }
                 Output::ReadSnapshot(request) => self.send_to_disk(Task::Read(request)),
                 Output::KeepChunk(chunk) => self.send_to_disk(Task::Keep(chunk)),
                 Output::Read { id, result } => {
@@ -411,7 +415,7 @@ impl<M: StateMachine> Server<M> {
         match report {
             Report::Written(id) => self.written(now, id)?,
             Report::Installed(id, state) => {
-                (self.snapshots.is_under_way, self.snapshots.is_damaged) = (false, false);
+                self.snapshots.written();
                 self.apply(Job::Replace(self.node.log().snapshot().index, state));
                 self.written(now, id)?;
                 // The entries that the snapshot covers will not be applied here. Their sessions know the answers.
@@ -421,7 +425,7 @@ impl<M: StateMachine> Server<M> {
                 }
             }
             Report::Compacted(index) => {
-                (self.snapshots.is_under_way, self.snapshots.is_damaged) = (false, false);
+                self.snapshots.written();
                 // In the meantime, a leader's snapshot may have replaced the log up to a later entry.
                 if index > self.node.log().snapshot().index {
                     self.node.compact(now, index)?;

@@ -18,16 +18,28 @@ const PAUSE: Duration = Duration::from_secs(60);
 
 #[derive(Default)]
 pub(super) struct Snapshots {
-    pub(super) is_under_way: bool,
+    is_under_way: bool,
+    /// Whether the node waits for one. It repeats its request only after longer and longer times.
+    pub(super) is_wanted: bool,
     /// Whether the newest one is damaged, so that followers need another one.
     pub(super) is_damaged: bool,
     encoding: Encoding,
     not_before: Instant,
 }
 
+impl Snapshots {
+    /// Notes that a new snapshot is on the disk.
+    pub(super) const fn written(&mut self) {
+        (self.is_under_way, self.is_wanted, self.is_damaged) = (false, false, false);
+    }
+}
+
 impl<M: StateMachine> Server<M> {
-    /// Handles the node's request for a snapshot. The node repeats it.
-    pub(super) fn want_snapshot(&mut self) {
+    /// Begins the snapshot that the node waits for, unless an upgrade postpones it.
+    pub(super) fn offer_snapshot(&mut self) {
+        if !self.snapshots.is_wanted {
+            return;
+        }
         let (log, settings) = (self.node.log(), self.node.config().settings());
         let is_long = |length: u64, usual: Option<std::num::NonZeroU64>| {
             usual.is_some_and(|usual| length / POSTPONED >= usual.get())

@@ -276,7 +276,7 @@ impl Cluster {
             if let Some((at, _)) = server.read().ok().filter(|(at, _)| at.time_ms.abs_diff(right) > 5_000) {
                 return Err(format!("a read at S{id} gets the time {} instead of {right}", at.time_ms));
             }
-            if status.waiting > 0 || status.last - status.snapshot > 20 * self.snapshot_after + 1_000 {
+            if status.waiting > 0 || status.last - status.snapshot > 20 * self.snapshot_after + 200 {
                 let Status { waiting, last, snapshot, .. } = status;
                 return Err(format!("S{id} keeps {waiting} calls, and the entries from {snapshot} to {last}"));
             }

@@ -53,6 +53,13 @@ fn a_new_server_keeps_a_skip() {
     }
 }
 
+/// In this seed, a server postpones its first snapshot for an upgrade, and the node waits long before it asks again.
+#[test]
+#[ignore = "slow"]
+fn a_postponed_snapshot_follows_soon() {
+    Test::<Second<true>>::new(later).previous::<Sum>(add).seeds(5_038_929..5_038_930).run();
+}
+
 /// In this seed, an idle link falls silent between two large commands.
 #[test]
 #[ignore = "slow"]
