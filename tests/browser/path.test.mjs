@@ -50,8 +50,8 @@ for (const [name, [suffix, words]] of Object.entries(PLACES)) {
     await text.waitFor();
     await person.goTo("Your cluster");
     await person.enterLab();
-    // A broken rule can leave servers down.
-    if (name === "a broken rule") await person.say("clear all faults");
+    // Its only client is still waiting.
+    if (name === "a broken rule") await person.say("make C1 give up");
     await person.playUntil("there is a leader", () => person.leader());
     await person.ask({ key: "mine", value: "1" });
     await person.playUntil("it is committed", async () => (await person.request("put mine=1"))?.outcome.includes("committed"));

@@ -38,8 +38,8 @@ test("the library lists all scenarios in groups, and all broken rules", async (t
     const { group } = scenarios.find((scenario) => texts[0].includes(scenario.look));
     const expected = scenarios.filter((scenario) => scenario.group === group);
     assert.equal(texts.length, expected.length, group);
-    for (const { number, title: words, look } of expected) {
-      assert.ok(texts.some((text) => text.includes(`${number}. ${words}`) && text.includes(look)), words);
+    for (const { title: words, look } of expected) {
+      assert.ok(texts.some((text) => text.startsWith(words) && text.includes(look)), words);
     }
   }
   await page.keyboard.press("Escape");

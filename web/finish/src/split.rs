@@ -93,7 +93,6 @@ const LATER: &[&str] = &[
     "raftarium_ui::actions::inspector",
     "raftarium_ui::actions::menu",
     "raftarium_ui::actions::palette",
-    "raftarium_ui::actions::press::marked",
     "raftarium_ui::actions::verbs::find",
     "raftarium_ui::actions::verbs::places",
     "raftarium_ui::actions::verbs::table",

@@ -43,7 +43,7 @@ use crate::clients::Clients;
 use crate::cluster::Cluster;
 use crate::common::share::use_drop;
 use crate::compare::{ChooseForm, halves, versus};
-use crate::facts::progress::Progress;
+use crate::facts::progress::{EXAM, Progress};
 use crate::learn::data::data;
 use crate::learn::result::ExamResult;
 use crate::learn::task::task_bar;
@@ -79,7 +79,7 @@ pub(crate) fn App() -> Html {
     let dispatch: Dispatch = use_callback((), move |action, ()| dispatcher.dispatch(action));
     let state: &State = &state;
 
-    let [logs, asked, told] = use_turns(state);
+    let ([logs, asked, told], clock) = use_turns(state);
     let gone = use_memo(Rc::clone(&logs), |logs| logs.overwritten());
     let mistaken = use_memo(Rc::clone(&state.view), |_| state.mistaken());
     use_frames(state.playing, &dispatch);
@@ -115,7 +115,7 @@ pub(crate) fn App() -> Html {
                 { task_bar(&dispatch, task) }
             }
             <Repeats schedule={Rc::clone(&state.schedule)} />
-            <main class={classes!("places", state.other.as_ref().filter(|_| state.learning.is_none()).map(|_| "comparing"), state.learning.as_ref().map(|_| "learning"), state.attack().map(Attack::class), state.playing.then_some("playing"))} data-now={state.now.as_micros().to_string()}>
+            <main class={classes(state)} data-now={state.now.as_micros().to_string()}>
                 if let Some(attack) = state.attack() {
                     { clusters(state, attack) }
                 } else if state.other.is_some() {
@@ -172,7 +172,7 @@ pub(crate) fn App() -> Html {
             } else if let Some(learning) = &state.learning {
                 <BeatPanel learning={Rc::clone(learning)} notice={state.notice.clone()} view={Rc::clone(&state.view)} />
             } else {
-                { time_bar(state, &told) }
+                { time_bar(&clock, &told) }
             }
             }
             <Unseen run_version={state.run_version} moment={Some(state.now).filter(|now| !state.playing && *now > Instant::ZERO && state.learning.is_none())} wanted={state.wanted.clone()} settings={state.settings()} progress={progress(state)} news={Rc::clone(&state.news)} />
@@ -180,9 +180,32 @@ pub(crate) fn App() -> Html {
             if let Some(menu) = state.menu {
                 <VerbMenu key={menu.subject.mark()} {menu} />
             }
-            { for state.dialog.map(|open| dialog(state, open)) }
+            if let Some(open) = state.dialog {
+                { dialog(state, open) }
+            }
         </ContextProvider<Instant>></ContextProvider<Dispatch>>
     }
+}
+
+/// Returns the classes of the main part of the page.
+fn classes(state: &State) -> Classes {
+    let is_lab = state.learning.is_none();
+    let taught = match state.learning.as_deref() {
+        Some(Learning::Lesson(taught)) => Some(taught),
+        _ => None,
+    };
+    let question = taught.and_then(|taught| taught.question());
+    let picks = question.is_some_and(|it| it.mark.is_some() || it.choices.iter().any(|choice| choice.server.is_some()));
+    let flags = [
+        ("comparing", is_lab && state.other.is_some()),
+        ("learning", !is_lab),
+        ("playing", state.playing),
+        ("inspected", is_lab && (state.panel.is_some() || state.inspects())),
+        ("picking", picks),
+        ("examining", question.is_some() && taught.is_some_and(|taught| taught.number() >= EXAM)),
+    ];
+    let set = flags.into_iter().filter_map(|(name, is_set)| is_set.then_some(name));
+    classes!("places", set.collect::<Classes>(), state.attack().map(Attack::class))
 }
 
 fn dialog(state: &State, open: Dialog) -> Html {

@@ -25,7 +25,6 @@ use crate::state::teaching::Teaching;
 use crate::state::{About, Action, Dispatch, Notice, Shelf, latest, on, use_dispatch};
 use crate::widgets::drop::drop_down;
 use crate::widgets::icon::{Picture, icon};
-use crate::widgets::unnumbered;
 
 /// The number of exercises in the exam.
 const EXERCISES: u32 = 12;
@@ -56,7 +55,7 @@ pub(crate) fn LessonBar(props: &Props) -> Html {
     let shelf = taught.and_then(|taught| taught.place.as_ref()).map_or(Shelf::Lessons, |(shelf, _)| *shelf);
     let story = taught.filter(|taught| taught.course().is_none());
     html! {
-        <header class="bar lesson">
+        <header class={classes!("bar", "lesson", story.map(|_| "story"))}>
             { places(&dispatch, Place::Learn(shelf)) }
             { for taught.map(place) }
             if let Some(taught) = story {
@@ -82,7 +81,7 @@ fn place(taught: &Taught) -> Html {
     };
     html! {
         <p class="place">
-            <span><span class="wide-only">{ format!("{name} · ") }</span><strong>{ unnumbered(&taught.lesson.title) }</strong></span>
+            <span><span class="wide-only">{ format!("{name} · ") }</span><strong>{ &taught.lesson.title }</strong></span>
             { dots(taught) }
         </p>
     }

@@ -47,6 +47,11 @@ impl Pace {
         Self { due: Some(CLIENTS), ..self }
     }
 
+    /// Whether the last turn made its frame late.
+    pub(crate) const fn is_slow(&self) -> bool {
+        self.wait > 2 * USUAL
+    }
+
     /// Returns the panel to update in this frame.
     pub(crate) const fn panel(&self) -> Option<usize> {
         self.due
