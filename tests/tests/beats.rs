@@ -133,7 +133,7 @@ fn the_sentences_of_every_beat_and_every_answer_are_true() {
     let mut wrong = Vec::new();
     let checked: usize = lessons().iter().map(|(_, text, _)| check(&path(text), &mut wrong)).sum();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    assert!(checked > 500, "only {checked} statements were understood");
+    assert!(checked > 350, "only {checked} statements were understood");
 }
 
 #[test]

@@ -84,7 +84,6 @@ const LATER: &[&str] = &[
     "raftarium_sim::words::story::sentence::commanded",
     "raftarium_sim::words::why",
     "raftarium_sim::world::World>::effect",
-    "raftarium_sim::world::World>::forged",
     "raftarium_sim::world::World>::mends",
     "raftarium_sim::world::disk::Disk>::flip",
     "raftarium_sim::world::disk::journal::parse",

@@ -8,7 +8,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::browser::place_in;
-use crate::cluster::partition::separated;
+use crate::cluster::partition::{Group, is_between, separated};
 use crate::cluster::ring::Ring;
 use crate::facts::reach::Reach;
 use crate::state::{About, Action, latest, use_dispatch};
@@ -150,11 +150,21 @@ fn parted(ring: &Ring, view: &View, drawn: &Drawn) -> Option<Vec<Vec<NodeId>>> {
     let earlier =
         if latest().learning.is_none() { Reach::of(view).groups() } else { vec![(0..view.servers.len()).collect()] };
     let sides = separated(ring, &drawn.points)?;
-    let part = |side: &[usize], group: &[usize]| -> Vec<NodeId> {
-        side.iter().filter(|at| group.contains(at)).filter_map(|at| Some(view.servers.get(*at)?.id)).collect()
+    // A short line stands for a long one, but it leaves alone the groups that it doesn't touch.
+    let is_touched = |group: &Group| {
+        let places = || group.iter().filter_map(|at| ring.servers.get(*at));
+        places().any(|a| places().any(|b| is_between(&drawn.points, *a, *b)))
     };
-    let parts = sides.iter().flat_map(|side| earlier.iter().map(|group| part(side, group)));
-    Some(parts.filter(|part| !part.is_empty()).collect())
+    let touches_none = !earlier.iter().any(is_touched);
+    let mut parts: Vec<Vec<NodeId>> = Vec::new();
+    for group in &earlier {
+        let halves = if touches_none || is_touched(group) { &sides[..] } else { std::slice::from_ref(group) };
+        parts.extend(halves.iter().map(|half| {
+            half.iter().filter(|at| group.contains(at)).filter_map(|at| Some(view.servers.get(*at)?.id)).collect()
+        }));
+    }
+    parts.retain(|part| !part.is_empty());
+    Some(parts)
 }
 
 /// Returns the position of the pointer in the picture.

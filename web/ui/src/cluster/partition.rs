@@ -106,14 +106,7 @@ fn to_edge(ring: &Ring, point: Point) -> Point {
 pub(crate) fn separated(ring: &Ring, line: &[Point]) -> Option<[Group; 2]> {
     let (start, end) = (*line.first()?, *line.last()?);
     let around = |line: &[Point]| {
-        let is_apart = |a: usize, b: usize| {
-            let (a, b) = (ring.servers[a], ring.servers[b]);
-            let crosses = |piece: &&[Point]| {
-                is_left(a, b, piece[0]) != is_left(a, b, piece[1])
-                    && is_left(piece[0], piece[1], a) != is_left(piece[0], piece[1], b)
-            };
-            line.windows(2).filter(crosses).count() % 2 == 1
-        };
+        let is_apart = |a: usize, b: usize| is_between(line, ring.servers[a], ring.servers[b]);
         let (one, other): (Group, Group) = (0..ring.servers.len()).partition(|&at| !is_apart(0, at));
         let cuts_all = one.iter().all(|a| other.iter().all(|b| is_apart(*a, *b)));
         (cuts_all && !other.is_empty()).then_some([one, other])
@@ -125,6 +118,15 @@ pub(crate) fn separated(ring: &Ring, line: &[Point]) -> Option<[Group; 2]> {
     // People rarely close a loop. The ends of a loop say nothing about a direction.
     let is_loop = length > start.distance(end) * LOOP;
     around(line).or_else(|| around(&[line, &[start]].concat())).or_else(|| sides(ring, start, end).filter(|_| !is_loop))
+}
+
+/// Whether a line crosses the way from `a` to `b` an odd number of times.
+pub(crate) fn is_between(line: &[Point], a: Point, b: Point) -> bool {
+    let crosses = |piece: &&[Point]| {
+        is_left(a, b, piece[0]) != is_left(a, b, piece[1])
+            && is_left(piece[0], piece[1], a) != is_left(piece[0], piece[1], b)
+    };
+    line.windows(2).filter(crosses).count() % 2 == 1
 }
 
 /// A line is bent or a loop if it is this many times as long as the distance of its ends.

@@ -62,7 +62,11 @@ impl Promise {
     pub(crate) fn torn(self, torn: &Torn, view: &View) -> Slip {
         let kept = self.kept(view);
         let counted = leader(view).map(|leader| format!("✗ the servers have {}", levels::holds(leader)));
+        let running = || view.servers.iter().filter(|server| server.role.is_some());
+        let lost = levels::receipts(view).into_iter().find(|receipt| torn.lost.as_ref() == Some(&receipt.write));
+        let is_stored = lost.is_some_and(|lost| running().any(|server| has(server, &lost)));
         let verdict = match self {
+            Self::Receipt if is_stored => "✗ the leader will erase it",
             Self::Receipt => "✗ confirmed, and lost",
             Self::Once => counted.as_deref().unwrap_or("✗ a write counts twice"),
             Self::OneLog => "✗ servers disagree",

@@ -117,6 +117,9 @@ fn write(dispatch: &Dispatch) -> Callback<MouseEvent> {
         let op = Op::Put { key: "x".to_owned(), value: (state.view.requests.len() + 1).to_string() };
         let client = first_free(&waiting(&state.view), state.setup.clients);
         dispatch.emit(Action::Ask { client, server: None, op, retries: None });
+        if !state.playing {
+            dispatch.emit(Action::PlayOrPause);
+        }
     })
 }
 
