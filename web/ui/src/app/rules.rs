@@ -89,7 +89,7 @@ pub(crate) fn Rules(props: &Props) -> Html {
         <section class={classes!("rules", class)} aria-label="Safety rules">
             { drop_down("rules", "Safety rules", face, list) }
             { drop_down("hindsight", "What went wrong", html! { "What went wrong?" }, hindsight) }
-            <button type="button" class="button" title="See what can still fail, replace servers safely, and find good timeouts" onclick={operate}>{ &props.losses }</button>
+            <button type="button" class="button" title="Check the margin for failures, replace servers safely, and find good timeouts" onclick={operate}>{ &props.losses }</button>
         </section>
     }
 }

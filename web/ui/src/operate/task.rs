@@ -172,7 +172,7 @@ fn hindsight(run: &str, until: Instant, troubles: Vec<(u64, String)>, progress: 
         Some(u32::try_from(bad).unwrap_or(FUTURES))
     };
     let Ok(Some(found)) = hindsight::find(&run, until, FUTURES, bad) else {
-        let rest = if troubles.is_empty() { "no leader was lost, and no fault lasts." } else { "but this went wrong:" };
+        let rest = if troubles.is_empty() { "and no fault lasts." } else { "but this went wrong:" };
         return Answer { says: format!("So far, no rule is broken, {rest}"), events: troubles, ..Answer::default() };
     };
     let percent = |bad: u32| bad * 100 / FUTURES;
