@@ -29,7 +29,8 @@ const LOOK_AFTER: Duration = Duration::from_millis(2);
 pub(super) const PART: usize = 16 << 10;
 /// The longest load, in bytes.
 const LOAD_MAX: usize = 1 << 30;
-/// A connection to an earlier release has no receipts, so it is replaced after this time.
+/// A connection to an earlier release has no receipts, so it is replaced after this time. The first one is replaced after
+/// [`SILENCE_MAX`], because a server that is just restarting looks like an earlier release.
 const OLD_MAX: Duration = Duration::from_secs(10);
 
 /// The kinds of frames.
@@ -66,7 +67,9 @@ pub(crate) struct About {
 pub(super) struct Link {
     connection: Connection,
     /// Whether the other side is an earlier release, which knows neither parts nor receipts.
-    is_old: bool,
+    pub(super) is_old: bool,
+    /// Whether the previous link has found an earlier release, too.
+    pub(super) was_old: bool,
     sent: u64,
     received: u64,
     opened: Clock,
@@ -91,6 +94,7 @@ impl Link {
         Ok(Self {
             connection,
             is_old: about.is_none(),
+            was_old: false,
             sent: 0,
             received: 0,
             opened: now,
@@ -151,7 +155,8 @@ impl Link {
             (self.received, self.about, self.waits) = (received, Some(about), Clock::start());
         }
         self.looked = Clock::start();
-        if self.in_flight() > 0 && self.waits.elapsed() > SILENCE_MAX || self.is_old && self.opened.elapsed() > OLD_MAX
+        let old_max = if self.was_old { OLD_MAX } else { SILENCE_MAX };
+        if self.in_flight() > 0 && self.waits.elapsed() > SILENCE_MAX || self.is_old && self.opened.elapsed() > old_max
         {
             return Err(io::Error::new(ErrorKind::TimedOut, "the connection is silent"));
         }

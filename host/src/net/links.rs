@@ -169,8 +169,17 @@ impl Links {
             let Some(address) = routes.addresses.get(&to).cloned() else { return };
             let ((loads, queue), level, shared) =
                 (channel::unbounded(), Arc::<Level>::default(), Arc::clone(&self.shared));
-            let mut courier =
-                Courier { to, lane, address, shared, level: Arc::clone(&level), link: None, edition: 0, posted: None };
+            let mut courier = Courier {
+                to,
+                lane,
+                address,
+                shared,
+                level: Arc::clone(&level),
+                link: None,
+                was_old: false,
+                edition: 0,
+                posted: None,
+            };
             if sys::spawn(&format!("raft-to-{to}"), move || courier.run(&queue)).is_err() {
                 // The system has no more threads.
                 return;
@@ -204,6 +213,8 @@ struct Courier {
     shared: Arc<Shared>,
     level: Arc<Level>,
     link: Option<Link>,
+    /// Whether the last attempt to open a link has found an earlier release.
+    was_old: bool,
     /// The edition of the letters and skips that the link has carried.
     edition: u64,
     /// The time of the last letters without a link.
@@ -274,7 +285,10 @@ impl Courier {
             None => {
                 self.edition = 0;
                 let old = if self.lane == Lane::Parcels { Purpose::Server } else { Purpose::Peer };
-                Link::open(&self.address, self.to, &self.shared.identity, old)?
+                let was_old = std::mem::take(&mut self.was_old);
+                let mut link = Link::open(&self.address, self.to, &self.shared.identity, old)?;
+                (link.was_old, self.was_old) = (was_old, link.is_old);
+                link
             }
         };
         // The answer to this load may need the facts of the first receipt.

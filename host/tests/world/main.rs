@@ -60,6 +60,12 @@ fn a_postponed_snapshot_follows_soon() {
     Test::<Second<true>>::new(later).previous::<Sum>(add).seeds(5_038_929..5_038_930).run();
 }
 
+/// In this seed, a restarting server looks like an earlier release, and the link without receipts falls silent.
+#[test]
+fn a_link_to_a_restarting_server_is_replaced_soon() {
+    Test::<Sum>::new(add).seeds(6_039_027..6_039_028).run();
+}
+
 /// In this seed, an idle link falls silent between two large commands.
 #[test]
 #[ignore = "slow"]
