@@ -181,3 +181,11 @@ test("programs that use the types of the second release still compile", () => {
   const entries = ["inline", "element", "explain", "node", "node/files", "node/indexeddb", "node/websocket"];
   assert.deepEqual(breaks("d300d15e/types", entries, ["program.ts", "required.cts"]), []);
 });
+
+test("the steps that begin a beat of the element are still the same", () => {
+  for (const [file, numbers] of Object.entries(JSON.parse(text("d300d15e/beats.json")))) {
+    /** @type {{ steps: { say?: string }[] }} */
+    const { steps } = JSON.parse(readFileSync(path.join(repository, "static/scenarios", file), "utf8"));
+    assert.deepEqual(steps.flatMap(({ say }, place) => (say ? [place + 1] : [])), numbers, file);
+  }
+});

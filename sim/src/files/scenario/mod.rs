@@ -140,8 +140,8 @@ pub struct Step {
     /// The time limit for `when`, counted from the previous step. The default is [`WITHIN`].
     #[serde(skip_serializing_if = "Option::is_none")]
     pub within: Option<Ms>,
-    /// An explanation for readers.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// An explanation for readers. Files can also call it `tell`, of which the element `<raft-cluster>` makes no beat.
+    #[serde(skip_serializing_if = "Option::is_none", alias = "tell")]
     pub say: Option<String>,
     /// The servers and entries that the text is about. The picture points at them.
     #[cfg(feature = "lessons")]
