@@ -115,9 +115,10 @@ test("with reduced motion, the page starts paused, and messages do not travel", 
   const { page, person, problems } = await meet(visit, t, "#seed=42", { media: { reducedMotion: "reduce" } });
   assert.equal(await person.isPlaying(), false);
   assert.equal(await person.now(), 0);
-  await person.reach(500);
   /** Plays until a message has arrived, and returns its places in the ring. Only the selected message has an element. */
   const places = async () => {
+    // From a later moment, the first message could be about to arrive.
+    await person.reach(500);
     await eventually("there is a message", async () => {
       await person.shortcut("ArrowRight", "n");
       return (await person.inspector.count()) > 0 && (await person.facts()).State === "in flight";

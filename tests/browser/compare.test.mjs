@@ -42,10 +42,12 @@ test("a server that returns from a partition raises the term only without PreVot
   await a.drawAround([alone]);
   assert.equal((await a.cuts()).length, 4);
   assert.deepEqual(await b.cuts(), await a.cuts());
-  await person.playUntil("the server has started several elections", async () => (await terms(a)) > before + 1);
+  // The moment of the healing decides who wins the next election.
+  await person.reach(3_000);
+  assert.ok((await terms(a)) > before + 1, "the server has started several elections");
   await person.shortcut("h");
   assert.deepEqual(await b.cuts(), []);
-  const end = Math.ceil((await person.now()) / 10) * 10 + 600;
+  const end = 3_600;
   await person.reach(end);
   assert.ok((await terms(a)) > before + 1);
   assert.equal(await terms(b), beforeB, "the term stays the same");

@@ -44,6 +44,9 @@ for (const [name, [suffix, words]] of Object.entries(PLACES)) {
     const { page, person, problems } = await meet(visit, t, suffix, { wishes: { first: suffix === "" } });
     const text = page.getByText(words).first();
     await text.waitFor();
+    // The lab continues from the moment on the screen.
+    const isLesson = /^#(lesson|scenario|mistake)/.test(suffix);
+    if (isLesson) await person.standstill();
     await person.goTo("Learn");
     await page.getByRole("tab", { name: "Lessons" }).waitFor();
     await page.keyboard.press("Escape");
@@ -52,10 +55,12 @@ for (const [name, [suffix, words]] of Object.entries(PLACES)) {
     await person.enterLab();
     // Its only client is still waiting.
     if (name === "a broken rule") await person.say("make C1 give up");
-    await person.playUntil("there is a leader", () => person.leader());
+    // The scenario has cut off the leader of term 2, which can commit nothing.
+    const cutOffTerm = name === "a scenario" ? 2 : 0;
+    await person.playUntil("there is a leader", async () => (await person.leader())?.term > cutOffTerm);
     await person.ask({ key: "mine", value: "1" });
     await person.playUntil("it is committed", async () => (await person.request("put mine=1"))?.outcome.includes("committed"));
-    if (/^#(lesson|scenario|mistake)/.test(suffix)) {
+    if (isLesson) {
       await person.button("Back to the lesson").click();
       await text.waitFor();
     }
