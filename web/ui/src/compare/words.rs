@@ -56,14 +56,15 @@ pub(crate) fn difference(before: &[Field], fields: &[Field], mistake: Option<Mis
     Difference { settings: changed.map(setting).collect(), mistakes: mistake.into_iter().collect() }
 }
 
-/// Sums up the comparison: `A changed leader twice, B kept S1.`
+/// Sums up the comparison, from the winners of all elections: `A changed leader twice, B kept S1.`
 pub(crate) fn outcome(a: &[NodeId], b: &[NodeId]) -> String {
-    let [a, b] = [a, b].map(|leaders| match leaders {
-        [] => "has no leader yet".to_owned(),
-        [leader] => format!("kept {leader} as its leader"),
-        [_, _] => "changed its leader once".to_owned(),
-        [_, _, _] => "changed its leader twice".to_owned(),
-        many => format!("changed its leader {} times", many.len() - 1),
+    let [a, b] = [a, b].map(|winners| match (winners, winners.windows(2).filter(|two| two[0] != two[1]).count()) {
+        ([], _) => "has no leader yet".to_owned(),
+        ([leader], _) => format!("kept {leader} as its leader"),
+        ([leader, ..], 0) => format!("had to elect {leader} again"),
+        (_, 1) => "changed its leader once".to_owned(),
+        (_, 2) => "changed its leader twice".to_owned(),
+        (_, changes) => format!("changed its leader {changes} times"),
     });
     if a == b { format!("No difference in leaders: each cluster {a}.") } else { format!("A {a}, and B {b}.") }
 }
@@ -134,6 +135,8 @@ mod tests {
     fn the_outcome_counts_changes_of_the_leader() {
         let [one, two] = [NodeId(1), NodeId(2)];
         assert_eq!(outcome(&[one, two, one], &[one]), "A changed its leader twice, and B kept S1 as its leader.");
+        assert_eq!(outcome(&[one, one], &[one]), "A had to elect S1 again, and B kept S1 as its leader.");
+        assert_eq!(outcome(&[one, one, two], &[one]), "A changed its leader once, and B kept S1 as its leader.");
         assert_eq!(outcome(&[], &[]), "No difference in leaders: each cluster has no leader yet.");
     }
 

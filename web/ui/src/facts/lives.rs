@@ -92,7 +92,7 @@ impl Lives {
         first.into_iter().chain(self.phases[before..until].iter().filter(of)).copied().collect()
     }
 
-    /// Returns the successive leaders up to `now`. A leader that is elected again counts once.
+    /// Returns the winners of all elections up to `now`.
     pub(crate) fn leaders(&self, now: Instant) -> Vec<NodeId> {
         let leads = |phase: &&Phase| phase.at <= now && phase.role == Some(Role::Leader);
         // An old leader that resumes after a pause is no new one.
@@ -102,10 +102,7 @@ impl Lives {
             term = term.max(phase.term);
             is_new
         };
-        let mut leaders: Vec<NodeId> =
-            self.phases.iter().filter(leads).filter(is_new).map(|phase| phase.server).collect();
-        leaders.dedup();
-        leaders
+        self.phases.iter().filter(leads).filter(is_new).map(|phase| phase.server).collect()
     }
 
     fn now(&self, server: NodeId) -> Option<Phase> {
