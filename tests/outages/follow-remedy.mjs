@@ -34,7 +34,7 @@ const REPAIRS = [
 ];
 /** Steps that change nothing here. */
 const REMARK =
-  /^(Another fault|Find |Look for |Check |Choose |Then run three|There is nothing|The cluster takes writes|If no majority|If a server runs but|If the alarm returns|Only a majority|In Kubernetes|Give Raft's data its own|Give the server its own|Set --initial-advertise-peer-urls|On .*, look for other programs)/;
+  /^(Another fault|Find |Look for |Check |Choose |Then run three|There is nothing|The cluster takes writes|If no majority|If ping between|If a server runs but|If the alarm returns|Only a majority|In Kubernetes|Give Raft's data its own|Give the server its own|Set --initial-advertise-peer-urls|On .*, look for other programs)/;
 const PROCESS = /^(Stop|Start|Restart) (.+?)(?: with (--.+?))?(?:, one at a time)?\.(?: |$)/;
 
 const [recording = "", description = ""] = process.argv.slice(2);

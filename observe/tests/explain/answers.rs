@@ -197,6 +197,17 @@ fn one_silent_leader_has_rivals_and_no_cause() {
 }
 
 #[test]
+fn slow_packets_are_never_only_called_lost() {
+    let slow = Vec::from_iter(cases::recorded().iter().filter(|case| case.kind() == "latency"));
+    assert!(slow.iter().any(|case| case.report().cause.code == Code::Network));
+    for case in slow {
+        let (report, text) = (case.report(), case.report().text().split_whitespace().collect::<Vec<_>>().join(" "));
+        let admits = text.contains("or took too long") && text.contains("ping");
+        assert!(report.cause.code == Code::Timeouts || admits, "{}: {text}", case.name);
+    }
+}
+
+#[test]
 fn an_unknown_error_rules_out_that_nothing_is_wrong() {
     let case = cases::recorded()
         .iter()

@@ -157,7 +157,7 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
                 "{names} ran and heard the others, but they didn't hear it. So its packets were lost or held back on the way."
             ),
             (true, false) => format!(
-                "Packets between {names} and the others were lost on the way. The servers at both ends ran, and missed each other."
+                "Packets between {names} and the others were lost on the way, or took too long. The servers at both ends ran, and missed each other."
             ),
             (false, _) => format!(
                 "No answer comes over the links of {names}: packets vanish on the way, or a machine is off. A stopped program would refuse the connection."
@@ -178,7 +178,8 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     }
     let measured = candidate.marks.first().map(|mark| mark.to.0 - mark.from.0);
     let checks = if has_logs {
-        vec!["a connection from each server to Raft's port on each other one (nc -vz)".to_owned()]
+        let connection = "a connection from each server to Raft's port on each other one (nc -vz)";
+        vec![connection.to_owned(), "the time of a round trip between the servers (ping)".to_owned()]
     } else {
         case.missing_logs()
     };

@@ -91,6 +91,7 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
                 plan.say(format!("Look for a firewall, a changed route, or a broken link in front of {who}."));
             }
             plan.say(format!("Keep {port} open between all servers, in both directions."));
+            plan.say("If ping between the servers takes more than half of the election timeout, the link is too slow.");
         }
         Fault::NameResolution => {
             let hosts = affected.iter().filter_map(|member| Word::new(member.address.as_ref()?.rsplit_once(':')?.0));
