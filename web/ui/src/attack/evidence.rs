@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use raftarium_sim::core::LogIndex;
+use raftarium_sim::core::{LogIndex, Role};
 use raftarium_sim::levels::{Receipt, entry_at, fork, receipts, telling_indexes};
 use raftarium_sim::{EntryView, ServerView, View};
 use yew::prelude::*;
@@ -66,7 +66,15 @@ fn logs(view: &View, columns: &View) -> Html {
             let is_lost = receipts.iter().any(|receipt| receipt.is_lost && receipt.entry == entry.id);
             stored(entry, is_lost || Some(index) == fork && is_applied_alone(view, entry))
         };
-        row(html! { <span data-points={format!("server-{}", server.id.0)}>{ server.id.to_string() }</span> }, &cell)
+        let name = html! {
+            <>
+                <span data-points={format!("server-{}", server.id.0)}>{ server.id.to_string() }</span>
+                if server.role == Some(Role::Leader) {
+                    <small>{ " leads" }</small>
+                }
+            </>
+        };
+        row(name, &cell)
     };
     let lost = || receipts.iter().filter(|receipt| receipt.is_lost);
     let legend = match (lost().next(), lost().any(|lost| view.servers.iter().any(|server| has(server, lost)))) {

@@ -134,7 +134,7 @@ impl Digest {
     fn words(&self, record: &Record, all: &[Record]) -> String {
         match &record.what {
             TraceEvent::Crashed { server, .. } => format!("{server} crashes"),
-            TraceEvent::Started { server, .. } => format!("{server} restarts"),
+            TraceEvent::Started { .. } => sentence_in(record, all, &self.setup).split(" in term ").take(1).collect(),
             TraceEvent::StartRefused { server, .. } | TraceEvent::StartImpossible { server, .. } => {
                 format!("{server} does not start")
             }
@@ -311,6 +311,19 @@ mod tests {
         let faults = |mark: &&Mark| matches!(mark.kind, MarkKind::Fault | MarkKind::Mend);
         let kinds: Vec<MarkKind> = digest.marks.iter().filter(faults).map(|mark| mark.kind).collect();
         assert_eq!(kinds, [MarkKind::Fault, MarkKind::Mend].repeat(pairs.len()));
+    }
+
+    #[test]
+    fn a_new_server_starts_and_a_crashed_one_restarts() {
+        let (mut timeline, server) = (fixture::settled(3), NodeId(2));
+        for command in [Command::Crash { server }, Command::Restart { server }, Command::AddServer] {
+            timeline.dispatch(command).expect("there are three servers");
+            timeline.advance(std::time::Duration::from_millis(10));
+        }
+        let mut digest = Digest::default();
+        digest.read(timeline.all_records());
+        let words: Vec<&str> = digest.chronicle.notes().iter().map(|note| &*note.words).collect();
+        assert!(words.contains(&"S2 restarts") && words.contains(&"S4 starts with an empty disk"), "{words:?}");
     }
 
     #[test]

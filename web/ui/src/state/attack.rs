@@ -16,6 +16,9 @@ use crate::state::{About, Action, Selection, Shelf, State, Wanted, first_level};
 
 /// The simulated time per second. A message then takes a quarter of a second, and an election several seconds.
 const PER_SECOND: Duration = Duration::from_millis(40);
+/// Without a move for this simulated time, the clock is [`CALM`] times slower. So numbers stay small while people read.
+const READING: Duration = Duration::from_millis(320);
+const CALM: u32 = 8;
 /// The longest time in which the page repeats an attack, in seconds.
 const AGAIN_MAX: u64 = 8;
 /// The same for the overwriting of a lost write.
@@ -452,6 +455,11 @@ impl State {
     pub(crate) fn pace_of_attack(&self) -> Option<Duration> {
         let attack = self.attack()?;
         let whole = match attack.stage {
+            Stage::Open
+                if attack.moves.0.is_empty() && !attack.lies_in_wait && self.now > attack.level.begins + READING =>
+            {
+                return Some(PER_SECOND / CALM);
+            }
             Stage::Again(until, _) => until.since(attack.level.begins).as_micros() as u64 / AGAIN_MAX,
             Stage::Doomed(until, _) => until.since(attack.broke).as_micros() as u64 / DOOMED_MAX,
             Stage::Open | Stage::Torn(_) | Stage::Ending => 0,
@@ -525,6 +533,14 @@ mod tests {
             let state = after(after(state, [ploy(Ploy::Strike(Move::Lose))]), vec![ploy(Ploy::Skip); 4]);
             assert_eq!(attack(&state).moves.0.len(), 1, "after {skips}");
         }
+    }
+
+    #[test]
+    fn numbers_stay_small_while_people_read() {
+        let minute = after(opened(""), vec![Action::Frame(100_000); 600]);
+        let value = |state: &State| levels::promise(&state.view).expect("a receipt")[2..].parse::<u32>().expect("x");
+        assert!((10..20).contains(&value(&minute)), "{}", value(&minute));
+        assert_eq!(after(minute, [cut(&[4, 5])]).pace_of_attack(), Some(PER_SECOND));
     }
 
     #[test]

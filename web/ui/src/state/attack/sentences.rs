@@ -57,7 +57,7 @@ fn is_true(sentence: &str, view: &View) -> bool {
         ("Too few servers are left to elect a leader or to confirm a write.", &|_| {
             running.clone().all(|server| !reached(view_name(server)).1)
         }),
-        ("The leader has replaced the wrong entry, so all logs agree.", &|_| copies("x=99") == 0 || was_told("x=99")),
+        ("The leader has replaced the wrong entry, so all logs agree.", &|_| copies("y=2") == 0 || was_told("y=2")),
         ("_ leads now, and its log has no _.", &|it| leads(it[0]) && !stores(server(it[0]), it[1])),
         ("The client was told that _ is safe.", &|it| was_told(it[0])),
         ("But the client was told that _ is safe.", &|it| was_told(it[0])),
