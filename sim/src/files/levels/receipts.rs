@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 
 use raftarium_core::{EntryId, LogIndex};
 
-use super::torn::{confirmed, lost_entries};
+use super::torn::{confirmed, disagreement, lost_entries};
 use crate::model::op::Op;
 use crate::model::request::Request;
 use crate::world::view::{EntryView, ServerView, View};
@@ -70,7 +70,8 @@ pub fn telling_indexes(view: &View, most: usize) -> Vec<LogIndex> {
     let last = ends().max().unwrap_or(0);
     let parts = lost().min().or(fork(view).map(|index| index.0)).or(ends().min().map(|shortest| shortest + 1));
     let newest = receipts.first().map(|receipt| receipt.entry.index.0);
-    let wanted = [lost().max(), parts, parts.map(|index| index - 1), newest].into_iter().flatten();
+    let named = disagreement(view).map(|(index, _)| index.0);
+    let wanted = [lost().max(), named, parts, parts.map(|index| index - 1), newest].into_iter().flatten();
     let mut chosen = BTreeSet::new();
     for index in wanted.filter(|index| *index <= last || lost().any(|lost| lost == *index)).chain((1..=last).rev()) {
         if chosen.len() < most && index > 0 {

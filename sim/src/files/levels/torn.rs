@@ -4,7 +4,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use raftarium_core::{EntryId, Role, Term};
+use raftarium_core::{EntryId, LogIndex, Role, Term};
 
 use super::receipts::has_write;
 use crate::model::op::Op;
@@ -139,8 +139,8 @@ fn misses<'a>(view: &'a View, leader: &'a ServerView) -> impl Iterator<Item = (&
     confirmed(view).filter(move |(request, entry)| replaces(*entry) && !has(*entry, &request.op))
 }
 
-/// Names two different writes that two servers have applied in the same place of their logs.
-fn disagreement(view: &View) -> Option<String> {
+/// Names two different writes that two servers have applied in the same place of their logs, and returns that place.
+pub(super) fn disagreement(view: &View) -> Option<(LogIndex, String)> {
     let applied = |server: &ServerView| {
         let entries = server.log.iter().filter(|entry| entry.applied);
         entries.filter_map(|entry| Some((entry.id, entry.op.as_ref()?.to_string()))).collect::<Vec<_>>()
@@ -150,10 +150,13 @@ fn disagreement(view: &View) -> Option<String> {
         all[at + 1..].iter().find_map(|(other, second)| {
             let differs = |mine: &(EntryId, String)| {
                 let theirs = second.iter().find(|theirs| theirs.0.index == mine.0.index && theirs.0 != mine.0)?;
-                Some((mine.1.clone(), theirs.1.clone()))
+                Some((mine.0.index, mine.1.clone(), theirs.1.clone()))
             };
-            let (mine, theirs) = first.iter().find_map(differs)?;
-            Some(format!("{one} has {mine} where {other} has {theirs}. Both say that their write is confirmed."))
+            let (index, mine, theirs) = first.iter().find_map(differs)?;
+            Some((
+                index,
+                format!("{one} has {mine} where {other} has {theirs}. Both say that their write is confirmed."),
+            ))
         })
     })
 }
@@ -181,9 +184,8 @@ fn broken(view: &View) -> Option<Torn> {
         Rule::StateMachineSafety | Rule::EqualStates if servers.len() == 1 => {
             format!("{names} has replaced a confirmed write with another one, after a restart.")
         }
-        Rule::StateMachineSafety | Rule::EqualStates => {
-            disagreement(view).unwrap_or_else(|| format!("{names} have confirmed different writes in the same place."))
-        }
+        Rule::StateMachineSafety | Rule::EqualStates => disagreement(view)
+            .map_or_else(|| format!("{names} have confirmed different writes in the same place."), |found| found.1),
         Rule::ExactlyOnce => {
             "The client got no answer, and sent its request again. The servers have carried it out twice.".to_string()
         }

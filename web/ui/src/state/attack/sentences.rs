@@ -3,6 +3,7 @@
 use std::fs;
 
 use raftarium_sim::core::{Role, random};
+use raftarium_sim::levels::{entry_at, telling_indexes};
 use raftarium_sim::{Answer, RequestStatus, ServerView};
 
 use super::*;
@@ -62,7 +63,12 @@ fn is_true(sentence: &str, view: &View) -> bool {
         ("The client was told that _ is safe.", &|it| was_told(it[0])),
         ("But the client was told that _ is safe.", &|it| was_told(it[0])),
         ("No log has _ any more.", &|it| copies(it[0]) == 0),
-        ("_ has _ where _ has _.", &|it| stores(server(it[0]), it[1]) && stores(server(it[2]), it[3])),
+        ("_ has _ where _ has _.", &|it| {
+            let write = |name, index| entry_at(server(name), index)?.op.as_ref().map(ToString::to_string);
+            let shows =
+                |index| write(it[0], index).as_deref() == Some(it[1]) && write(it[2], index).as_deref() == Some(it[3]);
+            telling_indexes(view, 4).into_iter().any(shows)
+        }),
         ("The servers have carried it out twice.", &|_| broke(&[ExactlyOnce])),
         ("_ and _ were both elected in the same term.", &|_| broke(&[ElectionSafety])),
         ("_ and _ have confirmed different writes in the same place.", &|_| broke(&[StateMachineSafety, EqualStates])),
