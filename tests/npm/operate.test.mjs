@@ -67,3 +67,12 @@ test("measurements show the use of batching and pipelining", () => {
   const [first] = Simulation.benchElections({ servers: 3, latency: 1, write: 2 });
   assert.equal(first.times.length, 100);
 });
+
+test("before the first election, a new server does not stand for the cluster", async () => {
+  await init();
+  const sim = new Simulation({ seed: 42 });
+  sim.dispatch({ type: "addServer" });
+  assert.equal(sim.losses().words, "You can lose any 2 servers.");
+  const { steps } = sim.plan({ voters: [1, 2, 3, 4, 6] });
+  assert.deepEqual([steps[0], steps.at(-1)], ["add S6 as a learner", "remove S5"]);
+});

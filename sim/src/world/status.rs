@@ -53,13 +53,14 @@ impl View {
                 let other = self.servers.iter().find(|other| other.id == id).filter(runs).filter(follows);
                 Some(other.is_some() && !is_cut(server.id, id) && !is_cut(id, server.id))
             };
-            server.membership.vote_result(reaches) == VoteResult::Won
+            // A server that has not joined yet knows no voters.
+            !server.membership.voters().is_empty() && server.membership.vote_result(reaches) == VoteResult::Won
         };
         // Of several servers without a leader, the one with the latest log knows the latest membership.
         let rank = |server: &&ServerView| {
             let leads = (server.role == Some(Role::Leader)).then_some(server.term);
             let last = last(server);
-            (has_majority(server), leads, last.term, last.index, server.term)
+            (has_majority(server), leads, last.term, last.index, server.term, !server.membership.voters().is_empty())
         };
         let centre = self.servers.iter().filter(runs).max_by_key(rank).or(self.servers.first());
         let committed = self.servers.iter().map(|server| server.commit).max().unwrap_or(LogIndex::ZERO);
