@@ -12,6 +12,8 @@ pub(crate) enum Exit {
     Fine,
     /// A violation was found, or a scenario failed.
     Found,
+    /// The input was not understood well enough for an answer.
+    Unknown,
     /// The command was interrupted before it found a violation.
     Interrupted,
 }
@@ -21,6 +23,7 @@ impl Exit {
         ExitCode::from(match self {
             Self::Fine => 0,
             Self::Found => 1,
+            Self::Unknown => 4,
             Self::Interrupted => 130,
         })
     }

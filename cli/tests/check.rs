@@ -39,3 +39,15 @@ fn each_file_gets_a_result_and_each_failure_a_file_of_its_own() {
     assert_ne!(one, other);
     assert_eq!(check(&[other]), check(&[BROKEN]));
 }
+
+#[test]
+fn unknown_fields_have_their_own_exit_code_until_an_option_names_them() {
+    let folder = Folder::new("fields");
+    let file = folder.join("run.jsonl").display().to_string();
+    let text = std::fs::read_to_string(here().join(BROKEN)).expect("a recording");
+    std::fs::write(&file, text.replace("LeaderCommit", "Done")).expect("our folder");
+    let (code, text) = check(&[&file, CLEAN]);
+    assert!(code == Some(4) && text.contains("`LeaderCommit` is missing. The fields of `args` are: "), "{text}");
+    assert_eq!(check(&[&file, "--field", "Done=LeaderCommit"]), check(&[BROKEN]));
+    assert_eq!(check(&[&file, "--field", "Done=Finished"]).0, Some(2));
+}

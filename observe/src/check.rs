@@ -22,11 +22,14 @@ mod finding;
 mod history;
 mod judge;
 mod logs;
+mod quote;
 mod read;
+mod report;
 mod scene;
 mod servers;
 
-pub use event::{EntryId, Kind, Message, Role, Server, Test};
+pub use event::{EntryId, Kind, Message, Role, Server, Test, Unread};
 pub use finding::{Doubt, Excuse, Finding, Rule, Verdict};
-pub use read::{Recording, Unreadable};
+pub use read::{BadName, Names, Reader, Recording, Unreadable};
+pub use report::{Answer, Broken, Report, Unknown};
 pub use scene::{Happening, Picture, Scene};

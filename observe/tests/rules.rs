@@ -129,3 +129,39 @@ fn a_server_of_etcd_restores_a_snapshot_and_restarts() {
     };
     assert_eq!((check(9), check(10)), (None, Some((Rule::StepsHaveCauses, 7))));
 }
+
+#[test]
+fn a_snapshot_of_etcd_replaces_the_end_of_a_log() {
+    // The event, the server, its role, its term, vote, commit index and last index, and the message.
+    let rows = [
+        "SendRequestVoteRequest 3 Candidate 1 3 0 0 MsgVote 3 1 index 0",
+        "SendRequestVoteResponse 1 Follower 1 0 0 0 MsgVoteResp 1 3 index 0",
+        "BecomeLeader 3 Leader 1 3 0 0",
+        "SendAppendEntriesResponse 3 Leader 1 3 0 2 MsgAppResp 3 3 index 2",
+        "BecomeCandidate 1 Candidate 2 1 0 0",
+        "SendRequestVoteRequest 1 Candidate 2 1 0 0 MsgVote 1 2 index 0",
+        "SendRequestVoteResponse 2 Follower 2 0 0 0 MsgVoteResp 2 1 index 0",
+        "BecomeLeader 1 Leader 2 1 0 0",
+        "SendAppendEntriesRequest 1 Leader 2 1 0 1 MsgApp 1 2 entries 1",
+        "ReceiveAppendEntriesRequest 2 Follower 2 1 0 0 MsgApp 1 2 entries 1",
+        "SendAppendEntriesResponse 2 Follower 2 1 0 1 MsgAppResp 2 1 index 1",
+        "SendAppendEntriesRequest 1 Leader 2 1 1 1 MsgSnap 1 3 entries 1",
+        "BecomeFollower 3 Follower 2 0 0 2",
+        "ReceiveAppendEntriesRequest 3 Follower 2 0 0 2 MsgSnap 1 3 entries 1",
+        "ApplyConfChange 3 Follower 2 0 1 1",
+        "SendAppendEntriesResponse 3 Follower 2 0 1 1 MsgAppResp 3 1 index 1",
+    ];
+    let line = |row: &str| {
+        let words: Vec<&str> = row.split(' ').collect();
+        let (number, all) = (|at: usize| words[at].parse::<u8>().expect("a number"), ["1", "2", "3"]);
+        let state = json!({"term": number(3), "vote": words[4], "commit": number(5)});
+        let mut event = json!({"name": words[0], "nid": words[1], "role": words[2], "state": state, "log": number(6), "conf": [all, []]});
+        if let [kind, from, to, field, _] = words[7..] {
+            event["msg"] = json!({"type": kind, "term": number(3), "from": from, "to": to, field: number(11)});
+        } else if words[0] == "ApplyConfChange" {
+            (event["conf"], event["prop"]) = (json!([[], []]), json!({"cc": {"newconf": all}}));
+        }
+        json!({"event": event}).to_string()
+    };
+    assert_eq!(Recording::read(&rows.map(line).join("\n")).expect("a trace").tests[0].check().broken, None);
+}

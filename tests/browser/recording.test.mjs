@@ -33,7 +33,8 @@ test("the run of another Raft opens before its broken step, and leads to a simil
   const file = new URL("../../observe/tests/recordings/broken/forgotten-one-vote-per-term.jsonl", import.meta.url);
   await chooser.setFiles(fileURLToPath(file));
   await page.getByText("Line 7: One Vote Per Term is broken.").waitFor();
-  const entry = person.logGrid.getByRole("button", { name: /^S3 index 3, 103, term 2/ });
+  await page.getByText("S1 → S2 AppendEntries {Term: 2,").waitFor();
+  const entry = person.logGrid.getByRole("button", { name: /^S2 index 3, 103, term 2/ });
   assert.equal(await entry.count(), 0);
   await page.getByRole("button", { name: "Go to line 7" }).press("Enter");
   await entry.waitFor();

@@ -2,13 +2,14 @@
 
 use std::fs::OpenOptions;
 use std::io::{ErrorKind, Write as _};
+use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
 
 use clap::ValueHint;
-use raftarium_observe::check::{Doubt, Excuse, Finding, Recording, Test};
-use raftarium_sim::story::{count, seconds};
-use raftarium_sim::{Rule, Timeline};
-use serde::Serialize;
+use raftarium_observe::check::{Answer, BadName, Names, Reader, Report, Test};
+use raftarium_sim::story::seconds;
+use raftarium_sim::{Timeline, Violation};
+use serde_json::{Value, json};
 
 use crate::error::{Error, Exit};
 use crate::io::save::check_folder;
@@ -16,12 +17,10 @@ use crate::io::{input, recordings, say};
 use crate::text::part;
 use crate::{help, values};
 
-/// The number of doubts in the text for each file.
-const DOUBTS: usize = 3;
-
 const DETAILS: &str = "\
 Reads traces of etcd's library, messages with the fields of the paper's Figure 2, and flight recordings. Exits \
-with 0 if nothing is found, with 1 if a rule is broken, and with 3 if a file is unreadable.";
+with 0 if nothing is found, with 1 if a rule is broken, with 3 if a file is unreadable, and with 4 if it can't tell \
+because it does not understand a message.";
 
 const EXAMPLES: &[(&str, &str)] = &[
     ("Check one run", "raftarium check run.jsonl"),
@@ -41,39 +40,30 @@ pub(crate) struct Options {
     /// Save each failing test in this folder, as a file for the page
     #[arg(long, value_name = "FOLDER", value_parser = values::path(), value_hint = ValueHint::DirPath)]
     out: Option<PathBuf>,
+    /// Tell what a field or a call means: Before=PrevLogIndex, Code:2=Success, or Ping=- to leave it out. Repeat it for
+    /// each name
+    #[arg(long = "field", value_name = "THEIRS=OURS", value_parser = field)]
+    fields: Vec<String>,
     /// Print one JSON object per line
     #[arg(long)]
     json: bool,
 }
 
-/// The result for one file.
-#[derive(Default, Serialize)]
-struct Report {
-    r#type: &'static str,
-    file: String,
-    /// `clean`, `broken` or `unreadable`.
-    verdict: &'static str,
-    error: Option<String>,
-    messages: usize,
-    tests: usize,
-    servers: usize,
-    broken: Vec<Broken>,
-    doubts: Vec<Doubt>,
-    notes: Vec<String>,
+fn field(text: &str) -> Result<String, BadName> {
+    Names::default().add(text).map(|()| text.to_owned())
 }
 
-#[derive(Serialize)]
-#[serde(untagged)]
-enum Broken {
-    Line {
-        test: usize,
-        server: String,
-        #[serde(flatten)]
-        finding: Finding,
-        saved: Option<String>,
-    },
-    /// A flight recording has no lines.
-    Moment { rule: Rule, at: String, story: String },
+/// The result for one file, in both forms.
+struct Checked {
+    answer: Answer,
+    json: Value,
+    text: String,
+}
+
+impl From<Report> for Checked {
+    fn from(report: Report) -> Self {
+        Self { answer: report.verdict, text: report.text(), json: json!(report) }
+    }
 }
 
 /// Checks each file. An unreadable one does not stop the others.
@@ -83,66 +73,76 @@ enum Broken {
 /// The error of the last unreadable file.
 pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
     options.out.iter().try_for_each(|folder| check_folder(folder))?;
+    let mut names = Names::default();
+    options.fields.iter().try_for_each(|text| names.add(text)).expect("clap has checked them");
     let is_flight = |path: &PathBuf| path.extension().is_some_and(|ending| ending == "flight");
     // The flight recordings of a cluster belong together.
     let groups: Vec<_> = options.files.chunk_by(|one, other| is_flight(one) && is_flight(other)).collect();
-    let (mut exit, mut failure) = (Exit::Fine, None);
+    let (mut worst, mut has_unknown, mut failure) = (Answer::Clean, false, None);
     for paths in &groups {
         let path = &paths[0];
-        let checked =
-            if path.is_dir() || is_flight(path) { check_flight(paths) } else { check(path, options.out.as_deref()) };
-        let report = match checked {
-            Ok(report) if report.broken.is_empty() => Report { verdict: "clean", ..report },
-            Ok(report) => {
-                exit = Exit::Found;
-                Report { verdict: "broken", ..report }
+        let checked = match path.is_dir() || is_flight(path) {
+            true => check_flight(paths),
+            false => check(path, names.clone(), options.out.as_deref()).map(Checked::from),
+        };
+        let mut json = match checked {
+            Ok(Checked { answer, json, text }) => {
+                worst = worst.max(answer);
+                has_unknown |= json["unknown"][0]["reason"].as_str().is_some_and(|reason| reason.contains("fields"));
+                if !options.json {
+                    let name = (groups.len() > 1).then(|| format!("{}: ", part(&input::name(path))));
+                    say::text(&(name.unwrap_or_default() + &text));
+                }
+                json
             }
             Err(error) => {
-                let text = error.to_string();
+                let mut json = json!(Report::default());
+                (json["verdict"], json["error"]) = ("unreadable".into(), error.to_string().into());
                 failure.replace(error).iter().for_each(say::error);
-                Report { verdict: "unreadable", error: Some(text), ..Report::default() }
+                json
             }
         };
-        let report = Report { r#type: "check", file: input::name(path), ..report };
         if options.json {
-            say::json(&report);
-        } else if report.error.is_none() {
-            if groups.len() > 1 {
-                say::text(&format!("{}: ", part(&report.file)));
-            }
-            print(&report);
+            (json["type"], json["file"], json["error"]) =
+                ("check".into(), input::name(path).into(), json["error"].take());
+            say::json(&json);
         }
     }
-    if exit == Exit::Found && !options.json {
+    if has_unknown && !options.json {
+        say::note("Tell what a field or a call means with --field Theirs=Ours, such as --field Before=PrevLogIndex.");
+    }
+    if worst == Answer::Broken && !options.json {
         say::note("To see the moment, drop the file on the lab of the page.");
     }
+    let exit = match worst {
+        Answer::Clean => Exit::Fine,
+        Answer::Unknown => Exit::Unknown,
+        Answer::Broken => Exit::Found,
+    };
     failure.map_or(Ok(exit), Err)
 }
 
-fn check(path: &Path, out: Option<&Path>) -> Result<Report, Error> {
-    let text = input::text(path)?;
-    let read = Recording::read(&text)
-        .map_err(|error| Error::Malformed { given: input::name(path), reason: error.to_string() });
-    let Recording { tests, notes, .. } = read?;
-    let mut report = Report { tests: tests.len(), notes, ..Report::default() };
-    for (test, number) in tests.iter().zip(1..) {
-        report.messages += test.messages();
-        report.servers = report.servers.max(test.names.len());
-        let verdict = test.check();
-        report.doubts.extend(verdict.doubts);
-        if let Some(finding) = verdict.broken {
-            let name = format!("{}-test-{number}", path.file_stem().unwrap_or_default().display());
-            let saved = out.map(|folder| save(folder, name.trim_start_matches('-'), &text, test)).transpose()?;
-            let server = test.names[usize::from(finding.server.0)].clone();
-            report.broken.push(Broken::Line { test: number, server, finding, saved });
+fn check(path: &Path, names: Names, out: Option<&Path>) -> Result<Report, Error> {
+    let (mut reader, mut report, mut ranges) = (Reader::new(names), Report::default(), Vec::new());
+    let mut add = |test: Test| ranges.extend(report.add(&test).map(|_| test.lines()));
+    let whole = out.map(|_| input::text(path)).transpose()?;
+    match &whole {
+        Some(text) => reader.read(text, &mut add),
+        None => input::lines(path, |lines| reader.read(lines, &mut add))?,
+    }
+    let notes = reader.finish(&mut add);
+    report.notes = notes.map_err(|error| Error::Malformed { given: input::name(path), reason: error.to_string() })?;
+    if let Some((folder, text)) = out.zip(whole) {
+        for (broken, lines) in report.broken.iter_mut().zip(ranges) {
+            let name = format!("{}-test-{}", path.file_stem().unwrap_or_default().display(), broken.test);
+            broken.saved = Some(save(folder, name.trim_start_matches('-'), &text, lines)?);
         }
     }
     Ok(report)
 }
 
 /// Saves the lines of one test in a new file, and returns its path. Empty lines keep the numbers of the others.
-fn save(folder: &Path, name: &str, text: &str, test: &Test) -> Result<String, Error> {
-    let lines = test.lines();
+fn save(folder: &Path, name: &str, text: &str, lines: RangeInclusive<usize>) -> Result<String, Error> {
     let own = text.split_inclusive('\n').zip(1..=*lines.end());
     let own: String = own.map(|(line, number)| if lines.contains(&number) { line } else { "\n" }).collect();
     let (mut path, mut copies) = (folder.join(format!("{name}.jsonl")), 1);
@@ -159,7 +159,7 @@ fn save(folder: &Path, name: &str, text: &str, test: &Test) -> Result<String, Er
     }
 }
 
-fn check_flight(paths: &[PathBuf]) -> Result<Report, Error> {
+fn check_flight(paths: &[PathBuf]) -> Result<Checked, Error> {
     let malformed = |reason: String| Error::Malformed { given: input::name(&paths[0]), reason };
     let files = recordings::files(&paths[0], &paths[1..])?;
     let files = files.ok_or_else(|| malformed("this is no recording of a server".to_owned()))?;
@@ -168,44 +168,18 @@ fn check_flight(paths: &[PathBuf]) -> Result<Report, Error> {
     driver.run_until(replay.end, |record| {
         messages += usize::from(matches!(record.what, raftarium_sim::TraceEvent::Sent { .. }))
     });
-    let first = driver.world().violations().iter().take(1);
-    let broken =
-        first.map(|it| Broken::Moment { rule: it.rule, at: seconds(it.at), story: it.story.clone() }).collect();
-    let servers = driver.world().setup().servers as usize;
-    Ok(Report { messages, tests: 1, servers, broken, notes: replay.notes, ..Report::default() })
-}
-
-fn print(report: &Report) {
-    let sizes = [
-        (report.messages, "message", "messages"),
-        (report.tests, "test", "tests"),
-        (report.servers, "server", "servers"),
-    ];
-    say::line(sizes.map(|(number, one, many)| count(number as u64, one, many)).join(", "));
-    for broken in &report.broken {
-        match broken {
-            Broken::Line { test, finding: Finding { line, rule, story, harm, contradicts, .. }, saved, .. } => {
-                say::line(format_args!("Test {test}, line {line}: {} is broken.\n  {story}\n  {harm}", rule.name()));
-                contradicts.iter().for_each(|line| say::line(format_args!("  Compare line {line}.")));
-                saved.iter().for_each(|path| say::line(format_args!("  Saved as {}", part(path))));
-            }
-            Broken::Moment { rule, at, story } => {
-                say::line(format_args!("At {at}: {} is broken.\n  {story}", rule.name()))
-            }
-        }
-    }
-    if report.broken.is_empty() {
-        say::line("Nothing found.");
-    }
-    for Doubt { line, story, excuse } in report.doubts.iter().take(DOUBTS) {
-        let excuse = match excuse {
-            Excuse::Order => "the order of the lines",
-            Excuse::Restart => "a restart",
-        };
-        say::line(format_args!("Line {line} looks wrong, but {excuse} can explain it.\n  {story}"));
-    }
-    if report.doubts.len() > DOUBTS {
-        say::line(format_args!("--json lists all {} such lines.", report.doubts.len()));
-    }
-    report.notes.iter().for_each(say::line);
+    let mut report = Report::default();
+    (report.messages, report.tests, report.servers) = (messages, 1, driver.world().setup().servers as usize);
+    let Some(Violation { rule, at, story, .. }) = driver.world().violations().first() else {
+        report.notes = replay.notes;
+        return Ok(report.into());
+    };
+    // A flight recording has no lines.
+    report.verdict = Answer::Broken;
+    let mut checked = Checked::from(report);
+    checked.text += &format!("At {}: {} is broken.\n  {story}\n", seconds(*at), rule.name());
+    checked.text.extend(replay.notes.iter().map(|note| format!("{note}\n")));
+    checked.json["broken"] = json!([{ "rule": rule, "at": seconds(*at), "story": story }]);
+    checked.json["notes"] = json!(replay.notes);
+    Ok(checked)
 }

@@ -52,6 +52,39 @@ pub(crate) fn text(path: &Path) -> Result<String, Error> {
     Ok(text)
 }
 
+/// Passes a text to `take`, in pieces of whole lines. Bytes that are no characters become U+FFFD.
+///
+/// # Errors
+///
+/// If the file cannot be read, or the memory does not suffice for a line.
+pub(crate) fn lines(path: &Path, mut take: impl FnMut(&str)) -> Result<(), Error> {
+    let (mut rest, mut fits, mut is_utf16) = (Vec::new(), true, None);
+    read(path, |bytes| {
+        let is_utf16 =
+            *is_utf16.get_or_insert(bytes.contains(&0) || bytes.starts_with(b"\xff") || bytes.starts_with(b"\xfe"));
+        fits &= rest.try_reserve(bytes.len()).is_ok();
+        if !fits {
+            return;
+        }
+        rest.extend_from_slice(bytes);
+        let after = bytes.iter().rev().position(|&byte| byte == b'\n');
+        if let Some(after) = after.filter(|_| rest.len() >= 2 * CHUNK && !is_utf16) {
+            let end = rest.len() - after;
+            take(&String::from_utf8_lossy(&rest[..end]));
+            rest.drain(..end);
+        }
+    })?;
+    if !fits {
+        return Err(Error::Malformed {
+            given: name(path),
+            reason: "the memory does not suffice for a line".to_owned(),
+        });
+    }
+    let text = raftarium_observe::decode(rest);
+    take(&text.unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into_owned()));
+    Ok(())
+}
+
 /// Reads a JSON object.
 ///
 /// # Errors

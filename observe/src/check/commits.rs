@@ -45,7 +45,9 @@ impl Judge<'_> {
 
     fn check_order(&mut self, order: Message) -> Checked {
         let (event, leader) = (self.event, order.from);
-        self.check_majority(leader, order.term, order.commit)?;
+        // A late thread can send an old term with the current commit index. Only a follower that accepts it is harmed.
+        let is_outdated = matches!(event.act, Act::Answer { accepts: false, term, .. } if term > order.term);
+        self.check_majority(leader, if is_outdated { u64::MAX } else { order.term }, order.commit)?;
         if order.kind == Kind::Snapshot && self.check_majority(leader, order.term, order.entry.index).is_err() {
             let did = format!("sends a snapshot up to entry {}, which is not committed", order.entry.index);
             return Err(self.finding(Rule::SnapshotIsPrefix, leader, &did));
@@ -164,7 +166,8 @@ impl Judge<'_> {
             self.known(server).commit = Peak { value: commit, place };
             return self.doubt(finding, Excuse::Restart);
         }
-        if commit == peak.value {
+        // etcd changes its voters while it restores a snapshot. Only its next line shows that it has accepted it.
+        if commit == peak.value || matches!(self.event.act, Act::ApplyChange(_)) && state.role != Some(Role::Leader) {
             return Ok(());
         }
         self.known(server).commit.raise(commit, place);

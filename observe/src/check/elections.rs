@@ -27,16 +27,27 @@ impl Judge<'_> {
         let event = self.event;
         if let Some(reply) = event.promise().filter(|reply| reply.kind == Kind::Vote) {
             let proof = if event.is_unsure { Proof::Memory } else { Proof::Promise };
-            self.vote(reply.term, reply.from, reply.to, proof)?;
+            let began = |place: Place| self.test.events[place].at < event.began;
+            if !self.is_elected(reply.term, reply.to, began) {
+                self.vote(reply.term, reply.from, reply.to, proof)?;
+            }
             self.check_up_to_date()?;
         }
         if let Some(request) = event.request().filter(|request| request.kind == Kind::Vote)
             && !matches!(event.act, Act::Receive(_))
+            && !self.may_be_killed(request.from)
         {
             self.vote(request.term, request.from, request.from, Proof::Memory)?;
         }
         self.check_variable()?;
         event.leaders().try_for_each(|(term, leader)| self.check_leader(term, leader))
+    }
+
+    /// Whether `candidate` has shown `in_time` that it leads. Many programs note the leader as their vote, and then grant
+    /// its late request. This is harmless, because the election is over.
+    fn is_elected(&self, term: u64, candidate: Server, in_time: impl Fn(Place) -> bool) -> bool {
+        let reign = self.history.reigns.get(&term);
+        self.test.format == Format::Calls && reign.is_some_and(|it| it.leader == candidate && in_time(it.place))
     }
 
     fn ballot(&self, term: u64, voter: Server) -> Option<Ballot> {
@@ -71,10 +82,7 @@ impl Judge<'_> {
         let event @ &Event { server, state, .. } = self.event;
         let (Some(term), Some(vote)) = (state.term, state.vote) else { return Ok(()) };
         if let Some(candidate) = vote {
-            // Many programs note the leader as their vote. This is harmless, because the election is over.
-            let is_over =
-                self.history.reigns.get(&term).is_some_and(|it| it.leader == candidate && it.place <= self.place);
-            let is_harmless = is_over && self.test.format == Format::Calls;
+            let is_harmless = self.is_elected(term, candidate, |place| place <= self.place);
             return if is_harmless { Ok(()) } else { self.vote(term, server, candidate, Proof::Memory) };
         }
         let Some(first) = self.ballot(term, server) else { return Ok(()) };
@@ -82,12 +90,18 @@ impl Judge<'_> {
         if first.place == self.place && matches!(event.act, Act::Send(_)) {
             return Ok(());
         }
+        // The tracer for hashicorp/raft clears its own copy of the vote when a candidate steps down.
+        if self.test.format == Format::Hashicorp && first.candidate == server {
+            return Ok(());
+        }
         let when = match event.act {
             _ if self.has_restarted(server, &first) => " in a restart".to_owned(),
             Act::Answer { request, .. } => format!(" after {} from {}", request.kind.name(), self.name(request.from)),
             _ => String::new(),
         };
-        let harm = format!("It can vote again now, so term {term} can get two leaders (§5.2).");
+        let harm = format!(
+            "If it grants votes in its current term, it can vote again, and term {term} can get two leaders (§5.2)."
+        );
         let finding = Finding { harm, ..self.second_thought(term, server, &first, &format!("forgot this vote{when}")) };
         self.after(first.place, finding, |later| (later.state.term, later.state.vote) == (state.term, state.vote))
     }
@@ -106,7 +120,7 @@ impl Judge<'_> {
         let candidate = self.name(vote.to);
         let did = format!("had accepted {}, but voted for {candidate}, whose log ends with {last}", kept.value);
         let finding = self.finding(Rule::LeaderCompleteness, vote.from, &did).against(self.line(kept.place));
-        let finding = finding.like("skip-up-to-date-check");
+        let finding = Finding { cause: self.cut(vote.from), ..finding.like("skip-up-to-date-check") };
         // Only a leader between the two terms can have overwritten the entry.
         let mut between = self.history.reigns.range(kept.value.term.min(vote.term)..vote.term);
         if between.nth(1).is_some() { self.if_alone(finding) } else { Err(finding) }

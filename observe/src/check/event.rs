@@ -110,6 +110,11 @@ impl Kind {
             Self::TimeoutNow => "a TimeoutNow",
         }
     }
+
+    /// Returns the name without its article.
+    pub(super) fn call(self) -> &'static str {
+        self.name().split_once(' ').map_or("", |(_, name)| name)
+    }
 }
 
 /// A request or a reply.
@@ -200,10 +205,14 @@ pub(super) struct Event {
     pub(super) began: i64,
     pub(super) at: i64,
     pub(super) server: Server,
+    /// The number of the server's process, if the line tells it. Later ones have higher numbers.
+    pub(super) boot: u16,
     /// Whether the server has started since its last line.
     pub(super) starts: bool,
     /// Whether a crash may have kept the message from leaving.
     pub(super) is_unsure: bool,
+    /// Whether the reply can also be a refusal. It counts for the leader, but not against the follower.
+    pub(super) is_vague: bool,
     /// A field that contradicts the other fields of this line.
     pub(super) flaw: Option<&'static str>,
     /// The match index that a leader has for the receiver. etcd's own tracer writes the one for the leader itself.
@@ -288,6 +297,11 @@ pub struct Test {
     pub names: Vec<String>,
     /// The start of each command, as JSON.
     pub commands: BTreeMap<EntryId, String>,
+    /// The name in the line that announces the test.
+    pub(super) title: Option<String>,
+    pub(super) unread: Option<Unread>,
+    /// Names and conventions that are not those of Figure 2, with the meaning that was assumed.
+    pub(super) guesses: Vec<(String, &'static str)>,
     pub(super) format: Format,
     /// Whether every restart is visible.
     pub(super) shows_starts: bool,
@@ -297,7 +311,31 @@ pub struct Test {
     pub(super) events: Vec<Event>,
 }
 
+/// The lines of a test that have an event, but were not understood.
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
+#[non_exhaustive]
+pub struct Unread {
+    /// The first of these lines, counted from 1.
+    pub line: usize,
+    /// The problem of that line.
+    pub reason: String,
+    /// The number of these lines.
+    pub count: usize,
+}
+
 impl Test {
+    /// Returns the name of the test, if the recording has one.
+    #[must_use]
+    pub fn title(&self) -> Option<&str> {
+        self.title.as_deref()
+    }
+
+    /// Returns the lines that were not understood. A test with such lines is neither clean nor broken.
+    #[must_use]
+    pub const fn unread(&self) -> Option<&Unread> {
+        self.unread.as_ref()
+    }
+
     /// Returns the number of messages. A request and its reply in one line count once.
     #[must_use]
     pub fn messages(&self) -> usize {

@@ -95,13 +95,15 @@ pub struct Finding {
     pub harm: String,
     /// The line that the step contradicts.
     pub contradicts: Option<usize>,
+    /// The line of the call that has probably done the harm, if the step only shows it.
+    pub cause: Option<usize>,
     /// The name of a similar mistake in the gallery.
     pub mistake: Option<&'static str>,
 }
 
 impl Finding {
     pub(super) fn new(rule: Rule, line: usize, server: Server, story: String) -> Self {
-        Self { rule, line, server, story, harm: rule.harm().to_owned(), contradicts: None, mistake: None }
+        Self { rule, line, server, story, harm: rule.harm().to_owned(), contradicts: None, cause: None, mistake: None }
     }
 
     pub(super) fn against(self, line: usize) -> Self {

@@ -32,10 +32,11 @@ pub(super) struct Judge<'a> {
 }
 
 impl Test {
-    /// Returns the first impossible step, and the steps that only look impossible.
+    /// Returns the first impossible step, and the steps that only look impossible. It finds none in a test with
+    /// [unread lines](Self::unread), because these may explain every step.
     #[must_use]
     pub fn check(&self) -> Verdict {
-        let Some(event) = self.events.first() else { return Verdict::default() };
+        let Some(event) = self.events.first().filter(|_| self.unread.is_none()) else { return Verdict::default() };
         let (nexts, overlaps) = self.neighbours();
         let mut judge = Judge {
             test: self,
@@ -131,9 +132,17 @@ impl<'a> Judge<'a> {
         Err(finding)
     }
 
+    /// Whether a request may come from an earlier process of its sender. The tester of MIT's lab connects killed servers
+    /// again, and some of them go on sending.
+    pub(super) fn may_be_killed(&self, sender: Server) -> bool {
+        self.test.format == Format::Calls && self.servers[sender.place()].first_kept.is_some()
+    }
+
     /// Returns the last event that may have taken place before the current one, on any server.
     pub(super) fn horizon(&self) -> Place {
-        self.test.events.partition_point(|event| event.at <= self.event.at + LATE) - 1
+        let near = self.test.events.partition_point(|event| event.at <= self.event.at + LATE);
+        let overlaps = |event: &Event| !self.test.format.has_threads() || event.began <= self.event.at;
+        self.test.events[..near].iter().rposition(overlaps).unwrap_or(0).max(self.place)
     }
 
     /// Returns the voters that `server` may count on in this step: its current ones, and those of its previous line.

@@ -2,11 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use super::event::{Act, EntryId, Event, Kind, Message, Role, Server};
-use super::finding::{Finding, Rule};
+use super::event::{Act, EntryId, Event, Format, Kind, Message, Role, Server};
+use super::finding::{Excuse, Finding, Rule};
 use super::history::{History, Place, TERMS_MAX};
 use super::judge::{Checked, Judge};
 use super::servers::Peak;
+
+/// The largest number of events that the search for a cause goes back.
+const SEARCH_MAX: usize = 2_000;
 
 #[derive(Default)]
 pub(super) struct Logs {
@@ -61,7 +64,19 @@ impl Judge<'_> {
         let mistake =
             if known.start > known.kept.place { "acknowledge-before-fsync" } else { "truncate-on-every-append" };
         let did = format!("had accepted {}, and no leader has overwritten it, but {sign}", known.kept.value);
-        self.finding(Rule::NothingGoesBack, server, &did).against(self.line(known.kept.place)).like(mistake)
+        let finding = self.finding(Rule::NothingGoesBack, server, &did).against(self.line(known.kept.place));
+        Finding { cause: self.cut(server), ..finding.like(mistake) }
+    }
+
+    /// Returns the line in which a careless follower may have cut its log: a request that ends before its kept entry.
+    pub(super) fn cut(&self, server: Server) -> Option<usize> {
+        let known = self.servers[server.place()];
+        let cuts = |event: &&Event| {
+            let accepted = event.promise().filter(|reply| reply.from == server && reply.kind == Kind::Append);
+            accepted.is_some_and(|reply| reply.entry.index < known.kept.value.index)
+        };
+        let since = self.test.events[known.kept.place..=self.place].iter().rev().take(SEARCH_MAX);
+        since.filter(cuts).last().map(|event| event.line).filter(|_| known.start <= known.kept.place)
     }
 
     fn check_candidate(&mut self, request: Message) -> Checked {
@@ -69,10 +84,18 @@ impl Judge<'_> {
         *best = request.entry.max(*best);
         let known = *self.known(request.from);
         // An old request can arrive after newer entries.
-        if request.term > known.led && self.history.lacks(request.entry, known.kept.value) {
-            return Err(
-                self.loss(request.from, &format!("it asks for votes with a log that ends with {}", request.entry))
-            );
+        if request.term <= known.led {
+            return Ok(());
+        }
+        let may_be_killed = self.may_be_killed(request.from);
+        if self.history.lacks(request.entry, known.kept.value) {
+            let finding =
+                self.loss(request.from, &format!("it asks for votes with a log that ends with {}", request.entry));
+            let is_older = known.first_kept.is_some_and(|kept| !self.history.lacks(request.entry, kept));
+            return if may_be_killed && is_older { self.doubt(finding, Excuse::Restart) } else { Err(finding) };
+        }
+        if self.test.format == Format::Calls && !may_be_killed && known.last.term < request.term {
+            self.known(request.from).last = request.entry;
         }
         Ok(())
     }
@@ -132,6 +155,9 @@ impl Judge<'_> {
     fn check_answer(&mut self, request: Message) -> Checked {
         let (Act::Answer { accepts, term, .. }, Kind::Append) = (self.event.act, request.kind) else { return Ok(()) };
         let (known, before, leader) = (*self.known(request.to), request.entry, self.name(request.from));
+        if self.event.is_vague {
+            return Ok(());
+        }
         if accepts {
             let is_watched =
                 self.history.reigns.get(&before.term).is_some_and(|it| it.is_whole && it.leader != request.to);
@@ -143,9 +169,20 @@ impl Judge<'_> {
         }
         let is_current =
             term.max(self.event.state.term.unwrap_or(0)) == request.term && known.promised.value == request.term;
-        // Many programs reject requests that begin within their snapshot.
-        let is_in_log = before.index > self.commits.highest.max(self.event.state.commit.unwrap_or(0));
-        if is_current && is_in_log && self.history.entry(known.kept.value, before.index) == Some(before) {
+        let kept = known.kept.value;
+        if !is_current || self.event.is_unsure || self.history.entry(kept, before.index) != Some(before) {
+            return Ok(());
+        }
+        // Many programs reject requests that begin within their snapshot, or that bring nothing new.
+        let overlapping = self.following().take(SEARCH_MAX).filter(|event| event.began <= self.event.at);
+        let told = overlapping.filter_map(Event::request).map(|request| request.commit).max().unwrap_or(0);
+        let (state, has_restarted) = (self.event.state, known.start > known.kept.place);
+        // After a restart, the commit index may lie before the snapshot.
+        let own = state.commit.max(state.applied);
+        let compacted = own.filter(|_| !has_restarted).unwrap_or(own.unwrap_or(0).max(told).max(self.commits.highest));
+        let brings_news = request.count == 0 || before.index + request.count > kept.index;
+        // A refusal alone is always safe.
+        if before.index > compacted && brings_news && (has_restarted || self.cut(request.to).is_some()) {
             let finding = self.loss(request.to, &format!("it tells {leader} that it lacks entry {}", before.index));
             return self.after(known.kept.place, finding, |_| false);
         }
@@ -177,7 +214,7 @@ impl Judge<'_> {
         } else {
             known.last = known.last.max(history.last_after(event, known.last));
         }
-        let Some(reply) = promise.filter(|_| !event.is_unsure) else { return };
+        let Some(reply) = promise.filter(|_| !event.is_unsure && !event.is_vague) else { return };
         let Some(mut entry) = history.of_leader(reply.term, reply.entry.index) else { return };
         known.led = known.led.max(reply.term);
         // The requests of later leaders may be under way.

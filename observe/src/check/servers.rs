@@ -33,6 +33,8 @@ pub(super) struct Known {
     pub(super) last: EntryId,
     /// The last acknowledged entry that no leader may have overwritten.
     pub(super) kept: Peak<EntryId>,
+    /// The entry that was `kept` at the first restart. `None` before it.
+    pub(super) first_kept: Option<EntryId>,
     /// The highest term of a leader that has sent a request to this server.
     pub(super) led: u64,
     /// The voters in the current line and in the previous one.
@@ -45,11 +47,13 @@ impl Judge<'_> {
         let known = self.known(server);
         if event.starts {
             (known.start, known.term, known.commit) = (place, known.promised, Peak::default());
+            known.first_kept.get_or_insert(known.kept.value);
         }
         let or_current = |voters: Voters, current| if voters == Voters::default() { current } else { voters };
         known.voters = [or_current(state.voters, known.voters[0]), or_current(known.voters[0], state.voters)];
         let Known { term: peak, start, .. } = *known;
         if let Act::Answer { request, accepts: true, term } = event.act
+            && !event.is_vague
             && request.term < peak.value.max(term)
         {
             let (kind, from, own) = (request.kind.name(), self.name(request.from), peak.value.max(term));
@@ -70,7 +74,7 @@ impl Judge<'_> {
         }
         let known = self.known(server);
         known.term.raise(state.term.unwrap_or(0), place);
-        if let Some(promise) = event.promise() {
+        if let Some(promise) = event.promise().filter(|_| !event.is_vague) {
             known.term.raise(promise.term, place);
             // The reply to a heartbeat need not wait for the disk.
             if !event.is_unsure && promise.kind != Kind::Heartbeat {

@@ -1,5 +1,6 @@
 //! `raftarium check` sees runs of the simulator only from outside. `RAFTARIUM_SEEDS` sets the number of seeds.
 
+mod dialects;
 mod record;
 
 use std::time::Duration;
@@ -31,6 +32,37 @@ fn correct_servers_cause_no_alarm() {
     };
     let alarms: Vec<_> = seeds(40).filter_map(alarm).take(10).collect();
     assert!(alarms.is_empty(), "{alarms:#?}");
+}
+
+/// Asserts that each dialect of a recording has the same finding, or none.
+fn assert_same_in_all_dialects(text: &str, run: &str) {
+    let verdict = |text: &str| check(text).map(|finding| (finding.rule, finding.line));
+    // Short recordings keep the rewriting quick.
+    let end = verdict(text).map_or(0, |(_, line)| line) + 1_500;
+    let text: String = text.split_inclusive('\n').take(end).collect();
+    let expected = verdict(&text);
+    for (name, dialect) in dialects::DIALECTS {
+        assert_eq!(verdict(&dialects::rewrite(&text, dialect)), expected, "{run} with {name}");
+    }
+}
+
+#[test]
+fn a_dialect_does_not_change_the_verdict_of_correct_servers() {
+    for seed in seeds(3) {
+        let (text, _) = record(&swarm::trial(seed, Profile::Chaos, FAULTS / 4));
+        assert_same_in_all_dialects(&text, &format!("seed {seed}"));
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_dialect_does_not_change_the_verdict_of_any_mistake() {
+    for mistake in Mistake::ALL {
+        for seed in seeds(1) {
+            let (text, _) = record(&swarm::trial_with(seed, mistake, FAULTS / 4));
+            assert_same_in_all_dialects(&text, &format!("{}, seed {seed}", mistake.name()));
+        }
+    }
 }
 
 /// Prints the rows of the table in `docs/check.md`.

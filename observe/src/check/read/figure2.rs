@@ -1,68 +1,24 @@
-//! Messages with the fields of Figure 2 of the paper, in the spellings that programs use.
+//! Turns the messages and variables of Figure 2 into events.
 
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
-use super::values::{Name, Number, hash, reason};
-use super::{Draft, Line, Read, traces};
+use super::calls::{Call, LogEntry, Reply, Request, Says};
+use super::values::{Name, Number, hash};
+use super::{Draft, Line, Names, Read, traces};
 use crate::check::event::{Act, Entry, EntryId, Event, Format, Kind, Message, State, Voters};
-
-/// The fields of all requests and replies.
-#[derive(Deserialize)]
-#[serde(bound(deserialize = "'de: 'a"), rename_all = "PascalCase")]
-struct Fields<'a> {
-    #[serde(alias = "term", alias = "CurrentTerm", alias = "LeaderTerm", alias = "CandidateTerm")]
-    term: Number,
-    #[serde(alias = "candidateId", alias = "CandidateID", alias = "Candidate")]
-    candidate_id: Option<Name<'a>>,
-    #[serde(alias = "leaderId", alias = "LeaderID", alias = "Leader")]
-    leader_id: Option<Name<'a>>,
-    #[serde(alias = "lastLogIndex", alias = "LastLogIdx")]
-    last_log_index: Option<Number>,
-    #[serde(alias = "lastLogTerm")]
-    last_log_term: Option<Number>,
-    #[serde(alias = "prevLogIndex", alias = "PrevLogIdx", alias = "PreLogIndex")]
-    prev_log_index: Option<Number>,
-    #[serde(alias = "prevLogTerm", alias = "PreLogTerm")]
-    prev_log_term: Option<Number>,
-    #[serde(alias = "lastIncludedIndex", alias = "LastIncludeIndex")]
-    last_included_index: Option<Number>,
-    #[serde(alias = "lastIncludedTerm", alias = "LastIncludeTerm")]
-    last_included_term: Option<Number>,
-    /// Go writes an empty list as `null`.
-    #[serde(default, deserialize_with = "present", alias = "entries", alias = "Logs", alias = "LogEntries")]
-    entries: Option<Option<Vec<LogEntry<'a>>>>,
-    #[serde(alias = "leaderCommit", alias = "LeaderCommitIndex")]
-    leader_commit: Option<Number>,
-    #[serde(alias = "voteGranted")]
-    vote_granted: Option<bool>,
-    #[serde(alias = "success")]
-    success: Option<bool>,
-    #[serde(alias = "matchIndex")]
-    match_index: Option<Number>,
-    #[serde(default, alias = "preVote", alias = "IsPreVote")]
-    pre_vote: bool,
-}
-
-#[derive(Deserialize)]
-#[serde(bound(deserialize = "'de: 'a"), rename_all = "PascalCase")]
-struct LogEntry<'a> {
-    #[serde(alias = "term")]
-    term: Number,
-    #[serde(alias = "command", alias = "Cmd")]
-    command: Option<&'a RawValue>,
-    #[serde(alias = "voters")]
-    voters: Option<&'a RawValue>,
-}
 
 /// The variables of a server.
 #[derive(Deserialize)]
 #[serde(bound(deserialize = "'de: 'a"), rename_all = "camelCase")]
 pub(super) struct Variables<'a> {
+    #[serde(alias = "CurrentTerm", alias = "current_term")]
     current_term: Option<Number>,
-    #[serde(default, deserialize_with = "present")]
+    #[serde(default, deserialize_with = "present", alias = "VotedFor", alias = "voteFor", alias = "voted_for")]
     voted_for: Option<Name<'a>>,
+    #[serde(alias = "CommitIndex", alias = "commit_index")]
     commit_index: Option<Number>,
+    #[serde(alias = "LastApplied", alias = "last_applied")]
     last_applied: Option<Number>,
     last_log_index: Option<Number>,
     last_log_term: Option<Number>,
@@ -74,69 +30,64 @@ pub(super) struct Variables<'a> {
     outgoing: Vec<Name<'a>>,
 }
 
+impl Variables<'_> {
+    /// Forgets the variables that mean something else in this program.
+    pub(super) fn leave_out(&mut self, names: &Names) {
+        self.current_term.take_if(|_| names.ignores("currentTerm"));
+        self.voted_for.take_if(|_| names.ignores("votedFor"));
+        self.commit_index.take_if(|_| names.ignores("commitIndex"));
+        self.last_applied.take_if(|_| names.ignores("lastApplied"));
+    }
+}
+
+/// The conventions of a program, as far as the lines of a test have shown them.
+#[derive(Default)]
+pub(super) struct Dialect {
+    /// The index before the first entry: 0 as in the paper, or -1.
+    before_first: Option<i64>,
+    /// Whether the commit index is -1 while nothing is committed.
+    commits_from_zero: bool,
+    /// The code with which a follower accepts entries.
+    success: Option<String>,
+    /// Whether a request of a leader has not named its sender.
+    pub(super) lacks_leaders: bool,
+    /// The last index of a candidate with an empty log.
+    pub(super) empty_log: Option<i64>,
+}
+
+impl Dialect {
+    /// Returns the number that turns an index of the program into one of the paper.
+    pub(super) fn shift(&self) -> i64 {
+        -self.before_first.or(self.empty_log.map(|index| index.min(0))).unwrap_or(0)
+    }
+
+    fn index(&self, Number(index): Number) -> u64 {
+        Number(index + self.shift()).get()
+    }
+
+    /// A commit index that begins at 0 counts entries, even if their indexes begin at 0.
+    fn commit(&mut self, Number(index): Number) -> u64 {
+        self.commits_from_zero |= index < 0;
+        Number(index + if self.commits_from_zero { self.shift() } else { 0 }).get()
+    }
+}
+
 /// Reads a field for which `null` differs from a missing value.
 fn present<'de, D: serde::Deserializer<'de>, T: Deserialize<'de>>(from: D) -> Result<Option<T>, D::Error> {
     T::deserialize(from).map(Some)
 }
 
 fn needed<T>(value: Option<T>, name: &str) -> Read<T> {
-    value.ok_or_else(|| format!("the field `{name}` is missing. Fields need the names of Figure 2 of the Raft paper"))
+    value.ok_or_else(|| format!("the field `{name}` is missing"))
 }
 
-/// A request or a reply. An error counts only if the call belongs to Raft.
-pub(super) struct Part<'a>(serde_json::Result<Fields<'a>>);
-
-impl<'de: 'a, 'a> Deserialize<'de> for Part<'a> {
-    fn deserialize<D: serde::Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        <&RawValue>::deserialize(from).map(|raw| Self(serde_json::from_str(raw.get())))
-    }
-}
-
-fn fields<'b, 'a>(part: Option<&'b Part<'a>>, name: &str) -> Read<Option<&'b Fields<'a>>> {
-    part.map(|part| part.0.as_ref().map_err(|error| format!("`{name}`: {}", reason(error)))).transpose()
-}
-
-/// Returns the kind of request that a method handles. `None` for methods that are no part of Raft.
-fn kind(Name(method): Name<'_>) -> Option<Kind> {
-    let kinds = [
-        ("RequestVote", Kind::Vote),
-        ("AppendEntr", Kind::Append),
-        ("InstallSnap", Kind::Snapshot),
-        ("TimeoutNow", Kind::TimeoutNow),
-    ];
-    kinds.into_iter().find(|(name, _)| method.contains(name) && !method.contains("Pre")).map(|(_, kind)| kind)
-}
-
-impl Fields<'_> {
-    fn accepts(&self, kind: Kind) -> Read<Option<bool>> {
-        match kind {
-            Kind::Vote => needed(self.vote_granted, "VoteGranted").map(Some),
-            Kind::Append => needed(self.success, "Success").map(Some),
-            _ => Ok(self.success),
-        }
-    }
-}
-
-impl<'a> Draft<'a> {
-    /// Returns the event of a line. `None` for other calls than those of Raft.
-    pub(super) fn figure2(&mut self, line: &Line<'a>) -> Read<Option<(Format, Event)>> {
+impl Draft {
+    /// Returns the event of a line with this call, or with only a state.
+    pub(super) fn figure2(&mut self, line: &Line<'_>, call: Option<&Call<'_>>) -> Read<(Format, Event)> {
         let mut event = Event::default();
-        if let Some(rpc) = line.rpc {
-            let Some(kind) = kind(rpc) else { return Ok(None) };
-            let (args, reply) = (fields(line.args.as_ref(), "args")?, fields(line.reply.as_ref(), "reply")?);
-            if args.iter().chain(&reply).any(|fields| fields.pre_vote) {
-                return Ok(None);
-            }
-            event.act = self.act(line, kind, args, reply)?;
-            if let (Some(request), Some(entries)) =
-                (event.request(), args.and_then(|args| args.entries.as_ref()?.as_ref()))
-            {
-                event.entries = entries
-                    .iter()
-                    .zip(request.entry.index + 1..)
-                    .map(|(entry, index)| self.entry(entry, index))
-                    .collect();
-            }
+        if let Some(call) = call {
+            self.act(line, call, &mut event)?;
+            call.guesses.iter().for_each(|(theirs, ours)| self.guess(theirs, ours));
         }
         let (format, server) = match event.act {
             Act::Answer { request, .. } => (Format::Calls, request.to),
@@ -144,84 +95,131 @@ impl<'a> Draft<'a> {
             _ => (Format::Messages, self.server(needed(line.from, "from")?)?),
         };
         let state = line.state.as_ref().map(|variables| self.state(variables)).transpose()?.unwrap_or_default();
-        Ok(Some((format, Event { server, state, ..event })))
+        Ok((format, Event { server, state, ..event }))
     }
 
-    fn act(&mut self, line: &Line<'a>, kind: Kind, args: Option<&Fields<'a>>, reply: Option<&Fields<'a>>) -> Read<Act> {
-        let named = args.and_then(|args| args.candidate_id.or(args.leader_id));
-        let sender = if args.is_none() {
-            "from"
-        } else if kind == Kind::Vote {
-            "CandidateId"
-        } else {
-            "LeaderId"
-        };
-        let (from, to) = (self.server(needed(line.from.or(named), sender)?)?, self.server(needed(line.to, "to")?)?);
-        let mut message =
-            Message { kind, from, to, term: needed(args.or(reply), "args")?.term.get(), ..Message::default() };
-        if let Some(args) = args {
-            self.request(&mut message, args)?;
+    fn guess(&mut self, theirs: &str, ours: &'static str) {
+        if !self.test.guesses.iter().any(|known| known.0 == theirs && known.1 == ours) && self.test.guesses.len() < 100
+        {
+            self.test.guesses.push((theirs.to_owned(), ours));
         }
-        let Some(reply) = reply else { return Ok(Act::Send(message)) };
-        let term = reply.term.get();
-        let accepts = reply.accepts(kind)?.unwrap_or(term <= message.term);
-        if args.is_some() {
-            return Ok(Act::Answer { request: message, accepts, term });
+    }
+
+    /// Whether a number can't be that of a server. Servers count from 0 or from 1.
+    fn is_nobody(&self, Name(name): Name<'_>) -> bool {
+        name.parse().is_ok_and(|number: i64| number < 0 || self.size > 0 && number.unsigned_abs() > self.size)
+            && !self.ids.iter().any(|id| id == name)
+    }
+
+    fn act(&mut self, line: &Line<'_>, call: &Call<'_>, event: &mut Event) -> Read<()> {
+        let (kind, request, receiver) = (call.kind, call.request.as_ref(), needed(line.to, "to")?);
+        let named = line.from.or(request.and_then(|request| request.sender));
+        let from = match (request, &call.reply) {
+            // The votes tell who leads.
+            (Some(_), Some(_)) if kind != Kind::Vote && named.is_none_or(|name| name == receiver) => {
+                self.dialect.lacks_leaders = true;
+                receiver
+            }
+            // The receiver has written this line.
+            (Some(_), None) if line.began.is_some() && line.from.is_none() => needed(None, "reply")?,
+            (Some(_), _) => needed(named, if kind == Kind::Vote { "CandidateId" } else { "LeaderId" })?,
+            (None, _) => needed(named, "from")?,
+        };
+        let (from, to) = (self.server(from)?, self.server(receiver)?);
+        let term = request.map(|request| request.term).or(call.reply.as_ref().and_then(|reply| reply.term));
+        let mut message = Message { kind, from, to, term: needed(term, "Term")?.get(), ..Message::default() };
+        if let Some(request) = request {
+            event.entries = self.request(&mut message, request);
+        }
+        let Some(reply) = &call.reply else {
+            event.act = Act::Send(message);
+            return Ok(());
+        };
+        let term = reply.term.map_or(message.term, Number::get);
+        let accepts = self.accepts(message, reply, term);
+        event.is_vague = accepts.is_none();
+        let accepts = accepts.unwrap_or(true);
+        if request.is_some() {
+            event.act = Act::Answer { request: message, accepts, term };
+            return Ok(());
         }
         if accepts && message.is_about_log() {
-            message.entry.index = self.index(needed(reply.match_index, "MatchIndex")?);
+            message.entry.index = self.dialect.index(needed(reply.matched, "MatchIndex")?);
         }
-        Ok(Act::Send(Message { accepts: Some(accepts), ..message }))
-    }
-
-    fn request(&mut self, message: &mut Message, args: &Fields<'a>) -> Read<()> {
-        let (index, term) = match message.kind {
-            Kind::Vote => (needed(args.last_log_index, "LastLogIndex")?, needed(args.last_log_term, "LastLogTerm")?),
-            Kind::Append => (needed(args.prev_log_index, "PrevLogIndex")?, needed(args.prev_log_term, "PrevLogTerm")?),
-            Kind::Snapshot => (
-                needed(args.last_included_index, "LastIncludedIndex")?,
-                needed(args.last_included_term, "LastIncludedTerm")?,
-            ),
-            Kind::Heartbeat | Kind::TimeoutNow => return Ok(()),
-        };
-        // The first candidate has an empty log.
-        self.counts_from_zero |= self.test.events.is_empty() && index.0 < 0;
-        let index = self.index(index);
-        message.entry = EntryId { index, term: if index == 0 { 0 } else { term.get() } };
-        if message.kind == Kind::Append {
-            message.count = needed(args.entries.as_ref(), "Entries")?.as_ref().map_or(0, Vec::len) as u64;
-            message.commit = needed(args.leader_commit, "LeaderCommit")?.get();
-        }
+        event.act = Act::Send(Message { accepts: Some(accepts), ..message });
         Ok(())
     }
 
-    /// Returns an index as the paper counts it. Commit indexes are not converted, because they may count entries.
-    fn index(&self, Number(index): Number) -> u64 {
-        Number(index + i64::from(self.counts_from_zero)).get()
+    /// Whether a reply says yes. `None` if it can mean both.
+    fn accepts(&mut self, request: Message, reply: &Reply<'_>, term: u64) -> Option<bool> {
+        match reply.says {
+            Says::Flag(accepts) => Some(accepts),
+            _ if term > request.term => Some(false),
+            Says::Code(code) => {
+                // Every follower of the first leader accepts the first entry.
+                if request.count > 0 && request.entry.index == 0 && self.dialect.success.is_none() {
+                    self.guess(&format!("{:.20}", code.get()), "the code for success");
+                    self.dialect.success = Some(code.get().to_owned());
+                }
+                (self.dialect.success.as_deref() == Some(code.get())).then_some(true)
+            }
+            // A reply without a term may be a refusal.
+            Says::Nothing => (term == request.term && reply.term.is_some()).then_some(true),
+        }
     }
 
-    fn entry(&mut self, entry: &LogEntry<'a>, index: u64) -> Entry {
+    fn request(&mut self, message: &mut Message, request: &Request<'_>) -> Box<[Entry]> {
+        let (Number(mut index), term) = (request.index, request.index_term.get());
+        // No leader has written an entry without a term: it stands for the start of the log, or for "no entries".
+        let leading = request.entries.iter().take_while(|entry| entry.term.0 <= 0).count();
+        let real = request.entries[leading..].iter().take_while(|entry| entry.term.0 > 0).count();
+        let entries = &request.entries[leading..][..real];
+        if real < request.entries.len() {
+            self.guess("an entry without a term", "a placeholder");
+        }
+        if real > 0 {
+            index += leading as i64;
+        }
+        let is_start = term == 0 && (-1..=1).contains(&index);
+        if message.kind == Kind::Vote {
+            self.dialect.empty_log = self.dialect.empty_log.or(is_start.then_some(index));
+            // The shift of these indexes is known at the end of the test.
+            message.entry = if is_start { EntryId::default() } else { EntryId { index: Number(index).get(), term } };
+            return Box::default();
+        }
+        if is_start && real > 0 && index < 1 {
+            self.dialect.before_first.get_or_insert(index);
+        }
+        let index = if is_start && real == 0 { 0 } else { self.dialect.index(Number(index)) };
+        message.entry = EntryId { index, term: if index == 0 { 0 } else { term } };
+        if message.kind == Kind::Append {
+            (message.count, message.commit) = (real as u64, self.dialect.commit(request.commit));
+        }
+        entries.iter().zip(index + 1..).map(|(entry, index)| self.entry(entry, index)).collect()
+    }
+
+    fn entry(&mut self, entry: &LogEntry<'_>, index: u64) -> Entry {
         let term = entry.term.get();
         if let Some(command) = entry.command {
             self.test.commands.entry(EntryId { term, index }).or_insert_with(|| format!("{:.24}", command.get()));
         }
-        self.changes_voters |= entry.voters.is_some();
-        Entry { term, command: entry.command.map(hash), changes_voters: entry.voters.is_some() }
+        self.changes_voters |= entry.has_voters;
+        Entry { term, command: entry.command.map(hash), changes_voters: entry.has_voters }
     }
 
-    fn state(&mut self, variables: &Variables<'a>) -> Read<State> {
+    fn state(&mut self, variables: &Variables<'_>) -> Read<State> {
         let vote = variables.voted_for.map(|name| match name {
             Name("null" | "") => Ok(None),
-            Name(negative) if negative.starts_with('-') => Ok(None),
+            name if self.is_nobody(name) => Ok(None),
             name => self.server(name).map(Some),
         });
         Ok(State {
             vote: vote.transpose()?,
             term: variables.current_term.map(Number::get),
             role: variables.role.map(traces::role).transpose()?,
-            commit: variables.commit_index.map(Number::get),
-            applied: variables.last_applied.map(Number::get),
-            last_index: variables.last_log_index.map(|index| self.index(index)),
+            commit: variables.commit_index.map(|index| self.dialect.commit(index)),
+            applied: variables.last_applied.map(|index| self.dialect.commit(index)),
+            last_index: variables.last_log_index.map(|index| self.dialect.index(index)),
             last_term: variables.last_log_term.map(Number::get),
             hash: variables.hash.map(hash),
             voters: Voters([self.servers(&variables.voters)?, self.servers(&variables.outgoing)?]),

@@ -2,17 +2,21 @@
 
 use std::thread;
 
-use serde::Deserialize;
-
 /// The number of lines that a thread parses at once.
 const BLOCK: usize = 2_048;
 
 /// The text of a line, its number, and its value.
-type Parsed<'a, T> = (&'a str, usize, serde_json::Result<T>);
+type Parsed<'a, T> = (&'a str, usize, T);
 
-/// Returns the lines that are not blank, in order. A logger may have written its own text before a value.
-pub(super) fn parse<'a, T: Deserialize<'a> + Send>(text: &'a str) -> impl Iterator<Item = Parsed<'a, T>> {
-    let mut lines = text.lines().zip(1..).filter(|(text, _)| !text.trim().is_empty());
+/// Returns the lines that are not blank, in order.
+pub(super) fn parse<'a, T: Send>(
+    lines: impl Iterator<Item = (&'a str, usize)>,
+    parse: &(impl Fn(&'a str) -> T + Sync),
+) -> impl Iterator<Item = Parsed<'a, T>> {
+    let mut lines = lines.filter(|(text, _)| !text.trim().is_empty());
+    let block = move |lines: &[(&'a str, usize)]| {
+        Vec::from_iter(lines.iter().map(|&(text, number)| (text, number, parse(text))))
+    };
     let cores = thread::available_parallelism().map_or(1, usize::from);
     let rounds = std::iter::from_fn(move || {
         let lines: Vec<_> = lines.by_ref().take(cores * BLOCK).collect();
@@ -23,7 +27,7 @@ pub(super) fn parse<'a, T: Deserialize<'a> + Send>(text: &'a str) -> impl Iterat
         }
         Some(thread::scope(|scope| {
             let others: Vec<_> =
-                blocks.map(|lines| (lines, thread::Builder::new().spawn_scoped(scope, || block(lines)))).collect();
+                blocks.map(|lines| (lines, thread::Builder::new().spawn_scoped(scope, move || block(lines)))).collect();
             // The system may have no thread left.
             let others = others
                 .into_iter()
@@ -32,11 +36,4 @@ pub(super) fn parse<'a, T: Deserialize<'a> + Send>(text: &'a str) -> impl Iterat
         }))
     });
     rounds.flatten().flatten()
-}
-
-fn block<'a, T: Deserialize<'a>>(lines: &[(&'a str, usize)]) -> Vec<Parsed<'a, T>> {
-    lines
-        .iter()
-        .map(|&(text, number)| (text, number, serde_json::from_str(&text[text.find('{').unwrap_or(0)..])))
-        .collect()
 }

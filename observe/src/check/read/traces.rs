@@ -100,8 +100,8 @@ pub(super) fn role(Name(name): Name<'_>) -> Read<Role> {
         .ok_or_else(|| format!("the role is `{name:.40}`, but must be follower, candidate or leader"))
 }
 
-impl<'a> Draft<'a> {
-    pub(super) fn trace(&mut self, trace: &Trace<'a>) -> Read<(Format, Event)> {
+impl Draft {
+    pub(super) fn trace(&mut self, trace: &Trace<'_>) -> Read<(Format, Event)> {
         let (server, variables) = (self.server(trace.nid)?, &trace.state);
         let vote = variables.vote.map(|name| match name {
             Name("0" | "") => Ok(None),
@@ -129,7 +129,7 @@ impl<'a> Draft<'a> {
 
     fn message(
         &mut self,
-        fields: &Fields<'a>,
+        fields: &Fields<'_>,
         kind: Kind,
         accepts: Option<bool>,
         [index, term]: [Number; 2],
@@ -149,7 +149,7 @@ impl<'a> Draft<'a> {
         })
     }
 
-    fn etcd(&mut self, trace: &Trace<'a>, mut event: Event) -> Read<Event> {
+    fn etcd(&mut self, trace: &Trace<'_>, mut event: Event) -> Read<Event> {
         event.starts = trace.name == "InitState";
         event.act = match trace.name {
             "BecomeFollower" => Act::Become(Role::Follower),
@@ -192,7 +192,7 @@ impl<'a> Draft<'a> {
         Ok(event)
     }
 
-    fn hashicorp(&mut self, trace: &Trace<'a>, mut event: Event) -> Read<Event> {
+    fn hashicorp(&mut self, trace: &Trace<'_>, mut event: Event) -> Read<Event> {
         self.changes_voters |= trace.name.contains("Conf");
         // The library keeps its last vote in later terms, and its threads don't read both at once.
         let vote = (event.state.vote.flatten(), trace.state.term.get());

@@ -54,7 +54,9 @@ pub(super) fn time(raw: &RawValue) -> Read<i64> {
             _ => whole / 1_000,
         })
     };
-    let time = moment::stamp(text).map(|(stamp, _)| stamp.at.0).or_else(number);
+    let power =
+        || text.parse::<f64>().ok().filter(|seconds| (0.0..1e11).contains(seconds)).map(|it| (it * 1e6).round() as i64);
+    let time = moment::stamp(text).map(|(stamp, _)| stamp.at.0).or_else(number).or_else(power);
     time.ok_or_else(|| format!("`{text:.40}` is no time. Write a date, or seconds or nanoseconds since 1970"))
 }
 

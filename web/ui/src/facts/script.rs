@@ -16,6 +16,9 @@ const TICK: Duration = Duration::from_micros(2);
 /// The time for which a message is visible if its arrival is not recorded.
 const VISIBLE: Duration = Duration::from_millis(1);
 
+/// The largest number of characters of a command.
+const COMMAND_MAX: usize = 5;
+
 /// A script that is being written.
 pub(crate) struct Writer {
     pub(crate) script: Script,
@@ -31,6 +34,15 @@ pub(crate) struct Writer {
 
 fn entry(id: check::EntryId) -> EntryId {
     EntryId::new(LogIndex(id.index), Term(id.term))
+}
+
+/// Returns a command that fits beside the term of its entry.
+fn short(command: &str) -> String {
+    if command.chars().count() > COMMAND_MAX {
+        format!("{command:.0$}…", COMMAND_MAX - 1)
+    } else {
+        command.to_owned()
+    }
 }
 
 fn glimpse(message: Message) -> Glimpse {
@@ -51,7 +63,7 @@ impl Writer {
     /// Writes the script of a test. `ids` has the number of each of its servers on the page.
     pub(crate) fn of(test: &Test, ids: Vec<NodeId>, finding: Option<&Finding>) -> Self {
         let commands =
-            test.commands.iter().map(|(id, text)| ((LogIndex(id.index), Term(id.term)), text.clone())).collect();
+            test.commands.iter().map(|(id, text)| ((LogIndex(id.index), Term(id.term)), short(text))).collect();
         let script = Script { servers: vec![Vec::new(); ids.len()], commands, ..Script::default() };
         let (times, flying, inputs) = Default::default();
         let mut writer = Self { script, times, ids, now: Instant::ZERO, flying, inputs };

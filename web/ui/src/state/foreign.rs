@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use raftarium_observe::check::{Finding, Recording, Test};
+use raftarium_observe::check::{Finding, Names, Recording, Test};
 use raftarium_sim::Timeline;
 use raftarium_sim::core::{Instant, NodeId};
 
@@ -19,8 +19,8 @@ pub(crate) struct Foreign {
     pub(crate) shown: usize,
     /// The first impossible step, and its time.
     pub(crate) broken: Option<(Finding, Instant)>,
-    /// The line that this step contradicts, and its time.
-    pub(crate) earlier: Option<(usize, Instant)>,
+    /// The lines that lead to this step, each with its time and its fields.
+    pub(crate) calls: Vec<((usize, Instant), String)>,
     /// The number of lines that only look wrong.
     pub(crate) doubts: usize,
     /// The servers that have another name in the file: `S1 is S0`.
@@ -33,7 +33,9 @@ impl State {
     #[inline(never)]
     pub(super) fn open_foreign(&mut self, name: &str, bytes: Vec<u8>) {
         let text = raftarium_observe::decode(bytes).map_err(|_| "the file is not in UTF-8".to_owned());
-        let recording = match text.and_then(|text| Recording::read(&text).map_err(|error| error.to_string())) {
+        let recording = match text
+            .and_then(|text| Recording::read_all(&text, Names::default()).map_err(|error| error.to_string()))
+        {
             Ok(recording) => recording,
             Err(error) => return self.complain(About::Address, format!("{name} cannot be shown: {error}.")),
         };
@@ -43,7 +45,8 @@ impl State {
         };
         let tests: Rc<[_]> = recording.tests.into_iter().map(judged).collect();
         let first = tests.iter().position(|(_, rule)| rule.is_some());
-        let shown = first.or_else(|| tests.iter().position(|(test, _)| !test.names.is_empty())).unwrap_or(0);
+        let first = first.or_else(|| tests.iter().position(|(test, _)| test.unread().is_some() && test.messages() > 0));
+        let shown = first.or_else(|| tests.iter().position(|(test, _)| test.messages() > 0)).unwrap_or(0);
         match self.try_test(tests, shown) {
             Ok(()) => {
                 self.complain(About::Success, format!("Opened the recording in {name}. {}", recording.notes.join(" ")))
@@ -62,17 +65,26 @@ impl State {
     }
 
     fn try_test(&mut self, tests: Rc<[(Test, Option<&'static str>)]>, shown: usize) -> Result<(), String> {
-        let test = tests.get(shown).map(|(test, _)| test).filter(|test| !test.names.is_empty());
-        let mut test = test.ok_or("it has no messages")?.clone();
+        let mut test = tests.get(shown).map(|(test, _)| test.clone()).unwrap_or_default();
+        if let (Some(unread), 0) = (test.unread(), test.messages()) {
+            return Err(format!("line {}: {}", unread.line, unread.reason));
+        }
+        if test.names.is_empty() {
+            return Err("it has no messages".to_owned());
+        }
         if test.messages() > MESSAGES_MAX {
             return Err(format!(
                 "the test has {} messages, but the page shows at most {MESSAGES_MAX}",
                 test.messages()
             ));
         }
-        // The page numbers servers from 1 on.
-        let mut order: Vec<_> =
-            test.names.iter().enumerate().map(|(place, name)| (name.len(), name.clone(), place)).collect();
+        // The page numbers servers from 1 on. S0 comes last, so that the others keep their numbers.
+        let mut order: Vec<_> = test
+            .names
+            .iter()
+            .enumerate()
+            .map(|(place, name)| ((name == "S0", name.len()), name.clone(), place))
+            .collect();
         order.sort_unstable();
         let (mut ids, mut renamed) = (vec![NodeId(1); order.len()], Vec::new());
         for ((_, name, place), id) in order.into_iter().zip((1..).map(NodeId)) {
@@ -82,13 +94,16 @@ impl State {
         let verdict = test.check();
         let Writer { script, times, .. } = Writer::of(&test, ids, verdict.broken.as_ref());
         let timed = |line: usize| Some((line, *times.get(&line)?));
-        let earlier = verdict.broken.as_ref().and_then(|finding| timed(finding.contradicts?));
+        let lines = verdict.broken.iter().flat_map(|finding| [Some(finding.line), finding.cause, finding.contradicts]);
+        let mut calls: Vec<_> = lines.flatten().filter_map(|line| Some((timed(line)?, test.quote(line)?))).collect();
+        calls.sort_unstable();
+        calls.dedup();
         let broken = verdict.broken.and_then(|finding| timed(finding.line).map(|(_, at)| (finding, at)));
         let mut fresh = Self::at_end(Timeline::of_script(script).map_err(|error| error.to_string())?, &mut |_| ());
         if let Some((_, at)) = &broken {
             fresh.go(|timeline| timeline.seek(Instant::from_micros(at.as_micros() - 1)));
         }
-        fresh.foreign = Some(Rc::new(Foreign { tests, shown, broken, earlier, doubts: verdict.doubts.len(), renamed }));
+        fresh.foreign = Some(Rc::new(Foreign { tests, shown, broken, calls, doubts: verdict.doubts.len(), renamed }));
         self.learning = None;
         self.replace_by(fresh);
         Ok(())
@@ -108,14 +123,14 @@ mod tests {
         let file = include_bytes!("../../../../observe/tests/recordings/broken/forgotten-one-vote-per-term.jsonl");
         let before = after(start(), [Action::OpenForeign("run.jsonl".to_owned(), file.to_vec())]);
         let (finding, at) = before.foreign.as_ref().and_then(|it| it.broken.clone()).expect("a finding");
-        assert!(finding.story.starts_with("S3 voted for S2 in term 2"), "{}", finding.story);
-        let third =
-            |state: &State| (state.view.servers[2].vote, state.view.servers[2].log.len(), state.view.violations.len());
-        assert_eq!(third(&before), (Some(NodeId(2)), 2, 0));
-        let question = Question { asks: Asks::Leads, about: Thing::Server(NodeId(2)) };
+        assert!(finding.story.starts_with("S2 voted for S1 in term 2"), "{}", finding.story);
+        let second =
+            |state: &State| (state.view.servers[1].vote, state.view.servers[1].log.len(), state.view.violations.len());
+        assert_eq!(second(&before), (Some(NodeId(1)), 2, 0));
+        let question = Question { asks: Asks::Leads, about: Thing::Server(NodeId(1)) };
         let then = after(before, [Action::PauseAt(at), Action::Why(question)]);
-        assert_eq!(third(&then), (None, 3, 1));
+        assert_eq!(second(&then), (None, 3, 1));
         let causes = &then.why.as_ref().expect("an answer").explanation.causes;
-        assert_eq!(causes[1].words, "S3 votes for S2 in term 2.");
+        assert_eq!(causes[1].words, "S2 votes for S1 in term 2.");
     }
 }

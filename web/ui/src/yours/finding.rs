@@ -11,16 +11,23 @@ use crate::widgets::count;
 /// Returns the panel that stands in the place of the clients. A separate function can load later.
 #[inline(never)]
 pub(crate) fn finding(dispatch: &Dispatch, foreign: &Foreign) -> Html {
-    let tests = foreign.tests.iter().enumerate().map(|(place, (_, rule))| {
-        html! { <option selected={place == foreign.shown}>{ format!("Test {}: {}", place + 1, rule.unwrap_or("nothing found")) }</option> }
+    let tests = foreign.tests.iter().enumerate().map(|(place, (test, rule))| {
+        let name = test.title().map_or_else(|| format!("Test {}", place + 1), |name| format!("{name:.60}"));
+        let answer = rule.unwrap_or(if test.unread().is_some() { "can't tell" } else { "nothing found" });
+        html! { <option selected={place == foreign.shown}>{ format!("{name}: {answer}") }</option> }
     });
     let onchange = dispatch.reform(|event: Event| {
         Action::ShowTest(
             usize::try_from(event.target_unchecked_into::<HtmlSelectElement>().selected_index()).unwrap_or(0),
         )
     });
-    let lines = foreign.broken.iter().map(|(finding, at)| (finding.line, *at)).chain(foreign.earlier).map(|(line, at)| {
-        html! { <button type="button" class="button" onclick={on(dispatch, Action::PauseAt(at))}>{ format!("Go to line {line}") }</button> }
+    let lines = foreign.calls.iter().map(|((line, at), call)| {
+        html! {
+            <li>
+                <button type="button" class="button" onclick={on(dispatch, Action::PauseAt(*at))}>{ format!("Go to line {line}") }</button>
+                <code>{ call }</code>
+            </li>
+        }
     });
     let mistake = foreign
         .broken
@@ -30,11 +37,13 @@ pub(crate) fn finding(dispatch: &Dispatch, foreign: &Foreign) -> Html {
         <section class="panel clients finding of-check" aria-label="Result of the check">
             if let Some((finding, _)) = &foreign.broken {
                 <p><strong class="broken">{ format!("✗ Line {}: {} is broken. ", finding.line, finding.rule.name()) }</strong>{ format!("{} {}", finding.story, finding.harm) }</p>
+                <ul class="calls">{ for lines }</ul>
+            } else if let Some(unread) = foreign.tests[foreign.shown].0.unread() {
+                <p><strong>{ "Can't tell. " }</strong>{ format!("Line {}: {}. In a terminal, raftarium check --field tells what a field means.", unread.line, unread.reason) }</p>
             } else {
                 <p><strong>{ "✓ Nothing found. " }</strong>{ "The recording shows no broken rule in this test." }</p>
             }
             <div class="ways">
-                { for lines }
                 // In another tab, so that the recording stays open.
                 if let Some(place) = mistake {
                     <a class="button" href={format!("#mistake={}", place + 1)} target="_blank">{ "Play a similar mistake" }</a>

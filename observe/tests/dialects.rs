@@ -1,0 +1,272 @@
+//! Recordings of calls as students write them: a correct program is clean, and a message that is not understood is named.
+
+use raftarium_observe::check::{Answer, Names, Reader, Report, Rule};
+use serde_json::{Value, json};
+
+/// A call of three servers that ends at this millisecond.
+fn call(at: u64, to: u8, rpc: &str, args: Value, reply: Value) -> Value {
+    let at = 1_800_000_000_000 + at;
+    json!({"began": at, "ts": at, "to": to, "boot": 1, "servers": 3, "rpc": rpc, "args": args, "reply": reply})
+}
+
+fn vote(at: u64, [from, to]: [u8; 2], term: u64, [index, last]: [i64; 2], grants: bool) -> Value {
+    let args = json!({"Term": term, "CandidateId": from, "LastLogIndex": index, "LastLogTerm": last});
+    call(at, to, "RequestVote", args, json!({"Term": term, "VoteGranted": grants}))
+}
+
+fn append(at: u64, [from, to]: [u8; 2], term: u64, [index, last]: [i64; 2], terms: &[i64], commit: i64) -> Value {
+    let entries: Vec<_> = terms.iter().map(|term| json!({"Term": term})).collect();
+    let args = json!({"Term": term, "LeaderId": from, "PrevLogIndex": index, "PrevLogTerm": last, "Entries": entries, "LeaderCommit": commit});
+    call(at, to, "AppendEntries", args, json!({"Term": term, "Success": true}))
+}
+
+fn with(mut line: Value, path: &str, value: Value) -> Value {
+    *path.split('.').fold(&mut line, |line, name| &mut line[name]) = value;
+    line
+}
+
+fn read(text: &str, fields: &[&str]) -> Report {
+    let (mut names, mut report) = (Names::default(), Report::default());
+    fields.iter().for_each(|field| names.add(field).expect("a meaning"));
+    let mut reader = Reader::new(names);
+    // The pieces of a file can end after any line.
+    text.split_inclusive('\n').for_each(|line| reader.read(line, &mut |test| _ = report.add(&test)));
+    report.notes = reader.finish(&mut |test| _ = report.add(&test)).expect("a recording");
+    report
+}
+
+/// Returns a test in which S0 is elected for term 1 before these lines.
+fn text(lines: &[Value]) -> String {
+    let start = [json!({"test": "TestAgree3B"}), vote(0, [0, 1], 1, [0, 0], true)];
+    start.iter().chain(lines).map(|line| format!("{line}\n")).collect()
+}
+
+fn first(at: u64, to: u8) -> Value {
+    append(at, [0, to], 1, [0, 0], &[1], 0)
+}
+
+fn restarted(line: Value) -> Value {
+    with(line, "boot", json!(2))
+}
+
+#[test]
+fn harmless_habits_break_no_rule() {
+    let refused = |line| with(line, "reply.Success", json!(false));
+    let state = |line, commit: u8| with(line, "state", json!({"commitIndex": commit, "lastApplied": commit}));
+    let beat = |at, commit| append(at, [0, 1], 1, [1, 1], &[], commit);
+    for (habit, lines) in [
+        (
+            "a killed candidate goes on",
+            vec![
+                first(5, 1),
+                append(6, [0, 2], 1, [0, 0], &[], 0),
+                restarted(first(200, 2)),
+                restarted(vote(400, [1, 2], 2, [1, 1], true)),
+                vote(410, [2, 1], 2, [0, 0], false),
+            ],
+        ),
+        (
+            "a killed follower answers late",
+            vec![
+                first(100, 2),
+                with(first(180, 2), "began", json!(1_800_000_000_095_u64)),
+                vote(900, [2, 1], 2, [0, 0], false),
+                restarted(vote(1_000, [1, 2], 3, [0, 0], true)),
+            ],
+        ),
+        (
+            "a heartbeat has a placeholder",
+            vec![append(5, [0, 1], 1, [0, 0], &[-1], 0), vote(900, [2, 1], 2, [0, 0], true)],
+        ),
+        (
+            "a loser grants the leader's late request",
+            vec![
+                vote(1, [2, 1], 1, [0, 0], false),
+                append(5, [0, 2], 1, [0, 0], &[], 0),
+                vote(20, [0, 2], 1, [0, 0], true),
+            ],
+        ),
+        (
+            "the first lines of a new process swap",
+            vec![
+                first(5, 1),
+                state(beat(100, 1), 1),
+                restarted(state(beat(601, 0), 0)),
+                restarted(state(beat(600, 0), 0)),
+            ],
+        ),
+        (
+            "a follower refuses an old request",
+            vec![
+                append(5, [0, 1], 1, [0, 0], &[1, 1, 1], 0),
+                first(100, 1),
+                refused(append(200, [0, 1], 1, [1, 1], &[1], 0)),
+                append(900, [0, 1], 1, [3, 1], &[], 0),
+            ],
+        ),
+        (
+            "the commit index counts from the snapshot",
+            vec![first(5, 1), state(beat(100, 1), 1), state(beat(200, 1), 0)],
+        ),
+        (
+            "`LeaderId` is never set",
+            vec![
+                vote(500, [1, 2], 2, [0, 0], true),
+                append(505, [0, 0], 2, [0, 0], &[], 0),
+                append(506, [0, 2], 2, [0, 0], &[], 0),
+            ],
+        ),
+        (
+            "a late thread sends an old term with the current commit index",
+            vec![
+                vote(500, [0, 1], 2, [0, 0], true),
+                append(505, [0, 1], 2, [0, 0], &[2], 0),
+                with(append(600, [0, 1], 1, [0, 0], &[], 1), "reply", json!({"Term": 2, "Success": false})),
+            ],
+        ),
+        (
+            "the reply is a code",
+            vec![
+                with(first(5, 1), "reply", json!({"Term": 1, "Err": 1})),
+                with(append(100, [0, 2], 1, [1, 1], &[], 1), "reply", json!({"Term": 1, "Err": 2})),
+            ],
+        ),
+    ] {
+        let report = read(&text(&lines), &[]);
+        assert_eq!(report.verdict, Answer::Clean, "{habit}: {}", report.text());
+    }
+}
+
+#[test]
+fn the_last_but_one_line_breaks_its_rule() {
+    let renamed = |line| with(line, "rpc", json!("HeartbeatHandler"));
+    let later = append(5_000, [0, 1], 1, [0, 0], &[], 0);
+    for (rule, lines) in [
+        (
+            Rule::ElectionSafety,
+            vec![renamed(first(5, 1)), renamed(append(105, [2, 1], 1, [0, 0], &[], 0)), later.clone()],
+        ),
+        // The acknowledgement begins after the commit.
+        (
+            Rule::CommittedIsDurable,
+            vec![first(100, 1), append(200, [0, 2], 1, [0, 0], &[1], 2), append(230, [0, 1], 1, [1, 1], &[1], 0)],
+        ),
+        (
+            Rule::CommittedIsDurable,
+            vec![append(100, [0, 1], 1, [-1, -1], &[1], -1), append(200, [0, 1], 1, [0, 1], &[], 1), later.clone()],
+        ),
+        // The follower cuts its log, and knows of no commit that could be in a snapshot.
+        (
+            Rule::NothingGoesBack,
+            vec![
+                append(100, [0, 1], 1, [0, 0], &[1, 1], 0),
+                first(200, 1),
+                with(
+                    with(append(300, [0, 1], 1, [2, 1], &[], 2), "reply.Success", json!(false)),
+                    "state",
+                    json!({"commitIndex": 0}),
+                ),
+                append(5_000, [0, 1], 1, [0, 0], &[1, 1], 2),
+            ],
+        ),
+        // Only the RequestVote of S0 shows its entry of term 1.
+        (
+            Rule::StateMachineSafety,
+            vec![
+                append(5, [0, 1], 1, [0, 0], &[], 0),
+                vote(500, [1, 2], 2, [0, 0], true),
+                append(600, [1, 2], 2, [0, 0], &[2], 0),
+                append(700, [1, 2], 2, [1, 2], &[], 1),
+                vote(900, [0, 2], 3, [1, 1], false),
+                vote(1_200, [2, 0], 4, [1, 2], true),
+                with(append(1_300, [2, 0], 4, [0, 0], &[], 1), "state", json!({"commitIndex": 1})),
+                later.clone(),
+            ],
+        ),
+    ] {
+        let report = read(&text(&lines), &[]);
+        let found = report.broken.first().map(|broken| (broken.finding.rule, broken.finding.line));
+        assert_eq!(found, Some((rule, 1 + lines.len())), "{}", report.text());
+    }
+}
+
+#[test]
+fn a_finding_names_its_test_and_the_call_that_did_the_harm() {
+    let lines = [
+        append(100, [0, 1], 1, [0, 0], &[1, 1], 0),
+        first(200, 1),
+        vote(900, [1, 2], 2, [1, 1], true),
+        vote(2_000, [2, 1], 3, [0, 0], false),
+    ];
+    let text = read(&text(&lines), &[]).text();
+    for words in [
+        "TestAgree3B, line 5: Nothing Goes Back is broken.",
+        "line 4: S0 → S1 AppendEntries {Term: 1, PrevLogIndex: 0, PrevLogTerm: 0, Entries: [term 1], LeaderCommit: 0}",
+        "Checked 5 lines, without variables.",
+        "a forgotten vote (no votedFor)",
+    ] {
+        assert!(text.contains(words), "{words}: {text}");
+    }
+}
+
+#[test]
+fn an_unknown_message_leaves_only_its_own_test_open() {
+    let strange =
+        call(5, 1, "Ping", json!({"Term": 1, "Who": 0, "A": 0, "B": 0, "Load": [], "Done": 0}), json!({"Code": 7}));
+    let twice = vote(100, [2, 1], 1, [0, 0], true);
+    let [open, broken] = [text(&[strange, twice.clone(), first(900, 1)]), text(&[twice, first(900, 1)])];
+    let report = read(&open, &[]);
+    assert_eq!((report.verdict, report.broken.len()), (Answer::Unknown, 0));
+    assert!(report.text().contains("the call `Ping` is unknown. Its fields are: A, B, Done"), "{}", report.text());
+    assert!(!report.text().contains("Nothing found"));
+    let both = read(&format!("{open}{broken}"), &[]);
+    assert_eq!((both.verdict, both.unknown[0].test, both.broken[0].test), (Answer::Broken, 1, 2));
+    let names =
+        ["Who=LeaderId", "A=PrevLogIndex", "B=PrevLogTerm", "Load=Entries", "Done=LeaderCommit", "Code:7=Success"];
+    for fields in [&names[..], &["Ping=-"]] {
+        assert_eq!(read(&open, fields).verdict, Answer::Broken, "{fields:?}");
+    }
+    for wrong in ["", "A", "=Term", "A=B", "A:1=Term"] {
+        assert!(Names::default().add(wrong).is_err(), "{wrong}");
+    }
+}
+
+#[test]
+fn a_cut_line_is_a_note_even_if_the_next_one_follows_it() {
+    let [cut, whole] = [first(5, 2), first(6, 1)].map(|line| line.to_string());
+    for end in [2, 9, 40, cut.len() - 1] {
+        for between in ["\n", ""] {
+            let commit = append(100, [0, 1], 1, [1, 1], &[], 1);
+            let report = read(&format!("{}{}{between}{whole}\n{commit}\n", text(&[]), &cut[..end]), &[]);
+            assert_eq!((report.verdict, report.messages), (Answer::Clean, 3), "{end}: {}", report.text());
+            assert_eq!(report.notes, ["Line 3 is cut off, and was left out."]);
+        }
+    }
+}
+
+#[test]
+fn a_finding_that_rests_on_a_lost_message_is_no_finding() {
+    let whole = text(&[first(5, 1), first(900, 2)]);
+    let vote = whole.lines().nth(1).expect("a vote");
+    let wide: String = text(&[first(5, 1)]).chars().flat_map(|letter| [letter, '\0']).collect();
+    for (damaged, fields) in [
+        (whole.replace(vote, &vote[..60]), &[][..]),
+        (whole.clone(), &["RequestVote=-"]),
+        (whole.replace("\"reply\"", "\"response\""), &[]),
+        (whole.replace('\n', "\r"), &[]),
+        (whole.clone() + &wide, &[]),
+    ] {
+        assert_eq!(read(&damaged, fields).verdict, Answer::Unknown, "{damaged}");
+    }
+}
+
+#[test]
+fn commands_count_under_other_names_and_a_variable_can_be_left_out() {
+    let entry = |at, to, payload: u16| with(first(at, to), "args.Entries", json!([{"Term": 1, "Payload": payload}]));
+    assert_eq!(read(&text(&[entry(5, 1, 100), entry(6, 2, 999)]), &[]).verdict, Answer::Broken);
+    let counted = text(&[with(first(5, 1), "state", json!({"commitIndex": 2})), first(900, 2)]);
+    assert_eq!(
+        [&[][..], &["commitIndex=-"]].map(|fields| read(&counted, fields).verdict),
+        [Answer::Broken, Answer::Clean]
+    );
+}
