@@ -70,10 +70,16 @@ pub(crate) fn time(text: &str) -> Result<Duration, String> {
         "h" => 3_600_000_000,
         _other => 0,
     };
-    let whole = digits.bytes().all(|byte| byte.is_ascii_digit());
-    let count = digits.parse::<u64>().ok().filter(|_| whole && micros > 0);
-    let time = count.and_then(|count| count.checked_mul(micros)).map(Duration::from_micros);
-    time.ok_or_else(|| "must be a whole number with a unit, such as 500ms, 20s, 5m or 1h".to_owned())
+    let (whole, fraction) = digits.split_once('.').unwrap_or((digits, "0"));
+    let number = |text: &str| text.parse::<u64>().ok().filter(|_| text.bytes().all(|byte| byte.is_ascii_digit()));
+    let exact = || {
+        let scale = 10_u64.checked_pow(fraction.len().try_into().ok()?)?;
+        let part = number(fraction)?.checked_mul(micros).filter(|part| micros > 0 && part % scale == 0)? / scale;
+        number(whole)?.checked_mul(micros)?.checked_add(part)
+    };
+    exact()
+        .map(Duration::from_micros)
+        .ok_or_else(|| "must be a number with a unit, such as 0.5ms, 20s, 5m or 1h".to_owned())
 }
 
 #[cfg(test)]
@@ -82,7 +88,9 @@ mod tests {
 
     #[test]
     fn times_have_units() {
-        for (text, ms) in [("500ms", 500), ("20s", 20_000), ("7", 7_000), ("5m", 300_000), ("1h", 3_600_000)] {
+        for (text, ms) in
+            [("500ms", 500), ("20s", 20_000), ("7", 7_000), ("0.25s", 250), ("5m", 300_000), ("1h", 3_600_000)]
+        {
             assert_eq!(time(text).expect(text), Duration::from_millis(ms));
         }
     }

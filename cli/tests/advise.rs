@@ -211,7 +211,7 @@ fn plans_are_commands_that_a_shell_accepts() {
         ("--replace bob=dave --for consul".to_owned(), CONSUL, "until votes dave; do sleep 1; done"),
     ] {
         let script = run(&options, input.as_bytes()).stdout;
-        assert!(script.lines().any(|line| line == command), "{options}: {script}");
+        assert!(script.lines().any(|line| line.trim() == command), "{options}: {script}");
         assert!(!script.contains('\u{1b}') && !script.lines().any(|line| line.starts_with("rm ")), "{script}");
         // The shell reads the script without running it.
         let check = Command::new("sh").args(["-n", "-c", &script]).output().expect("a shell");
@@ -282,4 +282,129 @@ fn a_plan_ends_with_one_of_three_answers_about_the_data() {
             answer
         );
     }
+}
+
+#[test]
+fn the_answer_follows_the_state_of_the_cluster() {
+    let status = |from: &str, to: &str| format!("{ETCD}\n{}", STATUS.replace(from, to));
+    let leader = r#""leader":9372538179322589801"#;
+    let first = format!("{}}}}}]", STATUS.split("}},\n{").next().expect("a server"));
+    let row = |more: &str| format!("http://10.0.0.1:2379, 8211f1d0f64f3269, 3.5.30, 20 kB, {more}\n");
+    for (input, code, writes, words) in [
+        (ETCD.to_owned(), 0, "if_all_run", "only if all servers run"),
+        (status("", ""), 0, "yes", "Down, or without a leader: infra3."),
+        (status("\"raftAppliedIndex\":899", "\"raftAppliedIndex\":9"), 0, "yes", "infra2 lacks 891 entries"),
+        (status(leader, r#""errors":["etcdserver: no leader"]"#), 1, "no", "they have no leader"),
+        (status("\"raftTerm\":2", r#""errors":["memberID:1 alarm:NOSPACE "]"#), 1, "no", "alarm NOSPACE"),
+        (status("\"raftTerm\":2", r#""errors":["something new"]"#), 4, "unknown", "reports `something new`"),
+        (status(leader, r#""leader":18249187646912138824"#), 4, "unknown", "--cluster"),
+        (format!("{ETCD}\n{first}"), 4, "unknown", "--cluster"),
+        (row("false, false, 3, 17, 17, etcdserver: no leader"), 1, "no", "they have no leader"),
+        (row("true, false, 3, 17, 17, memberID:1 alarm:CORRUPT "), 1, "no", "Copy its data folder"),
+        (CONSUL.replace("leader  ", "follower"), 1, "no", "they have no leader"),
+        (CONSUL.replace("8 commits", "9000 commits"), 0, "if_all_run", "carol lacks 9,000 entries"),
+        (
+            "Node Address State Voter\n---- ------- ----- -----\na 10.0.0.1:8201 leader true\n".to_owned(),
+            0,
+            "if_all_run",
+            "can't lose",
+        ),
+    ] {
+        let output = run("", input.as_bytes());
+        assert!(output.code == Some(code) && output.text().contains(words), "{input}: {}", output.text());
+        // Servers that don't answer may still run.
+        assert_eq!(
+            (&report("", &input)["writes"], report("", &input).get("recovery")),
+            (&json!(writes), None),
+            "{input}"
+        );
+    }
+    let slow = CONSUL.replace("8 commits", "9000 commits");
+    for goal in ["--restart alice", "--replace alice=dave"] {
+        assert_eq!(report(goal, &slow)["steps"][0], "wait until carol has the log", "{goal}");
+    }
+    assert_eq!(report("--restart alice", &CONSUL.replace("leader  ", "follower"))["steps"], json!([]));
+}
+
+#[test]
+fn repeated_options_add_up() {
+    let repeated = report("--voters 1,2,3 --voters 4,5 --down 1 --down 2 --restart 3 --restart 4", "");
+    assert_eq!(repeated, report("--voters 1,2,3,4,5 --down 1,2 --restart 3,4", ""));
+    assert!(repeated["error"].is_string());
+}
+
+#[test]
+fn a_member_replaces_itself_and_no_address_is_taken_twice() {
+    let steps = ["remove infra3", "add infra3 as a learner", "wait until infra3 has the log", "make infra3 a voter"];
+    let again = report("--replace infra3=infra3 --down infra3 --for etcd", ETCD);
+    assert_eq!(again["steps"], json!(steps));
+    assert!(again["commands"][1].to_string().contains("--peer-urls=http://10.0.0.3:2380 infra3"), "{again}");
+    assert_eq!(report("--voters 1,2,3 --replace 3=3 --down 3", "")["steps"][1], "add S3 as a learner");
+    let moved = "--replace infra1=new --address new=http://10.0.0.1:2380";
+    assert_eq!(run(&format!("{moved} --down infra1"), ETCD.as_bytes()).code, Some(0));
+    for (options, words) in [(moved, "infra1 has the address"), ("--replace infra1 --for consul", "is from etcd")] {
+        let output = run(options, ETCD.as_bytes());
+        assert!(output.code == Some(2) && output.text().contains(words), "{options}: {}", output.text());
+    }
+    assert!(run("", b"").text().contains("-stale"));
+}
+
+#[test]
+fn the_check_before_a_step_counts_healthy_members() {
+    let plan = run("--restart infra1 --for etcd", ETCD.as_bytes()).stdout;
+    let row = |id: &str, leads: bool, rest: &str| {
+        format!("http://{id}:2379, {id}, 3.5.30, 20 kB, {leads}, false, 2, {rest}\n")
+    };
+    let leader = row("a1", true, "9000, 9000, ");
+    for (other, answer) in [
+        (row("b2", false, "9000, 9000, "), "two\n"),
+        (leader.clone(), ""),
+        (row("b2", false, "10, 10, "), ""),
+        (row("b2", false, "9000, 9000, memberID:1 alarm:NOSPACE"), ""),
+    ] {
+        let outputs = [("endpoint status", &*format!("{leader}{other}"))];
+        assert_eq!(
+            with_functions(&plan, "etcdctl", &outputs, "sleep() { :; }; expect 2 && echo two"),
+            answer,
+            "{other}"
+        );
+    }
+}
+
+#[test]
+fn the_answer_agrees_with_the_writes_to_real_clusters() {
+    let files: Vec<_> =
+        fs::read_dir(here().join("tests/lists")).expect("a folder").map(|file| file.expect("a file")).collect();
+    assert!(files.len() > 20);
+    for file in files {
+        let name = file.file_name().display().to_string();
+        let report = report("", &fs::read_to_string(file.path()).expect("a list"));
+        // A single server can't tell the state of the others, and a failed check of health does not tell its cause.
+        let may_not_tell = name.contains("one-asked") || name.contains("two-") && name.contains("health");
+        let answer = report["writes"].as_str().expect("a text").replace("if_all_run", "yes");
+        assert!(name.starts_with(&answer) || may_not_tell && answer == "unknown", "{name}: {report}");
+        assert_eq!(report.get("recovery"), None, "{name}");
+    }
+}
+
+#[test]
+fn options_and_lists_that_contradict_the_cluster_get_no_plan() {
+    let list = |name: &str| fs::read_to_string(here().join(format!("tests/lists/{name}.txt"))).expect("a list");
+    let (healthy, consul) = (list("yes-etcd-healthy-json"), list("yes-consul-healthy-plain"));
+    for (options, input, code) in [
+        ("--replace node1=node1,node2=node2", &healthy, 2),
+        ("--replace node1=node1 --down node1", &healthy, 2),
+        ("--down node1,node2", &healthy, 4),
+        ("--leader infra2", &format!("{ETCD}\n{STATUS}"), 2),
+        ("--restart http://10.0.0.1:2379", &STATUS.to_owned(), 4),
+        ("", &(consul.clone() + &consul.replace("leader ", "follower ")), 3),
+    ] {
+        let output = run(options, input.as_bytes());
+        assert!(output.code == Some(code) && !output.stdout.contains("\n1. "), "{options}: {}", output.text());
+    }
+    assert_eq!(report("", &consul.repeat(2)), report("", &consul));
+    let five = ETCD.replace("\n]}", r#",{"ID":4,"name":"d"},{"ID":5,"name":"e"}]}"#);
+    let alone = STATUS.replace(r#""leader":9372538179322589801"#, r#""errors":["etcdserver: no leader"]"#);
+    let way = report("--down infra3,d,e", &(five + &alone))["recovery"][1].to_string();
+    assert!(way.contains("with the data of infra1. "), "{way}");
 }

@@ -4,10 +4,12 @@ mod cluster;
 mod consul;
 mod description;
 mod etcd;
+mod health;
 mod members;
 mod moment;
 mod recovery;
 mod script;
+mod tables;
 
 use raftarium_ops::{ClusterStatus, Losses, Plan, PlanError, Step};
 use raftarium_sim::core::NodeId;
@@ -19,10 +21,11 @@ use crate::help;
 use crate::io::say;
 use cluster::{Cluster, System};
 pub(super) use description::{Description, Servers};
+pub(super) use health::Trouble;
 
 const DETAILS: &str = "\
 Also prints the safest order of steps for one of --want, --replace and --restart. IDS are numbers, names or IDs \
-with commas: 1,2,3. Exits with 1 if writes have stopped, or if there is no safe plan.";
+with commas: 1,2,3. Exits with 1 if writes have stopped or if there is no safe plan, and with 4 if it can't tell.";
 
 const EXAMPLES: &[(&str, &str)] = &[
     (
@@ -50,6 +53,10 @@ pub(crate) struct Options {
 #[derive(Serialize)]
 struct Report {
     r#type: &'static str,
+    /// Whether the cluster takes writes: `yes`, `if_all_run`, `no` or `unknown`.
+    writes: &'static str,
+    /// The facts that limit the advice, or the next action.
+    remarks: Vec<String>,
     /// The number of servers that may fail.
     spare: usize,
     losses: String,
@@ -71,8 +78,8 @@ struct Report {
     recovery: Vec<String>,
 }
 
-/// Returns the steps to the goal. Dead members that stay restart first: they cost fault tolerance, and etcd adds no
-/// server while a voter is down.
+/// Returns the steps to the goal. Dead members that stay restart first: they cost fault tolerance, and some versions of
+/// etcd add no server while a voter is down. Then the plan waits for the voters that lack entries.
 fn plan(cluster: &Cluster, status: &ClusterStatus, goal: Option<&Goal>) -> Result<Option<Plan>, PlanError> {
     let advisor = cluster.advisor(status);
     let wanted = match goal {
@@ -82,12 +89,15 @@ fn plan(cluster: &Cluster, status: &ClusterStatus, goal: Option<&Goal>) -> Resul
     };
     let dead: Vec<NodeId> =
         status.membership.all().into_iter().filter(|&id| wanted.has(id) && !status.reaches(id)).collect();
-    if dead.is_empty() || advisor.losses().has_stopped() || status.membership.is_joint() {
+    let lags = |id: &NodeId| wanted.has(*id) && status.reaches(*id) && cluster.server(*id).lacks > 0;
+    let slow: Vec<NodeId> = cluster.voters.iter().copied().filter(lags).collect();
+    if dead.is_empty() && slow.is_empty() || advisor.losses().has_stopped() || status.membership.is_joint() {
         return advisor.plan(wanted).map(Some);
     }
-    let mut steps = advisor.restarts(&dead)?.steps;
+    let mut steps: Vec<Step> = dead.iter().flat_map(|&id| [Step::Restart(id), Step::CatchUp(id)]).collect();
+    steps.extend(slow.iter().copied().map(Step::CatchUp));
     let mut revived = status.clone();
-    for server in revived.servers.iter_mut().filter(|server| dead.contains(&server.id)) {
+    for server in revived.servers.iter_mut().filter(|server| dead.contains(&server.id) || slow.contains(&server.id)) {
         (server.reachable, server.up_to_date) = (true, true);
     }
     steps.extend(cluster.advisor(&revived).plan(wanted)?.steps);
@@ -105,26 +115,45 @@ pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
     let status = cluster.status()?;
     let advisor = cluster.advisor(&status);
     let losses = advisor.losses();
-    let (plan, error) = match plan(&cluster, &status, goal.as_ref()) {
-        Ok(plan) => (plan, None),
-        Err(error) => (None, Some(error)),
+    let trouble = cluster.trouble(&status);
+    let (plan, error) = match (&trouble, plan(&cluster, &status, goal.as_ref())) {
+        (Some(_), _) => (None, goal.as_ref().map(|_| "the cluster must take writes first".to_owned())),
+        (None, Ok(plan)) => (plan, None),
+        (None, Err(error)) => (None, Some(cluster.error(error))),
     };
     let steps: &[Step] = plan.as_ref().map_or(&[], |plan| &plan.steps);
+    script::check_addresses(&cluster, steps)?;
     let commands = match options.description.system {
         Some(system) => script::commands(&cluster, system, steps)?,
         None => Vec::new(),
     };
     let restarts = matches!(goal, Some(Goal::Restarts(_))) && error.is_none();
-    let recovery = if losses.has_stopped() && !restarts { recovery::steps(&cluster, &status) } else { Vec::new() };
+    let is_lost = cluster.has_lost_majority(&status) && trouble.is_none();
+    let recovery = if is_lost && !restarts { recovery::steps(&cluster, &status) } else { Vec::new() };
+    let mut remarks = cluster.remarks(&status);
+    let next = trouble.as_ref().or((losses.has_stopped() && !is_lost && !restarts).then_some(&Trouble::NoLeader));
+    remarks.extend(next.map(|trouble| trouble.next().to_owned()));
+    let exit = match next {
+        Some(Trouble::Unknown(_)) => Exit::Unknown,
+        None if error.is_none() && recovery.is_empty() => Exit::Fine,
+        _ => Exit::Found,
+    };
     let report = Report {
         r#type: "advice",
-        spare: losses.spare(),
-        losses: losses.to_string(),
+        writes: match (&trouble, cluster.is_live) {
+            (Some(Trouble::Unknown(_)), _) => "unknown",
+            _ if trouble.is_some() || losses.has_stopped() => "no",
+            (_, true) => "yes",
+            (_, false) => "if_all_run",
+        },
+        remarks,
+        spare: if trouble.is_some() { 0 } else { losses.spare() },
+        losses: trouble.as_ref().map_or_else(|| losses.to_string(), Trouble::says),
         steps: steps.iter().map(|&step| cluster.step(step)).collect(),
         risks: advisor.risks(steps).iter().map(ToString::to_string).collect(),
         commands,
         spare_meanwhile: plan.as_ref().map(|plan| plan.spare),
-        error: error.map(|error| cluster.error(error)),
+        error,
         recovery,
         zones: losses.zones,
     };
@@ -147,7 +176,7 @@ pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
         };
         print(&report, options.description.system, afterwards.as_deref());
     }
-    Ok(if report.error.is_some() || !report.recovery.is_empty() { Exit::Found } else { Exit::Fine })
+    Ok(exit)
 }
 
 /// Prints the advice. With a system, it is a script for a shell, and all sentences are comments.
@@ -155,6 +184,7 @@ fn print(report: &Report, system: Option<System>, afterwards: Option<&str>) {
     let sign = if system.is_some() { "# " } else { "" };
     let note = |text: &str| say::line(format_args!("{sign}{text}"));
     note(&report.losses);
+    report.remarks.iter().for_each(|remark| note(remark));
     if !report.recovery.is_empty() {
         say::line("");
         for (place, step) in report.recovery.iter().enumerate() {
@@ -172,6 +202,7 @@ fn print(report: &Report, system: Option<System>, afterwards: Option<&str>) {
     }
     if let Some(system) = system {
         note("Save this as plan.sh, and run: sh -e plan.sh");
+        note("After an interruption, run it again. It leaves out the changes that are done.");
         say::line(format_args!("\n{}", script::functions(system)));
     }
     say::line("");

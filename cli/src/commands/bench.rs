@@ -14,6 +14,9 @@ use crate::results::report::Report;
 use crate::results::settings::Settings;
 use crate::{help, values};
 
+/// The default number of crashes.
+const CRASHES: u32 = 1_000;
+
 /// The limits of the model.
 const LIMITS: &str = "
 The model ends here: each server has a processor and a disk of its own.
@@ -49,7 +52,7 @@ pub(crate) struct Options {
     #[arg(long, value_name = "A..B", value_parser = timeout, help_heading = "For elections")]
     timeout: Option<(Duration, Duration)>,
     /// The number of crashes for each range of timeouts
-    #[arg(long, value_name = "N", default_value_t = 1_000, help_heading = "For elections")]
+    #[arg(long, value_name = "N", default_value_t = CRASHES, help_heading = "For elections")]
     #[arg(value_parser = values::within(1..=1_000_000))]
     crashes: u32,
     /// The processor time for a message
@@ -131,8 +134,11 @@ fn bandwidth(text: &str) -> Result<NonZeroU64, &'static str> {
 /// If a number is out of range, or a chart cannot be written.
 pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
     let (bench, Options { measure, output, .. }) = (&options.bench(), options);
-    if *measure == Measure::Elections && bench.servers == 1 {
-        return Err(Error::Usage("--servers is 1, so no other server can lead after a crash".to_owned()));
+    if *measure == Measure::Elections && (1..=2).contains(&bench.servers) {
+        return Err(Error::Usage(format!("--servers is {}, so no other server can lead after a crash", bench.servers)));
+    }
+    if *measure == Measure::Load && (options.timeout.is_some() || options.crashes != CRASHES) {
+        say::note("--timeout and --crashes are only for `bench elections`, and change nothing here.");
     }
     output.check()?;
     interrupt::watch();

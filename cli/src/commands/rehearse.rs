@@ -7,7 +7,7 @@ use raftarium_sim::swarm::operator::Goal;
 use raftarium_sim::swarm::rehearsal::{Rehearsal, StepTimes, replay};
 use raftarium_sim::{Trial, story};
 
-use super::advise::{Description, Servers};
+use super::advise::{Description, Servers, Trouble};
 use crate::error::{Error, Exit};
 use crate::help;
 use crate::io::load::Source;
@@ -19,7 +19,7 @@ use crate::values::{self, End};
 
 const DETAILS: &str = "\
 Prints how long each step takes, and how often the cluster loses its majority. A new server first gets 500 MB of \
-data. Describe the plan as for `raftarium advise`: with --voters or a list of members in a pipe, and one of \
+data. Describe the plan as for `raftarium advise`: with --voters or a list of members, and one of \
 --want, --replace and --restart. Or give a recorded run instead of a plan.";
 
 const EXAMPLES: &[(&str, &str)] = &[
@@ -32,7 +32,7 @@ const EXAMPLES: &[(&str, &str)] = &[
 #[derive(clap::Args)]
 #[command(before_help = DETAILS, after_help = help::examples(EXAMPLES))]
 pub(crate) struct Options {
-    /// A recorded run to rehearse instead of a plan
+    /// The list of members for a plan, or a recorded run to rehearse instead of a plan
     #[arg(value_name = "FILE-OR-LINK", value_parser = values::source())]
     source: Option<Source>,
     #[command(flatten)]
@@ -55,14 +55,20 @@ pub(crate) struct Options {
 ///
 /// If the arguments are invalid, or the source has no valid run.
 pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
-    if options.source.is_some() && options.servers != Servers::default() {
+    let list = match &options.source {
+        Some(Source::File(path)) if options.servers.has_goal() => Some(path.clone()),
+        _ => None,
+    };
+    if options.source.is_some() && list.is_none() && options.servers != Servers::default() {
         return Err(Error::Usage("rehearse either a recorded run or a plan with --voters".to_owned()));
     }
     options.output.check()?;
     let mut settings = Settings::default();
     settings.set("runs", options.runs);
     settings.set("crashes", options.crashes);
-    let Some(source) = &options.source else { return plan(options, settings) };
+    let Some(source) = options.source.as_ref().filter(|_| list.is_none()) else {
+        return plan(&Description::new(options.servers.clone(), list), options, settings);
+    };
     let trial = source.trial(options.end.time)?;
     settings.add_run(&trial);
     repeat(options, &settings, &trial, source.name())
@@ -78,8 +84,8 @@ const fn ms(time: Duration) -> u64 {
 /// # Errors
 ///
 /// If the arguments are invalid, or the result cannot be written.
-fn plan(options: &Options, mut settings: Settings) -> Result<Exit, Error> {
-    let (cluster, goal) = Description::from(options.servers.clone()).cluster()?;
+fn plan(description: &Description, options: &Options, mut settings: Settings) -> Result<Exit, Error> {
+    let (cluster, goal) = description.cluster()?;
     let goal = goal.ok_or_else(|| Error::Usage("a plan needs either --want or --restart or --replace".to_owned()))?;
     let status = cluster.status()?;
     interrupt::watch();
@@ -99,15 +105,16 @@ fn plan(options: &Options, mut settings: Settings) -> Result<Exit, Error> {
             settings.set(name, names(ids));
         }
     }
-    if let Err(error) = goal.plan(&status) {
-        let text = format!("There is no safe plan: {}.", cluster.error(error));
+    let trouble = cluster.trouble(&status);
+    let refusal = goal.plan(&status).err().map(|error| format!("There is no safe plan: {}.", cluster.error(error)));
+    if let Some(text) = trouble.as_ref().map(Trouble::says).or(refusal) {
         // The standard output has only JSON then.
         if options.output.json {
             say::note(text)
         } else {
             say::line(text)
         }
-        return Ok(Exit::Found);
+        return Ok(if matches!(trouble, Some(Trouble::Unknown(_))) { Exit::Unknown } else { Exit::Found });
     }
     let rehearsal = Rehearsal { members, goal, down, crashes: options.crashes };
     let seeds: Vec<u64> = options.output.shard.part(0..options.runs.into()).collect();

@@ -3,6 +3,7 @@
 use raftarium_ops::{Advisor, ClusterStatus, PlanError, ServerStatus, Step};
 use raftarium_sim::core::{Change, Membership, NodeId, Transition};
 
+use super::health::Trouble;
 use crate::error::Error;
 use crate::text::plain;
 
@@ -12,6 +13,26 @@ pub(crate) enum System {
     Etcd,
     Consul,
 }
+
+/// The program whose output describes the cluster. Nomad prints the same lists as Consul.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Source {
+    Etcd,
+    Consul,
+    Vault,
+}
+
+impl From<System> for Source {
+    fn from(system: System) -> Self {
+        match system {
+            System::Etcd => Self::Etcd,
+            System::Consul => Self::Consul,
+        }
+    }
+}
+
+/// A server that lacks at most this number of entries has the log.
+const LACKS_MAX: u64 = 100;
 
 /// A server. Fields are empty if they are unknown.
 #[derive(Clone, Debug, Default)]
@@ -26,8 +47,24 @@ pub(super) struct Server {
     pub(super) clients: Vec<String>,
     pub(super) zone: String,
     pub(super) is_down: bool,
+    /// Whether the input shows that it runs and has a leader.
+    pub(super) has_answered: bool,
+    /// Its last committed index, if it has told it.
+    pub(super) last: Option<u64>,
     /// Whether the server may lack entries.
     pub(super) is_behind: bool,
+    /// The number of entries that it lacks, if they are many.
+    pub(super) lacks: u64,
+    /// Whether it takes the name and the address of a member. Options then mean that member.
+    pub(super) is_reborn: bool,
+}
+
+impl Server {
+    /// Notes the number of entries that the server lacks.
+    pub(super) const fn lack(&mut self, entries: u64) {
+        self.is_behind = entries > LACKS_MAX;
+        self.lacks = if self.is_behind { entries } else { 0 };
+    }
 }
 
 /// A cluster, and the servers that should join it.
@@ -42,7 +79,13 @@ pub(crate) struct Cluster {
     pub(super) witnesses: Vec<NodeId>,
     pub(super) leader: Option<NodeId>,
     pub(super) learners_max: Option<usize>,
-    pub(super) system: Option<System>,
+    pub(super) source: Option<Source>,
+    /// Whether the input shows which servers run.
+    pub(super) is_live: bool,
+    /// The trouble that the input shows.
+    pub(super) trouble: Option<Trouble>,
+    /// The servers that are down because the operator says so.
+    pub(super) told_down: Vec<NodeId>,
     /// The servers that the operator replaces, with their successors.
     pub(super) successors: Vec<(NodeId, NodeId)>,
     /// Whether servers may be missing, because only those that answer are known.
@@ -66,7 +109,7 @@ impl Cluster {
     pub(super) fn add(&mut self, server: Server) -> NodeId {
         // Plans prefer small numbers, so `S3` keeps its own.
         let place = self.servers.len() as u64;
-        let id = NodeId(number(&server.name).unwrap_or((1 << 63) + place));
+        let id = NodeId(number(&server.name).filter(|_| !server.is_reborn).unwrap_or((1 << 63) + place));
         self.servers.push((id, server));
         id
     }
@@ -110,7 +153,7 @@ impl Cluster {
                 || !id.is_empty() && (id == hex || decimal.as_ref() == Some(&id))
                 || !text.is_empty() && (server.address == text || server.clients.iter().any(|client| client == text))
         };
-        let mut found = self.servers.iter().filter(|(_, server)| names(server)).map(|(id, _)| *id);
+        let mut found = self.servers.iter().filter(|(_, server)| names(server) && !server.is_reborn).map(|(id, _)| *id);
         let first = found.next();
         if found.next().is_some() {
             let text = plain(text);
@@ -144,8 +187,9 @@ impl Cluster {
         self.servers.iter_mut().map(|(_, server)| server)
     }
 
-    pub(super) fn is_empty(&self) -> bool {
-        self.servers.is_empty()
+    /// Returns the server with this ID of the system.
+    pub(super) fn with_id(&self, id: &str) -> Option<NodeId> {
+        self.servers.iter().find(|(_, server)| server.id == id).map(|(own, _)| *own)
     }
 
     /// Returns the name of a server.
@@ -208,10 +252,10 @@ impl Cluster {
     /// Returns an advisor that knows the limits of the system.
     pub(super) fn advisor<'a>(&self, status: &'a ClusterStatus) -> Advisor<'a> {
         let advisor = status.advisor().witnesses(self.witnesses.iter().copied());
-        let usual = self.system.map(|system| match system {
-            System::Etcd => 1,
+        let usual = self.source.map(|source| match source {
+            Source::Etcd => 1,
             // Consul has no limit. It makes learners voters by itself, so the plan adds them one by one.
-            System::Consul => self.learners.len() + 1,
+            Source::Consul | Source::Vault => self.learners.len() + 1,
         });
         match self.learners_max.or(usual) {
             Some(max) => advisor.learners_max(max),

@@ -8,7 +8,8 @@ use clap::ArgAction;
 use raftarium_sim::core::{Membership, NodeId};
 use raftarium_sim::swarm::operator::Goal;
 
-use super::cluster::{Cluster, System};
+use super::cluster::{Cluster, Server, Source, System};
+use super::health::Trouble;
 use super::members;
 use crate::error::Error;
 use crate::io::input;
@@ -18,22 +19,22 @@ use crate::values;
 #[derive(Clone, Default, PartialEq, Eq, clap::Args)]
 pub(crate) struct Servers {
     /// The voters, such as 1,2,3
-    #[arg(long, value_name = "IDS", value_delimiter = ',', value_parser = name, action = ArgAction::Set)]
+    #[arg(long, value_name = "IDS", value_delimiter = ',', value_parser = name, action = ArgAction::Append)]
     voters: Vec<String>,
     /// The servers that get the log, but have no vote
-    #[arg(long, value_name = "IDS", value_delimiter = ',', value_parser = name, action = ArgAction::Set)]
+    #[arg(long, value_name = "IDS", value_delimiter = ',', value_parser = name, action = ArgAction::Append)]
     learners: Vec<String>,
     /// The servers that are down
-    #[arg(long, value_name = "IDS", value_delimiter = ',', value_parser = name, action = ArgAction::Set)]
+    #[arg(long, value_name = "IDS", value_delimiter = ',', value_parser = name, action = ArgAction::Append)]
     down: Vec<String>,
     /// Plan a change to these voters
-    #[arg(long, value_name = "IDS", value_delimiter = ',', value_parser = name, action = ArgAction::Set)]
+    #[arg(long, value_name = "IDS", value_delimiter = ',', value_parser = name, action = ArgAction::Append)]
     want: Vec<String>,
     /// Plan to replace these servers. NEW names the successor
     #[arg(long, value_name = "ID[=NEW],...", value_delimiter = ',', value_parser = name, action = ArgAction::Append)]
     replace: Vec<String>,
     /// Plan to restart these servers
-    #[arg(long, value_name = "IDS", value_delimiter = ',', value_parser = name, action = ArgAction::Set)]
+    #[arg(long, value_name = "IDS", value_delimiter = ',', value_parser = name, action = ArgAction::Append)]
     restart: Vec<String>,
 }
 
@@ -47,10 +48,10 @@ pub(crate) struct Description {
     #[command(flatten)]
     servers: Servers,
     /// The voters without data
-    #[arg(long, value_name = "IDS", value_delimiter = ',', value_parser = name, action = ArgAction::Set)]
+    #[arg(long, value_name = "IDS", value_delimiter = ',', value_parser = name, action = ArgAction::Append)]
     witnesses: Vec<String>,
     /// The old voters of a change that is not complete
-    #[arg(long, value_name = "IDS", value_delimiter = ',', value_parser = name, action = ArgAction::Set)]
+    #[arg(long, value_name = "IDS", value_delimiter = ',', value_parser = name, action = ArgAction::Append)]
     outgoing: Vec<String>,
     /// The leader
     #[arg(long, value_name = "ID")]
@@ -84,13 +85,19 @@ fn pair(expected: &'static str) -> impl Fn(&str) -> Result<(String, String), Str
     }
 }
 
-impl From<Servers> for Description {
-    fn from(servers: Servers) -> Self {
-        Self { servers, ..Self::default() }
+impl Servers {
+    /// Whether the options name a change.
+    pub(crate) const fn has_goal(&self) -> bool {
+        !(self.want.is_empty() && self.replace.is_empty() && self.restart.is_empty())
     }
 }
 
 impl Description {
+    /// Returns the description with these options, and this list of members.
+    pub(crate) fn new(servers: Servers, file: Option<PathBuf>) -> Self {
+        Self { servers, files: file.into_iter().collect(), ..Self::default() }
+    }
+
     /// Returns the cluster that the options or the input describe, and the operator's goal if there is one.
     ///
     /// # Errors
@@ -112,10 +119,23 @@ impl Description {
         cluster.voters.extend(voters);
         cluster.learners.extend(learners);
         cluster.outgoing = outgoing;
-        cluster.system = self.system.or(cluster.system);
+        if let (Some(wanted), Some(found)) = (self.system.map(Source::from), cluster.source)
+            && wanted != found
+        {
+            let [wanted, found] = [wanted, found].map(|source| format!("{source:?}").to_lowercase());
+            return Err(Error::Usage(format!("--for is `{wanted}`, but the list of members is from {found}")));
+        }
+        cluster.source = cluster.source.or(self.system.map(Source::from));
         cluster.learners_max = self.learners_max.map(|max| max as usize);
         let goal = self.goal(&mut cluster)?;
         self.describe(&mut cluster)?;
+        let runs = |id| !cluster.server(id).is_down || cluster.server(id).has_answered;
+        if let Some(&(old, _)) =
+            cluster.successors.iter().find(|&&(old, new)| cluster.server(new).is_reborn && runs(old))
+        {
+            let name = cluster.name(old);
+            return Err(Error::Usage(format!("--replace: {name} may still run. Stop it first, and add --down {name}")));
+        }
         Ok((cluster, goal))
     }
 
@@ -125,6 +145,12 @@ impl Description {
         let piped = || Ok::<_, Error>(!io::stdin().is_terminal() && !input::peek()?.is_empty());
         if files.is_empty() && self.servers.voters.is_empty() && piped()? {
             files.push("-".into());
+        }
+        if files.is_empty() && self.servers.voters.is_empty() {
+            return Err(Error::Usage(format!(
+                "--voters is missing, and no list of members is piped in. {}",
+                members::WANTED
+            )));
         }
         if files.is_empty() {
             return Ok(());
@@ -154,14 +180,19 @@ impl Description {
         for text in &self.servers.replace {
             let (old, new) = text.split_once('=').map_or((&**text, None), |(old, new)| (old, Some(new)));
             let old = cluster.find("--replace", old)?;
-            let new = match new {
-                Some(new) => cluster.find_or_add("--replace", new)?,
+            let new = match new.map(|new| cluster.find_or_add("--replace", new)).transpose()? {
+                // A member that has lost its disk leaves, and joins again without data.
+                Some(new) if new == old => {
+                    let Server { name, address, .. } = cluster.server(old).clone();
+                    cluster.add(Server { name, address, is_behind: true, is_reborn: true, ..Server::default() })
+                }
+                Some(new) => new,
                 None => {
                     let name = cluster.new_name(old);
                     cluster.find_or_add("--replace", &name)?
                 }
             };
-            if voters.contains(&new) || new == old {
+            if voters.contains(&new) {
                 return Err(Error::Usage(format!("--replace: {} votes already", cluster.name(new))));
             }
             if cluster.server(new).zone.is_empty() {
@@ -201,6 +232,7 @@ impl Description {
         for name in &self.servers.down {
             let id = cluster.find("--down", name)?;
             cluster.server_mut(id).is_down = true;
+            cluster.told_down.push(id);
         }
         for name in &self.witnesses {
             let id = cluster.find("--witnesses", name)?;
@@ -208,14 +240,23 @@ impl Description {
         }
         for (name, address) in &self.addresses {
             let id = cluster.find("--address", name)?;
-            cluster.server_mut(id).address = address.clone();
+            let reborn = cluster.successors.iter().find(|&&(old, new)| old == id && cluster.server(new).is_reborn);
+            cluster.server_mut(reborn.map_or(id, |&(_, new)| new)).address = address.clone();
         }
         if let Some(name) = &self.leader {
             let id = cluster.find("--leader", name)?;
             if !cluster.voters.contains(&id) && !cluster.outgoing.contains(&id) || cluster.witnesses.contains(&id) {
                 return Err(Error::Usage(format!("--leader: {} can't lead", cluster.name(id))));
             }
+            if let Some(real) = cluster.leader.filter(|&real| real != id && cluster.is_live) {
+                return Err(Error::Usage(format!(
+                    "--leader is {}, but the input shows that {} leads",
+                    cluster.name(id),
+                    cluster.name(real)
+                )));
+            }
             cluster.leader = Some(id);
+            cluster.trouble.take_if(|trouble| *trouble == Trouble::NoLeader && !cluster.is_live);
         }
         Ok(())
     }

@@ -1,103 +1,169 @@
-//! Reads the members of a cluster from the output of `etcdctl` and `consul`.
+//! Reads the members of a cluster, and their state, from the output of `etcdctl`, `consul`, `nomad` and `vault`.
 
-use raftarium_sim::core::NodeId;
+use std::collections::BTreeMap;
+
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::cluster::{Cluster, Server, System};
+use super::cluster::{Cluster, Server, Source};
+use super::health::{self, Trouble};
+use super::tables::read_row;
 use crate::text::plain;
 
-/// A server that lacks at most this number of entries has the log.
-const LACKS_MAX: u64 = 100;
+/// Tells what `advise` reads.
+pub(super) const WANTED: &str = "Use the output of `etcdctl member list -w json`, `etcdctl endpoint status --cluster -w \
+json`, or `operator raft list-peers` of Consul, Nomad or Vault. Without a majority, these print nothing: add \
+`--consistency=s` (etcd 3.6) or `-stale` (Consul, Nomad), or describe the cluster with --voters and --down";
 
-#[derive(Deserialize)]
-struct EtcdMembers {
-    members: Vec<EtcdMember>,
+/// The outputs, in any order.
+#[derive(Default)]
+pub(super) struct Input {
+    pub(super) members: Vec<EtcdMember>,
+    pub(super) statuses: Vec<EtcdStatus>,
+    pub(super) healths: Vec<EtcdHealth>,
+    pub(super) peers: Vec<(Source, Peer)>,
 }
 
 /// A member in `etcdctl member list -w json`. etcd leaves out empty fields.
 #[derive(Deserialize)]
-struct EtcdMember {
+pub(super) struct EtcdMember {
     #[serde(rename = "ID")]
-    id: Id,
+    pub(super) id: Id,
     #[serde(default)]
-    name: String,
+    pub(super) name: String,
     #[serde(rename = "peerURLs", default)]
-    peers: Vec<String>,
+    pub(super) peers: Vec<String>,
     #[serde(rename = "clientURLs", default)]
-    clients: Vec<String>,
+    pub(super) clients: Vec<String>,
     #[serde(rename = "isLearner", default)]
-    is_learner: bool,
+    pub(super) is_learner: bool,
 }
 
 /// A number, or with `--hex` a text.
 #[derive(Deserialize)]
 #[serde(untagged)]
-enum Id {
+pub(super) enum Id {
     Number(u64),
     Text(String),
 }
 
 /// A server in `etcdctl endpoint status -w json`.
 #[derive(Deserialize)]
-struct EtcdStatus {
-    #[serde(rename = "Endpoint")]
-    endpoint: String,
-    #[serde(rename = "Status")]
-    status: EtcdState,
+#[serde(rename_all = "PascalCase")]
+pub(super) struct EtcdStatus {
+    pub(super) endpoint: String,
+    pub(super) status: EtcdState,
 }
 
 #[derive(Deserialize)]
-struct EtcdState {
-    header: EtcdHeader,
-    leader: Option<Id>,
+pub(super) struct EtcdState {
+    pub(super) header: EtcdHeader,
+    pub(super) leader: Option<Id>,
     #[serde(rename = "raftIndex", default)]
-    last: u64,
+    pub(super) last: u64,
     #[serde(rename = "raftAppliedIndex")]
-    applied: Option<u64>,
+    pub(super) applied: Option<u64>,
     #[serde(rename = "isLearner", default)]
-    is_learner: bool,
+    pub(super) is_learner: bool,
+    #[serde(default)]
+    pub(super) errors: Vec<String>,
 }
 
 #[derive(Deserialize)]
-struct EtcdHeader {
-    member_id: Id,
+pub(super) struct EtcdHeader {
+    pub(super) member_id: Id,
 }
 
 /// A server in `etcdctl endpoint health -w json`.
 #[derive(Deserialize)]
-struct EtcdHealth {
-    endpoint: String,
-    health: bool,
+pub(super) struct EtcdHealth {
+    pub(super) endpoint: String,
+    pub(super) health: bool,
+    #[serde(default)]
+    pub(super) error: String,
 }
 
-/// The answer of `/v1/operator/raft/configuration` of Consul and Nomad.
+/// A server in the configuration of Raft, as Consul, Nomad and Vault tell it.
 #[derive(Deserialize)]
-struct ConsulPeers {
-    #[serde(rename = "Servers")]
-    servers: Vec<ConsulPeer>,
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "PascalCase")]
-struct ConsulPeer {
-    #[serde(rename = "ID")]
-    id: String,
-    #[serde(default)]
-    node: String,
-    #[serde(default)]
-    address: String,
-    #[serde(default)]
-    leader: bool,
-    voter: bool,
+pub(super) struct Peer {
+    #[serde(rename = "ID", alias = "node_id")]
+    pub(super) id: String,
+    #[serde(rename = "Node", default)]
+    pub(super) node: String,
+    #[serde(rename = "Address", alias = "address", default)]
+    pub(super) address: String,
+    #[serde(rename = "Leader", alias = "leader", default)]
+    pub(super) leader: bool,
+    #[serde(rename = "Voter", alias = "voter")]
+    pub(super) voter: bool,
+    #[serde(rename = "LastIndex")]
+    pub(super) last: Option<u64>,
+    #[serde(skip)]
+    pub(super) lacks: u64,
 }
 
 impl Id {
-    fn hex(&self) -> String {
+    pub(super) fn hex(&self) -> String {
         match self {
             Self::Number(id) => format!("{id:x}"),
             Self::Text(id) => id.to_lowercase(),
         }
+    }
+}
+
+impl From<Id> for EtcdHeader {
+    fn from(member_id: Id) -> Self {
+        Self { member_id }
+    }
+}
+
+fn unknown() -> String {
+    format!("this is no list of members. {WANTED}")
+}
+
+fn parse<T: serde::de::DeserializeOwned>(value: &Value) -> Result<Vec<T>, String> {
+    Vec::deserialize(value).map_err(|error| error.to_string())
+}
+
+impl Input {
+    /// Reads several outputs, one after the other.
+    fn of(mut text: &str) -> Result<Self, String> {
+        let mut input = Self::default();
+        while let Some(line) = text.lines().next() {
+            if line.trim_start().starts_with(['{', '[']) {
+                let mut values = serde_json::Deserializer::from_str(text).into_iter::<Value>();
+                values.next().map(|value| input.add(&value.map_err(|error| error.to_string())?)).transpose()?;
+                text = &text[values.byte_offset()..];
+                continue;
+            }
+            // etcdctl names the servers that don't answer. They are missing in its list, too.
+            let is_remark = ["Failed to get the status of endpoint", "Error: unhealthy cluster"]
+                .iter()
+                .any(|start| line.starts_with(start));
+            if !line.trim().is_empty() && !is_remark && !read_row(line.trim_start(), &mut input) {
+                return Err(unknown());
+            }
+            text = text.split_once('\n').map_or("", |(_, rest)| rest);
+        }
+        Ok(input)
+    }
+
+    fn add(&mut self, value: &Value) -> Result<(), String> {
+        if let Some(members) = value.get("members") {
+            self.members.extend(parse(members)?);
+        } else if let Some(servers) = value.get("Servers") {
+            self.peers.extend(parse(servers)?.into_iter().map(|peer| (Source::Consul, peer)));
+        } else if let Some(servers) = value.pointer("/data/config/servers") {
+            let named = |peer: Peer| (Source::Vault, Peer { node: peer.id.clone(), ..peer });
+            self.peers.extend(parse(servers)?.into_iter().map(named));
+        } else if value.pointer("/0/health").is_some() {
+            self.healths.extend(parse(value)?);
+        } else if value.pointer("/0/Status").is_some() {
+            self.statuses.extend(parse(value)?);
+        } else if value.get("level").is_none() {
+            return Err(unknown());
+        }
+        Ok(())
     }
 }
 
@@ -107,43 +173,45 @@ impl Id {
 ///
 /// A sentence about the problem.
 pub(super) fn read(text: &str, cluster: &mut Cluster) -> Result<(), String> {
-    if !text.trim_start().starts_with(['{', '[']) {
-        return read_table(text, cluster);
+    let mut input = Input::of(text)?;
+    if input.members.is_empty() && !input.statuses.is_empty() {
+        cluster.is_partial = true;
+        input.members.extend(input.statuses.iter().map(|one| EtcdMember {
+            id: Id::Text(one.status.header.member_id.hex()),
+            name: one.endpoint.clone(),
+            peers: Vec::new(),
+            clients: vec![one.endpoint.clone()],
+            is_learner: one.status.is_learner,
+        }));
     }
-    let values = serde_json::Deserializer::from_str(text).into_iter::<Value>();
-    let values: Vec<Value> = values.collect::<Result<_, _>>().map_err(|error| error.to_string())?;
-    // The list of members comes first, because the others add to it.
-    let (lists, rest): (Vec<_>, Vec<_>) = values.into_iter().partition(Value::is_object);
-    lists.into_iter().try_for_each(|value| read_members(value, cluster))?;
-    rest.into_iter().try_for_each(|value| read_status(value, cluster))
-}
-
-fn parse<T: serde::de::DeserializeOwned>(value: Value) -> Result<T, String> {
-    serde_json::from_value(value).map_err(|error| error.to_string())
-}
-
-fn read_members(value: Value, cluster: &mut Cluster) -> Result<(), String> {
-    if value.get("members").is_some() {
-        for member in parse::<EtcdMembers>(value)?.members {
-            add_etcd(cluster, &member);
+    if input.members.is_empty() == input.peers.is_empty() {
+        let alone = "add the output of `etcdctl member list -w json`, which has the voters";
+        return Err(if input.healths.is_empty() { unknown() } else { alone.to_owned() });
+    }
+    // Each server can print the list.
+    let mut seen = BTreeMap::new();
+    for (_, peer) in &input.peers {
+        if *seen.entry(peer.id.clone()).or_insert((peer.leader, peer.voter)) != (peer.leader, peer.voter) {
+            return Err(format!("the lists disagree about {}. Use only the list of the leader", plain(&peer.node)));
         }
-        return Ok(());
     }
-    if value.get("Servers").is_some() {
-        for peer in parse::<ConsulPeers>(value)?.servers {
-            add_consul(cluster, &peer);
-        }
-        return Ok(());
+    input.peers.retain(|(_, peer)| seen.remove(&peer.id).is_some());
+    input.members.iter().for_each(|member| add_etcd(cluster, member));
+    let last = input.peers.iter().find(|(_, peer)| peer.leader).and_then(|(_, leader)| leader.last).unwrap_or(0);
+    input.peers.iter().for_each(|(source, peer)| add_peer(cluster, *source, peer, last));
+    if !input.peers.is_empty() && cluster.leader.is_none() {
+        cluster.trouble = Some(Trouble::NoLeader);
     }
-    Err(UNKNOWN.to_owned())
+    health::read_etcd(&input, cluster)
 }
-
-const UNKNOWN: &str = "this is no list of members. Use the output of `etcdctl member list -w json`, `etcdctl endpoint \
-                       status --cluster -w json` or `consul operator raft list-peers`";
 
 fn add_etcd(cluster: &mut Cluster, member: &EtcdMember) {
-    cluster.system = Some(System::Etcd);
+    cluster.source = Some(Source::Etcd);
     let id = member.id.hex();
+    // A server with two addresses for clients answers twice.
+    if cluster.with_id(&id).is_some() {
+        return;
+    }
     // A member has no name before its first start.
     let is_new = member.name.is_empty();
     let node = cluster.add(Server {
@@ -158,107 +226,23 @@ fn add_etcd(cluster: &mut Cluster, member: &EtcdMember) {
     if member.is_learner { cluster.learners.push(node) } else { cluster.voters.push(node) }
 }
 
-fn add_consul(cluster: &mut Cluster, peer: &ConsulPeer) {
-    cluster.system = Some(System::Consul);
+/// `last` is the last index of the leader.
+fn add_peer(cluster: &mut Cluster, source: Source, peer: &Peer, last: u64) {
+    cluster.source = Some(source);
     // Consul has forgotten a server without a name, so the server is gone.
     let is_down = peer.node.is_empty() || peer.node == "(unknown)";
-    let node = cluster.add(Server {
+    let mut server = Server {
         name: if is_down { plain(&peer.id) } else { plain(&peer.node) },
         id: peer.id.clone(),
         address: peer.address.clone(),
         is_down,
-        is_behind: !peer.voter,
         ..Server::default()
-    });
+    };
+    server.lack(peer.last.map_or(peer.lacks, |own| last.saturating_sub(own)));
+    server.is_behind |= !peer.voter;
+    let node = cluster.add(server);
     if peer.leader {
         cluster.leader = Some(node);
     }
     if peer.voter { cluster.voters.push(node) } else { cluster.learners.push(node) }
-}
-
-fn read_status(value: Value, cluster: &mut Cluster) -> Result<(), String> {
-    let first = value.get(0).cloned().unwrap_or_default();
-    if first.get("health").is_some() {
-        for one in parse::<Vec<EtcdHealth>>(value)? {
-            let server = cluster.servers_mut().find(|server| server.clients.contains(&one.endpoint));
-            let server = server.ok_or("add the output of `etcdctl member list -w json`, which has the voters")?;
-            server.is_down = !one.health;
-        }
-        return Ok(());
-    }
-    if first.get("Status").is_none() {
-        return Err(UNKNOWN.to_owned());
-    }
-    let all: Vec<EtcdStatus> = parse(value)?;
-    if cluster.is_empty() {
-        cluster.is_partial = true;
-        for one in &all {
-            let member = EtcdMember {
-                id: Id::Text(one.status.header.member_id.hex()),
-                name: one.endpoint.clone(),
-                peers: Vec::new(),
-                clients: vec![one.endpoint.clone()],
-                is_learner: one.status.is_learner,
-            };
-            add_etcd(cluster, &member);
-        }
-    }
-    // etcdctl leaves out the servers that don't answer.
-    cluster.servers_mut().for_each(|server| server.is_down = true);
-    let last = all.iter().map(|one| one.status.last).max().unwrap_or(0);
-    for EtcdStatus { status, .. } in &all {
-        let id = status.header.member_id.hex();
-        let Some(server) = cluster.servers_mut().find(|server| server.id == id) else {
-            return Err(format!("{} is not in the list of members", plain(&id)));
-        };
-        server.is_down = false;
-        server.is_behind = status.applied.unwrap_or(status.last) + LACKS_MAX < last;
-    }
-    let leader = all.iter().filter_map(|one| one.status.leader.as_ref()).map(Id::hex).find(|id| id != "0");
-    if let Some(id) = leader {
-        let found: Result<NodeId, _> = cluster.find("leader", &id);
-        let found = found.map_err(
-            |_| "the leader is missing. Add the output of `etcdctl member list -w json`, which has all members",
-        );
-        cluster.leader = Some(found?);
-    }
-    Ok(())
-}
-
-/// Reads the tables that people see: `etcdctl member list`, and `list-peers` of Consul and Nomad.
-fn read_table(text: &str, cluster: &mut Cluster) -> Result<(), String> {
-    for line in text.lines().filter(|line| !line.trim().is_empty() && !line.starts_with('+')) {
-        let comma = line.contains(", ");
-        let cells: Vec<&str> = match line.strip_prefix('|') {
-            Some(row) => row.split('|').map(str::trim).collect(),
-            None if comma => line.split(", ").map(str::trim).collect(),
-            None => line.split_whitespace().collect(),
-        };
-        let list = |text: &str| text.split(',').filter(|part| !part.is_empty()).map(str::to_owned).collect();
-        match cells[..] {
-            ["ID", "STATUS", ..] | ["Node", "ID", "Address", "State", "Voter", ..] => {}
-            [id, "started" | "unstarted", name, peers, clients, ref rest @ ..] => add_etcd(
-                cluster,
-                &EtcdMember {
-                    id: Id::Text(id.to_owned()),
-                    name: name.to_owned(),
-                    peers: list(peers),
-                    clients: list(clients),
-                    is_learner: rest.first() == Some(&"true"),
-                },
-            ),
-            [node, id, address, state, voter @ ("true" | "false"), ..] if !comma => add_consul(
-                cluster,
-                &ConsulPeer {
-                    id: id.to_owned(),
-                    node: node.to_owned(),
-                    address: address.to_owned(),
-                    leader: state == "leader",
-                    voter: voter == "true",
-                },
-            ),
-            _ => return Err(UNKNOWN.to_owned()),
-        }
-    }
-    Ok(())
 }

@@ -5,7 +5,7 @@ use raftarium_sim::core::NodeId;
 use raftarium_sim::story::list;
 use serde::Serialize;
 
-use super::cluster::{Cluster, System};
+use super::cluster::{Cluster, Source};
 use crate::text::choice;
 
 /// A server in Consul's `raft/peers.json`.
@@ -23,11 +23,11 @@ pub(super) fn steps(cluster: &Cluster, status: &ClusterStatus) -> Vec<String> {
         .all()
         .into_iter()
         .filter(|id| !status.membership.is_learner(*id))
-        .partition(|&id| status.reaches(id));
+        .partition(|id| !cluster.told_down.contains(id));
     let missing = (1..=dead.len()).find(|&count| {
         let mut servers = status.clone();
-        for server in servers.servers.iter_mut().filter(|server| dead[..count].contains(&server.id)) {
-            server.reachable = true;
+        for server in &mut servers.servers {
+            server.reachable = !dead[count..].contains(&server.id);
         }
         servers.works_without(|_| false)
     });
@@ -42,12 +42,16 @@ pub(super) fn steps(cluster: &Cluster, status: &ClusterStatus) -> Vec<String> {
     if alive.is_empty() {
         return vec![first, "Only if all of them are gone for good: restore a backup".to_owned()];
     }
+    // etcd goes on with the data of one server.
+    let last = |id: &NodeId| cluster.server(*id).last;
+    let mut best = alive.clone();
+    best.retain(|id| alive.iter().all(|other| last(id).is_none() || last(other) <= last(id)));
     let mut steps = vec![
         first,
         format!(
-            "Only if too many of them are gone for good: start a new cluster with the data of {}. Writes that only the \
-             lost servers had are gone",
-            choice(&cluster.names(&alive))
+            "Only if too many of them are gone for good: copy the data folders that remain, and start a new cluster with \
+             the data of {}. Writes that only the lost servers had are gone",
+            choice(&cluster.names(&best))
         ),
     ];
     let etcd = "etcd: stop all servers, and start this one once with --force-new-cluster. Or restore a backup with \
@@ -56,9 +60,10 @@ pub(super) fn steps(cluster: &Cluster, status: &ClusterStatus) -> Vec<String> {
                   of each, and start them again";
     let own = "Raftarium: stop the servers that remain, and run the command `recover` of your program on one of them. \
                Then add new servers";
-    match cluster.system {
-        Some(System::Etcd) => steps.push(etcd.to_owned()),
-        Some(System::Consul) => steps.push(format!("{consul}: {}", peers(cluster, &alive))),
+    match cluster.source {
+        Some(Source::Etcd) => steps.push(etcd.to_owned()),
+        Some(Source::Consul) => steps.push(format!("{consul}: {}", peers(cluster, &alive))),
+        Some(Source::Vault) => steps.push(format!("{}: {}", consul.replace("Consul", "Vault"), peers(cluster, &alive))),
         None => steps.extend([etcd, consul, own].map(str::to_owned)),
     }
     steps

@@ -7,6 +7,7 @@ use super::cluster::{Cluster, System};
 use super::moment::Moment;
 use super::{consul, etcd};
 use crate::error::Error;
+use crate::text::plain;
 
 /// The functions for all systems.
 const FUNCTIONS: &str = r#"# Reads a server, its hash and the start of its data from each line. Fails if
@@ -33,25 +34,62 @@ pub(super) fn functions(system: System) -> String {
     format!("{own}\n{FUNCTIONS}")
 }
 
+/// Checks that each new server has an address of its own.
+///
+/// # Errors
+///
+/// If a member still has this address when the server joins.
+pub(super) fn check_addresses(cluster: &Cluster, steps: &[Step]) -> Result<(), Error> {
+    let mut members = [&cluster.voters[..], &cluster.learners].concat();
+    let addresses =
+        |id| cluster.server(id).address.split(',').map(|one| one.trim_end_matches('/')).filter(|one| !one.is_empty());
+    for &step in steps {
+        match step {
+            Step::Remove(old) => members.retain(|id| *id != old),
+            Step::AddLearner(new) => {
+                if let Some(&owner) =
+                    members.iter().find(|&&id| addresses(id).any(|one| addresses(new).any(|own| own == one)))
+                {
+                    let (address, owner) = (plain(&cluster.server(new).address), cluster.name(owner));
+                    return Err(Error::Usage(format!(
+                        "--address: {owner} has the address {address} already. To give it a new disk, stop it, and use --replace {owner}={owner}"
+                    )));
+                }
+                members.push(new);
+            }
+            _ => {}
+        }
+    }
+    Ok(())
+}
+
 /// Returns the commands for each of these steps.
 ///
 /// # Errors
 ///
 /// If the address of a new server is missing.
 pub(super) fn commands(cluster: &Cluster, system: System, steps: &[Step]) -> Result<Vec<Vec<String>>, Error> {
-    let mut voters: Vec<NodeId> = cluster.voters.iter().copied().filter(|&id| !cluster.server(id).is_down).collect();
+    let helps = |id: &NodeId| !cluster.server(*id).is_down && cluster.server(*id).lacks == 0;
+    let mut voters: Vec<NodeId> = cluster.voters.iter().copied().filter(helps).collect();
     let leaves = |id: &NodeId| steps.iter().any(|step| *step == Step::Remove(*id) || *step == Step::Demote(*id));
     let stay: Vec<NodeId> = voters.iter().copied().filter(|id| !leaves(id)).collect();
-    let mut all = Vec::new();
+    let (mut all, mut count): (Vec<Vec<String>>, _) = (Vec::new(), cluster.voters.len());
     for &step in steps {
-        let moment = Moment { cluster, voters: voters.clone(), stay: stay.clone() };
-        all.push(match system {
+        let moment = Moment { cluster, all: count, voters: voters.clone(), stay: stay.clone() };
+        let commands = match system {
             System::Etcd => etcd::commands(&moment, step)?,
             System::Consul => consul::commands(&moment, step),
-        });
+        };
+        all.push(all.is_empty().then(|| "begin".to_owned()).into_iter().chain(commands).collect());
         match step {
-            Step::Promote(id) => voters.push(id),
-            Step::Remove(id) | Step::Demote(id) => voters.retain(|voter| *voter != id),
+            Step::Promote(id) => {
+                voters.push(id);
+                count += 1;
+            }
+            Step::Remove(id) | Step::Demote(id) => {
+                voters.retain(|voter| *voter != id);
+                count -= usize::from(cluster.voters.contains(&id));
+            }
             Step::CatchUp(id) if cluster.voters.contains(&id) && !voters.contains(&id) => voters.push(id),
             _ => {}
         }
