@@ -1,5 +1,5 @@
 // @ts-check
-// A replicated counter. Start `node server.mjs 1`, `2` and `3`, in three terminals.
+// A replicated counter. Start `node server.mjs 1`, `2` and `3`, each with the same variable SECRET.
 
 import { once } from "node:events";
 import { createServer } from "node:http";
@@ -11,7 +11,6 @@ import { WebSocket, WebSocketServer } from "ws";
 
 const [id, port, voters] = [Number(process.argv[2]), Number(process.env.PORT ?? 7200), [1, 2, 3]];
 if (!voters.includes(id)) throw new Error("run `node server.mjs ID`, with 1, 2 or 3");
-// Only one process gets the port, so no two share a folder.
 const http = createServer().listen(port + id, "127.0.0.1");
 await once(http, "listening");
 
@@ -25,11 +24,13 @@ const transport = webSocketTransport({
   peers: Object.fromEntries(voters.map((peer) => [peer, `ws://127.0.0.1:${port + peer}`])),
   receive: (message) => void node.receive(message),
   WebSocket,
+  secret: process.env.SECRET,
 });
 /** @type {RaftNode<void>} */
 const node = await RaftNode.start({
   id,
   voters,
+  cluster: `counter on port ${port}`,
   storage: fileStorage(`data/${id}`),
   send: transport.send,
   apply(command) {
@@ -44,9 +45,7 @@ const node = await RaftNode.start({
   snapshotAfterEntries: 1_000,
 });
 
-// Web pages can reach 127.0.0.1, too. Only they send an origin.
-const verifyClient = (/** @type {{ origin: string }} */ { origin }) => !origin;
-new WebSocketServer({ server: http, verifyClient }).on("connection", transport.accept);
+new WebSocketServer({ server: http }).on("connection", transport.accept);
 http.on("request", async (request, response) => {
   const [, client, number] = /^\/(\w+)\/([1-9]\d*)$/.exec(request.url ?? "") ?? [];
   try {

@@ -100,3 +100,19 @@ test("the example's server has no other files of the project", async () => {
     assert.equal(await status(address), 404, address);
   }
 });
+
+test("a second server on one database is refused, and a closed one leaves it free", async () => {
+  const tab = await open(await browser.newContext());
+  const codes = await tab.evaluate(async () => {
+    const [{ RaftNode }, { indexedDBStorage }] = await Promise.all(["node", "node/indexeddb"].map((name) => import(`../../web/js/${name}.js`)));
+    const start = (storage) => RaftNode.start({ id: 1, voters: [1], storage, send() {}, apply() {}, snapshot: () => new Uint8Array(), restore() {} });
+    const storage = await indexedDBStorage("twice");
+    const first = await start(storage);
+    const second = await start(await indexedDBStorage("twice")).catch((error) => error.code);
+    await first.close();
+    await (await start(storage)).close();
+    const deleting = indexedDB.deleteDatabase("twice");
+    return [second, await new Promise((resolve) => (deleting.onsuccess = ({ type }) => resolve(type)))];
+  });
+  assert.deepEqual(codes, ["storage-in-use", "success"]);
+});

@@ -31,7 +31,7 @@ async function ask(method, address, first) {
 test("three processes lose, double and block nothing", async (t) => {
   const cwd = mkdtempSync(path.join(import.meta.dirname, "processes-"));
   cpSync(path.join(repository, "examples/processes"), cwd, { recursive: true });
-  const env = { ...process.env, PORT: String(PORT) };
+  const env = { ...process.env, PORT: String(PORT), SECRET: "a secret for this test" };
   const start = (/** @type {number} */ id) => spawn(process.execPath, ["server.mjs", String(id)], { cwd, env, stdio: ["ignore", "pipe", "inherit"] });
   const servers = new Map([1, 2, 3].map((id) => [id, start(id)]));
   let [goesOn, kills] = [true, 0];

@@ -18,7 +18,7 @@ const snippetWith = (file, text) =>
   [...readFileSync(file, "utf8").matchAll(/^```js\n(.*?)^```$/gms)].map((match) => match[1]).find((code) => code.includes(text));
 
 test("the first example runs, and the example of a server survives without its peers", () => {
-  const options = { cwd: import.meta.dirname, encoding: "utf8", timeout: LIMIT };
+  const options = { cwd: import.meta.dirname, encoding: "utf8", timeout: LIMIT, env: { ...process.env, SECRET: "a secret for this test" } };
   const run = (code) => execFileSync(process.execPath, ["--input-type=module", "--eval", code], options).trim();
   assert.equal(run(snippetWith(readmes[0][1], "import")), "committed");
   // The server must outlive three failed connections to each of its two peers.

@@ -66,7 +66,7 @@ test("released scenarios play", () => {
 /** @param {string[]} stored */
 const decode = (stored) => stored.map((record) => new Uint8Array(Buffer.from(record, "base64")));
 
-for (const file of ["node.json", "d300d15e/node.json"]) {
+for (const file of ["node.json", "d300d15e/node.json", "node-with-cluster.json"]) {
   test(`the records in ${file} open whole`, (t) =>
     assertClusterOpens(t, JSON.parse(text(file)), (_, stored) => ({ load: async () => decode(stored), save: async () => {} })));
 }

@@ -1,16 +1,10 @@
 // @ts-check
 // The entry point `raftarium/explain`: why a real cluster had no leader, from its logs.
 
-import * as generated from "./explain-pkg/raftarium_explain.js";
-import { wasm } from "./explain-pkg/raftarium_explain_inline.js";
 import { RaftariumError } from "./shell/error.js";
-import { load } from "./shell/load.js";
-import { unpack } from "./shell/unpack.js";
+import { observe } from "./shell/observe.js";
 
 export { RaftariumError };
-
-/** @type {Promise<void> | undefined} */
-let loading;
 
 const refuse = (/** @type {unknown} */ given) => {
   const allowed = "a text, a list of texts, or an object with texts by their names; a Uint8Array can replace a text";
@@ -38,7 +32,7 @@ function named(logs) {
 /** @type {typeof import("./explain.js").explain} */
 export async function explain(logs, { hideNames = false } = {}) {
   const pairs = named(logs);
-  await (loading ??= load(generated, unpack(wasm), undefined));
+  const generated = await observe();
   const names = pairs.map(([name]) => name);
   const files = pairs.map(([, file]) => (typeof file === "string" ? new TextEncoder().encode(file) : file));
   const lengths = Uint32Array.from(files, (file) => file.length);

@@ -102,8 +102,11 @@ export type {
   WriteTimes,
 } from "./pkg/raftarium.js";
 
+/** A `WebAssembly.Module`. Only the types of the DOM have this name. */
+interface WasmModule {}
+
 /** The sources from which the wasm can be loaded. */
-export type WasmSource = URL | string | Request | Response | BufferSource | WebAssembly.Module;
+export type WasmSource = URL | string | Request | Response | ArrayBuffer | ArrayBufferView | WasmModule;
 
 /**
  * Loads the wasm. Call and await this function before you use anything else. Further calls have no effect.

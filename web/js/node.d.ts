@@ -18,6 +18,11 @@ export interface Storage {
    * again only after that. If it fails, the server stops.
    */
   save(write: Write): Promise<unknown>;
+  /**
+   * Locks the storage before a server loads it, and returns the function that ends the lock. If another server has it, this
+   * must fail with an error whose `code` is `storage-in-use`.
+   */
+  claim?(): Promise<() => unknown>;
 }
 
 /** A source of time. Tests can simulate it. */
@@ -49,6 +54,11 @@ export interface RaftNodeOptions<Answer = unknown> {
    * a running cluster starts with an empty list, and waits for {@link RaftNode.setVoters}.
    */
   voters: number[];
+  /**
+   * The ID of the cluster: 1 to 64 characters of ASCII, such as a UUID. Give each cluster another one. The server refuses
+   * the messages of all others, and of servers without an ID. It stores the ID, and never starts with another one.
+   */
+  cluster?: string;
   /**
    * The storage of this server. Two running servers must never share one. A server that has lost its storage must not start
    * again under the same id, because it has forgotten its votes. Replace it with a new one.
@@ -95,7 +105,7 @@ export class RaftNode<Answer = unknown> {
    * Starts a server from its storage, and loads the wasm if necessary.
    *
    * @throws {RaftariumError} `invalid-argument`, `out-of-range`, `damaged-storage`, `foreign-storage`,
-   * `storage-failed` or `load-failed`.
+   * `storage-in-use`, `storage-failed` or `load-failed`.
    */
   static start<Answer = unknown>(options: RaftNodeOptions<Answer>): Promise<RaftNode<Answer>>;
 
@@ -191,8 +201,12 @@ export type RaftNodeErrorCode =
   | "storage-failed"
   /** A record of the storage was changed or is missing. Replace this server, because it may have lost votes. */
   | "damaged-storage"
-  /** The storage belongs to another server. */
+  /** The storage belongs to another server, or to another cluster. */
   | "foreign-storage"
+  /** Another server is running on this storage. */
+  | "storage-in-use"
+  /** The transport has closed the connection of a stranger. */
+  | "refused-connection"
   /** The wasm could not be fetched, read or started. */
   | "load-failed"
   /** Raftarium has a bug. No server in this page or worker can continue. */

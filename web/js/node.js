@@ -3,7 +3,8 @@
 import * as generated from "./node-pkg/raftarium_node.js";
 import { wasm } from "./node-pkg/raftarium_node_inline.js";
 import { checked, timeOf, toBytes, toIds, toLimits } from "./node/arguments.js";
-import { Disk, loadRecords, storageFailed } from "./node/disk.js";
+import { clusterOf, withCluster } from "./node/cluster.js";
+import { claim, Disk, loadRecords, storageFailed } from "./node/disk.js";
 import { RaftariumError } from "./shell/error.js";
 import { load } from "./shell/load.js";
 import { unpack } from "./shell/unpack.js";
@@ -66,16 +67,26 @@ export class RaftNode {
   static async start(options) {
     const valid = checked(options);
     await (loading ??= init());
-    const records = await loadRecords(valid.storage);
+    const release = await claim(valid.storage);
+    try {
+      return await RaftNode.#open({ ...valid, release });
+    } catch (error) {
+      await release().catch(() => {});
+      throw error;
+    }
+  }
+
+  static async #open(valid) {
+    const [cluster, records] = clusterOf(valid.cluster, await loadRecords(valid.storage));
     const now = timeOf(valid.clock);
-    const core = call(() => new generated.Core(valid, records, now));
-    const first = call(() => core.firstRecord());
+    const core = call(() => new generated.Core({ ...valid, cluster }, records, now));
+    const first = withCluster(cluster, call(() => core.firstRecord()));
     try {
       await valid.storage.save({ records: [first], replace: true });
     } catch (cause) {
       throw storageFailed(cause);
     }
-    return new RaftNode(core, valid);
+    return new RaftNode(core, { ...valid, cluster });
   }
 
   constructor(core, options) {
@@ -249,6 +260,7 @@ export class RaftNode {
         break;
       case "persist":
         if (output.snapshot) this.#watch(this.#options.restore(output.snapshot));
+        if (output.snapshot) output.record = withCluster(this.#options.cluster, output.record);
         this.#disk.write({ record: output.record, replace: output.snapshot !== undefined, id: output.id }, () =>
           this.#orStop(() => {
             this.#input((core, now) => core.persisted(now, output.id));
@@ -261,7 +273,7 @@ export class RaftNode {
       case "takeSnapshot": {
         const snapshot = toBytes(atOnce("snapshot", this.#options.snapshot()));
         if (!this.#core) return;
-        const record = call(() => this.#core.takeSnapshot(snapshot));
+        const record = withCluster(this.#options.cluster, call(() => this.#core.takeSnapshot(snapshot)));
         this.#disk.write({ record, replace: true }, () =>
           this.#orStop(() => this.#input((core, now) => core.compact(now))));
         break;
@@ -349,6 +361,7 @@ export class RaftNode {
     const message = "the server was closed, so the command may or may not take effect";
     for (const { reject } of this.#waiting.values()) reject(error ?? new RaftariumError({ code: "closed", message }));
     this.#waiting.clear();
-    this.#disk.close().then(() => (error ? this.#end.reject(error) : this.#end.resolve()));
+    const end = () => (error ? this.#end.reject(error) : this.#end.resolve());
+    this.#disk.close().then(this.#options.release).then(end, end);
   }
 }

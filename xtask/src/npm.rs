@@ -97,6 +97,11 @@ fn generate(tools: &Tools, package: &str, output: &str) -> Result<()> {
         .args(["--target", "web", "--omit-default-module-path", "--out-name", name, "--out-dir", folder])
         .arg(workspace::build_folder().join(WASM).join(PROFILE).join(package.replace('-', "_")).with_extension("wasm"));
     process::run(&mut bindgen)?;
+    // The types for loading need those of the DOM. Only the entry points load the wasm.
+    let types = workspace::root().join(format!("{output}.d.ts"));
+    let text = fs::read_to_string(&types).map_err(Error::file("reading the generated types"))?;
+    let own = text.split("export type InitInput").next().unwrap_or_default();
+    fs::write(&types, own).map_err(Error::file("writing the generated types"))?;
 
     let wasm = format!("{output}_bg.wasm");
     let mut wasm_opt = tools.wasm_command("wasm-opt")?;

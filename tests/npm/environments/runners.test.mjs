@@ -28,3 +28,12 @@ for (const [runner, file, ...options] of /** @type {const} */ ([
 test("a Node that cannot require ES modules", async () => {
   assert.equal(await run(project("old node"), "node", "--no-experimental-require-module", "main.cjs"), "1");
 });
+
+test("the manual's example for Vitest passes", async () => {
+  const manual = readFileSync(path.join(examples, "../../web/js/README.md"), "utf8");
+  const code = [...manual.matchAll(/^```js\n(.*?)^```$/gms)].map((match) => match[1] ?? "").find((text) => text.includes('from "vitest"'));
+  const folder = project("manual");
+  writeFileSync(path.join(folder, "manual.test.mjs"), code ?? "");
+  await run(folder, "vitest", "--run", "manual.test.mjs");
+  await run(folder, "tsc", "manual.test.mjs", ..."--ignoreConfig --strict --checkJs --noEmit --skipLibCheck --module nodenext --types node".split(" "));
+});

@@ -22,6 +22,7 @@ const optional = ([test, allowed]) => [(value) => value === undefined || test(va
 const OPTIONS = {
   id: [isId, "a whole number from 1"],
   voters: [areIds, "a list of server ids"],
+  cluster: optional([(value) => typeof value === "string" && /^[ -~]{1,64}$/.test(value), "1 to 64 characters of ASCII"]),
   storage: [has("load", "save"), "an object with the methods load and save"],
   send: [isFunction, "a function"],
   apply: [isFunction, "a function"],

@@ -8,6 +8,21 @@ export function storageFailed(cause) {
   return new RaftariumError({ code: "storage-failed", message }, { cause });
 }
 
+export function inUse(place) {
+  const message = `another server is running on ${place}. Stop it first, or give this server a storage of its own`;
+  return new RaftariumError({ code: "storage-in-use", message, given: place });
+}
+
+// Makes this server the only one on the storage. Returns the function that ends this.
+export async function claim(storage) {
+  try {
+    const release = await storage.claim?.();
+    return async () => (typeof release === "function" ? release() : undefined);
+  } catch (cause) {
+    throw cause?.code === "storage-in-use" ? cause : storageFailed(cause);
+  }
+}
+
 // Returns the stored records. A new storage may return nothing at all.
 export async function loadRecords(storage) {
   let records;

@@ -5,6 +5,8 @@ import { createHash } from "node:crypto";
 import { constants, mkdir, open, readFile, rename, truncate } from "node:fs/promises";
 import path from "node:path";
 
+import { lockFolder } from "./lock.js";
+
 const MARK = Buffer.from("RFJ1");
 const HEAD = 16;
 
@@ -54,10 +56,18 @@ async function sync(file, flags, bytes) {
 /** Windows cannot sync folders. @param {string} folder */
 const syncFolder = (folder) => process.platform !== "win32" && sync(folder, "r");
 
+/** Creates a folder, so that it survives a crash. @param {string} folder */
+async function create(folder) {
+  const created = await mkdir(folder, { recursive: true });
+  for (let name = folder; created && name.length >= created.length; name = path.dirname(name)) await syncFolder(path.dirname(name));
+}
+
 /** @param {string} folder @returns {import("../node.js").Storage} */
 export function fileStorage(folder) {
   const file = path.resolve(folder, "records");
   return {
+    claim: () => create(path.dirname(file)).then(() => lockFolder(path.dirname(file))),
+
     async load() {
       const bytes = await readFile(file).catch((error) => (error.code === "ENOENT" ? null : Promise.reject(error)));
       if (!bytes) return [];
@@ -78,12 +88,10 @@ export function fileStorage(folder) {
     async save({ records, replace }) {
       // A deleted file must not come back without its start.
       if (!replace) return sync(file, constants.O_WRONLY | constants.O_APPEND, frame(records));
-      const created = await mkdir(path.dirname(file), { recursive: true });
+      await create(path.dirname(file));
       await sync(`${file}.new`, "w", frame(records));
       await rename(`${file}.new`, file);
-      for (let name = file; name.length >= (created ?? file).length; name = path.dirname(name)) {
-        await syncFolder(path.dirname(name));
-      }
+      await syncFolder(path.dirname(file));
     },
   };
 }

@@ -1,55 +1,164 @@
 // @ts-check
 // Carries the messages of a RaftNode over WebSockets. Each server sends over the connections that it has opened.
+//
+// An empty message asks for receipts, and each receipt is an empty message, too. Servers of version 0.1.0 ignore it.
 
 import { RaftariumError } from "../shell/error.js";
+import { handshake } from "./handshake.js";
 
-/** @import { Socket, Transport, TransportOptions } from "./websocket.js" */
-/** @typedef {{ socket?: Socket, began: number, pause: number, waiting: Uint8Array[] }} Line */
+/** @import { Socket, Transport, TransportOptions, Upgrade } from "./websocket.js" */
+/**
+ * @typedef {object} Line
+ * @property {Socket} [socket]
+ * @property {boolean} isReady Whether the connection is open, and has passed the handshake.
+ * @property {number} began
+ * @property {number} pause
+ * @property {number} unheard The time of the first message without a receipt, or `Infinity`.
+ * @property {boolean} hasReceipts Whether this server has ever sent a receipt.
+ * @property {Uint8Array[]} waiting
+ */
 
-const [CONNECTING, OPEN] = [0, 1];
-/** The times between two attempts to connect, and the longest attempt, in milliseconds. */
-const [PAUSE_MIN, PAUSE_MAX, ATTEMPT_MAX] = [25, 1_000, 5_000];
+const OPEN = 1;
+/** The times between two attempts to connect, and the default timeout, in milliseconds. */
+const [PAUSE_MIN, PAUSE_MAX, TIMEOUT] = [25, 1_000, 5_000];
+/** The delay of a receipt, in milliseconds. It covers all messages until then. */
+const RECEIPT_DELAY = 200;
+/** The number of timeouts for which a server may be silent if it has never sent a receipt. */
+const PATIENCE = 6;
+/** The time after which an accepted connection without messages may be closed, in milliseconds. */
+const IDLE_MAX = 600_000;
 /** The number of messages that wait for a new connection. */
 const WAITING_MAX = 16;
 /** A connection with more unsent bytes counts as dead. */
 const BUFFER_MAX = 64 * 2 ** 20;
+const SECRET_MIN = 16;
+const EMPTY = new Uint8Array();
 
-/** @param {TransportOptions} options @returns {Transport} */
-export function webSocketTransport({ peers, receive, WebSocket = globalThis.WebSocket, onError }) {
+let hasWarned = false;
+
+/** @param {string} message @param {unknown} given @param {string} [allowed] */
+const invalid = (message, given, allowed) => new RaftariumError({ code: "invalid-argument", message, given, allowed }, undefined);
+
+/** @param {Required<Pick<TransportOptions, "origins" | "timeout">> & TransportOptions} options */
+function check(options) {
+  const { peers, receive, WebSocket, secret, origins, timeout } = options;
   for (const [name, given, type] of [["peers", peers, "object"], ["receive", receive, "function"], ["WebSocket", WebSocket, "function"]]) {
     const hint = name === "WebSocket" ? ". In Node 20, pass the class of the package `ws`" : "";
-    const message = `${name} is ${String(given)}, but must be of type ${type}${hint}`;
-    if (!given || typeof given !== type) throw new RaftariumError({ code: "invalid-argument", message, given, allowed: type });
+    if (!given || typeof given !== type) throw invalid(`${name} is ${String(given)}, but must be of type ${type}${hint}`, given, String(type));
   }
+  if (!Array.isArray(origins)) throw invalid("origins must be a list of texts", origins, "a list of texts");
+  if (!(timeout >= PAUSE_MAX && timeout <= IDLE_MAX)) throw invalid(`timeout is ${timeout}, but must be 1000 to 600000`, timeout, "1000 to 600000");
+  // A variable of the environment that is not set must not open the server to everyone.
+  if ("secret" in options && secret !== null && !(typeof secret === "string" && secret.length >= SECRET_MIN)) {
+    const allowed = `a text with at least ${SECRET_MIN} characters, or null`;
+    throw invalid(`secret must be ${allowed}`, typeof secret, allowed);
+  }
+  if (secret === undefined && !hasWarned) {
+    hasWarned = true;
+    console.warn("Raftarium: without a `secret`, everyone who reaches this server can change its data. `secret: null` ends this warning.");
+  }
+}
+
+/** @param {TransportOptions} options @returns {Transport} */
+export function webSocketTransport(options) {
+  const { peers, receive, WebSocket = globalThis.WebSocket, onError, secret, origins = [], timeout = TIMEOUT } = options;
+  check({ ...options, WebSocket, origins, timeout });
+  const proofs = secret ? handshake(secret) : undefined;
   /** @type {Map<string, Line>} */
   const lines = new Map();
-  /** @type {Set<Socket>} */
-  const sockets = new Set();
+  /** The time at which each accepted connection was last heard. Own connections have `Infinity`. @type {Map<Socket, number>} */
+  const sockets = new Map();
   let isClosed = false;
 
   /** An error in a listener would end the process. @param {() => unknown} act */
   const safely = (act) => (async () => act())().catch(onError).catch(() => {});
 
-  /** @param {Socket} socket */
-  function accept(socket) {
-    sockets.add(socket);
-    socket.binaryType = "arraybuffer";
-    socket.addEventListener("message", ({ data }) => isClosed || safely(() => receive(data)));
-    socket.addEventListener("error", (event) => isClosed || safely(() => Promise.reject(event.error ?? event)));
-    socket.addEventListener("close", () => sockets.delete(socket));
-    if (isClosed) socket.close();
+  /** A silent connection would not answer a polite end. @param {Socket} socket */
+  function drop(socket) {
+    if (sockets.delete(socket)) (socket.terminate ?? socket.close).call(socket);
   }
 
-  /** @param {string} url @param {number} pause */
-  function connect(url, pause) {
+  /** @param {Socket} socket @param {string} reason */
+  function refuse(socket, reason) {
+    if (!sockets.has(socket)) return;
+    drop(socket);
+    const error = new RaftariumError({ code: "refused-connection", message: `a connection was closed: ${reason}`, given: undefined, allowed: undefined }, undefined);
+    safely(() => Promise.reject(error));
+  }
+
+  /**
+   * Takes over a connection. After the handshake, `ready` is called, and `heard` gets each message.
+   *
+   * @param {Socket} socket
+   * @param {"call" | "answer"} side
+   * @param {{ ready?(): void, heard(data: ArrayBuffer): void }} listeners
+   */
+  function watch(socket, side, { ready, heard }) {
+    /** @type {(data: any) => void} */
+    let take = () => {};
+    sockets.set(socket, side === "call" ? Infinity : performance.now());
+    socket.binaryType = "arraybuffer";
+    socket.addEventListener("message", ({ data }) => sockets.has(socket) && safely(() => take(data)));
+    socket.addEventListener("error", (event) => sockets.has(socket) && safely(() => Promise.reject(event.error ?? event)));
+    const begin = () => {
+      take = heard;
+      ready?.();
+    };
+    socket.addEventListener("close", () => sockets.delete(socket));
+    if (isClosed) return drop(socket);
+    if (!proofs) return side === "call" ? socket.addEventListener("open", begin) : begin();
+    const timer = setTimeout(() => refuse(socket, `it has not proved within ${timeout} ms that it knows the secret`), timeout);
+    timer.unref?.();
+    const talk = { say: (/** @type {any} */ text) => socket.send(text), hear: () => new Promise((resolve) => (take = resolve)) };
+    safely(async () => {
+      const knows = await proofs[side](talk);
+      clearTimeout(timer);
+      return knows ? begin() : refuse(socket, "the other side does not know the secret");
+    });
+  }
+
+  /** @param {Socket} socket @param {Upgrade} [request] */
+  function accept(socket, request) {
+    for (const [other, last] of sockets) if (performance.now() - last > IDLE_MAX) drop(other);
+    let [wantsReceipts, owes] = [false, false];
+    const receipt = () => {
+      owes = false;
+      if (socket.readyState === OPEN) safely(() => socket.send(EMPTY));
+    };
+    watch(socket, "answer", {
+      heard(data) {
+        if (typeof data === "string") return refuse(socket, "it has sent a text");
+        sockets.set(socket, performance.now());
+        wantsReceipts ||= data.byteLength === 0;
+        if (data.byteLength === 0) return receipt();
+        if (wantsReceipts && !owes) setTimeout(receipt, RECEIPT_DELAY).unref?.();
+        owes = wantsReceipts;
+        return receive(data);
+      },
+    });
+    // Every web page can reach 127.0.0.1. Only browsers send an origin.
+    const headers = request?.headers;
+    const origin = typeof headers?.get === "function" ? headers.get("origin") : headers?.origin;
+    if (origin && !origins.includes(origin)) refuse(socket, `it comes from a web page of ${JSON.stringify(origin)}, which is not in \`origins\``);
+  }
+
+  /** @param {string} url @param {number} pause @param {boolean} hasReceipts */
+  function connect(url, pause, hasReceipts) {
     /** @type {Line} */
-    const line = { began: performance.now(), pause, waiting: [] };
+    const line = { isReady: false, began: performance.now(), pause, unheard: Infinity, hasReceipts, waiting: [] };
     lines.set(url, line);
     const socket = (line.socket = new WebSocket(url));
-    accept(socket);
-    socket.addEventListener("open", () => {
-      line.pause = PAUSE_MIN;
-      for (const message of line.waiting.splice(0)) socket.send(message);
+    watch(socket, "call", {
+      ready() {
+        Object.assign(line, { isReady: true, pause: PAUSE_MIN, unheard: performance.now() });
+        for (const message of [EMPTY, ...line.waiting.splice(0)]) socket.send(message);
+      },
+      heard(data) {
+        if (typeof data === "string") return refuse(socket, `${url} asks for a secret`);
+        line.unheard = Infinity;
+        line.hasReceipts ||= data.byteLength === 0;
+        return data.byteLength > 0 && receive(data);
+      },
     });
     return line;
   }
@@ -57,21 +166,26 @@ export function webSocketTransport({ peers, receive, WebSocket = globalThis.WebS
   return {
     accept,
     send(to, message) {
-      const url = peers[to];
+      const [url, now] = [peers[to], performance.now()];
       if (isClosed) return;
-      if (!url) throw new RaftariumError({ code: "invalid-argument", message: `peers has no URL for server ${to}`, given: to, allowed: undefined });
-      let line = lines.get(url) ?? connect(url, PAUSE_MIN);
-      const { socket, began, pause } = line;
-      if (socket?.readyState === OPEN && socket.bufferedAmount < BUFFER_MAX) return socket.send(message);
-      if (performance.now() - began >= (socket?.readyState === CONNECTING ? ATTEMPT_MAX : pause)) {
-        socket?.close();
-        line = connect(url, Math.min(2 * pause, PAUSE_MAX));
+      if (!url) throw invalid(`peers has no URL for server ${to}`, to);
+      let line = lines.get(url) ?? connect(url, PAUSE_MIN, false);
+      const { socket, isReady, began, pause, hasReceipts } = line;
+      const isAlive = socket !== undefined && sockets.has(socket) && socket.readyState <= OPEN;
+      if (isAlive && isReady && socket.bufferedAmount < BUFFER_MAX && now - line.unheard < timeout * (hasReceipts ? 1 : PATIENCE)) {
+        line.unheard = Math.min(line.unheard, now);
+        return socket.send(message);
+      }
+      if (now - began >= (isAlive && !isReady ? timeout : pause)) {
+        if (socket) drop(socket);
+        line = connect(url, Math.min(2 * pause, PAUSE_MAX), hasReceipts);
       }
       if (line.waiting.push(message) > WAITING_MAX) line.waiting.shift();
     },
     close() {
       isClosed = true;
-      for (const socket of sockets) socket.close();
+      for (const socket of sockets.keys()) socket.close();
+      sockets.clear();
     },
   };
 }

@@ -76,6 +76,13 @@ impl Default for Checksum {
 }
 
 impl Checksum {
+    /// Returns the checksum of these bytes alone.
+    pub(crate) fn of(bytes: &[u8]) -> u64 {
+        let mut checksum = Self::default();
+        checksum.add(bytes);
+        checksum.0
+    }
+
     fn add(&mut self, bytes: &[u8]) {
         for &byte in bytes {
             self.0 = (self.0 ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);

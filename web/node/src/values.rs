@@ -5,9 +5,13 @@ use core::num::NonZeroU64;
 use core::time::Duration;
 
 use js_sys::{Array, Object, Reflect, Uint8Array};
-use raftarium_core::{ForwardError, Membership, MembershipChangeError, NodeId, ProposeError, Settings, UnknownReason};
+use raftarium_core::{
+    ClusterId, ForwardError, Membership, MembershipChangeError, NodeId, ProposeError, Settings, UnknownReason,
+};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
+
+use crate::records::Checksum;
 
 #[wasm_bindgen]
 extern "C" {
@@ -21,6 +25,8 @@ extern "C" {
     fn voters(this: &Options) -> Vec<f64>;
     #[wasm_bindgen(method, getter)]
     fn seed(this: &Options) -> f64;
+    #[wasm_bindgen(method, getter)]
+    fn cluster(this: &Options) -> Option<String>;
     #[wasm_bindgen(method, getter, js_name = electionTimeoutMin)]
     fn election_timeout_min(this: &Options) -> Option<f64>;
     #[wasm_bindgen(method, getter, js_name = electionTimeoutMax)]
@@ -58,6 +64,7 @@ impl Options {
                 .snapshot_after_entries()
                 .map_or(defaults.snapshot_after_entries, |entries| NonZeroU64::new(entries as u64)),
             seed: self.seed() as u64,
+            cluster: self.cluster().map_or(defaults.cluster, |id| ClusterId(Checksum::of(id.as_bytes()))),
             ..defaults
         }
     }

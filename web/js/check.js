@@ -1,0 +1,21 @@
+// @ts-check
+// The entry point `raftarium/check`: the first impossible step in a recorded run of any Raft.
+
+import { RaftariumError } from "./shell/error.js";
+import { observe } from "./shell/observe.js";
+
+export { RaftariumError };
+
+/** @param {string} code @param {string} message @param {unknown} given */
+const error = (code, message, given) => new RaftariumError({ code, message, given, allowed: undefined }, undefined);
+
+/** @type {typeof import("./check.js").check} */
+export async function check(recording, { fields = {} } = {}) {
+  const bytes = typeof recording === "string" ? new TextEncoder().encode(recording) : recording;
+  if (!(bytes instanceof Uint8Array)) throw error("invalid-argument", "the recording must be a text or a Uint8Array", recording);
+  if (typeof fields !== "object" || fields === null) throw error("invalid-argument", "fields must be an object", fields);
+  const names = Object.entries(fields).map(([theirs, ours]) => `${theirs}=${ours}`);
+  const report = JSON.parse((await observe()).check(bytes, names));
+  if (report.code) throw error(report.code, report.message, report.given);
+  return report;
+}
