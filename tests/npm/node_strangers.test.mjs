@@ -1,4 +1,3 @@
-// @ts-check
 // A server keeps its storage and its connections to itself, and replaces silent connections.
 
 import assert from "node:assert/strict";

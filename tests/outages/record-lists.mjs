@@ -8,15 +8,16 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 import { Cluster, until } from "./cluster.mjs";
 
-const [system, folder] = process.argv.slice(2);
+const [system = "etcd", folder = "cli/tests/lists"] = process.argv.slice(2);
 const FORMS = system === "etcd"
   ? { json: "status -w json", table: "status -w table", plain: "status", health: "health -w json" }
   : { plain: "consul operator raft list-peers -stale" };
+/** @type {Record<string, (cluster: Cluster) => unknown>} */
 const STATES = {
   healthy() {},
   "one-dead": (cluster) => cluster.kill(3),
   "two-dead": (cluster) => Promise.all([cluster.kill(2), cluster.kill(3)]),
-  "two-frozen": (cluster) => [2, 3].forEach((number) => cluster.running.get(number).kill("SIGSTOP")),
+  "two-frozen": (cluster) => [2, 3].forEach((number) => cluster.running.get(number)?.kill("SIGSTOP")),
   ...(system === "etcd" && {
     "one-asked"() {},
     quota: (cluster) => until("the quota is full", async () => !(await cluster.put(1, "large", "x".repeat(500_000)))),

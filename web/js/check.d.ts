@@ -2,7 +2,7 @@
 
 export interface CheckOptions {
   /**
-   * Tells what a field or a call means, where a guess is wrong or impossible: `{ Before: "PrevLogIndex" }`. The key
+   * The meanings of fields and calls, where a guess is wrong or impossible: `{ Before: "PrevLogIndex" }`. The key
    * `"Code:2"` also names the value that stands for yes, and the meaning `"-"` leaves a field or a call out.
    */
   fields?: Readonly<Record<string, string>>;

@@ -40,7 +40,7 @@ pub(crate) struct Options {
     /// Save each failing test in this folder, as a file for the page
     #[arg(long, value_name = "FOLDER", value_parser = values::path(), value_hint = ValueHint::DirPath)]
     out: Option<PathBuf>,
-    /// Tell what a field or a call means: Before=PrevLogIndex, Code:2=Success, or Ping=- to leave it out. Repeat it for
+    /// Give the meaning of a field or a call: Before=PrevLogIndex, Code:2=Success, or Ping=- to leave it out. Repeat it for
     /// each name
     #[arg(long = "field", value_name = "THEIRS=OURS", value_parser = field)]
     fields: Vec<String>,
@@ -109,7 +109,9 @@ pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
         }
     }
     if has_unknown && !options.json {
-        say::note("Tell what a field or a call means with --field Theirs=Ours, such as --field Before=PrevLogIndex.");
+        say::note(
+            "Give the meaning of a field or a call with --field Theirs=Ours, such as --field Before=PrevLogIndex.",
+        );
     }
     if worst == Answer::Broken && !options.json {
         say::note("To see the moment, drop the file on the lab of the page.");

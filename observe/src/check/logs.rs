@@ -76,7 +76,7 @@ impl Judge<'_> {
             accepted.is_some_and(|reply| reply.entry.index < known.kept.value.index)
         };
         let since = self.test.events[known.kept.place..=self.place].iter().rev().take(SEARCH_MAX);
-        since.filter(cuts).last().map(|event| event.line).filter(|_| known.start <= known.kept.place)
+        since.rev().find(cuts).map(|event| event.line).filter(|_| known.start <= known.kept.place)
     }
 
     fn check_candidate(&mut self, request: Message) -> Checked {

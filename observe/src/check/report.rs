@@ -1,4 +1,4 @@
-//! The answer for a whole recording: what was checked, and what was found.
+//! The answer for a whole recording: its findings, and the limits of the check.
 
 use std::collections::BTreeSet;
 use std::fmt::{self, Write as _};

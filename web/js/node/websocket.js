@@ -39,6 +39,13 @@ let hasWarned = false;
 /** @param {string} message @param {unknown} given @param {string} [allowed] */
 const invalid = (message, given, allowed) => new RaftariumError({ code: "invalid-argument", message, given, allowed }, undefined);
 
+/** Starts a timer that does not keep Node running. @param {() => void} act @param {number} delay */
+function later(act, delay) {
+  const timer = setTimeout(act, delay);
+  Object(timer).unref?.();
+  return timer;
+}
+
 /** @param {Required<Pick<TransportOptions, "origins" | "timeout">> & TransportOptions} options */
 function check(options) {
   const { peers, receive, WebSocket, secret, origins, timeout } = options;
@@ -107,8 +114,7 @@ export function webSocketTransport(options) {
     socket.addEventListener("close", () => sockets.delete(socket));
     if (isClosed) return drop(socket);
     if (!proofs) return side === "call" ? socket.addEventListener("open", begin) : begin();
-    const timer = setTimeout(() => refuse(socket, `it has not proved within ${timeout} ms that it knows the secret`), timeout);
-    timer.unref?.();
+    const timer = later(() => refuse(socket, `it has not proved within ${timeout} ms that it knows the secret`), timeout);
     const talk = { say: (/** @type {any} */ text) => socket.send(text), hear: () => new Promise((resolve) => (take = resolve)) };
     safely(async () => {
       const knows = await proofs[side](talk);
@@ -131,7 +137,7 @@ export function webSocketTransport(options) {
         sockets.set(socket, performance.now());
         wantsReceipts ||= data.byteLength === 0;
         if (data.byteLength === 0) return receipt();
-        if (wantsReceipts && !owes) setTimeout(receipt, RECEIPT_DELAY).unref?.();
+        if (wantsReceipts && !owes) later(receipt, RECEIPT_DELAY);
         owes = wantsReceipts;
         return receive(data);
       },

@@ -10,7 +10,7 @@ use super::health::{self, Trouble};
 use super::tables::read_row;
 use crate::text::plain;
 
-/// Tells what `advise` reads.
+/// Names the inputs of `advise`.
 pub(super) const WANTED: &str = "Use the output of `etcdctl member list -w json`, `etcdctl endpoint status --cluster -w \
 json`, or `operator raft list-peers` of Consul, Nomad or Vault. Without a majority, these print nothing: add \
 `--consistency=s` (etcd 3.6) or `-stale` (Consul, Nomad), or describe the cluster with --voters and --down";

@@ -42,7 +42,7 @@ pub(super) fn steps(cluster: &Cluster, status: &ClusterStatus) -> Vec<String> {
     if alive.is_empty() {
         return vec![first, "Only if all of them are gone for good: restore a backup".to_owned()];
     }
-    // etcd goes on with the data of one server.
+    // etcd continues with the data of one server.
     let last = |id: &NodeId| cluster.server(*id).last;
     let mut best = alive.clone();
     best.retain(|id| alive.iter().all(|other| last(id).is_none() || last(other) <= last(id)));

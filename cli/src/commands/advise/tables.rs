@@ -36,7 +36,7 @@ fn read_etcd(cells: &[&str], input: &mut Input) -> bool {
             clients: list(clients),
             is_learner: rest.first() == Some(&"true"),
         }),
-        // A long error goes on in the next row.
+        // A long error continues in the next row.
         (["", rest @ ..], _) => match (input.statuses.last_mut(), input.healths.last_mut()) {
             (Some(last), None) => {
                 last.status.errors.iter_mut().for_each(|error| *error += &format!(" {}", rest.concat()))

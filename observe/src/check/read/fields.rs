@@ -36,7 +36,7 @@ pub(super) const IGNORED: &str = "-";
 /// The depth up to which the fields of inner objects count.
 const DEPTH: usize = 2;
 
-/// Tells what the fields and calls of a program mean, where a guess is wrong or impossible.
+/// The meanings of the fields and calls of a program, where a guess is wrong or impossible.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Names(Vec<Meaning>);
 

@@ -115,7 +115,7 @@ impl Draft {
         let (kind, request, receiver) = (call.kind, call.request.as_ref(), needed(line.to, "to")?);
         let named = line.from.or(request.and_then(|request| request.sender));
         let from = match (request, &call.reply) {
-            // The votes tell who leads.
+            // The votes show the leader.
             (Some(_), Some(_)) if kind != Kind::Vote && named.is_none_or(|name| name == receiver) => {
                 self.dialect.lacks_leaders = true;
                 receiver

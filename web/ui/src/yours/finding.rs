@@ -39,7 +39,7 @@ pub(crate) fn finding(dispatch: &Dispatch, foreign: &Foreign) -> Html {
                 <p><strong class="broken">{ format!("✗ Line {}: {} is broken. ", finding.line, finding.rule.name()) }</strong>{ format!("{} {}", finding.story, finding.harm) }</p>
                 <ul class="calls">{ for lines }</ul>
             } else if let Some(unread) = foreign.tests[foreign.shown].0.unread() {
-                <p><strong>{ "Can't tell. " }</strong>{ format!("Line {}: {}. In a terminal, raftarium check --field tells what a field means.", unread.line, unread.reason) }</p>
+                <p><strong>{ "Can't tell. " }</strong>{ format!("Line {}: {}. In a terminal, raftarium check --field gives the meaning of a field.", unread.line, unread.reason) }</p>
             } else {
                 <p><strong>{ "✓ Nothing found. " }</strong>{ "The recording shows no broken rule in this test." }</p>
             }
