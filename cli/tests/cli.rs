@@ -344,7 +344,7 @@ fn options_can_repeat_and_stand_anywhere_and_have_any_value() {
     }
     assert_eq!(run("-- run -run.json").stdout, run("run ./-run.json").stdout);
     let advice = |options: &str| run(&format!("advise --json {options}")).objects().remove(0);
-    assert_eq!(advice("--voters 7 --voters 1,2,3 --replace 1 --replace 2"), advice("--voters 1,2,3 --replace 1,2"));
+    assert_eq!(advice("--voters 1 --voters 2,3 --replace 1 --replace 2"), advice("--voters 1,2,3 --replace 1,2"));
 }
 
 #[test]
@@ -369,7 +369,7 @@ fn advise_tells_what_a_cluster_can_lose_and_how_to_replace_a_server() {
     assert_eq!(output.objects()[0]["steps"], serde_json::json!(steps));
     for (arguments, code, words) in [
         (&["advise", "--voters", "1,2,3", "--down", "1,2", "--want", "3"][..], 1, "1. Restart S1 and S2. "),
-        (&["advise"], 2, "--voters: the membership has 0 voters, but needs at least 1"),
+        (&["advise"], 2, "--voters is missing, and no list of members is piped in"),
         (&["advise", "--voters", "1;2"], 2, "--voters is `1;2`, but must be numbers with commas, such as 1,2,3"),
     ] {
         let output = raftarium(&folder, arguments);

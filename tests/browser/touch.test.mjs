@@ -87,6 +87,14 @@ test("a tap on a message selects it, and does not cut the link", async (t) => {
   assert.deepEqual(problems, []);
 });
 
+test("a line can begin on a message", async (t) => {
+  const { person, problems } = await settled(t, PHONE);
+  const [from, one, other] = [await onMessage(person), await person.place("S3"), await person.place("S4")];
+  await person.draw(from, { x: (one.x + other.x) / 2, y: (one.y + other.y) / 2 });
+  await eventually("the network is split", async () => (await person.cuts()).length >= 4);
+  assert.deepEqual(problems, []);
+});
+
 test("a long press on a message opens its menu", async (t) => {
   const { person, problems, finger } = await settled(t, PHONE);
   await finger.stay(await onMessage(person));

@@ -15,7 +15,7 @@ use crate::state::{About, Action, latest, use_dispatch};
 use crate::widgets::geometry::{Point, px, xy};
 
 /// The minimum length of a line, in pixels. A shorter one counts as a click on the background.
-const SHORTEST: f64 = 24.0;
+pub(super) const SHORTEST: f64 = 24.0;
 /// The length of the straight pieces of a line, and their maximum number.
 const PIECE: f64 = 8.0;
 const POINTS_MAX: usize = 500;
@@ -46,7 +46,7 @@ impl Drawn {
     }
 }
 
-/// The listeners of the picture. A line can begin anywhere, also on a server.
+/// The listeners of the picture. A line can begin anywhere, also on a server or a message.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Drawing {
     pub(crate) onpointerdown: Callback<PointerEvent>,
@@ -108,7 +108,8 @@ pub(crate) fn use_drawing(
             set(None);
             let Some(drawn) = drawn else { return };
             if !drawn.is_line() {
-                if is_ground(&event) {
+                // A message may have taken this click.
+                if is_ground(&event) && !event.default_prevented() {
                     onpress.emit(());
                 }
                 return;

@@ -10,6 +10,7 @@ use web_sys::{Element, Node};
 use yew::prelude::*;
 
 use crate::browser::{document, on_event_first, place_in};
+use crate::cluster::draw::SHORTEST;
 use crate::cluster::mark::{marks, nearest};
 use crate::cluster::ring::Ring;
 use crate::facts::names;
@@ -65,21 +66,26 @@ pub(crate) fn Messages(props: &Props) -> Html {
                 here.then(|| latest.borrow().at(place_in(&stage, event.unchecked_ref())))?
             };
             let find = Rc::new(find);
-            // The message that was pressed. The links and the background below it must not react.
-            let pressed = Rc::new(Cell::new(None::<PacketView>));
+            // The pressed message and the place, until the press becomes a line. The links and the background below it must
+            // not react.
+            let pressed = Rc::new(Cell::new(None::<(PacketView, Point)>));
+            let place = |event: &Event| {
+                let event = event.unchecked_ref::<PointerEvent>();
+                Point::new(f64::from(event.client_x()), f64::from(event.client_y()))
+            };
             let press = {
                 let (dispatch, find, pressed) = (dispatch.clone(), Rc::clone(&find), Rc::clone(&pressed));
                 move |event: Event| {
-                    pressed.set(find(&event));
-                    if let Some(packet) = pressed.get() {
-                        event.stop_propagation();
+                    pressed.set(find(&event).map(|packet| (packet, place(&event))));
+                    if let Some((packet, _)) = pressed.get() {
                         dispatch.emit(Action::Point(Pointed::packet(side, packet.id)));
                     }
                 }
             };
             let point = {
-                let dispatch = dispatch.clone();
+                let (dispatch, pressed) = (dispatch.clone(), Rc::clone(&pressed));
                 move |event: Event| {
+                    pressed.set(pressed.get().filter(|(_, from)| from.distance(place(&event)) < SHORTEST));
                     if let Some(packet) = find(&event) {
                         dispatch.emit(Action::Point(Pointed::packet(side, packet.id)));
                     }
@@ -87,8 +93,9 @@ pub(crate) fn Messages(props: &Props) -> Html {
             };
             let release = {
                 let pressed = Rc::clone(&pressed);
-                move |_: Event| {
-                    if let Some(packet) = pressed.get() {
+                move |event: Event| {
+                    if let Some((packet, _)) = pressed.get() {
+                        event.prevent_default();
                         dispatch.emit(Action::Select(Selection::Packet(packet)));
                     }
                 }
