@@ -270,3 +270,12 @@ fn commands_count_under_other_names_and_a_variable_can_be_left_out() {
         [Answer::Broken, Answer::Clean]
     );
 }
+
+#[test]
+fn entries_under_unknown_names_are_no_heartbeat() {
+    for load in [json!({"Load": [{"Term": 1}]}), json!({"Entry": {"Term": 1}})] {
+        let args = with(with(load, "Term", json!(1)), "LeaderId", json!(0));
+        let line = call(5, 1, "AppendEntries", args, json!({"Term": 1, "Success": true}));
+        assert_eq!(read(&text(&[line]), &[]).verdict, Answer::Unknown);
+    }
+}

@@ -32,7 +32,7 @@ async function isAlive(address) {
 }
 
 /**
- * Each process listens before it looks for others. So of two that start together, at most one goes on.
+ * Each process listens before it looks for others. So at most one of two simultaneous starts succeeds.
  *
  * @param {string} folder
  * @param {string} short A short path of the same folder.

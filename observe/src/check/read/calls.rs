@@ -192,7 +192,9 @@ impl<'a, 'b> Part<'a, 'b> {
             return Some(Kind::Snapshot);
         }
         match by_name {
-            Some(Kind::Append) => Some(Kind::Heartbeat),
+            Some(Kind::Append) if !self.free().any(|(_, field)| field.is_list() || has(&field.plain(), "entr")) => {
+                Some(Kind::Heartbeat)
+            }
             None if self.shows("LastLogIndex", "lastlog|candidate") && !self.shows("LeaderId", "leader|commit") => {
                 Some(Kind::Vote)
             }
