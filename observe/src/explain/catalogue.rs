@@ -9,7 +9,7 @@ use std::cell::LazyCell;
 use serde_json::Value;
 
 use self::table::{Row, TABLE};
-use crate::explain::read::line::{Level, Line, Style};
+use crate::explain::read::line::{Form, Level, Line, Style};
 use crate::explain::scan::Haystack;
 
 /// The meaning of a warning, an error or a panic.
@@ -154,7 +154,10 @@ fn rows<'l>(line: &'l Line<'_>) -> impl Iterator<Item = &'static Row> + 'l {
         let (word, rest) = text.split_once(' ')?;
         (word.ends_with(':') || matches!(word, "==>" | "*")).then(|| rest.trim_start())
     };
-    std::iter::successors(Some(cut(line.text.trim_start(), LONGEST)), inner).take(4).flat_map(move |text| {
+    let text = cut(line.text.trim_start(), LONGEST);
+    let list = (line.form == Form::Bare).then(|| text.split_once(" occurred: ")).flatten();
+    let texts = [text].into_iter().chain(list.map(|(_, item)| item.trim_start()));
+    texts.flat_map(move |text| std::iter::successors(Some(text), inner).take(4)).flat_map(move |text| {
         let unindexed = if is_plain { &[][..] } else { &TABLE.unindexed };
         TABLE.starting_like(text).chain(unindexed).filter(move |row| row.fits(text)).filter(could_write)
     })

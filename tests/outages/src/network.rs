@@ -20,10 +20,12 @@ pub(crate) struct Link {
     pub(crate) loss: f64,
     /// TCP packets from or to this port are lost.
     pub(crate) blocked_port: Option<u16>,
+    /// Packets with more bytes are lost.
+    pub(crate) mtu: Option<usize>,
 }
 
 impl Link {
-    pub(crate) const CUT: Self = Self { delay: Duration::ZERO, loss: 1.0, blocked_port: None };
+    pub(crate) const CUT: Self = Self { delay: Duration::ZERO, loss: 1.0, blocked_port: None, mtu: None };
 
     fn blocks(self, packet: &[u8]) -> bool {
         const TCP: u8 = 6;
@@ -91,7 +93,7 @@ impl Network {
         while let Ok(length) = devices[from].recv(&mut buffer) {
             let packet = &buffer[..length];
             let Some((to, link)) = self.route(from, packet) else { continue };
-            if random.f64() < link.loss || link.blocks(packet) {
+            if random.f64() < link.loss || link.blocks(packet) || link.mtu.is_some_and(|mtu| length > mtu) {
                 continue;
             }
             if link.delay.is_zero() {

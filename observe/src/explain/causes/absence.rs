@@ -194,6 +194,10 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
             (Away::Vanished, restarts.into_iter().collect())
         }
         _ if !acts.is_empty() => (Away::Awake, acts),
+        // The lease of a running leader ends before the timeouts of its followers.
+        (_, Some(wakes)) if is_leader && wakes.fact == Fact::NoQuorum && case.cluster.system != System::Etcd => {
+            (Away::Slept, vec![wakes])
+        }
         (_, Some(wakes)) if wakes.at.0 - first.0 < soon / 2 || wakes.fact == Fact::Unsealed => return None,
         (_, Some(wakes)) => (Away::Slept, vec![wakes]),
         _ if refused.is_some() => (Away::Refuses, Vec::new()),

@@ -256,8 +256,14 @@ fn planned<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         (_, false) => format!("Somebody stopped {} on purpose.", case.names(&stopped)),
         (None, true) => return None,
     };
-    let candidate =
-        Candidate::new(Fault::Planned, Proof::Shown, text, lines).on(stopped.into_iter().chain(case.leader()));
+    // A leader can outlast a short restart of its majority, but its writes wait.
+    let returning =
+        together(case).into_iter().filter(|absence| absence.to.is_some() && stopped.contains(&absence.server));
+    let (proof, text) = match case.voters() > 1 && returning.count() >= case.too_many() {
+        true => (Proof::Implied, text + " They were down at the same time, so writes had to wait."),
+        false => (Proof::Shown, text),
+    };
+    let candidate = Candidate::new(Fault::Planned, proof, text, lines).on(stopped.into_iter().chain(case.leader()));
     Some(
         candidate
             .marking(&found, |record| if record.fact == Fact::Stops { "stopped" } else { "hands over" }.to_owned()),
@@ -370,6 +376,16 @@ fn passed<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     }
     let (names, leader) = (case.names(&servers(&absent)), case.label(leader));
     let longest = absent.iter().filter_map(|absence| Some(absence.to?.0 - absence.from.0)).max();
+    // Heartbeats have their own connections, so they can keep a leader whose entries reach nobody.
+    let members = together(case).into_iter().filter(|absence| case.is_member(absence.server));
+    if members.count() >= case.too_many().max(1) {
+        let text = format!(
+            "{leader} stayed the leader, but it missed {names} at the same time. Writes may have failed \
+             meanwhile, and these logs don't show why."
+        );
+        let check = "whether large packets pass between the servers, and not only heartbeats (ping -M do -s 1472)";
+        return Some(about(case, &absent, Fault::Unknown, Proof::Implied, text).check(check));
+    }
     let text = match longest {
         Some(time) => format!(
             "{leader} stayed the leader. It missed {names} for about {}, and these logs don't show why.",

@@ -174,13 +174,19 @@ fn cut(line: &mut Line<'_>) {
     }
 }
 
-/// Whether this is a further line of hclog: `error=`, and then `| text` for each line of the value.
+/// Whether this is a further line of hclog: `error=`, and then `| text` for each line of the value. Or it is the first item in a
+/// printed list of errors: `1 error occurred:`, and then `* text`.
 fn continues(first: &Line<'_>, next: &Line<'_>) -> bool {
     let text = &*next.written;
     let is_key = |key: &str| !key.is_empty() && key.chars().all(|c| c.is_ascii_alphanumeric() || "_-.".contains(c));
-    (first.style, first.form, next.form) == (Style::HashiCorp, Form::Logged, Form::Bare)
-        && first.written.len() < LONGEST
-        && (text.starts_with('|') || text.split_once('=').is_some_and(|(key, _)| is_key(key)))
+    let goes_on = || match first.form {
+        Form::Bare => first.written.ends_with(" occurred:") && text.trim_start().starts_with("* "),
+        form => {
+            (first.style, form) == (Style::HashiCorp, Form::Logged)
+                && (text.starts_with('|') || text.split_once('=').is_some_and(|(key, _)| is_key(key)))
+        }
+    };
+    next.form == Form::Bare && first.written.len() < LONGEST && goes_on()
 }
 
 fn append(first: &mut Line<'_>, next: &Line<'_>) {

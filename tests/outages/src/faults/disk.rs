@@ -93,6 +93,15 @@ pub(crate) fn empty(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected
     Ok(Injected::default())
 }
 
+/// Deletes the victims' Raft log and keeps their other files, as somebody does who needs space.
+pub(crate) fn delete_log(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let files = if cluster.system() == System::Etcd { "*.wal" } else { "raft.db" };
+    super::setup::restart(cluster, victims, |cluster, victim| {
+        sh(&format!("rm {}/{}/{files}", cluster.servers[victim].machine.data, cluster.system().raft_folder()))
+    })?;
+    Ok(Injected::default())
+}
+
 /// Copies the victim's folder, and puts the copy back some seconds later.
 pub(crate) fn restore_old_copy(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     let (machine, pid) = (&cluster.servers[victims[0]].machine, cluster.pid(victims[0])?);

@@ -27,13 +27,13 @@ fn unwrap(cluster: &mut Cluster, victim: usize) -> Result<()> {
     Ok(())
 }
 
-/// Fails each `fsync` and `fdatasync` of the victims with EIO, even after a restart.
-pub(crate) fn fail_disk(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
-    const ERROR: &str = "inject=fsync,fdatasync:error=EIO";
+/// Fails each `fsync` and `fdatasync` of the victims with an error such as `EIO`, even after a restart.
+pub(crate) fn fail_disk(cluster: &mut Cluster, victims: &[usize], error: &str) -> Result<Injected> {
+    let injection = format!("inject=fsync,fdatasync:error={error}");
     for &victim in victims {
-        wrap(cluster, victim, &format!("strace -D -f -qq -o /dev/null -e trace=fsync,fdatasync -e {ERROR}"))?;
+        wrap(cluster, victim, &format!("strace -D -f -qq -o /dev/null -e trace=fsync,fdatasync -e {injection}"))?;
     }
-    let mut tracers = disk::trace_syncs(cluster, victims, ERROR)?;
+    let mut tracers = disk::trace_syncs(cluster, victims, &injection)?;
     Ok(Injected::healed_by(move |cluster, victims| {
         cluster.end(victims, Signal::KILL);
         tracers.iter_mut().try_for_each(|tracer| tracer.wait().map(drop))?;
@@ -142,4 +142,17 @@ pub(crate) fn reject_routes(cluster: &mut Cluster, victims: &[usize]) -> Result<
     };
     change(cluster, victims, "add")?;
     Ok(Injected::healed_by(move |cluster, victims| change(cluster, victims, "del")).with("route", route))
+}
+
+/// Restarts the victims without their address, as after a boot on which the network comes late.
+pub(crate) fn lose_address(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    restart(cluster, victims, |cluster, victim| {
+        output(cluster.servers[victim].machine.command("ip").args(["addr", "flush", "dev", "eth0"])).map(drop)
+    })?;
+    await_exit(cluster, victims)?;
+    Ok(Injected::healed_by(|cluster, victims| {
+        restart(cluster, victims, |cluster, victim| {
+            cluster.servers[victim].machine.set_address(cluster.network.address(victim))
+        })
+    }))
 }

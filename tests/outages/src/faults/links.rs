@@ -62,3 +62,11 @@ pub(crate) fn lose(cluster: &mut Cluster, _: &[usize]) -> Result<Injected> {
     let loss = cluster.between(0.35, 0.7);
     Ok(change(cluster, Link { loss, ..Link::default() }, |_, _| true).with("loss", loss))
 }
+
+/// Drops large packets, as a tunnel with a wrong MTU does, and writes a large value.
+pub(crate) fn drop_large_packets(cluster: &mut Cluster, _: &[usize]) -> Result<Injected> {
+    let mtu = cluster.plan.random.usize(1_200..1_450);
+    let injected = change(cluster, Link { mtu: Some(mtu), ..Link::default() }, |_, _| true);
+    super::disk::write_ballast(cluster, 1)?;
+    Ok(injected.with("mtu", mtu))
+}

@@ -6,7 +6,7 @@ use super::Victims::{
     All, Follower, Followers, Leader, LeaderAndFollower, Majority, MajorityOfFollowers, Nobody, OneOrMajority, Spare,
 };
 use super::{Effect, Kind, Need, Order, Victims};
-use crate::certificates::Certificate::{Expired, OtherAuthority, ServerOnly, WrongName};
+use crate::certificates::Certificate::{Expired, OtherAuthority, OtherKey, ServerOnly, WrongName};
 use crate::faults::{Inject, disk, host, links, planned, process, setup};
 use crate::systems::System::{self, Consul, Etcd, Nomad, Vault};
 
@@ -54,6 +54,7 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("log-damaged-single", "data_lost", Outage, All, disk::damage_log).sizes(&[1]),
         kind("log-damaged-follower", "data_lost", Open, Follower, disk::damage_log),
         kind("log-damaged-majority", "data_lost", Outage, Majority, disk::damage_log),
+        kind("log-deleted", "data_lost", Open, OneOrMajority, disk::delete_log),
         kind("database-damaged", "data_lost", Open, OneOrMajority, disk::damage_database).only(&[Etcd, Vault]).sizes(ANY_SIZE),
         kind("database-truncated", "data_lost", Open, OneOrMajority, disk::truncate_database).sizes(ANY_SIZE),
 
@@ -67,6 +68,7 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("peer-port-blocked", "network", Outage, Majority, links::block_peer_port).sizes(SEVERAL),
         kind("latency", "timeouts", Open, All, links::delay_much).also(&["network"]),
         kind("loss", "network", Open, All, links::lose),
+        kind("large-packets-lost", "network", Open, All, links::drop_large_packets),
 
         kind("names-lost", "name_resolution", Open, OneOrMajority, setup::lose_names).only(&[Etcd, Vault]).needs(&[Need::Names]),
         kind("addresses-changed", "wrong_address", Outage, All, setup::change_address).only(&[Etcd, Vault]).needs(&[Need::PlainAddresses]),
@@ -76,6 +78,7 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("certificate-wrong-name", "certificate", Open, OneOrMajority, |c, v| setup::certificate(c, v, WrongName)).only(WITH_CERTIFICATES).needs(&[Need::Tls]),
         kind("certificate-other-authority", "certificate", Open, OneOrMajority, |c, v| setup::certificate(c, v, OtherAuthority)).only(WITH_CERTIFICATES).needs(&[Need::Tls]),
         kind("certificate-server-only", "certificate", Open, Majority, |c, v| setup::certificate(c, v, ServerOnly)).only(WITH_CERTIFICATES).needs(&[Need::Tls]),
+        kind("certificate-other-key", "certificate", Open, OneOrMajority, |c, v| setup::certificate(c, v, OtherKey)).only(WITH_CERTIFICATES).needs(&[Need::Tls]).also(&["cannot_start"]),
         kind("wrong-token", "other_cluster", Open, OneOrMajority, setup::wrong_token).only(&[Etcd]).sizes(&[3]),
         kind("wrong-gossip-key", "other_cluster", Open, Follower, setup::wrong_gossip_key).only(&[Consul, Nomad]),
         kind("forced-cluster", "forced_cluster", Damage, Follower, setup::force_new_cluster),
@@ -84,12 +87,14 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("setting-invalid", "cannot_start", Open, OneOrMajority, setup::invalid_setting).sizes(ANY_SIZE),
         kind("port-taken", "cannot_start", Open, OneOrMajority, setup::take_port).sizes(ANY_SIZE),
 
-        kind("disk-errors", "disk_error", Open, OneOrMajority, host::fail_disk).sizes(ANY_SIZE),
+        kind("disk-errors", "disk_error", Open, OneOrMajority, |c, v| host::fail_disk(c, v, "EIO")).sizes(ANY_SIZE),
+        kind("disk-quota", "disk_full", Open, OneOrMajority, |c, v| host::fail_disk(c, v, "EDQUOT")).sizes(ANY_SIZE).also(&["disk_error"]),
         kind("disk-read-only", "disk_error", Open, OneOrMajority, host::mount_read_only).sizes(ANY_SIZE),
         kind("memory-exhausted", "out_of_resources", Open, Majority, host::exhaust_memory).sizes(ANY_SIZE),
         kind("descriptors-exhausted", "out_of_resources", Outage, All, host::exhaust_descriptors).sizes(ANY_SIZE),
         kind("folder-closed", "cannot_start", Open, OneOrMajority, host::close_folder).sizes(ANY_SIZE),
         kind("folder-locked", "cannot_start", Open, OneOrMajority, host::lock_folder).sizes(ANY_SIZE),
+        kind("address-lost", "cannot_start", Open, OneOrMajority, host::lose_address).only(&[Etcd, Consul, Nomad]).sizes(ANY_SIZE).also(&["wrong_address"]),
         kind("routes-rejected", "network", Outage, Leader, host::reject_routes),
     ]
 }
