@@ -1,6 +1,6 @@
 //! Recordings of calls as students write them: a correct program is clean, and a message that is not understood is named.
 
-use raftarium_observe::check::{Answer, Names, Reader, Report, Rule};
+use raftarium_observe::check::{Answer, Names, Reader, Recording, Report, Rule};
 use serde_json::{Value, json};
 
 /// A call of three servers that ends at this millisecond.
@@ -278,4 +278,51 @@ fn entries_under_unknown_names_are_no_heartbeat() {
         let line = call(5, 1, "AppendEntries", args, json!({"Term": 1, "Success": true}));
         assert_eq!(read(&text(&[line]), &[]).verdict, Answer::Unknown);
     }
+}
+
+#[test]
+fn a_meaning_that_no_line_needs_gets_a_note() {
+    let report = read(&text(&[first(5, 1)]), &["Bfore=PrevLogIndex", "LeaderId=LeaderId", "votedFor=-"]);
+    assert_eq!(report.notes, ["No line has the name `Bfore`, so its meaning was not used."]);
+}
+
+#[test]
+fn a_call_of_the_service_can_have_any_value() {
+    let calls = [json!(7), json!(-7), json!(0.5), json!("x"), json!([{"a": 1}]), json!(true)];
+    let lines = calls.map(|value| call(5, 1, "Get", value.clone(), value));
+    assert_eq!(read(&text(&lines), &[]).verdict, Answer::Clean);
+}
+
+#[test]
+fn many_lines_keep_their_order() {
+    let mut lines = Vec::from_iter((0..9_000).map(|at| append(5 + 100 * at, [0, 1], 1, [0, 0], &[], 0)));
+    lines[8_500] = append(850_005, [2, 1], 1, [0, 0], &[], 0);
+    let recording = Recording::read(&text(&lines)).expect("a recording");
+    assert_eq!(recording.tests[0].messages(), 9_001);
+    assert_eq!(recording.tests[0].check().broken.map(|finding| finding.line), Some(8_503));
+}
+
+#[test]
+fn a_lost_entry_leaves_the_picture_at_the_call_that_cuts_it() {
+    let refused = with(append(300, [0, 1], 1, [2, 1], &[], 0), "reply.Success", json!(false));
+    let lines = [append(100, [0, 1], 1, [0, 0], &[1, 1], 0), first(200, 1), refused, first(5_000, 1)];
+    let (recording, mut lengths) = (Recording::read(&text(&lines)).expect("a recording"), [0; 7]);
+    let test = &recording.tests[0];
+    test.scenes(|scene| {
+        if test.names[usize::from(scene.server.0)] == "S1" {
+            lengths[scene.line] = scene.picture.log.last().map_or(0, |last| last.index);
+        }
+    });
+    assert_eq!(lengths[3..6], [2, 1, 1]);
+}
+
+#[test]
+fn a_tracer_of_hashicorp_may_clear_the_vote_of_a_candidate() {
+    let line = |at: u64, name, role, vote| {
+        let state = json!({"term": 2, "votedFor": vote, "role": role, "lastLogIndex": 1, "lastLogTerm": 1});
+        format!("{}\n", json!({"ts": 1_800_000_000 + at, "event": {"name": name, "nid": "s1", "state": state}}))
+    };
+    let text = line(0, "BecomeCandidate", "Candidate", "s1") + &line(1, "BecomeFollower", "Follower", "");
+    let traced = read(&text, &[]);
+    assert_eq!((traced.verdict, traced.doubts.len()), (Answer::Clean, 0), "{}", traced.text());
 }

@@ -70,7 +70,11 @@ pub(crate) fn lines(path: &Path, mut take: impl FnMut(&str)) -> Result<(), Error
         let after = bytes.iter().rev().position(|&byte| byte == b'\n');
         if let Some(after) = after.filter(|_| rest.len() >= 2 * CHUNK && !is_utf16) {
             let end = rest.len() - after;
-            take(&String::from_utf8_lossy(&rest[..end]));
+            // The lossy conversion is much slower.
+            match str::from_utf8(&rest[..end]) {
+                Ok(text) => take(text),
+                Err(_) => take(&String::from_utf8_lossy(&rest[..end])),
+            }
             rest.drain(..end);
         }
     })?;

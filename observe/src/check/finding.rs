@@ -99,11 +99,15 @@ pub struct Finding {
     pub cause: Option<usize>,
     /// The name of a similar mistake in the gallery.
     pub mistake: Option<&'static str>,
+    /// Whether the step shows that the server lacks the entry before those of the request.
+    #[serde(skip)]
+    pub(super) lacks_previous: bool,
 }
 
 impl Finding {
     pub(super) fn new(rule: Rule, line: usize, server: Server, story: String) -> Self {
-        Self { rule, line, server, story, harm: rule.harm().to_owned(), contradicts: None, cause: None, mistake: None }
+        let harm = rule.harm().to_owned();
+        Self { rule, line, server, story, harm, contradicts: None, cause: None, mistake: None, lacks_previous: false }
     }
 
     pub(super) fn against(self, line: usize) -> Self {

@@ -184,7 +184,7 @@ impl Judge<'_> {
         // A refusal alone is always safe.
         if before.index > compacted && brings_news && (has_restarted || self.cut(request.to).is_some()) {
             let finding = self.loss(request.to, &format!("it tells {leader} that it lacks entry {}", before.index));
-            return self.after(known.kept.place, finding, |_| false);
+            return self.after(known.kept.place, Finding { lacks_previous: true, ..finding }, |_| false);
         }
         Ok(())
     }

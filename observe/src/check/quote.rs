@@ -1,7 +1,5 @@
 //! The lines of a test in words, with the names of Figure 2.
 
-use std::fmt::Write as _;
-
 use super::event::{Act, Event, Kind, Message, Test};
 
 /// The number of entries whose terms a request shows.
@@ -13,17 +11,12 @@ impl Test {
     pub fn quote(&self, line: usize) -> Option<String> {
         let event = self.events.iter().find(|event| event.line == line)?;
         let mut parts = Vec::new();
-        if let Some(request) = event.request() {
-            parts.push(format!("{} {{{}}}", self.route(request), fields(event, request)));
-        }
-        let answer = |reply: Message, term| {
-            let name = if reply.kind == Kind::Vote { "VoteGranted" } else { "Success" };
-            let says = if event.is_vague { "unknown".to_owned() } else { (reply.accepts == Some(true)).to_string() };
-            format!("{{Term: {term}, {name}: {says}}}")
-        };
+        parts.extend(
+            event.request().map(|request| format!("{} {}", self.route(request), braces(fields(event, request)))),
+        );
         parts.extend(event.reply().map(|reply| match event.act {
-            Act::Answer { term, .. } => format!("reply {}", answer(reply, term)),
-            _ => format!("{} reply {}", self.route(reply), answer(reply, reply.term)),
+            Act::Answer { .. } => format!("reply {}", braces(fields(event, reply))),
+            _ => format!("{} reply {}", self.route(reply), braces(fields(event, reply))),
         }));
         let state = event.state;
         let vote = state.vote.map(|vote| vote.map_or("none", |server| self.name(server)).to_owned());
@@ -34,12 +27,15 @@ impl Test {
             ("commitIndex", number(state.commit)),
             ("lastLogIndex", number(state.last_index)),
         ];
-        let variables =
-            Vec::from_iter(variables.into_iter().filter_map(|(name, value)| Some(format!("{name}: {}", value?))));
-        parts.extend(
-            (!variables.is_empty()).then(|| format!("{} has {{{}}}", self.name(event.server), variables.join(", "))),
-        );
+        let variables = Vec::from_iter(variables.into_iter().filter_map(|(name, value)| Some((name, value?))));
+        parts.extend((!variables.is_empty()).then(|| format!("{} has {}", self.name(event.server), braces(variables))));
         Some(parts.join(", "))
+    }
+
+    /// Returns the names and values of the fields of a message in this line. Indexes count from 1.
+    #[must_use]
+    pub fn fields(&self, line: usize, message: Message) -> Vec<(&'static str, String)> {
+        self.events.iter().find(|event| event.line == line).map(|event| fields(event, message)).unwrap_or_default()
     }
 
     fn route(&self, message: Message) -> String {
@@ -47,21 +43,32 @@ impl Test {
     }
 }
 
-fn fields(event: &Event, request: Message) -> String {
-    let (mut text, last) = (format!("Term: {}", request.term), request.entry);
-    let name = match request.kind {
-        Kind::Vote => "LastLog",
-        Kind::Append => "PrevLog",
-        Kind::Snapshot => "LastIncluded",
-        Kind::Heartbeat | Kind::TimeoutNow => return text,
+/// Returns the fields of the request or the reply in a line.
+fn fields(event: &Event, message: Message) -> Vec<(&'static str, String)> {
+    if let Some(accepts) = message.accepts {
+        let term = if let Act::Answer { term, .. } = event.act { term } else { message.term };
+        let name = if message.kind == Kind::Vote { "VoteGranted" } else { "Success" };
+        let says = if event.is_vague { "unknown".to_owned() } else { accepts.to_string() };
+        return vec![("Term", term.to_string()), (name, says)];
+    }
+    let mut fields = vec![("Term", message.term.to_string())];
+    let [index, term] = match message.kind {
+        Kind::Vote => ["LastLogIndex", "LastLogTerm"],
+        Kind::Append => ["PrevLogIndex", "PrevLogTerm"],
+        Kind::Snapshot => ["LastIncludedIndex", "LastIncludedTerm"],
+        Kind::Heartbeat | Kind::TimeoutNow => return fields,
     };
-    _ = write!(text, ", {name}Index: {}, {name}Term: {}", last.index, last.term);
-    if request.kind == Kind::Append {
+    fields.extend([(index, message.entry.index.to_string()), (term, message.entry.term.to_string())]);
+    if message.kind == Kind::Append {
         let mut terms =
             Vec::from_iter(event.entries.iter().take(ENTRIES_MAX).map(|entry| format!("term {}", entry.term)));
-        let more = request.count.saturating_sub(terms.len() as u64);
+        let more = message.count.saturating_sub(terms.len() as u64);
         terms.extend((more > 0).then(|| if terms.is_empty() { more.to_string() } else { format!("{more} more") }));
-        _ = write!(text, ", Entries: [{}], LeaderCommit: {}", terms.join(", "), request.commit);
+        fields.extend([("Entries", format!("[{}]", terms.join(", "))), ("LeaderCommit", message.commit.to_string())]);
     }
-    text
+    fields
+}
+
+fn braces(fields: impl IntoIterator<Item = (&'static str, String)>) -> String {
+    format!("{{{}}}", Vec::from_iter(fields.into_iter().map(|(name, value)| format!("{name}: {value}"))).join(", "))
 }

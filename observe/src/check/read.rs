@@ -4,6 +4,7 @@ mod afterwards;
 mod calls;
 mod fields;
 mod figure2;
+mod layout;
 mod lines;
 mod traces;
 mod values;
@@ -15,7 +16,9 @@ use serde_json::value::RawValue;
 
 use super::event::{Event, Format, LATE, Server, Servers, Test, Unread, Voters};
 use calls::Call;
+use fields::Fields;
 pub use fields::{BadName, Names};
+use layout::Layouts;
 use values::{Name, Number, time};
 
 /// A file with the events of one or more clusters.
@@ -50,8 +53,8 @@ struct Line<'a> {
     to: Option<Name<'a>>,
     boot: Option<Name<'a>>,
     servers: Option<Number>,
-    args: Option<&'a RawValue>,
-    reply: Option<&'a RawValue>,
+    args: Option<Fields<'a>>,
+    reply: Option<Fields<'a>>,
     state: Option<figure2::Variables<'a>>,
 }
 
@@ -133,11 +136,15 @@ impl Recording {
     }
 }
 
-fn parse<'a>(text: &'a str, names: &Names) -> Parsed<'a> {
+fn parse<'a>(text: &'a str, names: &Names, layouts: &mut Layouts) -> Parsed<'a> {
     // A logger may have written its own text before the value.
     let mut line: Line<'_> = serde_json::from_str(&text[text.find('{').unwrap_or(0)..])?;
     line.state.iter_mut().for_each(|variables| variables.leave_out(names));
-    let call = line.rpc.map_or(Ok(None), |Name(rpc)| Call::of(rpc, [line.args, line.reply], names));
+    let mut parts = [line.args.take(), line.reply.take()];
+    parts.iter_mut().flatten().for_each(|fields| fields.flatten(names));
+    let parts = parts.each_ref().map(Option::as_ref);
+    let layout = line.rpc.map_or(Ok(None), |Name(rpc)| layouts.of(rpc, parts, names));
+    let call = layout.and_then(|layout| layout.map(|layout| Call::of(layout, parts)).transpose());
     Ok((line, call))
 }
 
@@ -154,15 +161,16 @@ impl Reader {
 
     /// Reads whole lines, and passes each test that ends in them to `take`.
     pub fn read(&mut self, text: &str, take: &mut dyn FnMut(Test)) {
+        self.names.look_into(text);
         let names = std::mem::take(&mut self.names);
         let mut count = 0;
         let lines = text.lines().inspect(|_| count += 1).zip(self.lines + 1..);
-        for (text, number, parsed) in lines::parse(lines, &|text| parse(text, &names)) {
+        lines::parse(lines, &|text, layouts| parse(text, &names, layouts), &mut |(text, number), parsed| {
             if let Err(reason) = self.line(text, number, parsed, &names, take) {
                 self.has_events = true;
                 self.draft.test.unread.get_or_insert(Unread { line: number, reason, count: 0 }).count += 1;
             }
-        }
+        });
         (self.lines, self.names) = (self.lines + count, names);
     }
 
@@ -170,10 +178,11 @@ impl Reader {
         &mut self,
         text: &str,
         number: usize,
-        parsed: Parsed<'_>,
+        parsed: &Parsed<'_>,
         names: &Names,
         take: &mut dyn FnMut(Test),
     ) -> Read<()> {
+        let next;
         let (line, call) = match parsed {
             Ok(parsed) => parsed,
             Err(_) if Recording::is_one(text) && !text.contains('{') => {
@@ -192,13 +201,13 @@ impl Reader {
                 return Ok(());
             }
             Err(error) if Recording::is_one(text) || text.contains("\"args\":") => {
-                let rests =
-                    text.rmatch_indices("{\"").take(STARTS_MAX).filter_map(|(at, _)| parse(&text[at..], names).ok());
-                let next = rests.last().filter(|(line, _)| line.is_event() || line.test.is_some());
-                let next = next.ok_or_else(|| values::reason(&error))?;
+                let rests = text.rmatch_indices("{\"").take(STARTS_MAX);
+                let rests = rests.filter_map(|(at, _)| parse(&text[at..], names, &mut Layouts::default()).ok());
+                let whole = rests.last().filter(|(line, _)| line.is_event() || line.test.is_some());
+                next = whole.ok_or_else(|| values::reason(error))?;
                 count(&mut self.cut, number);
                 self.draft.gap.get_or_insert((number, "is cut off"));
-                next
+                &next
             }
             Err(_) => {
                 count(&mut self.skipped, number);
@@ -209,8 +218,8 @@ impl Reader {
             std::mem::take(&mut self.draft).finish().into_iter().for_each(take);
             self.draft.test.mark = Some(number);
             self.draft.test.title = line.test.and_then(|name| serde_json::from_str(name.get()).ok());
-            self.draft.servers(&line.config.unwrap_or_default().servers)?;
-        } else if line.is_event() && self.draft.read(&line, call?.as_ref(), number)? {
+            self.draft.servers(line.config.as_ref().map_or(&[], |config| &config.servers))?;
+        } else if line.is_event() && self.draft.read(line, call.as_ref().map_err(String::clone)?.as_ref(), number)? {
             self.has_events = true;
         } else {
             count(&mut self.skipped, number);
@@ -239,7 +248,9 @@ impl Reader {
             _ => Some(format!("{count} lines {many}, and were left out. The first is line {first}.")),
         };
         let skipped = note(self.skipped, "has no event of a running server", "have no event of a running server");
-        Ok(note(self.cut, "is cut off", "are cut off").into_iter().chain(skipped).collect())
+        let unseen =
+            self.names.unseen().map(|name| format!("No line has the name `{name:.40}`, so its meaning was not used."));
+        Ok(note(self.cut, "is cut off", "are cut off").into_iter().chain(skipped).chain(unseen).collect())
     }
 }
 

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use super::event::{Act, EntryId, Event, Format, Kind, Message, Role, Server, Test};
+use super::finding::Finding;
 use super::history::History;
 
 /// The state of a server, as far as the recording tells it.
@@ -118,11 +119,23 @@ impl Picture {
     }
 }
 
+impl Finding {
+    /// Returns the index at which this line cuts the log of the server that breaks the rule.
+    fn cuts(&self, event: &Event) -> Option<u64> {
+        match Some(event.line) {
+            _ if event.server != self.server => None,
+            line if line == self.cause => event.promise().map(|reply| reply.entry.index),
+            _ if self.lacks_previous && event.line == self.line => event.request()?.entry.index.checked_sub(1),
+            _ => None,
+        }
+    }
+}
+
 impl Test {
     /// Passes each step to `see`, in the order of time.
     pub fn scenes(&self, mut see: impl FnMut(Scene)) {
         let Some(first) = self.events.first() else { return };
-        let history = History::of(self);
+        let (history, finding) = (History::of(self), self.check().broken);
         let voters = first.state.voters.all().iter().collect();
         let mut pictures = vec![Picture { voters, ..Picture::default() }; self.names.len()];
         for event in &self.events {
@@ -135,7 +148,13 @@ impl Test {
             if event.starts {
                 show(event.server, Happening::Starts, &|it| (it.role, it.leader) = (Role::Follower, None));
             }
-            let follow = |picture: &mut Picture| picture.follow(event, &history);
+            let follow = |picture: &mut Picture| {
+                picture.follow(event, &history);
+                let left = finding.as_ref().and_then(|finding| finding.cuts(event));
+                if let Some(index) = left.filter(|&index| index < picture.last().index) {
+                    picture.end_with(history.entry(picture.last(), index).unwrap_or_default(), &history);
+                }
+            };
             match event.act {
                 Act::Answer { request, .. } => {
                     if self.format == Format::Calls || request.kind == Kind::Vote {

@@ -1,5 +1,7 @@
 //! Rewrites a recording as other programs would write it.
 
+use std::collections::BTreeMap;
+
 use serde_json::{Map, Value, json};
 
 /// Changes one line.
@@ -21,6 +23,21 @@ pub(crate) fn rewrite(text: &str, dialect: Rewrite) -> String {
         let mut line = serde_json::from_str(text).expect("JSON");
         dialect(&mut line);
         format!("{line}\n")
+    };
+    text.lines().map(line).collect()
+}
+
+/// Lets each killed instance answer its last call once more, after the first line of its successor.
+pub(crate) fn with_killed_instances(text: &str) -> String {
+    let mut lasts = BTreeMap::new();
+    let line = |text: &str| {
+        let line: Value = serde_json::from_str(text).expect("JSON");
+        let killed = lasts.insert(line["to"].as_u64(), line.clone()).filter(|last| last["boot"] != line["boot"]);
+        let again = killed.map(|mut last| {
+            last["ts"] = line["ts"].clone();
+            format!("{last}\n")
+        });
+        format!("{text}\n{}", again.unwrap_or_default())
     };
     text.lines().map(line).collect()
 }
@@ -64,6 +81,8 @@ fn other_fields(line: &mut Value) {
         ("LastIncludedTerm", "LastIncludedIndexTerm"),
         ("PrevLogIndex", "IndexBeforeNewEntries"),
         ("PrevLogTerm", "TermBeforeNewEntries"),
+        ("CandidateId", "Me"),
+        ("LeaderId", "From"),
         ("Entries", "Logs"),
         ("LeaderCommit", "CommittedIndex"),
         ("VoteGranted", "Voted"),

@@ -1,5 +1,6 @@
 //! `raftarium check` sees runs of the simulator only from outside. `RAFTARIUM_SEEDS` sets the number of seeds.
 
+mod calls;
 mod dialects;
 mod record;
 
@@ -63,6 +64,46 @@ fn a_dialect_does_not_change_the_verdict_of_any_mistake() {
             assert_same_in_all_dialects(&text, &format!("{}, seed {seed}", mistake.name()));
         }
     }
+}
+
+/// Asserts that a recording of the lab has the same finding in each dialect, and with killed instances. Returns whether it
+/// has one, and whether an instance was killed.
+fn assert_same_as_calls(text: &str, run: &str) -> [bool; 2] {
+    let text: String = text.split_inclusive('\n').take(1_500).collect();
+    // A single server makes no calls.
+    if text.lines().count() == 1 {
+        return [false; 2];
+    }
+    assert_same_in_all_dialects(&text, run);
+    let verdict = |text: &str| check(text).map(|finding| (finding.rule, finding.story));
+    let (expected, with_killed) = (verdict(&text), dialects::with_killed_instances(&text));
+    assert_eq!(verdict(&with_killed), expected, "{run} with killed instances");
+    [expected.is_some(), with_killed != text]
+}
+
+#[test]
+fn correct_servers_are_clean_as_calls_of_the_lab() {
+    let mut has_killed = false;
+    for (seed, profile) in seeds(4).zip([Profile::Crashes, Profile::Partitions].into_iter().cycle()) {
+        let text = calls::record(&swarm::trial(seed, profile, FAULTS / 4));
+        let [is_broken, was_killed] = assert_same_as_calls(&text, &format!("seed {seed}"));
+        assert!(!is_broken, "seed {seed}: {:?}", check(&text));
+        has_killed |= was_killed;
+    }
+    assert!(has_killed);
+}
+
+#[test]
+#[ignore = "slow"]
+fn calls_of_the_lab_keep_the_verdict_of_any_mistake() {
+    let mut broken = 0;
+    for mistake in Mistake::ALL {
+        for seed in seeds(1) {
+            let text = calls::record(&swarm::trial_with(seed, mistake, FAULTS / 4));
+            broken += u32::from(assert_same_as_calls(&text, &format!("{}, seed {seed}", mistake.name()))[0]);
+        }
+    }
+    assert!(broken > 0);
 }
 
 /// Prints the rows of the table in `docs/check.md`.

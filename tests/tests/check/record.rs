@@ -51,7 +51,7 @@ fn numbers(servers: &[NodeId]) -> Vec<u64> {
     servers.iter().map(|id| id.0).collect()
 }
 
-fn state(node: &Node) -> String {
+pub(crate) fn state(node: &Node) -> String {
     let (hard, last, members) = (node.hard_state(), node.log().last(), node.membership());
     let (boot, role, vote) = (node.boot().0, node.role(), hard.vote.map_or(-1, |vote| vote.0.cast_signed()));
     let log = format!(r#""commitIndex":{},"lastLogIndex":{},"lastLogTerm":{}"#, hard.commit, last.index, last.term);
@@ -73,7 +73,7 @@ fn entry(entry: &Entry) -> String {
 }
 
 /// Returns the fields of a line. `None` for messages that the format does not have.
-fn fields(message: &Message) -> Option<String> {
+pub(crate) fn fields(message: &Message) -> Option<String> {
     let (rpc, part, fields) = match &message.body {
         Body::VoteRequest(it) if it.ballot != Ballot::PreVote => {
             ("RequestVote", "args", format!(r#","LastLogIndex":{},"LastLogTerm":{}"#, it.last.index, it.last.term))

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::fmt;
 
-use serde::de::{MapAccess, Visitor};
+use serde::de::{IgnoredAny, MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use serde_json::value::RawValue;
 
@@ -46,6 +46,7 @@ pub(super) struct Meaning {
     pub(super) ours: &'static str,
     /// The value that stands for yes.
     pub(super) yes: Option<String>,
+    is_seen: bool,
 }
 
 /// The reason why a text gives no meaning to a name.
@@ -70,8 +71,22 @@ impl Names {
         if yes.is_some() && !["Success", "VoteGranted"].contains(&ours) {
             return Err(BadName("can name a value only for Success or VoteGranted".into()));
         }
-        self.0.push(Meaning { theirs: theirs.to_owned(), ours, yes });
+        self.0.push(Meaning { theirs: theirs.to_owned(), ours, yes, is_seen: false });
         Ok(())
+    }
+
+    /// Notes the names that `text` has.
+    pub(super) fn look_into(&mut self, text: &str) {
+        for meaning in self.0.iter_mut().filter(|meaning| !meaning.is_seen) {
+            let last = meaning.theirs.rsplit('.').next().unwrap_or_default();
+            meaning.is_seen = ["\"", "."].iter().any(|before| text.contains(&[before, last, "\""].concat()));
+        }
+    }
+
+    /// Returns the names that no text has had. Variables have several spellings, and don't count.
+    pub(super) fn unseen(&self) -> impl Iterator<Item = &str> {
+        let names = self.0.iter().filter(|meaning| !meaning.is_seen).map(|meaning| &*meaning.theirs);
+        names.filter(|name| !["currentTerm", "votedFor", "commitIndex", "lastApplied"].contains(name))
     }
 
     pub(super) fn ignores(&self, theirs: &str) -> bool {
@@ -96,18 +111,40 @@ impl Field<'_> {
         plain(&self.name)
     }
 
+    pub(super) fn sort(&self) -> Sort {
+        match self.value.get().as_bytes() {
+            [b'-' | b'0'..=b'9', ..] => Sort::Number,
+            [b't', ..] => Sort::Flag(true),
+            [b'f', ..] => Sort::Flag(false),
+            [b'[' | b'n', ..] => Sort::List,
+            [b'"', _, _, ..] => Sort::Text,
+            _ => Sort::Other,
+        }
+    }
+
     pub(super) fn is_number(&self) -> bool {
-        self.value.get().starts_with(|first: char| first == '-' || first.is_ascii_digit())
+        self.sort() == Sort::Number
     }
 
     pub(super) fn flag(&self) -> Option<bool> {
-        self.value.get().parse().ok()
+        if let Sort::Flag(flag) = self.sort() { Some(flag) } else { None }
     }
 
-    /// Go writes an empty list as `null`.
     pub(super) fn is_list(&self) -> bool {
-        self.value.get().starts_with(['[', 'n'])
+        self.sort() == Sort::List
     }
+}
+
+/// All that a guess may know about a value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Sort {
+    Number,
+    Flag(bool),
+    /// Go writes an empty list as `null`.
+    List,
+    /// A text that is not empty.
+    Text,
+    Other,
 }
 
 pub(super) fn plain(name: &str) -> String {
@@ -124,19 +161,19 @@ pub(super) fn has(name: &str, parts: &str) -> bool {
 pub(super) struct Fields<'a>(pub(super) Vec<Field<'a>>);
 
 impl<'a> Fields<'a> {
-    /// Returns the fields of a value and of the objects in it. Other values have none.
-    pub(super) fn of(value: &'a RawValue) -> Self {
-        let mut all: Self = serde_json::from_str(value.get()).unwrap_or_default();
+    /// Replaces inner objects by their fields, and removes the fields that the user has left out.
+    pub(super) fn flatten(&mut self, names: &Names) {
         for _ in 0..DEPTH {
             let is_object = |field: &mut Field<'_>| field.value.get().starts_with('{');
-            for outer in all.0.extract_if(.., is_object).collect::<Vec<_>>() {
+            for outer in self.0.extract_if(.., is_object).collect::<Vec<_>>() {
                 let Self(inner) = serde_json::from_str(outer.value.get()).unwrap_or_default();
                 let within =
                     |field: Field<'a>| Field { name: format!("{}.{}", outer.name, field.name).into(), ..field };
-                all.0.extend(inner.into_iter().map(within));
+                self.0.extend(inner.into_iter().map(within));
             }
         }
-        all
+        self.0.retain(|field| !names.ignores(&field.name));
+        self.0.truncate(u64::BITS as usize);
     }
 
     /// Returns the names, for a message.
@@ -156,6 +193,31 @@ impl<'de: 'a, 'a> Deserialize<'de> for Fields<'a> {
                 f.write_str("an object")
             }
 
+            // Other values have no fields. A service can have such calls.
+            fn visit_seq<A: SeqAccess<'de>>(self, list: A) -> Result<Self::Value, A::Error> {
+                IgnoredAny.visit_seq(list).map(|_| Fields::default())
+            }
+
+            fn visit_str<E>(self, _: &str) -> Result<Self::Value, E> {
+                Ok(Fields::default())
+            }
+
+            fn visit_bool<E>(self, _: bool) -> Result<Self::Value, E> {
+                Ok(Fields::default())
+            }
+
+            fn visit_i64<E>(self, _: i64) -> Result<Self::Value, E> {
+                Ok(Fields::default())
+            }
+
+            fn visit_u64<E>(self, _: u64) -> Result<Self::Value, E> {
+                Ok(Fields::default())
+            }
+
+            fn visit_f64<E>(self, _: f64) -> Result<Self::Value, E> {
+                Ok(Fields::default())
+            }
+
             fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Self::Value, A::Error> {
                 let mut all = Vec::with_capacity(8);
                 while let Some((name, value)) = map.next_entry::<&str, _>()? {
@@ -164,6 +226,6 @@ impl<'de: 'a, 'a> Deserialize<'de> for Fields<'a> {
                 Ok(Fields(all))
             }
         }
-        from.deserialize_map(Object)
+        from.deserialize_any(Object)
     }
 }

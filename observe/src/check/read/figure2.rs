@@ -87,7 +87,7 @@ impl Draft {
         let mut event = Event::default();
         if let Some(call) = call {
             self.act(line, call, &mut event)?;
-            call.guesses.iter().for_each(|(theirs, ours)| self.guess(theirs, ours));
+            call.layout.guesses.iter().for_each(|(theirs, ours)| self.guess(theirs, ours));
         }
         let (format, server) = match event.act {
             Act::Answer { request, .. } => (Format::Calls, request.to),
@@ -112,7 +112,7 @@ impl Draft {
     }
 
     fn act(&mut self, line: &Line<'_>, call: &Call<'_>, event: &mut Event) -> Read<()> {
-        let (kind, request, receiver) = (call.kind, call.request.as_ref(), needed(line.to, "to")?);
+        let (kind, request, receiver) = (call.layout.kind, call.request.as_ref(), needed(line.to, "to")?);
         let named = line.from.or(request.and_then(|request| request.sender));
         let from = match (request, &call.reply) {
             // The votes show the leader.

@@ -1,39 +1,71 @@
 //! Parses lines of JSON, on all cores if there are many.
 
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::mpsc;
 use std::thread;
 
 /// The number of lines that a thread parses at once.
-const BLOCK: usize = 2_048;
+const BLOCK: usize = 128;
+/// The largest number of blocks that wait for their turn.
+const BLOCKS_MAX: usize = 64;
 
-/// The text of a line, its number, and its value.
-type Parsed<'a, T> = (&'a str, usize, T);
+/// The text of a line, and its number.
+pub(super) type Numbered<'a> = (&'a str, usize);
 
-/// Returns the lines that are not blank, in order.
-pub(super) fn parse<'a, T: Send>(
-    lines: impl Iterator<Item = (&'a str, usize)>,
-    parse: &(impl Fn(&'a str) -> T + Sync),
-) -> impl Iterator<Item = Parsed<'a, T>> {
-    let mut lines = lines.filter(|(text, _)| !text.trim().is_empty());
-    let block = move |lines: &[(&'a str, usize)]| {
-        Vec::from_iter(lines.iter().map(|&(text, number)| (text, number, parse(text))))
-    };
-    let cores = thread::available_parallelism().map_or(1, usize::from);
-    let rounds = std::iter::from_fn(move || {
-        let lines: Vec<_> = lines.by_ref().take(cores * BLOCK).collect();
-        let mut blocks = lines.chunks(BLOCK);
-        let first = blocks.next()?;
-        if cfg!(target_family = "wasm") {
-            return Some(vec![block(&lines)]);
+/// Passes each line that is not blank to `take`, in order, with its value. Each thread has its own `M` for `parse`.
+pub(super) fn parse<'a, T: Send, M: Default>(
+    lines: impl Iterator<Item = Numbered<'a>>,
+    parse: &(impl Fn(&'a str, &mut M) -> T + Sync),
+    take: &mut impl FnMut(Numbered<'a>, &mut T),
+) {
+    let (mut lines, mut memory) = (lines.filter(|(text, _)| !text.trim().is_empty()), M::default());
+    loop {
+        let round: Vec<_> = lines.by_ref().take(BLOCKS_MAX * BLOCK).collect();
+        if round.is_empty() {
+            return;
         }
-        Some(thread::scope(|scope| {
-            let others: Vec<_> =
-                blocks.map(|lines| (lines, thread::Builder::new().spawn_scoped(scope, move || block(lines)))).collect();
-            // The system may have no thread left.
-            let others = others
-                .into_iter()
-                .map(|(lines, thread)| thread.ok().and_then(|it| it.join().ok()).unwrap_or_else(|| block(lines)));
-            [block(first)].into_iter().chain(others).collect()
-        }))
+        if cfg!(target_family = "wasm") || round.len() <= BLOCK {
+            round.iter().for_each(|&line| take(line, &mut parse(line.0, &mut memory)));
+        } else {
+            share(&round, parse, take, &mut memory);
+        }
+    }
+}
+
+/// Other threads parse blocks ahead. This one takes the blocks in order, and parses one itself if it would have to wait.
+fn share<'a, T: Send, M: Default>(
+    lines: &[Numbered<'a>],
+    parse: &(impl Fn(&'a str, &mut M) -> T + Sync),
+    take: &mut impl FnMut(Numbered<'a>, &mut T),
+    memory: &mut M,
+) {
+    let (blocks, claimed) = (Vec::from_iter(lines.chunks(BLOCK)), AtomicUsize::new(0));
+    let parse_next = &|memory: &mut M| {
+        let place = claimed.fetch_add(1, Ordering::Relaxed);
+        Some((place, Vec::from_iter(blocks.get(place)?.iter().map(|(text, _)| parse(text, memory)))))
+    };
+    let mut parsed = Vec::from_iter(blocks.iter().map(|_| None));
+    thread::scope(|scope| {
+        let (sender, done) = mpsc::channel();
+        for _ in 1..thread::available_parallelism().map_or(1, usize::from).min(4) {
+            let sender = sender.clone();
+            // If the system has no thread left, this one does all the work.
+            _ = thread::Builder::new().spawn_scoped(scope, move || {
+                let mut memory = M::default();
+                std::iter::from_fn(|| parse_next(&mut memory)).try_for_each(|block| sender.send(block).ok())
+            });
+        }
+        drop(sender);
+        for (place, block) in blocks.iter().enumerate() {
+            while parsed[place].is_none() {
+                let next = done.try_recv().ok().or_else(|| parse_next(memory)).or_else(|| done.recv().ok());
+                let (place, values) = next.expect("some thread has claimed each block");
+                parsed[place] = Some(values);
+            }
+            block
+                .iter()
+                .zip(&mut parsed[place].take().unwrap_or_default())
+                .for_each(|(&line, value)| take(line, value));
+        }
     });
-    rounds.flatten().flatten()
 }

@@ -12,7 +12,7 @@ use crate::check::event::{Act, EntryId, Event, Format, Kind, Message, Role, Serv
 pub(super) type Votes = BTreeMap<Server, (Option<Server>, u64)>;
 
 /// The first line of some traces.
-#[derive(Default, Deserialize)]
+#[derive(Deserialize)]
 #[serde(bound(deserialize = "'de: 'a"))]
 pub(super) struct Config<'a> {
     #[serde(default)]

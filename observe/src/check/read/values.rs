@@ -42,11 +42,14 @@ impl<'de> Deserialize<'de> for Number {
 /// Returns a time in microseconds. It is a date, or a number since 1970 whose size tells its unit.
 pub(super) fn time(raw: &RawValue) -> Read<i64> {
     let text = raw.get().trim_matches('"');
-    let number = || {
-        let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
-        let whole = i64::try_from(whole.parse::<u64>().ok()?).ok()?;
+    let with_fraction = || {
+        let (whole, fraction) = text.split_once('.')?;
         let mut digits = fraction.chars().chain(std::iter::repeat('0')).take(6);
-        let millionths = i64::from(digits.try_fold(0, |sum, digit| Some(sum * 10 + digit.to_digit(10)?))?);
+        Some((whole.parse().ok()?, digits.try_fold(0, |sum, digit| Some(sum * 10 + digit.to_digit(10)?))?))
+    };
+    let number = || {
+        let (whole, millionths) = text.parse::<u64>().ok().map(|whole| (whole, 0)).or_else(with_fraction)?;
+        let (whole, millionths) = (i64::try_from(whole).ok()?, i64::from(millionths));
         Some(match whole {
             ..100_000_000_000 => whole * 1_000_000 + millionths,
             100_000_000_000..100_000_000_000_000 => whole * 1_000 + millionths / 1_000,
@@ -56,7 +59,7 @@ pub(super) fn time(raw: &RawValue) -> Read<i64> {
     };
     let power =
         || text.parse::<f64>().ok().filter(|seconds| (0.0..1e11).contains(seconds)).map(|it| (it * 1e6).round() as i64);
-    let time = moment::stamp(text).map(|(stamp, _)| stamp.at.0).or_else(number).or_else(power);
+    let time = number().or_else(|| moment::stamp(text).map(|(stamp, _)| stamp.at.0)).or_else(power);
     time.ok_or_else(|| format!("`{text:.40}` is no time. Write a date, or seconds or nanoseconds since 1970"))
 }
 
