@@ -45,6 +45,10 @@ test("an exercise from the form reaches the students, and their answers reach th
     const { person: student } = await meet(visit, t, link, STILL);
     await student.lesson.getByText("Is <b>x</b> safe?").waitFor();
     await student.button(answer).click();
+    if (name === "Student 1") {
+      await eventually("the address has the next beat", () => student.page.evaluate(() => location.hash.endsWith("&beat=2")));
+      await student.page.reload();
+    }
     await student.button("Send your result").click();
     results.push(await send(student, name));
   }

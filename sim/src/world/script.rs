@@ -26,7 +26,8 @@ const PACKETS_MAX: usize = 1_000;
 pub struct Script {
     /// The trace, with rising times, and with IDs from 0 on.
     pub records: Vec<Record>,
-    /// The states of each server from S1 on, each with the first record after which it applies.
+    /// The states of each server from S1 on, each with the first record after which it applies. They begin with S0 if the
+    /// first record is the start of S0.
     pub servers: Vec<Vec<(RecordId, Seen)>>,
     /// The packets, in the order in which they were sent.
     pub packets: Vec<PacketView>,
@@ -115,7 +116,9 @@ impl Player for Arc<Script> {
     }
 
     fn show(&self, view: &mut View, entries: usize) {
+        let has_zero = self.records.first().is_some_and(|first| first.what.server() == Some(NodeId(0)));
         for (states, server) in self.servers.iter().zip(&mut view.servers) {
+            server.id.0 -= u64::from(has_zero);
             if let Some((_, seen)) = states[..states.partition_point(|(after, _)| after.0 < view.records)].last() {
                 self.show_server(seen, server, entries);
             }

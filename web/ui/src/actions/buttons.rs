@@ -1,12 +1,13 @@
 //! Buttons for the selected element: its main actions and its questions. The menu has the other actions.
 
+use raftarium_sim::World;
 use yew::prelude::*;
 
 use crate::actions::press;
 use crate::actions::verbs::{Group, Item, menu};
 use crate::state::{Action, Dispatch, Menu, State, Subject, on};
 
-/// Returns the buttons for `subject`. Labels call it `name`.
+/// Returns the buttons for `subject`. Labels call it `name`. A recording has only questions.
 pub(crate) fn buttons(dispatch: &Dispatch, state: &State, subject: Subject, name: &str) -> Html {
     let groups = state.with_scene(|scene| menu(scene, subject));
     let buttons = groups.iter().take(1).flat_map(|(_, items)| items).map(|item| button(dispatch, state, item));
@@ -14,12 +15,14 @@ pub(crate) fn buttons(dispatch: &Dispatch, state: &State, subject: Subject, name
     let asks: Vec<Html> = asks.map(|item| question(dispatch, state, item)).collect();
     html! {
         <>
-        <div class="actions" role="group" aria-label={format!("Actions for {name}")}>
-            { for buttons }
-            if groups.len() > 1 {
-                <button type="button" class="button" aria-haspopup="dialog" aria-keyshortcuts="a" title={format!("All actions for {name} (a)")} onclick={open_menu(dispatch, subject)}>{ "More…" }</button>
-            }
-        </div>
+        if !state.with_world(World::is_recorded) {
+            <div class="actions" role="group" aria-label={format!("Actions for {name}")}>
+                { for buttons }
+                if groups.len() > 1 {
+                    <button type="button" class="button" aria-haspopup="dialog" aria-keyshortcuts="a" title={format!("All actions for {name} (a)")} onclick={open_menu(dispatch, subject)}>{ "More…" }</button>
+                }
+            </div>
+        }
         if !asks.is_empty() {
             <ul class="asks" aria-label="Questions">{ for asks }</ul>
         }

@@ -150,7 +150,7 @@ fn action(key: &str, focus: Focus, state: &State) -> Option<Action> {
         "m" => Some(Action::ShowTable(Table::Machines.toggled(state.table))),
         "d" => Some(Action::ShowSpaceTime(!state.space_time_open)),
         _ => {
-            let digit = key.parse().ok().filter(|digit| (1..=state.view.servers.len() as u64).contains(digit));
+            let digit = key.parse().ok().filter(|digit| state.view.servers.iter().any(|server| server.id.0 == *digit));
             if let Some(digit) = digit {
                 return (focus != Focus::Choice).then_some(Action::Select(Selection::Server(NodeId(digit))));
             }

@@ -43,6 +43,7 @@ use crate::clients::Clients;
 use crate::cluster::Cluster;
 use crate::common::share::use_drop;
 use crate::compare::{ChooseForm, halves, versus};
+use crate::facts::numbering::Numbering;
 use crate::facts::progress::{EXAM, Progress};
 use crate::learn::data::data;
 use crate::learn::result::ExamResult;
@@ -162,7 +163,7 @@ pub(crate) fn App() -> Html {
                 } else if state.has_open(Panel::Operate) {
                     <Operate status={asked.view.status()} operating={Rc::clone(&state.operating)} />
                 } else if state.has_open(Panel::Events) {
-                    <Events count={told.shown().record_count()} run={told.run_version} servers={told.shown().view.servers.len()} why={told.why.clone()} />
+                    <Events count={told.shown().record_count()} run={told.run_version} servers={told.shown().view.servers.len()} numbering={Numbering::of(&told.shown().view)} why={told.why.clone()} />
                 } else if state.inspects() {
                     { inspector(&told.shown()) }
                 }

@@ -18,6 +18,20 @@ pub(crate) fn set(key: &str, text: Option<&str>) {
     };
 }
 
+/// Returns the text that this tab has stored under `key`. It survives a reload, but no other tab sees it.
+pub(crate) fn of_tab(key: &str) -> Option<String> {
+    tab()?.get_item(key).ok()?
+}
+
+/// Stores `text` under `key`, for this tab.
+pub(crate) fn set_for_tab(key: &str, text: &str) {
+    _ = tab().map(|storage| storage.set_item(key, text));
+}
+
+fn tab() -> Option<Storage> {
+    if IN_BROWSER { window().session_storage().ok()? } else { None }
+}
+
 fn storage() -> Option<Storage> {
     if IN_BROWSER { window().local_storage().ok()? } else { None }
 }

@@ -32,7 +32,8 @@ pub(crate) fn Links(props: &Props) -> Html {
     let dispatch = use_dispatch();
     let side = use_side();
     let current = use_state_eq(|| 0_usize);
-    let servers: Vec<(NodeId, Point)> = (1..).map(NodeId).zip(props.ring.servers.iter().copied()).collect();
+    let servers: Vec<(NodeId, Point)> =
+        (props.ring.numbering.0.0..).map(NodeId).zip(props.ring.servers.iter().copied()).collect();
     let pairs: Vec<_> = servers
         .iter()
         .enumerate()

@@ -30,10 +30,9 @@ pub(crate) fn nearest<'a>(marks: impl Iterator<Item = Mark<'a>>, point: Point, r
 
 /// Returns the server or client at an end of a message: its centre and its radius.
 fn end(ring: &Ring, address: Address) -> Option<(Point, f64)> {
-    let place = |places: &[Point], id: u64| places.get(usize::try_from(id).ok()?.checked_sub(1)?).copied();
     match address {
-        Address::Server(id) => Some((place(&ring.servers, id.0)?, ring.radius + ring.arc() - 1.0)),
-        Address::Client(id) => Some((place(&ring.clients, id.0.into())?, CLIENT_HALF.1 + 4.0)),
+        Address::Server(id) => Some((*ring.servers.get(ring.numbering.place(id))?, ring.radius + ring.arc() - 1.0)),
+        Address::Client(id) => Some((*ring.clients.get((id.0 as usize).checked_sub(1)?)?, CLIENT_HALF.1 + 4.0)),
     }
 }
 

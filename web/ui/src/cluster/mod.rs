@@ -40,6 +40,7 @@ use crate::cluster::partition::{CutLine, Group, borders, cut_line};
 use crate::cluster::ring::Ring;
 use crate::cluster::server::Servers;
 use crate::facts::names;
+use crate::facts::numbering::Numbering;
 use crate::facts::reach::Reach;
 use crate::state::{Action, Cargo, Dispatch, Ease, Pointed, Selection, Side, on, use_dispatch, use_side};
 use crate::widgets::geometry::{Point, Size, px, px_hundredths};
@@ -87,8 +88,10 @@ pub(crate) fn Cluster(props: &Props) -> Html {
     let size = use_size(node.clone()).unwrap_or(OPENING);
     let drawn = use_state_eq(|| None::<Drawn>);
     let servers = props.view.servers.len();
-    let ring = use_memo((size, servers, props.setup.clients, props.ease), |&(size, servers, clients, ease)| {
-        Ring::new(size, servers, clients as usize).for_whom(ease.still, ease.large)
+    let shape = (size, servers, Numbering::of(&props.view), props.setup.clients, props.ease);
+    let ring = use_memo(shape, |&(size, servers, numbering, clients, ease)| Ring {
+        numbering,
+        ..Ring::new(size, servers, clients as usize).for_whom(ease.still, ease.large)
     });
     let cuts = use_memo((props.view.cuts.clone(), servers, Rc::clone(&ring)), |(cuts, servers, ring)| {
         Rc::new(Cuts::new(Reach::new(*servers, cuts), ring))

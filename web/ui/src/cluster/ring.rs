@@ -3,6 +3,7 @@
 use std::f64::consts::{FRAC_PI_2, PI};
 
 use crate::cluster::wait::WHOLE;
+use crate::facts::numbering::Numbering;
 use crate::widgets::geometry::{Point, Size};
 use crate::widgets::trig::{sin_cos, within};
 
@@ -28,7 +29,8 @@ pub(crate) struct Ring {
     pub(crate) centre: Point,
     /// The radius of a server.
     pub(crate) radius: f64,
-    /// S1 first.
+    pub(crate) numbering: Numbering,
+    /// In the order of their numbers.
     pub(crate) servers: Vec<Point>,
     /// C1 first.
     pub(crate) clients: Vec<Point>,
@@ -56,7 +58,21 @@ impl Ring {
         let (radius, servers) =
             if many { of_many(size, centre, servers) } else { of_few(size, centre, servers, crowded, low) };
         let clients = (0..clients).map(|at| client_place(size, at, clients)).collect();
-        Self { size, centre, radius, servers, clients, tight, low, crowded, many, still: false, large: false }
+        let numbering = Numbering::default();
+        Self {
+            size,
+            centre,
+            radius,
+            numbering,
+            servers,
+            clients,
+            tight,
+            low,
+            crowded,
+            many,
+            still: false,
+            large: false,
+        }
     }
 
     /// Applies the accessibility settings.

@@ -27,7 +27,8 @@ pub(crate) fn Servers(props: &Props) -> Html {
     let side = use_side();
     let current = use_state_eq(|| 0_usize);
     let count = props.discs.len();
-    let reachable = props.selected.map_or(*current, |id| id.0 as usize - 1).min(count.saturating_sub(1));
+    let numbering = props.ring.numbering;
+    let reachable = props.selected.map_or(*current, |id| numbering.place(id)).min(count.saturating_sub(1));
     let servers = props.discs.iter().zip(&props.ring.servers).enumerate().map(|(at, (server, &place))| {
         let id = server.id;
         let select = {
@@ -55,7 +56,7 @@ pub(crate) fn Servers(props: &Props) -> Html {
             };
             event.prevent_default();
             current.set(next);
-            focus::move_to(&side.id(&format!("server-{}", next + 1)));
+            focus::move_to(&side.id(&format!("server-{}", numbering.id(next).0)));
         });
         let selected = props.selected == Some(id);
         let tabindex = if at == reachable { "0" } else { "-1" };

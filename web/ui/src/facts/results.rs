@@ -25,13 +25,18 @@ pub(crate) struct Sent {
 
 impl Sent {
     pub(crate) fn to_link(&self) -> Result<String, ShareError> {
+        Ok(format!("{RESULT}{}", text::to_link(&self.to_json())?))
+    }
+
+    /// Returns JSON in one line.
+    pub(crate) fn to_json(&self) -> String {
         let one = |given: &Given| json!({ "title": given.question, "answer": given.answer, "right": given.is_right });
         let answers: Vec<_> = self.answers.iter().map(one).collect();
-        Ok(format!("{RESULT}{}", text::to_link(&json!({ "name": self.name, "answers": answers }).to_string())?))
+        json!({ "name": self.name, "answers": answers }).to_string()
     }
 
     /// Reads the text in a link, or the saved file of an exam. Questions without an answer are left out.
-    fn read(text: &str) -> Option<Self> {
+    pub(crate) fn read(text: &str) -> Option<Self> {
         let result: Value = serde_json::from_str(text).ok()?;
         let text = |object: &Value, key: &str| object.get(key).and_then(Value::as_str).map(str::to_owned);
         let given = |one: &Value| {

@@ -11,6 +11,8 @@ use raftarium_sim::{
     Address, Glimpse, PacketId, PacketKind, PacketView, Record, RecordId, Rule, Script, Seen, TraceEvent, Violation,
 };
 
+use crate::facts::numbering::Numbering;
+
 /// The shortest time between two steps. The time bar can then stand between them.
 const TICK: Duration = Duration::from_micros(2);
 /// The time for which a message is visible if its arrival is not recorded.
@@ -24,7 +26,11 @@ pub(crate) struct Writer {
     pub(crate) script: Script,
     /// The time at which the server of each line acts.
     pub(crate) times: BTreeMap<usize, Instant>,
+    /// The line and the message of each packet.
+    pub(crate) sources: Vec<(usize, Message)>,
     ids: Vec<NodeId>,
+    numbering: Numbering,
+    line: usize,
     now: Instant,
     /// The last packet with each message, and the record of its sending.
     flying: BTreeMap<Message, (usize, RecordId)>,
@@ -65,18 +71,22 @@ impl Writer {
         let commands =
             test.commands.iter().map(|(id, text)| ((LogIndex(id.index), Term(id.term)), short(text))).collect();
         let script = Script { servers: vec![Vec::new(); ids.len()], commands, ..Script::default() };
-        let (times, flying, inputs) = Default::default();
-        let mut writer = Self { script, times, ids, now: Instant::ZERO, flying, inputs };
-        for (states, server) in (0..writer.ids.len()).zip((1..).map(NodeId)) {
+        let (times, sources, flying, inputs) = Default::default();
+        let numbering = ids.iter().min().copied().map(Numbering).unwrap_or_default();
+        let mut writer = Self { script, times, sources, ids, numbering, line: 0, now: Instant::ZERO, flying, inputs };
+        let all = Membership::new(writer.ids.iter().copied()).ok();
+        for (states, server) in numbering.ids(writer.ids.len()).enumerate() {
             let start = writer
                 .record(None, TraceEvent::Started { server, hard_state: HardState::default(), last: LogIndex::ZERO });
-            writer.script.servers[states].push((start, Seen { role: Some(Role::Follower), ..Seen::default() }));
+            writer.script.servers[states]
+                .push((start, Seen { role: Some(Role::Follower), membership: all.clone(), ..Seen::default() }));
         }
         let mut scenes = Vec::new();
         test.scenes(|scene| scenes.push(scene));
         for line in scenes.chunk_by(|one, other| one.line == other.line) {
             let mut broken = finding.filter(|finding| finding.line == line[0].line);
             let actor = broken.map(|finding| finding.server).filter(|it| line.iter().any(|scene| scene.server == *it));
+            writer.line = line[0].line;
             let owner = line[line.len() - 1].server;
             for scene in line {
                 // The line of a call does not tell when its request was sent.
@@ -119,6 +129,7 @@ impl Writer {
         let (from, to) = (Address::Server(self.id(message.from)), Address::Server(self.id(message.to)));
         let (place, what) = (self.script.packets.len(), glimpse(message));
         let id = PacketId(place as u64);
+        self.sources.push((self.line, message));
         self.script.packets.push(PacketView {
             id,
             from,
@@ -157,7 +168,7 @@ impl Writer {
 
     fn play(&mut self, scene: &Scene) {
         let (server, first, seen) = (self.id(scene.server), self.next(), self.seen(&scene.picture));
-        let place = server.0 as usize - 1;
+        let place = self.numbering.place(server);
         let before = self.script.servers[place].last().map(|(_, seen)| seen.clone()).unwrap_or_default();
         if let Happening::Receives(message) = scene.happening {
             let (packet, sent) = self.flying.remove(&message).unwrap_or_else(|| self.send(message, None));

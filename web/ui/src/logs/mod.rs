@@ -17,6 +17,7 @@ use yew::prelude::*;
 use crate::browser::shape::shape;
 use crate::browser::size::use_size;
 use crate::browser::{element, focus};
+use crate::facts::numbering::Numbering;
 use crate::facts::overwritten::Overwritten;
 use crate::logs::grid::{Grid, Metrics, Window, last_index};
 use crate::logs::rows::Rows;
@@ -122,7 +123,7 @@ pub(crate) fn Log(props: &Props) -> Html {
             current.set(to);
             *wanted.borrow_mut() = Some(to);
             if let Some(scroll) = node.cast::<HtmlElement>() {
-                let (left, top) = uncover(&scroll, metrics, to);
+                let (left, top) = uncover(&scroll, metrics, Numbering::of(&view).place(to.server), to.index);
                 scroll.set_scroll_left(left as i32);
                 scroll.set_scroll_top(top as i32);
                 scrolled.set(Scrolled { left, top, follows: false });
@@ -176,7 +177,7 @@ fn pressed(event: &Event) -> Option<Entry> {
 
 /// Returns the entry that a key leads to. `None` if there is no entry there.
 fn step(view: &View, from: Entry, key: &str) -> Option<Entry> {
-    let at = usize::try_from(from.server.0).ok()?.checked_sub(1)?;
+    let at = Numbering::of(view).place(from.server);
     let (row, index) = match key {
         "ArrowRight" => (at, from.index.0 + 1),
         "ArrowLeft" => (at, from.index.0.saturating_sub(1)),
@@ -192,14 +193,14 @@ fn step(view: &View, from: Entry, key: &str) -> Option<Entry> {
     (first..=last).contains(&index).then_some(Entry { server: server.id, index: LogIndex(index) })
 }
 
-/// Returns the scroll position at which the cell of `entry` is visible.
-fn uncover(scroll: &HtmlElement, metrics: Metrics, entry: Entry) -> (f64, f64) {
+/// Returns the scroll position at which the cell at `index` of the server at `place` is visible.
+fn uncover(scroll: &HtmlElement, metrics: Metrics, place: usize, index: LogIndex) -> (f64, f64) {
     let Metrics { density: _, column, row, head, side } = metrics;
     let along = |at: f64, shown: f64, start: f64, size: f64| {
         if start < at { start } else { at.max(start + size - shown) }
     };
     let (width, height) = (f64::from(scroll.client_width()) - side, f64::from(scroll.client_height()) - head);
-    let (x, y) = ((entry.index.0.saturating_sub(1)) as f64 * column, (entry.server.0.saturating_sub(1)) as f64 * row);
+    let (x, y) = (index.prev().0 as f64 * column, place as f64 * row);
     let (left, top) = (f64::from(scroll.scroll_left()), f64::from(scroll.scroll_top()));
     (along(left, width, x, column), along(top, height, y, row))
 }

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use raftarium_observe::check::{Finding, Names, Recording, Test};
-use raftarium_sim::Timeline;
+use raftarium_observe::check::{Finding, Message, Names, Recording, Test};
 use raftarium_sim::core::{Instant, NodeId};
+use raftarium_sim::{PacketId, Timeline};
 
 use crate::facts::script::Writer;
 use crate::state::{About, State};
@@ -23,8 +23,18 @@ pub(crate) struct Foreign {
     pub(crate) calls: Vec<((usize, Instant), String)>,
     /// The number of lines that only look wrong.
     pub(crate) doubts: usize,
-    /// The servers that have another name in the file: `S1 is S0`.
+    /// The servers that have another name in the file: `S1 is alpha`.
     pub(crate) renamed: Vec<String>,
+    /// The line and the message of each packet.
+    sources: Vec<(usize, Message)>,
+}
+
+impl Foreign {
+    /// Returns the line of a packet, and its fields.
+    pub(crate) fn fields(&self, packet: PacketId) -> Option<(usize, Vec<(&'static str, String)>)> {
+        let &(line, message) = self.sources.get(usize::try_from(packet.0).ok()?)?;
+        Some((line, self.tests[self.shown].0.fields(line, message)))
+    }
 }
 
 // Separate functions can load later.
@@ -78,21 +88,17 @@ impl State {
                 test.messages()
             ));
         }
-        // The page numbers servers from 1 on. S0 comes last, so that the others keep their numbers.
-        let mut order: Vec<_> = test
-            .names
-            .iter()
-            .enumerate()
-            .map(|(place, name)| ((name == "S0", name.len()), name.clone(), place))
-            .collect();
+        let first = u64::from(!test.names.iter().any(|name| name == "S0"));
+        let mut order: Vec<_> =
+            test.names.iter().enumerate().map(|(place, name)| (name.len(), name.clone(), place)).collect();
         order.sort_unstable();
         let (mut ids, mut renamed) = (vec![NodeId(1); order.len()], Vec::new());
-        for ((_, name, place), id) in order.into_iter().zip((1..).map(NodeId)) {
+        for ((_, name, place), id) in order.into_iter().zip((first..).map(NodeId)) {
             (ids[place], test.names[place]) = (id, id.to_string());
             renamed.extend((!name.eq_ignore_ascii_case(&id.to_string())).then(|| format!("{id} is {name}")));
         }
         let verdict = test.check();
-        let Writer { script, times, .. } = Writer::of(&test, ids, verdict.broken.as_ref());
+        let Writer { script, times, sources, .. } = Writer::of(&test, ids, verdict.broken.as_ref());
         let timed = |line: usize| Some((line, *times.get(&line)?));
         let lines = verdict.broken.iter().flat_map(|finding| [Some(finding.line), finding.cause, finding.contradicts]);
         let mut calls: Vec<_> = lines.flatten().filter_map(|line| Some((timed(line)?, test.quote(line)?))).collect();
@@ -103,7 +109,8 @@ impl State {
         if let Some((_, at)) = &broken {
             fresh.go(|timeline| timeline.seek(Instant::from_micros(at.as_micros() - 1)));
         }
-        fresh.foreign = Some(Rc::new(Foreign { tests, shown, broken, calls, doubts: verdict.doubts.len(), renamed }));
+        let doubts = verdict.doubts.len();
+        fresh.foreign = Some(Rc::new(Foreign { tests, shown, broken, calls, doubts, renamed, sources }));
         self.learning = None;
         self.replace_by(fresh);
         Ok(())
@@ -124,8 +131,9 @@ mod tests {
         let before = after(start(), [Action::OpenForeign("run.jsonl".to_owned(), file.to_vec())]);
         let (finding, at) = before.foreign.as_ref().and_then(|it| it.broken.clone()).expect("a finding");
         assert!(finding.story.starts_with("S2 voted for S1 in term 2"), "{}", finding.story);
+        assert_eq!(Vec::from_iter(before.view.servers.iter().map(|server| server.id.0)), [0, 1, 2]);
         let second =
-            |state: &State| (state.view.servers[1].vote, state.view.servers[1].log.len(), state.view.violations.len());
+            |state: &State| (state.view.servers[2].vote, state.view.servers[2].log.len(), state.view.violations.len());
         assert_eq!(second(&before), (Some(NodeId(1)), 2, 0));
         let question = Question { asks: Asks::Leads, about: Thing::Server(NodeId(1)) };
         let then = after(before, [Action::PauseAt(at), Action::Why(question)]);

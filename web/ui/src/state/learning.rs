@@ -228,18 +228,9 @@ impl State {
         };
         let beat = at.map_or(beat, |at| path.beats.iter().rposition(|beat| beat.since <= at).unwrap_or(0));
         let (lesson, path) = (Rc::new(lesson), Rc::new(path));
-        let taught = Taught {
-            lesson,
-            place,
-            next_title,
-            own,
-            path,
-            beat: 0,
-            answer: None,
-            verdict: None,
-            given: vec![],
-            marks: vec![],
-        };
+        let given = own.as_deref().and_then(super::teaching::kept_answers).unwrap_or_default();
+        let taught =
+            Taught { lesson, place, next_title, own, path, beat: 0, answer: None, verdict: None, given, marks: vec![] };
         self.show_beat(taught.at(beat), true);
         if let Some(at) = at {
             self.playing = false;
@@ -286,6 +277,9 @@ impl State {
         if let Some(next) = answer.and_then(|answer| taught.answered(answer)) {
             if let (Some(name), Some(first)) = (taught.course(), next.given.first()) {
                 Rc::make_mut(&mut self.progress).answered(name, first.is_right, &first.answer);
+            }
+            if let Some(own) = &next.own {
+                super::teaching::keep_answers(own, &next.given);
             }
             let is_same_run = next.answer.is_none() && taught.answer.is_none() && next.beat > taught.beat;
             return if is_same_run { self.go_on_to(next) } else { self.show_beat(next, true) };

@@ -3,13 +3,17 @@
 use raftarium_sim::scenario::Scenario;
 use serde_json::{Value, json};
 
-use crate::facts::results::Given;
+use crate::browser::storage;
+use crate::facts::results::{Given, Sent};
 use crate::state::address::parse_file;
 use crate::state::learning::Learning;
 use crate::state::{Dialog, State};
 
 /// The shortest time that an exercise plays after its question, in microseconds.
 const AFTER: u64 = 400_000;
+
+/// The key of the answers to the last own lesson. The tab keeps them, because students share computers.
+const ANSWERS: &str = "raftarium-answers";
 
 /// A dialog for teachers and their students.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,6 +32,19 @@ pub(crate) struct Exercise {
     /// Each answer, and whether it is right.
     pub(crate) answers: Vec<(String, bool)>,
     pub(crate) reason: String,
+}
+
+/// Keeps the answers to the lesson with this text for a reload.
+#[inline(never)]
+pub(super) fn keep_answers(lesson: &str, answers: &[Given]) {
+    let sent = Sent { name: String::new(), answers: answers.to_vec() };
+    storage::set_for_tab(ANSWERS, &[&sent.to_json(), "\n", lesson].concat());
+}
+
+/// Returns the kept answers to the lesson with this text.
+#[inline(never)]
+pub(super) fn kept_answers(lesson: &str) -> Option<Vec<Given>> {
+    Some(Sent::read(storage::of_tab(ANSWERS)?.strip_suffix(lesson)?)?.answers)
 }
 
 impl State {

@@ -12,6 +12,7 @@ use yew::prelude::*;
 use crate::actions::inspector::why::Answer;
 use crate::common::questions::of_record;
 use crate::facts::chronicle::{Reign, lasted};
+use crate::facts::numbering::Numbering;
 use crate::facts::sorts::{Sort, concerns};
 use crate::state::{Action, Explained, State, latest, on, use_dispatch};
 use crate::widgets::choice::Choice;
@@ -29,6 +30,7 @@ pub(crate) struct Props {
     pub(crate) run: u64,
     /// The number of servers.
     pub(crate) servers: usize,
+    pub(crate) numbering: Numbering,
     /// The last question with its answer. If it was about an event, the answer opens below it.
     pub(crate) why: Option<Rc<Explained>>,
 }
@@ -98,8 +100,8 @@ pub(crate) fn Events(props: &Props) -> Html {
         })
     };
     let every = std::iter::once((AttrValue::from(""), AttrValue::from("All servers")));
-    let one = |number: usize| (AttrValue::from(number.to_string()), AttrValue::from(format!("S{number}")));
-    let options: Vec<_> = every.chain((1..=props.servers).map(one)).collect();
+    let one = |id: NodeId| (AttrValue::from(id.0.to_string()), AttrValue::from(id.to_string()));
+    let options: Vec<_> = every.chain(props.numbering.ids(props.servers).map(one)).collect();
     let value = wanted.server.map_or_else(String::new, |server| server.0.to_string());
     html! {
         <aside class="panel inspector events open" id="events" aria-label="Events">

@@ -37,7 +37,6 @@ pub(crate) fn finding(dispatch: &Dispatch, foreign: &Foreign) -> Html {
         <section class="panel clients finding of-check" aria-label="Result of the check">
             if let Some((finding, _)) = &foreign.broken {
                 <p><strong class="broken">{ format!("✗ Line {}: {} is broken. ", finding.line, finding.rule.name()) }</strong>{ format!("{} {}", finding.story, finding.harm) }</p>
-                <ul class="calls">{ for lines }</ul>
             } else if let Some(unread) = foreign.tests[foreign.shown].0.unread() {
                 <p><strong>{ "Can't tell. " }</strong>{ format!("Line {}: {}. In a terminal, raftarium check --field gives the meaning of a field.", unread.line, unread.reason) }</p>
             } else {
@@ -52,6 +51,9 @@ pub(crate) fn finding(dispatch: &Dispatch, foreign: &Foreign) -> Html {
                     <select aria-label="Test" {onchange}>{ for tests }</select>
                 }
             </div>
+            if foreign.broken.is_some() {
+                <ul class="calls">{ for lines }</ul>
+            }
             <p class="muted">
                 if !foreign.renamed.is_empty() {
                     { format!("In the file, {}. ", foreign.renamed.join(", ")) }

@@ -23,6 +23,7 @@ pub(crate) fn packet_facts(dispatch: &Dispatch, state: &State, selected: PacketV
         (None, None) => "not in flight",
     };
     let class = packet.what.term.map_or("", term::class);
+    let recorded = state.foreign.as_ref().and_then(|foreign| foreign.fields(packet.id));
     html! {
         <>
             <div class="head"><h2>{ "Message" }</h2><span class={classes!("tag", class)}>{ name(packet.what) }</span></div>
@@ -32,7 +33,10 @@ pub(crate) fn packet_facts(dispatch: &Dispatch, state: &State, selected: PacketV
             </dl>
             <FigureCard key={packet.id.0} {packet} is_in_flight={now.is_some()} of={(latest().run_version, latest().side)} />
             <dl class="facts">
-                if let Some(term) = packet.what.term {
+                if let Some((line, fields)) = recorded {
+                    { for fields.into_iter().map(|(name, value)| fact(name, value)) }
+                    { fact("Line", line.to_string()) }
+                } else if let Some(term) = packet.what.term {
                     { fact("Term", term.to_string()) }
                 }
                 { fact("Sent", time_link(dispatch, packet.sent)) }

@@ -6,6 +6,7 @@ use raftarium_sim::Address;
 use raftarium_sim::core::Instant;
 
 use crate::facts::diagram::{End, Line, Scene};
+use crate::facts::numbering::Numbering;
 use crate::widgets::geometry::{Point, Size};
 
 /// The space for the names of the lanes.
@@ -95,6 +96,7 @@ pub(crate) enum Room {
 pub(crate) struct Chart {
     pub(crate) size: Size,
     pub(crate) stretch: Stretch,
+    pub(crate) numbering: Numbering,
     pub(crate) servers: usize,
     pub(crate) clients: usize,
 }
@@ -142,7 +144,7 @@ impl Chart {
     /// Returns the middle of a lane.
     pub(crate) fn y(&self, of: Address) -> f64 {
         let lane = match of {
-            Address::Server(id) => id.0.saturating_sub(1) as usize,
+            Address::Server(id) => self.numbering.place(id),
             Address::Client(id) => self.servers + id.0.saturating_sub(1) as usize,
         };
         TOP + (lane as f64 + 0.5) * self.pitch()
@@ -156,7 +158,7 @@ impl Chart {
         }
         let lane = lane as usize;
         if lane < self.servers {
-            Some(Address::Server(raftarium_sim::core::NodeId(lane as u64 + 1)))
+            Some(Address::Server(self.numbering.id(lane)))
         } else {
             let client = u32::try_from(lane - self.servers).ok()?;
             ((client as usize) < self.clients).then_some(Address::Client(raftarium_sim::ClientId(client + 1)))
@@ -238,7 +240,13 @@ mod tests {
     const END: Instant = Instant::from_millis(5_000);
 
     fn chart(stretch: Stretch) -> Chart {
-        Chart { size: Size { width: 1_040.0, height: 278.0 }, stretch, servers: 5, clients: 3 }
+        Chart {
+            size: Size { width: 1_040.0, height: 278.0 },
+            stretch,
+            numbering: Numbering::default(),
+            servers: 5,
+            clients: 3,
+        }
     }
 
     #[test]

@@ -16,6 +16,7 @@ use crate::browser::shape::shape;
 use crate::browser::size::use_size;
 use crate::common::pointing::SPEAKS_FOR_ITSELF;
 use crate::facts::diagram::{Scene, line_words, summary};
+use crate::facts::numbering::Numbering;
 use crate::state::{Action, Pointed, Selection, State, use_dispatch};
 use crate::time::space_time::canvas::Canvas;
 use crate::time::space_time::chart::{Chart, Room, Stretch};
@@ -76,7 +77,8 @@ pub(crate) fn SpaceTime(props: &Props) -> Html {
     };
     let height = Chart::height(servers, clients, room);
     let width = use_size(node.clone()).map_or(0.0, |size| size.width / unit);
-    let chart = Chart { size: Size { width, height }, stretch: stretch.at(state.now), servers, clients };
+    let numbering = Numbering::of(&state.view);
+    let chart = Chart { size: Size { width, height }, stretch: stretch.at(state.now), numbering, servers, clients };
     let (from, to) = chart.stretch.bounds();
     let scene = use_memo((from, to, state.view.hash, state.view.step, state.end), |_| {
         Rc::new(Scene::read(&state.all_records(), &state.view, from, to, state.longest_flight))

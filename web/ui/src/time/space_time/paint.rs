@@ -55,8 +55,8 @@ pub(crate) fn paint(context: &CanvasRenderingContext2d, colours: &Colours<'_>, p
     for client in 1..=chart.clients {
         calls(context, colours, picture, ClientId(client as u32));
     }
-    for server in 1..=chart.servers {
-        life(context, colours, picture, NodeId(server as u64));
+    for server in chart.numbering.ids(chart.servers) {
+        life(context, colours, picture, server);
     }
     writes(context, colours, picture);
     messages(context, colours, picture);
@@ -485,7 +485,7 @@ fn names(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &Pi
     let every = (11.0 / pitch).ceil().max(1.0) as usize;
     context.set_text_align("left");
     context.set_text_baseline("middle");
-    let servers = (1..=chart.servers as u64).map(|id| Address::Server(NodeId(id)));
+    let servers = chart.numbering.ids(chart.servers).map(Address::Server);
     let clients = (1..=chart.clients as u32).map(|id| Address::Client(ClientId(id)));
     for (at, lane) in servers.chain(clients).enumerate() {
         let lit = picture.lane == Some(lane);
