@@ -302,6 +302,8 @@ fn the_answer_follows_the_state_of_the_cluster() {
         (row("false, false, 3, 17, 17, etcdserver: no leader"), 1, "no", "they have no leader"),
         (row("true, false, 3, 17, 17, memberID:1 alarm:CORRUPT "), 1, "no", "Copy its data folder"),
         (CONSUL.replace("leader  ", "follower"), 1, "no", "they have no leader"),
+        (CONSUL.replace("leader  ", "follower"), 1, "no", "the view of one server"),
+        (CONSUL.to_owned(), 0, "if_all_run", "can write to their disks"),
         (CONSUL.replace("8 commits", "9000 commits"), 0, "if_all_run", "carol lacks 9,000 entries"),
         (
             "Node Address State Voter\n---- ------- ----- -----\na 10.0.0.1:8201 leader true\n".to_owned(),

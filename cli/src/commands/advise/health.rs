@@ -120,6 +120,9 @@ impl Cluster {
             let entries = count(server.lacks, "entry", "entries");
             remarks.push(format!("{} lacks {entries}, and helps with writes only after it has them.", server.name));
         }
+        if matches!((&self.trouble, self.source), (Some(Trouble::NoLeader), Some(Source::Consul | Source::Vault))) {
+            remarks.push("This list is the view of one server, which may be cut off. Ask the others, too.".to_owned());
+        }
         if !self.is_live && self.trouble.is_none() && !self.has_lost_majority(status) {
             let servers =
                 if status.servers.iter().all(|server| server.reachable) { "servers" } else { "other servers" };
@@ -128,7 +131,7 @@ impl Cluster {
                     Source::Etcd => "Add the output of `etcdctl endpoint status --cluster -w json`",
                     Source::Consul | Source::Vault => "Name the others with --down",
                 };
-                format!("This holds only if all {servers} run, which the input does not show. {look}.")
+                format!("This holds only if all {servers} run and can write to their disks, which the input does not show. {look}.")
             }));
         }
         remarks
