@@ -159,3 +159,26 @@ test("a server without receipts gets messages, and sends them", async (t) => {
   socket.on("message", () => assert.fail("it has asked for no receipts"));
   await until("its message arrives", () => received.includes(1));
 });
+
+test("mistakes in the set-up get one warning each", async (t) => {
+  const warn = t.mock.method(console, "warn", () => {});
+  const options = { peers: { 2: "127.0.0.1:9", two: "ws://a" }, origins: ["https://a.example/"], secrett: SECRET, secret: null, receive() {}, WebSocket };
+  webSocketTransport(options).close();
+  webSocketTransport(options).accept({ addEventListener() {} });
+
+  const refusing = webSocketTransport({ peers: {}, secret: SECRET, receive() {}, WebSocket });
+  refusing.accept({ addEventListener() {}, send() {}, close() {} }, { headers: { origin: "https://b.example" } });
+  refusing.close();
+
+  const folder = folderOf(t);
+  const red = await start(path.join(folder, "2"), { id: 2, voters: [1, 2], cluster: "red" });
+  let refusals = 0;
+  const blue = await start(path.join(folder, "1"), { voters: [1, 2], cluster: "blue", send: (_, bytes) => red.receive(bytes) && refusals++ });
+  await until("two messages are refused", () => refusals >= 2);
+  await Promise.all([red.close(), blue.close()]);
+
+  const texts = warn.mock.calls.map((call) => call.arguments[0]);
+  for (const words of ["no option secrett", '"two"', "Begin it with ws://", "last slash", "no request", "b.example", 'Its own is "red"']) {
+    assert.equal(texts.filter((text) => text.includes(words)).length, 1, `${words}: ${texts}`);
+  }
+});

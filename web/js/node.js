@@ -5,6 +5,7 @@ import { wasm } from "./node-pkg/raftarium_node_inline.js";
 import { checked, timeOf, toBytes, toIds, toLimits } from "./node/arguments.js";
 import { clusterOf, withCluster } from "./node/cluster.js";
 import { claim, Disk, loadRecords, storageFailed } from "./node/disk.js";
+import { warn } from "./node/warn.js";
 import { RaftariumError } from "./shell/error.js";
 import { load } from "./shell/load.js";
 import { unpack } from "./shell/unpack.js";
@@ -140,6 +141,10 @@ export class RaftNode {
     try {
       this.#input((core, now) => core.receive(now, bytes));
     } catch (error) {
+      if (error?.message?.startsWith("the sender belongs to cluster")) {
+        const own = JSON.stringify(this.#options.cluster) ?? "none";
+        warn(`server ${this.id} refuses messages of a server with another option \`cluster\`. Its own is ${own}.`);
+      }
       if (error?.code === "invalid-message") return error;
       if (error === panic) throw error;
       this.#stop(error);

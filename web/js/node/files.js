@@ -80,7 +80,7 @@ export function fileStorage(folder) {
         end += HEAD + body.length;
       }
       // A crash can tear only the last frame, and never the first one.
-      if (end === 0 || goesOn(bytes, end)) throw new Error(`${file} is damaged after byte ${end}; replace this server`);
+      if (end === 0 || goesOn(bytes, end)) throw new Error(`${file} is damaged after byte ${end}; replace this server by one with a new id, with setVoters`);
       if (end < bytes.length) await truncate(file, end);
       return records;
     },

@@ -33,7 +33,7 @@ export interface TransportOptions {
   origins?: readonly string[];
   /** The time in milliseconds after which a silent connection is replaced: 1,000 to 600,000. The default is 5,000. */
   timeout?: number;
-  /** Gets the errors of connections and of `receive`. */
+  /** Gets the errors of connections and of `receive`. Without it, each reason for a refusal is printed once. */
   onError?(error: unknown): void;
 }
 

@@ -5,6 +5,7 @@
 
 import { RaftariumError } from "../shell/error.js";
 import { handshake } from "./handshake.js";
+import { warn } from "./warn.js";
 
 /** @import { Socket, Transport, TransportOptions, Upgrade } from "./websocket.js" */
 /**
@@ -33,8 +34,7 @@ const WAITING_MAX = 16;
 const BUFFER_MAX = 64 * 2 ** 20;
 const SECRET_MIN = 16;
 const EMPTY = new Uint8Array();
-
-let hasWarned = false;
+const OPTIONS = ["peers", "receive", "WebSocket", "secret", "origins", "timeout", "onError"];
 
 /** @param {string} message @param {unknown} given @param {string} [allowed] */
 const invalid = (message, given, allowed) => new RaftariumError({ code: "invalid-argument", message, given, allowed }, undefined);
@@ -60,10 +60,14 @@ function check(options) {
     const allowed = `a text with at least ${SECRET_MIN} characters, or null`;
     throw invalid(`secret must be ${allowed}`, typeof secret, allowed);
   }
-  if (secret === undefined && !hasWarned) {
-    hasWarned = true;
-    console.warn("Raftarium: without a `secret`, everyone who reaches this server can change its data. `secret: null` ends this warning.");
+  // Earlier programs may rely on these, so they are no errors.
+  if (secret === undefined) warn("without a `secret`, everyone who reaches this server can change its data. `secret: null` ends this warning.");
+  for (const name of Object.keys(options)) if (!OPTIONS.includes(name)) warn(`the transport has no option ${name}. It has ${OPTIONS.join(", ")}.`);
+  for (const [id, url] of Object.entries(peers)) {
+    if (!/^\d+$/.test(id)) warn(`peers has ${JSON.stringify(id)}, which is no id of a server.`);
+    else if (url && !/^([a-z+]+:\/)?\//i.test(url)) warn(`the URL of server ${id} is ${JSON.stringify(url)}. Begin it with ws:// or wss://.`);
   }
+  for (const origin of origins) if (/:\/\/.*\//.test(origin)) warn(`no page has the origin ${JSON.stringify(origin)}. End it before the last slash.`);
 }
 
 /** @param {TransportOptions} options @returns {Transport} */
@@ -90,7 +94,8 @@ export function webSocketTransport(options) {
     if (!sockets.has(socket)) return;
     drop(socket);
     const error = new RaftariumError({ code: "refused-connection", message: `a connection was closed: ${reason}`, given: undefined, allowed: undefined }, undefined);
-    safely(() => Promise.reject(error));
+    if (onError) safely(() => Promise.reject(error));
+    else warn(`${error.message}.`);
   }
 
   /**
@@ -143,6 +148,7 @@ export function webSocketTransport(options) {
       },
     });
     // Every web page can reach 127.0.0.1. Only browsers send an origin.
+    if (!request && !proofs) warn("`accept` has got no request, so it can't refuse the web pages of strangers. Pass the request, or set a `secret`.");
     const headers = request?.headers;
     const origin = typeof headers?.get === "function" ? headers.get("origin") : headers?.origin;
     if (origin && !origins.includes(origin)) refuse(socket, `it comes from a web page of ${JSON.stringify(origin)}, which is not in \`origins\``);
