@@ -2,4 +2,5 @@
 
 pub(crate) mod commands;
 pub(crate) mod orders;
+pub(crate) mod own;
 pub(crate) mod setup;

@@ -235,6 +235,6 @@ fn receive(load: Load) {
             Parcel::Request(..) => {}
             Parcel::Reply(_, bytes) => drop(encoding::decode::<Reply<Option<String>>>(&bytes)),
         }),
-        Load::Letters(_) | Load::Skips(_) => {}
+        Load::Letters(_) | Load::Skips(_) | Load::Hashes(_) => {}
     }
 }

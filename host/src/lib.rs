@@ -29,7 +29,7 @@
 //! ```
 //!
 //! Included are a durable log, snapshots, encrypted connections between the servers, [sessions](Raft::apply_once) for clients that
-//! repeat commands, [reads](Raft::read) on every server, a [clock](At::time_ms) for times to live, the replacement of servers,
+//! repeat commands, [reads](Raft::read) and [watches](Raft::watch) on every server, a [clock](At::time_ms) for times to live, the replacement of servers,
 //! backups, and the [commands](start) to run it all.
 //!
 //! **Not included:** a protocol for your clients, several groups in one process, and a state that is larger than the memory.
@@ -43,9 +43,11 @@ mod admin;
 mod bad_bytes;
 mod call;
 mod clock;
+mod delay;
 mod encoding;
 mod error;
 mod machine;
+mod metrics;
 mod net;
 mod options;
 mod peer;
@@ -59,12 +61,14 @@ mod storage;
 mod sys;
 #[cfg(feature = "testing")]
 pub mod testing;
+mod watch;
 pub mod wire;
 
 pub use address::Address;
 pub use admin::commands::{start, start_with};
 pub use admin::setup::{create, join, key, recover, restore, skip};
 pub use call::Call;
+pub use delay::Delay;
 pub use error::{Error, Result};
 pub use machine::{At, Migration, StateMachine};
 #[cfg(feature = "rustls")]
@@ -76,4 +80,6 @@ pub use raftarium_core::Role;
 pub use raftarium_core::sessions::{SessionError, SessionLimits};
 pub use raftarium_ops::Agreement;
 pub use raftarium_secure::PublicKey;
+pub use server::notices::Notice;
 pub use status::{Member, Status};
+pub use watch::Watch;

@@ -69,6 +69,15 @@ pub trait StateMachine: Default + Serialize + DeserializeOwned + Send + 'static 
         None
     }
 
+    /// Returns the next time at which readers see another state without a command, such as the end of a time to live. `None` if
+    /// there is no such time. It runs after each batch of commands.
+    ///
+    /// Only an entry advances the time of the cluster. So a read after this time appends one, at most once a second. By default,
+    /// each second can make a difference. If your readers ignore the time, return `None`: an idle cluster then appends nothing.
+    fn next_expiry(&self, at: At) -> Option<u64> {
+        Some(at.time_ms.saturating_add(1_000))
+    }
+
     /// Returns the limits of the sessions in a new cluster. All servers must return the same ones.
     #[must_use]
     fn session_limits() -> SessionLimits {
@@ -94,7 +103,8 @@ pub struct At {
     ///
     /// The leader writes its clock into each command, unless that clock is ahead of those of most servers. If it is behind an
     /// earlier leader's, the time advances slightly slower until both agree. A jump of a clock counts only after it has lasted
-    /// for a minute. A read gets a time that is about a second old at most.
+    /// for a minute. A read gets a time that is about a second old at most, unless the state
+    /// [can't have changed](StateMachine::next_expiry) since.
     pub time_ms: u64,
     /// The [version](StateMachine::VERSION) whose behaviour is in force.
     pub version: u32,

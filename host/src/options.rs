@@ -8,8 +8,10 @@ use std::time::Duration;
 
 use raftarium_core::{ClusterId, Config, Node, Settings};
 use raftarium_flight::Commands;
+use raftarium_ops::Autopilot;
 
 use crate::address::{Address, Addresses};
+use crate::admin::own::{Own, Usage};
 use crate::admin::setup::{self, latest};
 use crate::clock::Clock;
 use crate::error::{Error, Result};
@@ -25,9 +27,13 @@ use crate::serve::{Reception, Serve};
 use crate::server::facts::Facts;
 use crate::server::flight::Flight;
 use crate::server::roster::Roster;
-use crate::server::{Parts, Server};
+use crate::server::{Parts, Server, audit};
 use crate::storage::later::Later;
 use crate::storage::{SERVERS, Storage};
+use crate::watch::Watchers;
+
+/// The longest time in an option: a year.
+const LONGEST: Duration = Duration::from_secs(365 * 86_400);
 
 /// The options of a server. All of them can differ between the servers of a cluster, and change with each start.
 ///
@@ -55,6 +61,11 @@ pub struct Options<M: StateMachine> {
     #[cfg(feature = "rustls")]
     tls: Option<crate::Tls>,
     flight: Option<Flight>,
+    compare_every: Option<Duration>,
+    autopilot: Option<Autopilot>,
+    is_spare: bool,
+    stop_timeout: Duration,
+    pub(crate) own: Own,
 }
 
 impl<M: StateMachine> Default for Options<M> {
@@ -72,6 +83,11 @@ impl<M: StateMachine> Default for Options<M> {
             #[cfg(feature = "rustls")]
             tls: None,
             flight: None,
+            compare_every: Some(Duration::from_secs(20)),
+            autopilot: None,
+            is_spare: false,
+            stop_timeout: Duration::from_secs(10),
+            own: Own::default(),
         }
     }
 }
@@ -106,6 +122,53 @@ impl<M: StateMachine> Options<M> {
     /// with [`Error::Busy`].
     pub fn waiting_max(self, calls: usize, bytes: usize) -> Self {
         Self { waiting_max: (calls, bytes), ..self }
+    }
+
+    /// Compares the states of the servers after this time (20 s), or never. A server halts if a majority of the voters agrees on
+    /// another state, until it is [rebuilt](Raft::rebuild). Choose the same time for all servers.
+    ///
+    /// The time doubles for each doubling of the state beyond two million values. The comparison ignores the order within maps
+    /// and sequences, so it works with hash maps.
+    pub fn compare_every(self, time: Option<Duration>) -> Self {
+        Self { compare_every: time.map(|time| time.min(LONGEST)), ..self }
+    }
+
+    /// Lets this server, while it leads, replace a voter that has been silent for this time. It takes a [spare](Self::spare) that
+    /// is up to date, and only while a majority works. The number of voters stays. A replaced server can't come back, so choose
+    /// more time than a restart of its machine takes.
+    pub fn autopilot(self, dead_after: Duration) -> Self {
+        let mut autopilot = Autopilot::new(usize::MAX);
+        (autopilot.dead_after, autopilot.stable_after) = (dead_after, Duration::from_secs(1));
+        Self { autopilot: Some(autopilot), ..self }
+    }
+
+    /// Lets the [autopilot](Self::autopilot) give this server a vote, once it is a [learner](Raft::add_learner).
+    pub fn spare(self) -> Self {
+        Self { is_spare: true, ..self }
+    }
+
+    /// Lets a stop wait this long (10 s) for the [work of the program](Raft::delay_stop).
+    pub fn stop_timeout(self, longest: Duration) -> Self {
+        Self { stop_timeout: longest.min(LONGEST), ..self }
+    }
+
+    /// Adds a flag to the command `serve` of [`start_with`](crate::start_with). `usage` is its name, with a word for its value if
+    /// it has one: `--http ADDRESS`. [`Raft::flag`] returns the value.
+    pub fn flag(mut self, usage: &str, help: &str) -> Self {
+        self.own.flags.push(Usage { words: usage.into(), help: help.into() });
+        self
+    }
+
+    /// Adds a command to [`start_with`](crate::start_with). `usage` is its name, with a word for each value: `greet NAME [TIMES]`.
+    /// `run` gets the values, and returns the text to print.
+    pub fn command(
+        mut self,
+        usage: &str,
+        help: &str,
+        run: impl Fn(&[&str]) -> Result<String> + Send + Sync + 'static,
+    ) -> Self {
+        self.own.commands.push((Usage { words: usage.into(), help: help.into() }, Box::new(run)));
+        self
     }
 
     /// Listens at this address, instead of the one that the other servers know. A container or a router may need it.
@@ -177,7 +240,7 @@ impl<M: StateMachine> Options<M> {
     pub fn open(self, folder: impl AsRef<Path>) -> Result<Raft<M>> {
         let folder = folder.as_ref();
         let (later, expected) = (Later::start()?, self.identity.as_ref().map(|(identity, _)| identity.id()));
-        let (storage, durable, state) = Storage::open(folder, expected, later.clone())?;
+        let (storage, durable, state) = Storage::open_damaged(folder, expected, later.clone())?;
         let id = storage.id();
 
         let known = Servers::read(&folder.join(SERVERS))?;
@@ -192,20 +255,39 @@ impl<M: StateMachine> Options<M> {
         let (roster, skipped) = (Roster::read(folder, &known)?, setup::skipped(folder)?);
         let context = latest(&durable).context(id);
         let context = context.and_then(|context| std::str::from_utf8(context).ok()?.parse().ok());
-        let given = self.addresses.get(&id).cloned().map(Peer::from);
+        // The cluster learns the line of a server that has moved only after its start.
+        let moved = setup::own_line(folder, id).filter(|line| Some(&line.address) == self.listen.as_ref());
+        let given = self.addresses.get(&id).cloned().map(Peer::from).or(moved);
         let me = given.or_else(|| known.get(id).cloned()).or(context).ok_or_else(|| format!("{id} has no address"))?;
         let listeners = listener::bind(self.listen.as_ref().unwrap_or(&me.address))?;
 
         let clock = Clock::start();
         let node = Node::start(id, config, durable, storage.boot(), clock.now())?;
-        let (patience, facts, flight) = (self.patience, Arc::<Facts>::default(), self.flight);
-        let room = Room::new(self.waiting_max);
-        let about = Arc::new(About { id, me, clock, patience, facts: Arc::clone(&facts), room, end: End::default() });
-        let parts = Parts { node, state, storage, roster, skipped, later, links, clock, patience, facts, flight };
-        let (mut server, inputs) = Server::start(parts)?;
-        let (raft, facts) = (Raft::new(inputs.clone(), Arc::clone(&about)), Arc::clone(&about.facts));
-        let reception =
-            Reception { inputs, raft: raft.weak(), facts, identity: identity.clone(), clients: self.clients };
+        let (patience, facts) = (self.patience, Arc::new(Facts::new(self.compare_every)));
+        let (room, flags, watchers) = (Room::new(self.waiting_max), self.own.given, Arc::new(Watchers::new()));
+        let about =
+            Arc::new(About { id, me, clock, patience, facts: Arc::clone(&facts), room, flags, end: End::default() });
+        let (mut server, inputs) = Server::start(Parts {
+            node,
+            state,
+            differs: audit::earlier_difference(folder)?,
+            storage,
+            roster,
+            skipped,
+            later,
+            links,
+            clock,
+            patience,
+            facts,
+            flight: self.flight,
+            watchers: Arc::clone(&watchers),
+            autopilot: self.autopilot,
+            stop_timeout: self.stop_timeout,
+        })?;
+        let (raft, facts) =
+            (Raft::new(inputs.clone(), Arc::clone(&about), Arc::downgrade(&watchers)), Arc::clone(&about.facts));
+        let (clients, is_spare) = (self.clients, self.is_spare);
+        let reception = Reception { inputs, raft: raft.weak(), facts, identity: identity.clone(), clients, is_spare };
         let listening = listener::listen(listeners, identity, reception)?;
         crate::sys::spawn("raft", move || {
             let ender = Ender(about);
@@ -227,6 +309,7 @@ struct Ender(Arc<About>);
 impl Drop for Ender {
     fn drop(&mut self) {
         self.0.end.set(Err(Error::Stopped("its main thread has panicked".into())));
+        self.0.facts.delays.ask();
     }
 }
 

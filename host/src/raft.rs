@@ -1,6 +1,10 @@
 //! A running server, as the service sees it.
 
-use std::sync::{Arc, Mutex};
+mod operating;
+mod watching;
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, Weak};
 use std::time::Duration;
 
 use raftarium_core::sessions::{Request as SessionRequest, Sequence, SessionError, SessionId};
@@ -25,6 +29,7 @@ use crate::status::Status;
 use crate::storage::backup;
 use crate::sys::channel::{self, Sender};
 use crate::sys::{self, Locked, system};
+use crate::watch::Watchers;
 
 /// The most bytes that a session adds to a command.
 const ENVELOPE: usize = 41;
@@ -40,13 +45,16 @@ const COMPARE_MAX: Duration = Duration::from_secs(10);
 pub struct Raft<M: StateMachine> {
     inputs: Sender<Input<M>>,
     server: Arc<About>,
+    /// They end with the threads of the server, even after a panic.
+    watchers: Weak<Watchers<M>>,
     /// `None` for the threads of the server itself.
     guard: Option<Arc<Guard<M>>>,
 }
 
 impl<M: StateMachine> Clone for Raft<M> {
     fn clone(&self) -> Self {
-        Self { inputs: self.inputs.clone(), server: Arc::clone(&self.server), guard: self.guard.clone() }
+        let (server, watchers) = (Arc::clone(&self.server), Weak::clone(&self.watchers));
+        Self { inputs: self.inputs.clone(), server, watchers, guard: self.guard.clone() }
     }
 }
 
@@ -58,6 +66,7 @@ pub(crate) struct About {
     pub(crate) patience: Duration,
     pub(crate) facts: Arc<Facts>,
     pub(crate) room: Arc<Room>,
+    pub(crate) flags: BTreeMap<String, String>,
     pub(crate) end: End,
 }
 
@@ -114,9 +123,9 @@ pub struct Changed {
 }
 
 impl<M: StateMachine> Raft<M> {
-    pub(crate) fn new(inputs: Sender<Input<M>>, server: Arc<About>) -> Self {
+    pub(crate) fn new(inputs: Sender<Input<M>>, server: Arc<About>, watchers: Weak<Watchers<M>>) -> Self {
         let guard = Some(Arc::new(Guard(inputs.clone())));
-        Self { inputs, server, guard }
+        Self { inputs, server, watchers, guard }
     }
 
     /// Returns a handle that doesn't keep the server running.
@@ -269,16 +278,12 @@ impl<M: StateMachine> Raft<M> {
 
     /// Returns the status of this server.
     pub fn status(&self) -> Call<Status> {
-        let (answer, call) = Call::new();
-        self.send(Input::Status(answer));
-        call
+        self.call(Input::Status)
     }
 
     /// Returns the list of the members, for [`join`](crate::join).
     pub fn servers(&self) -> Call<String> {
-        let (answer, call) = Call::new();
-        self.send(Input::Servers(answer));
-        call
+        self.call(Input::Servers)
     }
 
     /// Takes all steps towards a cluster without the server `old` and with the server `new`, and returns its voters. One of the
@@ -289,10 +294,7 @@ impl<M: StateMachine> Raft<M> {
             return Call::failed(Error::Refused(why.into()));
         }
         let (old, new) = (old.map(NodeId), new.map(|(id, peer)| (NodeId(id), peer)));
-        self.ask(Request::ChangeMembers { old, new }, None, self.until(), |reply| match reply {
-            Reply::Voters(voters) => Ok(voters.into_iter().map(|id| id.0).collect()),
-            other => applied(other).and(Err(Error::Unknown("the reply is invalid".into()))),
-        })
+        self.ask(Request::ChangeMembers { old, new }, None, self.until(), operating::named)
     }
 
     /// Adds a server. It must run, with files from [`join`](crate::join).

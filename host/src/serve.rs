@@ -28,6 +28,7 @@ pub(crate) struct Reception<M: StateMachine> {
     pub(crate) facts: Arc<Facts>,
     pub(crate) identity: Identity,
     pub(crate) clients: Option<Serve<M>>,
+    pub(crate) is_spare: bool,
 }
 
 impl<M: StateMachine> Receiver for Reception<M> {
@@ -37,8 +38,9 @@ impl<M: StateMachine> Receiver for Reception<M> {
             Load::Message(message) if self.identity.is_removed(from) => pass(Input::Removed(message)),
             Load::Message(message) => pass(Input::Peer(message)),
             Load::Letters(letters) => pass(Input::Letters(letters, from.0 != 0 && !self.identity.is_removed(from))),
-            Load::Parcels(_) | Load::Skips(_) if self.identity.is_removed(from) => Ok(()),
+            Load::Parcels(_) | Load::Skips(_) | Load::Hashes(_) if self.identity.is_removed(from) => Ok(()),
             Load::Skips(fates) => pass(Input::Skips(from, fates)),
+            Load::Hashes(hashes) => pass(Input::Hashes(from, hashes)),
             Load::Parcels(parcels) => parcels.into_iter().try_for_each(|parcel| {
                 pass(match parcel {
                     Parcel::Request(id, request) => Input::Request((from, id), request),
@@ -57,6 +59,7 @@ impl<M: StateMachine> Receiver for Reception<M> {
             version: M::VERSION,
             is_halted: self.facts.halted.locked().is_some(),
             wall: self.facts.wall.locked().now(),
+            is_spare: self.is_spare,
         }
     }
 

@@ -2,12 +2,15 @@
 
 pub(crate) mod applier;
 pub(crate) mod asks;
+pub(crate) mod audit;
+mod autopilot;
 mod desk;
 mod events;
 pub(crate) mod facts;
 pub(crate) mod flight;
 mod gather;
 mod members;
+pub(crate) mod notices;
 mod proposals;
 mod replies;
 mod report;
@@ -15,6 +18,7 @@ pub(crate) mod roster;
 mod skips;
 mod snapshots;
 mod stop;
+mod upkeep;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -24,23 +28,29 @@ use raftarium_core::sessions::SessionId;
 use raftarium_core::{
     Entry, Instant, LogIndex, Message, Node, NodeId, Outcome, Output, PersistId, Resolution, Settings, Term,
 };
+use raftarium_ops::Autopilot;
 
 use self::applier::{Applier, Job, Saver, Waiter};
 use self::asks::{Asks, Read, Wish};
+use self::audit::{Audit, Hashed, Hashes};
 use self::desk::{Desk, Handed};
 use self::facts::Facts;
 use self::flight::{Flight, RecordedNode};
 use self::gather::Gather;
+use self::members::Joins;
+use self::notices::{Notice, Notices};
 use self::replies::{Asker, Replies};
 use self::roster::Roster;
 use self::skips::{Compared, Skips};
 use self::snapshots::Snapshots;
 use self::stop::Stop;
+use self::upkeep::Upkeep;
 use crate::call::Answer;
 use crate::clock::{Clock, LeaderClock};
 use crate::encoding::Encoding;
 use crate::error::{Error, Result};
 use crate::machine::StateMachine;
+use crate::metrics::Timings;
 use crate::net::letters::Letter;
 use crate::net::link::Fate;
 use crate::net::links::Links;
@@ -49,9 +59,11 @@ use crate::state::{Applied, Skip, State};
 use crate::status::Status;
 use crate::storage::disk::{self, Report, Task};
 use crate::storage::later::Later;
+use crate::storage::log_file::Corrupt;
 use crate::storage::{FAILED, Storage, Update};
 use crate::sys::channel::{self, Receiver, RecvTimeoutError, Sender};
 use crate::sys::{self, Locked, Thread};
+use crate::watch::{Feed, Watchers};
 
 pub(crate) enum Input<M: StateMachine> {
     Peer(Message),
@@ -63,6 +75,11 @@ pub(crate) enum Input<M: StateMachine> {
     Skips(NodeId, Vec<(LogIndex, Fate)>),
     /// The state machine has compared them with its own.
     Compared(Compared),
+    /// The latest hashes of another server's state.
+    Hashes(NodeId, Hashes),
+    Hashed(Hashed),
+    /// The state machine has taken the leader's snapshot, or can't read it.
+    Replaced(Result<(), Error>),
     /// A request of another server.
     Request(Asker, Request),
     /// The reply to a request of this server.
@@ -87,6 +104,14 @@ pub(crate) enum Input<M: StateMachine> {
     Read(Read<M>),
     /// Read the state of this server, even if it is old.
     ReadHere(Read<M>),
+    /// Read the current state, even if its time is old.
+    Ready(Read<M>),
+    Notices(Feed<Notice>),
+    Metrics(Answer<String>),
+    /// Take a snapshot, until this time.
+    Snapshot(Answer<u64>, Instant),
+    /// Get a snapshot of the leader, until this time.
+    Rebuild(Answer<()>, Instant),
     Save(Encoding, Saver),
     Status(Answer<Status>),
     /// List the members with their keys.
@@ -130,6 +155,12 @@ pub(crate) struct Server<M: StateMachine> {
     gather: Gather,
     roster: Roster,
     snapshots: Snapshots,
+    watchers: Arc<Watchers<M>>,
+    notices: Notices,
+    upkeep: Upkeep,
+    audit: Audit,
+    autopilot: Option<Autopilot>,
+    timings: Timings,
     /// The skips that the links carry. They can be ahead of those of the state machine.
     skips: Skips,
     /// The servers whose data differs from this one's, each with an entry that only one side has skipped.
@@ -141,6 +172,7 @@ pub(crate) struct Server<M: StateMachine> {
     chores_at: Instant,
     /// The longest time that a call waits.
     patience: Duration,
+    stop_timeout: Duration,
     is_removed: bool,
     stop: Option<Stop>,
 }
@@ -148,7 +180,9 @@ pub(crate) struct Server<M: StateMachine> {
 /// The parts from which a server starts.
 pub(crate) struct Parts<M: StateMachine> {
     pub(crate) node: Node,
-    pub(crate) state: State<M>,
+    pub(crate) state: Result<State<M>, Corrupt>,
+    /// The reason to halt, if the state differs from that of the majority.
+    pub(crate) differs: Option<String>,
     pub(crate) storage: Storage,
     pub(crate) roster: Roster,
     /// The entries that an operator has skipped.
@@ -159,15 +193,26 @@ pub(crate) struct Parts<M: StateMachine> {
     pub(crate) patience: Duration,
     pub(crate) facts: Arc<Facts>,
     pub(crate) flight: Option<Flight>,
+    pub(crate) watchers: Arc<Watchers<M>>,
+    pub(crate) autopilot: Option<Autopilot>,
+    pub(crate) stop_timeout: Duration,
 }
 
 impl<M: StateMachine> Server<M> {
     /// Starts the threads of a server. Returns the server, and the sender for its inputs.
     pub(crate) fn start(parts: Parts<M>) -> Result<(Self, Sender<Input<M>>)> {
-        let Parts { mut node, state, storage, roster, skipped, later, links, clock, patience, facts, flight } = parts;
+        let Parts { mut node, storage, roster, skipped, later, links, clock, facts, watchers, .. } = parts;
+        let damage = parts.state.as_ref().err().map(|damage| format!("{}: {}", damage.file.display(), damage.found));
+        if let Some(damage) = &damage {
+            let alone = |_| {
+                format!("{damage}. No other voter has the data. Keep this folder, and restore a backup in a new one")
+            };
+            node.request_snapshot(clock.now()).map_err(alone)?;
+        }
+        let state = parts.state.unwrap_or_default();
         let ((sender, inputs), (applier, jobs)) = (channel::bounded(INPUTS_MAX), channel::unbounded());
         let (desk, replies) = (Arc::new(Desk::new()), Arc::new(Replies::new(Arc::clone(&links))));
-        facts.note(&state);
+        facts.note(&state, node.applied_index());
         let skips = Skips::new(&skipped);
         links.carry_skips(&skips.list());
         let mut machine = Applier {
@@ -175,12 +220,21 @@ impl<M: StateMachine> Server<M> {
             last: node.applied_index(),
             skips: skips.clone(),
             halted: None,
+            replaced: 0,
+            watchers: Arc::clone(&watchers),
             facts: Arc::clone(&facts),
             desk: Arc::clone(&desk),
             replies: Arc::clone(&replies),
             inputs: sender.clone(),
             later: later.clone(),
         };
+        let mut audit = Audit::default();
+        audit.is_noted = parts.differs.is_some();
+        if let Some(why) =
+            damage.map(|damage| format!("it waits for a snapshot of the leader. {damage}")).or(parts.differs)
+        {
+            machine.halt(why);
+        }
         let states = sys::spawn("raft-state", move || machine.run(&jobs))?;
         let reports = sender.clone();
         // An error means that the server has ended.
@@ -188,7 +242,7 @@ impl<M: StateMachine> Server<M> {
         node.observe();
         let mut server = Self {
             asks: Asks::new(node.boot()),
-            node: RecordedNode::new(node, flight, clock.now())?,
+            node: RecordedNode::new(node, parts.flight, clock.now())?,
             disk,
             applier,
             threads: [states, writes],
@@ -206,12 +260,19 @@ impl<M: StateMachine> Server<M> {
             gather: Gather::default(),
             roster,
             snapshots: Snapshots::default(),
+            watchers,
+            notices: Notices::default(),
+            upkeep: Upkeep::default(),
+            audit,
+            autopilot: parts.autopilot,
+            timings: Timings::default(),
             skips,
             dissenters: BTreeMap::new(),
             switch: LogIndex::ZERO,
             may_be_new: true,
             chores_at: Instant::ZERO,
-            patience,
+            patience: parts.patience,
+            stop_timeout: parts.stop_timeout,
             is_removed: false,
             stop: None,
         };
@@ -226,7 +287,10 @@ impl<M: StateMachine> Server<M> {
             self.notice_removal();
             self.check_skips();
             self.look_at_asks();
+            self.announce_commit();
             self.carry_out();
+            self.give_notices();
+            self.watchers.end_late(self.clock.now());
             if self.has_stopped() {
                 return Ok(());
             }
@@ -242,6 +306,7 @@ impl<M: StateMachine> Server<M> {
                 let Ok(input) = self.inputs.try_recv() else { break };
                 self.take(input)?;
             }
+            self.send_queued();
             self.propose_gathered();
             self.node.wake(self.clock.now());
         }
@@ -251,7 +316,8 @@ impl<M: StateMachine> Server<M> {
     fn wait(&self) -> Duration {
         let (deadline, gathered) = (self.node.deadline(), self.gather.until());
         let deadlines = [deadline.map(|deadline| deadline.at), gathered, self.next_look(), self.next_stop()];
-        deadlines.into_iter().flatten().fold(self.chores_at, Instant::min).since(self.clock.now())
+        let deadlines = deadlines.into_iter().chain([self.notices.next_commit(), self.watchers.next_end()]);
+        deadlines.flatten().fold(self.chores_at, Instant::min).since(self.clock.now())
     }
 
     fn do_chores(&mut self) -> Result<()> {
@@ -275,8 +341,11 @@ impl<M: StateMachine> Server<M> {
             self.hand_over(now, true);
         }
         self.raise_version();
-        self.offer_snapshot();
+        self.look_at_upkeep();
         self.mend_snapshot();
+        self.hash_while_idle(now);
+        self.steer(now);
+        self.watchers.drop_unwanted();
         Ok(())
     }
 
@@ -379,6 +448,9 @@ impl<M: StateMachine> Server<M> {
             }
             Input::Skips(other, fates) => self.hear_skips(other, fates),
             Input::Compared(compared) => self.compared_skips(compared),
+            Input::Hashes(other, hashes) => self.hear_hashes(other, hashes),
+            Input::Hashed(hashed) => self.hashed(hashed),
+            Input::Replaced(result) => self.rebuilt(&result),
             Input::Request(asker, Request::Propose(_)) if !self.replies.begin(asker) => {}
             Input::Request(asker, request) => {
                 let from = Origin::There(asker);
@@ -402,6 +474,11 @@ impl<M: StateMachine> Server<M> {
             Input::Ticked => self.ticked(),
             Input::Read(read) => self.read(read),
             Input::ReadHere(read) => self.read_here(read),
+            Input::Ready(read) => self.read_now(read),
+            Input::Notices(feed) => self.notices.add(feed),
+            Input::Metrics(answer) => _ = answer.send(Ok(self.timings.text(&self.status()))),
+            Input::Snapshot(answer, until) => self.want_snapshot(answer, until),
+            Input::Rebuild(answer, until) => self.want_rebuild(answer, until),
             Input::Save(encoding, save) => self.apply(Job::Save(encoding, save)),
             Input::Status(answer) => _ = answer.send(Ok(self.status())),
             Input::Servers(answer) => _ = answer.send(Ok(self.servers().to_string())),
@@ -413,9 +490,13 @@ impl<M: StateMachine> Server<M> {
 
     fn took_disk(&mut self, now: Instant, report: Report<M>) -> Result<()> {
         match report {
-            Report::Written(id) => self.written(now, id)?,
+            Report::Written(id, time) => {
+                self.timings.syncs.add(time);
+                self.written(now, id)?;
+            }
             Report::Installed(id, state) => {
                 self.snapshots.written();
+                self.forget_hashes();
                 self.apply(Job::Replace(self.node.log().snapshot().index, state));
                 self.written(now, id)?;
                 // The entries that the snapshot covers will not be applied here. Their sessions know the answers.
@@ -430,6 +511,8 @@ impl<M: StateMachine> Server<M> {
                 if index > self.node.log().snapshot().index {
                     self.node.compact(now, index)?;
                 }
+                self.timings.snapshots.add(now.since(self.snapshots.began));
+                self.look_at_upkeep();
             }
             Report::Chunk(request, data, total) => {
                 // The node refuses the chunk if the follower no longer needs it.
@@ -463,7 +546,9 @@ impl<M: StateMachine> Server<M> {
                 None
             }
             Request::Propose(_) => Some(Reply::Again("this server does not lead".into())),
-            Request::ChangeMembers { old, new } => Some(self.change_members(now, old, new)),
+            Request::ChangeMembers { old, new } => Some(self.change_members(now, old, new, Joins::Voter)),
+            Request::AddLearner(id, peer) => Some(self.change_members(now, None, Some((id, peer)), Joins::Learner)),
+            Request::HandOver { from, to } => Some(self.hand_over_on_demand(now, from, to)),
             Request::Hash => Some(Reply::Hash(*self.facts.marked.locked())),
         }
     }

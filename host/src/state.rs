@@ -1,6 +1,7 @@
 //! The replicated state: the state machine of the service, the sessions of its clients, and the time of the cluster.
 
 pub(crate) mod control;
+pub(crate) mod digest;
 pub(crate) mod stored;
 
 use raftarium_core::sessions::{Envelope, Request, SessionId, SessionLimits, Sessions, Verdict};

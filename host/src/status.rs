@@ -1,6 +1,6 @@
-//! The status of a server, for people and for Prometheus.
+//! The status of a server.
 
-use std::fmt::{self, Write};
+use std::fmt;
 
 use raftarium_core::Role;
 use serde::{Deserialize, Serialize};
@@ -52,6 +52,9 @@ pub struct Status {
     /// The members whose program has a lower version than this server's. Only the leader knows all of them.
     #[serde(default)]
     pub older_members: Vec<u64>,
+    /// The members that had other data than this server at their last [comparison](crate::Options::compare_every).
+    #[serde(default)]
+    pub differing_members: Vec<u64>,
 }
 
 /// A member of a cluster, as its leader knows it.
@@ -70,41 +73,6 @@ pub struct Member {
     pub behind: Option<u64>,
     /// The time since its last answer, in milliseconds. Only the leader knows this.
     pub silent_ms: Option<u64>,
-}
-
-impl Status {
-    /// Returns the numbers in the text format of Prometheus.
-    #[must_use]
-    pub fn prometheus(&self) -> String {
-        let mut text = String::new();
-        let mut metric = |name: &str, kind: &str, help: &str, values: &[(String, u64)]| {
-            let _ = writeln!(text, "# HELP raftarium_{name} {help}\n# TYPE raftarium_{name} {kind}");
-            for (labels, value) in values {
-                let _ = writeln!(text, "raftarium_{name}{labels} {value}");
-            }
-        };
-        let one = |value: u64| [(String::new(), value)];
-        metric("is_leader", "gauge", "1 if this server leads.", &one(u64::from(self.role == Role::Leader)));
-        metric("has_leader", "gauge", "1 if this server knows a leader.", &one(u64::from(self.leader.is_some())));
-        metric("term", "counter", "The current term. It grows with each election.", &one(self.term));
-        metric("last_index", "gauge", "The last entry of the log.", &one(self.last));
-        metric("durable_index", "gauge", "The last durable entry.", &one(self.durable));
-        metric("committed_index", "counter", "The last committed entry.", &one(self.committed));
-        metric("applied_index", "counter", "The last applied entry.", &one(self.applied));
-        metric("snapshot_index", "counter", "The last entry in a snapshot.", &one(self.snapshot));
-        metric("waiting_calls", "gauge", "The calls that wait for an answer.", &one(self.waiting as u64));
-        metric("members", "gauge", "The members of the cluster.", &one(self.members.len() as u64));
-        metric("version", "gauge", "The version of the service that is in force.", &one(self.version.into()));
-        metric("program_version", "gauge", "The version of this server's program.", &one(self.program_version.into()));
-        metric("is_halted", "gauge", "1 if this server applies no more entries.", &one(self.halted.is_some().into()));
-        let of = |value: fn(&Member) -> Option<u64>| -> Vec<(String, u64)> {
-            let labelled = |member: &Member| Some((format!("{{server=\"{}\"}}", member.id), value(member)?));
-            self.members.iter().filter_map(labelled).collect()
-        };
-        metric("member_behind", "gauge", "The entries that a member lacks.", &of(|member| member.behind));
-        metric("member_silent_ms", "gauge", "The time since a member's last answer.", &of(|member| member.silent_ms));
-        text
-    }
 }
 
 impl fmt::Display for Status {
@@ -136,6 +104,9 @@ impl fmt::Display for Status {
             }
             if self.older_members.contains(&member.id) {
                 write!(f, " (older program)")?;
+            }
+            if self.differing_members.contains(&member.id) {
+                write!(f, " (other data)")?;
             }
             writeln!(f, "{}{}", if member.info.is_empty() { "" } else { "  " }, member.info)?;
         }

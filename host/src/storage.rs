@@ -51,6 +51,8 @@ pub(crate) const LETTERS: &str = "letters";
 pub(crate) const FAILED: &str = "failed";
 /// The name of the file with the entries that an operator has skipped.
 pub(crate) const SKIPPED: &str = "skipped";
+/// The name of the file with the entry after which the state differs from that of the majority. It is empty after a repair.
+pub(crate) const DIFFERS: &str = "differs";
 /// The name of the file with the length of the log at the last clean stop.
 const END: &str = "end";
 /// The most bytes of a leader's snapshot that wait for a sync. This limit keeps the last sync short.
@@ -103,6 +105,16 @@ impl Storage {
         expected: Option<NodeId>,
         later: Later,
     ) -> Result<(Self, DurableState, State<M>)> {
+        let (storage, durable, state) = Self::open_damaged(dir, expected, later)?;
+        Ok((storage, durable, state?))
+    }
+
+    /// Like [`open`](Self::open), but with the damage of the snapshot in place of the state.
+    pub(crate) fn open_damaged<M: StateMachine>(
+        dir: &Path,
+        expected: Option<NodeId>,
+        later: Later,
+    ) -> Result<(Self, DurableState, Result<State<M>, Corrupt>)> {
         if !Self::exists(dir) {
             return Err(format!(
                 "{}/log: not found. `create` or `join` makes a new server. A server that has lost its disk must come back under a \
@@ -129,8 +141,11 @@ impl Storage {
         // These files may have filled the disk.
         remove_where(dir, None, |name| name == "incoming" || is_incomplete(name))?;
         let log = start_log(dir, id, boot, &state);
-        let (snapshot, machine) = reading.join().ok_or("the state machine has panicked at its snapshot")??.unzip();
-        let (snapshot, machine) = (snapshot.map(|snapshot| (base, snapshot)), machine.unwrap_or_default());
+        let (snapshot, machine) = match reading.join().ok_or("the state machine has panicked at its snapshot")? {
+            Ok(Some((snapshot, machine))) => (Some((base, snapshot)), Ok(machine)),
+            Ok(None) => (None, Ok(State::default())),
+            Err(error) => (None, Err(*error.downcast::<Corrupt>()?)),
+        };
         let storage = Self { dir: dir.into(), id, boot, log: log?, base, snapshot, incoming: None, later, _locks };
         storage.remove_obsolete()?;
         Ok((storage, state, machine))
@@ -253,6 +268,8 @@ fn remove_where(dir: &Path, later: Option<&Later>, is_obsolete: impl Fn(&str) ->
 }
 
 fn read_snapshot<M: StateMachine>(path: &Path) -> Result<(Snapshot, State<M>)> {
+    // A file that can't be opened is not damaged.
+    files::open(path).map_err(|error| format!("{}: {error}", path.display()))?;
     let (snapshot, state) =
         Snapshot::read(path).map_err(|found| Corrupt { file: path.into(), record: 0, at: 0, found })?;
     let unreadable = |why| format!("{}: the file is whole, but this program can't read it: {why}", path.display());
@@ -264,10 +281,11 @@ fn read_snapshot<M: StateMachine>(path: &Path) -> Result<(Snapshot, State<M>)> {
 /// Earlier releases know only the file `lock`. But scripts remove such files, so the folder gets a lock, too.
 fn lock(dir: &Path) -> Result<Vec<Box<dyn File>>> {
     let path = dir.join("lock");
-    let (folder, file) = (files::open(dir)?, system().create(&path, files::ALL).or_else(|_| files::open(&path))?);
-    // Some file systems can't lock a folder.
-    match file.lock().map(|is_free| is_free && folder.lock().unwrap_or(true)) {
-        Ok(true) => Ok(vec![folder, file]),
+    // Windows can't open a folder, and some file systems can't lock one.
+    let folder = cfg!(unix).then(|| files::open(dir)).transpose()?;
+    let file = system().create(&path, files::ALL).or_else(|_| files::open(&path))?;
+    match file.lock().map(|is_free| is_free && folder.iter().all(|folder| folder.lock().unwrap_or(true))) {
+        Ok(true) => Ok(folder.into_iter().chain([file]).collect()),
         Ok(false) => Err(format!("{}: this server runs already", path.display()).into()),
         Err(error) => Err(format!("{}: {error}", path.display()).into()),
     }

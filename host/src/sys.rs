@@ -17,6 +17,13 @@ use std::time::Duration;
 
 use self::channel::Receiver;
 
+/// The codes of the errors for too many open files.
+#[cfg(unix)]
+pub(crate) const NO_HANDLES: &[i32] =
+    &[rustix::io::Errno::MFILE.raw_os_error(), rustix::io::Errno::NFILE.raw_os_error()];
+#[cfg(not(unix))]
+pub(crate) const NO_HANDLES: &[i32] = &[4];
+
 /// A machine.
 pub(crate) trait System {
     /// Returns the time of the monotonic clock.

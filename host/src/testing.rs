@@ -32,6 +32,7 @@ mod ledger;
 mod operator;
 mod program;
 mod story;
+mod upkeep;
 
 use std::fmt;
 use std::ops::Range;

@@ -14,6 +14,8 @@ use crate::relay::Links;
 
 /// A command that takes longer is repeated at another server.
 const COMMAND_MAX: Duration = Duration::from_secs(20);
+/// The seconds after which the autopilot replaces a server. All other faults are shorter.
+const DEAD_AFTER: &str = "8";
 
 struct Server {
     /// The address at which the server listens for others. They know only the address of its relay.
@@ -23,6 +25,7 @@ struct Server {
     /// The line that other servers need.
     line: String,
     process: Option<Process>,
+    is_spare: bool,
 }
 
 /// A command that runs.
@@ -87,7 +90,7 @@ impl Cluster {
         let relay = self.links.relay(id, listen).to_string();
         let output = self.run("key", id, &[&id.to_string(), &relay, &service.to_string()]);
         let line = String::from_utf8(output.stdout).expect("text").trim().to_owned();
-        self.servers.insert(id, Server { listen, service, line, process: None });
+        self.servers.insert(id, Server { listen, service, line, process: None, is_spare: false });
         id
     }
 
@@ -140,6 +143,7 @@ impl Cluster {
         let log = File::options().create(true).append(true).open(self.dir.join(format!("S{id}.log")));
         let log = log.expect("the folder exists");
         let mut command = self.command("serve", id, &["--listen", &self.servers[&id].listen.to_string()]);
+        command.args(["--autopilot", DEAD_AFTER]).args(self.servers[&id].is_spare.then_some("--spare"));
         command.stdout(log.try_clone().expect("an open file")).stderr(log);
         let server = self.servers.get_mut(&id).expect("it exists");
         assert!(server.process.is_none(), "S{id} runs");
@@ -195,6 +199,27 @@ impl Cluster {
         let file = file.to_str().expect("the tests choose the name").to_owned();
         until_ok("the cluster makes a backup", || self.try_run("backup", id, &[&file]));
         file
+    }
+
+    /// Adds a spare, and lets a server die for good. `meanwhile` runs until the autopilot has replaced it.
+    pub(crate) fn lose(&mut self, dead: u64, mut meanwhile: impl FnMut(&mut Self)) {
+        let (members, spare) = (self.members(), self.create_key());
+        self.run("join", spare, &[&members]);
+        self.servers.get_mut(&spare).expect("it exists").is_spare = true;
+        self.start(spare);
+        let line = self.write("new", &format!("{}\n", self.servers[&spare].line));
+        until_ok("the spare is a learner", || self.try_run("add", dead, &[&line, "--learner"]));
+        self.kill(dead);
+        self.servers.remove(&dead);
+        fs::remove_dir_all(self.folder(dead)).expect("it exists");
+        until_ok(&format!("the autopilot replaces S{dead} by S{spare}"), || {
+            meanwhile(self);
+            let status = self.try_run("status", spare, &["--json"])?.stdout;
+            let members = serde_json::from_slice::<raftarium::Status>(&status).expect("a status").members;
+            assert!(members.iter().filter(|member| member.is_voter).count() >= 3, "{members:?}");
+            let ids = Vec::from_iter(members.iter().map(|member| member.id));
+            if ids == self.ids() { Ok(()) } else { Err(format!("the members are {ids:?}")) }
+        });
     }
 
     /// Replaces a server by a new one, and deletes the folder of the old one. `meanwhile` runs during the change.

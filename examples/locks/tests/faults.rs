@@ -69,6 +69,10 @@ impl Faults<'_> {
                 self.cluster.back_up(id);
                 "backups"
             }
+            88..=93 => {
+                self.lose(id);
+                "died for good"
+            }
             _ => {
                 self.replace(id);
                 "replaced"
@@ -79,6 +83,24 @@ impl Faults<'_> {
         self.cluster.check();
         self.wait_for_answers(kind);
         self.pause(700);
+    }
+
+    /// Lets a server die for good. While the autopilot waits, another one can crash.
+    fn lose(&mut self, dead: u64) {
+        self.cluster.links.heal();
+        let mut crash = self.random.percent(50).then(|| Duration::from_millis(self.random.below(10_000)));
+        let place = self.random.below(3) as usize;
+        self.cluster.lose(dead, |cluster| {
+            if let Some(delay) = crash.take() {
+                thread::sleep(delay);
+                let other = cluster.ids()[place];
+                cluster.kill(other);
+                cluster.start(other);
+            }
+            // Each look starts a process.
+            thread::sleep(Duration::from_millis(200));
+        });
+        self.clients.meet(self.cluster);
     }
 
     /// Replaces a server, which may be down, while others have a fault.

@@ -1,6 +1,6 @@
 //! Proves that the lock service loses no lock.
 //!
-//! Eight clients work while the servers are killed, paused, cut off and replaced. Then a linearizability check judges
+//! Eight clients work while the servers are killed, paused, cut off, lost and replaced. Then a linearizability check judges
 //! all answers. These variables of the environment change the run:
 //!
 //! - `RAFTARIUM_SECONDS`: its duration. The default is 20 seconds
@@ -16,6 +16,7 @@ mod clock;
 mod cluster;
 mod faults;
 mod history;
+mod http;
 mod mock;
 mod protocol;
 mod relay;

@@ -4,10 +4,9 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::str::FromStr;
 use std::sync::{Arc, OnceLock};
+use std::time::Duration;
 use std::{env, fmt, io, process, thread};
 
-use signal_hook::consts::SIGTERM;
-use signal_hook::iterator::Signals;
 use tracing_subscriber::filter::LevelFilter;
 
 use super::setup::{create, join, key, recover_with, restore, skip};
@@ -34,14 +33,24 @@ Options of `serve`:
     --listen ADDRESS          listen at another address than the one that the others know
     --record DIRECTORY        keep the last inputs of the server, for `raftarium replay`
     --record-hidden DIRECTORY the same without the commands of users
+    --autopilot SECONDS       while it leads, replace a voter that is silent for this time by a spare
+    --spare                   be such a spare, after `add --learner`
 
 With the folder of any server that runs:
 
-    PROGRAM status FOLDER                    show the cluster as this server sees it; also with --json, --prometheus or --servers
+    PROGRAM status FOLDER                    show the cluster as this server sees it; also with --json or --servers
+    PROGRAM compare FOLDER                   check that all voters have the same data
+    PROGRAM handover FOLDER [ID]             let another server lead
     PROGRAM backup FOLDER FILE               save the data
     PROGRAM remove FOLDER ID                 remove a server, whether it runs or not
-    PROGRAM add FOLDER SERVER                add a server. SERVER is a file with its line
+    PROGRAM add FOLDER SERVER                add a server. SERVER is a file with its line. With --learner, it gets no vote
     PROGRAM replace FOLDER ID SERVER         replace a server by a new one
+
+With the folder of the server itself:
+
+    PROGRAM metrics FOLDER                   print its metrics for Prometheus. `status --prometheus` prints the older ones
+    PROGRAM snapshot FOLDER                  take a snapshot, and shorten the log
+    PROGRAM rebuild FOLDER                   replace its data by that of the leader
 
 Before `add` and `replace`, run the new server:
 
@@ -94,7 +103,9 @@ impl fmt::Debug for Plain {
 fn run<M: StateMachine>(options: Options<M>) -> Result<Option<Raft<M>>> {
     let words: Vec<String> = env::args().skip(1).collect();
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
-    if let ["serve", words @ ..] = &words[..] {
+    if let ["serve", words @ ..] = &words[..]
+        && words != ["--help"]
+    {
         let (folder, options) = serve_options(options, words)?;
         return serve(options, Path::new(folder)).map(Some);
     }
@@ -112,6 +123,9 @@ pub(crate) fn carry_out<M: StateMachine>(
     words: &[&str],
     tell: &dyn Fn(&str),
 ) -> Result<String> {
+    if let Some(output) = options.own.run(program, words) {
+        return output;
+    }
     let secure = options.security();
     let access = |folder: &str| Access::new(Path::new(folder), &secure);
     let text = |folder, order| {
@@ -124,7 +138,9 @@ pub(crate) fn carry_out<M: StateMachine>(
     let status = |folder| access(folder)?.status(None);
     let nothing = |()| String::new();
     Ok(match words[..] {
-        [] | ["help" | "--help" | "-h"] => HELP.replace("PROGRAM", program),
+        [] | ["help" | "--help" | "-h"] | ["serve", "--help"] => {
+            HELP.replace("PROGRAM", program) + &options.own.help(program)
+        }
         ["key", folder, id, address] => key(folder, number(id)?, address.parse()?, "")? + "\n",
         ["key", folder, id, address, info] => key(folder, number(id)?, address.parse()?, info)? + "\n",
         ["create", folder, servers] => create(folder, &read(servers)?).map(nothing)?,
@@ -145,6 +161,18 @@ pub(crate) fn carry_out<M: StateMachine>(
         ["status", folder, "--prometheus"] => status(folder)?.prometheus(),
         ["status", folder, "--servers"] => text(folder, Order::Servers)?,
         ["add", folder, server] => change(folder, None, Some(line(server)?))?,
+        ["add", folder, server, "--learner"]
+        | ["add", folder, "--learner", server]
+        | ["add", "--learner", folder, server] => {
+            let (id, peer) = line(server)?;
+            text(folder, Order::AddLearner(id, peer))?
+        }
+        ["compare", folder] => text(folder, Order::Compare)?,
+        ["handover", folder] => text(folder, Order::HandOver(None))?,
+        ["handover", folder, id] => text(folder, Order::HandOver(Some(number(id)?)))?,
+        ["metrics", folder] => text(folder, Order::Metrics)?,
+        ["snapshot", folder] => text(folder, Order::Snapshot)?,
+        ["rebuild", folder] => text(folder, Order::Rebuild)?,
         ["remove", folder, id] => change(folder, Some(number(id)?), None)?,
         ["replace", folder, id, server] => change(folder, Some(number(id)?), Some(line(server)?))?,
         ["backup", folder, file] => {
@@ -183,7 +211,14 @@ fn serve_options<'a, M: StateMachine>(mut options: Options<M>, words: &[&'a str]
     let (mut folder, mut words) = (None, words.iter().copied());
     while let Some(word) = words.next() {
         let mut value = || words.next().ok_or_else(|| format!("{word} needs a value"));
+        if let Some(flag) = options.own.flag(word) {
+            let value = if flag.takes(0) { "" } else { value()? };
+            options.own.given.insert(word.into(), value.into());
+            continue;
+        }
         options = match word {
+            "--autopilot" => options.autopilot(seconds(value()?)?),
+            "--spare" => options.spare(),
             "--listen" => options.listen(value()?.parse()?),
             "--record" => options.record(value()?),
             "--record-hidden" => options.record_hidden(value()?),
@@ -215,8 +250,7 @@ fn serve<M: StateMachine>(options: Options<M>, folder: &Path) -> Result<Raft<M>>
     let stop = move || process::exit(stopping.get().map_or(0, |raft| i32::from(raft.stop().wait().is_err())));
     // An error means that the program handles its signals itself.
     if ctrlc::set_handler(stop.clone()).is_ok() {
-        let mut signals = Signals::new([SIGTERM])?;
-        thread::Builder::new().spawn(move || signals.forever().for_each(|_| stop()))?;
+        on_sigterm(stop)?;
     }
     let raft = options.open(folder)?;
     let failing = raft.weak();
@@ -228,6 +262,24 @@ fn serve<M: StateMachine>(options: Options<M>, folder: &Path) -> Result<Raft<M>>
         }
     })?;
     Ok(raft)
+}
+
+#[cfg(unix)]
+fn on_sigterm(stop: impl Fn() + Send + 'static) -> io::Result<()> {
+    let mut signals = signal_hook::iterator::Signals::new([signal_hook::consts::SIGTERM])?;
+    thread::Builder::new().spawn(move || signals.forever().for_each(|_| stop())).map(drop)
+}
+
+#[cfg(not(unix))]
+fn on_sigterm(_: impl Fn()) -> io::Result<()> {
+    Ok(())
+}
+
+fn seconds(word: &str) -> Result<Duration> {
+    let seconds = word.parse().ok().filter(|seconds| *seconds > 0);
+    Ok(Duration::from_secs(
+        seconds.ok_or_else(|| format!("`{}` is not a number of seconds from 1 on", word.escape_debug()))?,
+    ))
 }
 
 fn number(word: &str) -> Result<u64> {
@@ -258,5 +310,22 @@ mod tests {
     fn a_command_with_wrong_arguments_gets_its_usage() {
         assert_eq!(unknown("locks", &["skip", "data"]), "`skip data` is not a command; try `locks skip FOLDER ENTRY`");
         assert_eq!(unknown("locks", &["skup"]), "`skup` is not a command; try `locks help`");
+    }
+
+    #[test]
+    fn a_program_adds_flags_and_commands() {
+        let options = || {
+            let options = Options::<crate::machine::tests::Pairs>::default().flag("--http ADDRESS", "serve HTTP");
+            options.flag("--quiet", "say less").command("greet NAME [TIMES]", "say hello", |words| Ok(words.join("+")))
+        };
+        let run = |words: &[&str]| carry_out(&options(), "x", words, &|_| ()).unwrap_or_else(|error| error.to_string());
+        assert_eq!([run(&["greet", "a"]), run(&["greet", "a", "2"])], ["a", "a+2"]);
+        assert_eq!(run(&["greet"]), "`greet` is not a command; try `x greet NAME [TIMES]`");
+        assert!(run(&["help"]).contains("x serve FOLDER --http ADDRESS      serve HTTP\n"), "{}", run(&["help"]));
+        let (folder, read) = serve_options(options(), &["--quiet", "data", "--http", ":80"]).expect("known flags");
+        assert_eq!((folder, &*read.own.given["--quiet"], &*read.own.given["--http"]), ("data", "", ":80"));
+        for wrong in [&["data", "--http"][..], &["data", "--htp", ":80"], &["data", "--autopilot", "0"]] {
+            assert!(serve_options(options(), wrong).is_err(), "{wrong:?}");
+        }
     }
 }

@@ -27,6 +27,12 @@ pub(crate) enum Order {
     /// Replace the first server by the second one. One of them can be missing.
     Change(Option<u64>, Option<(u64, Peer)>),
     Backup,
+    AddLearner(u64, Peer),
+    Snapshot,
+    HandOver(Option<u64>),
+    Compare,
+    Rebuild,
+    Metrics,
 }
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -51,6 +57,8 @@ pub(crate) fn carry_out<M: StateMachine>(
     is_removed: bool,
 ) -> io::Result<()> {
     let answer = |answer: Answer| operator.send(&encode(&answer)?);
+    let tell = |step: &'static str| move || answer(Answer::Working(step.into()));
+    let line = |text: String| Answer::Text(text + "\n");
     let result = match order {
         _ if is_removed => {
             Err(Error::Refused(format!("the cluster has removed {}, so its key opens nothing", operator.other).into()))
@@ -60,7 +68,21 @@ pub(crate) fn carry_out<M: StateMachine>(
         Order::Change(old, new) => {
             change(raft, old, new.as_ref(), |step| answer(Answer::Working(step)))?.map(Answer::Text)
         }
-        Order::Backup => match wait(raft.backup(), || answer(Answer::Working("waiting for the leader".into())))? {
+        Order::AddLearner(id, peer) => {
+            let added = insist(|| raft.add_learner(id, peer.clone()), || answer(Answer::Working(raft.step())))?;
+            added.map(|()| line(format!("S{id} is a learner.")))
+        }
+        Order::Snapshot => wait(raft.snapshot(), tell(""))?
+            .map(|last| line(format!("S{} has a snapshot up to entry {last}.", raft.id()))),
+        Order::HandOver(to) => wait(raft.hand_over(to), tell(""))?.map(|leader| line(format!("S{leader} leads."))),
+        Order::Compare => wait(raft.compare(), tell(""))?.and_then(|Changed { agreement, .. }| match agreement {
+            Agreement::Same => Ok(line(agreement.to_string())),
+            _ => Err(Error::Refused(format!("{agreement} `status` names the servers with other data.").into())),
+        }),
+        Order::Rebuild => insist(|| raft.rebuild(), tell("waiting for a snapshot of the leader"))?
+            .map(|()| line(format!("S{} has the data of the leader.", raft.id()))),
+        Order::Metrics => raft.metrics().wait().map(Answer::Text),
+        Order::Backup => match wait(raft.backup(), tell("waiting for the leader"))? {
             Ok(backup) => {
                 for part in backup.chunks(PART) {
                     answer(Answer::Part(part.to_vec()))?;
@@ -154,6 +176,8 @@ impl Access {
         // A server that the order removes can't finish it.
         let leaves = |id: &NodeId| matches!(order, Order::Change(Some(old), _) if *old == id.0);
         let mut members = Vec::from_iter(self.servers.peers.iter().map(|(id, _)| *id));
+        // These are about the folder's own server.
+        members.retain(|id| *id == own || !matches!(order, Order::Snapshot | Order::Rebuild | Order::Metrics));
         members.sort_by_key(|id| (leaves(id), *id != own));
         self.give_to(&members, order, tell, take)
     }
@@ -191,8 +215,8 @@ fn follow<T>(
     connection.send(&encode(order)?)?;
     let mut last = String::new();
     loop {
-        // The status of an earlier release lacks the last five fields.
-        match connection.receive_with(|frame| decode(&[frame, &[0; 5]].concat()))? {
+        // The status of an earlier release lacks the last six fields.
+        match connection.receive_with(|frame| decode(&[frame, &[0; 6]].concat()))? {
             Answer::Working(step) => {
                 if step != last && !step.is_empty() {
                     tell(&step);

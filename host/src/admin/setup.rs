@@ -56,6 +56,11 @@ pub fn key(folder: impl AsRef<Path>, id: u64, address: Address, info: &str) -> R
     Ok(line)
 }
 
+/// Returns the last line that [`key`] has made for a server.
+pub(crate) fn own_line(folder: &Path, id: NodeId) -> Option<Peer> {
+    sys::read_text(&line_path(folder, id)).ok()?.parse::<Servers>().ok()?.get(id).cloned()
+}
+
 fn line_path(folder: &Path, id: NodeId) -> PathBuf {
     folder.join("keys").join(format!("{id}.line"))
 }

@@ -45,6 +45,8 @@ pub(crate) enum Load {
     Letters(Vec<Letter>),
     /// The entries that any server has skipped, with their fate on the sender.
     Skips(Vec<(LogIndex, Fate)>),
+    /// The latest hashes of the sender's state, each with its entry.
+    Hashes(Vec<(LogIndex, u64)>),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -61,6 +63,13 @@ pub(crate) struct About {
     /// Whether it applies no more entries.
     pub(crate) is_halted: bool,
     pub(crate) wall: Instant,
+    /// Whether the autopilot may give it a vote.
+    pub(crate) is_spare: bool,
+}
+
+/// Reads a receipt. That of an earlier program lacks the last field.
+fn receipt(frame: &[u8]) -> io::Result<(u64, About)> {
+    decode(&[frame, &[0]].concat())
 }
 
 /// The sender's end.
@@ -85,7 +94,7 @@ impl Link {
     pub(super) fn open(address: &Address, to: NodeId, identity: &Identity, old: Purpose) -> io::Result<Self> {
         let connection = Connection::open_for(connect(address)?, to, identity, &Purpose::Link)?;
         let open_old = || Connection::open_for(connect(address)?, to, identity, &(old, PREFERS_LINK));
-        let (connection, about) = match connection.receive::<(u64, About)>() {
+        let (connection, about) = match connection.receive_with(receipt) {
             Ok((_, about)) => (connection, Some(about)),
             Err(error) if matches!(error.kind(), ErrorKind::UnexpectedEof) => (open_old()?, None),
             Err(error) => return Err(error),
@@ -115,7 +124,7 @@ impl Link {
             let frame = match load {
                 Load::Message(message) => encode(message),
                 Load::Parcels(parcels) => encode(parcels),
-                Load::Letters(_) | Load::Skips(_) => return Ok(()),
+                Load::Letters(_) | Load::Skips(_) | Load::Hashes(_) => return Ok(()),
             };
             // The other side can't read a longer frame.
             return frame.map_or(Ok(()), |frame| self.connection.send(&frame));
@@ -151,7 +160,7 @@ impl Link {
             return Ok(());
         }
         while self.connection.has_input() {
-            let (received, about) = self.connection.receive()?;
+            let (received, about) = self.connection.receive_with(receipt)?;
             (self.received, self.about, self.waits) = (received, Some(about), Clock::start());
         }
         self.looked = Clock::start();

@@ -164,6 +164,10 @@ impl Links {
         self.queue(&mut self.routes.locked(), to, Lane::Parcels, Load::Parcels(vec![parcel]), bytes);
     }
 
+    pub(crate) fn send_hashes(&self, to: NodeId, hashes: Vec<(LogIndex, u64)>) {
+        self.queue(&mut self.routes.locked(), to, Lane::Messages, Load::Hashes(hashes), 0);
+    }
+
     fn queue(&self, routes: &mut Routes, to: NodeId, lane: Lane, load: Load, bytes: usize) {
         if !routes.queues.contains_key(&(to, lane)) {
             let Some(address) = routes.addresses.get(&to).cloned() else { return };

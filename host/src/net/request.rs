@@ -18,6 +18,10 @@ pub(crate) enum Request {
     ChangeMembers { old: Option<NodeId>, new: Option<(NodeId, Peer)> },
     /// Return the hash of the state at the last mark.
     Hash,
+    /// Take the next step towards a cluster with this learner.
+    AddLearner(NodeId, Peer),
+    /// Take the next step until `to` leads, or else any server but `from`. The reply names the leader as its only voter.
+    HandOver { from: Option<NodeId>, to: Option<NodeId> },
 }
 
 impl Request {
@@ -25,7 +29,7 @@ impl Request {
     pub(crate) const fn len(&self) -> usize {
         match self {
             Self::Propose(bytes) => bytes.len(),
-            Self::ChangeMembers { .. } | Self::Hash => 64,
+            Self::ChangeMembers { .. } | Self::Hash | Self::AddLearner(..) | Self::HandOver { .. } => 64,
         }
     }
 }

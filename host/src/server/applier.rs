@@ -3,10 +3,12 @@
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
-use raftarium_core::{Entry, LogIndex, NodeId};
+use raftarium_core::{Entry, Instant, LogIndex, NodeId};
 
 use super::Input;
+use super::audit::Hashed;
 use super::desk::{Desk, Handed, Ticket};
 use super::facts::Facts;
 use super::replies::{Asker, Replies};
@@ -21,6 +23,7 @@ use crate::state::{Applied, State, Step};
 use crate::storage::later::Later;
 use crate::sys::Locked;
 use crate::sys::channel::{Receiver, Sender};
+use crate::watch::Watchers;
 
 /// Gets the index of the last entry, and the encoded state after it. The state was read back.
 pub(crate) type Saver = Box<dyn FnOnce(Result<(LogIndex, Vec<u8>), String>) + Send>;
@@ -43,6 +46,8 @@ pub(crate) enum Job<M: StateMachine> {
     Compare(NodeId, Vec<(LogIndex, Fate)>),
     /// Apply no more entries, for this reason.
     Halt(String),
+    /// Hash the state for a regular comparison.
+    Hash,
 }
 
 pub(super) struct Applier<M: StateMachine> {
@@ -50,6 +55,9 @@ pub(super) struct Applier<M: StateMachine> {
     pub(super) last: LogIndex,
     pub(super) skips: Skips,
     pub(super) halted: Option<String>,
+    /// The number of snapshots that have replaced the state.
+    pub(super) replaced: u64,
+    pub(super) watchers: Arc<Watchers<M>>,
     pub(super) facts: Arc<Facts>,
     pub(super) desk: Arc<Desk<M>>,
     pub(super) replies: Arc<Replies>,
@@ -72,28 +80,66 @@ impl<M: StateMachine> Applier<M> {
                     self.report(Input::Compared(compared));
                 }
                 Job::Halt(why) => self.halt(why),
+                Job::Hash => self.hash(),
                 Job::Read(ticket) => self.read(ticket),
                 Job::Save(encoding, save) => self.save(encoding, save),
-                Job::Replace(last, Ok(state)) => {
-                    self.later.drop(std::mem::replace(&mut self.state, *state));
-                    (self.last, self.halted, *self.facts.halted.locked()) = (last, None, None);
-                    self.facts.note(&self.state);
-                }
-                Job::Replace(_, Err(why)) => self.halt(format!("this program can't read the leader's snapshot: {why}")),
+                Job::Replace(last, state) => self.replace(last, state),
             }
+        }
+    }
+
+    fn replace(&mut self, last: LogIndex, state: Result<Box<State<M>>, String>) {
+        self.replaced += 1;
+        match state {
+            Ok(state) => {
+                self.later.drop(std::mem::replace(&mut self.state, *state));
+                (self.last, self.halted, *self.facts.halted.locked()) = (last, None, None);
+                self.changed();
+            }
+            Err(why) => self.halt(format!("this program can't read the leader's snapshot: {why}")),
+        }
+        self.report(Input::Replaced(self.halted.as_deref().map_or(Ok(()), |why| Err(Error::Refused(why.into())))));
+    }
+
+    fn changed(&self) {
+        self.facts.note(&self.state, self.last);
+        self.watchers.show(self.state.machine(), self.state.at(self.last));
+    }
+
+    /// Hashes the state, on another thread if copies are cheap. During an upgrade, the programs have different states.
+    fn hash(&self) {
+        if self.halted.is_some() || self.state.version() != M::VERSION || self.facts.period().is_none() {
+            return;
+        }
+        let (index, replaced, facts, inputs) = (self.last, self.replaced, Arc::clone(&self.facts), self.inputs.clone());
+        let hash = move |state: &State<M>| {
+            if let Ok(Some(digest)) = catch_unwind(AssertUnwindSafe(|| state.digest())) {
+                facts.values.store(digest.values, Ordering::Relaxed);
+                _ = inputs.send(Input::Hashed(Hashed { index, hash: digest.hash, replaced }));
+            }
+        };
+        match self.state.copy() {
+            Some(copy) => self.later.run(move || hash(&copy)),
+            None => hash(&self.state),
         }
     }
 
     fn apply(&mut self, entries: &[Entry], waiters: Vec<(LogIndex, Waiter)>) {
         let (mut waiters, before) = (waiters.into_iter().peekable(), self.last);
+        let period = self.facts.period().map(|period| period.as_micros().max(1));
+        let nth = |time: Instant| period.map(|period| u128::from(time.as_micros()) / period);
         for entry in entries {
+            let time = self.state.time();
             let applied = if self.halted.is_none() { self.apply_one(entry) } else { None };
             if let Some((_, waiter)) = waiters.next_if(|(index, _)| *index == entry.id.index) {
                 self.answer(waiter, applied);
             }
+            if time != self.state.time() && nth(time) != nth(self.state.time()) {
+                self.hash();
+            }
         }
         if self.last > before {
-            self.facts.note(&self.state);
+            self.changed();
             self.report(Input::Applied(self.last));
         }
     }
@@ -108,7 +154,9 @@ impl<M: StateMachine> Applier<M> {
         let applied = match self.state.apply(entry, skip) {
             Step::Applied(applied) => applied,
             Step::Mark => {
+                self.last = index;
                 self.mark(index);
+                self.hash();
                 Ok(Applied::Done)
             }
             Step::TooNew(version) => {
@@ -130,9 +178,10 @@ impl<M: StateMachine> Applier<M> {
         Some(applied)
     }
 
-    fn halt(&mut self, why: String) {
+    pub(super) fn halt(&mut self, why: String) {
         tracing::error!("this server applies no more entries: {why}");
-        (self.halted, *self.facts.halted.locked()) = (Some(why.clone()), Some(why));
+        (self.halted, *self.facts.halted.locked()) = (Some(why.clone()), Some(why.clone()));
+        self.watchers.end_all(&Error::Stopped(why.into()));
     }
 
     fn answer(&self, waiter: Waiter, applied: Option<Result<Applied<M::Answer>, Error>>) {

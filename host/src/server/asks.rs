@@ -259,7 +259,7 @@ impl<M: StateMachine> Server<M> {
     /// Sends a request again, at the next look.
     pub(super) fn ask_again(&mut self, id: u64, why: String) {
         if let Some(ask) = self.asks.all.get_mut(&id) {
-            if matches!(ask.request, Request::ChangeMembers { .. }) {
+            if matches!(ask.request, Request::ChangeMembers { .. } | Request::AddLearner(..)) {
                 self.facts.step.locked().clone_from(&why);
             }
             (ask.sent, ask.failure) = (None, why.into());
@@ -287,7 +287,7 @@ impl<M: StateMachine> Server<M> {
         self.command(command);
     }
 
-    fn send_queued(&mut self) {
+    pub(super) fn send_queued(&mut self) {
         let Some(session) = self.asks.own.session else {
             if !self.asks.queue.is_empty() {
                 self.open_own();
@@ -325,12 +325,12 @@ impl<M: StateMachine> Server<M> {
     /// Begins a read.
     pub(super) fn read(&mut self, read: Read<M>) {
         let now = self.clock.now();
-        if let Some(why) = self.facts.halted() {
-            return (read.reader)(Err(Error::Stopped(why.into())));
+        if self.facts.halted().is_some() {
+            return self.read_now(read);
         }
         // The time of the cluster can also be ahead of this clock.
         let (time, wall) = (self.facts.time(), self.facts.wall.locked().now());
-        let is_old = wall.since(time).max(time.since(wall)) > TIME_MAX
+        let is_old = (self.facts.has_expired(wall) || time.since(wall) > TIME_MAX)
             && self.asks.ticked_at.is_none_or(|at| now.since(at) > TIME_MAX);
         if !is_old && self.asks.untimed.is_empty() {
             return self.read_now(read);
@@ -355,7 +355,11 @@ impl<M: StateMachine> Server<M> {
         }
     }
 
-    fn read_now(&mut self, read: Read<M>) {
+    /// Begins a read that needs no new time.
+    pub(super) fn read_now(&mut self, read: Read<M>) {
+        if let Some(why) = self.facts.halted() {
+            return (read.reader)(Err(Error::Stopped(why.into())));
+        }
         match self.node.read(self.clock.now(), ReadMode::Quorum) {
             Ok(id) => _ = self.asks.reading.insert(id, read),
             Err(_) => self.asks.unread.push(read),
@@ -403,7 +407,6 @@ impl<M: StateMachine> Server<M> {
         };
         let waiting: Vec<_> = self.asks.all.iter().filter(|(_, ask)| waits(ask)).map(|(id, _)| *id).collect();
         waiting.into_iter().for_each(|id| self.try_ask(id));
-        self.send_queued();
         std::mem::take(&mut self.asks.unread).into_iter().for_each(|read| self.read_now(read));
         std::mem::take(&mut self.asks.early).into_iter().for_each(|(wish, needs)| self.wish(wish, needs));
     }

@@ -153,6 +153,10 @@ impl RecordedNode {
         self.record(now, Input::TransferLeadership(to)).transfer_leadership(now, to)
     }
 
+    pub(crate) fn request_snapshot(&mut self, now: Instant) -> Result<(), raftarium_core::SnapshotError> {
+        self.record(now, Input::RequestSnapshot).request_snapshot(now)
+    }
+
     pub(crate) fn configure(&mut self, now: Instant, config: Config) -> Result<(), ConfigureError> {
         self.record(now, Input::Configure(&config)).configure(now, config)
     }

@@ -90,6 +90,11 @@ impl<M: StateMachine> Server<M> {
                     self.reply(from, reply);
                 }
             }
+            if !self.node.is_leader() {
+                self.timings.proposed.clear();
+            } else if at.is_some() {
+                self.timings.proposed.push_back((self.node.log().last().index, now));
+            }
         }
     }
 }

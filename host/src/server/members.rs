@@ -13,6 +13,13 @@ use crate::peer::Peer;
 /// A follower that has not answered for this long counts as dead. It misses 13 heartbeats in this time.
 pub(super) const SILENCE_MAX: Duration = Duration::from_secs(1);
 
+/// The role that a new server gets.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Joins {
+    Voter,
+    Learner,
+}
+
 impl<M: StateMachine> Server<M> {
     /// Takes the next step towards a cluster without `old` and with `new`. The client repeats its request until no step
     /// is left. Each step is planned from the current state, so a new leader can go on.
@@ -21,6 +28,7 @@ impl<M: StateMachine> Server<M> {
         now: Instant,
         old: Option<NodeId>,
         new: Option<(NodeId, Peer)>,
+        role: Joins,
     ) -> Reply<M::Answer> {
         if !self.node.is_leader() {
             return Reply::Again("this server does not lead".into());
@@ -33,6 +41,10 @@ impl<M: StateMachine> Server<M> {
             return Reply::Refused(why);
         }
         let status = self.cluster_status(now, joins);
+        let (voter, learner) = if role == Joins::Voter { (joins, None) } else { (None, joins) };
+        if let Some(id) = learner.filter(|id| status.membership.is_voter(*id)) {
+            return Reply::Refused(format!("{id} is a voter, and can't become a learner"));
+        }
         let address = new.as_ref().map(|(id, peer)| Change::SetContext(*id, peer.to_string().into()));
         let has_moved =
             joins.is_some_and(|id| status.membership.has(id)) && !address.iter().all(|line| self.knows(line));
@@ -46,8 +58,8 @@ impl<M: StateMachine> Server<M> {
             });
         }
         let stays = |id: &NodeId| Some(*id) != old && Some(*id) != joins;
-        let voters = status.membership.voters().iter().copied().filter(stays).chain(joins);
-        let learners = status.membership.learners().iter().copied().filter(stays);
+        let voters = status.membership.voters().iter().copied().filter(stays).chain(voter);
+        let learners = status.membership.learners().iter().copied().filter(stays).chain(learner);
         let wanted = match Membership::with_learners(voters, learners) {
             Ok(wanted) => wanted,
             Err(error) => return Reply::Refused(error.to_string()),
@@ -57,7 +69,11 @@ impl<M: StateMachine> Server<M> {
             // For example, a new leader has not heard from its followers yet.
             Err(error) => return Reply::Again(error.to_string()),
         };
-        let Some(step) = step else { return Reply::Voters(wanted.voters().to_vec()) };
+        let is_late = |id: &NodeId| status.server(*id).is_none_or(|server| !server.reachable || !server.up_to_date);
+        let Some(step) = step else {
+            let waits = learner.filter(is_late).map(|id| Reply::Again(format!("{id} is a learner, and lacks the log")));
+            return waits.unwrap_or_else(|| Reply::Voters(wanted.voters().to_vec()));
+        };
         let (version, is_promotion) =
             (self.facts.version(), |id: &NodeId| step.change() == Some(Change::AddVoter(*id)));
         if let Some(id) = joins.filter(is_promotion).filter(|id| self.version_of(*id).unwrap_or(0) < version) {
@@ -108,7 +124,7 @@ impl<M: StateMachine> Server<M> {
     }
 
     /// Returns what this leader knows about the cluster. Nothing is known about `new` before it is a member.
-    fn cluster_status(&self, now: Instant, new: Option<NodeId>) -> ClusterStatus {
+    pub(super) fn cluster_status(&self, now: Instant, new: Option<NodeId>) -> ClusterStatus {
         let commit = self.node.hard_state().commit;
         // One more message brings a server with this index up to date.
         let close = commit.0.saturating_sub(self.node.config().settings().max_append_entries.into());

@@ -49,6 +49,7 @@ impl<M: StateMachine> Server<M> {
             halted: self.facts.halted(),
             halted_members: those(&|id| self.has_halted(id)),
             older_members: those(&|id| self.version_of(id).is_some_and(|version| version < M::VERSION)),
+            differing_members: those(&|id| self.audit.differs(id)),
         }
     }
 }

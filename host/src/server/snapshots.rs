@@ -25,6 +25,8 @@ pub(super) struct Snapshots {
     pub(super) is_damaged: bool,
     encoding: Encoding,
     not_before: Instant,
+    /// The time at which the newest one began.
+    pub(super) began: Instant,
 }
 
 impl Snapshots {
@@ -70,7 +72,7 @@ impl<M: StateMachine> Server<M> {
         {
             return;
         }
-        self.snapshots.is_under_way = true;
+        (self.snapshots.is_under_way, self.snapshots.began) = (true, self.clock.now());
         let inputs = self.own_inputs.clone();
         // An error means that the server has ended.
         self.apply(Job::Save(self.snapshots.encoding, Box::new(move |saved| _ = inputs.send(Input::Saved(saved)))));

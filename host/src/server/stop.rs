@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use raftarium_core::Instant;
+use raftarium_core::{Instant, NodeId};
 
 use super::Server;
 use super::proposals::FRESH;
@@ -14,16 +14,18 @@ use crate::storage::disk::Task;
 const PAUSE: Duration = Duration::from_millis(10);
 
 /// A stop that has begun.
-pub(super) struct Stop {
+#[derive(Clone, Copy)]
+pub(super) enum Stop {
+    /// The program can finish its own work until this time.
+    Delayed(Instant),
     /// The server ends at this time, even if nobody has taken over.
-    until: Instant,
+    Ending(Instant),
 }
 
 impl<M: StateMachine> Server<M> {
     pub(super) fn begin_stop(&mut self) {
-        let longest = self.node.config().settings().election_timeout_max * 2;
-        let until = self.clock.now() + longest;
-        self.stop.get_or_insert(Stop { until });
+        self.stop.get_or_insert(Stop::Delayed(self.clock.now() + self.stop_timeout));
+        self.facts.delays.ask();
     }
 
     pub(super) fn next_stop(&self) -> Option<Instant> {
@@ -32,9 +34,14 @@ impl<M: StateMachine> Server<M> {
 
     /// Goes on with a stop. Returns whether the server can end.
     pub(super) fn has_stopped(&mut self) -> bool {
-        let (now, Some(stop)) = (self.clock.now(), &self.stop) else { return false };
-        if now >= stop.until {
-            return true;
+        let (now, Some(stop)) = (self.clock.now(), self.stop) else { return false };
+        match stop {
+            Stop::Delayed(until) if now < until && self.facts.delays.exist() => return false,
+            Stop::Delayed(_) => {
+                self.stop = Some(Stop::Ending(now + self.node.config().settings().election_timeout_max * 2))
+            }
+            Stop::Ending(until) if now >= until => return true,
+            Stop::Ending(_) => {}
         }
         if !self.node.is_leader() {
             // The new leader answers the calls of this program.
@@ -46,10 +53,16 @@ impl<M: StateMachine> Server<M> {
     /// Lets the voter take over that can do so soonest. Returns false if there is none. A server that applies no entries can't
     /// answer, so it is the last choice, or none if `must_apply`.
     pub(super) fn hand_over(&mut self, now: Instant, must_apply: bool) -> bool {
+        self.hand_over_to(now, must_apply, None)
+    }
+
+    /// Like [`hand_over`](Self::hand_over), with only this voter to choose from.
+    pub(super) fn hand_over_to(&mut self, now: Instant, must_apply: bool, only: Option<NodeId>) -> bool {
         let timeout = self.node.config().settings().election_timeout_min;
         let applies = |id| self.links.about(id, FRESH).is_none_or(|about| !about.is_halted);
         let can_lead = self.node.followers().iter().filter(|follower| {
             self.node.membership().is_voter(follower.id())
+                && only.is_none_or(|only| only == follower.id())
                 && follower.last_contact().is_some_and(|at| now.since(at) < timeout)
                 && (!must_apply || applies(follower.id()))
         });
@@ -66,7 +79,8 @@ impl<M: StateMachine> Server<M> {
     pub(crate) fn end(mut self, why: &Error) {
         self.end_asks(why);
         self.end_handed(None, why);
-        let Self { applier, disk, later, threads, inputs, .. } = self;
+        self.facts.delays.ask();
+        let Self { applier, disk, later, threads, inputs, watchers, .. } = self;
         // Other threads may wait, because the queue of inputs is full.
         drop((applier, inputs));
         later.stop();
@@ -75,5 +89,6 @@ impl<M: StateMachine> Server<M> {
         for thread in threads {
             thread.join();
         }
+        watchers.end_all(why);
     }
 }

@@ -12,6 +12,7 @@ use raftarium_core::Instant;
 use raftarium_core::sessions::{SessionLimits, Sessions};
 use serde::{Deserialize, Serialize};
 
+use super::digest::Digest;
 use super::{Era, State};
 use crate::encoding::Encoding;
 use crate::machine::{Migration, StateMachine};
@@ -48,10 +49,20 @@ pub(crate) enum Frozen<M: StateMachine> {
 impl<M: StateMachine> State<M> {
     /// Returns a copy, if copies are cheap, and otherwise the encoded state.
     pub(crate) fn freeze(&self, encoding: Encoding) -> Result<Frozen<M>, String> {
-        Ok(match self.machine.copy() {
-            Some(machine) => Frozen::Copy(Self { sessions: self.sessions.clone(), machine, ..*self }, encoding),
+        Ok(match self.copy() {
+            Some(copy) => Frozen::Copy(copy, encoding),
             None => Frozen::Bytes(self.encode(encoding)?),
         })
+    }
+
+    /// Returns a copy, if copies are cheap.
+    pub(crate) fn copy(&self) -> Option<Self> {
+        self.machine.copy().map(|machine| Self { sessions: self.sessions.clone(), machine, ..*self })
+    }
+
+    /// Returns the hash for the regular comparisons.
+    pub(crate) fn digest(&self) -> Option<Digest> {
+        Digest::of(&(&self.sessions, &self.machine))
     }
 
     /// Encodes the state. It uses CBOR also if `postcard` refuses to write it.

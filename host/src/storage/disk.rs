@@ -1,13 +1,16 @@
 //! The thread that writes the files, so that the node never waits for a disk.
 
+use std::collections::BTreeMap;
 use std::io;
+use std::time::Duration;
 
-use raftarium_core::{ChunkRequest, DurableState, EntryId, LogIndex, PersistId, ReceivedChunk};
+use raftarium_core::{ChunkRequest, DurableState, EntryId, LogIndex, NodeId, PersistId, ReceivedChunk};
 
 use super::later::Later;
 use super::snapshot_file::{self, Snapshot};
 use super::{Storage, Update};
 use crate::Result;
+use crate::clock::Clock;
 use crate::machine::StateMachine;
 use crate::state::State;
 use crate::sys::channel::{self, Receiver, Sender};
@@ -29,8 +32,8 @@ pub(crate) enum Task {
 }
 
 pub(crate) enum Report<M: StateMachine> {
-    /// This write is durable, and so are all before it.
-    Written(PersistId),
+    /// This write is durable, and so are all before it. They have taken this time.
+    Written(PersistId, Duration),
     /// The leader's snapshot is durable. It may need another version of the program.
     Installed(PersistId, Result<Box<State<M>>, String>),
     Compacted(LogIndex),
@@ -47,6 +50,8 @@ struct Disk<M: StateMachine> {
     report: Box<dyn Fn(Report<M>) + Send>,
     /// Sends tasks from the disk thread to itself.
     tasks: Sender<Task>,
+    /// The start of the last chunk for each follower.
+    offsets: BTreeMap<NodeId, u64>,
 }
 
 /// Starts the disk thread. It ends if a write fails: after that, the content of the disk is unknown, and a later write may seem
@@ -57,7 +62,7 @@ pub(crate) fn start<M: StateMachine>(
     report: impl Fn(Report<M>) + Send + 'static,
 ) -> io::Result<(Sender<Task>, Thread<()>)> {
     let (tasks, queue) = channel::unbounded();
-    let mut disk = Disk { storage, later, report: Box::new(report), tasks: tasks.clone() };
+    let mut disk = Disk { storage, later, report: Box::new(report), tasks: tasks.clone(), offsets: BTreeMap::new() };
     let thread = sys::spawn("raft-disk", move || {
         if let Err(error) = disk.run(&queue) {
             (disk.report)(Report::Failed(error.to_string()));
@@ -96,7 +101,9 @@ impl<M: StateMachine> Disk<M> {
                 }
                 Task::Read(request) => {
                     if let Some(snapshot) = self.storage.snapshot(request.last) {
-                        let chunk = snapshot.chunk(request.offset)?;
+                        // The node sends as much of a chunk as the link carries in one heartbeat.
+                        let before = self.offsets.insert(request.to, request.offset).unwrap_or(request.offset);
+                        let chunk = snapshot.chunk(request.offset, 4 * request.offset.saturating_sub(before))?;
                         (self.report)(
                             chunk.map_or(Report::Damaged, |data| Report::Chunk(request, data, snapshot.len())),
                         );
@@ -120,8 +127,9 @@ impl<M: StateMachine> Disk<M> {
             last = id;
             updates.push(update);
         }
+        let since = Clock::start();
         self.storage.write(&updates)?;
-        (self.report)(Report::Written(last));
+        (self.report)(Report::Written(last, since.elapsed()));
         Ok(next)
     }
 }
@@ -129,7 +137,7 @@ impl<M: StateMachine> Disk<M> {
 #[cfg(test)]
 mod tests {
 
-    use raftarium_core::{Boot, Membership, NodeId, Term};
+    use raftarium_core::{Boot, Membership, Term};
     use raftarium_kit::{Folder, LIMIT};
 
     use super::*;
@@ -156,7 +164,7 @@ mod tests {
         for sequence in [1, 2] {
             let write = PersistId { boot: Boot(1), sequence };
             disk.send(Task::Write(write, Update { hard_state: None, entries: vec![] })).expect("it runs");
-            assert!(matches!(reports.recv_timeout(LIMIT), Ok(Report::Written(id)) if id == write));
+            assert!(matches!(reports.recv_timeout(LIMIT), Ok(Report::Written(id, _)) if id == write));
         }
         drop(unblock);
         assert!(matches!(reports.recv_timeout(LIMIT), Ok(Report::Compacted(LogIndex(1)))));

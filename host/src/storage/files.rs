@@ -4,9 +4,7 @@ use std::io::{self, ErrorKind};
 use std::path::Path;
 use std::time::Duration;
 
-use rustix::io::Errno;
-
-use crate::sys::{File, system};
+use crate::sys::{File, NO_HANDLES, system};
 
 /// The users that may read and write a new file, before the `umask` of the process.
 pub(crate) const ALL: u32 = 0o666;
@@ -42,7 +40,7 @@ pub(crate) fn read_if_any(path: &Path) -> io::Result<Option<Vec<u8>>> {
 fn patiently<T>(open: impl Fn() -> io::Result<T>) -> io::Result<T> {
     for _ in 0..600 {
         match open() {
-            Err(error) if matches!(Errno::from_io_error(&error), Some(Errno::MFILE | Errno::NFILE)) => {
+            Err(error) if error.raw_os_error().is_some_and(|code| NO_HANDLES.contains(&code)) => {
                 system().sleep(Duration::from_millis(50));
             }
             result => return result,

@@ -17,14 +17,16 @@ const STEP: usize = 256 << 10;
 const REST: u32 = 3;
 /// The longest pause. A disk or the whole process can stall in a step, and a stop waits for the pause.
 const REST_MAX: Duration = Duration::from_secs(1);
-/// The length of a chunk for a follower, in bytes.
-const CHUNK: usize = 64 << 10;
+/// The number of bytes with one checksum.
+const BLOCK: usize = 64 << 10;
+/// The most blocks in a chunk for a follower. Earlier releases read no longer frames.
+const BLOCKS_MAX: u64 = 128;
 
 /// A complete snapshot. It notices if the disk changes it later.
 pub(crate) struct Snapshot {
     file: Box<dyn File>,
     length: u64,
-    /// The checksum of each chunk.
+    /// The checksum of each block.
     checksums: Vec<u32>,
 }
 
@@ -61,7 +63,7 @@ impl Snapshot {
             return Err(format!("its checksum is {written:08x}, and its bytes have {computed:08x}"));
         }
         let snapshot =
-            Self { file, length: bytes.len() as u64, checksums: bytes.chunks(CHUNK).map(crc32fast::hash).collect() };
+            Self { file, length: bytes.len() as u64, checksums: bytes.chunks(BLOCK).map(crc32fast::hash).collect() };
         bytes.truncate(state.len());
         Ok((snapshot, bytes))
     }
@@ -70,13 +72,17 @@ impl Snapshot {
         self.length
     }
 
-    /// Returns the bytes from `offset` to the end of their chunk. Returns `None` if they have changed on the disk.
-    pub(crate) fn chunk(&self, offset: u64) -> io::Result<Option<Vec<u8>>> {
-        let (nth, skipped) = (offset / CHUNK as u64, (offset % CHUNK as u64) as usize);
-        let Some(checksum) = usize::try_from(nth).ok().and_then(|nth| self.checksums.get(nth)) else {
+    /// Returns about `wanted` bytes from `offset` on, up to the end of a block. Returns `None` if they have changed on the disk.
+    pub(crate) fn chunk(&self, offset: u64, wanted: u64) -> io::Result<Option<Vec<u8>>> {
+        let (nth, skipped) = (offset / BLOCK as u64, (offset % BLOCK as u64) as usize);
+        let blocks = (wanted / BLOCK as u64 + 1).min(BLOCKS_MAX);
+        let checksums = usize::try_from(nth).ok().and_then(|nth| self.checksums.get(nth..)).unwrap_or_default();
+        if checksums.is_empty() {
             return Ok(Some(vec![]));
-        };
-        let bytes = self.file.read_at(nth * CHUNK as u64, CHUNK as u64)?;
-        Ok((crc32fast::hash(&bytes) == *checksum).then(|| bytes.get(skipped..).unwrap_or_default().to_vec()))
+        }
+        let mut bytes = self.file.read_at(nth * BLOCK as u64, blocks * BLOCK as u64)?;
+        let is_whole = bytes.chunks(BLOCK).map(crc32fast::hash).eq(checksums.iter().copied().take(blocks as usize));
+        bytes.drain(..skipped.min(bytes.len()));
+        Ok(is_whole.then_some(bytes))
     }
 }

@@ -5,15 +5,10 @@
 use std::fs::{self, OpenOptions, TryLockError};
 use std::io::{self, ErrorKind, Read, Seek, SeekFrom, Write};
 use std::net::{Shutdown, SocketAddr, TcpListener, TcpStream};
-use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
 use std::thread;
 use std::time::{Duration, Instant, SystemTime};
-
-use rustix::io::Errno;
-use rustix::net::RecvFlags;
-use rustix::process::{Resource, getrlimit};
 
 use super::{File, Listener, Stream, System};
 
@@ -52,11 +47,11 @@ impl System for Real {
     }
 
     fn files_max(&self) -> Option<usize> {
-        getrlimit(Resource::Nofile).current.and_then(|files| usize::try_from(files).ok())
+        platform::files_max()
     }
 
     fn create(&self, path: &Path, users: u32) -> io::Result<Box<dyn File>> {
-        Ok(Box::new(OpenOptions::new().write(true).create_new(true).mode(users).open(path)?))
+        Ok(Box::new(platform::for_users(OpenOptions::new().write(true).create_new(true), users).open(path)?))
     }
 
     fn open(&self, path: &Path) -> io::Result<Box<dyn File>> {
@@ -88,7 +83,7 @@ impl System for Real {
     }
 
     fn sync_folder(&self, path: &Path) -> io::Result<()> {
-        fs::File::open(path)?.sync_all()
+        platform::sync_folder(path)
     }
 
     fn list(&self, folder: &Path) -> io::Result<Vec<PathBuf>> {
@@ -156,8 +151,8 @@ impl Stream for TcpStream {
     }
 
     fn is_readable(&self) -> bool {
-        let peeked = rustix::net::recv(self, &mut [0][..], RecvFlags::PEEK | RecvFlags::DONTWAIT);
-        !matches!(peeked, Err(Errno::AGAIN | Errno::INTR))
+        !platform::peek_now(self)
+            .is_err_and(|error| matches!(error.kind(), ErrorKind::WouldBlock | ErrorKind::Interrupted))
     }
 
     fn set_timeout(&self, longest: Duration) -> io::Result<()> {
@@ -168,5 +163,61 @@ impl Stream for TcpStream {
     fn close(&self) {
         // An error means that it has ended already.
         let _ = self.shutdown(Shutdown::Both);
+    }
+}
+
+#[cfg(unix)]
+mod platform {
+    use std::os::unix::fs::OpenOptionsExt;
+
+    use rustix::net::RecvFlags;
+    use rustix::process::{Resource, getrlimit};
+
+    use super::{OpenOptions, Path, TcpStream, fs, io};
+
+    pub(super) fn files_max() -> Option<usize> {
+        getrlimit(Resource::Nofile).current.and_then(|files| usize::try_from(files).ok())
+    }
+
+    pub(super) fn for_users(options: &mut OpenOptions, users: u32) -> &mut OpenOptions {
+        options.mode(users)
+    }
+
+    pub(super) fn sync_folder(path: &Path) -> io::Result<()> {
+        fs::File::open(path)?.sync_all()
+    }
+
+    pub(super) fn peek_now(stream: &TcpStream) -> io::Result<()> {
+        Ok(rustix::net::recv(stream, &mut [0][..], RecvFlags::PEEK | RecvFlags::DONTWAIT).map(drop)?)
+    }
+}
+
+#[cfg(windows)]
+mod platform {
+    use std::os::windows::fs::OpenOptionsExt;
+
+    use super::{OpenOptions, Path, TcpStream, io};
+
+    /// `FILE_FLAG_BACKUP_SEMANTICS`, without which a folder can't be opened.
+    const FOLDER: u32 = 0x0200_0000;
+
+    pub(super) const fn files_max() -> Option<usize> {
+        None
+    }
+
+    /// A file gets the permissions of its folder.
+    pub(super) const fn for_users(options: &mut OpenOptions, _: u32) -> &mut OpenOptions {
+        options
+    }
+
+    pub(super) fn sync_folder(path: &Path) -> io::Result<()> {
+        OpenOptions::new().write(true).custom_flags(FOLDER).open(path)?.sync_all()
+    }
+
+    /// Only one thread uses a stream that is asked this.
+    pub(super) fn peek_now(stream: &TcpStream) -> io::Result<()> {
+        stream.set_nonblocking(true)?;
+        let peeked = stream.peek(&mut [0]);
+        stream.set_nonblocking(false).and(peeked.map(drop))
     }
 }

@@ -76,6 +76,35 @@ impl Server {
         ledger(|ledger| ledger.read(self.id, history, floor, at.index, seen));
         Ok((at, past))
     }
+
+    /// Waits for the next command of any client.
+    fn wait_for_more(&self) {
+        let (history, floor) = self.floor();
+        if let Ok(Some((at, seen))) = self.wait("a condition", self.served.wait_until(floor + 1)) {
+            ledger(|ledger| ledger.read(self.id, history, floor + 1, at.index, seen));
+        }
+    }
+
+    /// Lets the program of this server follow its state and its notices, and checks them like reads.
+    pub(super) fn follow(&self) {
+        let (id, (history, mut floor), served) = (self.id, self.floor(), Arc::clone(&self.served));
+        let follow_state = move || {
+            let mut watch = served.watch();
+            while let Ok((at, seen)) = watch.wait() {
+                ledger(|ledger| ledger.read(id, history, std::mem::replace(&mut floor, at.index), at.index, seen));
+            }
+        };
+        let served = Arc::clone(&self.served);
+        let follow_notices = move || {
+            let mut notices = served.notices();
+            while let Ok(notice) = notices.wait() {
+                let leaders = notice.leader.into_iter().chain(notice.leads.then_some(id));
+                leaders.for_each(|leader| ledger(|ledger| ledger.noticed(history, notice.term, leader)));
+            }
+        };
+        self.process.spawn("watch", Box::new(follow_state));
+        self.process.spawn("notices", Box::new(follow_notices));
+    }
 }
 
 /// Calls random servers until the process is killed.
@@ -93,6 +122,7 @@ pub(super) fn work(running: &Running, mut dice: Dice) {
     loop {
         let server = any(&mut dice);
         match (dice.below(3), &mut session) {
+            (0, _) if dice.one_in(4) => server.wait_for_more(),
             (0, _) => _ = server.read(),
             (1, _) => _ = server.apply(wish(&mut dice)),
             (_, None) => {

@@ -9,7 +9,7 @@ use tracing::info;
 use super::clients::{self, Running, Server};
 use super::ledger::{Ledger, ledger};
 use super::operator::Change;
-use super::program::{FOLDER, Program};
+use super::program::{FOLDER, Program, Spare};
 use super::{Dice, Fault};
 use crate::status::Status;
 use crate::sys::simulated::{self, MachineId, Process, START, World};
@@ -25,6 +25,7 @@ pub(super) struct Machine {
     /// The place of its version in `programs`.
     pub(super) program: usize,
     pub(super) address: String,
+    pub(super) role: Spare,
     /// The line from `key`.
     pub(super) line: String,
     /// Whether its files are damaged, so that it may refuse to start.
@@ -142,9 +143,9 @@ impl Cluster {
     /// Starts a server in a new process.
     pub(super) fn try_start(&mut self, id: MachineId, listen: String) -> Checked<Server> {
         let (program, process) = (Arc::clone(&self.programs[self.machines[&id].program]), Process::new(id));
-        let snapshot_after = self.snapshot_after;
+        let (snapshot_after, role) = (self.snapshot_after, self.machines[&id].role);
         let served =
-            run_in(process, SOON, move || program.serve(snapshot_after, &listen).map_err(|why| why.to_string()));
+            run_in(process, SOON, move || program.serve(snapshot_after, &listen, role).map_err(|why| why.to_string()));
         let served = served.unwrap_or_else(|| Err("its start doesn't end".into())).inspect_err(|_| process.kill())?;
         Ok(Server { id, process, served, paused: Arc::default() })
     }
@@ -161,7 +162,10 @@ impl Cluster {
         let is_old = machine.program + 1 < self.programs.len();
         let may_refuse = machine.is_damaged || self.sick.contains(&id);
         match self.try_start(id, machine.address.clone()) {
-            Ok(server) => _ = self.running.locked().insert(id, server),
+            Ok(server) => {
+                server.follow();
+                self.running.locked().insert(id, server);
+            }
             Err(why) if may_refuse || is_old && why.contains("version") => info!("S{id} refuses to start: {why}"),
             Err(why) => return Err(format!("S{id} doesn't start again: {why}")),
         }
@@ -273,7 +277,10 @@ impl Cluster {
         for id in voters {
             let (Some(server), Some(status)) = (self.server(id), self.status(id)) else { continue };
             let right = (START + simulated::now()).as_millis() as u64;
-            if let Some((at, _)) = server.read().ok().filter(|(at, _)| at.time_ms.abs_diff(right) > 5_000) {
+            let expiry = server.served.expiry()(SOON).and_then(Result::ok).flatten();
+            let is_wrong =
+                |time: u64| time > right + 5_000 || time + 5_000 < right && expiry.is_some_and(|it| it + 4_000 < right);
+            if let Some((at, _)) = server.read().ok().filter(|(at, _)| is_wrong(at.time_ms)) {
                 return Err(format!("a read at S{id} gets the time {} instead of {right}", at.time_ms));
             }
             if status.waiting > 0 || status.last - status.snapshot > 20 * self.snapshot_after + 200 {

@@ -74,9 +74,15 @@ faults! {
     Mistake,
     /// A command panics. The operator skips it, or corrects the program.
     Panic,
+    /// A value in the state of one server flips. The operator rebuilds this server.
+    Flip,
+    /// A voter dies for good, and the autopilot replaces it by a spare.
+    Loss,
+    /// The operator asks for a snapshot, a handover or a comparison, or adds a learner.
+    Upkeep,
 }
 
-fn disk<T>(id: MachineId, act: impl FnOnce(&mut Disk) -> T) -> T {
+pub(super) fn disk<T>(id: MachineId, act: impl FnOnce(&mut Disk) -> T) -> T {
     simulated::with(|world| act(&mut world.machine(id).disk))
 }
 
@@ -120,6 +126,9 @@ impl Cluster {
             Fault::Recover => return self.recover(),
             Fault::Mistake => return self.mistype(),
             Fault::Panic => return self.send_panic(),
+            Fault::Flip => return self.flip(),
+            Fault::Loss => return self.lose_voter(),
+            Fault::Upkeep => return self.keep_up(),
         }
         // Some faults last into the next one.
         if !self.dice.one_in(3) {
@@ -138,7 +147,7 @@ impl Cluster {
         self.voters.clone().into_iter().try_for_each(|id| self.serves(id, until))
     }
 
-    fn cut(&mut self, id: MachineId) {
+    pub(super) fn cut(&mut self, id: MachineId) {
         let (ways, is_whole) = (self.dice.below(4), self.dice.one_in(2));
         for other in self.machines.keys().copied().filter(|other| *other != id) {
             if is_whole || self.dice.one_in(2) {
@@ -163,6 +172,9 @@ impl Cluster {
         self.calm()?;
         if self.voters.len() < 3 || !self.voters.contains(&id) {
             return Ok(());
+        }
+        if self.dice.one_in(3) {
+            return self.damage_snapshot(id);
         }
         let (kind, place, log) = (self.dice.below(3), self.dice.bits() as usize, Path::new(FOLDER).join("log"));
         let flip = |bytes: &mut [u8]| place.checked_rem(bytes.len()).into_iter().for_each(|at| bytes[at] ^= 4);

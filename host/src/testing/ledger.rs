@@ -13,7 +13,7 @@ use crate::sys::simulated::{self, MachineId};
 pub(super) type Ticket = u64;
 
 /// The state of a server after a command.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Seen {
     /// A hash of all commands and answers so far. It is the same in all versions of the state machine.
     pub(super) past: u64,
@@ -40,6 +40,8 @@ struct History {
     floor: u64,
     /// Earlier commands come from another history.
     first_ticket: Ticket,
+    /// The server that a notice has called the leader of each term.
+    leaders: BTreeMap<u64, MachineId>,
 }
 
 #[derive(Default)]
@@ -168,6 +170,14 @@ impl Ledger {
             None => None,
         };
         problem.into_iter().for_each(|problem| self.fail(problem));
+    }
+
+    /// Checks that all notices name the same leader for a term.
+    pub(super) fn noticed(&mut self, history: usize, term: u64, leader: MachineId) {
+        let known = *self.histories[history].leaders.entry(term).or_insert(leader);
+        if known != leader {
+            self.fail(format!("notices name S{known} and S{leader} as the leader of term {term}"));
+        }
     }
 
     pub(super) fn opened(&mut self, session: u64) {

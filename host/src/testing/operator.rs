@@ -27,7 +27,7 @@ struct Backup {
 }
 
 /// Writes a file on a machine, if its disk works.
-fn put(id: MachineId, path: &'static str, content: impl Into<Vec<u8>>) {
+pub(super) fn put(id: MachineId, path: &'static str, content: impl Into<Vec<u8>>) {
     let content = content.into();
     run_in(Process::new(id), SOON, move || files::replace(Path::new(path), files::ALL, &content).is_ok());
 }
@@ -51,7 +51,7 @@ impl Cluster {
     }
 
     /// Sets up a machine with the key of the server `number`, or else of a new server.
-    fn new_machine(&mut self, number: Option<MachineId>) -> Checked<MachineId> {
+    pub(super) fn new_machine(&mut self, number: Option<MachineId>) -> Checked<MachineId> {
         let id = self.machines.len() as u64 + 1;
         let program = self.voters.iter().map(|voter| self.machines[voter].program).max();
         let (address, program) = (format!("10.0.0.{id}:7000"), program.unwrap_or(0));
@@ -62,8 +62,8 @@ impl Cluster {
             (disk.sync_time, disk.lacks_links) = (sync_time, lacks_links);
         });
         ledger(|ledger| ledger.assign(id));
-        let (line, is_damaged, failure) = Default::default();
-        self.machines.insert(id, Machine { program, address: address.clone(), line, is_damaged, failure });
+        let (role, line, is_damaged, failure) = Default::default();
+        self.machines.insert(id, Machine { program, address: address.clone(), role, line, is_damaged, failure });
         let line = self.must(id, &format!("key FOLDER {} {address}", number.unwrap_or(id)))?;
         self.machines.entry(id).and_modify(|machine| machine.line = line);
         Ok(id)
@@ -180,7 +180,7 @@ impl Cluster {
     }
 
     /// Ends a server that the cluster has removed.
-    fn dismiss(&mut self, old: MachineId) {
+    pub(super) fn dismiss(&mut self, old: MachineId) {
         self.voters.remove(&old);
         self.kill(old, |_| ());
     }

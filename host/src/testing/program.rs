@@ -1,7 +1,7 @@
 //! One version of a service, as the simulated world runs it. Its state machine reports each command to the ledger.
 
 use std::any::{Any, type_name};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -17,12 +17,18 @@ use crate::error::{Error, Result};
 use crate::machine::{At, Migration, StateMachine};
 use crate::options::Options;
 use crate::raft::Raft;
+use crate::server::notices::Notice;
 use crate::status::Status;
 use crate::sys::{simulated, system};
+use crate::watch::Watch;
 use crate::wire::Client;
 
 /// The timeout of all calls.
 pub(super) const PATIENCE: Duration = Duration::from_secs(3);
+/// The time between two comparisons of the states.
+pub(super) const COMPARE_EVERY: Duration = Duration::from_secs(2);
+/// The time after which the autopilot replaces a silent voter.
+pub(super) const DEAD_AFTER: Duration = Duration::from_secs(2);
 /// The folder of each server.
 pub(super) const FOLDER: &str = "/data";
 
@@ -44,9 +50,16 @@ pub(super) struct Wish {
     pub(super) ballast: Bytes,
 }
 
-/// A state machine with a hash of its past.
+/// A state machine with its past.
 #[derive(Default, Serialize, Deserialize)]
-struct Watched<M>(u64, M);
+struct Watched<M>(Past, M);
+
+#[derive(Clone, Default, Serialize, Deserialize)]
+struct Past {
+    hash: u64,
+    /// No command changes it, and no client sees it. Only a comparison of the servers finds a change.
+    canary: Cell<u64>,
+}
 
 /// Returns a value as a text, for comparisons and for people.
 fn text(value: &impl Serialize) -> String {
@@ -56,7 +69,7 @@ fn text(value: &impl Serialize) -> String {
 
 impl<M: StateMachine> Watched<M> {
     fn seen(&self) -> Seen {
-        Seen { past: self.0, program: type_name::<M>(), state: text(&self.1) }
+        Seen { past: self.0.hash, program: type_name::<M>(), state: text(&self.1) }
     }
 }
 
@@ -83,7 +96,7 @@ impl<M: StateMachine> StateMachine for Watched<M> {
             // Unlike `panic!`, this prints nothing.
             std::panic::resume_unwind(Box::new("this command meets a bug"));
         }
-        self.0 = xxhash_rust::xxh3::xxh3_64(format!("{} {} {}", self.0, wish.ticket, at.index).as_bytes());
+        self.0.hash = xxhash_rust::xxh3::xxh3_64(format!("{} {} {}", self.0.hash, wish.ticket, at.index).as_bytes());
         let holds = INVARIANT.with_borrow(|holds| Some(holds.as_ref()?.downcast_ref::<Invariant<M>>()?(&self.1)));
         ledger(|ledger| {
             ledger.applied(wish.ticket, at, text(&answer), self.seen());
@@ -96,7 +109,11 @@ impl<M: StateMachine> StateMachine for Watched<M> {
     }
 
     fn copy(&self) -> Option<Self> {
-        self.1.copy().map(|machine| Self(self.0, machine))
+        self.1.copy().map(|machine| Self(self.0.clone(), machine))
+    }
+
+    fn next_expiry(&self, at: At) -> Option<u64> {
+        self.1.next_expiry(at)
     }
 
     fn session_limits() -> SessionLimits {
@@ -125,13 +142,21 @@ impl<M: StateMachine> Clone for Version<M> {
     }
 }
 
+/// Whether the autopilot may give a server a vote.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum Spare {
+    Yes,
+    #[default]
+    No,
+}
+
 /// The program of a service.
 pub(super) trait Program: Send + Sync {
     /// Makes its invariant the one of this test.
     fn watch(&self);
     fn version(&self) -> u32;
     /// Starts the server of this machine.
-    fn serve(&self, snapshot_after: u64, listen: &str) -> Result<Arc<dyn Served>>;
+    fn serve(&self, snapshot_after: u64, listen: &str, role: Spare) -> Result<Arc<dyn Served>>;
     /// Runs a command of the operator.
     fn run(&self, words: &[&str]) -> Result<String>;
 }
@@ -145,6 +170,17 @@ pub(super) trait Served: Send + Sync {
     fn apply(&self, wish: Wish, session: Option<(u64, u64)>) -> Pending<(u64, String)>;
     fn open_session(&self) -> Pending<u64>;
     fn read(&self) -> Pending<(At, Seen)>;
+    /// Waits until the state has this index, but not longer than the timeout of calls.
+    fn wait_until(&self, index: u64) -> Pending<Option<(At, Seen)>>;
+    fn watch(&self) -> Watch<(At, Seen)>;
+    fn notices(&self) -> Watch<Notice>;
+    /// Returns the next time at which the state looks different.
+    fn expiry(&self) -> Pending<Option<u64>>;
+    /// Changes the state without a command.
+    fn flip(&self, bits: u64) -> Pending<()>;
+    fn ready(&self) -> Pending<()>;
+    fn alive(&self) -> Pending<()>;
+    fn delay_stop(&self) -> crate::Delay;
     fn status(&self) -> Call<Status>;
     fn stop(&self) -> Call<()>;
 }
@@ -158,7 +194,7 @@ impl<M: StateMachine> Program for Version<M> {
         M::VERSION
     }
 
-    fn serve(&self, snapshot_after: u64, listen: &str) -> Result<Arc<dyn Served>> {
+    fn serve(&self, snapshot_after: u64, listen: &str, role: Spare) -> Result<Arc<dyn Served>> {
         // These clients wait for a majority, however long that takes.
         let clients = Arc::new(|raft: &Raft<Watched<M>>, client: &Client<'_>| {
             while client.receive::<()>().is_ok() {
@@ -166,6 +202,8 @@ impl<M: StateMachine> Program for Version<M> {
             }
         });
         let options = Options::default().call_timeout(PATIENCE).snapshot_after(snapshot_after).clients(clients);
+        let options = options.compare_every(Some(COMPARE_EVERY)).autopilot(DEAD_AFTER);
+        let options = if role == Spare::Yes { options.spare() } else { options };
         Ok(Arc::new((options.listen(listen.parse()?).open(FOLDER)?, self.clone())))
     }
 
@@ -197,6 +235,39 @@ impl<M: StateMachine> Served for (Raft<Watched<M>>, Version<M>) {
 
     fn read(&self) -> Pending<(At, Seen)> {
         pending(self.0.read(|watched, at| (at, watched.seen())), |read| read)
+    }
+
+    fn wait_until(&self, index: u64) -> Pending<Option<(At, Seen)>> {
+        let find = move |watched: &Watched<M>, at: At| (at.index >= index).then(|| (at, watched.seen()));
+        pending(self.0.wait_until(PATIENCE, find), |found| found)
+    }
+
+    fn watch(&self) -> Watch<(At, Seen)> {
+        self.0.watch(|watched, at| (at, watched.seen()))
+    }
+
+    fn notices(&self) -> Watch<Notice> {
+        self.0.notices()
+    }
+
+    fn expiry(&self) -> Pending<Option<u64>> {
+        pending(self.0.read_here(|watched, at| watched.next_expiry(at)), |expiry| expiry)
+    }
+
+    fn flip(&self, bits: u64) -> Pending<()> {
+        pending(self.0.read_here(move |watched, _| watched.0.canary.set(bits)), drop)
+    }
+
+    fn ready(&self) -> Pending<()> {
+        pending(self.0.ready(), drop)
+    }
+
+    fn alive(&self) -> Pending<()> {
+        pending(self.0.alive(), drop)
+    }
+
+    fn delay_stop(&self) -> crate::Delay {
+        self.0.delay_stop()
     }
 
     fn status(&self) -> Call<Status> {

@@ -1,6 +1,7 @@
 //! Clusters in one process, used as a service uses them.
 
 mod halted;
+mod operating;
 
 use std::collections::BTreeMap;
 use std::future::Future;

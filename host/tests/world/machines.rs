@@ -75,6 +75,10 @@ impl<const WAITS: bool> StateMachine for Second<WAITS> {
         if matches!(command, Later::Halve) { 2 } else { 0 }
     }
 
+    fn next_expiry(&self, _: At) -> Option<u64> {
+        None
+    }
+
     fn migrate(old: &mut Migration<'_>) -> raftarium::Result<Self> {
         Ok(Self { halvings: 0, sum: old.read::<Sum>()?.0 })
     }

@@ -73,12 +73,28 @@ fn an_idle_link_that_falls_silent_is_replaced() {
     Test::<Sum>::new(add).faults(&[Fault::LargeCommand]).seeds(8..9).run();
 }
 
+/// In this seed, a server dies while a client waits for a condition there.
+#[test]
+#[ignore = "slow"]
+fn a_condition_ends_with_its_server() {
+    Test::<Sum>::new(add).seeds(1_024..1_025).run();
+}
+
 /// Floods, crowds and large commands take most of the time of a seed.
 #[test]
 #[ignore = "slow"]
 fn services_keep_their_promises_without_overload() {
     let is_quick = |fault: &Fault| !matches!(fault, Fault::Crowd | Fault::Flood | Fault::LargeCommand);
     check(108..300, &Vec::from_iter(Fault::ALL.iter().copied().filter(is_quick)));
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_cluster_looks_after_itself() {
+    check(
+        raftarium_kit::seeds("RAFTARIUM_WORLDS", 0..40),
+        &[Fault::Flip, Fault::Loss, Fault::Upkeep, Fault::Damage, Fault::Cut],
+    );
 }
 
 #[test]

@@ -12,6 +12,8 @@ use crate::{process, workspace};
 const CORE_ALONE: &str = "--package raftarium-core --lib";
 /// Selects the service crate alone, as its users get it.
 const SERVICE_ALONE: &str = "--package raftarium";
+/// The service crate must also compile for Windows and macOS.
+const OTHER_SYSTEMS: [&str; 2] = ["x86_64-pc-windows-gnu", "aarch64-apple-darwin"];
 /// Selects the tests with certificates. Their library takes long to build, so the other tests go without it.
 const CERTIFICATES: &str = "--workspace --features raftarium/rustls --test tls";
 /// Selects the programs that use the core of a release, again without its features.
@@ -39,8 +41,20 @@ pub(super) fn lint(part: Part, tools: &Tools) -> Result<()> {
             clippy(RELEASED_CORE),
             for_wasm(WEB),
         ]),
-        Part::Slow => process::run_all([clippy(SERVICE_ALONE), clippy(CERTIFICATES), for_wasm(WASM_BENCHMARKS)]),
+        Part::Slow => {
+            let others = OTHER_SYSTEMS.into_iter().filter(|target| has_library(target));
+            let others = others.map(|target| clippy(&format!("--target {target} {SERVICE_ALONE}")));
+            process::run_all(
+                [clippy(SERVICE_ALONE), clippy(CERTIFICATES), for_wasm(WASM_BENCHMARKS)].into_iter().chain(others),
+            )
+        }
     }
+}
+
+/// Whether rustup has the standard library for this target, or can get it.
+fn has_library(target: &str) -> bool {
+    let added = process::output(Command::new("rustup").args(["target", "add", target]));
+    added.inspect_err(|_| skip(&format!("the service crate for {target}, because rustup could not install it"))).is_ok()
 }
 
 pub(super) fn native(part: Part) -> Result<()> {

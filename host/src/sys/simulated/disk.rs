@@ -150,7 +150,7 @@ impl Disk {
     }
 
     fn check_handles(&self) -> io::Result<()> {
-        if self.lacks_handles { Err(rustix::io::Errno::MFILE.into()) } else { Ok(()) }
+        if self.lacks_handles { Err(io::Error::from_raw_os_error(crate::sys::NO_HANDLES[0])) } else { Ok(()) }
     }
 
     pub(crate) fn exists(&self, path: &Path) -> bool {

@@ -1,0 +1,111 @@
+//! The calls for operators and supervisors: health, metrics, snapshots, handovers and repairs.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use raftarium_core::NodeId;
+
+use super::Raft;
+use crate::call::{Answer, Call};
+use crate::delay::Delay;
+use crate::error::Error;
+use crate::machine::{At, StateMachine};
+use crate::net::request::{Reply, Request};
+use crate::peer::Peer;
+use crate::server::Input;
+use crate::server::asks::{Read, applied};
+
+/// The time in which a ready server confirms a read.
+const READY_MAX: Duration = Duration::from_secs(1);
+
+/// Returns the servers that a reply names.
+pub(super) fn named<A>(reply: Reply<A>) -> Result<Vec<u64>, Error> {
+    match reply {
+        Reply::Voters(voters) => Ok(voters.into_iter().map(|id| id.0).collect()),
+        other => applied(other).and(Err(Error::Unknown("the reply is invalid".into()))),
+    }
+}
+
+impl<M: StateMachine> Raft<M> {
+    /// Succeeds if this server can serve: within a second, a leader has confirmed that its state is current. It fails as soon
+    /// as a stop begins. Use it for a load balancer. It appends nothing to the log.
+    pub fn ready(&self) -> Call<()> {
+        if self.server.facts.delays.is_asked() {
+            return Call::failed(Error::Stopped("somebody has asked for its end".into()));
+        }
+        let (answer, call) = Call::new();
+        let reader = Box::new(|state: Result<(&M, At), Error>| _ = answer.send(state.map(drop)));
+        self.send(Input::Ready(Read { reader, until: self.until().min(self.server.clock.now() + READY_MAX) }));
+        call
+    }
+
+    /// Succeeds if the threads of this server work, even without a leader. Use it to decide on a restart.
+    pub fn alive(&self) -> Call<()> {
+        let ((answer, call), facts) = (Call::new(), Arc::clone(&self.server.facts));
+        let reader = Box::new(move |state: Result<(&M, At), Error>| {
+            // A restart would not help a state machine that has halted.
+            let has_halted = matches!(&state, Err(Error::Stopped(why)) if facts.halted().as_deref() == Some(why));
+            _ = answer.send(if has_halted { Ok(()) } else { state.map(drop) });
+        });
+        self.send(Input::ReadHere(Read { reader, until: self.until() }));
+        call
+    }
+
+    /// Returns the metrics of this server, in the text format of Prometheus.
+    pub fn metrics(&self) -> Call<String> {
+        self.call(Input::Metrics)
+    }
+
+    /// Takes a snapshot on this server, and shortens its log. Returns the last entry in it.
+    pub fn snapshot(&self) -> Call<u64> {
+        self.call(|answer| Input::Snapshot(answer, self.until()))
+    }
+
+    /// Lets the voter `to` lead, or else the one that can take over soonest. Returns the new leader.
+    pub fn hand_over(&self, to: Option<u64>) -> Call<u64> {
+        self.in_background(move |raft| {
+            // The first reply names the current leader.
+            let ask = |from, to| raft.ask(Request::HandOver { from, to }, None, raft.until(), named).wait();
+            let leader = match to {
+                Some(to) => ask(None, Some(NodeId(to)))?,
+                None => ask(ask(None, None)?.first().copied().map(NodeId), None)?,
+            };
+            leader.first().copied().ok_or_else(|| Error::Unknown("the reply is invalid".into()))
+        })
+    }
+
+    /// Replaces the state of this server by a snapshot of the leader. The server keeps its number, its votes and its log. Use it
+    /// if the state differs from that of the majority.
+    ///
+    /// If a large snapshot outlasts the call, the transfer goes on.
+    pub fn rebuild(&self) -> Call<()> {
+        self.call(|answer| Input::Rebuild(answer, self.until()))
+    }
+
+    /// Adds a learner: a server that gets the log and serves all calls, but doesn't vote. It must run, with files from
+    /// [`join`](crate::join). [`add`](Self::add) gives it a vote later, and [`remove`](Self::remove) removes it.
+    pub fn add_learner(&self, id: u64, peer: Peer) -> Call<()> {
+        if let Err(why) = peer.check(id) {
+            return Call::failed(Error::Refused(why.into()));
+        }
+        self.ask(Request::AddLearner(NodeId(id), peer), None, self.until(), |reply| named(reply).map(drop))
+    }
+
+    /// Delays the stop of this server until the returned value is dropped, so that the program can finish its own requests.
+    pub fn delay_stop(&self) -> Delay {
+        Delay::new(Arc::clone(&self.server.facts.delays))
+    }
+
+    /// Returns the value that the command line has for a [flag of the program](crate::Options::flag). A flag without a value has
+    /// the empty text. `None` if the flag is absent.
+    #[must_use]
+    pub fn flag(&self, name: &str) -> Option<&str> {
+        self.server.flags.get(name).map(String::as_str)
+    }
+
+    pub(super) fn call<T>(&self, input: impl FnOnce(Answer<T>) -> Input<M>) -> Call<T> {
+        let (answer, call) = Call::new();
+        self.send(input(answer));
+        call
+    }
+}
