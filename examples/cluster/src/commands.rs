@@ -155,9 +155,12 @@ pub(crate) fn run() -> Result<()> {
     Ok(())
 }
 
-/// Logs warnings. The program itself prints the error that ends it.
+/// Logs warnings and errors. The program itself prints the error that ends it, which `options` would log too.
 fn log() {
-    let is_warning = filter_fn(|event| *event.level() == Level::WARN);
+    let is_warning = filter_fn(|event| match *event.level() {
+        Level::ERROR => event.target() != "raftarium::options",
+        level => level == Level::WARN,
+    });
     let lines = tracing_subscriber::fmt::layer().without_time().with_level(false).with_target(false);
     tracing_subscriber::registry().with(lines.with_writer(std::io::stderr).with_filter(is_warning)).init();
 }

@@ -83,8 +83,8 @@ fn a_flipped_bit_is_never_mistaken_for_a_torn_write() {
 }
 
 #[test]
-fn a_server_does_not_start_from_a_damaged_snapshot() {
-    let cluster = killed("snapshot", 5);
+fn a_server_never_uses_a_damaged_snapshot() {
+    let mut cluster = killed("snapshot", 5);
     let [name] = &cluster.snapshots(1)[..] else { panic!("{:?}, and not one snapshot", cluster.snapshots(1)) };
     let path = &cluster.file(1, name);
     let whole = fs::read(path).expect("it was written");
@@ -95,16 +95,22 @@ fn a_server_does_not_start_from_a_damaged_snapshot() {
         ("one byte less", whole[1..].into()),
         ("one zero more", [&whole[..], &[0]].concat()),
     ];
-    for (what, bytes) in cases {
+    for (what, bytes) in &cases {
         fs::write(path, bytes).expect("it can be written");
-        let output = output_at_end(cluster.serve(1));
-        let said = String::from_utf8_lossy(&output.stderr);
-        let named = format!("cluster: {}: its checksum is ", path.display());
-        assert!(!output.status.success() && said.starts_with(&named), "{what}: {said}");
+        cluster.start_with_log(1);
+        let named = format!("{}: its checksum is ", path.display());
+        wait_for(what, || cluster.log(1).contains(&named));
+        assert_eq!(cluster.dump(1), None, "{what}");
+        cluster.kill(1);
+        assert_eq!(&fs::read(path).expect("it is there"), bytes, "{what}: the file was changed");
     }
     fs::remove_file(path).expect("it was there");
     let output = output_at_end(cluster.serve(1));
     assert!(String::from_utf8_lossy(&output.stderr).starts_with(&format!("cluster: {}: not found", path.display())));
+
+    fs::write(path, &cases[0].1).expect("it can be written");
+    cluster.start_all();
+    until("S1 has the state of the others", || cluster.dump(1).filter(|dump| dump.ends_with(" n=10")));
 }
 
 /// A power cut can lose any page of the last write, and its receipt. No client has an answer for that write.
