@@ -61,6 +61,7 @@ test("the package contains exactly the necessary files", () => {
     "node/indexeddb.d.ts",
     "node/indexeddb.js",
     "node/lock.js",
+    "node/warn.js",
     "node/websocket.d.ts",
     "node/websocket.js",
     "package.json",

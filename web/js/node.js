@@ -141,7 +141,7 @@ export class RaftNode {
     try {
       this.#input((core, now) => core.receive(now, bytes));
     } catch (error) {
-      if (error?.message?.startsWith("the sender belongs to cluster")) {
+      if (error?.message?.includes("the sender belongs to cluster")) {
         const own = JSON.stringify(this.#options.cluster) ?? "none";
         warn(`server ${this.id} refuses messages of a server with another option \`cluster\`. Its own is ${own}.`);
       }
