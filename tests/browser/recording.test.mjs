@@ -38,7 +38,8 @@ test("the run of another Raft opens before its broken step, and leads to a simil
   assert.equal(await entry.count(), 0);
   await page.getByRole("button", { name: "Go to line 7" }).press("Enter");
   await entry.waitFor();
-  assert.deepEqual(await page.locator("[data-server]").evaluateAll((all) => all.map((one) => one.getAttribute("data-server"))), ["0", "1", "2"]);
+  const numbers = (/** @type {Element[]} */ servers) => servers.map((server) => server.getAttribute("data-server"));
+  assert.deepEqual(await page.locator("[data-server]").evaluateAll(numbers), ["0", "1", "2"]);
   await page.keyboard.press("0");
   const inspector = page.getByRole("complementary", { name: "Inspector" });
   await inspector.getByRole("heading", { name: /^S0/ }).waitFor();

@@ -156,6 +156,7 @@ mod tests {
     #[test]
     fn the_sample_of_a_difference_opens() {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released");
+        assert_eq!(DIFFERS, "differs");
         assert_eq!(earlier_difference(&folder).expect("a file"), Some(reason("7")));
     }
 }

@@ -371,5 +371,5 @@ fn a_leader_that_misses_a_majority_at_once_is_not_harmless() {
 #[test]
 fn a_restart_of_the_majority_is_never_called_all_right() {
     let cause = &cases::with_seed(9018).report().cause;
-    assert!(cause.certainty != Certainty::Proved && cause.text.contains("writes had to wait"), "{}", cause.text);
+    assert!(cause.certainty != Certainty::Proved && cause.text.contains("Writes may have failed"), "{}", cause.text);
 }
