@@ -6,7 +6,7 @@ use crate::call::{Answer, Call};
 use crate::sys::Locked;
 
 /// While this value exists, a stop of the server waits, but not longer than
-/// [`Options::stop_timeout`](crate::Options::stop_timeout). The server goes on serving meanwhile.
+/// [`Options::stop_timeout`](crate::Options::stop_timeout). The server continues to serve meanwhile.
 #[derive(Debug)]
 #[must_use = "the delay ends when this value is dropped"]
 pub struct Delay(Arc<Delays>);

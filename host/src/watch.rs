@@ -115,7 +115,7 @@ impl<T> Drop for Feed<T> {
 
 /// Looks at the state after each change.
 pub(crate) trait Watcher<M>: Send {
-    /// Returns the watcher if it goes on.
+    /// Returns the watcher if it continues.
     fn see(self: Box<Self>, state: &M, at: At) -> Option<Box<dyn Watcher<M>>>;
     /// Ends it for this reason. `None` means that its time is over.
     fn end(self: Box<Self>, why: Option<Error>);

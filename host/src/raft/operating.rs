@@ -77,7 +77,7 @@ impl<M: StateMachine> Raft<M> {
     /// Replaces the state of this server by a snapshot of the leader. The server keeps its number, its votes and its log. Use it
     /// if the state differs from that of the majority.
     ///
-    /// If a large snapshot outlasts the call, the transfer goes on.
+    /// If a large snapshot outlasts the call, the transfer continues.
     pub fn rebuild(&self) -> Call<()> {
         self.call(|answer| Input::Rebuild(answer, self.until()))
     }

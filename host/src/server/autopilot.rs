@@ -10,7 +10,7 @@ impl<M: StateMachine> Server<M> {
     /// Both changes are one step of joint consensus. So the number of voters stays, and a new leader finds no half-done work.
     pub(super) fn steer(&mut self, now: Instant) {
         if !self.node.is_leader() {
-            // Only a leader hears from all members, so its successor begins anew.
+            // Only a leader hears from all members, so its successor starts again.
             return self.autopilot.iter_mut().for_each(raftarium_ops::Autopilot::forget);
         }
         let Some(mut autopilot) = self.autopilot.take() else { return };

@@ -214,7 +214,7 @@ mod platform {
         OpenOptions::new().write(true).custom_flags(FOLDER).open(path)?.sync_all()
     }
 
-    /// Only one thread uses a stream that is asked this.
+    /// The stream must belong to one thread, because this changes its mode.
     pub(super) fn peek_now(stream: &TcpStream) -> io::Result<()> {
         stream.set_nonblocking(true)?;
         let peeked = stream.peek(&mut [0]);
