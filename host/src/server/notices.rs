@@ -8,7 +8,7 @@ use super::Server;
 use crate::machine::StateMachine;
 use crate::watch::Feed;
 
-/// The time for which a commit waits for the next entry, whose message carries it for free.
+/// A leader waits this long before it announces a commit. The message of a new entry would carry the commit index anyway.
 const COMMIT_WAITS: Duration = Duration::from_millis(1);
 
 /// The leader and the members, as one server knows them.
@@ -68,7 +68,7 @@ impl<M: StateMachine> Server<M> {
             self.timings.committed(commit, now);
             *due = (self.node.is_leader() && !self.node.followers().is_empty()).then(|| now + COMMIT_WAITS);
         } else if due.take_if(|due| *due <= now).is_some() && self.node.log().last().index == commit {
-            // A read begins a round of heartbeats. Nobody needs its result.
+            // This read only starts a round of heartbeats, so the server ignores its result.
             _ = self.node.read(now, ReadMode::Quorum);
         }
     }
