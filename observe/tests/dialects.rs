@@ -326,3 +326,63 @@ fn a_tracer_of_hashicorp_may_clear_the_vote_of_a_candidate() {
     let traced = read(&text, &[]);
     assert_eq!((traced.verdict, traced.doubts.len()), (Answer::Clean, 0), "{}", traced.text());
 }
+
+#[test]
+fn a_sentence_claims_only_the_steps_that_the_lines_show() {
+    let voteless = |line| with(line, "state", json!({"currentTerm": 1, "votedFor": -1}));
+    let asks = vote(1, [2, 1], 1, [0, 0], false);
+    let stale = with(vote(200, [2, 1], 0, [0, 0], false), "reply.Term", json!(1));
+    for (story, lines) in [
+        (
+            "S2 asked for votes in term 1, and then had no vote in this term after an AppendEntries from S0.",
+            vec![asks.clone(), voteless(first(200, 2)), voteless(first(400, 2))],
+        ),
+        ("S2 asked for votes in term 1, and also voted for S0.", vec![asks, vote(200, [0, 2], 1, [0, 0], true)]),
+        ("S1 voted for S0 in term 1, and forgot this vote.", vec![voteless(stale)]),
+        (
+            "S1 accepted a heartbeat after entry 1 of term 1 from S0, but does not have this entry.",
+            vec![first(5, 2), append(200, [0, 1], 1, [1, 1], &[], 0)],
+        ),
+    ] {
+        let report = read(&text(&lines), &[]);
+        assert_eq!(report.broken.first().map(|broken| &*broken.finding.story), Some(story));
+    }
+}
+
+#[test]
+fn entries_whose_indexes_contradict_their_request_prove_nothing() {
+    let sent = |at, before: i64, own: i64, command: u8| {
+        let entries = json!([{"Term": 1, "Command": command, "Index": own}]);
+        with(append(at, [0, 1], 1, [before, before.min(1)], &[], 0), "args.Entries", entries)
+    };
+    let answer = |last| read(&text(&[sent(5, 0, 1, 7), sent(100, 1, 2, 8), last]), &[]).verdict;
+    assert_eq!([sent(200, 1, 1, 7), sent(200, 1, 2, 7)].map(answer), [Answer::Unknown, Answer::Broken]);
+}
+
+#[test]
+fn entries_can_be_pairs_if_only_one_value_can_be_the_term() {
+    let sent = |at, term, entries| with(append(at, [0, 1], term, [0, 0], &[], 0), "args.Entries", entries);
+    let answer = |last| read(&text(&[sent(5, 1, json!([[100, 1]])), last]), &[]).verdict;
+    let lasts = [sent(200, 1, json!([[1, 100]])), sent(200, 1, json!([[101, 1]])), sent(200, 2, json!([[1, 2]]))];
+    assert_eq!(lasts.map(answer), [Answer::Clean, Answer::Broken, Answer::Unknown]);
+}
+
+#[test]
+fn an_exact_recording_has_no_excuses_and_shows_match_indexes() {
+    let leads = |at: u64, matched: u8| {
+        let state = json!({"currentTerm": 1, "role": "leader", "matchIndex": {"1": matched}});
+        json!({"ts": 1_800_000_000_000 + at, "from": 0, "boot": 1, "state": state})
+    };
+    let forgets =
+        with(restarted(append(2, [0, 1], 1, [0, 0], &[], 0)), "state", json!({"currentTerm": 1, "votedFor": -1}));
+    for (rule, lines) in [
+        (None, vec![leads(1, 0), first(2, 1), leads(3, 1)]),
+        (Some(Rule::CommittedIsDurable), vec![leads(1, 1), first(2, 1)]),
+        (Some(Rule::NothingGoesBack), vec![first(2, 1), leads(3, 1), leads(4, 0)]),
+        (Some(Rule::OneVotePerTerm), vec![forgets]),
+    ] {
+        let found = |text: &str| read(text, &[]).broken.first().map(|broken| broken.finding.rule);
+        let exact = text(&lines).replacen('{', r#"{"exact":true,"#, 1);
+        assert_eq!((found(&exact), found(&text(&lines))), (rule, None), "{exact}");
+    }
+}

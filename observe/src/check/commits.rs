@@ -18,6 +18,8 @@ pub(super) struct Commits {
     changes: BTreeMap<u64, Peak<u64>>,
     /// The first hash of a state machine at each index.
     hashes: BTreeMap<u64, (u32, Place)>,
+    /// The highest `matchIndex` that the leader of each term has had for each follower.
+    matches: BTreeMap<(u64, Server), Peak<u64>>,
 }
 
 impl Judge<'_> {
@@ -41,6 +43,29 @@ impl Judge<'_> {
         }
         self.check_commit_index()?;
         self.check_hash()
+    }
+
+    /// Checks that the `matchIndex` of a leader rests on replies of its term, and never decreases.
+    pub(super) fn check_matches(&mut self) -> Checked {
+        let (&Event { server, state, line, .. }, test) = (self.event, self.test);
+        let (Some(Role::Leader), Some(term)) = (state.role, state.term) else { return Ok(()) };
+        for &(follower, index) in test.matches.get(&line).into_iter().flatten().filter(|(one, _)| *one != server) {
+            let (name, peak) = (self.name(follower), self.commits.matches.entry((term, follower)).or_default());
+            peak.raise(index, self.place);
+            let peak = *peak;
+            if index < peak.value {
+                let did = format!("knew that {name} has entry {}, but its matchIndex went back to {index}", peak.value);
+                let harm = "A late reply makes it forget progress. matchIndex only increases (Figure 2).".to_owned();
+                let finding = self.finding(Rule::NothingGoesBack, server, &did).against(self.line(peak.place));
+                return Err(Finding { harm, ..finding.like("take-late-replies") });
+            }
+            if index > 0 && self.history.accepted(term, follower, index).is_none_or(|place| place > self.place) {
+                let did =
+                    format!("has matchIndex {index} for {name}, which has not accepted this entry in term {term}");
+                return Err(self.finding(Rule::CommittedIsDurable, server, &did).like("match-what-was-sent"));
+            }
+        }
+        Ok(())
     }
 
     fn check_order(&mut self, order: Message) -> Checked {

@@ -16,6 +16,8 @@ pub(super) struct Ballot {
 /// How the recording shows a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Proof {
+    /// The server has asked for votes. A late thread can do this without a vote for itself.
+    Request,
     /// No other server relies on the vote yet, so a crash may erase it.
     Memory,
     /// The vote has left the server, or has made it the leader.
@@ -27,7 +29,7 @@ impl Judge<'_> {
         let event = self.event;
         if let Some(reply) = event.promise().filter(|reply| reply.kind == Kind::Vote) {
             let proof = if event.is_unsure { Proof::Memory } else { Proof::Promise };
-            let began = |place: Place| self.test.events[place].at < event.began;
+            let began = |place: Place| place < self.place && self.is_after(event, place);
             if !self.is_elected(reply.term, reply.to, began) {
                 self.vote(reply.term, reply.from, reply.to, proof)?;
             }
@@ -37,7 +39,7 @@ impl Judge<'_> {
             && !matches!(event.act, Act::Receive(_))
             && !self.may_be_killed(request.from)
         {
-            self.vote(request.term, request.from, request.from, Proof::Memory)?;
+            self.vote(request.term, request.from, request.from, Proof::Request)?;
         }
         self.check_variable()?;
         event.leaders().try_for_each(|(term, leader)| self.check_leader(term, leader))
@@ -47,7 +49,7 @@ impl Judge<'_> {
     /// its late request. This is harmless, because the election is over.
     fn is_elected(&self, term: u64, candidate: Server, in_time: impl Fn(Place) -> bool) -> bool {
         let reign = self.history.reigns.get(&term);
-        self.test.format == Format::Calls && reign.is_some_and(|it| it.leader == candidate && in_time(it.place))
+        self.test.format.has_calls() && reign.is_some_and(|it| it.leader == candidate && in_time(it.place))
     }
 
     fn ballot(&self, term: u64, voter: Server) -> Option<Ballot> {
@@ -61,7 +63,10 @@ impl Judge<'_> {
 
     /// Returns a finding that begins with an earlier vote.
     fn second_thought(&self, term: u64, voter: Server, first: &Ballot, then: &str) -> Finding {
-        let did = format!("voted for {} in term {term}, and {then}", self.name(first.candidate));
+        let did = match first.proof {
+            Proof::Request => format!("asked for votes in term {term}, and {then}"),
+            _ => format!("voted for {} in term {term}, and {then}", self.name(first.candidate)),
+        };
         let mistake = if self.has_restarted(voter, first) { "vote-before-durable" } else { "forget-vote-on-step-down" };
         self.finding(Rule::OneVotePerTerm, voter, &did).against(self.line(first.place)).like(mistake)
     }
@@ -69,7 +74,12 @@ impl Judge<'_> {
     fn vote(&mut self, term: u64, voter: Server, candidate: Server, proof: Proof) -> Checked {
         let first = self.ballot(term, voter);
         if let Some(first) = first.filter(|first| first.candidate != candidate) {
-            return Err(self.second_thought(term, voter, &first, &format!("also for {}", self.name(candidate))));
+            let then = match (first.proof, proof) {
+                (_, Proof::Request) => "also asked for votes".to_owned(),
+                (Proof::Request, _) => format!("also voted for {}", self.name(candidate)),
+                _ => format!("also for {}", self.name(candidate)),
+            };
+            return Err(self.second_thought(term, voter, &first, &then));
         }
         if first.is_none_or(|first| first.proof < proof) {
             self.ballots.insert((term, voter), Ballot { candidate, place: self.place, proof });
@@ -96,13 +106,17 @@ impl Judge<'_> {
         }
         let when = match event.act {
             _ if self.has_restarted(server, &first) => " in a restart".to_owned(),
-            Act::Answer { request, .. } => format!(" after {} from {}", request.kind.name(), self.name(request.from)),
+            // Other calls only reveal that the vote is gone.
+            Act::Answer { request, .. } if request.is_order() && request.term == term => {
+                format!(" after {} from {}", request.kind.name(), self.name(request.from))
+            }
             _ => String::new(),
         };
+        let loss = if first.proof == Proof::Request { "then had no vote in this term" } else { "forgot this vote" };
         let harm = format!(
             "If it grants votes in its current term, it can vote again, and term {term} can get two leaders (§5.2)."
         );
-        let finding = Finding { harm, ..self.second_thought(term, server, &first, &format!("forgot this vote{when}")) };
+        let finding = Finding { harm, ..self.second_thought(term, server, &first, &format!("{loss}{when}")) };
         self.after(first.place, finding, |later| (later.state.term, later.state.vote) == (state.term, state.vote))
     }
 

@@ -278,6 +278,8 @@ pub(super) enum Format {
     Messages,
     /// Threads write requests with their replies.
     Calls,
+    /// One thread runs all servers, and writes requests with their replies in the true order.
+    Exact,
     /// Each server writes every step, in order.
     Etcd,
     /// Threads write steps.
@@ -287,6 +289,11 @@ pub(super) enum Format {
 impl Format {
     pub(super) const fn has_threads(self) -> bool {
         matches!(self, Self::Calls | Self::Hashicorp)
+    }
+
+    /// Whether a request has no line besides the one with its reply.
+    pub(super) const fn has_calls(self) -> bool {
+        matches!(self, Self::Calls | Self::Exact)
     }
 }
 
@@ -309,6 +316,8 @@ pub struct Test {
     pub(super) mark: Option<usize>,
     /// In the order of their times.
     pub(super) events: Vec<Event>,
+    /// The variable `matchIndex`, by line. Few recordings have it, so it takes no room in the events.
+    pub(super) matches: BTreeMap<usize, Vec<(Server, u64)>>,
 }
 
 /// The lines of a test that have an event, but were not understood.

@@ -57,6 +57,7 @@ impl Test {
             judge.check_term()?;
             judge.check_elections()?;
             judge.check_logs()?;
+            judge.check_matches()?;
             judge.check_commits()?;
             judge.check_step()?;
             steps.iter_mut().try_for_each(|steps| steps.check(&judge))
@@ -140,6 +141,9 @@ impl<'a> Judge<'a> {
 
     /// Returns the last event that may have taken place before the current one, on any server.
     pub(super) fn horizon(&self) -> Place {
+        if self.test.format == Format::Exact {
+            return self.place;
+        }
         let near = self.test.events.partition_point(|event| event.at <= self.event.at + LATE);
         let overlaps = |event: &Event| !self.test.format.has_threads() || event.began <= self.event.at;
         self.test.events[..near].iter().rposition(overlaps).unwrap_or(0).max(self.place)

@@ -162,8 +162,14 @@ impl Judge<'_> {
             let is_watched =
                 self.history.reigns.get(&before.term).is_some_and(|it| it.is_whole && it.leader != request.to);
             if is_watched && self.history.lacks(known.last, before) {
-                let did = format!("accepted entries after {before} from {leader}, but does not have this entry");
-                return self.if_alone(self.finding(Rule::LogMatching, request.to, &did).like("skip-previous-entry"));
+                let what = if request.count == 0 { "a heartbeat" } else { "entries" };
+                let did = format!("accepted {what} after {before} from {leader}, but does not have this entry");
+                let mut finding = self.finding(Rule::LogMatching, request.to, &did).like("skip-previous-entry");
+                if request.count == 0 {
+                    finding.harm =
+                        "If the leader counts this reply, it can commit an entry without a majority (§5.3).".into();
+                }
+                return self.if_alone(finding);
             }
             return Ok(());
         }

@@ -15,6 +15,7 @@ use serde::Deserialize;
 use serde_json::value::RawValue;
 
 use super::event::{Event, Format, LATE, Server, Servers, Test, Unread, Voters};
+use super::finding::Rule;
 use calls::Call;
 use fields::Fields;
 pub use fields::{BadName, Names};
@@ -46,6 +47,7 @@ struct Line<'a> {
     ts: Option<&'a RawValue>,
     began: Option<&'a RawValue>,
     test: Option<&'a RawValue>,
+    exact: Option<&'a RawValue>,
     config: Option<traces::Config<'a>>,
     event: Option<traces::Trace<'a>>,
     rpc: Option<Name<'a>>,
@@ -80,8 +82,12 @@ struct Draft {
     changes_voters: bool,
     /// Whether the lines tell when their calls began.
     has_began: bool,
+    /// Whether the lines promise their true order, and the conventions of the paper.
+    is_exact: bool,
     /// The first line whose message is missing, and the reason.
     gap: Option<(usize, &'static str)>,
+    /// The first line whose entries name other indexes than its `PrevLogIndex` implies.
+    misplaced: Option<usize>,
     /// Whether the events were dropped for lack of memory.
     is_too_long: bool,
     dialect: figure2::Dialect,
@@ -217,6 +223,7 @@ impl Reader {
         if !line.is_event() && (line.test.is_some() || line.config.is_some()) {
             std::mem::take(&mut self.draft).finish().into_iter().for_each(take);
             self.draft.test.mark = Some(number);
+            self.draft.is_exact = line.exact.is_some_and(|exact| exact.get() == "true");
             self.draft.test.title = line.test.and_then(|name| serde_json::from_str(name.get()).ok());
             self.draft.servers(line.config.as_ref().map_or(&[], |config| &config.servers))?;
         } else if line.is_event() && self.draft.read(line, call.as_ref().map_err(String::clone)?.as_ref(), number)? {
@@ -292,6 +299,10 @@ impl Draft {
         let next = self.test.events.last().map_or(0, |last| last.at + 1_000);
         event.at = line.ts.map_or(Ok(next), time)?;
         event.began = line.began.map_or(Ok(event.at - line.ts.map_or(0, |_| LATE)), time)?;
+        self.misplaced = self.misplaced.or(self.dialect.is_misplaced.then_some(number));
+        if let Some(variables) = line.state.as_ref().filter(|_| self.is_exact) {
+            self.matches(variables, number)?;
+        }
         self.test.events.push(Event { line: number, ..event });
         Ok(true)
     }
@@ -324,6 +335,9 @@ impl Draft {
     /// Returns the test. `None` if it has no line.
     fn finish(self) -> Option<Test> {
         let mut test = self.test;
+        if self.is_exact && matches!(test.format, Format::Calls | Format::Messages) {
+            test.format = Format::Exact;
+        }
         let name =
             |id: &String| if id.parse::<u64>().is_ok() { format!("S{id}") } else { id.chars().take(40).collect() };
         test.names = self.ids.iter().map(name).collect();
@@ -369,7 +383,7 @@ impl Draft {
         match test.format {
             Format::Etcd => afterwards::mark_unsure(&mut test),
             Format::Calls => afterwards::mark_last_calls(&mut test, self.has_began),
-            Format::Messages | Format::Hashicorp => {}
+            Format::Messages | Format::Exact | Format::Hashicorp => {}
         }
         let is_mute = test.format == Format::Messages && test.events.iter().all(|event| event.reply().is_none());
         let gap = self.gap.or(test
@@ -382,6 +396,16 @@ impl Draft {
             && let Some(finding) = test.check().broken.filter(|finding| finding.contradicts.is_none())
         {
             let reason = format!("it {reason}, and this may explain the odd line {}", finding.line);
+            test.unread = Some(Unread { line, reason, count: 1 });
+        }
+        if let Some(line) = self.misplaced
+            && let Some(finding) = test.check().broken.filter(|finding| finding.line >= line)
+            && ![Rule::OneVotePerTerm, Rule::ElectionSafety].contains(&finding.rule)
+        {
+            let odd = finding.line;
+            let reason = format!(
+                "the indexes of its entries don't follow `PrevLogIndex`, and this may explain the odd line {odd}"
+            );
             test.unread = Some(Unread { line, reason, count: 1 });
         }
         (test.mark.is_some() || !test.events.is_empty() || test.unread.is_some()).then_some(test)

@@ -5,7 +5,7 @@ use std::fmt::{self, Write as _};
 
 use serde::Serialize;
 
-use super::event::{Event, Format, Test, Unread};
+use super::event::{Event, Test, Unread};
 use super::finding::{Doubt, Excuse, Finding};
 
 /// The number of doubts, and of tests with unread lines, in the text.
@@ -145,7 +145,7 @@ impl Report {
         let all = VARIABLES.iter().map(|&(name, _, hidden)| (name, hidden)).chain([restarts]);
         let missing = all.filter(|(name, _)| !self.variables.contains(name));
         self.unchecked = missing.map(|(name, hidden)| format!("{hidden} (no {name})")).collect();
-        if test.format == Format::Calls && self.guesses.iter().any(|guess| guess.starts_with("the winner")) {
+        if test.format.has_calls() && self.guesses.iter().any(|guess| guess.starts_with("the winner")) {
             self.unchecked.push("two leaders of one term (no LeaderId)".to_owned());
         }
     }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::event::{Act, EntryId, Event, Format, Kind, Message, Role, Server, Test};
+use super::event::{Act, EntryId, Event, Kind, Message, Role, Server, Test};
 use super::finding::Finding;
 use super::history::History;
 
@@ -157,7 +157,7 @@ impl Test {
             };
             match event.act {
                 Act::Answer { request, .. } => {
-                    if self.format == Format::Calls || request.kind == Kind::Vote {
+                    if self.format.has_calls() || request.kind == Kind::Vote {
                         show(request.from, Happening::Sends(request), &|it| it.asks(request, &history));
                     }
                     show(event.server, Happening::Receives(request), &follow);

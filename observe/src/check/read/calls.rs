@@ -3,7 +3,8 @@
 use std::fmt;
 use std::sync::Arc;
 
-use serde::de::{MapAccess, Visitor};
+use serde::de::value::SeqAccessDeserializer;
+use serde::de::{Error as _, MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use serde_json::value::RawValue;
 
@@ -51,6 +52,10 @@ pub(super) struct LogEntry<'a> {
     pub(super) term: Number,
     pub(super) command: Option<&'a RawValue>,
     pub(super) has_voters: bool,
+    /// The index that the entry itself names.
+    pub(super) index: Option<i64>,
+    /// The values of an entry without names. [`Request::name_pairs`] finds its term.
+    pair: Option<[&'a RawValue; 2]>,
 }
 
 impl<'de: 'a, 'a> Deserialize<'de> for LogEntry<'a> {
@@ -63,11 +68,19 @@ impl<'de: 'a, 'a> Deserialize<'de> for LogEntry<'a> {
                 f.write_str("an entry with a term")
             }
 
+            fn visit_seq<A: SeqAccess<'de>>(self, list: A) -> Result<Self::Value, A::Error> {
+                let pair = Deserialize::deserialize(SeqAccessDeserializer::new(list))?;
+                Ok(LogEntry { pair: Some(pair), ..LogEntry::default() })
+            }
+
             fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Self::Value, A::Error> {
                 let (mut entry, mut term) = (LogEntry::default(), None);
                 while let Some(name) = map.next_key::<&str>()? {
                     match name {
                         "Term" | "term" => term = Some(map.next_value()?),
+                        "Index" | "index" | "LogIndex" | "Idx" | "LogIdx" | "CommandIndex" => {
+                            entry.index = map.next_value::<&RawValue>()?.get().parse().ok();
+                        }
                         _ if entry.command.is_none() && is_command(name) => {
                             entry.command = map.next_value()?;
                         }
@@ -80,10 +93,10 @@ impl<'de: 'a, 'a> Deserialize<'de> for LogEntry<'a> {
                         }
                     }
                 }
-                Ok(LogEntry { term: term.ok_or_else(|| serde::de::Error::missing_field("Term"))?, ..entry })
+                Ok(LogEntry { term: term.ok_or_else(|| A::Error::missing_field("Term"))?, ..entry })
             }
         }
-        from.deserialize_map(Entry)
+        from.deserialize_any(Entry)
     }
 }
 
@@ -117,14 +130,41 @@ fn value<'a, T: Deserialize<'a>>(fields: &Fields<'a>, place: Place) -> serde_jso
 impl<'a> Request<'a> {
     fn of(places: &RequestLayout, args: &Fields<'a>) -> serde_json::Result<Self> {
         let number = |place| value(args, place).map(Option::unwrap_or_default);
-        Ok(Self {
+        Self {
             term: number(places.term)?,
             sender: value(args, places.sender)?,
             entries: value::<Option<_>>(args, places.entries)?.flatten().unwrap_or_default(),
             commit: number(places.commit)?,
             index: number(places.index)?,
             index_term: number(places.index_term)?,
-        })
+        }
+        .name_pairs()
+    }
+
+    /// Reads entries such as `[command, term]`. A term lies between that of the previous entry and that of the request.
+    fn name_pairs(mut self) -> serde_json::Result<Self> {
+        if self.entries.iter().all(|entry| entry.pair.is_none()) {
+            return Ok(self);
+        }
+        let terms = |place: usize| {
+            let terms = self.entries.iter().map(|entry| entry.pair?[place].get().parse().ok());
+            let terms: Vec<i64> = terms.collect::<Option<_>>()?;
+            let all = [self.index_term.0.max(1)].into_iter().chain(terms.iter().copied()).chain([self.term.0]);
+            all.is_sorted().then_some(terms)
+        };
+        let (terms, command) = match (terms(0), terms(1)) {
+            (Some(terms), other) if other.as_ref().is_none_or(|other| *other == terms) => (terms, 1),
+            (None, Some(terms)) => (terms, 0),
+            _ => {
+                return Err(serde_json::Error::custom(
+                    "the entries are pairs, and it is unclear which value is the term",
+                ));
+            }
+        };
+        for (entry, term) in self.entries.iter_mut().zip(terms) {
+            (entry.term, entry.command) = (Number(term), entry.pair.map(|pair| pair[command]));
+        }
+        Ok(self)
     }
 }
 

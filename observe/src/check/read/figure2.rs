@@ -1,10 +1,12 @@
 //! Turns the messages and variables of Figure 2 into events.
 
+use std::collections::BTreeMap;
+
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
 use super::calls::{Call, LogEntry, Reply, Request, Says};
-use super::values::{Name, Number, hash};
+use super::values::{Name, Number, hash, reason};
 use super::{Draft, Line, Names, Read, traces};
 use crate::check::event::{Act, Entry, EntryId, Event, Format, Kind, Message, State, Voters};
 
@@ -22,6 +24,7 @@ pub(super) struct Variables<'a> {
     last_applied: Option<Number>,
     last_log_index: Option<Number>,
     last_log_term: Option<Number>,
+    match_index: Option<&'a RawValue>,
     role: Option<Name<'a>>,
     hash: Option<&'a RawValue>,
     #[serde(default)]
@@ -53,6 +56,10 @@ pub(super) struct Dialect {
     pub(super) lacks_leaders: bool,
     /// The last index of a candidate with an empty log.
     pub(super) empty_log: Option<i64>,
+    /// The distance from `PrevLogIndex` to the index that the first entry of a request names.
+    distance: Option<i64>,
+    /// Whether a request has had another distance. Its receiver may then place the entries by either field.
+    pub(super) is_misplaced: bool,
 }
 
 impl Dialect {
@@ -180,6 +187,10 @@ impl Draft {
         if real > 0 {
             index += leading as i64;
         }
+        if let Some(own) = entries.first().and_then(|entry| entry.index).filter(|&own| own > 0) {
+            let distance = own.saturating_sub(index);
+            self.dialect.is_misplaced |= *self.dialect.distance.get_or_insert(distance) != distance;
+        }
         let is_start = term == 0 && (-1..=1).contains(&index);
         if message.kind == Kind::Vote {
             self.dialect.empty_log = self.dialect.empty_log.or(is_start.then_some(index));
@@ -205,6 +216,17 @@ impl Draft {
         }
         self.changes_voters |= entry.has_voters;
         Entry { term, command: entry.command.map(hash), changes_voters: entry.has_voters }
+    }
+
+    /// Notes the variable `matchIndex` of the line with this `number`.
+    pub(super) fn matches(&mut self, variables: &Variables<'_>, number: usize) -> Read<()> {
+        let Some(raw) = variables.match_index else { return Ok(()) };
+        let given: BTreeMap<&str, Number> =
+            serde_json::from_str(raw.get()).map_err(|error| format!("`matchIndex`: {}", reason(&error)))?;
+        let matches = given.into_iter().map(|(name, index)| Ok((self.server(Name(name))?, index.get())));
+        let matches = matches.collect::<Read<_>>()?;
+        self.test.matches.insert(number, matches);
+        Ok(())
     }
 
     fn state(&mut self, variables: &Variables<'_>) -> Read<State> {

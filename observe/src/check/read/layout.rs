@@ -250,7 +250,7 @@ fn sender(name: &str, field: &Field<'_>) -> u8 {
     let name = ["id", "idx", "index"].iter().find_map(|end| name.strip_suffix(end)).unwrap_or(name);
     match name {
         _ if field.is_list() || field.flag().is_some() => 0,
-        _ if name.ends_with("candidate") || name.ends_with("leader") => 3,
+        _ if name.ends_with("candidate") || name.ends_with("leader") || name == "lead" => 3,
         _ if ["from", "me", "sender", "src", "source", "caller"].contains(&name) || name.ends_with("from") => 2,
         // These can also name the receiver, or the request. Their values then show it.
         "" | "server" | "peer" | "node" => u8::from(field.is_number() && field.plain() != "index"),
