@@ -386,3 +386,11 @@ fn an_exact_recording_has_no_excuses_and_shows_match_indexes() {
         assert_eq!((found(&exact), found(&text(&lines))), (rule, None), "{exact}");
     }
 }
+
+#[test]
+fn a_vote_as_a_number_needs_its_value_for_yes() {
+    let text = text(&[first(5, 1)]).replace(r#""VoteGranted":true"#, r#""IsVote":1"#);
+    let reason = &read(&text, &["IsVote=VoteGranted"]).unknown[0].unread.reason;
+    assert!(reason.ends_with("as in `IsVote:1=VoteGranted`"), "{reason}");
+    assert_eq!(read(&text, &["IsVote:1=VoteGranted"]).verdict, Answer::Clean);
+}

@@ -21,6 +21,8 @@ interface OfTest {
 export interface Broken extends OfTest {
   /** The rule, such as `one_vote_per_term`. */
   rule: string;
+  /** Its name for people, such as `One Vote Per Term`. */
+  ruleName: string;
   server: string;
   /** The step, as a sentence. */
   story: string;

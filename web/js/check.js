@@ -1,8 +1,8 @@
 // @ts-check
 // The entry point `raftarium/check`: the first impossible step in a recorded run of any Raft.
 
+import { checker } from "./shell/check.js";
 import { RaftariumError } from "./shell/error.js";
-import { observe } from "./shell/observe.js";
 
 export { RaftariumError };
 
@@ -15,7 +15,7 @@ export async function check(recording, { fields = {} } = {}) {
   if (!(bytes instanceof Uint8Array)) throw error("invalid-argument", "the recording must be a text or a Uint8Array", recording);
   if (typeof fields !== "object" || fields === null) throw error("invalid-argument", "fields must be an object", fields);
   const names = Object.entries(fields).map(([theirs, ours]) => `${theirs}=${ours}`);
-  const report = JSON.parse((await observe()).check(bytes, names));
+  const report = (await checker())(bytes, names);
   if (report.code) throw error(report.code, report.message, report.given);
   return report;
 }

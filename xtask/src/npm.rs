@@ -1,5 +1,5 @@
-//! Builds the npm package: compiles `web/js`, `web/node` and `web/explain` to wasm, generates the JavaScript, optimizes
-//! the wasm and packs the result.
+//! Builds the npm package: compiles `web/js`, `web/node`, `web/explain` and `web/check` to wasm, generates the JavaScript,
+//! optimizes the wasm and packs the result.
 
 use std::fs;
 use std::path::PathBuf;
@@ -62,7 +62,7 @@ pub(crate) fn pack(tools: &mut Tools) -> Result<PathBuf> {
     let mut version = Command::new("node");
     version.args(["--print", "require('./package.json').version"]).current_dir(PACKAGE);
     let tarball = format!("{TARBALLS}/raftarium-{}.tgz", process::output(&mut version)?.trim());
-    let results = [&tarball, "web/js/pkg", "web/js/node-pkg", "web/js/explain-pkg"];
+    let results = [&tarball, "web/js/pkg", "web/js/node-pkg", "web/js/explain-pkg", "web/js/check-pkg"];
     fresh::unless_fresh("package", (), &results, || build(tools))?;
     Ok(workspace::root().join(tarball))
 }
@@ -71,6 +71,7 @@ fn build(tools: &Tools) -> Result<()> {
     generate(tools, "raftarium-js", "web/js/pkg/raftarium")?;
     generate(tools, "raftarium-node-js", "web/js/node-pkg/raftarium_node")?;
     generate(tools, "raftarium-explain-js", "web/js/explain-pkg/raftarium_explain")?;
+    generate(tools, "raftarium-check-js", "web/js/check-pkg/raftarium_check")?;
     run_script(WRITE_LESSONS, "static/scenarios", "web/js/pkg/lessons.js")?;
     steps::install_locked(&workspace::root().join("web/js/commonjs"))?;
     process::run(Command::new("node").arg("web/js/commonjs/build.mjs"))?;

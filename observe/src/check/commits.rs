@@ -62,7 +62,10 @@ impl Judge<'_> {
             if index > 0 && self.history.accepted(term, follower, index).is_none_or(|place| place > self.place) {
                 let did =
                     format!("has matchIndex {index} for {name}, which has not accepted this entry in term {term}");
-                return Err(self.finding(Rule::CommittedIsDurable, server, &did).like("match-what-was-sent"));
+                let harm =
+                    "It can now count a copy that doesn't exist, and commit without a majority (§5.3).".to_owned();
+                let finding = self.finding(Rule::CommittedIsDurable, server, &did).like("match-what-was-sent");
+                return Err(Finding { harm, ..finding });
             }
         }
         Ok(())
@@ -159,7 +162,10 @@ impl Judge<'_> {
     fn early_commit(&self, server: Server, term: u64, index: u64) -> Finding {
         if self.history.reigns.get(&term).is_some_and(|reign| self.has_majority(term, reign, index, self.place)) {
             let did = format!("commits entry {index} of an earlier term before a majority has an entry of term {term}");
-            return self.finding(Rule::LeaderCompleteness, server, &did).like("commit-earlier-terms");
+            let harm =
+                "If another server has a later entry there, it can still win, and overwrite this one (Figure 8).";
+            let finding = self.finding(Rule::LeaderCompleteness, server, &did).like("commit-earlier-terms");
+            return Finding { harm: harm.to_owned(), ..finding };
         }
         let did = format!("regards entry {index} as committed, but no majority has accepted it");
         self.finding(Rule::CommittedIsDurable, server, &did).like("commit-without-majority")

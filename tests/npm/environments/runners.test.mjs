@@ -25,6 +25,32 @@ for (const [runner, file, ...options] of /** @type {const} */ ([
   });
 }
 
+for (const [runner, file, imports, ...options] of /** @type {const} */ ([
+  ["jest", "own.test.cjs", 'const { expect, test } = require("@jest/globals");\nconst testing = require("raftarium/testing");', "--config={}", "--rootDir=."],
+  ["vitest", "own.test.mjs", 'import { expect, test } from "vitest";\nimport * as testing from "raftarium/testing";', "--run"],
+])) {
+  test(`raftarium/testing in ${runner}`, async () => {
+    const { solutionOf } = await import("../../../web/build/solutions.js");
+    const folder = project(`testing in ${runner}`);
+    const tests = `${imports}
+      const { Server, testRaft, testStateMachine } = testing;
+      const counter = (step) => ({
+        create: () => ({ n: 0, apply() { this.n += step(); }, snapshot() { return Buffer.from(String(this.n)); }, restore(bytes) { this.n = Number(Buffer.from(bytes)); } }),
+        command: () => new TextEncoder().encode("add"),
+        runs: 10,
+        file: false,
+      });
+      test("a counter", () => testStateMachine(counter(() => 1)), 300_000);
+      test("a clock", () => expect(testStateMachine(counter(() => Date.now()))).rejects.toThrow("entry 2: add"), 300_000);
+      test("a Raft", () => testRaft(Raft, { runs: 100, file: "run.jsonl" }), 300_000);`;
+    writeFileSync(path.join(folder, file), `${tests}\n${solutionOf(7)}`);
+    await run(folder, runner, ...options, file);
+    writeFileSync(path.join(folder, file), `${tests}\n${solutionOf(6)}`);
+    await assert.rejects(run(folder, runner, ...options, file), /is broken[^]*drop this file on the lab of the page: run\.jsonl/);
+    assert.match(readFileSync(path.join(folder, "run.jsonl"), "utf8"), /^\{"test":"seed \d+","exact":true\}/);
+  });
+}
+
 test("a Node that cannot require ES modules", async () => {
   assert.equal(await run(project("old node"), "node", "--no-experimental-require-module", "main.cjs"), "1");
 });

@@ -6,7 +6,8 @@ use raftarium_core::{AppendReply, Ballot, Body, Message, NodeId};
 use raftarium_sim::{Address, Driver, TraceEvent, Trial};
 use serde_json::{Value, json};
 
-use crate::record::{fields, state};
+use crate::figure2::fields;
+use crate::record::state;
 
 /// A request that has arrived at this microsecond, and has no reply yet.
 type Open = (u64, Message);

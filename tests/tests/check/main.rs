@@ -2,6 +2,8 @@
 
 mod calls;
 mod dialects;
+#[path = "../../../web/node/src/figure2.rs"]
+mod figure2;
 mod record;
 
 use std::time::Duration;

@@ -1,5 +1,5 @@
 // @ts-check
-// Bundles the simulation for programs that can't `require` an ES module: Jest, and Node before 20.19.
+// Bundles the simulation and `raftarium/testing` for programs that can't `require` an ES module: Jest, and Node before 20.19.
 
 import { fileURLToPath } from "node:url";
 
@@ -13,13 +13,15 @@ const contents = `
   export const init = (source) => start(source, () => readFileSync(__dirname + "/raftarium_bg.wasm"));`;
 const folder = fileURLToPath(new URL("..", import.meta.url));
 
-buildSync({
-  stdin: { contents, resolveDir: folder },
+/** @type {import("esbuild").BuildOptions} */
+const options = {
   absWorkingDir: folder,
-  outfile: "pkg/raftarium.cjs",
   bundle: true,
   platform: "node",
   supported: { "dynamic-import": false },
   // jsdom has no such globals.
   banner: { js: '"use strict";\nconst { TextDecoder, TextEncoder } = require("node:util");' },
-});
+};
+
+buildSync({ ...options, stdin: { contents, resolveDir: folder }, outfile: "pkg/raftarium.cjs" });
+buildSync({ ...options, entryPoints: ["testing.js"], outfile: "pkg/testing.cjs" });

@@ -1,5 +1,5 @@
 // @ts-check
-// Loads the wasm that `raftarium/explain` and `raftarium/check` share.
+// Loads the wasm of `raftarium/explain`.
 
 import * as generated from "../explain-pkg/raftarium_explain.js";
 import { wasm } from "../explain-pkg/raftarium_explain_inline.js";

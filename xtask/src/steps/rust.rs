@@ -19,8 +19,8 @@ const CERTIFICATES: &str = "--workspace --features raftarium/rustls --test tls";
 /// Selects the programs that use the core of a release, again without its features.
 const RELEASED_CORE: &str = "--package raftarium-released-api --no-default-features";
 /// Selects the page and the parts of the npm package.
-const WEB: &str =
-    "--package raftarium-ui --package raftarium-js --package raftarium-node-js --package raftarium-explain-js";
+const WEB: &str = "--package raftarium-ui --package raftarium-js --package raftarium-node-js \
+                   --package raftarium-explain-js --package raftarium-check-js";
 /// Selects the benchmarks that run in wasm.
 const WASM_BENCHMARKS: &str = "--package raftarium-bench --package raftarium-bench-world --examples";
 /// Selects the tests with `#[ignore]`, except the measurements.

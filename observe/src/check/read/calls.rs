@@ -102,7 +102,7 @@ impl<'de: 'a, 'a> Deserialize<'de> for LogEntry<'a> {
 
 fn is_command(name: &str) -> bool {
     let is_like = |name: &str| {
-        (name == "op" || has(name, "command|cmd|data|value|payload|msg|content|body|operation"))
+        (name == "op" || has(name, "command|cmd|data|value|payload|msg|content|body|operation|entry"))
             && !has(name, "index|idx|term|valid|type")
     };
     // Each entry asks this, so the usual names come first.

@@ -234,7 +234,10 @@ impl<'a, 'b> Part<'a, 'b> {
         let yes = field.and_then(|field| self.names.of(&field.name).find_map(|meaning| meaning.yes.clone()));
         match field {
             Some(field) if kind == Kind::Vote && yes.is_none() && field.flag().is_none() => {
-                Err(format!("`{:.40}` is neither true nor false", field.name))
+                let name = &field.name;
+                Err(format!(
+                    "`{name:.40}` is neither true nor false. Name its value for yes, as in `{name:.40}:1={ours}`"
+                ))
             }
             None if kind == Kind::Vote || kind == Kind::Append => Err(self.missing(ours)),
             _ => Ok(ReplyLayout { term, says, yes, matched: self.take("MatchIndex", &|_, _| 0) }),

@@ -1,0 +1,34 @@
+//! Checks recorded runs in JavaScript: for `raftarium/check`, for `raftarium/testing`, and for "Build" on the page.
+
+use raftarium_observe::check::{Names, Reader, Report, Test};
+use serde_json::{Value, json};
+use wasm_bindgen::prelude::wasm_bindgen;
+
+/// Checks a recording. `fields` has meanings such as `Before=PrevLogIndex`.
+///
+/// Returns the report as JSON, with its text for people in `text`, or an error with a `code` and a `message`.
+#[wasm_bindgen]
+pub fn check(bytes: Vec<u8>, fields: Vec<String>) -> String {
+    checked(bytes, &fields).unwrap_or_else(|error| error).to_string()
+}
+
+fn checked(bytes: Vec<u8>, fields: &[String]) -> Result<Value, Value> {
+    let mut names = Names::default();
+    for field in fields {
+        let invalid = |error| json!({ "code": "invalid-argument", "message": format!("the field `{field}` {error}"), "given": field });
+        names.add(field).map_err(invalid)?;
+    }
+    let text =
+        raftarium_observe::decode(bytes).unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into_owned());
+    let (mut reader, mut report) = (Reader::new(names), Report::default());
+    let mut add = |test: Test| _ = report.add(&test);
+    reader.read(&text, &mut add);
+    let notes = reader.finish(&mut add);
+    report.notes = notes.map_err(|error| json!({ "code": "unreadable-file", "message": error.to_string() }))?;
+    let mut value = json!(report);
+    for (at, broken) in report.broken.iter().enumerate() {
+        value["broken"][at]["ruleName"] = broken.finding.rule.name().into();
+    }
+    value["text"] = report.text().into();
+    Ok(value)
+}

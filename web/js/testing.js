@@ -1,0 +1,48 @@
+// @ts-check
+// The entry point `raftarium/testing`: runs your own Raft, or your state machine on `RaftNode`, in a deterministic world.
+
+import { checker } from "./shell/check.js";
+import { hunt } from "./testing/hunt.js";
+import { Machines } from "./testing/machines.js";
+import { checked, COMMON, faults, whole } from "./testing/options.js";
+import { draw, FAULTS } from "./testing/plan.js";
+import { failureOf, report } from "./testing/report.js";
+
+export { RaftariumError } from "./shell/error.js";
+export { testRaft } from "./testing/own.js";
+export { Server } from "./testing/server.js";
+
+/** @type {import("./testing/options.js").Option[]} */
+const [NEEDED, OPTIONAL] = [
+  [(value) => typeof value === "function", "a function"],
+  [(value) => value === undefined || typeof value === "function", "a function"],
+];
+
+const OPTIONS = {
+  ...COMMON,
+  faults: faults(FAULTS.filter((kind) => kind !== "timeouts")),
+  runs: whole(1, 100_000_000, 100),
+  commands: whole(1, 1_000, 30),
+  create: NEEDED,
+  command: NEEDED,
+  invariant: OPTIONAL,
+  state: OPTIONAL,
+};
+
+const MOMENTS_MAX = 12;
+
+/** @type {typeof import("./testing.js").testStateMachine} */
+export async function testStateMachine(given) {
+  const options = checked(given, /** @type {Record<string, import("./testing/options.js").Option>} */ (OPTIONS));
+  const check = await checker();
+  const play = async (/** @type {import("./testing/plan.js").Plan} */ plan) => {
+    const machines = new Machines(plan, options);
+    const problem = await machines.play(check);
+    return { problem, end: problem?.at ?? machines.world.now, work: machines.recording.text.length, machines };
+  };
+  const found = await hunt(options, (seed) => draw(seed, options, options.commands), play);
+  if (!found) return { runs: options.runs };
+  const { problem = found.problem, end, machines } = await play(found.plan);
+  const moments = machines.moments.filter(({ at }) => at <= end).slice(-MOMENTS_MAX);
+  throw await report(failureOf({ ...found, problem }, machines, moments), problem.error, options.file);
+}

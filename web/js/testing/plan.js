@@ -1,0 +1,100 @@
+// @ts-check
+// Draws the plan of a run from a seed. All times are in milliseconds.
+
+import { between, oneOf, randomOf } from "./random.js";
+
+/** @typedef {import("../testing.js").FaultKind} FaultKind */
+
+/**
+ * @typedef {object} Fault
+ * @property {FaultKind} kind
+ * @property {number} at
+ * @property {number} lasts
+ * @property {number} victim Selects a server.
+ * @property {boolean} prefersLeader Whether the leader takes its place, if there is one.
+ * @property {number} strength From 0 to 1: the size of a group, the share of lost messages, or the length of a delay.
+ * @property {"to" | "from" | "both"} side The affected messages of the server.
+ * @property {boolean} [stays] Whether a crashed server stays down, so that the others must make progress without it.
+ */
+
+/**
+ * @typedef {object} Plan
+ * @property {number} seed Decides latencies and timeouts.
+ * @property {number} servers
+ * @property {Fault[]} faults
+ * @property {{ at: number, number: number }[]} commands
+ * @property {boolean} isThorough Whether the run also has the checks that take long.
+ */
+
+/** @type {readonly FaultKind[]} */
+export const FAULTS = ["loss", "splits", "crashes", "delays", "repeats", "timeouts"];
+
+const FAULTS_MAX = 8;
+const SIZES = [3, 3, 3, 3, 3, 4, 5, 5];
+
+/**
+ * @param {number} seed
+ * @param {{ faults: readonly FaultKind[], servers?: number | undefined }} options
+ * @param {number} commandsMax
+ * @returns {Plan}
+ */
+export function draw(seed, options, commandsMax) {
+  const random = randomOf(seed, 0);
+  const span = between(random, 400, 1_800);
+  // A run with few kinds of faults goes deeper than one with all of them.
+  const some = options.faults.filter(() => random() < 0.6);
+  const kinds = some.length > 0 ? some : options.faults;
+  const faults = Array.from({ length: kinds.length > 0 ? between(random, 1, FAULTS_MAX) : 0 }, () => {
+    const kind = oneOf(random, kinds);
+    return {
+      kind,
+      at: between(random, 100, span),
+      lasts: kind === "timeouts" ? 0 : between(random, 10, oneOf(random, [100, 500, 900])),
+      victim: between(random, 0, 59),
+      prefersLeader: kind !== "timeouts" && random() < 0.5,
+      strength: random(),
+      side: oneOf(random, /** @type {const} */ (["to", "from", "both", "both"])),
+    };
+  });
+  // A reply outlives its term if one server is slow while the others elect twice. Chance alone rarely arranges this.
+  const slow = faults.find(({ kind }) => kind === "delays");
+  if (slow && options.faults.includes("timeouts") && random() < 0.5) {
+    Object.assign(slow, { at: slow.at + 300, lasts: 900, strength: 0.7 + 0.3 * random(), side: "both", prefersLeader: false });
+    const early = (/** @type {number} */ place) => ({ ...slow, kind: /** @type {const} */ ("timeouts"), at: slow.at + between(random, 50, 600), lasts: 0, victim: slow.victim + place });
+    faults.splice(0, faults.length, slow, early(1), early(2), early(1), early(2));
+  }
+  // Commands just before and during a fault leave logs that differ.
+  const time = () => {
+    const near = faults.length > 0 && random() < 0.5;
+    return near ? oneOf(random, faults).at + between(random, -30, 60) : between(random, 150, span);
+  };
+  const times = Array.from({ length: commandsMax > 0 ? between(random, 1, commandsMax) : 0 }, time).sort((a, b) => a - b);
+  return {
+    seed,
+    servers: options.servers ?? oneOf(random, SIZES),
+    faults: faults.sort((a, b) => a.at - b.at),
+    commands: times.map((at, place) => ({ at, number: place + 1 })),
+    isThorough: seed % 8 === 1,
+  };
+}
+
+/** Gives some plans for an own Raft a burst of commands, or a server that stays down. @param {Plan} plan @returns {Plan} */
+export function harden(plan) {
+  const random = randomOf(plan.seed, 5);
+  const faults = plan.faults.map((fault) => ({ ...fault }));
+  const times = plan.commands.map(({ at }) => at);
+  if (times.length > 0 && random() < 0.2) times.push(...Array(between(random, 12, 24)).fill(oneOf(random, times)));
+  const [crash, split] = ["crashes", "splits"].map((wanted) => faults.findLast(({ kind }) => kind === wanted));
+  if (crash && plan.servers > 2 && random() < 0.3) crash.stays = true;
+  // Two leaders in turn leave a long old log and a short new one. Then the second leader is gone.
+  if (crash?.stays && split && times.length > 0 && random() < 0.5) {
+    Object.assign(split, { at: split.at + 300, lasts: 600, strength: 0, prefersLeader: true });
+    Object.assign(crash, { at: split.at + 590, prefersLeader: true });
+    times.push(split.at + 10, split.at + 20, split.at + 540);
+  }
+  return { ...plan, faults, commands: times.map((at, place) => ({ at, number: place + 1 })) };
+}
+
+/** Returns the time of the last change in a plan. @param {Plan} plan */
+export const endOf = ({ faults, commands }) =>
+  Math.max(0, ...faults.map(({ at, lasts }) => at + lasts), ...commands.map(({ at }) => at));

@@ -1,0 +1,53 @@
+// @ts-check
+// Turns a failure into an error for a test runner, and saves its run.
+
+import { RaftariumError } from "../shell/error.js";
+import { count, seconds } from "./text.js";
+
+/** @typedef {import("../testing.js").Failure} Failure */
+
+/**
+ * @param {{ seed: number, problem: import("./hunt.js").Problem }} found
+ * @param {{ world: import("./world.js").World, recording: import("./recording.js").Recording }} run @param {Failure["moments"]} moments
+ * @returns {Failure}
+ */
+export function failureOf({ seed, problem: { kind, title, sentences, line, at = Infinity } }, { world, recording }, moments) {
+  const faults = world.faults.filter((start) => start <= at).length;
+  return { seed, kind, title, sentences, servers: world.ids.length, faults, moments, recording: recording.until(line), file: null };
+}
+
+/** @param {{ servers: number, faults: number }} failure */
+export const sizeOf = ({ servers, faults }) => `The smallest run has ${count(servers, "server")} and ${count(faults, "fault")}.`;
+
+/** @param {Failure} found @param {unknown} cause @param {string | false | undefined} path */
+export async function report(found, cause, path) {
+  let trouble = "";
+  const unsaved = (/** @type {Error} */ { message }) => {
+    trouble = `The run could not be saved: ${message}`;
+    return null;
+  };
+  const failure = { ...found, file: path === false ? null : await save(found, path).catch(unsaved) };
+  const lines = [
+    `${failure.title}.`,
+    ...failure.sentences,
+    sizeOf(failure),
+    ...failure.moments.map(({ at, words }) => `  ${seconds(at)}  ${words}`),
+    `Repeat it with the options { seed: ${failure.seed}, runs: 1 }.`,
+  ];
+  if (failure.file) lines.push(`To play it, drop this file on the lab of the page: ${failure.file}`);
+  if (trouble) lines.push(trouble);
+  const details = { code: "test-failed", message: lines.join("\n"), given: undefined, allowed: undefined };
+  const error = new RaftariumError(details, cause === undefined ? undefined : { cause });
+  // Test runners print the visible fields of an error, and the recording is long.
+  return Object.defineProperty(error, "failure", { value: failure });
+}
+
+/** Returns the path of the file. `null` in a browser. @param {Failure} failure @param {string | undefined} path */
+async function save({ seed, recording }, path) {
+  if (/** @type {any} */ (globalThis).process?.versions?.node === undefined) return null;
+  // With constant names, bundlers for the browser would search for the modules and fail.
+  const [fs, os] = await Promise.all(["fs/promises", "os"].map((name) => import(/* webpackIgnore: true */ /* @vite-ignore */ ["node", name].join(":"))));
+  const file = path ?? `${await fs.mkdtemp(`${os.tmpdir()}/raftarium-`)}/seed-${seed}.jsonl`;
+  await fs.writeFile(file, recording);
+  return file;
+}
