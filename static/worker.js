@@ -29,6 +29,7 @@ addEventListener("fetch", (event) => {
   if (request.method !== "GET" || !request.url.startsWith(registration.scope)) return;
   const isNewWindow = request.mode === "navigate";
   if (isNewWindow) event.waitUntil(note(resultingClientId, CACHE));
+  if (request.url.startsWith(`${registration.scope}build/`)) return event.respondWith(fetchAndKeep(request));
   event.respondWith(answer(request, isNewWindow ? undefined : clientId));
 });
 
@@ -67,6 +68,19 @@ async function forget() {
       else if (id) await cache.delete(url);
     }
     if (!isNeeded) await caches.delete(name);
+  }
+}
+
+/** "Build" is large, so only its visitors store it. The host's copy comes first. */
+async function fetchAndKeep(request) {
+  const cache = await caches.open(CACHE);
+  const address = request.url.replace(/(index\.html)?([?#].*)?$/, "");
+  try {
+    const response = await fetch(request);
+    if (response.ok) await cache.put(address, response.clone()).catch(() => {});
+    return response;
+  } catch {
+    return (await cache.match(address, OPTIONS)) ?? Response.error();
   }
 }
 

@@ -81,7 +81,7 @@ export async function serveDist(folder = dist, { compressed = false } = {}) {
 /** Returns the file for a URL's path, or `undefined` if the path is outside of the served folder. */
 function fileFor(folder, pathname) {
   if (!pathname.startsWith(SUB_PATH)) return undefined;
-  const file = path.join(folder, pathname.slice(SUB_PATH.length) || "index.html");
+  const file = path.join(folder, pathname.slice(SUB_PATH.length), pathname.endsWith("/") ? "index.html" : "");
   return file.startsWith(folder + path.sep) ? file : undefined;
 }
 

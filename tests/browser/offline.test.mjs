@@ -181,7 +181,9 @@ test("after one visit, the whole page works offline", async () => {
     const online = ["worker.js", "index.html", "preview.png"];
     const missing = (await readdir(folder, { recursive: true, withFileTypes: true }))
       .filter((entry) => entry.isFile() && !online.includes(entry.name))
-      .map((entry) => path.relative(folder, path.join(entry.parentPath, entry.name)));
+      .map((entry) => path.relative(folder, path.join(entry.parentPath, entry.name)))
+      // `build_course.test.mjs` shows that "Build" is stored at its first use.
+      .filter((file) => !file.startsWith("build/"));
     const known = new Set(await addresses(page));
     assert.deepEqual(missing.filter((file) => !known.has(visit.url + file)), [], "every file is stored");
     assert.ok(known.has(visit.url), "the page is stored");

@@ -1,12 +1,14 @@
 //! Finishes the page that Trunk has built: writes the lists of the library, and makes the page work offline.
 
 mod paths;
+mod place;
 mod split;
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
 use std::{fs, io};
 
+pub use place::add_build;
 use serde_json::{Value, json};
 use split::Parts;
 
@@ -48,8 +50,8 @@ pub fn finish(folder: &Path, build: Build) -> io::Result<()> {
     let page = if build == Build::Release { split_program(folder, page)? } else { page };
     fs::write(&index, page.replacen("</head>", &format!("<script>\n{OFFLINE}</script>\n</head>"), 1))?;
     let mut files = files(folder, "")?;
-    // Only other programs show the pictures of links.
-    files.retain(|file| !file.ends_with("preview.png"));
+    // Only other programs show the pictures of links. The worker stores "Build" when somebody opens it.
+    files.retain(|file| !file.ends_with("preview.png") && !file.starts_with("build/"));
     files.sort();
     let contents = files.iter().map(|file| Ok((file, fs::read(folder.join(file))?))).collect::<io::Result<Vec<_>>>()?;
     fs::write(folder.join("worker.js"), worker(&fingerprint(&contents), &files))

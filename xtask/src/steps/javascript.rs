@@ -15,6 +15,7 @@ use crate::{npm, process, workspace};
 const NPM_TESTS: &str = "tests/npm";
 const ENVIRONMENTS: &str = "tests/npm/environments";
 const BROWSER_TESTS: &str = "tests/browser";
+const BUILD: &str = "web/build";
 const LINT: &str = "tests/lint";
 const LIGHTHOUSE: &str = "tests/lighthouse";
 /// The file in a folder of tests that lists the files for `--slow`.
@@ -49,6 +50,7 @@ pub(super) fn lint(tools: &mut Tools) -> Result<()> {
     npm::pack(tools)?;
     let folder = workspace::root().join(LINT);
     install_locked(&folder)?;
+    install_locked(&workspace::root().join(BUILD))?;
     process::run(&mut node_tests(&folder, Part::Default)?)
 }
 

@@ -9,6 +9,9 @@ use crate::widgets::drop::{drop_down, drop_item};
 /// The id of the panel that has the places on a phone.
 const PANEL: &str = "places";
 
+/// The address of "Build". It is a page of its own, from `web/build`.
+const BUILD: &str = "build/";
+
 /// A place of the page.
 #[derive(Clone, PartialEq)]
 pub(crate) enum Place {
@@ -33,10 +36,14 @@ pub(crate) fn places(dispatch: &Dispatch, here: Place) -> Html {
         ("Lab", "Use and break this cluster on your own", Callback::from(move |_| to_lab(&lab))),
         ("Your cluster", "Why did it have no leader? Answered from its logs", yours),
     ];
-    let tabs = all.iter().enumerate().map(|(at, (name, title, onclick))| {
+    let tab = |(at, (name, title, onclick)): (usize, &(&'static str, &'static str, Callback<MouseEvent>))| {
         html! { <button type="button" title={*title} aria-current={(at == current).then_some("page")} {onclick}>{ *name }</button> }
-    });
-    let items = all.iter().map(|(name, _, onclick)| drop_item(PANEL, name, None, onclick.clone())).collect();
+    };
+    let mut tabs: Vec<_> = all.iter().enumerate().map(tab).collect();
+    let mut items: Vec<_> =
+        all.iter().map(|(name, _, onclick)| drop_item(PANEL, name, None, onclick.clone())).collect();
+    tabs.insert(2, to_build(None, "Build"));
+    items.insert(2, to_build(Some("item"), "Build"));
     let face = html! { <><span class="unseen">{ "Place: " }</span>{ all[current].0 }</> };
     html! {
         <>
@@ -48,9 +55,14 @@ pub(crate) fn places(dispatch: &Dispatch, here: Place) -> Html {
                 </svg>
                 <span>{ "Raftarium" }</span>
             </h1>
-            <nav aria-label="Places">{ for tabs }{ drop_down(PANEL, "Places", face, items) }</nav>
+            <nav aria-label="Places">{ for tabs }{ drop_down(PANEL, "Places", face, items.into_iter().collect()) }</nav>
         </>
     }
+}
+
+/// Returns a link to "Build".
+pub(crate) fn to_build(class: Option<&'static str>, words: &'static str) -> Html {
+    html! { <a {class} href={BUILD} title="Write your own Raft, and watch it break">{ words }</a> }
 }
 
 /// Goes to the lab. The cluster of a lesson or an attack comes along.

@@ -6,6 +6,7 @@ use serde_json::json;
 use yew::prelude::*;
 
 use crate::browser::window;
+use crate::common::header::to_build;
 use crate::common::send::SendResult;
 use crate::common::share::save_text;
 use crate::facts::progress::{EXAM, Progress};
@@ -109,6 +110,7 @@ pub(crate) fn ExamResult(props: &Props) -> Html {
                 <button type="button" class="button" onclick={again}>{ "Start again" }</button>
                 <button type="button" class="button" onclick={save}>{ "Save as JSON" }</button>
                 <button type="button" class="button" onclick={print}>{ "Print" }</button>
+                { to_build(Some(if next.is_some() { "button" } else { "button primary" }), "Build your own Raft") }
                 { next }
             </div>
         </dialog>

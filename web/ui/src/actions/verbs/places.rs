@@ -23,11 +23,13 @@ enum Go {
     Panel(&'static str),
     /// Opens the panel with this id, and presses its first button.
     Tool(&'static str),
+    /// Follows the link with this selector.
+    Follow(&'static str),
     /// Does something with the link to this moment, like the menu Share.
     Link(fn(&Dispatch, &str)),
 }
 
-pub(crate) static PLACES: [Place; 7] = [
+pub(crate) static PLACES: [Place; 8] = [
     Place {
         name: "What made it go wrong?",
         says: "Find the events that led to an outage or to a broken rule.",
@@ -70,6 +72,12 @@ pub(crate) static PLACES: [Place; 7] = [
         also: "dark light theme font zoom projector contrast keys accessibility",
         go: Go::Panel("page-settings"),
     },
+    Place {
+        name: "Build your own Raft",
+        says: "Program Raft in seven steps, and watch it break.",
+        also: "implement code editor javascript programming",
+        go: Go::Follow(".bar nav > a"),
+    },
 ];
 
 impl Place {
@@ -81,6 +89,7 @@ impl Place {
                 press(&format!("[popovertarget={panel}]"));
                 press(&format!("#{panel} button"));
             }
+            Go::Follow(link) => press(link),
             Go::Link(act) => share::with_link(dispatch, act),
         }
     }

@@ -1,0 +1,185 @@
+// "Build" from end to end: each step with its pictures, attacks, the final test, the link and the project.
+
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { after, before, test } from "node:test";
+
+import { solutionOf } from "../../web/build/solutions.js";
+import { START, STEPS } from "../../web/build/steps.js";
+import { PLANTED, plant } from "../npm/planted.mjs";
+import { build } from "./builder.mjs";
+import { shot, startVisit } from "./harness.mjs";
+import { meet } from "./person.mjs";
+
+const require = createRequire(import.meta.url);
+const { unzipSync } = createRequire(new URL("../../web/build/", import.meta.url))("fflate");
+const released = (name) => readFileSync(new URL(`../released/${name}`, import.meta.url), "utf8");
+
+let visit;
+before(async () => {
+  visit = await startVisit({ viewport: { width: 1280, height: 720 } });
+});
+after(() => visit?.close());
+
+const planted = ([, step, , ...changes]) => ({ step, code: plant(solutionOf(step), changes) });
+
+/** Takes a picture in both themes, and lets axe judge them. */
+async function look(page, name) {
+  await page.evaluate(readFileSync(require.resolve("axe-core/axe.min.js"), "utf8"));
+  for (const colorScheme of ["dark", "light"]) {
+    await page.emulateMedia({ colorScheme });
+    await shot(page, `build-${name}-${colorScheme}`);
+    const { violations } = await page.evaluate(() => globalThis.axe.run({ iframes: false }));
+    assert.deepEqual(violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`), [], `${name}, ${colorScheme}`);
+  }
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), name);
+}
+
+for (const [place, { name }] of STEPS.entries()) {
+  test(`${name} fails with a mistake, and passes with our solution`, async (t) => {
+    const step = place + 1;
+    const { code } = step > 1 ? planted(PLANTED.find(([, own, kind]) => own === step && kind !== "progress")) : { code: START };
+    const { page, run, button, problems } = await build(visit, t, { code, step });
+    assert.match(await run(), step > 1 ? /is broken/ : /no progress/);
+    await look(page, `${step}-fails`);
+    await button("Take our solution").click();
+    const start = performance.now();
+    assert.match(await run(), new RegExp(`^Step ${step} passes`));
+    t.diagnostic(`${Math.round(performance.now() - start)} ms`);
+    await button("Play").waitFor();
+    await look(page, `${step}-passes`);
+    assert.deepEqual(problems, []);
+  });
+}
+
+test("the page finds each planted mistake in its step", async (t) => {
+  for (const mistake of PLANTED) {
+    const [name] = mistake;
+    const { page, run } = await build(visit, t, planted(mistake));
+    const start = performance.now();
+    assert.match(await run(), /The smallest run has \d servers and (no|[1-5]) fault/, name);
+    t.diagnostic(`${name}: ${Math.round(performance.now() - start)} ms`);
+    await page.close();
+  }
+});
+
+/** Waits until a server leads, and returns its button. */
+async function leaderOf(page) {
+  await page.getByRole("combobox", { name: "Speed" }).selectOption("1/2");
+  const leader = page.getByRole("button", { name: /^Crash S\d.*, a leader/ }).first();
+  await leader.waitFor();
+  return page.getByRole("button", { name: new RegExp(`^(Crash|Restart) ${(await leader.getAttribute("aria-label")).match(/S\d/)}`) });
+}
+
+/** Returns a line that passes between S1 and the other two servers. */
+async function belowFirst(page) {
+  const { x, y, width, height } = await page.getByRole("group", { name: "Cluster" }).boundingBox();
+  return [0.1, 0.3, 0.5, 0.7, 0.9].map((part) => ({ x: x + part * width, y: y + height / 2 }));
+}
+
+test("an attack with the keyboard breaks a Raft without a disk", async (t) => {
+  const { page, editor, button, result, problems } = await build(visit, t, { code: solutionOf(6), step: 7 });
+  await editor.press("Escape");
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Tab");
+  assert.ok(await button("Attack it yourself").evaluate((element) => element === document.activeElement));
+  await page.keyboard.press("Enter");
+  await leaderOf(page);
+  await button("Write").press("Enter");
+  for (const id of [1, 2, 3]) await page.getByRole("img", { name: `S${id}: 1 entries, 1 committed` }).waitFor();
+  await page.getByRole("button", { name: /^Crash S\d.*, a follower/ }).first().press("Enter");
+  await page.getByRole("button", { name: /^Restart S/ }).press("Enter");
+  assert.match(await result(), /is broken[^]*Your attack[^]*crashes/);
+  assert.deepEqual(problems, []);
+});
+
+test("the mouse splits the network with a line, and heals a link with a click", async (t) => {
+  const { page, button, problems } = await build(visit, t, { code: solutionOf(7), step: 7 });
+  await button("Attack it yourself").click();
+  await leaderOf(page);
+  await button("Pause").click();
+  const [start, ...line] = await belowFirst(page);
+  await page.mouse.move(start.x, start.y);
+  await page.mouse.down();
+  for (const { x, y } of line) await page.mouse.move(x, y);
+  await page.mouse.up();
+  await button("Heal the link between S1 and S3").waitFor();
+  await button("Heal the link between S1 and S2").click();
+  await button("Cut the link between S1 and S2").waitFor();
+  await look(page, "attack");
+  await button("Use 5 servers").click();
+  await page.getByRole("button", { name: /^Crash S5/ }).waitFor();
+  assert.deepEqual(problems, []);
+});
+
+test("the final test leads to a link, which a friend attacks on a phone", async (t) => {
+  const { page, run, button } = await build(visit, t, { code: solutionOf(7), step: 8 });
+  assert.equal(await button("Break my Raft").count(), 0);
+  const start = performance.now();
+  assert.match(await run(), /^Your Raft has passed/);
+  t.diagnostic(`${Math.round(performance.now() - start)} ms`);
+  await button("Copy the link “Break my Raft”").click();
+  const { hash: link } = new URL(await page.getByRole("textbox", { name: "Link" }).inputValue());
+
+  const phone = await startVisit({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  const friend = await build(phone, { after() {} }, { link });
+  t.after(() => phone.close());
+  await look(friend.page, "link-phone");
+  await friend.button("Attack it yourself").tap();
+  await (await leaderOf(friend.page)).tap();
+  await friend.page.getByRole("button", { name: /^Restart S/ }).waitFor();
+  const touch = await phone.context.newCDPSession(friend.page);
+  for (const [place, point] of (await belowFirst(friend.page)).entries()) {
+    await touch.send("Input.dispatchTouchEvent", { type: place ? "touchMove" : "touchStart", touchPoints: [point] });
+  }
+  await touch.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+  await friend.button("Heal the link between S1 and S3").waitFor();
+  await friend.button("Pause").tap();
+  await look(friend.page, "attack-phone");
+  assert.deepEqual(friend.problems, []);
+});
+
+test("the tests of a downloaded project run in Node", async (t) => {
+  const { page, button } = await build(visit, t, { code: solutionOf(2) });
+  const [file] = await Promise.all([page.waitForEvent("download"), button("Download").click()]);
+  const folder = mkdtempSync(path.join(tmpdir(), "raftarium-project-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  mkdirSync(path.join(folder, "my-raft"));
+  for (const [name, bytes] of Object.entries(unzipSync(readFileSync(await file.path())))) writeFileSync(path.join(folder, name), bytes);
+  const env = { ...process.env, NODE_TEST_CONTEXT: undefined, TMPDIR: folder };
+  const step = (number) => spawnSync(process.execPath, ["--test", "--test-reporter=tap", `--test-name-pattern=^Step ${number}`], { cwd: path.join(folder, "my-raft"), env, encoding: "utf8" });
+  assert.match(step(2).stdout, /# pass 3\n# fail 0/);
+  assert.match(step(3).stdout, /no leader has stayed for a second[^]*seed-1\.jsonl/);
+});
+
+test("a stored link and stored work open", async (t) => {
+  const { code, progress } = JSON.parse(released("build.json"));
+  const guest = await build(visit, t, { link: released("build-link.txt").trim() });
+  await guest.editor.getByText("onTimeout").first().waitFor();
+  await guest.button("Attack it yourself").click();
+  await leaderOf(guest.page);
+  const { page, button, saved } = await build(visit, t, { code });
+  await page.evaluate((text) => localStorage.setItem("raftarium-build", text), progress);
+  await page.reload();
+  await button("8. Final test, passed").waitFor();
+  await button("Break my Raft").waitFor();
+  assert.equal(await saved(), code);
+  await button("1. Elections").click();
+  await button("Bring back my code").click();
+  assert.equal(await saved(), JSON.parse(progress).own[1]);
+});
+
+test("Build works without a connection after its first use", async (t) => {
+  const { page } = await meet(visit, t);
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+  const { page: builder, run } = await build(visit, t, { code: solutionOf(1) });
+  await run();
+  await visit.context.setOffline(true);
+  t.after(() => visit.context.setOffline(false));
+  await builder.reload();
+  assert.match(await run(), /Step 1 passes/);
+});

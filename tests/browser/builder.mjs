@@ -1,0 +1,54 @@
+// @ts-check
+// A visitor of "Build".
+
+import { watchProblems } from "./harness.mjs";
+
+/** The longest wait for a result, in milliseconds. */
+const timeout = 600_000;
+
+/**
+ * Opens "Build" with a program at a step, or with a link. The storage is empty otherwise.
+ *
+ * @param {Awaited<ReturnType<typeof import("./harness.mjs").startVisit>>} visit
+ * @param {{ after: (end: () => unknown) => void }} t
+ * @param {{ code?: string, step?: number, link?: string }} start
+ */
+export async function build(visit, t, { code, step = 1, link = "" } = {}) {
+  const page = await visit.context.newPage();
+  t.after(() => page.close());
+  const problems = watchProblems(page);
+  await page.goto(`${visit.url}site.webmanifest`);
+  await page.evaluate(([text, number]) => {
+    localStorage.clear();
+    if (text) localStorage.setItem("raftarium-build-code", text);
+    localStorage.setItem("raftarium-build", `{"version":1,"step":${number}}`);
+  }, /** @type {const} */ ([code, step]));
+  await page.goto(`${visit.url}build/${link}`);
+  await page.getByRole("heading", { level: 2 }).first().waitFor();
+  const [editor, verdict] = [page.getByRole("textbox", { name: "Program" }), page.getByRole("group", { name: "Verdict" })];
+  const button = (/** @type {string | RegExp} */ name) => page.getByRole("button", { name, exact: true });
+  /** Waits for a failure or a success, and returns its text. */
+  const result = async () => {
+    await verdict.locator("h2.bad, h2.good").waitFor({ timeout });
+    return verdict.innerText();
+  };
+  return {
+    page,
+    problems,
+    editor,
+    verdict,
+    button,
+    result,
+    card: page.getByRole("group", { name: "Current event" }),
+    saved: () => page.evaluate(() => localStorage.getItem("raftarium-build-code")),
+    /** @param {string} text */
+    async write(text) {
+      await editor.press("ControlOrMeta+a");
+      await page.keyboard.insertText(text);
+    },
+    async run() {
+      await button("Run the tests").click();
+      return result();
+    },
+  };
+}

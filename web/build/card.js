@@ -1,0 +1,39 @@
+// @ts-check
+// The card of an event: the handler that ran, with its arguments, its output and its result, and the server's variables.
+
+import { seconds } from "../js/testing/text.js";
+import { button, make } from "./dom.js";
+import { looksAt } from "./picture.js";
+import { HANDLERS } from "./program.js";
+
+/** @param {import("./picture.js").Run} run @param {number} place @param {(handler: string) => void} open Shows a handler in the editor. */
+export function cardOf(run, place, open) {
+  const step = run.steps[place];
+  if (!step) return [];
+  const { at, words, handler, given, result, printed, did, server } = step;
+  const head = make("p", { class: "event" }, make("time", {}, seconds(at)), " ", words);
+  if (!server) return [head];
+  /** @param {string} name @param {...(string | Node)} value */
+  const row = (name, ...value) => make("div", {}, make("dt", {}, name), make("dd", {}, ...value));
+  const names = Object.hasOwn(HANDLERS, handler) ? (HANDLERS[handler] ?? "").split(", ") : [];
+  const call = [
+    row("handler", step.code.length > 0 ? button(handler, () => open(handler), "time-link") : `${handler} ran no line`),
+    ...given.map((value, which) => row(names[which] ?? "", value)),
+    ...printed.map((line) => row("console.log", line)),
+    ...(result ? [row("returns", result)] : []),
+  ];
+  const before = looksAt(run, place - 1)[server.id - 1];
+  const all = server.variables.map(({ name, value }) => ({ name, value, old: before?.variables.find((one) => one.name === name)?.value ?? value }));
+  const changed = all.filter(({ value, old }) => value !== old);
+  const variables = [
+    ...changed.map(({ name, value, old }) => row(name, make("mark", {}, value), make("span", { class: "muted" }, ` was ${old}`))),
+    ...all.filter((one) => !changed.includes(one)).map(({ name, value }) => row(name, value)),
+  ];
+  return [
+    head,
+    ...(handler ? [make("dl", {}, ...call)] : []),
+    make("h3", {}, `Variables of S${server.id}`),
+    make("dl", {}, ...variables),
+    ...(did.length > 0 ? [make("h3", {}, `S${server.id} also`), make("ul", {}, ...did.map((line) => make("li", {}, line)))] : []),
+  ];
+}

@@ -1,0 +1,139 @@
+// @ts-check
+// The steps: their tasks, hints and solutions, and people's own work on them.
+
+import { Bench } from "./bench.js";
+import { button, download, make, part, rich, tell } from "./dom.js";
+import { createEditor } from "./editor.js";
+import { toLink } from "./link.js";
+import { missingHandlers } from "./program.js";
+import { projectOf } from "./project.js";
+import { fetchText } from "./sandbox/sandbox.js";
+import { CODE, loadCode, loadProgress, PROGRESS, saveCode, saveProgress } from "./saved.js";
+import { solutionOf } from "./solutions.js";
+import { ALL, FINAL, STEPS } from "./steps.js";
+
+export function startCourse() {
+  let progress = loadProgress();
+  let hints = 0;
+  const changed = () => editor.code !== loadCode() && saveCode(editor.code);
+  const editor = createEditor(part("editor"), { code: loadCode(), isReadOnly: false, changed, run, refused: tell });
+  const bench = new Bench(editor);
+  const current = () => ALL[progress.step - 1] ?? FINAL;
+  /** The disk needs `persist` only from the last step on. */
+  const disk = () => (progress.step < STEPS.length ? "everything" : "persisted");
+  const replace = (/** @type {string} */ insert) => editor.change({ from: 0, to: editor.code.length, insert });
+
+  /** @param {Partial<import("./saved.js").Progress>} changes */
+  function update(changes) {
+    saveProgress((progress = { ...progress, ...changes }));
+    drawProgress();
+  }
+
+  function drawProgress() {
+    for (const [place, item] of part("steps").querySelectorAll("button").entries()) {
+      const hasPassed = progress.passed.includes(place + 1);
+      item.setAttribute("aria-label", `${place + 1}. ${ALL[place]?.name}${hasPassed ? ", passed" : ""}`);
+      item.setAttribute("aria-current", place + 1 === progress.step ? "step" : "false");
+      item.className = hasPassed ? "passed" : "";
+    }
+    part("restore").hidden = progress.own[progress.step] === undefined;
+    part("dare").hidden = progress.proven === "";
+  }
+
+  /** @param {number} number */
+  function open(number) {
+    update({ step: number });
+    const step = current();
+    hints = 0;
+    part("count").textContent = step === FINAL ? step.name : `Step ${number} of ${STEPS.length} · ${step.name}`;
+    part("title").textContent = step.title;
+    part("words").replaceChildren(...step.task.map((text) => make("p", {}, ...rich(text))));
+    part("task").setAttribute("open", "");
+    part("lesson").textContent = `Lesson ${step.lesson}`;
+    for (const link of [part("lesson"), ...document.querySelectorAll("[data-learn]")]) link.setAttribute("href", `../#lesson=${step.lesson}`);
+    part("hint").textContent = "Hint";
+    const missing = missingHandlers(editor.code, step.handlers);
+    if (missing) editor.change(missing);
+    bench.list(step.tests);
+    bench.rest("Write Raft, and watch it break", [
+      make("p", {}, "The tests run your class on several servers, with random faults. If a rule breaks, the smallest such run plays here."),
+      make("p", { class: "muted" }, ...rich("Each event shows its handler, your variables, and the output of `console.log`.")),
+    ]);
+    // The task is the news, and not this text.
+    part("said").textContent = "";
+  }
+
+  /** @param {number} number */
+  function go(number) {
+    open(number);
+    part("task").querySelector("summary")?.focus();
+  }
+
+  async function run() {
+    const [step, number] = [current(), progress.step];
+    tell("");
+    const code = await bench.test(step.tests);
+    if (code === undefined) return;
+    update({ passed: [...new Set([...progress.passed, number])], ...(step === FINAL ? { proven: code } : {}) });
+    const next = step === FINAL ? button("Copy the link “Break my Raft”", dare, "button primary") : button(`Next: ${ALL[number]?.name}`, () => go(number + 1), "button primary");
+    await bench.celebrate(step.tests, step === FINAL ? "Your Raft has passed" : `Step ${number} passes`, [make("p", {}, step.passed), make("p", { class: "row" }, next)]);
+  }
+
+  async function dare() {
+    const link = location.href.split("#")[0] + toLink(progress.proven);
+    const field = /** @type {HTMLInputElement} */ (make("input", { type: "text", readonly: "", value: link, "aria-label": "Link" }));
+    const isCopied = await navigator.clipboard?.writeText(link).then(() => true, () => false);
+    tell(isCopied ? "The link is copied. It contains the code that has passed. " : "Copy this link. It contains the code that has passed. ");
+    part("notice").append(field);
+    part("notice").scrollIntoView({ block: "nearest" });
+    if (!isCopied) field.select();
+  }
+
+  function hint() {
+    const all = current().hints;
+    part("task").setAttribute("open", "");
+    const text = all[hints];
+    if (text === undefined) return tell("This step has no more hints.");
+    const shown = part("words").appendChild(make("p", { class: "tip", role: "status" }, ...rich(text)));
+    shown.scrollIntoView({ block: "nearest" });
+    hints += 1;
+    part("hint").textContent = hints < all.length ? "Next hint" : "Hint";
+  }
+
+  function takeSolution() {
+    const solution = solutionOf(Math.min(progress.step, STEPS.length));
+    if (editor.code === solution) return tell("This is already our solution.");
+    // A second press must not replace people's own code by an edited solution.
+    update({ own: { [progress.step]: editor.code, ...progress.own } });
+    replace(solution);
+    tell("This is our solution. “Bring back my code” returns to yours.");
+  }
+
+  function restore() {
+    const { [progress.step]: code = editor.code, ...own } = progress.own;
+    update({ own });
+    replace(code);
+    tell("This is your own code again. Undo in the editor takes this back.");
+    part("solution").focus();
+  }
+
+  async function save() {
+    try {
+      download("my-raft.zip", /** @type {BlobPart} */ (projectOf(editor.code, await fetchText(FILES.library))));
+    } catch (error) {
+      tell(`The project could not be made. ${error instanceof Error ? error.message : ""}`);
+    }
+  }
+
+  const steps = ALL.map((step, place) => Object.assign(button(step === FINAL ? "★" : `${place + 1}`, () => open(place + 1), ""), { title: step.name }));
+  part("steps").replaceChildren(...steps);
+  const actions = { run, attack: () => bench.attack(disk()), hint, solution: takeSolution, restore, download: save, dare };
+  for (const [id, act] of Object.entries(actions)) part(id).onclick = () => act();
+  // Another tab has the same work.
+  addEventListener("storage", ({ key, newValue }) => {
+    if (key === CODE && newValue !== null && loadCode() !== editor.code) replace(loadCode());
+    if (key === PROGRESS) progress = { ...loadProgress(), step: progress.step };
+    drawProgress();
+  });
+  open(progress.step);
+}

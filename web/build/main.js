@@ -1,0 +1,23 @@
+// @ts-check
+// The start of "Build".
+
+import { FIELDS, MEMBERS } from "./completion.js";
+import { startCourse } from "./course.js";
+import { make, part } from "./dom.js";
+import { startGuest } from "./guest.js";
+import { LINK } from "./link.js";
+
+const reference = [
+  ...MEMBERS.map(([form, words]) => [`this.${form}`, words]),
+  ["onStart()", "runs at the first start, and after each crash"],
+  ["onTimeout()", "runs when the timer ends"],
+  ["onCommand(command)", "a client gives the leader a command"],
+  ...Object.entries(FIELDS).flatMap(([call, { request = [], reply = [] }]) => [
+    [`on${call}(request)`, `gets { ${request.join(", ")} }, and returns the reply { ${reply.join(", ")} }`],
+    [`on${call}Reply(from, request, reply)`, "gets the peer's id, your own request, and its reply"],
+  ]),
+];
+part("members").replaceChildren(...reference.map(([form, words]) => make("div", {}, make("dt", {}, form), make("dd", {}, words))));
+addEventListener("hashchange", () => location.reload());
+if (location.hash.startsWith(LINK)) await startGuest(location.hash);
+else startCourse();

@@ -1,0 +1,40 @@
+// @ts-check
+// People's work as a project whose tests run in Node, without an installation.
+
+import { strToU8, zipSync } from "fflate";
+
+import { ALL } from "./steps.js";
+
+const README = `# My Raft
+
+\`raft.js\` is the program. Its tests need Node 20 or newer, and nothing else:
+
+\`\`\`sh
+node --test                                  # all steps
+node --test --test-name-pattern="^Step 3"    # one step
+\`\`\`
+
+A failure names a file. Drop it on the lab of Raftarium's page to play the run.
+
+\`raftarium.js\` is a copy of \`Server\` and \`testRaft\` from the npm package \`raftarium/testing\` (MIT or Apache-2.0).
+`;
+
+const tests = () =>
+  ALL.flatMap((step, place) =>
+    step.tests.map(({ name, ...options }) => {
+      const title = `${place < ALL.length - 1 ? `Step ${place + 1}, ` : ""}${step.name}: ${name}`;
+      return `test(${JSON.stringify(title)}, () => testRaft(Raft, ${JSON.stringify(options)}));\n`;
+    }),
+  );
+
+/** Returns a zip file. @param {string} code @param {string} library */
+export function projectOf(code, library) {
+  const files = {
+    "README.md": README,
+    "package.json": `${JSON.stringify({ name: "my-raft", private: true, type: "module", scripts: { test: "node --test" } }, null, 2)}\n`,
+    "raft.js": `import { Server } from "./raftarium.js";\n\n${code.trimEnd()}\n\nexport { Raft };\n`,
+    "raft.test.js": `import { test } from "node:test";\n\nimport { Raft } from "./raft.js";\nimport { testRaft } from "./raftarium.js";\n\n${tests().join("")}`,
+    "raftarium.js": library,
+  };
+  return zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [`my-raft/${name}`, strToU8(text)])));
+}

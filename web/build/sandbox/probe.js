@@ -1,0 +1,52 @@
+// @ts-check
+// Counts the statements of people's code. `program.js` inserts a call of `at` before each of them.
+
+import { Misuse } from "../../js/testing/figure2.js";
+
+/** A handler that runs more statements than this has an endless loop. */
+const STATEMENTS_MAX = 1_000_000;
+/** A loop that fills the memory is slow, so a handler also has a limit in milliseconds. */
+const TIME_MAX = 300;
+/** A pause of the computer counts with at most this time. */
+const PAUSE_MAX = 40;
+/** Short handlers never read the clock. */
+const UNTIMED = 64;
+
+/** The real clock. Handlers get a simulated one. */
+const clock = performance.now.bind(performance);
+
+class Runaway extends Misuse {
+  kind = "runaway";
+}
+
+export class Probe {
+  /** The line of the last statement. */
+  line = 0;
+  /** The last call in which each line has run. @type {number[]} */
+  #calls = [];
+  #call = 0;
+  #statements = 0;
+  #spent = 0;
+  #seen = 0;
+
+  begin() {
+    [this.line, this.#statements, this.#spent] = [0, 0, 0];
+    this.#call += 1;
+  }
+
+  lines() {
+    return this.#calls.flatMap((call, line) => (call === this.#call ? [line] : []));
+  }
+
+  at = (/** @type {number} */ line) => {
+    this.#calls[line] = this.#call;
+    this.line = line;
+    this.#statements += 1;
+    if (this.#statements < UNTIMED || this.#statements % 8 > 0) return;
+    const now = clock();
+    if (this.#statements > UNTIMED) this.#spent += Math.min(now - this.#seen, PAUSE_MAX);
+    this.#seen = now;
+    if (this.#statements > STATEMENTS_MAX) throw new Runaway("A loop never ends, so it was stopped. A handler must not wait: the next event comes only after its end.");
+    if (this.#spent > TIME_MAX) throw new Runaway("A loop runs too long, or fills the memory, so it was stopped.");
+  };
+}

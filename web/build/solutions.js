@@ -1,0 +1,230 @@
+// @ts-check
+// Our solution of each step. A step lists only the methods that it adds or changes.
+
+/** @type {Record<string, string>[]} */
+const METHODS = [
+  {
+    onStart: `onStart() {
+    this.wait();
+  }`,
+    wait: `wait() {
+    this.setTimer(150 + Math.random() * 150);
+  }`,
+    onTimeout: `onTimeout() {
+    this.role = "candidate";
+    this.currentTerm += 1;
+    this.votedFor = this.id;
+    this.wait();
+    const request = { term: this.currentTerm, candidateId: this.id };
+    for (const peer of this.peers) this.send(peer, "RequestVote", request);
+  }`,
+  },
+  {
+    onTimeout: `onTimeout() {
+    this.role = "candidate";
+    this.currentTerm += 1;
+    this.votedFor = this.id;
+    this.votes = new Set([this.id]);
+    this.wait();
+    const request = { term: this.currentTerm, candidateId: this.id };
+    for (const peer of this.peers) this.send(peer, "RequestVote", request);
+  }`,
+    see: `see(term) {
+    if (term <= this.currentTerm) return;
+    if (this.role === "leader") this.wait();
+    this.currentTerm = term;
+    this.votedFor = null;
+    this.role = "follower";
+  }`,
+    isMajority: `isMajority(count) {
+    return count > (this.peers.length + 1) / 2;
+  }`,
+    onRequestVote: `onRequestVote({ term, candidateId }) {
+    this.see(term);
+    const isFree = this.votedFor === null || this.votedFor === candidateId;
+    const voteGranted = term === this.currentTerm && isFree;
+    if (voteGranted) {
+      this.votedFor = candidateId;
+      this.wait();
+    }
+    return { term: this.currentTerm, voteGranted };
+  }`,
+    onRequestVoteReply: `onRequestVoteReply(from, request, reply) {
+    this.see(reply.term);
+    if (this.role !== "candidate" || request.term !== this.currentTerm) return;
+    if (reply.voteGranted) this.votes.add(from);
+    if (this.isMajority(this.votes.size)) this.lead();
+  }`,
+    lead: `lead() {
+    this.role = "leader";
+  }`,
+  },
+  {
+    onTimeout: `onTimeout() {
+    if (this.role === "leader") return this.broadcast();
+    this.role = "candidate";
+    this.currentTerm += 1;
+    this.votedFor = this.id;
+    this.votes = new Set([this.id]);
+    this.wait();
+    const request = { term: this.currentTerm, candidateId: this.id };
+    for (const peer of this.peers) this.send(peer, "RequestVote", request);
+  }`,
+    lead: `lead() {
+    this.role = "leader";
+    this.broadcast();
+  }`,
+    broadcast: `broadcast() {
+    for (const peer of this.peers) this.replicate(peer);
+    this.setTimer(50);
+  }`,
+    replicate: `replicate(peer) {
+    const request = { term: this.currentTerm, leaderId: this.id };
+    this.send(peer, "AppendEntries", request);
+  }`,
+    onAppendEntries: `onAppendEntries(request) {
+    this.see(request.term);
+    const term = this.currentTerm;
+    if (request.term < term) return { term, success: false };
+    this.role = "follower";
+    this.wait();
+    return { term, success: true };
+  }`,
+    onAppendEntriesReply: `onAppendEntriesReply(from, request, reply) {
+    this.see(reply.term);
+  }`,
+  },
+  {
+    lead: `lead() {
+    this.role = "leader";
+    for (const peer of this.peers) {
+      this.nextIndex[peer] = this.log.length;
+      this.matchIndex[peer] = 0;
+    }
+    this.broadcast();
+  }`,
+    replicate: `replicate(peer) {
+    const prevLogIndex = this.nextIndex[peer] - 1;
+    this.send(peer, "AppendEntries", {
+      term: this.currentTerm,
+      leaderId: this.id,
+      prevLogIndex,
+      prevLogTerm: this.log[prevLogIndex].term,
+      entries: this.log.slice(prevLogIndex + 1),
+    });
+  }`,
+    onAppendEntries: `onAppendEntries(request) {
+    this.see(request.term);
+    const term = this.currentTerm;
+    if (request.term < term) return { term, success: false };
+    this.role = "follower";
+    this.wait();
+    const { prevLogIndex, entries } = request;
+    this.log = this.log.slice(0, prevLogIndex + 1).concat(entries);
+    return { term, success: true };
+  }`,
+    onAppendEntriesReply: `onAppendEntriesReply(from, request, reply) {
+    this.see(reply.term);
+    if (this.role !== "leader") return;
+    if (reply.success) {
+      this.matchIndex[from] = request.prevLogIndex + request.entries.length;
+      this.nextIndex[from] = this.matchIndex[from] + 1;
+    }
+  }`,
+    onCommand: `onCommand(command) {
+    this.log.push({ term: this.currentTerm, command });
+    this.broadcast();
+  }`,
+  },
+];
+
+/** From here on, a step changes single lines: each pair has an old text, and its replacement. @type {[string, string][][]} */
+const CHANGES = [
+  [
+    [
+      `    const request = { term: this.currentTerm, candidateId: this.id };
+`,
+      `    const request = {
+      term: this.currentTerm,
+      candidateId: this.id,
+      lastLogIndex: this.log.length - 1,
+      lastLogTerm: this.log.at(-1).term,
+    };
+`,
+    ],
+    ["onRequestVote({ term, candidateId })", "onRequestVote({ term, candidateId, lastLogIndex, lastLogTerm })"],
+    [
+      "    const voteGranted = term === this.currentTerm && isFree;",
+      `    const ownTerm = this.log.at(-1).term;
+    const isUpToDate = lastLogTerm > ownTerm
+      || (lastLogTerm === ownTerm && lastLogIndex >= this.log.length - 1);
+    const voteGranted = term === this.currentTerm && isFree && isUpToDate;`,
+    ],
+    [
+      "    const { prevLogIndex, entries } = request;",
+      `    const { prevLogIndex, prevLogTerm, entries } = request;
+    const previous = this.log[prevLogIndex];
+    if (previous?.term !== prevLogTerm) return { term, success: false };`,
+    ],
+    [
+      `      this.nextIndex[from] = this.matchIndex[from] + 1;
+    }`,
+      `      this.nextIndex[from] = this.matchIndex[from] + 1;
+    } else if (request.prevLogIndex === this.nextIndex[from] - 1) {
+      this.nextIndex[from] = Math.max(1, request.prevLogIndex);
+      this.replicate(from);
+    }`,
+    ],
+  ],
+  [
+    ["slice(prevLogIndex + 1),\n", "slice(prevLogIndex + 1),\n      leaderCommit: this.commitIndex,\n"],
+    [
+      "    return { term, success: true };",
+      `    const known = Math.min(request.leaderCommit, prevLogIndex + entries.length);
+    this.commitIndex = Math.max(this.commitIndex, known);
+    return { term, success: true };`,
+    ],
+    ["this.matchIndex[from] + 1;\n", "this.matchIndex[from] + 1;\n      this.commit();\n"],
+    [
+      "  onCommand(",
+      `  commit() {
+    for (let index = this.commitIndex + 1; index < this.log.length; index++) {
+      const copies = this.peers.filter((peer) => this.matchIndex[peer] >= index);
+      if (this.isMajority(copies.length + 1)) this.commitIndex = index;
+    }
+  }
+
+  onCommand(`,
+    ],
+  ],
+  [
+    ["      const copies =", "      if (this.log[index].term !== this.currentTerm) continue;\n      const copies ="],
+    ['if (this.role !== "leader") return;', 'if (this.role !== "leader" || request.term !== this.currentTerm) return;'],
+    [
+      "      this.matchIndex[from] = request.prevLogIndex + request.entries.length;",
+      `      const match = request.prevLogIndex + request.entries.length;
+      this.matchIndex[from] = Math.max(this.matchIndex[from], match);`,
+    ],
+    [
+      "    this.log = this.log.slice(0, prevLogIndex + 1).concat(entries);",
+      `    entries.forEach((entry, place) => {
+      const index = prevLogIndex + 1 + place;
+      if (this.log[index]?.term === entry.term) return;
+      this.log.length = index;
+      this.log.push(entry);
+    });
+    this.persist(); // the entries`,
+    ],
+    ["    this.votedFor = this.id;\n", "    this.votedFor = this.id;\n    this.persist(); // the election\n"],
+    ["    this.votedFor = null;\n", "    this.votedFor = null;\n    this.persist(); // the term\n"],
+    ["      this.votedFor = candidateId;\n", "      this.votedFor = candidateId;\n      this.persist(); // the vote\n"],
+    ["command });\n", "command });\n    this.persist(); // the command\n"],
+  ],
+];
+
+/** Returns our program after a step, counted from 1. @param {number} step */
+export function solutionOf(step) {
+  const methods = Object.values(Object.assign({}, ...METHODS.slice(0, step)));
+  const start = `class Raft extends Server {\n  ${methods.join("\n\n  ")}\n}\n`;
+  return CHANGES.slice(0, Math.max(0, step - METHODS.length)).flat().reduce((code, [old, text]) => code.replace(old, text), start);
+}
