@@ -316,7 +316,7 @@ pub struct Test {
     pub(super) mark: Option<usize>,
     /// In the order of their times.
     pub(super) events: Vec<Event>,
-    /// The variable `matchIndex`, by line. Few recordings have it, so it takes no room in the events.
+    /// The variable `matchIndex`, by line. Few recordings have it, so it is not a field of every event.
     pub(super) matches: BTreeMap<usize, Vec<(Server, u64)>>,
 }
 
