@@ -2,7 +2,7 @@
 
 mod calls;
 mod dialects;
-#[path = "../../../web/node/src/figure2.rs"]
+#[path = "../../../web/check/src/figure2.rs"]
 mod figure2;
 mod record;
 

@@ -1,5 +1,7 @@
 //! Checks recorded runs in JavaScript: for `raftarium/check`, for `raftarium/testing`, and for "Build" on the page.
 
+mod figure2;
+
 use raftarium_observe::check::{Names, Reader, Report, Test};
 use serde_json::{Value, json};
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -10,6 +12,12 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen]
 pub fn check(bytes: Vec<u8>, fields: Vec<String>) -> String {
     checked(bytes, &fields).unwrap_or_else(|error| error).to_string()
+}
+
+/// Returns the fields of a message of `RaftNode` for a line of a recording. `undefined` if the format has no such message.
+#[wasm_bindgen]
+pub fn describe(message: &[u8]) -> Option<String> {
+    figure2::fields(&postcard::from_bytes(message).ok()?)
 }
 
 fn checked(bytes: Vec<u8>, fields: &[String]) -> Result<Value, Value> {

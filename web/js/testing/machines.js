@@ -1,7 +1,7 @@
 // @ts-check
 // Runs an own state machine on `RaftNode` in a world, and records its messages and the hashes of its states.
 
-import { describe } from "../node-pkg/raftarium_node.js";
+import { describe } from "../check-pkg/raftarium_check.js";
 import { RaftNode } from "../node.js";
 import { virtual } from "./globals.js";
 import { endOf } from "./plan.js";

@@ -4,7 +4,6 @@
 //! describes: it keeps the timer, carries out each output, and calls the program's storage, transport and state machine.
 //! This crate translates inputs and outputs, encodes messages and records, and keeps the newest snapshot.
 
-mod figure2;
 mod panic;
 mod records;
 mod values;
@@ -25,12 +24,6 @@ use values::{Refusal, bytes_to_js, list, number, object};
 
 /// The maximum length of a part of a snapshot, in bytes. Every transport of a browser can carry such a message.
 const CHUNK_BYTES: usize = 32 << 10;
-
-/// Returns the fields of a message for a line of a recording. `undefined` for messages that the format does not have.
-#[wasm_bindgen]
-pub fn describe(message: &[u8]) -> Option<String> {
-    figure2::fields(&postcard::from_bytes(message).ok()?)
-}
 
 /// A server, without its timer, its storage and its transport. `RaftNode` wraps this class.
 #[wasm_bindgen]
