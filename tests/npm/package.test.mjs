@@ -103,6 +103,7 @@ test("the package contains exactly the necessary files", () => {
     "testing/report.js",
     "testing/server.js",
     "testing/spelling.js",
+    "testing/states.js",
     "testing/story.js",
     "testing/text.js",
     "testing/trace.js",

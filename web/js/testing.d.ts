@@ -124,10 +124,13 @@ export interface MachineTestOptions<Machine extends StateMachine> extends TestOp
   /** Returns an empty state machine. Each start of a server gets its own. */
   create(): Machine;
   /** Returns a command. `random` returns a number from 0 to below 1, and `machine` is that of the leader. */
-  command(random: () => number, machine: Machine): Uint8Array;
-  /** Runs after each change of each state machine. It fails if it returns `false`, or throws an error. */
+  command(random: () => number, machine: Machine): Uint8Array | ArrayBuffer;
+  /** Runs after each change of each state machine. It returns `true`, `false` or nothing, and fails by `false` or by an error. */
   invariant?(machine: Machine): unknown;
-  /** Returns the data to compare, as JSON would write it. By default, the bytes of `snapshot()` must be equal. */
+  /**
+   * Returns the data to compare: JSON, maps, sets and `bigint`. The order of keys doesn't count. By default, the bytes of
+   * `snapshot()` must be equal, and the test can't see data that a snapshot leaves out.
+   */
   state?(machine: Machine): unknown;
   /** The largest number of commands in a run. The default is 30. */
   commands?: number;
@@ -139,7 +142,7 @@ export interface MachineTestOptions<Machine extends StateMachine> extends TestOp
 export interface Failure {
   /** With `runs: 1`, this seed leads to the same failure. */
   seed: number;
-  /** A rule of `raftarium/check`, such as `one_vote_per_term`, or `progress`, `invariant`, `exception`, `misuse` or `unknown`. */
+  /** A rule of `raftarium/check`, such as `one_vote_per_term` or `equal_states`, or `progress`, `invariant`, `exception`, `misuse` or `unknown`. */
   kind: string;
   title: string;
   sentences: string[];

@@ -4,7 +4,7 @@
 import { checker } from "./shell/check.js";
 import { hunt } from "./testing/hunt.js";
 import { Machines } from "./testing/machines.js";
-import { checked, COMMON, faults, whole } from "./testing/options.js";
+import { checked, COMMON, faults, invalid, whole } from "./testing/options.js";
 import { draw, FAULTS } from "./testing/plan.js";
 import { failureOf, report } from "./testing/report.js";
 
@@ -35,12 +35,16 @@ const MOMENTS_MAX = 12;
 export async function testStateMachine(given) {
   const options = checked(given, /** @type {Record<string, import("./testing/options.js").Option>} */ (OPTIONS));
   const check = await checker();
+  let hasChanged = false;
   const play = async (/** @type {import("./testing/plan.js").Plan} */ plan) => {
     const machines = new Machines(plan, options);
     const problem = await machines.play(check);
+    hasChanged ||= machines.hasChanged;
     return { problem, end: problem?.at ?? machines.world.now, work: machines.recording.text.length, machines };
   };
   const found = await hunt(options, (seed) => draw(seed, options, options.commands), play);
+  const compared = options.state ? "state" : "snapshot";
+  if (!found && !hasChanged) throw invalid(`no command has changed the result of ${compared}, so the test has compared nothing`, options.state, "data that commands change");
   if (!found) return { runs: options.runs };
   const { problem = found.problem, end, machines } = await play(found.plan);
   const moments = machines.moments.filter(({ at }) => at <= end).slice(-MOMENTS_MAX);

@@ -25,6 +25,7 @@ export function virtual(current, more = []) {
     [Math, "random", () => current().random()],
     [Date, "now", now],
     [globalThis, "Date", date],
+    [Date.prototype, "constructor", date],
     [performance, "now", () => current().id * SKEW + current().now],
     ...more,
   ];

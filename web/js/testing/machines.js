@@ -7,7 +7,8 @@ import { virtual } from "./globals.js";
 import { endOf } from "./plan.js";
 import { hashOf, randomOf } from "./random.js";
 import { Recording } from "./recording.js";
-import { short, show } from "./text.js";
+import { binary, bytesOf, difference, readable, textOf, WrongResult } from "./states.js";
+import { short } from "./text.js";
 import { World } from "./world.js";
 
 /** @typedef {import("../testing.js").StateMachine} StateMachine */
@@ -28,32 +29,18 @@ const [WRITE, PATIENCE, TICK] = [2, 10_000, 50];
 /** Between two calls of its surroundings, `RaftNode` waits for fewer promises than this. */
 const PROMISES = 12;
 const SNAPSHOT_AFTER = 4;
-
-/** Returns one character for each byte. @param {Uint8Array} bytes */
-const binary = (bytes) => Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
-
-/** @param {Uint8Array} bytes */
-function readable(bytes) {
-  const text = new TextDecoder().decode(bytes);
-  return /[\p{Cc}\uFFFD]/u.test(text) ? `the bytes ${Array.from(bytes.subarray(0, 64)).join(" ")}` : text;
-}
-
-/** JSON drops the contents of maps and sets. @param {unknown} value */
-const textOf = (value) =>
-  JSON.stringify(value, (_, item) => (item instanceof Map || item instanceof Set ? [...item] : typeof item === "bigint" ? `${item}n` : item)) ?? "";
-
-/** Returns both texts around their first difference. @param {string} one @param {string} other */
-function difference(one, other) {
-  let at = 0;
-  while (at < one.length && one[at] === other[at]) at += 1;
-  return [one, other].map((text) => (at > 40 ? "…" : "") + short(text.slice(Math.max(0, at - 40)), 90));
-}
+const CAUSES = "Usual causes are the clock, random numbers, and a variable outside the machine that all servers of a test share.";
+const CALLS = /** @type {const} */ (["apply", "snapshot", "restore"]);
 
 export class Machines {
   /** @type {import("../testing.js").Failure["moments"]} */
   moments = [];
+  /** Whether a command has changed the compared state. */
+  hasChanged = false;
   /** @type {Problem | undefined} */
   #problem;
+  /** Restores a snapshot of each new state over the one before, as a server does that lags. @type {StateMachine | undefined} */
+  #spare;
   /** The running processes. @type {Map<number, Process>} */
   #running = new Map();
   /** @type {Map<number, { boot: number, records: Uint8Array[], random: () => number }>} */
@@ -64,6 +51,8 @@ export class Machines {
   #snapshots = new Map();
   /** The origin and the text of each state, by its line. @type {Map<number, { id: number, index: number, text: string, isRestored: boolean }>} */
   #states = new Map();
+  /** The text of the state before the first command. @type {string | undefined} */
+  #empty;
   /** @type {Promise<unknown>[]} */
   #starting = [];
   /** The number of calls that the nodes have made. */
@@ -140,7 +129,7 @@ export class Machines {
     };
     const write = (/** @type {import("../node.js").Write} */ { records, replace }) => (disk.records = [...(replace ? [] : disk.records), ...records]);
     const start = async () => {
-      const machine = (process.machine = this.#call(process, "create", () => this.#options.create()));
+      const machine = (process.machine = this.#create(process));
       this.#look(process, "");
       process.node = await RaftNode.start({
         id,
@@ -167,6 +156,16 @@ export class Machines {
       });
     };
     this.#starting.push(start().catch((error) => this.#fail(process, "its start", error)));
+  }
+
+  /** @param {Process} process @returns {StateMachine} */
+  #create(process) {
+    return this.#call(process, "create", () => {
+      const machine = this.#options.create();
+      const isWhole = machine instanceof Promise || CALLS.every((name) => typeof machine?.[name] === "function");
+      if (!isWhole) throw new WrongResult("create", machine, "an object with the functions apply, snapshot and restore");
+      return machine;
+    });
   }
 
   /** @param {number} time */
@@ -198,7 +197,7 @@ export class Machines {
     try {
       const command = this.#call({ ...process, random }, "command", () => bytesOf("command", this.#options.command(random, process.machine)));
       // A command may get lost in a fault.
-      process.node.propose(command, { timeout: Infinity }).catch(() => {});
+      process.node.propose(command, { timeout: Infinity }).catch((error) => error.code === "command-too-large" && this.#fail(process, "propose", error));
     } catch {
       // `#call` has noted the problem.
     }
@@ -206,13 +205,19 @@ export class Machines {
 
   /** @param {Process} process @param {Uint8Array} command @param {number} index */
   #apply(process, command, index) {
-    if (!this.#commands.has(index)) {
+    const isFirst = !this.#commands.has(index);
+    if (isFirst) {
       this.#commands.set(index, short(readable(command), 200));
       this.note(`S${process.id} is the first to apply entry ${index}: ${this.#commands.get(index)}`);
     }
     process.index = index;
     const answer = this.#call(process, `apply of entry ${index}`, () => process.machine?.apply(command, index));
     this.#look(process, "apply");
+    if (isFirst) {
+      const [machine, bytes] = [(this.#spare ??= this.#create(process)), this.#snapshot(process)];
+      this.#call(process, "restore", () => machine.restore(bytes));
+      this.#look(process, "restore", machine);
+    }
     return answer;
   }
 
@@ -224,10 +229,11 @@ export class Machines {
   }
 
   /** Records the state, and checks the invariant. @param {Process} process @param {"" | "apply" | "restore"} cause */
-  #look(process, cause) {
-    const [{ id, index, machine }, { state, invariant }] = [process, this.#options];
+  #look(process, cause, machine = process.machine) {
+    const [{ id, index }, { state, invariant }] = [process, this.#options];
     const whole = () => (state ? textOf(state(machine)) : binary(bytesOf("snapshot", machine?.snapshot())));
     const text = this.#call(process, state ? "state" : "snapshot", whole);
+    this.hasChanged ||= text !== (this.#empty ??= text);
     this.#record(process, `"lastApplied":${index},"hash":${hashOf(text)}`);
     this.#states.set(this.recording.lines, { id, index, text, isRestored: cause === "restore" });
     const when = cause === "restore" ? `after it has restored a snapshot up to entry ${index}` : this.#after(index);
@@ -235,7 +241,12 @@ export class Machines {
       this.#problem ??= { kind: "invariant", title: "Your invariant is broken", sentences: [`S${id} breaks it ${when}`, ...more], error };
     };
     try {
-      if (this.#within(() => invariant?.(machine)) === false) broken([]);
+      const result = this.#within(() => invariant?.(machine));
+      if (result === false) broken([]);
+      if (result instanceof Promise) result.catch(() => {});
+      // The assertions of some libraries return an object.
+      const isClear = result === undefined || typeof result === "boolean" || (result instanceof Object && !(result instanceof Promise));
+      if (!isClear) this.#fail(process, "invariant", new WrongResult("invariant", result, "true, false or nothing"));
     } catch (error) {
       broken([short(String(error))], error);
     }
@@ -258,8 +269,8 @@ export class Machines {
     if (problem.kind !== "equal_states" || !own || !other) return problem;
     const decoded = (/** @type {string} */ text) => (this.#options.state ? text : readable(Uint8Array.from(text, (one) => one.charCodeAt(0))));
     const [ours, theirs] = difference(decoded(own.text), decoded(other.text));
-    const where = own.isRestored ? `S${own.id} has restored a snapshot, so snapshot or restore loses something.` : `They first differ ${this.#after(own.index)}`;
-    return { ...problem, sentences: [problem.sentences[0] ?? "", where, `S${own.id} has ${ours}`, `S${other.id} had ${theirs}`] };
+    const where = own.isRestored ? `S${own.id} has restored a snapshot, so snapshot or restore is wrong. restore must replace the whole state.` : `They first differ ${this.#after(own.index)}`;
+    return { ...problem, sentences: [problem.sentences[0] ?? "", where, `S${own.id} has ${ours}`, `S${other.id} had ${theirs}`, ...(own.isRestored ? [] : [CAUSES])] };
   }
 
   /** Calls people's code with the clock and the random numbers of a server. @template T @param {Process} process @param {string} name @param {() => T} act */
@@ -269,7 +280,7 @@ export class Machines {
       const result = this.#within(act);
       if (!(result instanceof Promise)) return result;
       result.catch(() => {});
-      throw new TypeError("it returns a promise, but a test needs the result at once");
+      throw new WrongResult(name, result, "its result at once");
     } catch (error) {
       this.#fail(process, name, error);
       throw error;
@@ -278,12 +289,7 @@ export class Machines {
 
   /** @param {Process} process @param {string} name @param {unknown} error */
   #fail({ id }, name, error) {
+    if (error instanceof WrongResult) this.#problem ??= { kind: "misuse", title: "The test can't use a result of your code", sentences: [error.message] };
     this.#problem ??= { kind: "exception", title: `S${id} throws an error in ${name}`, sentences: [short(String(error))], error };
   }
-}
-
-/** @param {string} name @param {unknown} value */
-function bytesOf(name, value) {
-  if (ArrayBuffer.isView(value)) return new Uint8Array(value.buffer, value.byteOffset, value.byteLength);
-  throw new TypeError(`${name} returns ${show(value)}, but must return a Uint8Array`);
 }
