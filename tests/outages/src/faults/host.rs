@@ -91,6 +91,18 @@ pub(crate) fn exhaust_descriptors(cluster: &mut Cluster, victims: &[usize]) -> R
     }))
 }
 
+/// Limits the size of the victims' files, as `ulimit -f` does, even after a restart.
+pub(crate) fn limit_files(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    // The limit also holds for the output, so the files of Raft must outgrow it first.
+    const LIMIT: u64 = 1 << 20;
+    for &victim in victims {
+        wrap(cluster, victim, &format!("prlimit --fsize={LIMIT}"))?;
+        prlimit(Some(cluster.pid(victim)?), Resource::Fsize, Rlimit { current: Some(LIMIT), maximum: Some(LIMIT) })?;
+    }
+    disk::write_ballast(cluster, 60)?;
+    Ok(Injected::healed_by(|cluster, victims| restart(cluster, victims, unwrap)).with("bytes", LIMIT))
+}
+
 /// Gives the victims' data to another user, as a careless restore does.
 pub(crate) fn close_folder(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     let give = |cluster: &Cluster, victim: usize, user: u32| {

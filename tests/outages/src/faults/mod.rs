@@ -7,11 +7,15 @@ pub(crate) mod planned;
 pub(crate) mod process;
 pub(crate) mod setup;
 
+use std::sync::mpsc::{self, RecvTimeoutError};
+use std::thread;
+use std::time::Duration;
+
 use anyhow::{Result, ensure};
 use serde_json::{Map, Value};
 
 use crate::cluster::Cluster;
-use crate::shell::retry;
+use crate::shell::{retry, sleep};
 
 pub(crate) type Inject = fn(&mut Cluster, &[usize]) -> Result<Injected>;
 type Heal = Box<dyn FnOnce(&mut Cluster, &[usize]) -> Result<()>>;
@@ -28,6 +32,23 @@ pub(crate) struct Injected {
 impl Injected {
     fn healed_by(heal: impl FnOnce(&mut Cluster, &[usize]) -> Result<()> + 'static) -> Self {
         Self { heal: Some(Box::new(heal)), size: Map::new() }
+    }
+
+    /// Switches a fault on and off, for these numbers of seconds, until it is healed.
+    fn in_turns(on: f64, off: f64, switch: impl Fn(bool) + Send + 'static) -> Self {
+        let (healed, wait) = mpsc::channel::<()>();
+        thread::spawn(move || {
+            loop {
+                switch(true);
+                let result = wait.recv_timeout(Duration::from_secs_f64(on));
+                switch(false);
+                if result != Err(RecvTimeoutError::Timeout) {
+                    break;
+                }
+                sleep(off);
+            }
+        });
+        Self::healed_by(move |_, _| Ok(healed.send(())?))
     }
 
     fn with(mut self, name: &str, value: impl Into<Value>) -> Self {

@@ -1,9 +1,5 @@
 //! Kills, stops, freezes and seals servers.
 
-use std::sync::mpsc::{self, RecvTimeoutError};
-use std::thread;
-use std::time::Duration;
-
 use anyhow::Result;
 use rustix::process::Signal;
 use serde_json::json;
@@ -42,19 +38,21 @@ pub(crate) fn starve(cluster: &mut Cluster, victims: &[usize]) -> Result<Injecte
     let pid = cluster.pid(victims[0])?;
     let timeout = cluster.plan.election_seconds();
     let (pause, burst) = (cluster.between(timeout * 0.8, timeout * 2.6), cluster.between(0.05, 0.4));
-    let (healed, wait) = mpsc::channel::<()>();
-    thread::spawn(move || {
-        loop {
-            signal(pid, Signal::STOP);
-            let result = wait.recv_timeout(Duration::from_secs_f64(pause));
-            signal(pid, Signal::CONT);
-            if result != Err(RecvTimeoutError::Timeout) {
-                break;
-            }
-            sleep(burst);
-        }
-    });
-    Ok(Injected::healed_by(move |_, _| Ok(healed.send(())?)).with("pause_s", pause).with("burst_s", burst))
+    let set = move |is_frozen| signal(pid, if is_frozen { Signal::STOP } else { Signal::CONT });
+    Ok(Injected::in_turns(pause, burst, set).with("pause_s", pause).with("burst_s", burst))
+}
+
+/// Kills the victims soon after each start, as a liveness probe does that is too impatient.
+pub(crate) fn crash_again(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let (life, rounds) = (cluster.between(0.5, 2.0), cluster.plan.random.u32(2..5));
+    for round in 1..=rounds {
+        cluster.end(victims, Signal::KILL);
+        cluster.pass(f64::from(round))?;
+        cluster.spawn(victims)?;
+        cluster.pass(life)?;
+    }
+    cluster.end(victims, Signal::KILL);
+    Ok(Injected::healed_by(Cluster::start).with("life_s", life).with("rounds", rounds))
 }
 
 /// Restarts Vault, and doesn't unseal it.

@@ -46,6 +46,33 @@ pub(crate) fn certificate(cluster: &mut Cluster, victims: &[usize], wrong: Certi
     Ok(Injected::healed_by(move |cluster, victims| install(cluster, victims, Certificate::Valid)))
 }
 
+/// Restarts the victims without TLS between the servers, as an old file of settings does.
+pub(crate) fn switch_off_tls(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let changes = match cluster.system() {
+        System::Etcd => json!({
+            "listen-peer-urls": "http://0.0.0.0:2380", "peer-client-cert-auth": null,
+            "peer-trusted-ca-file": null, "peer-cert-file": null, "peer-key-file": null,
+        }),
+        System::Nomad => json!({"tls": {"rpc": false, "verify_server_hostname": false}}),
+        _ => json!({
+            "ca_file": "", "cert_file": "", "key_file": "",
+            "verify_incoming_rpc": false, "verify_outgoing": false, "verify_server_hostname": false,
+        }),
+    };
+    reconfigure(cluster, victims, &changes)
+}
+
+/// Restarts the victims without their certificate, as after a secret that wasn't mounted.
+pub(crate) fn lose_certificate(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let file = "/var/lib/secrets/peer.crt";
+    let changes = match cluster.system() {
+        System::Etcd => json!({"peer-cert-file": file}),
+        System::Nomad => json!({"tls": {"cert_file": file}}),
+        _ => json!({"cert_file": file}),
+    };
+    reconfigure(cluster, victims, &changes)
+}
+
 /// Removes all names. Open connections need no names, so the victims restart.
 pub(crate) fn lose_names(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     cluster.publish_names(&[])?;

@@ -96,6 +96,11 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("folder-locked", "cannot_start", Open, OneOrMajority, host::lock_folder).sizes(ANY_SIZE),
         kind("address-lost", "cannot_start", Open, OneOrMajority, host::lose_address).only(&[Etcd, Consul, Nomad]).sizes(ANY_SIZE).also(&["wrong_address"]),
         kind("routes-rejected", "network", Outage, Leader, host::reject_routes),
+        kind("file-size-limited", "disk_full", Open, OneOrMajority, host::limit_files).sizes(ANY_SIZE).also(&["disk_error"]),
+        kind("link-flapping", "network", Open, Leader, links::flap),
+        kind("majority-crash-loop", "no_majority", Outage, Majority, process::crash_again).sizes(SEVERAL),
+        kind("tls-switched-off", "certificate", Open, OneOrMajority, setup::switch_off_tls).only(WITH_CERTIFICATES).needs(&[Need::Tls]),
+        kind("certificate-missing", "certificate", Open, OneOrMajority, setup::lose_certificate).only(WITH_CERTIFICATES).needs(&[Need::Tls]).also(&["cannot_start"]),
     ]
 }
 
