@@ -38,6 +38,8 @@ pub(crate) enum Failure {
     KeyUsage,
     /// A certificate is refused for another reason.
     Certificate,
+    /// Only one end uses TLS.
+    NoTls,
     Other,
 }
 
@@ -59,13 +61,9 @@ impl Failure {
             Self::OtherName
         } else if has(&["incompatible key usage"]) {
             Self::KeyUsage
-        } else if has(&[
-            "x509:",
-            "certificate",
-            "first record does not look like",
-            "tls: handshake failure",
-            "tls: oversized",
-        ]) {
+        } else if has(&["TLS connection attempted", "no certificates configured", "first record does not look like"]) {
+            Self::NoTls
+        } else if has(&["x509:", "certificate", "tls: handshake failure", "tls: oversized"]) {
             Self::Certificate
         } else if has(&[
             "no such host",
@@ -111,7 +109,12 @@ impl Failure {
     }
 
     pub(crate) fn is_certificate(self) -> bool {
-        matches!(self, Self::Expired | Self::OtherName | Self::KeyUsage | Self::Certificate)
+        self.is_flaw() || matches!(self, Self::Certificate | Self::NoTls)
+    }
+
+    /// Whether the certificate itself is wrong. Otherwise, either end can have the wrong setting.
+    pub(crate) fn is_flaw(self) -> bool {
+        matches!(self, Self::Expired | Self::OtherName | Self::KeyUsage)
     }
 }
 

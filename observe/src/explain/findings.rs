@@ -72,7 +72,7 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
     news.sort_by_key(|(trouble, _)| trouble.start.map(|start| start.best));
     let mut incidents: Vec<Incident> =
         news.iter().map(|(trouble, verdict)| writer.incident(trouble, verdict)).collect();
-    let main = (0..incidents.len()).rev().max_by_key(|&place| gravity(cluster, &incidents[place]));
+    let main = (0..incidents.len()).rev().max_by_key(|&place| gravity(cluster, &incidents[..=place]));
     if let Some(main) = main {
         let is_other = |code: Code| incidents[main].causes.iter().all(|cause| cause.code != code);
         let open = news.iter().rposition(|(trouble, verdict)| {
@@ -115,10 +115,17 @@ fn put_first(main: &mut Incident, open: Diagnosis) {
     main.causes[0].steps.splice(..0, [notice].into_iter().chain(steps));
 }
 
-/// A fault comes before a planned stop, an outage before trouble on some servers, and a known cause before an unknown one
-/// of a similar length. A needless election often only follows from the end of another fault.
-fn gravity(cluster: &Cluster, incident: &Incident) -> (bool, u8, i64) {
-    let code = incident.causes[0].code;
+/// Weighs the last of these incidents. A fault comes before a planned stop, an outage before trouble on some servers, and
+/// a known cause before an unknown one of a similar length. A needless election often only follows from another fault.
+fn gravity(cluster: &Cluster, incidents: &[Incident]) -> Option<(bool, u8, i64)> {
+    let (incident, earlier) = incidents.split_last()?;
+    let Diagnosis { code, ref servers, .. } = incident.causes[0];
+    let is_root = |other: &Incident| {
+        let is_recent = other.to.zip(incident.from).is_some_and(|(to, from)| from.0 - to.0 < 60 * SECOND);
+        let cause = &other.causes[0];
+        let is_fault = !matches!(cause.code, Code::NoFault | Code::NotInLog | Code::DisruptiveMember);
+        is_recent && is_fault && cause.servers.iter().any(|server| servers.contains(server))
+    };
     let length = incident.to.unwrap_or(cluster.span.1).0 - incident.from.unwrap_or(cluster.span.0).0;
     let length = match (incident.to, code) {
         // etcd hardly logs the refused writes, so the logs can end at once. Only an operator ends this outage.
@@ -132,11 +139,12 @@ fn gravity(cluster: &Cluster, incident: &Incident) -> (bool, u8, i64) {
         (Effect::SomeServers, _) => 1,
         _ => 2,
     };
-    (
-        code != Code::NoFault,
-        rank,
-        if matches!(code, Code::NotInLog | Code::DisruptiveMember) { length / 8 } else { length },
-    )
+    let weight = match code {
+        Code::DisruptiveMember if earlier.iter().any(is_root) => 0,
+        Code::NotInLog | Code::DisruptiveMember => length / 8,
+        _ => length,
+    };
+    Some((code != Code::NoFault, rank, weight))
 }
 
 /// Some causes stop writes although there is a leader.
@@ -331,6 +339,10 @@ impl Writer<'_> {
             )),
             (_, Some(doubt), _) => Some(doubt.clone()),
             (.., None) if harmless.is_none() => Some("No line shows that the cluster had a leader.".to_owned()),
+            _ if harmless.is_none() && cluster.system != System::Etcd => Some(format!(
+                "The cluster had a leader, and no line up to {} shows a fault. But slow writes would leave no line.",
+                cluster.span.1.clock()
+            )),
             _ => None,
         };
         if let Some(flaw) = flaw {
@@ -348,9 +360,8 @@ impl Writer<'_> {
         }
         let is_whole = missing.is_empty() && cluster.voters(cluster.span.1).is_some();
         if harmless.is_none() {
-            let unseen = if cluster.system == System::Etcd { "" } else { " Slow writes leave no line." };
             answer.text = format!(
-                "The cluster had a leader, and the logs show no fault up to their last line, at {}.{unseen}",
+                "The cluster had a leader, and the logs show no fault up to their last line, at {}.",
                 cluster.span.1.clock()
             );
         } else if was_planned && is_whole {

@@ -211,8 +211,10 @@ fn episodes(cluster: &Cluster, outages: &[Trouble]) -> Vec<Trouble> {
             let after = if record.fact.duration().is_some() { outage.window.1 } else { Moment(to.0 + late + LASTING) };
             // Certificates can go on failing after an outage that had another cause.
             let outlasts = matches!(record.fact, Fact::Refuses { .. }) && record.until.0 > to.0 + 2 * LASTING;
+            // The causes of an outage ignore a report that ended earlier.
+            let before = if matches!(record.fact, Fact::Says(_)) { SECOND } else { LASTING };
             !outlasts
-                && record.until.0 >= from.0 - late - LASTING
+                && record.until.0 >= from.0 - late - before
                 && record.at <= after
                 && record.since().0 <= to.0 + late + LASTING
         })

@@ -373,3 +373,36 @@ fn a_restart_of_the_majority_is_never_called_all_right() {
     let cause = &cases::with_seed(9018).report().cause;
     assert!(cause.certainty != Certainty::Proved && cause.text.contains("Writes may have failed"), "{}", cause.text);
 }
+
+#[test]
+fn logs_that_would_not_show_slow_writes_give_no_all_clear() {
+    let cause = &cases::with_seed(12114).report().cause;
+    assert_eq!((cause.code, cause.certainty), (Code::NotInLog, Certainty::Unknown), "{}", cause.text);
+}
+
+#[test]
+fn a_crash_loop_is_named() {
+    for seed in [12010, 12011, 12014] {
+        let cause = &cases::with_seed(seed).report().cause;
+        assert!(cause.code == Code::NoMajority && cause.text.contains("soon ended again"), "{}", cause.text);
+    }
+}
+
+#[test]
+fn the_servers_without_tls_are_named_and_nobody_starts_a_running_one() {
+    let report = cases::with_seed(12018).report();
+    assert!(report.cause.text.contains("infra0, infra2 and infra4 fail, because only one end"), "{}", report.text());
+    let mut steps = report.incidents.iter().flat_map(|incident| &incident.causes).flat_map(|cause| &cause.steps);
+    assert!(steps.all(|step| !step.text.starts_with("Start ")), "{}", report.text());
+}
+
+#[test]
+fn a_server_that_hears_of_two_elections_at_once_is_one_server() {
+    let text = cases::with_seed(12007).report().text();
+    assert!(!text.contains("unknown server"), "{text}");
+}
+
+#[test]
+fn the_fault_before_a_needless_election_comes_first() {
+    assert_eq!(cases::with_seed(12006).report().cause.code, Code::Network);
+}

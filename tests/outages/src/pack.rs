@@ -18,8 +18,13 @@ struct Recording {
 }
 
 pub(crate) fn write(recordings: &Path, archive: &Path) -> Result<()> {
-    let (folders, total) = select(recordings, MAX_BYTES)?;
-    let bytes = compress(&folders)?;
+    let (mut folders, total) = select(recordings, usize::MAX)?;
+    let mut bytes = compress(&folders)?;
+    // Recordings are smaller together than the sum that `select` counts.
+    if bytes.len() > MAX_BYTES {
+        folders = select(recordings, MAX_BYTES)?.0;
+        bytes = compress(&folders)?;
+    }
     ensure!(bytes.len() <= MAX_BYTES, "the archive would have {} bytes, more than {MAX_BYTES}", bytes.len());
     fs::write(archive, &bytes).with_context(|| format!("writing {}", archive.display()))?;
     println!("packed {} of {total} recordings into {} ({} bytes)", folders.len(), archive.display(), bytes.len());

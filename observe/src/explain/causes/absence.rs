@@ -5,6 +5,7 @@ use crate::explain::fact::{Fact, Failure, Role};
 use crate::explain::record::Record;
 use crate::explain::states::State;
 use crate::explain::systems::System;
+use crate::explain::troubles::LASTING;
 use crate::moment::{Moment, SECOND};
 
 /// The reason for which a server was missed.
@@ -35,6 +36,8 @@ pub(super) struct Absence<'a> {
     pub(super) from: Moment,
     /// `None` if it doesn't return in these logs.
     pub(super) to: Option<Moment>,
+    /// The number of starts that ended again in this time.
+    pub(super) restarts: usize,
     /// Its own lines about this time.
     pub(super) own: Vec<&'a Record>,
     /// The lines of the others that miss it.
@@ -87,7 +90,7 @@ pub(super) fn find<'a>(case: &Case<'a>) -> Vec<Absence<'a>> {
     // A server that wakes up, or stops, misses the others through its own fault.
     let mut unfit: Vec<(usize, Moment, Moment)> = found
         .iter()
-        .filter(|absence| matches!(absence.away, Away::Slept | Away::Stopped | Away::Sealed))
+        .filter(|absence| matches!(absence.away, Away::Slept | Away::Stopped | Away::Crashed | Away::Sealed))
         .map(|absence| match (absence.away, absence.to) {
             (Away::Slept, Some(to)) => (absence.server, absence.from, Moment(to.0 + SECOND)),
             _ => (absence.server, absence.from, absence.to.unwrap_or(case.cluster.span.1)),
@@ -143,7 +146,7 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
     if case.trouble.is_outage() && to.is_some_and(|to| to < case.trouble.times(case.cluster).0) {
         return None;
     }
-    let mut absence = Absence { server, away: Away::Silent, from, to, own: Vec::new(), missed };
+    let mut absence = Absence { server, away: Away::Silent, from, to, restarts: 0, own: Vec::new(), missed };
     let refused = absence.fails(|why| why == Failure::Refused).map(|(_, record)| record.until).max();
     // The kernel closes the connections of a program that ends.
     let closed = absence.fails(|why| why == Failure::Broken).next().map(|(_, record)| record.at);
@@ -225,7 +228,15 @@ fn alone<'a>(case: &Case<'a>, server: usize) -> Option<Absence<'a>> {
     let own: Vec<&Record> = case.during().filter(asks).map(|(_, record)| record).filter(has_leader).collect();
     let (first, last) = (own.first()?.at, own.last()?.at);
     let to = back(case, server, last, &[]);
-    (own.len() > 1).then_some(Absence { server, away: Away::Awake, from: first, to, own, missed: Vec::new() })
+    (own.len() > 1).then_some(Absence {
+        server,
+        away: Away::Awake,
+        from: first,
+        to,
+        restarts: 0,
+        own,
+        missed: Vec::new(),
+    })
 }
 
 /// Whether a server was at work when it wrote this line, around the time at which the others first missed it.
@@ -280,12 +291,13 @@ fn down<'a>(case: &Case<'a>, server: usize, missed: &[Said<'a>]) -> Option<Absen
             && span.from.0 <= case.core.1.0 + SECOND
             && (span.to > start || place + 1 == spans.len())
     };
-    let place = (0..spans.len()).find(is_down)?;
-    // A server that ends again at each start is away all the time.
-    let last =
-        (place..spans.len()).take_while(|later| is_down(later) || spans[*later].to.0 - spans[*later].from.0 < SECOND);
-    let last = last.filter(is_down).last().unwrap_or(place);
-    let mut place = place;
+    // A server that ends again soon after each start is away all the time.
+    let life = if case.trouble.is_outage() { LASTING } else { SECOND };
+    let downs: Vec<usize> = (0..spans.len()).filter(is_down).collect();
+    let mut runs = downs.chunk_by(|one, two| spans[*two].from.0 - spans[*one].to.0 < life);
+    let length = |run: &&[usize]| spans[run[run.len() - 1]].to.0 - spans[run[0]].from.max(start).0;
+    let run = if case.trouble.is_outage() { runs.rev().max_by_key(length) } else { runs.next() }?;
+    let (mut place, last) = (run[0], run[run.len() - 1]);
     while place >= 2
         && spans[place - 2].state == State::Down
         && spans[place - 1].to.0 - spans[place - 1].from.0 < SECOND
@@ -330,5 +342,7 @@ fn down<'a>(case: &Case<'a>, server: usize, missed: &[Said<'a>]) -> Option<Absen
         }
         from = noticed.unwrap_or(from).min(to.unwrap_or(case.core.1));
     }
-    Some(Absence { server, away, from, to, own: own.into_iter().collect(), missed: missed.to_vec() })
+    let restarts = spans[place..=last].chunk_by(|one, two| one.state == two.state);
+    let restarts = restarts.filter(|run| run[0].state == State::Down && away == Away::Vanished).skip(1).count();
+    Some(Absence { server, away, from, to, restarts, own: own.into_iter().collect(), missed: missed.to_vec() })
 }

@@ -50,15 +50,19 @@ fn peer(case: &Case<'_>, record: &Record) -> Option<usize> {
     }
 }
 
-/// Returns the servers whose certificates have a flaw of their own. The server that refuses one isn't its owner.
+/// Returns the servers that lack TLS, or whose certificates have a flaw. The server that refuses one isn't its owner.
 /// An unknown authority doesn't count, because either end can have the wrong one.
 fn owners(case: &Case<'_>, found: &[Said<'_>]) -> BTreeSet<usize> {
     let flaw = |record: &Record| match record.fact {
-        Fact::Unreachable { why, .. } | Fact::Refuses { why, .. } => {
-            (why.is_certificate() && why != Failure::Certificate).then_some(why)
-        }
+        Fact::Unreachable { why, .. } | Fact::Refuses { why, .. } => why.is_flaw().then_some(why),
         _ => None,
     };
+    let is_plain = |said: &&Said<'_>| {
+        ["not configured for TLS", "no certificates configured"].iter().any(|words| said.1.text.contains(words))
+    };
+    if found.iter().any(|said| is_plain(&said)) {
+        return found.iter().filter(is_plain).map(|said| said.0).collect();
+    }
     let refusals: Vec<Said<'_>> = found.iter().copied().filter(|said| flaw(said.1).is_some()).collect();
     // A single server that finds all certificates expired can have a wrong clock.
     if refusals.iter().all(|said| said.0 == refusals[0].0 && flaw(said.1) == Some(Failure::Expired)) {
@@ -212,20 +216,21 @@ fn certificate<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let lasts = found.iter().any(|said| said.1.until.0 >= case.core.1.0 - 15 * SECOND);
     let proof = match (
         found.iter().any(is_peer) || stops,
-        case.trouble.to.is_none() && lasts || why != Failure::Certificate && case.led.is_none(),
+        case.trouble.to.is_none() && lasts || why.is_flaw() && case.led.is_none(),
     ) {
         (true, _) => Proof::Shown,
         (false, true) => Proof::Implied,
         (false, false) => Proof::Hinted,
     };
     let reason = match why {
-        Failure::Expired => "has expired, or isn't valid yet",
-        Failure::OtherName => "is for another name or address",
-        Failure::KeyUsage => "lacks a key usage",
-        _ => "isn't accepted",
+        Failure::Expired => "a certificate has expired, or isn't valid yet",
+        Failure::OtherName => "a certificate is for another name or address",
+        Failure::KeyUsage => "a certificate lacks a key usage",
+        Failure::NoTls => "only one end uses TLS",
+        _ => "a certificate isn't accepted",
     };
     let candidate = between(case, &found, BTreeSet::new(), "certificate refused", |names| {
-        let text = format!("Connections of {names} fail, because a certificate {reason}.");
+        let text = format!("Connections of {names} fail, because {reason}.");
         Candidate::new(Fault::Certificate(why), proof, text, found.iter().map(|said| said.1))
     });
     Some(candidate.check("the certificate on Raft's port of each server (openssl s_client -connect)"))
@@ -311,8 +316,10 @@ fn disruptive<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         (wins || misses) && record.at < newer.at && record.at > case.led.map_or(record.at, |led| led.from)
     });
     let stalls = case.find(|fact| matches!(fact, Fact::Late(time) | Fact::SlowDisk(time) if *time >= SECOND / 2));
-    let against: Vec<&Record> =
-        elected.chain(stalls.into_iter().filter(|said| said.0 == leader)).map(|said| said.1).collect();
+    // A leader that has just started again had lost its role before.
+    let restarts = case.find(|fact| *fact == Fact::Starts).into_iter().filter(|said| said.1.at < newer.at);
+    let unwell = stalls.into_iter().chain(restarts).filter(|said| said.0 == leader);
+    let against: Vec<&Record> = elected.chain(unwell).map(|said| said.1).collect();
     let follows_at_once = case.trouble.to.is_none_or(|to| to <= newer.at);
     let has_pre_vote = case.cluster.pre_vote() == Some(true);
     let is_unseen = denied.is_empty() && by.is_none_or(|by| !case.server(by).has_log);

@@ -15,7 +15,7 @@ use crate::moment::SECOND;
 /// A meaning with its fault, its label in a picture, and its sentence. `{}` stands for the servers, `{line}` for the message.
 const REPORTED: [(Meaning, Fault, &str, &str); 17] = [
     (Meaning::DiskFull, Fault::DiskFull, "disk full", "The disk of {} is full, so Raft can't write its log."),
-    (Meaning::DiskError, Fault::DiskError, "disk error", "The disk of {} fails, or is read-only: “{line}”"),
+    (Meaning::DiskError, Fault::DiskError, "disk error", "The disk of {} fails, or refuses writes: “{line}”"),
     (
         Meaning::Quota,
         Fault::Quota,

@@ -144,6 +144,9 @@ fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     if !sealed.is_empty() && sealed.len() < count {
         text += &format!(" Sealed: {}.", case.names(&servers(&sealed)));
     }
+    if lost.iter().any(|absence| absence.restarts > 0) {
+        text += " In between, a server started and soon ended again.";
+    }
     if sealed.len() == case.cluster.servers.all.iter().filter(|server| server.has_log).count() {
         return None;
     }

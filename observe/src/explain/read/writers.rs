@@ -137,11 +137,13 @@ impl Source {
 fn has_echo(entries: &[Entry<'_>]) -> bool {
     let announcements: Vec<_> =
         entries.iter().filter(|entry| entry.line.text.starts_with("New leader elected")).collect();
-    announcements.windows(2).any(|pair| {
-        let apart = pair[0].at.zip(pair[1].at).map_or(0, |(one, two)| (two.0 - one.0).abs());
-        // A collector can repeat a line, but not with another time.
-        pair[0].line.text == pair[1].line.text && (1..SECOND / 2).contains(&apart)
-    })
+    let apart = |pair: &[&Entry<'_>]| pair[0].at.zip(pair[1].at).map_or(0, |(one, two)| (two.0 - one.0).abs());
+    // A collector can repeat a line, but not with another time.
+    let is_echo =
+        |pair: &&[&Entry<'_>]| pair[0].line.text == pair[1].line.text && (1..SECOND / 2).contains(&apart(pair));
+    // A single server that was cut off can hear of two elections at once, but not of its first one.
+    let begins_alone = announcements.windows(2).next().is_some_and(|pair| apart(pair) > 5 * SECOND);
+    announcements.windows(2).filter(is_echo).count() > usize::from(begins_alone)
 }
 
 /// Whether the same message gives its writer different names.

@@ -188,7 +188,9 @@ fn down(plan: &mut Plan<'_>) {
     let affected = cluster.affected();
     // A start doesn't help these servers.
     let is_data = !affected.is_empty() && affected.iter().all(|member| member.health == Health::BadData);
-    if cluster.serves && !away.is_empty() && !cluster.has_majority(&away) {
+    // HashiCorp's followers write no line about their return.
+    let may_run = away.iter().all(|member| member.health == Health::Unknown);
+    if cluster.serves && !away.is_empty() && (may_run || !cluster.has_majority(&away)) {
         plan.say("The cluster takes writes again. Check that all servers run.");
     } else if cluster.serves && !away.is_empty() {
         plan.resume(&away, "The cluster takes writes, but the next failure can stop it.");
@@ -242,11 +244,14 @@ fn certificate(plan: &mut Plan<'_>, failure: Failure) {
             let text = "Check the certificate of each server, and replace it unless it has both key usages, serverAuth and clientAuth. Each server is also a client of the others.";
             plan.run(&[], text, [show()]);
         }
+        Failure::NoTls => {
+            plan.say("Compare the TLS settings of all servers, and switch TLS on where it is missing.");
+        }
         _ => {
             let text = "Give all servers certificates of the same authority, and let them trust it. Each certificate needs the key usages serverAuth and clientAuth.";
             plan.run(&[], text, [show()]);
         }
     }
-    plan.say("Restart each server that got a new file, one at a time.");
+    plan.say("Restart each server that got a new file or setting, one at a time.");
     plan.unseal(&affected);
 }

@@ -9,7 +9,7 @@ use crate::explain::incident::Settings;
 use crate::explain::systems::System;
 use crate::moment::SECOND;
 
-const FAULTS: [Fault; 32] = {
+const FAULTS: [Fault; 33] = {
     use Fault::*;
     [
         SlowDisk(3 * SECOND),
@@ -26,6 +26,7 @@ const FAULTS: [Fault; 32] = {
         Certificate(Failure::Expired),
         Certificate(Failure::OtherName),
         Certificate(Failure::Certificate),
+        Certificate(Failure::NoTls),
         Down,
         Sealed,
         Damaged,

@@ -398,6 +398,7 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         || error.contains("x509:")
         || error.contains("tls: ")
         || text.contains("remote error: tls")
+        || text.contains("TLS connection attempted")
     {
         let why = Failure::of(if error.is_empty() { text } else { &error });
         let from = ["from", "conn", "remote_addr"].into_iter().find_map(field).unwrap_or_default();
