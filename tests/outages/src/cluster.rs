@@ -112,8 +112,13 @@ impl Cluster {
 
     /// Lets all machines resolve the names of these servers, and no others.
     pub(crate) fn publish_names(&self, known: &[usize]) -> Result<()> {
-        let line = |&server: &usize| format!("{} {}\n", self.network.address(server), self.host(server));
-        let hosts = format!("127.0.0.1 localhost\n{}", known.iter().map(line).collect::<String>());
+        self.publish_hosts(known.iter().map(|&server| (server, server)))
+    }
+
+    /// Lets all machines resolve the name of the first server of each pair to the address of the second.
+    pub(crate) fn publish_hosts(&self, pairs: impl Iterator<Item = (usize, usize)>) -> Result<()> {
+        let line = |(name, address)| format!("{} {}\n", self.network.address(address), self.host(name));
+        let hosts = format!("127.0.0.1 localhost\n{}", pairs.map(line).collect::<String>());
         Ok(self.servers.iter().try_for_each(|server| fs::write(format!("{}/hosts", server.machine.folder), &hosts))?)
     }
 

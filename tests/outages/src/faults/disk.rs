@@ -118,6 +118,16 @@ pub(crate) fn restore_old_copy(cluster: &mut Cluster, victims: &[usize]) -> Resu
     Ok(Injected::default().with("age_s", age))
 }
 
+/// Starts the victim with a copy of another server's folder, as after cloning a machine.
+pub(crate) fn clone_folder(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    erase(cluster, victims)?;
+    let original = (victims[0] + 1) % cluster.servers.len();
+    let [from, to] = [original, victims[0]].map(|server| &cluster.servers[server].machine.data);
+    sh(&format!("cp -a {from}/. {to}"))?;
+    cluster.start(victims)?;
+    Ok(Injected::default())
+}
+
 /// Damages etcd's WAL, or the others' `raft.db`.
 pub(crate) fn damage_log(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     let system = cluster.system();

@@ -63,6 +63,14 @@ pub(crate) fn delay_much(cluster: &mut Cluster, _: &[usize]) -> Result<Injected>
     Ok(delay(cluster, seconds))
 }
 
+/// Delays the victims' links, as after a move to a distant region.
+pub(crate) fn delay_victims(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let timeout = cluster.plan.election_seconds();
+    let seconds = cluster.between(timeout * 0.8, timeout * 2.5);
+    let link = Link { delay: Duration::from_secs_f64(seconds), ..Link::default() };
+    Ok(change(cluster, link, |from, to| victims.contains(from) != victims.contains(to)).with("delay_s", seconds))
+}
+
 pub(crate) fn delay_little(cluster: &mut Cluster, _: &[usize]) -> Result<Injected> {
     let seconds = cluster.between(0.01, 0.03);
     Ok(delay(cluster, seconds))

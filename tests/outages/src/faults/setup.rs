@@ -73,9 +73,31 @@ pub(crate) fn lose_certificate(cluster: &mut Cluster, victims: &[usize]) -> Resu
     reconfigure(cluster, victims, &changes)
 }
 
+/// Restarts the victims with an empty file in place of the authority, as after a template that failed.
+pub(crate) fn empty_authority(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    restart(cluster, victims, |cluster, victim| {
+        Ok(fs::write(format!("{}/pki/ca.crt", cluster.servers[victim].machine.folder), "")?)
+    })?;
+    Ok(Injected::healed_by(|cluster, victims| {
+        restart(cluster, victims, |cluster, victim| certificates::issue(cluster, victim, Certificate::Valid))
+    }))
+}
+
+/// Gives each name the address of the next server, as stale records do. The victims restart.
+pub(crate) fn swap_names(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let all = cluster.all();
+    cluster.publish_hosts(all.iter().map(|&server| (server, (server + 1) % all.len())))?;
+    rename(cluster, victims)
+}
+
 /// Removes all names. Open connections need no names, so the victims restart.
 pub(crate) fn lose_names(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     cluster.publish_names(&[])?;
+    rename(cluster, victims)
+}
+
+/// Restarts the victims after a change of the names.
+fn rename(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     // Go remembers /etc/hosts for five seconds.
     cluster.pass(5.0)?;
     restart(cluster, victims, |_, _| Ok(()))?;

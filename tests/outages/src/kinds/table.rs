@@ -101,6 +101,11 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("majority-crash-loop", "no_majority", Outage, Majority, process::crash_again).sizes(SEVERAL),
         kind("tls-switched-off", "certificate", Open, OneOrMajority, setup::switch_off_tls).only(WITH_CERTIFICATES).needs(&[Need::Tls]),
         kind("certificate-missing", "certificate", Open, OneOrMajority, setup::lose_certificate).only(WITH_CERTIFICATES).needs(&[Need::Tls]).also(&["cannot_start"]),
+        kind("authority-emptied", "certificate", Open, OneOrMajority, setup::empty_authority).only(WITH_CERTIFICATES).needs(&[Need::Tls]).also(&["cannot_start"]),
+        kind("names-swapped", "wrong_address", Open, OneOrMajority, setup::swap_names).only(&[Etcd, Vault]).needs(&[Need::Names]).also(&["name_resolution"]),
+        kind("folder-cloned", "data_lost", Open, Follower, disk::clone_folder).also(&["cannot_start", "wrong_address"]),
+        kind("leader-far-away", "timeouts", Open, Leader, links::delay_victims).also(&["network"]),
+        kind("power-lost", "no_majority", Outage, All, process::kill).needs(&[Need::Healing]),
     ]
 }
 
