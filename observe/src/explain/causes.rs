@@ -241,7 +241,7 @@ impl<'a> Candidate<'a> {
         match self.fault {
             Fault::Unknown | Fault::Passed | Fault::Planned => 0,
             Fault::Down | Fault::Blocked | Fault::Stalled(_) | Fault::Disruptive => 1,
-            Fault::Removed | Fault::Sealed | Fault::TooManySealed | Fault::Latency(_) | Fault::NameResolution => 2,
+            Fault::Sealed | Fault::TooManySealed | Fault::Latency(_) | Fault::NameResolution => 2,
             Fault::DiskFull | Fault::DiskError | Fault::EmptyMajority | Fault::Forced | Fault::OtherCluster => 4,
             _ => 3,
         }

@@ -141,6 +141,8 @@ fn gravity(cluster: &Cluster, incidents: &[Incident]) -> Option<(bool, u8, i64)>
     };
     let weight = match code {
         Code::DisruptiveMember if earlier.iter().any(is_root) => 0,
+        // Most remedies restart the servers with the fault.
+        Code::NoMajority if incident.to.is_some() && earlier.iter().any(is_root) => length / 8,
         Code::NotInLog | Code::DisruptiveMember => length / 8,
         _ => length,
     };

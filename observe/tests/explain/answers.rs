@@ -406,3 +406,21 @@ fn a_server_that_hears_of_two_elections_at_once_is_one_server() {
 fn the_fault_before_a_needless_election_comes_first() {
     assert_eq!(cases::with_seed(12006).report().cause.code, Code::Network);
 }
+
+#[test]
+fn an_election_without_a_failed_connection_does_not_blame_the_network() {
+    let swapped = [("logs.tar.gz".to_owned(), include_bytes!("../outages/names-swapped.tar.gz").to_vec())];
+    for report in [cases::with_seed(13153).report(), &report(&swapped)] {
+        assert_eq!(report.cause.code, Code::NotInLog, "{}", report.text());
+    }
+}
+
+#[test]
+fn a_rotation_within_one_second_keeps_the_order_of_the_lines() {
+    let case = cases::with_seed(1129);
+    let mut files = case.files.clone();
+    let (_, first) = files.remove(0);
+    let lines: Vec<&[u8]> = first.split_inclusive(|byte| *byte == b'\n').collect();
+    files.extend([("a.log.1".to_owned(), lines[..62].concat()), ("a.log".to_owned(), lines[62..].concat())]);
+    assert_eq!(report(&files).gaps[0].from, case.report().gaps[0].from);
+}

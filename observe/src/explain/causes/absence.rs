@@ -111,11 +111,18 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
     let is_leader = case.leader() == Some(server);
     // A follower that is cut off misses its leader, too. And after a leader has stepped down, all followers do.
     let since = case.trouble.start.map_or(i64::MIN, |start| start.earliest.0);
-    let steps_down = |(me, record): Said<'a>| {
+    let own_step = case.during().find(|(me, record)| {
         let at_start = case.trouble.start.is_some_and(|start| record.at == start.latest);
-        me == server && at_start && matches!(record.fact, Fact::NewerTerm { .. } | Fact::NoQuorum | Fact::HandsOver)
-    };
-    let is_replaced = is_leader && case.trouble.is_outage() && !case.during().any(steps_down);
+        let steps_down = matches!(record.fact, Fact::NewerTerm { .. } | Fact::NoQuorum | Fact::HandsOver);
+        case.leader() == Some(*me) && at_start && steps_down
+    });
+    // The lease of a running leader ends before the timeouts of its followers.
+    let leader_slept = own_step.is_some_and(|(_, step)| {
+        let is_earlier = |said: &Said<'a>| (since..step.at.0).contains(&said.1.at.0);
+        let mut lost = case.during().filter(is_earlier).filter(|said| matches!(said.1.fact, Fact::Lost { .. }));
+        step.fact == Fact::NoQuorum && case.cluster.system != System::Etcd && lost.next().is_some()
+    });
+    let is_replaced = is_leader && case.trouble.is_outage() && (own_step.is_none() || leader_slept);
     let misses = |(other, record): &Said<'a>| {
         let is_unfit = unfit.iter().any(|(who, from, to)| who == other && *from <= record.at && record.until <= *to);
         let is_about_me = match &record.fact {
@@ -123,7 +130,7 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
             Fact::Lost { leader } => {
                 is_replaced && record.at.0 >= since && leader.as_ref().is_none_or(|leader| is_me(leader))
             }
-            Fact::NoQuorum => case.server(server).has_log && case.leader() == Some(*other),
+            Fact::NoQuorum => !leader_slept && case.server(server).has_log && case.leader() == Some(*other),
             _ => false,
         };
         *other != server && is_about_me && !is_unfit
@@ -143,7 +150,8 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
     let Some(first) = missed.iter().map(|(_, record)| record.at).min() else { return alone(case, server) };
     let from = missed.iter().map(|(_, record)| record.since()).min()?;
     let to = back(case, server, first, &missed);
-    if case.trouble.is_outage() && to.is_some_and(|to| to < case.trouble.times(case.cluster).0) {
+    let has_slept = is_leader && leader_slept;
+    if case.trouble.is_outage() && !has_slept && to.is_some_and(|to| to < case.trouble.times(case.cluster).0) {
         return None;
     }
     let mut absence = Absence { server, away: Away::Silent, from, to, restarts: 0, own: Vec::new(), missed };
@@ -196,11 +204,15 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
         (_, Some(wakes)) if acts.is_empty() && restarts.is_some_and(|start| start.at.0 - wakes.at.0 < 10 * SECOND) => {
             (Away::Vanished, restarts.into_iter().collect())
         }
-        _ if !acts.is_empty() => (Away::Awake, acts),
-        // The lease of a running leader ends before the timeouts of its followers.
-        (_, Some(wakes)) if is_leader && wakes.fact == Fact::NoQuorum && case.cluster.system != System::Etcd => {
+        (_, Some(wakes))
+            if is_leader
+                && wakes.fact == Fact::NoQuorum
+                && case.cluster.system != System::Etcd
+                && acts.iter().all(|act| act.at > first) =>
+        {
             (Away::Slept, vec![wakes])
         }
+        _ if !acts.is_empty() => (Away::Awake, acts),
         (_, Some(wakes)) if wakes.at.0 - first.0 < soon / 2 || wakes.fact == Fact::Unsealed => return None,
         (_, Some(wakes)) => (Away::Slept, vec![wakes]),
         _ if refused.is_some() => (Away::Refuses, Vec::new()),

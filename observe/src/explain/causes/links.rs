@@ -121,7 +121,14 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
             // A server that waits for its disk also leaves open connections without an answer.
             Away::Awake if !silent.is_empty() => Proof::Implied,
             Away::Awake if absence.fails(|why| why == Failure::Refused).next().is_some() => Proof::Hinted,
-            Away::Awake if case.trouble.is_outage() && !absence.missed.is_empty() => Proof::Implied,
+            Away::Awake if case.trouble.is_outage() && !absence.missed.is_empty() => {
+                // A leader that stood still also learns of the newer term. And a long cut leaves lines about timeouts.
+                let only_hears = is_leader
+                    && absence.own.first().is_some_and(|record| matches!(record.fact, Fact::NewerTerm { .. }));
+                let is_long = case.core.1.0 - case.core.0.0 > 30 * SECOND + case.cluster.notice().1
+                    && absence.missed.iter().all(|said| matches!(said.1.fact, Fact::Lost { .. }));
+                if only_hears || is_long { Proof::Hinted } else { Proof::Implied }
+            }
             Away::Awake
                 if absence.missed.is_empty() && case.leader().is_some_and(|leader| case.server(leader).has_log) =>
             {
@@ -316,8 +323,9 @@ fn disruptive<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         (wins || misses) && record.at < newer.at && record.at > case.led.map_or(record.at, |led| led.from)
     });
     let stalls = case.find(|fact| matches!(fact, Fact::Late(time) | Fact::SlowDisk(time) if *time >= SECOND / 2));
-    // A leader that has just started again had lost its role before.
-    let restarts = case.find(|fact| *fact == Fact::Starts).into_iter().filter(|said| said.1.at < newer.at);
+    // A leader that stops, or has just started again, loses its role anyway.
+    let restarts = case.find(|fact| matches!(fact, Fact::Starts | Fact::Stops | Fact::HandsOver));
+    let restarts = restarts.into_iter().filter(|said| said.1.at <= newer.at);
     let unwell = stalls.into_iter().chain(restarts).filter(|said| said.0 == leader);
     let against: Vec<&Record> = elected.chain(unwell).map(|said| said.1).collect();
     let follows_at_once = case.trouble.to.is_none_or(|to| to <= newer.at);

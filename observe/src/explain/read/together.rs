@@ -6,6 +6,7 @@ use super::log::{Log, Writer};
 use super::names;
 use super::writers::JUMP;
 use crate::explain::fact::Name;
+use crate::moment::SECOND;
 
 /// Finishes all logs, puts them on the clock of the first one, and names their servers.
 pub(crate) fn settle(logs: &mut [Log]) {
@@ -40,6 +41,15 @@ fn oldest_first(logs: &mut [Log]) {
         let kin = (index..logs.len()).filter(|other| family(&logs[*other]) == Some(own));
         let oldest = kin.min_by_key(|other| logs[*other].span).unwrap_or(index);
         logs.swap(index, oldest);
+        // A line with whole seconds comes after the last line of the file before.
+        let before = logs[..index].iter().rfind(|log| family(log) == Some(own)).and_then(|log| log.span);
+        if let Some((_, end)) = before {
+            logs[index].move_times(|at| {
+                if at.0 == end.0 - end.0.rem_euclid(SECOND) {
+                    *at = end;
+                }
+            });
+        }
     }
 }
 
