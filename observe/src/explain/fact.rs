@@ -244,6 +244,7 @@ pub(crate) enum Fact {
     Seen(Name),
     /// The server with this name or host has left on purpose.
     Left(Name),
+    /// It is empty if the end of the list is cut off.
     Voters(Vec<Name>),
     /// The server doesn't find itself, with its address, in the list of members.
     Unlisted {

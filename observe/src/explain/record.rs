@@ -136,6 +136,11 @@ impl Records {
                     (stop.at, stop.until) = (record.at, record.at);
                 }
             }
+            // The last whole list is outdated.
+            Fact::Voters(voters) if voters.is_empty() => {
+                let recent = self.all.split_off(self.all.len().saturating_sub(NEAR));
+                return self.all.extend(recent.into_iter().filter(|known| !matches!(known.fact, Fact::Voters(_))));
+            }
             // At its start, etcd repeats all earlier lists of members.
             Fact::Voters(_) => {
                 let recent = self.all.iter_mut().rev().take(NEAR).take_while(|known| record.at.0 - known.at.0 < SECOND);

@@ -417,10 +417,30 @@ fn an_election_without_a_failed_connection_does_not_blame_the_network() {
 
 #[test]
 fn a_rotation_within_one_second_keeps_the_order_of_the_lines() {
-    let case = cases::with_seed(1129);
-    let mut files = case.files.clone();
-    let (_, first) = files.remove(0);
-    let lines: Vec<&[u8]> = first.split_inclusive(|byte| *byte == b'\n').collect();
-    files.extend([("a.log.1".to_owned(), lines[..62].concat()), ("a.log".to_owned(), lines[62..].concat())]);
-    assert_eq!(report(&files).gaps[0].from, case.report().gaps[0].from);
+    for (seed, file) in [(1129, 0), (1139, 1)] {
+        let case = cases::with_seed(seed);
+        let mut files = case.files.clone();
+        let (_, first) = files.remove(file);
+        let lines: Vec<&[u8]> = first.split_inclusive(|byte| *byte == b'\n').collect();
+        files.extend([("a.log.1".to_owned(), lines[..62].concat()), ("a.log".to_owned(), lines[62..].concat())]);
+        assert_eq!(report(&files).gaps[0].from, case.report().gaps[0].from, "{seed}");
+    }
+}
+
+#[test]
+fn a_cut_list_of_voters_does_not_shrink_the_cluster() {
+    let cut = |(name, bytes): &cases::File| {
+        let lines = bytes.split(|byte| *byte == b'\n').map(|line| &line[..line.len().min(140)]);
+        (name.clone(), Vec::from_iter(lines).join(&b'\n'))
+    };
+    let text = report(&Vec::from_iter(cases::with_seed(1116).files.iter().map(cut))).text();
+    assert!(text.contains("2 of 3 servers") && text.contains("is missing"), "{text}");
+}
+
+#[test]
+fn a_failed_start_between_two_joined_files_belongs_to_neither() {
+    let joined = cases::with_seed(9204).files.iter().flat_map(|(_, bytes)| bytes).copied().collect();
+    let report = report(&[("all.log".to_owned(), joined)]);
+    assert!(report.files[0].doubt().is_some_and(|doubt| doubt.contains("doesn't show which server")));
+    assert!(report.warnings.iter().any(|warning| format!("{warning:?}").contains("freelist page: 0")));
 }

@@ -50,7 +50,7 @@ fn peer(case: &Case<'_>, record: &Record) -> Option<usize> {
     }
 }
 
-/// Returns the servers that lack TLS, or whose certificates have a flaw. The server that refuses one isn't its owner.
+/// Returns the servers that lack TLS, or whose certificates have a flaw. A refused certificate belongs to the other end.
 /// An unknown authority doesn't count, because either end can have the wrong one.
 fn owners(case: &Case<'_>, found: &[Said<'_>]) -> BTreeSet<usize> {
     let flaw = |record: &Record| match record.fact {

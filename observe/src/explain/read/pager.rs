@@ -46,7 +46,8 @@ pub(super) fn repair(rows: &mut Vec<Row>) {
     let letters = |row: &Row| row.bytes.iter().copied().filter(|c| matches!(c, b'g'..=b'z')).collect::<Vec<u8>>();
     let messages: BTreeSet<Vec<u8>> = full().map(letters).collect();
     let is_marked = full().all(|row| row.bytes.ends_with(b">"));
-    let is_open = |row: &Row| row.bytes.iter().filter(|byte| **byte == b'"').count() % 2 == 1;
+    let count = |row: &Row, sign: u8| memchr::memchr_iter(sign, &row.bytes).count();
+    let is_open = |row: &Row| count(row, b'"') % 2 == 1 || count(row, b'(') > count(row, b')');
     if is_marked || messages.len() >= 4 || full().any(is_open) && messages.len() >= 2 {
         for row in rows.iter_mut().filter(|row| is_full(row) && !row.bytes.ends_with(b"\"}")) {
             row.is_cut = true;

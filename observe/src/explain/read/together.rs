@@ -6,7 +6,7 @@ use super::log::{Log, Writer};
 use super::names;
 use super::writers::JUMP;
 use crate::explain::fact::Name;
-use crate::moment::SECOND;
+use crate::moment::{Moment, SECOND};
 
 /// Finishes all logs, puts them on the clock of the first one, and names their servers.
 pub(crate) fn settle(logs: &mut [Log]) {
@@ -33,13 +33,18 @@ pub(crate) fn settle(logs: &mut [Log]) {
     oldest_first(logs);
 }
 
+/// Returns the place of a rotated file in time. Lines with whole seconds make its start seem earlier.
+fn age(span: Option<(Moment, Moment)>) -> Option<(i64, Moment)> {
+    span.map(|(first, last)| (first.0.div_euclid(SECOND), last))
+}
+
 /// Orders the rotated files of each server, because lines with the same time can lie on both sides of a rotation.
 fn oldest_first(logs: &mut [Log]) {
     let family = |log: &Log| log.writers.first().and_then(|writer| writer.family);
     for index in 0..logs.len() {
         let Some(own) = family(&logs[index]) else { continue };
         let kin = (index..logs.len()).filter(|other| family(&logs[*other]) == Some(own));
-        let oldest = kin.min_by_key(|other| logs[*other].span).unwrap_or(index);
+        let oldest = kin.min_by_key(|other| age(logs[*other].span)).unwrap_or(index);
         logs.swap(index, oldest);
         // A line with whole seconds comes after the last line of the file before.
         let before = logs[..index].iter().rfind(|log| family(log) == Some(own)).and_then(|log| log.span);
@@ -92,7 +97,7 @@ fn share_ids(logs: &mut [Log]) {
         }
     }
     for (family, writers) in families.values_mut().enumerate() {
-        writers.sort_by_key(|writer| writer.span);
+        writers.sort_by_key(|writer| age(writer.span));
         let follows =
             |pair: &[&mut Writer]| pair[0].span.zip(pair[1].span).is_none_or(|(one, two)| one.1.0 <= two.0.0 + JUMP);
         let ids: BTreeSet<Name> = writers.iter().filter_map(|writer| writer.id.clone()).collect();

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use super::entries::Entry;
-use super::line::{Line, Style};
+use super::line::{Level, Line, Style};
 use crate::explain::fact::{Fact, Name};
 use crate::explain::servers::is_any;
 use crate::explain::systems::{Facts, System};
@@ -92,6 +92,12 @@ impl Source {
             for (place, (_, id)) in lives.iter().enumerate() {
                 let end = lives.get(place + 1).map_or(part.end, |(next, _)| part.start + next);
                 authors.resize(end, Author::Named(id.clone()));
+            }
+            // A failed start has no times, so it can be the end of one server's file or the start of the next one's.
+            let banner = entries[part.clone()].iter().take_while(|entry| entry.opens);
+            let failed = banner.enumerate().filter(|(_, entry)| entry.line.level == Some(Level::Fatal)).last();
+            if let Some((last, _)) = failed.filter(|_| index > 0 && self.name.is_none() && only.is_none()) {
+                authors[part.start..=part.start + last].fill(Author::Unknown);
             }
         }
         self.id = read.iter().rev().find_map(|(_, id)| id.clone()).or(self.id.take());

@@ -179,6 +179,9 @@ fn of_server(says: &str) -> Option<Vec<Fact>> {
             voters.split(' ').filter_map(|id| Some(format!("{:x}", id.parse::<u64>().ok()?).into())).collect();
         return Some(if voters.is_empty() { Vec::new() } else { vec![Fact::Voters(voters)] });
     }
+    if says.starts_with("switched to configuration") {
+        return Some(vec![Fact::Voters(vec![])]);
+    }
     let known = ["has received ", "finished leadership transfer", "received vote rejection"];
     known.iter().any(|start| says.starts_with(start)).then(Vec::new)
 }
