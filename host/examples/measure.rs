@@ -26,6 +26,8 @@ impl StateMachine for Blocks {
     type Command = usize;
     type Answer = ();
 
+    const SNAPSHOT_MEMORY: Option<usize> = Some(16 << 20);
+
     fn apply(&mut self, blocks: usize, _: At) {
         self.0.extend((0..blocks).map(|_| Bytes::from(vec![7; 100_000])));
     }
@@ -125,9 +127,9 @@ fn memory(folder: &Folder) -> Result<()> {
     server.apply(5_000).wait()?;
     let state = peak()?;
     server.snapshot().wait()?;
-    println!("a snapshot: {:.1} ×", peak()? / state);
-    server.backup().wait()?;
-    println!("a backup: {:.1} ×", peak()? / state);
+    println!("a snapshot: {:.2} ×", peak()? / state);
+    server.backup_to(std::fs::File::create(folder.join("backup"))?).wait()?;
+    println!("a backup: {:.2} ×", peak()? / state);
     Ok(())
 }
 

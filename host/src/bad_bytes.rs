@@ -172,7 +172,7 @@ fn changed_snapshots() {
 #[test]
 fn changed_backups() {
     check("changed_backups", |dice| {
-        let whole = backup::write(LogIndex(8), &snapshot(dice));
+        let whole = crate::storage::spool::join(backup::parts(LogIndex(8), &snapshot(dice).into())).expect("in memory");
         let has_checksum = !dice.one_in(4);
         let file = if has_checksum {
             snapshot_file::with_checksum(change(dice, whole[..whole.len() - 4].to_vec()))

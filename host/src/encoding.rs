@@ -3,6 +3,8 @@
 //! The usual encoding is `postcard`, which is compact because it stores no names. So it can't read tagged enums, optional
 //! fields or `serde_json::Value`. Each value is read back, and gets CBOR if `postcard` can't carry it.
 
+use std::io::Write;
+
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -18,7 +20,7 @@ pub(crate) enum Encoding {
 
 impl Encoding {
     /// Appends a value.
-    pub(crate) fn put(self, value: &impl Serialize, mut bytes: Vec<u8>) -> Result<Vec<u8>, String> {
+    pub(crate) fn put<W: Write>(self, value: &impl Serialize, mut bytes: W) -> Result<W, String> {
         match self {
             Self::Postcard => postcard::to_io(value, bytes).map_err(|error| error.to_string()),
             Self::Cbor => ciborium::into_writer(value, &mut bytes).map(|()| bytes).map_err(|error| error.to_string()),

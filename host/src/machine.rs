@@ -44,6 +44,14 @@ pub trait StateMachine: Default + Serialize + DeserializeOwned + Send + 'static 
     /// Logs and sessions keep old commands and answers. So these types can only gain variants, at the end of an `enum`.
     const VERSION: u32 = 0;
 
+    /// The most bytes of an encoded state that wait in memory, for a snapshot or a backup. For a large state, choose
+    /// `Some(16 << 20)`. Further bytes then wait on the disk.
+    ///
+    /// A server reads each encoded state back. With a limit, it still decodes all elements of long lists and maps, but drops most
+    /// of them at once. So `Deserialize` can meet a state with missing elements, and must not panic. After an error, and for
+    /// types that need CBOR, the server reads the whole state, which takes three times its memory.
+    const SNAPSHOT_MEMORY: Option<usize> = None;
+
     /// Returns the first version that knows this command. The command waits until the cluster has switched to it, and is
     /// refused after the timeout of calls.
     fn needs(_command: &Self::Command) -> u32 {

@@ -4,6 +4,7 @@ mod operating;
 mod watching;
 
 use std::collections::BTreeMap;
+use std::io::Write;
 use std::sync::{Arc, Mutex, Weak};
 use std::time::Duration;
 
@@ -27,6 +28,7 @@ use crate::state::Applied;
 use crate::state::control::{self, Control};
 use crate::status::Status;
 use crate::storage::backup;
+use crate::storage::spool::Spool;
 use crate::sys::channel::{self, Sender};
 use crate::sys::{self, Locked, system};
 use crate::watch::Watchers;
@@ -374,6 +376,21 @@ impl<M: StateMachine> Raft<M> {
     /// Returns a backup of the state, including all commands that were answered before this call. [`restore`](crate::restore)
     /// creates a new cluster from it. The call succeeds only after the backup was read back.
     pub fn backup(&self) -> Call<Vec<u8>> {
+        self.backup_to(vec![])
+    }
+
+    /// Writes a [backup](Self::backup) in parts, and returns the writer. A file still needs a sync. After an error, the written
+    /// parts are no backup.
+    pub fn backup_to<W: Write + Send + 'static>(&self, mut writer: W) -> Call<W> {
+        self.in_background(|raft| {
+            let (last, state) = raft.saved().wait()?;
+            let written = backup::parts(last, &state).try_for_each(|part| writer.write_all(&part?));
+            written.and_then(|()| writer.flush()).map(|()| writer).map_err(backup::unwritten)
+        })
+    }
+
+    /// Returns the content of a backup: the index of the last entry, and the encoded state.
+    pub(crate) fn saved(&self) -> Call<(LogIndex, Spool)> {
         self.in_background(|raft| {
             // The read makes sure that this server is up to date.
             raft.read(|_, _| ()).wait()?;
@@ -383,9 +400,7 @@ impl<M: StateMachine> Raft<M> {
                 call.wait()
             };
             let saved = save(Encoding::Postcard)?.map_or_else(|_| save(Encoding::Cbor), |saved| Ok(Ok(saved)))?;
-            let (last, state) =
-                saved.map_err(|why| Error::Refused(format!("the state can't be read back: {why}").into()))?;
-            Ok(backup::write(last, &state))
+            saved.map_err(|why| Error::Refused(format!("the state can't be read back: {why}").into()))
         })
     }
 

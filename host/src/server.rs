@@ -60,6 +60,7 @@ use crate::status::Status;
 use crate::storage::disk::{self, Report, Task};
 use crate::storage::later::Later;
 use crate::storage::log_file::Corrupt;
+use crate::storage::spool::Spool;
 use crate::storage::{FAILED, Storage, Update};
 use crate::sys::channel::{self, Receiver, RecvTimeoutError, Sender};
 use crate::sys::{self, Locked, Thread};
@@ -92,7 +93,7 @@ pub(crate) enum Input<M: StateMachine> {
     /// The state machine has panicked at this entry, with this message.
     Panicked(LogIndex, String),
     /// The state for a snapshot, after this entry.
-    Saved(Result<(LogIndex, Vec<u8>), String>),
+    Saved(Result<(LogIndex, Spool), String>),
     /// A call of this program, and the version that it needs.
     Wish(Wish<M>, u32),
     /// A command that was not applied, because this session has expired.
@@ -227,6 +228,7 @@ impl<M: StateMachine> Server<M> {
             replies: Arc::clone(&replies),
             inputs: sender.clone(),
             later: later.clone(),
+            folder: storage.folder().into(),
         };
         let mut audit = Audit::default();
         audit.is_noted = parts.differs.is_some();

@@ -2,6 +2,7 @@
 
 pub(crate) mod control;
 pub(crate) mod digest;
+mod skim;
 pub(crate) mod stored;
 
 use raftarium_core::sessions::{Envelope, Request, SessionId, SessionLimits, Sessions, Verdict};

@@ -40,6 +40,7 @@ pub(crate) mod log_file;
 #[cfg(test)]
 mod power_cuts;
 pub(crate) mod snapshot_file;
+pub(crate) mod spool;
 #[cfg(test)]
 mod tests;
 
@@ -139,7 +140,7 @@ impl Storage {
         let reading =
             sys::spawn("raft-read", move || (base != EntryId::ZERO).then(|| read_snapshot(&path)).transpose())?;
         // These files may have filled the disk.
-        remove_where(dir, None, |name| name == "incoming" || is_incomplete(name))?;
+        remove_where(dir, None, |name| ["incoming", spool::NAME].contains(&name) || is_incomplete(name))?;
         let log = start_log(dir, id, boot, &state);
         let (snapshot, machine) = match reading.join().ok_or("the state machine has panicked at its snapshot")? {
             Ok(Some((snapshot, machine))) => (Some((base, snapshot)), Ok(machine)),
@@ -149,6 +150,10 @@ impl Storage {
         let storage = Self { dir: dir.into(), id, boot, log: log?, base, snapshot, incoming: None, later, _locks };
         storage.remove_obsolete()?;
         Ok((storage, state, machine))
+    }
+
+    pub(crate) fn folder(&self) -> &Path {
+        &self.dir
     }
 
     pub(crate) const fn boot(&self) -> Boot {

@@ -17,7 +17,7 @@ use crate::net::keys::Identity;
 use crate::peer::{Peer, Servers};
 use crate::raft::{Changed, Raft};
 use crate::status::Status;
-use crate::storage::SERVERS;
+use crate::storage::{SERVERS, backup};
 
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) enum Order {
@@ -45,9 +45,6 @@ pub(crate) enum Answer {
     Part(Vec<u8>),
     Failed(Error),
 }
-
-/// The number of bytes in a part of a backup.
-const PART: usize = 1 << 20;
 
 /// Carries out an order, and sends the answers. `is_removed` says that the operator has the key of a removed server.
 pub(crate) fn carry_out<M: StateMachine>(
@@ -82,15 +79,10 @@ pub(crate) fn carry_out<M: StateMachine>(
         Order::Rebuild => insist(|| raft.rebuild(), tell("waiting for a snapshot of the leader"))?
             .map(|()| line(format!("S{} has the data of the leader.", raft.id()))),
         Order::Metrics => raft.metrics().wait().map(Answer::Text),
-        Order::Backup => match wait(raft.backup(), tell("waiting for the leader"))? {
-            Ok(backup) => {
-                for part in backup.chunks(PART) {
-                    answer(Answer::Part(part.to_vec()))?;
-                }
-                Ok(Answer::Part(vec![]))
-            }
-            Err(error) => Err(error),
-        },
+        Order::Backup => wait(raft.saved(), tell("waiting for the leader"))?.and_then(|(last, state)| {
+            let sent = backup::parts(last, &state).try_for_each(|part| answer(Answer::Part(part?)));
+            sent.map(|()| Answer::Part(vec![])).map_err(backup::unwritten)
+        }),
     };
     answer(result.unwrap_or_else(Answer::Failed))
 }

@@ -2,6 +2,7 @@
 //! delays a heartbeat.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
@@ -21,12 +22,13 @@ use crate::net::request::Reply;
 use crate::state::stored::Frozen;
 use crate::state::{Applied, State, Step};
 use crate::storage::later::Later;
+use crate::storage::spool::Spool;
 use crate::sys::Locked;
 use crate::sys::channel::{Receiver, Sender};
 use crate::watch::Watchers;
 
 /// Gets the index of the last entry, and the encoded state after it. The state was read back.
-pub(crate) type Saver = Box<dyn FnOnce(Result<(LogIndex, Vec<u8>), String>) + Send>;
+pub(crate) type Saver = Box<dyn FnOnce(Result<(LogIndex, Spool), String>) + Send>;
 
 /// The receiver of the result of an entry.
 pub(crate) enum Waiter {
@@ -63,6 +65,7 @@ pub(super) struct Applier<M: StateMachine> {
     pub(super) replies: Arc<Replies>,
     pub(super) inputs: Sender<Input<M>>,
     pub(super) later: Later,
+    pub(super) folder: PathBuf,
 }
 
 impl<M: StateMachine> Applier<M> {
@@ -210,7 +213,8 @@ impl<M: StateMachine> Applier<M> {
 
     /// Encodes the state, and reads it back on another thread.
     fn save(&self, encoding: Encoding, save: Saver) {
-        let (last, frozen) = (self.last, self.halted.clone().map_or_else(|| self.state.freeze(encoding), Err));
+        let (last, frozen) =
+            (self.last, self.halted.clone().map_or_else(|| self.state.freeze(encoding, &self.folder), Err));
         self.later.run(move || {
             let checked = catch_unwind(AssertUnwindSafe(|| frozen?.checked()));
             save(checked.unwrap_or_else(|panic| Err(panic_text(&*panic).into())).map(|state| (last, state)));
@@ -220,7 +224,7 @@ impl<M: StateMachine> Applier<M> {
     /// Hashes the state on another thread. During an upgrade, the programs encode it differently.
     fn mark(&self, index: LogIndex) {
         if self.state.version() == M::VERSION {
-            let (facts, frozen) = (Arc::clone(&self.facts), self.state.freeze(Encoding::Postcard));
+            let (facts, frozen) = (Arc::clone(&self.facts), self.state.freeze(Encoding::Postcard, &self.folder));
             self.later
                 .run(move || *facts.marked.locked() = frozen.and_then(Frozen::hash).ok().map(|hash| (index, hash)));
         }

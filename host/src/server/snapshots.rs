@@ -10,6 +10,7 @@ use crate::encoding::Encoding;
 use crate::machine::StateMachine;
 use crate::state::control::Control;
 use crate::storage::disk::Task;
+use crate::storage::spool::Spool;
 
 /// During an upgrade, the log may grow to this many times its usual length.
 const POSTPONED: u64 = 10;
@@ -79,7 +80,7 @@ impl<M: StateMachine> Server<M> {
     }
 
     /// Starts a new log after the entry for which this state is the snapshot.
-    pub(super) fn compact(&mut self, saved: Result<(LogIndex, Vec<u8>), String>) {
+    pub(super) fn compact(&mut self, saved: Result<(LogIndex, Spool), String>) {
         self.snapshots.is_under_way = false;
         let (last, state) = match saved {
             Ok(saved) => saved,

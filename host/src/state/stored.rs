@@ -8,14 +8,20 @@
 //! Version 1 is written whenever the head has only default values, so that servers of earlier releases can read it. Its first
 //! byte is never 0. The snapshots of 0.1.0 end before the time.
 
+use std::borrow::Cow;
+use std::io::Write;
+use std::path::{Path, PathBuf};
+
 use raftarium_core::Instant;
 use raftarium_core::sessions::{SessionLimits, Sessions};
 use serde::{Deserialize, Serialize};
 
 use super::digest::Digest;
+use super::skim::Skim;
 use super::{Era, State};
 use crate::encoding::Encoding;
 use crate::machine::{Migration, StateMachine};
+use crate::storage::spool::{Spool, join};
 
 /// A clock that is set shows a time from 2001 to 2286, in microseconds.
 const PLAUSIBLE: std::ops::Range<u64> = 1_000_000_000_000_000..10_000_000_000_000_000;
@@ -42,16 +48,16 @@ impl Head {
 
 /// The state at one moment. The original can change in the meantime.
 pub(crate) enum Frozen<M: StateMachine> {
-    Copy(State<M>, Encoding),
-    Bytes(Vec<u8>),
+    Copy(State<M>, Encoding, PathBuf),
+    Bytes(Spool),
 }
 
 impl<M: StateMachine> State<M> {
-    /// Returns a copy, if copies are cheap, and otherwise the encoded state.
-    pub(crate) fn freeze(&self, encoding: Encoding) -> Result<Frozen<M>, String> {
+    /// Returns a copy, if copies are cheap, and otherwise the encoded state. Its bytes may wait in `folder`.
+    pub(crate) fn freeze(&self, encoding: Encoding, folder: &Path) -> Result<Frozen<M>, String> {
         Ok(match self.copy() {
-            Some(copy) => Frozen::Copy(copy, encoding),
-            None => Frozen::Bytes(self.encode(encoding)?),
+            Some(copy) => Frozen::Copy(copy, encoding, folder.into()),
+            None => Frozen::Bytes(self.spool(encoding, folder)?),
         })
     }
 
@@ -65,10 +71,21 @@ impl<M: StateMachine> State<M> {
         Digest::of(&(&self.sessions, &self.machine))
     }
 
-    /// Encodes the state. It uses CBOR also if `postcard` refuses to write it.
+    #[cfg(test)]
     pub(crate) fn encode(&self, encoding: Encoding) -> Result<Vec<u8>, String> {
+        self.write(encoding, Vec::new)
+    }
+
+    fn spool(&self, encoding: Encoding, folder: &Path) -> Result<Spool, String> {
+        self.write(encoding, || Spool::new(folder, M::SNAPSHOT_MEMORY))
+    }
+
+    /// Encodes the state. It uses CBOR also if `postcard` refuses to write it.
+    fn write<W: Write>(&self, encoding: Encoding, empty: impl Fn() -> W) -> Result<W, String> {
         let write = |encoding: Encoding| {
-            let head = Head { program: M::VERSION, encoding, era: self.era }.bytes()?;
+            let mut head = empty();
+            let bytes = Head { program: M::VERSION, encoding, era: self.era }.bytes()?;
+            head.write_all(&bytes).map_err(|error| error.to_string())?;
             let bytes = encoding.put(&self.machine, encoding.put(&self.sessions, head)?)?;
             Encoding::Postcard.put(&self.time.as_micros(), bytes)
         };
@@ -118,16 +135,21 @@ fn is_time(time: Option<u64>, all: &[u8]) -> bool {
 }
 
 impl<M: StateMachine> Frozen<M> {
-    fn into_bytes(self) -> Result<Vec<u8>, String> {
+    fn into_bytes(self) -> Result<Spool, String> {
         match self {
-            Self::Copy(state, encoding) => state.encode(encoding),
+            Self::Copy(state, encoding, folder) => state.spool(encoding, &folder),
             Self::Bytes(bytes) => Ok(bytes),
         }
     }
 
     /// Returns the encoded state, after it has read it back.
-    pub(crate) fn checked(self) -> Result<Vec<u8>, String> {
-        let bytes = self.into_bytes()?;
+    pub(crate) fn checked(self) -> Result<Spool, String> {
+        let spool = self.into_bytes()?;
+        let bytes = match spool.in_memory() {
+            Some(bytes) => Cow::Borrowed(bytes),
+            None if Self::skim(&spool).is_some() => return Ok(spool),
+            None => Cow::Owned(join(spool.parts()).map_err(|error| error.to_string())?),
+        };
         let read = State::<M>::decode(&bytes)?;
         let mut body = &bytes[..];
         if Head::take(&mut body)?.encoding == Encoding::Postcard {
@@ -138,12 +160,32 @@ impl<M: StateMachine> Frozen<M> {
                 return Err("it is read as another state".into());
             }
         }
-        Ok(bytes)
+        Ok(spool)
+    }
+
+    /// Reads the state back in little memory. `None` means that only the whole state can tell.
+    fn skim(spool: &Spool) -> Option<()> {
+        let mut parts = spool.parts();
+        let mut skim = Skim::new(&mut parts);
+        if skim.ahead(1).ok()?.starts_with(&[0]) {
+            <(u8, Head)>::deserialize(&mut skim).ok().filter(|(_, head)| head.encoding == Encoding::Postcard)?;
+        }
+        let head = skim.kept;
+        let sessions = Sessions::<M::Answer>::deserialize(&mut skim).ok()?;
+        // A state can have several long lists, and values need more memory than their bytes.
+        skim.keep = M::SNAPSHOT_MEMORY? as u64 / 32;
+        let (machine, time) = <(M, u64)>::deserialize(&mut skim).ok()?;
+        let length = postcard::experimental::serialized_size(&(sessions, machine, time)).ok()?;
+        (skim.ahead(1).ok()?.is_empty() && PLAUSIBLE.contains(&time) && head + length as u64 == skim.kept).then_some(())
     }
 
     /// Returns a hash of the state. Equal states have equal hashes if the state machine encodes them equally.
     pub(crate) fn hash(self) -> Result<u64, String> {
-        self.into_bytes().map(|bytes| xxhash_rust::xxh3::xxh3_64(&bytes))
+        let mut hash = xxhash_rust::xxh3::Xxh3::new();
+        for part in self.into_bytes()?.parts() {
+            hash.update(&part.map_err(|error| error.to_string())?);
+        }
+        Ok(hash.digest())
     }
 }
 
@@ -151,4 +193,59 @@ impl<M: StateMachine> Frozen<M> {
 pub(crate) fn with_new_history(mut state: &[u8]) -> Result<Vec<u8>, String> {
     let head = Head::take(&mut state)?;
     Ok([&Head { era: Era { is_over: true, ..head.era }, ..head }.bytes()?, state].concat())
+}
+
+#[cfg(test)]
+mod tests {
+    use serde::de::DeserializeOwned;
+
+    use super::*;
+    use crate::machine::At;
+
+    #[derive(Default, Serialize, Deserialize)]
+    struct Lean<T>(T);
+
+    impl<T: Default + Serialize + DeserializeOwned + Send + 'static> StateMachine for Lean<T> {
+        type Command = ();
+        type Answer = ();
+
+        const SNAPSHOT_MEMORY: Option<usize> = Some(64);
+
+        fn apply(&mut self, (): (), _: At) {}
+    }
+
+    /// Returns whether little memory is enough, and whether the state is read back at all.
+    fn check<T: Default + Serialize + DeserializeOwned + Send + 'static>(value: T, encoding: Encoding) -> (bool, bool) {
+        let folder = raftarium_kit::Folder::new("lean");
+        let state = State { time: Instant::from_micros(PLAUSIBLE.start), ..State::with(Lean(value)) };
+        let freeze = || state.freeze(encoding, &folder).expect("an encoding");
+        let (spool, bytes) = (freeze().into_bytes().expect("bytes"), state.encode(encoding).expect("an encoding"));
+        assert!(spool.in_memory().is_none());
+        assert_eq!(freeze().hash(), Ok(xxhash_rust::xxh3::xxh3_64(&bytes)));
+        let checked = freeze().checked().map(|spool| assert_eq!(join(spool.parts()).expect("a good disk"), bytes));
+        (Frozen::<Lean<T>>::skim(&spool).is_some(), checked.is_ok())
+    }
+
+    #[test]
+    fn a_limit_on_memory_changes_no_verdict() {
+        #[derive(Clone, Serialize, Deserialize)]
+        struct Optional(#[serde(skip_serializing_if = "Option::is_none")] Option<u8>, u8);
+        #[derive(Default, Serialize, Deserialize)]
+        #[serde(try_from = "Vec<u8>")]
+        struct Long(Vec<u8>);
+        impl TryFrom<Vec<u8>> for Long {
+            type Error = &'static str;
+
+            fn try_from(bytes: Vec<u8>) -> Result<Self, Self::Error> {
+                if bytes.len() < 500 { Err("too short") } else { Ok(Self(bytes)) }
+            }
+        }
+        let mut list = vec![Optional(Some(1), 1); 500];
+        assert_eq!(check(list.clone(), Encoding::Postcard), (true, true));
+        list[400].0 = None;
+        assert_eq!(check(list, Encoding::Postcard), (false, false), "a dropped element lacks a field");
+        assert_eq!(check(vec![7; 500], Encoding::Cbor), (false, true));
+        assert_eq!(check(Long(vec![7; 500]), Encoding::Postcard), (false, true), "it needs all its elements");
+        assert_eq!(check(Long(vec![7; 499]), Encoding::Postcard), (false, false));
+    }
 }

@@ -1,17 +1,23 @@
 //! The format of a backup: `raftbak1`, the index of the last entry, the state, and a checksum of it all.
 
-use std::io::ErrorKind;
+use std::io::{self, ErrorKind};
 use std::path::Path;
 
 use raftarium_core::LogIndex;
 
 use super::files;
-use super::snapshot_file::with_checksum;
+use super::spool::Spool;
+use crate::error::Error;
 
 const MAGIC: &[u8; 8] = b"raftbak1";
 
-pub(crate) fn write(last: LogIndex, state: &[u8]) -> Vec<u8> {
-    with_checksum([&MAGIC[..], &last.0.to_le_bytes(), state].concat())
+/// Returns the parts of a backup. None is empty.
+pub(crate) fn parts(last: LogIndex, state: &Spool) -> impl Iterator<Item = io::Result<Vec<u8>>> {
+    state.sealed([&MAGIC[..], &last.0.to_le_bytes()].concat())
+}
+
+pub(crate) fn unwritten(error: io::Error) -> Error {
+    Error::Refused(format!("the backup can't be written: {error}").into())
 }
 
 /// Whether a new backup may get this name: it is free, or belongs to an empty file or to another backup.

@@ -8,6 +8,7 @@ use raftarium_core::{ChunkRequest, DurableState, EntryId, LogIndex, NodeId, Pers
 
 use super::later::Later;
 use super::snapshot_file::{self, Snapshot};
+use super::spool::Spool;
 use super::{Storage, Update};
 use crate::Result;
 use crate::clock::Clock;
@@ -23,7 +24,7 @@ pub(crate) enum Task {
     /// Installs the leader's snapshot that has arrived.
     Install(PersistId, DurableState),
     /// Starts a new log, from a snapshot with this encoded state.
-    Compact(DurableState, Vec<u8>),
+    Compact(DurableState, Spool),
     SnapshotWritten(EntryId, Result<Snapshot>),
     Read(ChunkRequest),
     /// Replaces the small file with this name.
@@ -87,7 +88,7 @@ impl<M: StateMachine> Disk<M> {
                     let (path, base, tasks) = (self.storage.begin_compaction(&start)?, start.base, self.tasks.clone());
                     let later = self.later.clone();
                     self.later.run(move || {
-                        let written = snapshot_file::write(&path, state, &later);
+                        let written = snapshot_file::write(&path, &state, &later);
                         let _ = tasks.send(Task::SnapshotWritten(base, written));
                     });
                 }
@@ -158,7 +159,7 @@ mod tests {
         later.run(move || _ = blocked.recv());
 
         let start = DurableState { base: EntryId::new(LogIndex(1), Term(1)), ..DurableState::new(membership) };
-        disk.send(Task::Compact(start, state.encode(Default::default()).expect("it has an encoding")))
+        disk.send(Task::Compact(start, state.encode(Default::default()).expect("it has an encoding").into()))
             .expect("it runs");
         // If the disk thread wrote the snapshot itself, its report would come before that of the second write.
         for sequence in [1, 2] {

@@ -99,7 +99,7 @@ impl Server {
                 }
                 1 | 2 if compaction.is_some() => {
                     let (base, path) = compaction.take().expect("just checked");
-                    let snapshot = snapshot_file::write(&path, machine(base), &self.later)?;
+                    let snapshot = snapshot_file::write(&path, &machine(base).into(), &self.later)?;
                     storage.end_compaction(self.next.id(base), snapshot)?;
                 }
                 3 => self.install(&mut storage, base)?,

@@ -6,13 +6,12 @@ use std::time::Duration;
 
 use super::files;
 use super::later::Later;
+use super::spool::Spool;
 use crate::Result;
 use crate::clock::Clock;
 use crate::sys::{File, system};
 
-/// The number of bytes that the writer syncs in one step. A sync of the log may have to wait for one step.
-const STEP: usize = 256 << 10;
-/// After each step, the writer pauses for this many times the duration of the step. In the pauses, the disk and the CPU
+/// After each synced step, the writer pauses for this many times the duration of the step. In the pauses, the disk and the CPU
 /// are free for the commands of clients.
 const REST: u32 = 3;
 /// The longest pause. A disk or the whole process can stall in a step, and a stop waits for the pause.
@@ -38,21 +37,38 @@ pub(crate) fn with_checksum(mut state: Vec<u8>) -> Vec<u8> {
 }
 
 /// Writes a snapshot slowly, and reads it back. When this returns, the content of the file is durable, but not its name.
-pub(crate) fn write(path: &Path, state: Vec<u8>, later: &Later) -> Result<Snapshot> {
+pub(crate) fn write(path: &Path, state: &Spool, later: &Later) -> Result<Snapshot> {
     let file = files::create(path, files::OWNER)?;
-    for step in with_checksum(state).chunks(STEP) {
+    for step in state.sealed(vec![]) {
         if later.stops() {
             return Err("the server stops".into());
         }
         let since = Clock::start();
-        file.append(step)?;
+        file.append(&step?)?;
         file.sync()?;
         system().sleep((since.elapsed() * REST).min(REST_MAX));
     }
-    Ok(Snapshot::read(path).map_err(|why| format!("{}: {why}", path.display()))?.0)
+    Ok(Snapshot::scan(path).map_err(|why| format!("{}: {why}", path.display()))?)
 }
 
 impl Snapshot {
+    /// Checks a file that ends with its checksum, in little memory.
+    pub(crate) fn scan(path: &Path) -> io::Result<Self> {
+        /// The checksum of any bytes that end with their own.
+        const RESIDUE: u32 = 0x2144_df1c;
+        let (mut snapshot, mut all) =
+            (Self { file: files::open(path)?, length: 0, checksums: vec![] }, crc32fast::Hasher::new());
+        while snapshot.length % BLOCK as u64 == 0
+            && let block @ [_, ..] = &snapshot.file.read_at(snapshot.length, BLOCK as u64)?[..]
+        {
+            all.update(block);
+            snapshot.checksums.push(crc32fast::hash(block));
+            snapshot.length += block.len() as u64;
+        }
+        let is_whole = all.finalize() == RESIDUE;
+        is_whole.then_some(snapshot).ok_or_else(|| io::Error::other("the disk returns other bytes than were written"))
+    }
+
     /// Reads a snapshot, and returns its state, too. An error says how the file is damaged.
     pub(crate) fn read(path: &Path) -> Result<(Self, Vec<u8>), String> {
         let file = files::open(path).map_err(|error| error.to_string())?;

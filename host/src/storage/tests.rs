@@ -87,7 +87,8 @@ fn a_snapshot_goes_on_soon_after_a_stall() {
         let (process, writer) = (sys::simulated::Process::new(0), later.clone());
         sys::simulated::with(|world| world.machine(0).disk.sync_time = Duration::from_millis(10));
         let (result, written) = sys::channel::unbounded();
-        let write = move || _ = result.send(snapshot_file::write(Path::new("/snapshot"), vec![7], &writer).is_ok());
+        let write =
+            move || _ = result.send(snapshot_file::write(Path::new("/snapshot"), &vec![7].into(), &writer).is_ok());
         process.spawn("writer", Box::new(write));
         system().sleep(Duration::from_millis(1));
         process.pause(true);

@@ -78,6 +78,7 @@ impl<M: StateMachine> StateMachine for Watched<M> {
     type Answer = (u64, M::Answer);
 
     const VERSION: u32 = M::VERSION;
+    const SNAPSHOT_MEMORY: Option<usize> = M::SNAPSHOT_MEMORY;
 
     fn needs((_, command): &Self::Command) -> u32 {
         M::needs(command)

@@ -100,9 +100,28 @@ impl StateMachine for Undeclared {
     type Command = Later;
     type Answer = u64;
 
+    const SNAPSHOT_MEMORY: Option<usize> = Some(16);
+
     fn apply(&mut self, command: Later, _: At) -> u64 {
         self.0 = if let Later::Add(number) = command { self.0 + number } else { self.0 / 2 };
         self.0
+    }
+}
+
+/// Its snapshots wait on the disk, and are read back with a shortened list.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Recent(Vec<u64>);
+
+impl StateMachine for Recent {
+    type Command = u64;
+    type Answer = u64;
+
+    const SNAPSHOT_MEMORY: Option<usize> = Some(64);
+
+    fn apply(&mut self, number: u64, _: At) -> u64 {
+        self.0.insert(0, number);
+        self.0.truncate(40);
+        self.0.iter().sum()
     }
 }
 
