@@ -108,8 +108,18 @@ func answer(client net.Conn, node *raft.Raft) {
 		if _, err := io.ReadFull(from, command); err != nil {
 			return
 		}
+		var done bool
+		switch length {
+		case 0:
+			done = node.State() == raft.Leader
+		case 1:
+			// A program would now read its counter from memory, like Consul in its mode "consistent".
+			done = node.VerifyLeader().Error() == nil
+		default:
+			done = node.Apply(command, 0).Error() == nil
+		}
 		answer := []byte{0}
-		if length == 0 && node.State() == raft.Leader || length > 0 && node.Apply(command, 0).Error() == nil {
+		if done {
 			answer[0] = 1
 		}
 		if _, err := client.Write(answer); err != nil {

@@ -23,12 +23,14 @@ pub enum System {
     Openraft,
     /// hashicorp/raft with BoltDB.
     Hashicorp,
+    /// No library: only syncs and round trips.
+    Bare,
 }
 
 impl System {
     /// Returns the system with this name.
     pub fn named(name: &str) -> Option<Self> {
-        [Self::Ours, Self::Openraft, Self::Hashicorp].into_iter().find(|system| system.name() == name)
+        [Self::Ours, Self::Openraft, Self::Hashicorp, Self::Bare].into_iter().find(|system| system.name() == name)
     }
 
     /// Returns the name, which is also the end of its program's name.
@@ -37,6 +39,7 @@ impl System {
             Self::Ours => "ours",
             Self::Openraft => "openraft",
             Self::Hashicorp => "hashicorp",
+            Self::Bare => "bare",
         }
     }
 

@@ -15,13 +15,29 @@ const COMMAND: usize = 100;
 /// The time in which a cluster must elect another leader.
 const PATIENCE: Duration = Duration::from_secs(10);
 
+/// A number of clients, and their requests. Each client has one connection and one request in flight.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Load {
+    clients: usize,
+    reads: bool,
+}
+
+impl Load {
+    /// Reads `16` as 16 clients that write, and `16r` as 16 that read.
+    pub fn named(name: &str) -> Option<Self> {
+        let number = name.strip_suffix('r');
+        let clients = number.unwrap_or(name).parse().ok().filter(|clients| *clients > 0)?;
+        Some(Self { clients, reads: number.is_some() })
+    }
+}
+
 /// The measurements of one load.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Report {
     /// The number of clients.
     pub clients: usize,
-    /// The number of applied commands.
-    pub writes: usize,
+    /// The number of answered requests.
+    pub answers: usize,
     /// The length of the measurement.
     pub time: Duration,
     /// The median of the times between a command and its answer.
@@ -37,22 +53,23 @@ pub struct Report {
 /// One line for `cargo xtask bench`. Times are in nanoseconds.
 impl fmt::Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { clients, writes, time, median, p99, max, moves } = self;
-        write!(f, "clients={clients} writes={writes} ns={} median={}", time.as_nanos(), median.as_nanos())?;
+        let Self { clients, answers, time, median, p99, max, moves } = self;
+        write!(f, "clients={clients} answers={answers} ns={} median={}", time.as_nanos(), median.as_nanos())?;
         write!(f, " p99={} max={} moves={moves}", p99.as_nanos(), max.as_nanos())
     }
 }
 
-/// Measures `clients` clients for the time `time`, after half this time of warm-up. Each of them has one connection and
-/// one command in flight.
+/// Measures a load for the time `time`, after half this time of warm-up.
 ///
 /// # Errors
 ///
 /// If the cluster has lost its leader and elects no other one.
-pub fn run(cluster: &Cluster, clients: usize, time: Duration) -> io::Result<Report> {
+pub fn run(cluster: &Cluster, Load { clients, reads }: Load, time: Duration) -> io::Result<Report> {
+    let length = if reads { 1 } else { COMMAND };
+    let request = [&(length as u32).to_le_bytes()[..], &vec![7; length]].concat();
     let ready = Barrier::new(clients);
     let results: Vec<_> = thread::scope(|scope| {
-        let clients: Vec<_> = (0..clients).map(|_| scope.spawn(|| client(cluster, &ready, time))).collect();
+        let clients: Vec<_> = (0..clients).map(|_| scope.spawn(|| client(cluster, &request, &ready, time))).collect();
         clients.into_iter().map(|client| client.join().expect("clients don't panic")).collect::<io::Result<_>>()
     })?;
     let moves = results.iter().map(|(_, moves)| moves).sum();
@@ -60,11 +77,11 @@ pub fn run(cluster: &Cluster, clients: usize, time: Duration) -> io::Result<Repo
     times.sort_unstable();
     let at = |part: f64| times.get((times.len() as f64 * part) as usize).copied().unwrap_or(time);
     let max = times.last().copied().unwrap_or(time);
-    Ok(Report { clients, writes: times.len(), time, median: at(0.5), p99: at(0.99), max, moves })
+    Ok(Report { clients, answers: times.len(), time, median: at(0.5), p99: at(0.99), max, moves })
 }
 
 /// Returns the duration of each command, and how often this client looked for another leader.
-fn client(cluster: &Cluster, ready: &Barrier, time: Duration) -> io::Result<(Vec<Duration>, usize)> {
+fn client(cluster: &Cluster, request: &[u8], ready: &Barrier, time: Duration) -> io::Result<(Vec<Duration>, usize)> {
     let connected = connect(cluster);
     // A client that can't connect must not keep the others waiting.
     ready.wait();
@@ -72,7 +89,7 @@ fn client(cluster: &Cluster, ready: &Barrier, time: Duration) -> io::Result<(Vec
     let start = Instant::now() + time / 2;
     loop {
         let sent = Instant::now();
-        while apply(&mut server).is_err() {
+        while ask(&mut server, request).is_err() {
             moves += 1;
             server = connect(cluster)?;
         }
@@ -93,11 +110,8 @@ fn connect(cluster: &Cluster) -> io::Result<TcpStream> {
     Ok(server)
 }
 
-/// Lets the server apply one command.
-fn apply(server: &mut TcpStream) -> io::Result<()> {
-    let mut request = [7; 4 + COMMAND];
-    request[..4].copy_from_slice(&(COMMAND as u32).to_le_bytes());
-    server.write_all(&request)?;
+fn ask(server: &mut TcpStream, request: &[u8]) -> io::Result<()> {
+    server.write_all(request)?;
     let mut answer = [0];
     server.read_exact(&mut answer)?;
     if answer == [1] { Ok(()) } else { Err(io::Error::other("the server refused the command")) }

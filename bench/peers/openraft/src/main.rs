@@ -15,7 +15,7 @@ use std::io::Read;
 use std::path::Path;
 use std::sync::Arc;
 
-use openraft::{BasicNode, Config};
+use openraft::{BasicNode, Config, ReadPolicy};
 use rocksdb::{DB, Options};
 use serde::{Deserialize, Serialize};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -91,8 +91,12 @@ async fn answer(client: TcpStream, raft: Raft) -> Result<(), Failure> {
     loop {
         let mut command = vec![0; client.read_u32_le().await? as usize];
         client.read_exact(&mut command).await?;
-        let done =
-            if command.is_empty() { raft.is_leader() } else { raft.client_write(Command(command)).await.is_ok() };
+        let done = match command.len() {
+            0 => raft.is_leader(),
+            // A program would now read its counter from memory.
+            1 => raft.ensure_linearizable(ReadPolicy::ReadIndex).await.is_ok(),
+            _ => raft.client_write(Command(command)).await.is_ok(),
+        };
         client.write_u8(done.into()).await?;
         client.flush().await?;
     }
