@@ -50,7 +50,7 @@ fn follower(folder: &Folder) -> Result<()> {
         Vec::from_iter((0..3_000).map(|_| server.apply(0))).into_iter().try_for_each(raftarium::Call::wait)?;
         Ok(start.elapsed().as_secs_f64() * 1e3)
     };
-    let mut rounds = (0..21).map(|_| Ok((time(&servers[0])?, time(&servers[1])?))).collect::<Result<Vec<_>>>()?;
+    let mut rounds = (0..101).map(|_| Ok((time(&servers[0])?, time(&servers[1])?))).collect::<Result<Vec<_>>>()?;
     rounds.sort_by(|one, other| (one.1 / one.0).total_cmp(&(other.1 / other.0)));
     let (leader, follower) = rounds[rounds.len() / 2];
     println!("leader {leader:.1} ms, follower {follower:.1} ms: {:.2} ×", follower / leader);

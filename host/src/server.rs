@@ -291,6 +291,7 @@ impl<M: StateMachine> Server<M> {
             self.look_at_asks();
             self.announce_commit();
             self.carry_out();
+            self.links.send_parcels(self.asks.outgoing.drain(..));
             self.give_notices();
             self.watchers.end_late(self.clock.now());
             if self.has_stopped() {
@@ -558,7 +559,7 @@ impl<M: StateMachine> Server<M> {
     fn reply(&mut self, from: Origin, reply: Reply<M::Answer>) {
         match from {
             Origin::Here(id) => self.replied(id, reply),
-            Origin::There(asker) => self.replies.send(asker, &reply),
+            Origin::There(asker) => self.replies.send([(asker, reply)]),
         }
     }
 

@@ -159,9 +159,17 @@ impl Links {
         self.queue(&mut routes, to, lane, Load::Message(message), bytes);
     }
 
-    pub(crate) fn send_parcel(&self, to: NodeId, parcel: Parcel) {
-        let bytes = parcel.len();
-        self.queue(&mut self.routes.locked(), to, Lane::Parcels, Load::Parcels(vec![parcel]), bytes);
+    /// Sends parcels. Neighbours for the same server wake its thread only once.
+    pub(crate) fn send_parcels(&self, parcels: impl IntoIterator<Item = (NodeId, Parcel)>) {
+        let (mut parcels, mut load, mut bytes) = (parcels.into_iter().peekable(), vec![], 0);
+        while let Some((to, parcel)) = parcels.next() {
+            bytes += parcel.len().max(LOAD_MIN as usize);
+            load.push(parcel);
+            if bytes >= PARCELS_MAX as usize / 16 || parcels.peek().is_none_or(|(next, _)| *next != to) {
+                let load = Load::Parcels(std::mem::take(&mut load));
+                self.queue(&mut self.routes.locked(), to, Lane::Parcels, load, std::mem::take(&mut bytes));
+            }
+        }
     }
 
     pub(crate) fn send_hashes(&self, to: NodeId, hashes: Vec<(LogIndex, u64)>) {

@@ -5,6 +5,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
+use std::time::Duration;
 
 use raftarium_core::{Entry, Instant, LogIndex, NodeId};
 
@@ -14,6 +15,7 @@ use super::desk::{Desk, Handed, Ticket};
 use super::facts::Facts;
 use super::replies::{Asker, Replies};
 use super::skips::Skips;
+use crate::clock::Clock;
 use crate::encoding::Encoding;
 use crate::error::{Error, panic_text};
 use crate::machine::StateMachine;
@@ -26,6 +28,9 @@ use crate::storage::spool::Spool;
 use crate::sys::Locked;
 use crate::sys::channel::{Receiver, Sender};
 use crate::watch::Watchers;
+
+/// Replies to other servers travel together, but wait for no further command after this time.
+const REPLIES_WAIT: Duration = Duration::from_micros(250);
 
 /// Gets the index of the last entry, and the encoded state after it. The state was read back.
 pub(crate) type Saver = Box<dyn FnOnce(Result<(LogIndex, Spool), String>) + Send>;
@@ -131,16 +136,22 @@ impl<M: StateMachine> Applier<M> {
         let (mut waiters, before) = (waiters.into_iter().peekable(), self.last);
         let period = self.facts.period().map(|period| period.as_micros().max(1));
         let nth = |time: Instant| period.map(|period| u128::from(time.as_micros()) / period);
+        let (mut replies, mut sent) = (vec![], Clock::start());
         for entry in entries {
             let time = self.state.time();
             let applied = if self.halted.is_none() { self.apply_one(entry) } else { None };
             if let Some((_, waiter)) = waiters.next_if(|(index, _)| *index == entry.id.index) {
-                self.answer(waiter, applied);
+                replies.extend(self.answer(waiter, applied));
+            }
+            if !replies.is_empty() && sent.elapsed() >= REPLIES_WAIT {
+                self.replies.send(replies.drain(..));
+                sent = Clock::start();
             }
             if time != self.state.time() && nth(time) != nth(self.state.time()) {
                 self.hash();
             }
         }
+        self.replies.send(replies);
         if self.last > before {
             self.changed();
             self.report(Input::Applied(self.last));
@@ -187,17 +198,21 @@ impl<M: StateMachine> Applier<M> {
         self.watchers.end_all(&Error::Stopped(why.into()));
     }
 
-    fn answer(&self, waiter: Waiter, applied: Option<Result<Applied<M::Answer>, Error>>) {
+    /// Ends a call of this program, or returns the reply for another server.
+    fn answer(
+        &self,
+        waiter: Waiter,
+        applied: Option<Result<Applied<M::Answer>, Error>>,
+    ) -> Option<(Asker, Reply<M::Answer>)> {
         let why = || self.halted.clone().unwrap_or_default();
         match waiter {
             Waiter::Here(ticket) => {
-                let Some(Handed::Ask(ask)) = self.desk.take(ticket) else { return };
+                let Some(Handed::Ask(ask)) = self.desk.take(ticket) else { return None };
                 let result = applied.map(Reply::Applied).ok_or_else(|| Error::Unknown(why().into()));
                 ask.end(result).into_iter().for_each(|input| self.report(input));
+                None
             }
-            Waiter::There(asker) => {
-                self.replies.send(asker, &applied.map_or_else(|| Reply::Again(why()), Reply::Applied))
-            }
+            Waiter::There(asker) => Some((asker, applied.map_or_else(|| Reply::Again(why()), Reply::Applied))),
         }
     }
 

@@ -78,7 +78,7 @@ pub(crate) struct Ask<M: StateMachine> {
     attempts: u32,
     /// The number of attempts at that server without a reply.
     repeats: usize,
-    /// Why the last attempt failed.
+    /// Why the last attempt failed. It is empty while another server has the request.
     failure: Cow<'static, str>,
 }
 
@@ -144,6 +144,8 @@ pub(crate) struct Read<M: StateMachine> {
 pub(crate) struct Asks<M: StateMachine> {
     last: u64,
     all: BTreeMap<u64, Ask<M>>,
+    /// The requests that go out together, before the server waits.
+    pub(super) outgoing: Vec<(NodeId, Parcel)>,
     own: Own,
     /// The commands that wait for the session, or for space in it.
     queue: VecDeque<Command<M>>,
@@ -173,6 +175,7 @@ impl<M: StateMachine> Asks<M> {
         Self {
             last,
             all: BTreeMap::new(),
+            outgoing: vec![],
             own: Own::new(),
             queue: VecDeque::new(),
             early: vec![],
@@ -225,7 +228,9 @@ impl<M: StateMachine> Server<M> {
         let (own, leader) = (self.node.id(), self.node.leader());
         let Some(ask) = self.asks.all.get_mut(&id) else { return };
         let Some(server) = ask.server.or(leader) else {
-            ask.sent = None;
+            if let Some((server, _)) = ask.sent.take().filter(|_| ask.failure.is_empty()) {
+                ask.failure = format!("{server} has not answered").into();
+            }
             return;
         };
         ask.repeats = if ask.sent.is_some_and(|(last, _)| last == server) { ask.repeats + 1 } else { 0 };
@@ -233,8 +238,8 @@ impl<M: StateMachine> Server<M> {
         ask.attempts += 1;
         let request = ask.request.clone();
         if server != own {
-            ask.failure = format!("{server} has not answered").into();
-            return self.links.send_parcel(server, Parcel::Request(id, request));
+            ask.failure = "".into();
+            return self.asks.outgoing.push((server, Parcel::Request(id, request)));
         }
         ask.failure = "this server has taken the request, but a majority or its state machine is not done".into();
         if let Some(reply) = self.serve(now, request, Origin::Here(id)) {
@@ -415,7 +420,9 @@ impl<M: StateMachine> Server<M> {
     fn end_late(&mut self, now: Instant) {
         let over = Vec::from_iter(self.asks.all.iter().filter(|(_, ask)| ask.until <= now).map(|(id, _)| *id));
         for ask in over.into_iter().filter_map(|id| self.asks.take(id)).collect::<Vec<_>>() {
-            let why = Error::Unknown((*ask.failure).into());
+            let silent =
+                ask.sent.filter(|_| ask.failure.is_empty()).map(|(server, _)| format!("{server} has not answered"));
+            let why = Error::Unknown(silent.as_deref().unwrap_or(&ask.failure).into());
             let next = ask.end(Err(why));
             self.go_on(next);
         }

@@ -44,20 +44,24 @@ impl Replies {
         let mut known = self.known.locked();
         match known.proposals.get(&asker) {
             None => return known.proposals.insert(asker, None).is_none(),
-            Some(Some(reply)) => self.links.send_parcel(asker.0, Parcel::Reply(asker.1, reply.clone())),
+            Some(Some(reply)) => self.links.send_parcels([(asker.0, Parcel::Reply(asker.1, reply.clone()))]),
             Some(None) => {}
         }
         false
     }
 
-    pub(super) fn send<A: Serialize + DeserializeOwned>(&self, asker: Asker, reply: &Reply<A>) {
+    pub(super) fn send<A: Serialize + DeserializeOwned>(&self, replies: impl IntoIterator<Item = (Asker, Reply<A>)>) {
+        self.links.send_parcels(replies.into_iter().map(|(asker, reply)| (asker.0, self.pack(asker, &reply))));
+    }
+
+    fn pack<A: Serialize + DeserializeOwned>(&self, asker: Asker, reply: &Reply<A>) -> Parcel {
         let lost = |why| {
             let why = format!("the command was applied, but no encoding can carry its answer: {why}");
             encoding::encode(&Reply::<A>::Applied(Err(Error::Unknown(why.into()))))
         };
         let bytes = Bytes::from(encoding::encode(reply).or_else(lost).unwrap_or_default());
         self.known.locked().keep(asker, matches!(reply, Reply::Applied(_)).then(|| bytes.clone()));
-        self.links.send_parcel(asker.0, Parcel::Reply(asker.1, bytes));
+        Parcel::Reply(asker.1, bytes)
     }
 }
 
