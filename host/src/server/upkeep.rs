@@ -42,8 +42,9 @@ impl<M: StateMachine> Server<M> {
                 Some(why) => Err(Error::Refused(format!("this server applies no more entries: {why}").into())),
                 None if now >= until => Err(Error::Unknown("the snapshot is not written yet".into())),
                 None if self.node.applied_index() >= last && version < M::VERSION => {
-                    let why =
-                        format!("version {version} is still in force, and its program couldn't read the snapshot");
+                    let why = format!(
+                        "version {version} is still in force, and its program can't read a new snapshot. Finish the upgrade first"
+                    );
                     Err(Error::Refused(why.into()))
                 }
                 None => {

@@ -7,6 +7,7 @@ use raftarium_sim::levels::{Receipt, entry_at, fork, receipts, telling_indexes};
 use raftarium_sim::{EntryView, ServerView, View};
 use yew::prelude::*;
 
+use crate::facts::names;
 use crate::facts::slip::{Slip, has};
 use crate::state::Side;
 use crate::widgets::term;
@@ -60,6 +61,7 @@ fn logs(view: &View, columns: &View) -> Html {
         let here = || receipts.iter().filter(|receipt| receipt.entry.index == index);
         here().find(|receipt| receipt.is_lost).or_else(|| here().next()).map(confirmed).unwrap_or_default()
     };
+    let leader = names::leader(view).map(|leader| leader.id);
     let server = |server: &ServerView| {
         let cell = |index| {
             let Some(entry) = entry_at(server, index) else { return Html::default() };
@@ -70,7 +72,7 @@ fn logs(view: &View, columns: &View) -> Html {
             <>
                 <span data-points={format!("server-{}", server.id.0)}>{ server.id.to_string() }</span>
                 if server.role == Some(Role::Leader) {
-                    <small>{ " leads" }</small>
+                    <small>{ if leader == Some(server.id) { " leads" } else { " old leader" } }</small>
                 }
             </>
         };
