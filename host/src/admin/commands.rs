@@ -16,7 +16,6 @@ use crate::machine::StateMachine;
 use crate::options::Options;
 use crate::peer::{Peer, Servers};
 use crate::raft::Raft;
-use crate::storage::snapshot_file::Snapshot;
 use crate::storage::{backup, files};
 use crate::sys::{self, system};
 
@@ -190,7 +189,9 @@ pub(crate) fn carry_out<M: StateMachine>(
             })?;
             backup::read(&bytes).map_err(|why| format!("the backup has not arrived whole: {why}"))?;
             files::save(Path::new(file), &bytes).map_err(|error| format!("{file}: {error}"))?;
-            Snapshot::scan(Path::new(file)).map_err(|error| format!("{file}: {error}"))?;
+            if system().read(Path::new(file))? != bytes {
+                return Err(format!("{file}: the disk returns other bytes than were written").into());
+            }
             format!("{file} has {} bytes\n", bytes.len())
         }
         _ => return Err(unknown(program, words).into()),

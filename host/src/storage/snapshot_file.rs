@@ -53,7 +53,7 @@ pub(crate) fn write(path: &Path, state: &Spool, later: &Later) -> Result<Snapsho
 
 impl Snapshot {
     /// Checks a file that ends with its checksum, in little memory.
-    pub(crate) fn scan(path: &Path) -> io::Result<Self> {
+    fn scan(path: &Path) -> io::Result<Self> {
         /// The checksum of any bytes that end with their own.
         const RESIDUE: u32 = 0x2144_df1c;
         let (mut snapshot, mut all) =

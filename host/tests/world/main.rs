@@ -13,26 +13,26 @@ use raftarium::testing::{Fault, Test};
 
 /// Runs the seeds of each right service.
 fn check(seeds: Range<u64>, faults: &[Fault]) {
-    let fifth = |nth: u64| {
-        let at = |nth: u64| seeds.start + (seeds.end - seeds.start) * nth / 5;
+    let quarter = |nth: u64| {
+        let at = |nth: u64| seeds.start + (seeds.end - seeds.start) * nth / 4;
         at(nth)..at(nth + 1)
     };
-    Test::<Sum>::new(add).seeds(fifth(0)).faults(faults).run();
-    Test::<Tagged>::new(|dice| dice.below(9)).seeds(fifth(1)).faults(faults).run();
-    Test::<Second<true>>::new(later).previous::<Sum>(add).seeds(fifth(2)).faults(faults).run();
-    Test::<Undeclared>::new(later).previous::<Sum>(add).seeds(fifth(3)).faults(faults).run();
-    Test::<Recent>::new(|dice| dice.below(900)).seeds(fifth(4)).faults(faults).run();
+    Test::<Sum>::new(add).seeds(quarter(0)).faults(faults).run();
+    Test::<Tagged>::new(|dice| dice.below(9)).seeds(quarter(1)).faults(faults).run();
+    Test::<Second<true>>::new(later).previous::<Sum>(add).seeds(quarter(2)).faults(faults).run();
+    Test::<Undeclared>::new(later).previous::<Sum>(add).seeds(quarter(3)).faults(faults).run();
+    Test::<Recent>::new(|dice| dice.below(900)).seeds(quarter(0)).faults(faults).run();
 }
 
 #[test]
 fn services_keep_their_promises() {
-    check(0..10, Fault::ALL);
+    check(0..8, Fault::ALL);
 }
 
 #[test]
 #[ignore = "slow"]
 fn services_keep_their_promises_with_many_seeds() {
-    check(raftarium_kit::seeds("RAFTARIUM_WORLDS", 10..110), Fault::ALL);
+    check(raftarium_kit::seeds("RAFTARIUM_WORLDS", 8..108), Fault::ALL);
 }
 
 #[test]
@@ -86,7 +86,7 @@ fn a_condition_ends_with_its_server() {
 #[ignore = "slow"]
 fn services_keep_their_promises_without_overload() {
     let is_quick = |fault: &Fault| !matches!(fault, Fault::Crowd | Fault::Flood | Fault::LargeCommand);
-    check(110..300, &Vec::from_iter(Fault::ALL.iter().copied().filter(is_quick)));
+    check(108..300, &Vec::from_iter(Fault::ALL.iter().copied().filter(is_quick)));
 }
 
 #[test]

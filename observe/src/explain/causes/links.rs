@@ -50,7 +50,7 @@ fn peer(case: &Case<'_>, record: &Record) -> Option<usize> {
     }
 }
 
-/// Returns the servers that lack TLS, or whose certificates have a flaw. A refused certificate belongs to the other end.
+/// Returns the servers without TLS, or with a flawed certificate. A refused certificate belongs to the other end.
 /// An unknown authority doesn't count, because either end can have the wrong one.
 fn owners(case: &Case<'_>, found: &[Said<'_>]) -> BTreeSet<usize> {
     let flaw = |record: &Record| match record.fact {
