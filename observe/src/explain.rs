@@ -9,6 +9,7 @@ mod crashes;
 mod fact;
 mod fault;
 mod findings;
+mod gravity;
 mod hide;
 pub(crate) mod incident;
 mod leadership;

@@ -13,6 +13,7 @@ use std::collections::BTreeSet;
 pub(crate) use case::Case;
 
 use crate::explain::answer::{Certainty, Code};
+use crate::explain::fact::Fact;
 use crate::explain::fault::Fault;
 use crate::explain::incident::Mark;
 use crate::explain::record::Record;
@@ -229,10 +230,22 @@ impl<'a> Candidate<'a> {
         self
     }
 
+    /// Whether somebody stopped all of its servers on purpose.
+    pub(crate) fn is_stop(&self) -> bool {
+        let stops = |line: &&&Record| line.fact == Fact::Stops;
+        matches!(self.fault, Fault::Down | Fault::Planned)
+            && self.lines.iter().filter(stops).count() >= self.servers.len().max(1)
+    }
+
     pub(crate) fn is_on_links(&self) -> bool {
         matches!(
             self.fault,
-            Fault::NameResolution | Fault::Certificate(_) | Fault::OtherCluster | Fault::Moved | Fault::LocalAddress
+            Fault::NameResolution
+                | Fault::Certificate(_)
+                | Fault::OtherCluster
+                | Fault::Moved
+                | Fault::Misnamed
+                | Fault::LocalAddress
         )
     }
 

@@ -96,6 +96,17 @@ impl Cluster {
         self.history.leaders.last().is_none_or(|last| last.to < self.span.1)
     }
 
+    /// Whether a leader has stood still until it stepped down with this line. HashiCorp's leaders first warn of each follower
+    /// that they miss, unless they notice it more than three leases late.
+    pub(crate) fn has_overslept(&self, leader: usize, step: &Record) -> bool {
+        let (server, before) = (&self.servers.all[leader], Moment(step.at.0 - SECOND));
+        let warns = |record: &Record| matches!(record.fact, Fact::NoContact { .. }) && record.until >= before;
+        self.system != System::Etcd
+            && step.fact == Fact::NoQuorum
+            && server.span.is_some_and(|(first, _)| first < before)
+            && !server.between(i64::MIN, step.at.0).iter().any(warns)
+    }
+
     /// Returns whether pre-vote is on. One server without it is enough to disturb the others.
     pub(crate) fn pre_vote(&self) -> Option<bool> {
         self.servers.all.iter().filter_map(|server| server.setting("pre-vote")).map(|value| value == "true").min()

@@ -28,6 +28,8 @@ pub(crate) enum Fault {
     LocalAddress,
     /// A member has another address or port than the one at which it is registered.
     Moved,
+    /// The name of a member leads to another one.
+    Misnamed,
     Certificate(Failure),
     /// The servers don't run.
     Down,
@@ -75,7 +77,7 @@ impl Fault {
             Self::Blocked => Code::Network,
             Self::Latency(_) | Self::BadTimeouts => Code::Timeouts,
             Self::NameResolution => Code::NameResolution,
-            Self::LocalAddress | Self::Moved => Code::WrongAddress,
+            Self::LocalAddress | Self::Moved | Self::Misnamed => Code::WrongAddress,
             Self::Certificate(_) => Code::Certificate,
             Self::Down | Self::TooManySealed => Code::NoMajority,
             Self::Sealed => Code::Sealed,

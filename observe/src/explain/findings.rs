@@ -21,7 +21,7 @@ use crate::explain::systems::System;
 use crate::explain::troubles::{self, Start, Trouble};
 use crate::explain::warnings::{self, Explained, Warning};
 use crate::explain::words::{count, headline, list};
-use crate::explain::{remedies, situation};
+use crate::explain::{gravity, remedies, situation};
 use crate::moment::{Moment, SECOND};
 
 /// The incidents and the warnings of a cluster.
@@ -72,7 +72,8 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
     news.sort_by_key(|(trouble, _)| trouble.start.map(|start| start.best));
     let mut incidents: Vec<Incident> =
         news.iter().map(|(trouble, verdict)| writer.incident(trouble, verdict)).collect();
-    let main = (0..incidents.len()).rev().max_by_key(|&place| gravity(cluster, &incidents[..=place]));
+    let stops: Vec<bool> = news.iter().map(|(_, verdict)| verdict.causes[0].0.is_stop()).collect();
+    let main = gravity::gravest(cluster, &incidents, &stops);
     if let Some(main) = main {
         let is_other = |code: Code| incidents[main].causes.iter().all(|cause| cause.code != code);
         let open = news.iter().rposition(|(trouble, verdict)| {
@@ -85,7 +86,10 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
     }
     let answer = match main.map(|place| &incidents[place].causes[0]) {
         Some(cause) if cause.code != Code::NoFault => cause.clone(),
-        harmless => writer.all_clear(harmless, &warnings, doubts),
+        harmless => {
+            let disturbs = incidents.iter().any(|incident| incident.causes[0].code == Code::DisruptiveMember);
+            writer.all_clear(harmless, disturbs, &warnings, doubts)
+        }
     };
     Findings { incidents, warnings, answer, main }
 }
@@ -102,6 +106,8 @@ fn lasts_to_the_end(cluster: &Cluster, trouble: &Trouble, cause: &Candidate<'_>)
     };
     // A needless election is an event.
     !matches!(cause.fault.code(), Code::NoFault | Code::NotInLog | Code::DisruptiveMember)
+        // A slow disk or a starved program also looks like lost packets.
+        && (cause.fault != Fault::Blocked || cause.proof == Proof::Shown)
         && (trouble.to.is_none() || repeats || cause.servers.iter().any(stays_down))
 }
 
@@ -113,40 +119,6 @@ fn put_first(main: &mut Incident, open: Diagnosis) {
     // Its steps can need a leader, so they come first only if the outage is over.
     let steps = if main.to.is_some() { open.steps } else { Vec::new() };
     main.causes[0].steps.splice(..0, [notice].into_iter().chain(steps));
-}
-
-/// Weighs the last of these incidents. A fault comes before a planned stop, an outage before trouble on some servers, and
-/// a known cause before an unknown one of a similar length. A needless election often only follows from another fault.
-fn gravity(cluster: &Cluster, incidents: &[Incident]) -> Option<(bool, u8, i64)> {
-    let (incident, earlier) = incidents.split_last()?;
-    let Diagnosis { code, ref servers, .. } = incident.causes[0];
-    let is_root = |other: &Incident| {
-        let is_recent = other.to.zip(incident.from).is_some_and(|(to, from)| from.0 - to.0 < 60 * SECOND);
-        let cause = &other.causes[0];
-        let is_fault = !matches!(cause.code, Code::NoFault | Code::NotInLog | Code::DisruptiveMember);
-        is_recent && is_fault && cause.servers.iter().any(|server| servers.contains(server))
-    };
-    let length = incident.to.unwrap_or(cluster.span.1).0 - incident.from.unwrap_or(cluster.span.0).0;
-    let length = match (incident.to, code) {
-        // etcd hardly logs the refused writes, so the logs can end at once. Only an operator ends this outage.
-        (None, Code::Quota) => i64::MAX,
-        (None, _) => 4 * length,
-        (Some(_), _) => length,
-    };
-    let rank = match (incident.effect, code) {
-        (Effect::Split, _) => 3,
-        (Effect::SomeServers, Code::NotInLog) => 0,
-        (Effect::SomeServers, _) => 1,
-        _ => 2,
-    };
-    let weight = match code {
-        Code::DisruptiveMember if earlier.iter().any(is_root) => 0,
-        // Most remedies restart the servers with the fault.
-        Code::NoMajority if incident.to.is_some() && earlier.iter().any(is_root) => length / 8,
-        Code::NotInLog | Code::DisruptiveMember => length / 8,
-        _ => length,
-    };
-    Some((code != Code::NoFault, rank, weight))
 }
 
 /// Some causes stop writes although there is a leader.
@@ -304,8 +276,14 @@ impl Writer<'_> {
     }
 
     /// Returns the answer for logs without a fault. "Nothing is wrong" needs a line that shows a leader, and no error
-    /// or doubt that could hide a fault.
-    fn all_clear(&self, harmless: Option<&Diagnosis>, warnings: &[Warning], doubts: &[String]) -> Diagnosis {
+    /// or doubt that could hide a fault. A stopped server `disturbs` if its return forced an election.
+    fn all_clear(
+        &self,
+        harmless: Option<&Diagnosis>,
+        disturbs: bool,
+        warnings: &[Warning],
+        doubts: &[String],
+    ) -> Diagnosis {
         let cluster = self.cluster;
         let leads = cluster.servers.records().filter(|record| {
             matches!(
@@ -333,7 +311,10 @@ impl Writer<'_> {
             marks: Vec::new(),
             collect_next: Vec::new(),
         });
-        let was_planned = answer.certainty == Certainty::Proved;
+        if disturbs {
+            answer.text += " Its return forced another election.";
+        }
+        let was_planned = answer.certainty == Certainty::Proved && !disturbs;
         let flaw = match (errors, doubts.first(), leads) {
             (1.., ..) => Some(format!(
                 "The logs have {} that no cause explains.",
@@ -372,7 +353,7 @@ impl Writer<'_> {
         if !is_whole {
             answer.text += " The logs of other servers may show more.";
         }
-        if !is_whole || warnings.iter().any(|group| !group.explained) {
+        if !is_whole || disturbs || warnings.iter().any(|group| !group.explained) {
             answer.certainty = Certainty::Likely;
         }
         if !missing.is_empty() {

@@ -258,9 +258,10 @@ fn gaps(leaders: &[Leadership], spans: &[Vec<Span>], servers: &Servers) -> Vec<G
     let mut before = *first;
     for led in &leaders[1..] {
         // A server that was down missed nothing if it finds the same leader again.
-        let missed = before.leader != led.leader
-            || before.ended
-            || alone().any(|span| span.from < led.from && span.to > end && span.to > span.from);
+        let is_alone = |span: &Span| span.from < led.from && span.to > end && span.to > span.from;
+        // A follower can also find its leader just after the end of the leader's log.
+        let goes_on = !spans[led.leader].is_empty() && led.from.0 - end.0 < HANDOVER;
+        let missed = before.leader != led.leader || before.ended || !goes_on && alone().any(is_alone);
         let is_other = before.leader != led.leader;
         before = *led;
         if !missed {

@@ -98,8 +98,17 @@ fn start(cluster: &Cluster, gap: &Gap, stalls: &BTreeSet<(usize, Moment)>) -> Op
         .clone()
         .any(|record| matches!(record.fact, Fact::Unreachable { why, .. } if !why.is_silent()) && record.at == from);
     // The leader steps down only after it has missed the others for a while.
-    if own.iter().any(|record| record.fact == Fact::NoQuorum) {
+    if let Some(step) = own.iter().find(|record| record.fact == Fact::NoQuorum) {
         let lease = if cluster.system == System::Etcd { late } else { cluster.timeout() / 2 };
+        if cluster.has_overslept(last.leader, step) {
+            // If nobody has missed it earlier, all servers may have stood still since their last line.
+            let awake = from.0 - SECOND / 20;
+            let lines = servers.all.iter().filter_map(|server| server.between(i64::MIN, awake).last());
+            let quiet = lines.map(|record| record.at).max().unwrap_or(began);
+            let missed = noticed.filter(|noticed| noticed.0 < awake).map(|noticed| Moment(noticed.0 - late));
+            let best = Moment(from.0 - 3 * lease.min(SECOND / 2)).max(began);
+            return Some(Start { earliest: missed.unwrap_or(quiet).clamp(began.min(best), best), best, latest: from });
+        }
         return Some(Start { earliest: Moment(from.0 - lease).max(began), ..Start::exactly(from) });
     }
     if own.iter().any(says_so) || breaks || stalls.contains(&(last.leader, from)) {

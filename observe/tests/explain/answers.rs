@@ -80,12 +80,8 @@ fn recorded_outages_get_their_cause() {
     let wrong = |case: &Case| {
         let report = case.report();
         let named = || report.incidents.iter().flat_map(|incident| &incident.causes).map(|cause| cause.code);
-        // A server that returns can depose the leader, and new certificates need a restart of the majority. If only this
-        // stops writes, the injected fault has a separate incident.
-        let follows = match report.cause.code {
-            Code::DisruptiveMember => case.allows(Code::DisruptiveMember),
-            code => code == Code::NoMajority && case.kind() == "certificate-server-only",
-        };
+        // A server that returns can depose the leader. If only this stops writes, the injected fault has a separate incident.
+        let follows = report.cause.code == Code::DisruptiveMember && case.allows(Code::DisruptiveMember);
         let is_named = follows && named().any(|code| case.is_labelled(code));
         let is_honest =
             report.cause.code == Code::NotInLog || report.cause.code == Code::NoFault && !case.shows_outage(report);
@@ -405,6 +401,32 @@ fn a_server_that_hears_of_two_elections_at_once_is_one_server() {
 #[test]
 fn the_fault_before_a_needless_election_comes_first() {
     assert_eq!(cases::with_seed(12006).report().cause.code, Code::Network);
+}
+
+#[test]
+fn a_planned_stop_comes_before_the_shorter_election_at_its_return() {
+    let cause = &cases::with_seed(9115).report().cause;
+    assert_eq!(cause.code, Code::NoFault);
+    assert_eq!(cause.text, "Somebody stopped infra2 on purpose. Its return forced another election.");
+}
+
+#[test]
+fn a_pause_of_all_servers_is_no_short_outage() {
+    let case = cases::with_seed(14007);
+    let (began, _) = case.no_writes().next().expect("an outage");
+    assert!(seconds(&case.report().incidents[0].earliest.expect("a start").to_string()) <= began);
+}
+
+#[test]
+fn a_follower_that_returns_after_the_end_of_the_leaders_log_makes_no_gap() {
+    assert_eq!(cases::with_seed(14155).report().gaps.len(), 1);
+}
+
+#[test]
+fn a_leader_of_vault_that_never_becomes_active_takes_no_writes() {
+    let report = cases::with_seed(14003).report();
+    assert_eq!(report.main_incident().expect("an outage").to, None);
+    assert!(!report.text().contains("takes writes again"));
 }
 
 #[test]

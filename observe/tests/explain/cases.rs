@@ -98,12 +98,12 @@ impl Case {
 
     /// Whether the logs can't show the injected fault. HashiCorp's servers don't time their disks, and etcd 3.4 names its
     /// advertised address only at its first start. No program tells that only large packets are lost, and Vault starts without
-    /// its `raft.db`. A short stall of etcd's leader can leave no line.
+    /// its `raft.db`, or without free inodes. A short stall of etcd's leader can leave no line.
     pub(crate) fn is_hidden(&self) -> bool {
         !self.name.starts_with("etcd") && self.kind().contains("slow-disk")
             || self.name.starts_with("etcd-3.4") && self.kind() == "addresses-changed"
             || self.kind() == "large-packets-lost"
-            || self.name.starts_with("vault") && self.kind() == "log-deleted"
+            || self.name.starts_with("vault") && ["log-deleted", "inodes-exhausted"].contains(&self.kind())
             || self.name == "etcd-3.5.30-leader-starved-13153"
     }
 

@@ -96,7 +96,14 @@ fn the_owner_of_a_certificate_is_blamed_and_not_the_server_that_refuses_it() {
 #[test]
 fn a_fault_that_is_still_open_comes_first_in_the_remedy() {
     for seed in [9212, 9213] {
-        let remedy = &with_seed(seed).report().remedy;
+        assert!(with_seed(seed).report().remedy.starts_with("Check the certificate"));
+        // Without these lines, the restart is a fault of its own.
+        let is_kept = |line: &&str| ["shut", "signal"].iter().all(|word| !line.to_lowercase().contains(word));
+        let cut = |(name, bytes): &(String, Vec<u8>)| {
+            let kept: String = String::from_utf8_lossy(bytes).split_inclusive('\n').filter(is_kept).collect();
+            (name.clone(), kept.into_bytes())
+        };
+        let remedy = report(&Vec::from_iter(with_seed(seed).files.iter().map(cut))).remedy;
         assert!(remedy.starts_with("Another fault lasts to the end") && remedy.contains("clientAuth"), "{remedy}");
     }
 }

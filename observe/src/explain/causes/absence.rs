@@ -8,6 +8,9 @@ use crate::explain::systems::System;
 use crate::explain::troubles::LASTING;
 use crate::moment::{Moment, SECOND};
 
+/// An attempt to connect ends within this time.
+const DIAL: i64 = 11 * SECOND;
+
 /// The reason for which a server was missed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Away {
@@ -117,11 +120,13 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
         case.leader() == Some(*me) && at_start && steps_down
     });
     // The lease of a running leader ends before the timeouts of its followers.
-    let leader_slept = own_step.is_some_and(|(_, step)| {
-        let is_earlier = |said: &Said<'a>| (since..step.at.0).contains(&said.1.at.0);
-        let mut lost = case.during().filter(is_earlier).filter(|said| matches!(said.1.fact, Fact::Lost { .. }));
-        step.fact == Fact::NoQuorum && case.cluster.system != System::Etcd && lost.next().is_some()
-    });
+    let overslept = own_step.filter(|(me, step)| case.cluster.has_overslept(*me, step)).map(|(_, step)| step);
+    let leader_slept = overslept.is_some()
+        || own_step.is_some_and(|(_, step)| {
+            let is_earlier = |said: &Said<'a>| (since..step.at.0).contains(&said.1.at.0);
+            let mut lost = case.during().filter(is_earlier).filter(|said| matches!(said.1.fact, Fact::Lost { .. }));
+            step.fact == Fact::NoQuorum && case.cluster.system != System::Etcd && lost.next().is_some()
+        });
     let is_replaced = is_leader && case.trouble.is_outage() && (own_step.is_none() || leader_slept);
     let misses = |(other, record): &Said<'a>| {
         let is_unfit = unfit.iter().any(|(who, from, to)| who == other && *from <= record.at && record.until <= *to);
@@ -156,6 +161,7 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
     }
     let mut absence = Absence { server, away: Away::Silent, from, to, restarts: 0, own: Vec::new(), missed };
     let refused = absence.fails(|why| why == Failure::Refused).map(|(_, record)| record.until).max();
+    let unconnected = absence.fails(|why| why == Failure::NoConnect).map(|(_, record)| record.until).max();
     // The kernel closes the connections of a program that ends.
     let closed = absence.fails(|why| why == Failure::Broken).next().map(|(_, record)| record.at);
     let closed = closed.filter(|closed| {
@@ -195,7 +201,7 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
     // A leader that runs steps down soon after it has lost its majority.
     let deserted = case.cluster.history.deserted.iter().find(|(from, to)| is_leader && *from <= first && first < *to);
     let goes_on = deserted.and_then(|(_, to)| me.between(to.0 - SECOND, to.0 + SECOND).first());
-    (absence.away, absence.own) = match (stalls.or(goes_on), wakes) {
+    (absence.away, absence.own) = match (stalls.or(goes_on).or(overslept.filter(|_| is_leader)), wakes) {
         (Some(late), _) => (Away::Slept, vec![late]),
         _ if closed.is_some_and(|closed| ends.0 < closed.0 + SECOND / 10) => (Away::Vanished, Vec::new()),
         _ if refused.is_some_and(|refused| ends.0 < refused.0 - SECOND || ends.0 < first.0 + SECOND / 2) => {
@@ -214,6 +220,8 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
         }
         _ if !acts.is_empty() => (Away::Awake, acts),
         (_, Some(wakes)) if wakes.at.0 - first.0 < soon / 2 || wakes.fact == Fact::Unsealed => return None,
+        // New connections to it time out although it is at work.
+        (_, Some(wakes)) if unconnected.is_some_and(|at| at.0 > wakes.at.0 + DIAL) => (Away::Awake, vec![wakes]),
         (_, Some(wakes)) => (Away::Slept, vec![wakes]),
         _ if refused.is_some() => (Away::Refuses, Vec::new()),
         _ => (Away::Silent, Vec::new()),

@@ -21,7 +21,7 @@ pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
             registered_locally(case),
         ]);
     }
-    all.extend([wrong_port(case), moved(case)]);
+    all.extend([wrong_port(case), moved(case), misled(case)]);
     let check = |candidate: Candidate<'a>| candidate.check("the list of members, beside the address of each server");
     all.into_iter().flatten().map(check).collect()
 }
@@ -172,6 +172,30 @@ fn moved<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let (text, servers): (_, Vec<usize>) =
         (found.first()?.1.clone() + &more, found.iter().map(|found| found.0).collect());
     Some(Candidate::new(Fault::Moved, Proof::Shown, text, found.into_iter().flat_map(|found| found.2)).on(servers))
+}
+
+/// Returns the lines in which a server refuses a TLS connection that was meant for another member, with that member.
+pub(super) fn misdirected<'a>(case: &Case<'a>) -> Vec<(usize, usize, &'a Record)> {
+    let meant = |(me, record): (usize, &'a Record)| {
+        let (_, rest) = ["ServerName \"", "server-name="].iter().find_map(|key| record.text.split_once(key))?;
+        let host = rest.trim_start_matches('"').split(['"', ' ']).next()?;
+        let other = case.cluster.servers.at_host(host).filter(|other| *other != me)?;
+        Some((me, other, record))
+    };
+    case.find(|fact| matches!(fact, Fact::Refuses { .. })).into_iter().filter_map(meant).collect()
+}
+
+/// The name of a member leads to another one.
+fn misled<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let found = misdirected(case);
+    let &(me, other, _) = found.first()?;
+    let text = format!(
+        "Connections for {} arrive at {}, so its name leads to the wrong address.",
+        case.label(other),
+        case.label(me)
+    );
+    let candidate = Candidate::new(Fault::Misnamed, Proof::Shown, text, found.iter().map(|found| found.2));
+    Some(candidate.on(found.iter().map(|found| found.1)))
 }
 
 /// A server runs and listens at another port than the others call.

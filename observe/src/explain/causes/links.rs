@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::absence::Away;
+use super::absence::{Absence, Away};
 use super::case::Said;
 use super::{Candidate, Case, Proof};
 use crate::explain::catalogue::Meaning;
@@ -135,7 +135,11 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
                 Proof::Implied
             }
             Away::Awake if absence.missed.iter().any(|said| matches!(said.1.fact, Fact::NoContact { .. })) => {
-                Proof::Implied
+                if is_heard_at_once(case, absence) {
+                    Proof::Hinted
+                } else {
+                    Proof::Implied
+                }
             }
             _ if absence.fails(|why| why == Failure::NoConnect).next().is_some() => Proof::Implied,
             Away::Silent if !silent.is_empty() || is_leader => Proof::Hinted,
@@ -201,6 +205,18 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     Some(Candidate { checks, measured, ..candidate.against(against) })
 }
 
+/// Whether the others answer each time that this server misses its leader. A server that wakes up from a stall does that.
+fn is_heard_at_once(case: &Case<'_>, absence: &Absence<'_>) -> bool {
+    let is_heard = |lost: &Record| {
+        let answers =
+            case.around().filter(|said| said.0 != absence.server && matches!(said.1.fact, Fact::Denied { .. }));
+        answers.flat_map(|said| [said.1.at, said.1.until]).any(|at| (0..SECOND / 20).contains(&(at.0 - lost.at.0)))
+    };
+    let losses = case.find(|fact| matches!(fact, Fact::Lost { .. }));
+    let mut own = losses.iter().filter(|said| said.0 == absence.server).peekable();
+    own.peek().is_some() && own.all(|said| is_heard(said.1))
+}
+
 /// Servers refuse each other's certificates.
 fn certificate<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let failure = |fact: &Fact| match fact {
@@ -240,6 +256,9 @@ fn certificate<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         let text = format!("Connections of {names} fail, because {reason}.");
         Candidate::new(Fault::Certificate(why), proof, text, found.iter().map(|said| said.1))
     });
+    // The right certificate of the wrong server is for another name, too.
+    let misdirected = super::addresses::misdirected(case).into_iter().filter(|_| why == Failure::OtherName);
+    let candidate = candidate.against(misdirected.map(|(.., record)| record));
     Some(candidate.check("the certificate on Raft's port of each server (openssl s_client -connect)"))
 }
 

@@ -94,9 +94,9 @@ fn stalled<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         _ => return None,
     };
     let time = to.0 - from.0;
-    let how = if late.is_empty() { "wrote nothing and answered nobody" } else { "stood still" };
+    let how = if late.is_empty() { "wrote nothing and answered nobody for at least" } else { "stood still for" };
     let text = format!(
-        "{name}, the leader, {how} for {}, and then went on. No line blames its disk, so the machine was probably paused or had no processor time.",
+        "{name}, the leader, {how} {}, and then went on. No line blames its disk, so the machine was probably paused or had no processor time.",
         length(time)
     );
     let candidate = Candidate::new(Fault::Stalled(time), proof, text, lines).on([leader]).measuring(time);

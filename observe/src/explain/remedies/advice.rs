@@ -93,7 +93,7 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
             plan.say(format!("Keep {port} open between all servers, in both directions."));
             plan.say("If ping between the servers takes more than half of the election timeout, the link is too slow.");
         }
-        Fault::NameResolution => {
+        Fault::NameResolution | Fault::Misnamed => {
             let hosts = affected.iter().filter_map(|member| Word::new(member.address.as_ref()?.rsplit_once(':')?.0));
             let text = format!("Repair the name server or its entries, so that every server finds {who}.");
             plan.run(&[], text, hosts.map(|host| sh("getent hosts {}", &[&host])));

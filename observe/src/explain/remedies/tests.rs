@@ -9,7 +9,7 @@ use crate::explain::incident::Settings;
 use crate::explain::systems::System;
 use crate::moment::SECOND;
 
-const FAULTS: [Fault; 33] = {
+const FAULTS: [Fault; 34] = {
     use Fault::*;
     [
         SlowDisk(3 * SECOND),
@@ -23,6 +23,7 @@ const FAULTS: [Fault; 33] = {
         NameResolution,
         LocalAddress,
         Moved,
+        Misnamed,
         Certificate(Failure::Expired),
         Certificate(Failure::OtherName),
         Certificate(Failure::Certificate),
