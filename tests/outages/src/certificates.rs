@@ -18,6 +18,8 @@ pub(crate) enum Certificate {
     OtherAuthority,
     /// The certificate lacks the usage `clientAuth`, as those for web servers do.
     ServerOnly,
+    /// The certificate lacks the usage `serverAuth`, as those for clients do.
+    ClientOnly,
     /// The private key belongs to another certificate, as after half a rotation.
     OtherKey,
 }
@@ -27,7 +29,11 @@ pub(crate) fn issue(cluster: &Cluster, server: usize, certificate: Certificate) 
     let trusted = authority("cluster-ca")?;
     let signer = if certificate == Certificate::OtherAuthority { authority("staging-ca")? } else { trusted.clone() };
     let days = if certificate == Certificate::Expired { 0 } else { 365 };
-    let usages = if certificate == Certificate::ServerOnly { "serverAuth" } else { "serverAuth,clientAuth" };
+    let usages = match certificate {
+        Certificate::ServerOnly => "serverAuth",
+        Certificate::ClientOnly => "clientAuth",
+        _ => "serverAuth,clientAuth",
+    };
     let name = &cluster.plan.names[server];
     let names = if certificate == Certificate::WrongName {
         "DNS:old-host.example,IP:192.0.2.7".to_owned()

@@ -103,6 +103,18 @@ pub(crate) fn limit_files(cluster: &mut Cluster, victims: &[usize]) -> Result<In
     Ok(Injected::healed_by(|cluster, victims| restart(cluster, victims, unwrap)).with("bytes", LIMIT))
 }
 
+/// Restarts the victims on disks that have space, but take no new file.
+pub(crate) fn exhaust_inodes(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let limit = |cluster: &mut Cluster, victims: &[usize], inodes: &str| {
+        restart(cluster, victims, |cluster, victim| {
+            let data = &cluster.servers[victim].machine.data;
+            retry(3.0, || sh(&format!("cd {data}; mount -o remount,nr_inodes={inodes} \"$PWD\"")))
+        })
+    };
+    limit(cluster, victims, "$(df --output=iused . | tail -1 | tr -d ' ')")?;
+    Ok(Injected::healed_by(move |cluster, victims| limit(cluster, victims, "100k")))
+}
+
 /// Gives the victims' data to another user, as a careless restore does.
 pub(crate) fn close_folder(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     let give = |cluster: &Cluster, victim: usize, user: u32| {

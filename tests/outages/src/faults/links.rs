@@ -86,6 +86,13 @@ pub(crate) fn lose(cluster: &mut Cluster, _: &[usize]) -> Result<Injected> {
     Ok(change(cluster, Link { loss, ..Link::default() }, |_, _| true).with("loss", loss))
 }
 
+/// Thins out the victims' traffic, as a broken network card does.
+pub(crate) fn lose_at_victims(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let loss = cluster.between(0.5, 0.85);
+    let link = Link { loss, ..Link::default() };
+    Ok(change(cluster, link, |from, to| victims.contains(from) != victims.contains(to)).with("loss", loss))
+}
+
 /// Drops large packets, as a tunnel with a wrong MTU does, and writes a large value.
 pub(crate) fn drop_large_packets(cluster: &mut Cluster, _: &[usize]) -> Result<Injected> {
     let mtu = cluster.plan.random.usize(1_200..1_450);

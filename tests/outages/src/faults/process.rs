@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::Injected;
 use crate::cluster::Cluster;
-use crate::shell::{signal, sleep};
+use crate::shell::{retry, signal, sleep};
 
 pub(crate) fn kill(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     end_in_turn(cluster, victims, Signal::KILL)
@@ -53,6 +53,15 @@ pub(crate) fn crash_again(cluster: &mut Cluster, victims: &[usize]) -> Result<In
     }
     cluster.end(victims, Signal::KILL);
     Ok(Injected::healed_by(Cluster::start).with("life_s", life).with("rounds", rounds))
+}
+
+/// Kills the leader, and soon its successor.
+pub(crate) fn kill_two_leaders(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    cluster.end(victims, Signal::KILL);
+    let others: Vec<usize> = cluster.all().into_iter().filter(|server| !victims.contains(server)).collect();
+    let both = [victims[0], retry(30.0, || cluster.leader_among(&others))?];
+    cluster.end(&both[1..], Signal::KILL);
+    Ok(Injected::healed_by(move |cluster, _| cluster.start(&both)))
 }
 
 /// Restarts Vault, and doesn't unseal it.

@@ -6,7 +6,7 @@ use super::Victims::{
     All, Follower, Followers, Leader, LeaderAndFollower, Majority, MajorityOfFollowers, Nobody, OneOrMajority, Spare,
 };
 use super::{Effect, Kind, Need, Order, Victims};
-use crate::certificates::Certificate::{Expired, OtherAuthority, OtherKey, ServerOnly, WrongName};
+use crate::certificates::Certificate::{ClientOnly, Expired, OtherAuthority, OtherKey, ServerOnly, WrongName};
 use crate::faults::{Inject, disk, host, links, planned, process, setup};
 use crate::systems::System::{self, Consul, Etcd, Nomad, Vault};
 
@@ -106,6 +106,11 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("folder-cloned", "data_lost", Open, Follower, disk::clone_folder).also(&["cannot_start", "wrong_address"]),
         kind("leader-far-away", "timeouts", Open, Leader, links::delay_victims).also(&["network"]),
         kind("power-lost", "no_majority", Outage, All, process::kill).needs(&[Need::Healing]),
+        kind("inodes-exhausted", "disk_full", Open, OneOrMajority, host::exhaust_inodes).sizes(ANY_SIZE),
+        kind("all-frozen", "leader_stalled", Outage, All, process::freeze).needs(&[Need::Healing]).also(&["no_majority"]),
+        kind("two-leaders-killed", "not_in_log", Outage, Leader, process::kill_two_leaders).sizes(&[5]),
+        kind("certificate-client-only", "certificate", Open, OneOrMajority, |c, v| setup::certificate(c, v, ClientOnly)).only(WITH_CERTIFICATES).needs(&[Need::Tls]),
+        kind("leader-loses-packets", "network", Open, Leader, links::lose_at_victims),
     ]
 }
 
