@@ -44,12 +44,14 @@ func recordTest() {
 	}
 }
 
-// Returns the variables of a server, read under its lock. Without a lock `mu` or `mutex`, there are none.
+// Returns the variables of a server, read under its lock. Without a lock of these names, there are none.
 func recordState(raft reflect.Value) map[string]int64 {
 	state := map[string]int64{}
-	mu := raft.FieldByName("mu")
-	if !mu.IsValid() {
-		mu = raft.FieldByName("mutex")
+	var mu reflect.Value
+	for _, name := range []string{"mu", "mutex", "lock", "lk"} {
+		if !mu.IsValid() {
+			mu = raft.FieldByName(name)
+		}
 	}
 	if !mu.IsValid() {
 		return state

@@ -357,6 +357,8 @@ fn entries_whose_indexes_contradict_their_request_prove_nothing() {
     };
     let answer = |last| read(&text(&[sent(5, 0, 1, 7), sent(100, 1, 2, 8), last]), &[]).verdict;
     assert_eq!([sent(200, 1, 1, 7), sent(200, 1, 2, 7)].map(answer), [Answer::Unknown, Answer::Broken]);
+    let told = |last| read(&text(&[sent(5, 0, 1, 7), sent(100, 1, 2, 8), last]), &["Index=EntryIndex"]).verdict;
+    assert_eq!([sent(200, 1, 1, 7), sent(200, 1, 2, 7)].map(told), [Answer::Clean, Answer::Broken]);
 }
 
 #[test]
@@ -388,9 +390,40 @@ fn an_exact_recording_has_no_excuses_and_shows_match_indexes() {
 }
 
 #[test]
+fn an_old_vote_and_a_late_vote_for_the_leader_break_no_rule() {
+    let noted = |line, term: u8, vote: u8| with(line, "state", json!({"currentTerm": term, "votedFor": vote}));
+    let late = with(vote(9, [0, 2], 1, [0, 0], true), "began", json!(1_800_000_000_001_u64));
+    for lines in [
+        vec![noted(vote(300, [2, 1], 2, [0, 0], false), 2, 0), vote(301, [1, 2], 2, [0, 0], false)],
+        vec![vote(1, [2, 1], 1, [0, 0], false), first(5, 2), noted(late, 1, 0)],
+    ] {
+        let report = read(&text(&lines), &[]);
+        assert_eq!(report.verdict, Answer::Clean, "{}", report.text());
+    }
+}
+
+#[test]
 fn a_vote_as_a_number_needs_its_value_for_yes() {
     let text = text(&[first(5, 1)]).replace(r#""VoteGranted":true"#, r#""IsVote":1"#);
     let reason = &read(&text, &["IsVote=VoteGranted"]).unknown[0].unread.reason;
     assert!(reason.ends_with("as in `IsVote:1=VoteGranted`"), "{reason}");
     assert_eq!(read(&text, &["IsVote:1=VoteGranted"]).verdict, Answer::Clean);
+}
+
+#[test]
+fn the_variables_show_which_code_grants_a_vote() {
+    for [yes, no] in [[json!(1), json!(0)], [json!(0), json!(2)], [json!("granted"), json!("late")]] {
+        let coded = |at, servers, code: &Value, noted: i8| {
+            let line = with(vote(at, servers, 1, [0, 0], true), "reply", json!({"Term": 1, "VoteState": code}));
+            with(line, "state", json!({"currentTerm": 1, "votedFor": noted}))
+        };
+        let report = |lines: &[Value]| read(&lines.iter().map(|line| format!("{line}\n")).collect::<String>(), &[]);
+        let start = [coded(0, [0, 2], &no, 2), coded(1, [0, 1], &yes, 0), first(5, 1)];
+        assert_eq!(report(&start).verdict, Answer::Clean);
+        let second = |code| report(&[&start[..], &[coded(300, [2, 1], code, 0)]].concat());
+        assert_eq!(second(&no).verdict, Answer::Clean);
+        assert_eq!(second(&yes).broken[0].finding.rule, Rule::OneVotePerTerm);
+        // The same code stands for a vote that was noted, and for one that was not.
+        assert_eq!(report(&[coded(0, [0, 2], &yes, 2), coded(1, [0, 1], &yes, 0)]).verdict, Answer::Unknown);
+    }
 }

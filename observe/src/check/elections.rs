@@ -27,7 +27,7 @@ enum Proof {
 impl Judge<'_> {
     pub(super) fn check_elections(&mut self) -> Checked {
         let event = self.event;
-        if let Some(reply) = event.promise().filter(|reply| reply.kind == Kind::Vote) {
+        if let Some(reply) = event.promise().filter(|reply| reply.kind == Kind::Vote && !event.is_vague) {
             let proof = if event.is_unsure { Proof::Memory } else { Proof::Promise };
             let began = |place: Place| place < self.place && self.is_after(event, place);
             if !self.is_elected(reply.term, reply.to, began) {
@@ -52,6 +52,17 @@ impl Judge<'_> {
         self.test.format.has_calls() && reign.is_some_and(|it| it.leader == candidate && in_time(it.place))
     }
 
+    /// Whether a request of this leader can have reached the current server before its line.
+    fn may_follow(&self, term: u64, leader: Server) -> bool {
+        let Some(reign) = self.history.reigns.get(&term).filter(|_| self.test.format.has_calls()) else { return false };
+        let is_order = |other: &Event| {
+            other.server == self.event.server
+                && other.began <= self.event.at
+                && other.leaders().any(|shown| shown == (term, leader))
+        };
+        self.test.events.get(reign.place..=self.horizon()).is_some_and(|events| events.iter().any(is_order))
+    }
+
     fn ballot(&self, term: u64, voter: Server) -> Option<Ballot> {
         let counts = |ballot: &Ballot| ballot.proof == Proof::Promise || !self.has_restarted(voter, ballot);
         self.ballots.get(&(term, voter)).copied().filter(counts)
@@ -74,6 +85,9 @@ impl Judge<'_> {
     fn vote(&mut self, term: u64, voter: Server, candidate: Server, proof: Proof) -> Checked {
         let first = self.ballot(term, voter);
         if let Some(first) = first.filter(|first| first.candidate != candidate) {
+            if voter != candidate && self.may_follow(term, candidate) {
+                return Ok(());
+            }
             let then = match (first.proof, proof) {
                 (_, Proof::Request) => "also asked for votes".to_owned(),
                 (Proof::Request, _) => format!("also voted for {}", self.name(candidate)),
@@ -93,7 +107,11 @@ impl Judge<'_> {
         let (Some(term), Some(vote)) = (state.term, state.vote) else { return Ok(()) };
         if let Some(candidate) = vote {
             let is_harmless = self.is_elected(term, candidate, |place| place <= self.place);
-            return if is_harmless { Ok(()) } else { self.vote(term, server, candidate, Proof::Memory) };
+            // Each vote has a line of its own. Without one, the variable is left from an earlier term.
+            let is_old = self.test.format == Format::Calls
+                && candidate != server
+                && !self.history.votes.contains_key(&(term, candidate, server));
+            return if is_harmless || is_old { Ok(()) } else { self.vote(term, server, candidate, Proof::Memory) };
         }
         let Some(first) = self.ballot(term, server) else { return Ok(()) };
         // etcd writes the line of a vote before it sets the variable.

@@ -4,6 +4,7 @@ mod afterwards;
 mod calls;
 mod fields;
 mod figure2;
+mod grants;
 mod layout;
 mod lines;
 mod traces;
@@ -275,7 +276,7 @@ impl Draft {
         let (format, mut event) = match &line.event {
             Some(trace) => self.trace(trace)?,
             None if line.rpc.is_some() && call.is_none() => return Ok(false),
-            None => self.figure2(line, call)?,
+            None => self.figure2(line, call, number)?,
         };
         let (known, is_first) = (self.test.format, self.test.events.is_empty());
         self.test.format = match (known, format) {
@@ -367,6 +368,7 @@ impl Draft {
         afterwards::mark_starts(&mut test);
         afterwards::drop_other_terms(&mut test);
         afterwards::drop_relative_commits(&mut test);
+        self.dialect.grants.report(&mut test);
         if self.dialect.lacks_leaders {
             test.guesses.push(("the winner of the election".to_owned(), "LeaderId"));
             if let Err(line) = afterwards::name_leaders(&mut test) {
@@ -404,7 +406,8 @@ impl Draft {
         {
             let odd = finding.line;
             let reason = format!(
-                "the indexes of its entries don't follow `PrevLogIndex`, and this may explain the odd line {odd}"
+                "the indexes of its entries don't follow `PrevLogIndex`, and this may explain the odd line {odd}. \
+                 If followers place entries by their own index, say `Index=EntryIndex`"
             );
             test.unread = Some(Unread { line, reason, count: 1 });
         }

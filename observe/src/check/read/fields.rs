@@ -8,7 +8,7 @@ use serde::{Deserialize, Deserializer};
 use serde_json::value::RawValue;
 
 /// The names that [`Names::add`] accepts for our side.
-pub(super) const OURS: [&str; 19] = [
+pub(super) const OURS: [&str; 20] = [
     "Term",
     "CandidateId",
     "LastLogIndex",
@@ -18,6 +18,7 @@ pub(super) const OURS: [&str; 19] = [
     "PrevLogIndex",
     "PrevLogTerm",
     "Entries",
+    "EntryIndex",
     "LeaderCommit",
     "Success",
     "MatchIndex",
@@ -87,6 +88,11 @@ impl Names {
     pub(super) fn unseen(&self) -> impl Iterator<Item = &str> {
         let names = self.0.iter().filter(|meaning| !meaning.is_seen).map(|meaning| &*meaning.theirs);
         names.filter(|name| !["currentTerm", "votedFor", "commitIndex", "lastApplied"].contains(name))
+    }
+
+    /// Whether receivers place each entry by its own index.
+    pub(super) fn places_entries(&self) -> bool {
+        self.0.iter().any(|meaning| meaning.ours == "EntryIndex")
     }
 
     pub(super) fn ignores(&self, theirs: &str) -> bool {

@@ -6,6 +6,7 @@ use serde::Deserialize;
 use serde_json::value::RawValue;
 
 use super::calls::{Call, LogEntry, Reply, Request, Says};
+use super::grants::Grants;
 use super::values::{Name, Number, hash, reason};
 use super::{Draft, Line, Names, Read, traces};
 use crate::check::event::{Act, Entry, EntryId, Event, Format, Kind, Message, State, Voters};
@@ -52,6 +53,7 @@ pub(super) struct Dialect {
     commits_from_zero: bool,
     /// The code with which a follower accepts entries.
     success: Option<String>,
+    pub(super) grants: Grants,
     /// Whether a request of a leader has not named its sender.
     pub(super) lacks_leaders: bool,
     /// The last index of a candidate with an empty log.
@@ -90,8 +92,8 @@ fn needed<T>(value: Option<T>, name: &str) -> Read<T> {
 
 impl Draft {
     /// Returns the event of a line with this call, or with only a state.
-    pub(super) fn figure2(&mut self, line: &Line<'_>, call: Option<&Call<'_>>) -> Read<(Format, Event)> {
-        let mut event = Event::default();
+    pub(super) fn figure2(&mut self, line: &Line<'_>, call: Option<&Call<'_>>, number: usize) -> Read<(Format, Event)> {
+        let mut event = Event { line: number, ..Event::default() };
         if let Some(call) = call {
             self.act(line, call, &mut event)?;
             call.layout.guesses.iter().for_each(|(theirs, ours)| self.guess(theirs, ours));
@@ -136,14 +138,23 @@ impl Draft {
         let term = request.map(|request| request.term).or(call.reply.as_ref().and_then(|reply| reply.term));
         let mut message = Message { kind, from, to, term: needed(term, "Term")?.get(), ..Message::default() };
         if let Some(request) = request {
-            event.entries = self.request(&mut message, request);
+            let places_entries = call.layout.request.as_ref().is_some_and(|layout| layout.places_entries);
+            event.entries = self.request(&mut message, request, places_entries);
         }
         let Some(reply) = &call.reply else {
             event.act = Act::Send(message);
             return Ok(());
         };
         let term = reply.term.map_or(message.term, Number::get);
-        let accepts = self.accepts(message, reply, term);
+        let accepts = match (reply.says, &call.layout.reply) {
+            (Says::Code(code), Some(layout)) if kind == Kind::Vote => {
+                let is_noted = request.and(line.state.as_ref()).is_some_and(|state| {
+                    state.voted_for == named && state.current_term.map(Number::get) == Some(message.term)
+                });
+                self.dialect.grants.read(&layout.name, code.get(), is_noted, event.line)
+            }
+            _ => self.accepts(message, reply, term),
+        };
         event.is_vague = accepts.is_none();
         let accepts = accepts.unwrap_or(true);
         if request.is_some() {
@@ -175,12 +186,12 @@ impl Draft {
         }
     }
 
-    fn request(&mut self, message: &mut Message, request: &Request<'_>) -> Box<[Entry]> {
+    fn request(&mut self, message: &mut Message, request: &Request<'_>, places_entries: bool) -> Box<[Entry]> {
         let (Number(mut index), term) = (request.index, request.index_term.get());
         // No leader has written an entry without a term: it stands for the start of the log, or for "no entries".
         let leading = request.entries.iter().take_while(|entry| entry.term.0 <= 0).count();
         let real = request.entries[leading..].iter().take_while(|entry| entry.term.0 > 0).count();
-        let entries = &request.entries[leading..][..real];
+        let mut entries = &request.entries[leading..][..real];
         if real < request.entries.len() {
             self.guess("an entry without a term", "a placeholder");
         }
@@ -189,7 +200,13 @@ impl Draft {
         }
         if let Some(own) = entries.first().and_then(|entry| entry.index).filter(|&own| own > 0) {
             let distance = own.saturating_sub(index);
-            self.dialect.is_misplaced |= *self.dialect.distance.get_or_insert(distance) != distance;
+            let usual = *self.dialect.distance.get_or_insert(distance);
+            let repeats = places_entries && distance < usual;
+            self.dialect.is_misplaced |= usual != distance && !repeats;
+            if repeats {
+                let is_old = |entry: &&LogEntry<'_>| entry.index.is_some_and(|own| own.saturating_sub(index) < usual);
+                entries = &entries[entries.iter().take_while(is_old).count()..];
+            }
         }
         let is_start = term == 0 && (-1..=1).contains(&index);
         if message.kind == Kind::Vote {
@@ -204,7 +221,7 @@ impl Draft {
         let index = if is_start && real == 0 { 0 } else { self.dialect.index(Number(index)) };
         message.entry = EntryId { index, term: if index == 0 { 0 } else { term } };
         if message.kind == Kind::Append {
-            (message.count, message.commit) = (real as u64, self.dialect.commit(request.commit));
+            (message.count, message.commit) = (entries.len() as u64, self.dialect.commit(request.commit));
         }
         entries.iter().zip(index + 1..).map(|(entry, index)| self.entry(entry, index)).collect()
     }

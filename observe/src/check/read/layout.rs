@@ -30,12 +30,16 @@ pub(super) struct RequestLayout {
     pub(super) index_term: Place,
     pub(super) entries: Place,
     pub(super) commit: Place,
+    /// Whether the receiver places each entry by its own index.
+    pub(super) places_entries: bool,
 }
 
 #[derive(Debug)]
 pub(super) struct ReplyLayout {
     pub(super) term: Place,
     pub(super) says: Place,
+    /// The name of that field.
+    pub(super) name: String,
     /// The value that stands for yes, if the user has named one.
     pub(super) yes: Option<String>,
     pub(super) matched: Place,
@@ -195,6 +199,7 @@ impl<'a, 'b> Part<'a, 'b> {
         if kind == Kind::Append {
             let fit = |name: &str, field: &Field<'_>| u8::from(field.is_list() && has(name, "entr|log"));
             request.entries = self.needed("Entries", &fit)?;
+            request.places_entries = self.names.places_entries();
             let fit = |name: &str, field: &Field<'_>| {
                 u8::from(field.is_number() && name.contains("commit") && !name.contains("term"))
             };
@@ -225,23 +230,20 @@ impl<'a, 'b> Part<'a, 'b> {
             Some(_) if has(name, "not|reject|fail|deny|denied|refus|conflict|stale|outdate|invalid|err|pre") => 0,
             Some(_) if has(name, "grant|succe") => 3,
             Some(_) => 2 * u8::from(has(name, "ok|accept|agree|ack|vote|sync|result|match|append|approv")),
-            None => u8::from(
-                kind == Kind::Append && has(name, "err|stat|code|result|flag|succe") && !has(name, "index|term"),
-            ),
+            None if has(name, "index|term") => 0,
+            None if kind == Kind::Vote => {
+                u8::from(has(name, "grant|vote|stat|code|result|succe") && !has(name, "for|voter|count|num|id"))
+            }
+            None => u8::from(has(name, "err|stat|code|result|flag|succe")),
         };
         let says = self.take(ours, &fit);
         let field = says.map(|place| &self.fields.0[place]);
         let yes = field.and_then(|field| self.names.of(&field.name).find_map(|meaning| meaning.yes.clone()));
-        match field {
-            Some(field) if kind == Kind::Vote && yes.is_none() && field.flag().is_none() => {
-                let name = &field.name;
-                Err(format!(
-                    "`{name:.40}` is neither true nor false. Name its value for yes, as in `{name:.40}:1={ours}`"
-                ))
-            }
-            None if kind == Kind::Vote || kind == Kind::Append => Err(self.missing(ours)),
-            _ => Ok(ReplyLayout { term, says, yes, matched: self.take("MatchIndex", &|_, _| 0) }),
+        if field.is_none() && (kind == Kind::Vote || kind == Kind::Append) {
+            return Err(self.missing(ours));
         }
+        let name = field.map(|field| format!("{:.40}", field.name)).unwrap_or_default();
+        Ok(ReplyLayout { term, says, name, yes, matched: self.take("MatchIndex", &|_, _| 0) })
     }
 
     fn is_pre_vote(&self) -> bool {
