@@ -41,16 +41,19 @@ impl<M: StateMachine> Receiver for Reception<M> {
             Load::Parcels(_) | Load::Skips(_) | Load::Hashes(_) if self.identity.is_removed(from) => Ok(()),
             Load::Skips(fates) => pass(Input::Skips(from, fates)),
             Load::Hashes(hashes) => pass(Input::Hashes(from, hashes)),
-            Load::Parcels(parcels) => parcels.into_iter().try_for_each(|parcel| {
-                pass(match parcel {
-                    Parcel::Request(id, request) => Input::Request((from, id), request),
-                    Parcel::Reply(id, reply) => {
-                        let unreadable =
-                            |why| Reply::Again(format!("this program can't read the answer of {from}: {why}"));
-                        Input::Reply(id, encoding::decode(&reply).unwrap_or_else(unreadable))
+            Load::Parcels(parcels) => {
+                let unreadable = |why| Reply::Again(format!("this program can't read the answer of {from}: {why}"));
+                let (mut requests, mut replies) = (vec![], vec![]);
+                for parcel in parcels {
+                    match parcel {
+                        Parcel::Request(id, request) => requests.push((id, request)),
+                        Parcel::Reply(id, reply) => {
+                            replies.push((id, encoding::decode(&reply).unwrap_or_else(unreadable)));
+                        }
                     }
-                })
-            }),
+                }
+                pass(Input::Parcels(from, requests, replies))
+            }
         }
     }
 

@@ -9,6 +9,7 @@ mod events;
 pub(crate) mod facts;
 pub(crate) mod flight;
 mod gather;
+mod held;
 mod members;
 pub(crate) mod notices;
 mod proposals;
@@ -37,6 +38,7 @@ use self::desk::{Desk, Handed};
 use self::facts::Facts;
 use self::flight::{Flight, RecordedNode};
 use self::gather::Gather;
+use self::held::Held;
 use self::members::Joins;
 use self::notices::{Notice, Notices};
 use self::replies::{Asker, Replies};
@@ -81,10 +83,8 @@ pub(crate) enum Input<M: StateMachine> {
     Hashed(Hashed),
     /// The state machine has taken the leader's snapshot, or can't read it.
     Replaced(Result<(), Error>),
-    /// A request of another server.
-    Request(Asker, Request),
-    /// The reply to a request of this server.
-    Reply(u64, Reply<M::Answer>),
+    /// Requests of another server, and its replies.
+    Parcels(NodeId, Vec<(u64, Request)>, Vec<(u64, Reply<M::Answer>)>),
     Disk(Report<M>),
     /// The state machine has applied all entries up to this one.
     Applied(LogIndex),
@@ -148,8 +148,7 @@ pub(crate) struct Server<M: StateMachine> {
     own_inputs: Sender<Input<M>>,
     clock: Clock,
     leader_clock: LeaderClock,
-    /// The messages that wait until a write is durable.
-    held: BTreeMap<PersistId, Vec<Message>>,
+    held: Arc<Held>,
     /// The requests that wait until their log entry is applied.
     proposed: BTreeMap<(LogIndex, Term), Origin>,
     asks: Asks<M>,
@@ -238,9 +237,16 @@ impl<M: StateMachine> Server<M> {
             machine.halt(why);
         }
         let states = sys::spawn("raft-state", move || machine.run(&jobs))?;
-        let reports = sender.clone();
-        // An error means that the server has ended.
-        let (disk, writes) = disk::start(storage, later.clone(), move |report| _ = reports.send(Input::Disk(report)))?;
+        let held = Arc::new(Held::new(Arc::clone(&links)));
+        // A flight recording must have the end of a write before the replies that follow from it.
+        let (reports, waiting) = (sender.clone(), parts.flight.is_none().then(|| Arc::clone(&held)));
+        let (disk, writes) = disk::start(storage, later.clone(), move |report| {
+            if let (Report::Written(id, _), Some(waiting)) = (&report, &waiting) {
+                waiting.release(*id);
+            }
+            // An error means that the server has ended.
+            _ = reports.send(Input::Disk(report));
+        })?;
         node.observe();
         let mut server = Self {
             asks: Asks::new(node.boot()),
@@ -257,7 +263,7 @@ impl<M: StateMachine> Server<M> {
             own_inputs: sender.clone(),
             clock,
             leader_clock: LeaderClock::default(),
-            held: BTreeMap::new(),
+            held,
             proposed: BTreeMap::new(),
             gather: Gather::default(),
             roster,
@@ -366,7 +372,7 @@ impl<M: StateMachine> Server<M> {
         while let Some(output) = self.node.poll() {
             match output {
                 Output::Send { message, after: None } => self.links.send(message),
-                Output::Send { message, after: Some(write) } => self.held.entry(write).or_default().push(message),
+                Output::Send { message, after: Some(write) } => self.held.add(write, message),
                 Output::Persist { id, write } => {
                     let task = match write.snapshot {
                         None => {
@@ -454,14 +460,10 @@ impl<M: StateMachine> Server<M> {
             Input::Hashes(other, hashes) => self.hear_hashes(other, hashes),
             Input::Hashed(hashed) => self.hashed(hashed),
             Input::Replaced(result) => self.rebuilt(&result),
-            Input::Request(asker, Request::Propose(_)) if !self.replies.begin(asker) => {}
-            Input::Request(asker, request) => {
-                let from = Origin::There(asker);
-                if let Some(reply) = self.serve(now, request, from) {
-                    self.reply(from, reply);
-                }
+            Input::Parcels(other, requests, replies) => {
+                requests.into_iter().for_each(|(id, request)| self.requested(now, (other, id), request));
+                replies.into_iter().for_each(|(id, reply)| self.replied(id, reply));
             }
-            Input::Reply(id, reply) => self.replied(id, reply),
             Input::Disk(report) => self.took_disk(now, report)?,
             Input::Applied(index) => self.node.applied(now, index)?,
             Input::Unreadable(index) => self.send_to_disk(Task::File(FAILED, Skip::Unreadable.line(index).into())),
@@ -535,10 +537,18 @@ impl<M: StateMachine> Server<M> {
     fn written(&mut self, now: Instant, id: PersistId) -> Result<()> {
         self.node.persisted(now, id)?;
         self.gather.write_ends(id, now);
-        while let Some(first) = self.held.first_entry().filter(|first| *first.key() <= id) {
-            first.remove().into_iter().for_each(|message| self.links.send(message));
-        }
+        self.held.release(id);
         Ok(())
+    }
+
+    /// Handles the request of another server, unless it repeats a proposal.
+    fn requested(&mut self, now: Instant, asker: Asker, request: Request) {
+        let (from, is_proposal) = (Origin::There(asker), matches!(request, Request::Propose(_)));
+        if (!is_proposal || self.replies.begin(asker))
+            && let Some(reply) = self.serve(now, request, from)
+        {
+            self.reply(from, reply);
+        }
     }
 
     /// Handles a request. Returns the reply, or `None` if it comes later.

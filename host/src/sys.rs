@@ -58,6 +58,10 @@ pub(crate) trait System {
 pub(crate) trait File: Send + Sync {
     /// Writes to the end.
     fn append(&self, bytes: &[u8]) -> io::Result<()>;
+    /// Writes from `offset` on, which is at most the length. Afterwards, [`append`](Self::append) must not be used.
+    fn write_at(&self, offset: usize, bytes: &[u8]) -> io::Result<()>;
+    /// Cuts off the bytes from `length` on.
+    fn shorten(&self, length: usize) -> io::Result<()>;
     /// Makes the content durable, but not the name. After an error, the process must end: the system may regard the lost
     /// data as written, so a second attempt can succeed without an effect.
     fn sync(&self) -> io::Result<()>;
@@ -76,6 +80,8 @@ pub(crate) trait Listener: Send + Sync {
 pub(crate) trait Stream: Send + Sync + Debug {
     fn read(&self, buffer: &mut [u8]) -> io::Result<usize>;
     fn write_all(&self, bytes: &[u8]) -> io::Result<()>;
+    /// Writes as many bytes as the system takes without waiting, and returns their number.
+    fn write_now(&self, bytes: &[u8]) -> io::Result<usize>;
     /// Waits for the next byte, and leaves it in the stream. Returns `None` at the end.
     fn peek(&self) -> io::Result<Option<u8>>;
     /// Whether `read` would return at once, with bytes, the end or an error.

@@ -4,7 +4,7 @@
 use std::collections::VecDeque;
 use std::error::Error;
 use std::fs::{self, File};
-use std::io::{self, Read, Write};
+use std::io::{self, Read, Seek, Write};
 use std::net::{TcpListener, TcpStream};
 use std::sync::mpsc::{self, Receiver, Sender};
 use std::sync::{Arc, Mutex};
@@ -38,7 +38,10 @@ fn main() -> Result<(), Box<dyn Error>> {
         process::exit(0);
     });
     fs::create_dir_all(folder)?;
-    let log = File::create(format!("{folder}/log"))?;
+    // A sync is fastest if the write replaces earlier bytes.
+    let mut log = File::create(format!("{folder}/log"))?;
+    (0..512).try_for_each(|_| log.write_all(&[0; 64 << 10]))?;
+    log.sync_all().and_then(|()| log.rewind())?;
     match position.parse::<usize>()? {
         0 => Ok(lead(log, &servers)?),
         position => Ok(follow(&log, TcpListener::bind(servers[position].0)?.accept()?.0)?),

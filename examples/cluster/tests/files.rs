@@ -44,15 +44,17 @@ fn names(cluster: &Cluster, id: u64) -> Vec<String> {
 }
 
 /// Returns the start of each record and the end of the last one, or `None` if the last record is incomplete. A receipt
-/// follows each record, and has the form of a record.
+/// follows each record, and has the form of a record. Zeros reserve the space for further ones.
 fn records(log: &[u8]) -> Option<Vec<usize>> {
     let (mut places, mut place) = (vec![], 8);
-    while let Some(length) = log.get(place..).and_then(|rest| rest.first_chunk::<4>()) {
+    while let Some(length) =
+        log.get(place..).and_then(|rest| rest.first_chunk::<4>()).filter(|length| **length != [0; 4])
+    {
         places.push(place);
         place += 12 + usize::try_from(u32::from_le_bytes(*length)).expect("small");
     }
     places.push(place);
-    (place == log.len()).then_some(places)
+    (log.get(place..)?.iter().all(|&byte| byte == 0) && log[place - 1] != 0).then_some(places)
 }
 
 #[test]
@@ -121,7 +123,9 @@ fn a_torn_write_is_dropped_and_nothing_else() {
     assert_eq!(cluster.say(&["put", "long", &"v".repeat(40_000)]), "ok");
     until("S1 has all of it", || cluster.dump(1).filter(|dump| dump.ends_with("vvv")));
     let path = cluster.file(1, "log");
-    kill_at_rest(&mut cluster, |_| fs::metadata(&path).expect("its log").len() > 40_000);
+    kill_at_rest(&mut cluster, |_| {
+        records(&fs::read(&path).expect("its log")).and_then(|mut all| all.pop()) > Some(40_000)
+    });
     let mut whole = fs::read(&path).expect("it was written");
     let places = records(&whole).expect("it is complete");
     let last = places.windows(2).position(|places| places[1] - places[0] > 40_000).expect("a long record");
@@ -131,7 +135,7 @@ fn a_torn_write_is_dropped_and_nothing_else() {
     let lost = |from: usize, to: usize| [&whole[..from], &vec![0; to - from], &whole[to..]].concat();
     let cases = [
         ("all of it", whole.clone(), 0),
-        ("zeros after it", [&whole[..], &[0; 512]].concat(), 512),
+        ("zeros after it", [&whole[..], &[0; 512]].concat(), 0),
         ("its first byte", whole[..=last].into(), 1),
         ("all but its last byte", whole[..end - 1].into(), end - 1 - last),
         ("zeros at its end", lost(page, end), end - last),

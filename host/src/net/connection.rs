@@ -84,6 +84,8 @@ struct Pinned {
     /// the rest of that frame could be taken for the next one.
     reader: Mutex<Option<BufReader<Incoming>>>,
     channel: Mutex<Channel>,
+    /// The rest of a frame that the system has not taken at once.
+    unsent: Mutex<Vec<u8>>,
 }
 
 /// The incoming bytes of a stream.
@@ -164,6 +166,16 @@ impl Connection {
         }
     }
 
+    /// Begins a frame without waiting. Returns whether all of it has left: if not, the next [`send`](Self::send) begins with
+    /// its rest. `None` if the frame was not taken.
+    pub(crate) fn offer(&self, bytes: &[u8]) -> io::Result<Option<bool>> {
+        match &self.way {
+            Way::Pinned(way) => way.offer(bytes),
+            #[cfg(feature = "rustls")]
+            Way::Tls(_) => Ok(None),
+        }
+    }
+
     /// Waits for the next frame, and decodes it.
     ///
     /// # Errors
@@ -207,7 +219,7 @@ impl Way {
         let mut reader = BufReader::new(Incoming(Arc::clone(&stream)));
         wait(&mut reader)?;
         let channel = opening.finish(&read_block(&mut reader)?).map_err(io::Error::other)?;
-        Ok(Self::Pinned(Pinned { stream, reader: Some(reader).into(), channel: channel.into() }))
+        Ok(Self::Pinned(Pinned::new(stream, reader, channel)))
     }
 
     fn accept(stream: Arc<dyn Stream>, identity: &Identity) -> io::Result<(Self, NodeId)> {
@@ -222,18 +234,37 @@ impl Way {
         let accepted = identity.party()?.accept(&greeting, system().random()?);
         let (channel, from, answer) = accepted.map_err(io::Error::other)?;
         write_blocks(&*stream, [&answer[..]])?;
-        Ok((Self::Pinned(Pinned { stream, reader: Some(reader).into(), channel: channel.into() }), NodeId(from)))
+        Ok((Self::Pinned(Pinned::new(stream, reader, channel)), NodeId(from)))
     }
 }
 
 impl Pinned {
+    fn new(stream: Arc<dyn Stream>, reader: BufReader<Incoming>, channel: Channel) -> Self {
+        Self { stream, reader: Some(reader).into(), channel: channel.into(), unsent: Mutex::default() }
+    }
+
     fn send(&self, bytes: &[u8]) -> io::Result<()> {
+        let mut unsent = self.unsent.locked();
+        self.seal(bytes, &mut unsent)?;
+        self.stream.write_all(&std::mem::take(&mut *unsent))
+    }
+
+    fn offer(&self, bytes: &[u8]) -> io::Result<Option<bool>> {
+        let mut unsent = self.unsent.locked();
+        if !unsent.is_empty() {
+            return Ok(None);
+        }
+        self.seal(bytes, &mut unsent)?;
+        let written = self.stream.write_now(&unsent)?;
+        unsent.drain(..written);
+        Ok(Some(unsent.is_empty()))
+    }
+
+    /// Appends the records of a frame.
+    fn seal(&self, bytes: &[u8], to: &mut Vec<u8>) -> io::Result<()> {
         let length = u32::try_from(bytes.len()).map_err(io::Error::other)?.to_le_bytes();
-        let frame = [&length, bytes].concat();
-        let mut channel = self.channel.locked();
-        let records = frame.chunks(RECORD_MAX).map(|part| channel.seal(part));
-        let records = records.collect::<Result<Vec<_>, _>>().map_err(io::Error::other)?;
-        write_blocks(&*self.stream, records.iter().map(|record| &record[..]))
+        let (frame, mut channel) = ([&length, bytes].concat(), self.channel.locked());
+        frame.chunks(RECORD_MAX).try_for_each(|part| add_block(to, &channel.seal(part).map_err(io::Error::other)?))
     }
 
     /// Waits for the next frame, and returns it with its length.
@@ -300,11 +331,14 @@ pub(crate) fn wait(reader: &mut impl BufRead) -> io::Result<()> {
 /// Writes blocks of bytes, each with its length.
 pub(super) fn write_blocks<'a>(stream: &dyn Stream, blocks: impl IntoIterator<Item = &'a [u8]>) -> io::Result<()> {
     let mut bytes = vec![];
-    for block in blocks {
-        bytes.extend(u32::try_from(block.len()).map_err(io::Error::other)?.to_le_bytes());
-        bytes.extend(block);
-    }
+    blocks.into_iter().try_for_each(|block| add_block(&mut bytes, block))?;
     stream.write_all(&bytes)
+}
+
+fn add_block(to: &mut Vec<u8>, block: &[u8]) -> io::Result<()> {
+    to.extend(u32::try_from(block.len()).map_err(io::Error::other)?.to_le_bytes());
+    to.extend(block);
+    Ok(())
 }
 
 pub(super) fn read_block(stream: &mut impl Read) -> io::Result<Vec<u8>> {

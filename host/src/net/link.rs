@@ -25,6 +25,8 @@ const IDLE_ASKS_AFTER: Duration = Duration::from_secs(1);
 pub(super) const RECEIPT_AFTER: Duration = Duration::from_millis(250);
 /// The sender looks for receipts, and for the end of the connection, at most this often.
 const LOOK_AFTER: Duration = Duration::from_millis(2);
+/// Another thread may [offer](Link::offer) loads for this time after a look.
+const OFFERS_FOR: Duration = Duration::from_millis(10);
 /// The longest part of a load, in bytes.
 pub(super) const PART: usize = 16 << 10;
 /// The longest load, in bytes.
@@ -138,6 +140,16 @@ impl Link {
         self.send_frame(&bytes[..1])
     }
 
+    /// Sends a short load without waiting, like [`Connection::offer`].
+    pub(super) fn offer(&mut self, load: &Load) -> io::Result<Option<bool>> {
+        if self.is_old || self.looked.elapsed() > OFFERS_FOR {
+            return Ok(None);
+        }
+        let frame = postcard::to_allocvec(load).map_err(io::Error::other)?;
+        let offered = if frame.len() <= PART { self.connection.offer(&frame)? } else { None };
+        Ok(offered.inspect(|_| self.count(&frame)))
+    }
+
     /// Asks for the receipt of the last frames, or for a sign of life.
     pub(super) fn idle(&mut self) -> io::Result<()> {
         self.look()?;
@@ -147,11 +159,15 @@ impl Link {
 
     fn send_frame(&mut self, frame: &[u8]) -> io::Result<()> {
         self.look()?;
+        self.count(frame);
+        self.connection.send(frame)
+    }
+
+    fn count(&mut self, frame: &[u8]) {
         if self.in_flight() == 0 {
             self.waits = Clock::start();
         }
         self.sent += frame.len() as u64;
-        self.connection.send(frame)
     }
 
     /// Reads the receipts that have arrived. Fails if the connection has ended, or is silent.

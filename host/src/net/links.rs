@@ -26,6 +26,8 @@ const QUEUE_MAX: u64 = 64 << 20;
 const LOAD_MIN: u64 = 64;
 /// The number of bytes above which a frame gets no more parcels.
 const PARCELS_MAX: u64 = 256 << 10;
+/// The number of bytes up to which the caller may send a load itself.
+const DIRECT_MAX: u64 = 4 << 10;
 /// The shortest time between two urgent heartbeats.
 const BEAT: Duration = Duration::from_millis(20);
 /// The time between two attempts to bring letters to a server, or to find it at a new address.
@@ -52,6 +54,18 @@ struct Queue {
 struct Level {
     queued: AtomicU64,
     in_flight: AtomicU64,
+    /// The link and its edition, while its thread waits for a load.
+    parked: Mutex<Option<(Link, u64)>>,
+}
+
+impl Level {
+    /// Sends a load on the caller's thread, which saves the time to wake another one. Like [`Link::offer`].
+    fn offer(&self, load: &Load, edition: u64) -> Option<bool> {
+        let mut parked = self.parked.locked();
+        let is_free = self.queued.load(Ordering::Acquire) == 0;
+        let (link, _) = parked.as_mut().filter(|(_, carried)| is_free && *carried == edition)?;
+        link.offer(load).inspect_err(|_| *parked = None).ok()?
+    }
 }
 
 pub(crate) struct Links {
@@ -199,6 +213,13 @@ impl Links {
             routes.queues.insert((to, lane), Queue { loads, level, beat: None });
         }
         let (queue, bytes) = (&routes.queues[&(to, lane)], LOAD_MIN.max(bytes as u64));
+        let edition = self.shared.edition.load(Ordering::Relaxed);
+        let load = match (bytes <= DIRECT_MAX).then(|| queue.level.offer(&load, edition)).flatten() {
+            Some(true) => return,
+            // An empty load carries the rest.
+            Some(false) => Load::Parcels(vec![]),
+            None => load,
+        };
         // A full queue drops the load, like an overloaded network.
         if queue.level.queued.load(Ordering::Relaxed) < QUEUE_MAX {
             queue.level.queued.fetch_add(bytes, Ordering::Relaxed);
@@ -261,7 +282,7 @@ impl Courier {
                 }
             }
             self.report();
-            self.level.queued.fetch_sub(bytes, Ordering::Relaxed);
+            self.level.queued.fetch_sub(bytes, Ordering::Release);
         }
     }
 
@@ -269,19 +290,22 @@ impl Courier {
     fn next(&mut self, loads: &Receiver<(Load, u64)>) -> Option<(Load, u64)> {
         let since = Clock::start();
         let (mut load, mut bytes) = loop {
-            let Some(link) = &mut self.link else { break loads.recv().ok()? };
-            match loads.recv_timeout(RECEIPT_AFTER) {
+            let Some(link) = self.link.take() else { break loads.recv().ok()? };
+            *self.level.parked.locked() = Some((link, self.edition));
+            let next = loads.recv_timeout(RECEIPT_AFTER);
+            self.link = self.level.parked.locked().take().map(|(link, _)| link);
+            match next {
                 Ok(first) => break first,
                 Err(RecvTimeoutError::Disconnected) => return None,
                 // The other side would close an idle link.
-                Err(RecvTimeoutError::Timeout) if link.idle().is_err() || since.elapsed() > IDLE_MAX / 2 => {
-                    self.link = None
+                Err(RecvTimeoutError::Timeout) => {
+                    _ = self.link.take_if(|link| link.idle().is_err() || since.elapsed() > IDLE_MAX / 2)
                 }
-                Err(RecvTimeoutError::Timeout) => {}
             }
             self.report();
         };
         while let Load::Parcels(parcels) = &mut load
+            && self.lane == Lane::Parcels
             && bytes < PARCELS_MAX
             && let Ok((Load::Parcels(more), length)) = loads.try_recv()
         {

@@ -1,11 +1,13 @@
 //! A file of records. Each record holds the writes that share one sync.
 //!
 //! ```text
-//! "raftlog2"  { length: u32 | checksum of the length: u32 | checksum of the bytes: u32 | bytes }*
+//! "raftlog2"  { length: u32 | checksum of the length: u32 | checksum of the bytes: u32 | bytes }*  zeros
 //! ```
 //!
 //! The bytes of each record end in the seal of the file: 16 random bytes and 0xfe. When a record is durable, an empty record
 //! follows it, as its receipt. The first record is durable with its receipt before the file gets its name.
+//!
+//! Zeros reserve the space for the next records. A sync within them is faster, because the length of the file stays.
 //!
 //! A power cut during a write loses any part of the new record, because the parts reach the disk in any order. In their
 //! place, the file has zeros, or old data of the disk. The server has reported nothing of this torn record, so it may drop
@@ -34,12 +36,18 @@ const SEALED: u8 = 0xfe;
 const SEAL: usize = 17;
 /// The last byte of each record in the logs of earlier versions, which have neither seals nor receipts.
 const END: u8 = 0xff;
+/// The number of zeros that are written at once.
+const RESERVE: usize = 64 << 10;
+/// The longest record that gets new zeros. For longer ones, the zeros would cost more than they save.
+const SHORT: usize = RESERVE / 16;
 
 pub(crate) struct LogFile {
     file: Box<dyn File>,
     seal: Vec<u8>,
-    /// The length of the file.
+    /// The end of the records.
     end: usize,
+    /// The end of the zeros.
+    reserved: usize,
 }
 
 /// Damage that a crash cannot explain.
@@ -61,7 +69,7 @@ pub(crate) struct Corrupt {
 /// The records of a file, each with its position.
 pub(crate) struct Found {
     pub(crate) records: Vec<(usize, Vec<u8>)>,
-    /// The length of the torn record at the end.
+    /// The length of the torn record at the end. Zeros alone are none.
     pub(crate) torn: usize,
     /// The seal and the length of the complete records.
     end: (Vec<u8>, usize),
@@ -75,24 +83,38 @@ impl LogFile {
         content.extend(MAGIC);
         frame(&mut content, record, &seal);
         content.extend(receipt(content.len(), &seal));
-        Ok(Self { file: files::replace(path, files::OWNER, &content)?, seal, end: content.len() })
+        Ok(Self { file: files::replace(path, files::OWNER, &content)?, seal, end: content.len(), reserved: 0 })
     }
 
     /// Appends a record. When this returns, the record is durable. After an error, the content of the disk is unknown,
     /// and the process must end.
     pub(crate) fn append(&mut self, record: &[u8]) -> io::Result<()> {
         self.write(&framed(record, &self.seal))?;
+        if record.len() <= SHORT && self.reserved <= self.end {
+            self.reserve()?;
+        }
         self.file.sync()?;
         self.write(&receipt(self.end, &self.seal))
     }
 
     fn write(&mut self, bytes: &[u8]) -> io::Result<()> {
+        self.file.write_at(self.end, bytes)?;
         self.end += bytes.len();
-        self.file.append(bytes)
+        Ok(())
     }
 
-    /// Makes the last receipt durable, and notes the end of the log in the file `note`.
+    fn reserve(&mut self) -> io::Result<()> {
+        self.reserved = self.end + RESERVE;
+        match self.file.write_at(self.end, &vec![0; RESERVE]) {
+            // The last free bytes are still good for records.
+            Err(error) if error.kind() == io::ErrorKind::StorageFull => Ok(()),
+            written => written,
+        }
+    }
+
+    /// Frees the zeros, makes the last receipt durable, and notes the end of the log in the file `note`.
     pub(crate) fn close(&self, note: &Path) -> io::Result<()> {
+        self.file.shorten(self.end)?;
         self.file.sync()?;
         files::replace(note, files::OWNER, &[&self.seal[..], &(self.end as u64).to_le_bytes()].concat()).map(drop)
     }
@@ -182,7 +204,8 @@ fn scan(bytes: &[u8]) -> Result<Found, (usize, usize, String)> {
             Err(found) => return Err((records.len() + 1, at, found)),
         }
     }
-    Ok(Found { records, torn: rest.len(), end: (seal.to_vec(), bytes.len() - rest.len()) })
+    let torn = if rest.iter().all(|&byte| byte == 0) { 0 } else { rest.len() };
+    Ok(Found { records, torn, end: (seal.to_vec(), bytes.len() - rest.len()) })
 }
 
 /// Whether a damaged record of a log without receipts is torn: it is cut off, or its end and all after it are zeros. This

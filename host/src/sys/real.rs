@@ -101,6 +101,17 @@ impl File for fs::File {
         Write::write_all(&mut &*self, bytes)
     }
 
+    fn write_at(&self, offset: usize, bytes: &[u8]) -> io::Result<()> {
+        #[cfg(unix)]
+        return std::os::unix::fs::FileExt::write_all_at(self, bytes, offset as u64);
+        #[cfg(not(unix))]
+        return (&mut &*self).seek(SeekFrom::Start(offset as u64)).and_then(|_| self.append(bytes));
+    }
+
+    fn shorten(&self, length: usize) -> io::Result<()> {
+        self.set_len(length as u64)
+    }
+
     fn sync(&self) -> io::Result<()> {
         self.sync_data()
     }
@@ -140,6 +151,13 @@ impl Stream for TcpStream {
         Write::write_all(&mut &*self, bytes)
     }
 
+    fn write_now(&self, bytes: &[u8]) -> io::Result<usize> {
+        match platform::write_now(self, bytes) {
+            Err(error) if matches!(error.kind(), ErrorKind::WouldBlock | ErrorKind::Interrupted) => Ok(0),
+            written => written,
+        }
+    }
+
     fn peek(&self) -> io::Result<Option<u8>> {
         let mut first = [0];
         loop {
@@ -166,6 +184,14 @@ impl Stream for TcpStream {
     }
 }
 
+/// The stream must belong to one thread, because this changes its mode.
+#[cfg(not(target_os = "linux"))]
+pub(super) fn write_unblocked(mut stream: &TcpStream, bytes: &[u8]) -> io::Result<usize> {
+    stream.set_nonblocking(true)?;
+    let written = stream.write(bytes);
+    stream.set_nonblocking(false).and(written)
+}
+
 #[cfg(unix)]
 mod platform {
     use std::os::unix::fs::OpenOptionsExt;
@@ -190,12 +216,22 @@ mod platform {
     pub(super) fn peek_now(stream: &TcpStream) -> io::Result<()> {
         Ok(rustix::net::recv(stream, &mut [0][..], RecvFlags::PEEK | RecvFlags::DONTWAIT).map(drop)?)
     }
+
+    #[cfg(target_os = "linux")]
+    pub(super) fn write_now(stream: &TcpStream, bytes: &[u8]) -> io::Result<usize> {
+        use rustix::net::SendFlags;
+        Ok(rustix::net::send(stream, bytes, SendFlags::DONTWAIT | SendFlags::NOSIGNAL)?)
+    }
+
+    #[cfg(not(target_os = "linux"))]
+    pub(super) use super::write_unblocked as write_now;
 }
 
 #[cfg(windows)]
 mod platform {
     use std::os::windows::fs::OpenOptionsExt;
 
+    pub(super) use super::write_unblocked as write_now;
     use super::{OpenOptions, Path, TcpStream, io};
 
     /// `FILE_FLAG_BACKUP_SEMANTICS`, without which a folder can't be opened.

@@ -138,3 +138,21 @@ fn a_connection_that_is_cut_off_in_a_frame_is_no_complete_frame() {
         }
     }
 }
+
+#[test]
+fn an_offer_never_waits_for_the_reader_and_loses_no_frame() {
+    let (ends, listener) = (Ends::new("offers"), TcpListener::bind("127.0.0.1:0").expect("a free port"));
+    let address = listener.local_addr().expect("it is bound");
+    let frame = |number: usize| (number, "x".repeat(3_001));
+    thread::scope(|scope| {
+        let server = scope.spawn(|| Connection::accept(Arc::new(listener.accept()?.0), &ends.server));
+        let client = Connection::open(address, NodeId(1), &ends.client, Hello::Client).expect("it listens");
+        let (server, _) = server.join().expect("no panic").expect("a known key");
+        let offer = |number| client.offer(&encode(&frame(number)).expect("short")).expect("it is open");
+        // Nobody reads, so the buffers fill up.
+        let last = (0..).find(|&number| offer(number) == Some(false)).expect("an endless range");
+        assert_eq!(offer(0), None);
+        scope.spawn(move || client.send(&encode(&frame(last + 1)).expect("short")).expect("it reads"));
+        (0..=last + 1).for_each(|number| assert_eq!(server.receive::<(usize, String)>().ok(), Some(frame(number))));
+    });
+}

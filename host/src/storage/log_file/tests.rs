@@ -6,6 +6,7 @@ fn log(name: &str, records: &[&[u8]]) -> Vec<u8> {
     let path = folder.join("log");
     let mut log = LogFile::create(&path, records[0]).expect("a log");
     records[1..].iter().for_each(|record| log.append(record).expect("a write"));
+    log.close(&folder.join("end")).expect("a note");
     std::fs::read(&path).expect("it was written")
 }
 
@@ -78,4 +79,19 @@ fn logs_of_earlier_versions_keep_their_rules() {
         damaged[at] ^= 1;
         assert_eq!(scanned(&damaged), Err(2), "byte {at}");
     }
+}
+
+#[test]
+fn short_records_fill_the_reserved_zeros_and_damage_before_them_is_found() {
+    let folder = raftarium_kit::Folder::new("reserved");
+    let mut log = LogFile::create(&folder.join("log"), b"start").expect("a log");
+    let [first, mut second] = [b"one", b"two"].map(|record| {
+        log.append(record).expect("a write");
+        std::fs::read(folder.join("log")).expect("it was written")
+    });
+    assert_eq!(first.len(), second.len());
+    assert_eq!(read(&second), Ok(vec![b"start".to_vec(), b"one".to_vec(), b"two".to_vec()]));
+    assert_eq!(scan(&second).map(|found| found.torn), Ok(0));
+    second[log.end - receipt(0, &log.seal).len() - 1] ^= 1;
+    assert_eq!(read(&second), Err(5));
 }

@@ -10,10 +10,11 @@
 //!
 //! A sync can also fail. Like on ext4 and XFS, the lost data is then still readable, and no later sync saves it.
 //!
-//! A sector is never lost while it is overwritten, so a file keeps its synced bytes when it grows.
+//! A sector is never lost while it is overwritten, so a file keeps the synced bytes that no write changes.
 
 use std::collections::BTreeMap;
 use std::io::{self, ErrorKind};
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -57,50 +58,45 @@ struct Content {
     disk: Vec<u8>,
     /// The content that programs read.
     cache: Vec<u8>,
-    /// The system regards this many bytes as written.
-    clean: usize,
-    /// The length after each write since then.
-    lengths: Vec<usize>,
+    /// The bytes of each write since the last sync.
+    writes: Vec<Range<usize>>,
     is_locked: bool,
 }
 
 impl Content {
-    /// The start of the pages that the next sync writes.
-    fn changed(&self) -> usize {
-        self.clean / PAGE * PAGE
+    /// Returns the pages that the next sync writes.
+    fn changed(&self) -> Option<Range<usize>> {
+        let start = self.writes.iter().map(|write| write.start).min()?;
+        let end = self.writes.iter().map(|write| write.end).max()?;
+        Some(start / PAGE * PAGE..end.next_multiple_of(PAGE).min(self.cache.len()))
     }
 
     fn sync(&mut self) {
-        if self.lengths.is_empty() {
-            return;
+        if let Some(pages) = self.changed() {
+            self.disk.resize(self.disk.len().clamp(pages.end, self.cache.len()), 0);
+            self.disk[pages.clone()].copy_from_slice(&self.cache[pages]);
+            self.settle();
         }
-        let from = self.changed();
-        self.disk.resize(from, 0);
-        self.disk.extend(&self.cache[from..]);
-        self.settle();
     }
 
     fn settle(&mut self) {
-        self.clean = self.cache.len();
-        self.lengths.clear();
+        self.writes.clear();
     }
 
     /// Returns the content of the disk if only some of the changed pages reach it.
     fn torn(&self, dice: &mut Dice, stale: &[u8]) -> Vec<u8> {
-        let (old, new) = (self.disk.len(), self.cache.len());
         let mut bytes = self.disk.clone();
-        if self.lengths.is_empty() {
-            return bytes;
-        }
+        let Some(pages) = self.changed() else { return bytes };
+        let (old, new) = (self.disk.len(), pages.end);
         bytes.resize(new.max(old), 0);
         let block = [512, PAGE][dice.index(2)];
         // Lost blocks are rare in some power cuts, and frequent in others.
         let lost_in_10 = dice.index(11);
-        for at in (self.changed()..new).step_by(block) {
+        for at in pages.step_by(block) {
             let end = new.min(at + block);
             if dice.index(10) >= lost_in_10 {
                 // The block was written after any of the changes, and may lack the later ones.
-                let length = self.lengths[dice.index(self.lengths.len())];
+                let length = self.writes[dice.index(self.writes.len())].end;
                 let end = if dice.index(2) == 0 { end } else { length.clamp(at, end) };
                 bytes[at..end].copy_from_slice(&self.cache[at..end]);
             } else if at >= old && dice.index(2) == 0 {
@@ -233,12 +229,14 @@ impl Disk {
         Ok(())
     }
 
-    fn append(&mut self, at: usize, bytes: &[u8]) -> io::Result<()> {
+    fn write(&mut self, at: usize, offset: usize, bytes: &[u8]) -> io::Result<()> {
         self.change(false)?;
-        let room = self.capacity.map_or(bytes.len(), |capacity| capacity.saturating_sub(self.used()).min(bytes.len()));
-        let content = &mut self.contents[at];
-        content.cache.extend_from_slice(&bytes[..room]);
-        content.lengths.push(content.cache.len());
+        let inside = (self.contents[at].cache.len() - offset).min(bytes.len());
+        let free = self.capacity.map_or(bytes.len(), |capacity| capacity.saturating_sub(self.used()));
+        let (room, content) = ((inside + free).min(bytes.len()), &mut self.contents[at]);
+        content.cache[offset..offset + inside].copy_from_slice(&bytes[..inside]);
+        content.cache.extend_from_slice(&bytes[inside..room]);
+        content.writes.push(offset..offset + room);
         if room < bytes.len() { Err(ErrorKind::StorageFull.into()) } else { Ok(()) }
     }
 
@@ -303,7 +301,20 @@ struct Handle {
 
 impl File for Handle {
     fn append(&self, bytes: &[u8]) -> io::Result<()> {
-        here(|disk| disk.append(self.at, bytes))
+        here(|disk| disk.write(self.at, disk.contents[self.at].cache.len(), bytes))
+    }
+
+    fn write_at(&self, offset: usize, bytes: &[u8]) -> io::Result<()> {
+        here(|disk| disk.write(self.at, offset, bytes))
+    }
+
+    fn shorten(&self, length: usize) -> io::Result<()> {
+        here(|disk| {
+            disk.change(false)?;
+            disk.contents[self.at].cache.truncate(length);
+            disk.contents[self.at].writes.push(length..length);
+            Ok(())
+        })
     }
 
     fn sync(&self) -> io::Result<()> {

@@ -228,6 +228,30 @@ impl End {
         with(|world| world.network.pipe(self.0[0]).timeout.map(|timeout| world.now + timeout))
     }
 
+    /// Sends a packet. Returns false if the buffers are full.
+    fn offer(&self, packet: &[u8]) -> io::Result<bool> {
+        let [incoming, id] = self.0;
+        with(|world| {
+            let (now, answer) = (world.now, world.now + world.network.latency * 2);
+            let ends = world.network.pipe(id).ends;
+            let (is_cut, pipe) = (world.network.is_cut(ends), world.network.pipe(id));
+            if world.threads.is_dead() || !pipe.has_writer || pipe.reset.is_some_and(|at| at <= now) {
+                return Err(ErrorKind::BrokenPipe.into());
+            }
+            let has_room = pipe.bytes < BUFFER;
+            // The other system answers with a reset, so only a later write fails.
+            if !pipe.has_reader && !pipe.is_silent && !is_cut {
+                [incoming, id].into_iter().for_each(|id| _ = world.network.pipe(id).reset.get_or_insert(answer));
+                world.threads.ring(incoming);
+                return Ok(true);
+            }
+            if has_room {
+                world.send(id, packet);
+            }
+            Ok(has_room)
+        })
+    }
+
     /// Waits for a packet, and returns `take` of its pipe. Returns `None` at the end of the stream.
     fn receive<T>(&self, take: impl FnOnce(&mut Pipe) -> T) -> io::Result<Option<T>> {
         let (id, until) = (self.0[0], self.until());
@@ -267,34 +291,22 @@ impl Stream for End {
     }
 
     fn write_all(&self, bytes: &[u8]) -> io::Result<()> {
-        let [incoming, id] = self.0;
         for packet in bytes.chunks(PACKET) {
             let until = self.until();
-            while !with(|world| {
-                let (now, answer) = (world.now, world.now + world.network.latency * 2);
-                let ends = world.network.pipe(id).ends;
-                let (is_cut, pipe) = (world.network.is_cut(ends), world.network.pipe(id));
-                if world.threads.is_dead() || !pipe.has_writer || pipe.reset.is_some_and(|at| at <= now) {
-                    return Err(io::Error::from(ErrorKind::BrokenPipe));
-                }
-                let has_room = pipe.bytes < BUFFER;
-                // The other system answers with a reset, so only a later write fails.
-                if !pipe.has_reader && !pipe.is_silent && !is_cut {
-                    [incoming, id].into_iter().for_each(|id| _ = world.network.pipe(id).reset.get_or_insert(answer));
-                    world.threads.ring(incoming);
-                    return Ok(true);
-                }
-                if has_room {
-                    world.send(id, packet);
-                }
-                Ok(has_room)
-            })? {
-                if !wait(id, until) {
+            while !self.offer(packet)? {
+                if !wait(self.0[1], until) {
                     return Err(ErrorKind::WouldBlock.into());
                 }
             }
         }
         Ok(())
+    }
+
+    fn write_now(&self, bytes: &[u8]) -> io::Result<usize> {
+        // A system that is short of memory takes only a part.
+        let most = with(|world| if world.dice.index(50) == 0 { world.dice.index(bytes.len() + 1) } else { PACKET });
+        let packet = &bytes[..bytes.len().min(most).min(PACKET)];
+        Ok(if !packet.is_empty() && self.offer(packet)? { packet.len() } else { 0 })
     }
 
     fn peek(&self) -> io::Result<Option<u8>> {
