@@ -10,12 +10,11 @@ const OURS = `raftarium ${registration.scope} `;
 /** Marks the versions whose workers note their windows. The first release has no notes. */
 const NOTED = " noted";
 const CACHE = OURS + VERSION + NOTED;
+/** The milliseconds between two downloads. */
+const PAUSE = 10;
 const OPTIONS = { ignoreVary: true };
 
-addEventListener("install", (event) => {
-  const requests = FILES.map((file) => new Request(new URL(file, registration.scope), { cache: "no-cache" }));
-  event.waitUntil(caches.open(CACHE).then((cache) => cache.addAll(requests)));
-});
+addEventListener("install", (event) => event.waitUntil(store()));
 
 addEventListener("message", (event) => {
   if (event.data === "take over") skipWaiting();
@@ -32,6 +31,20 @@ addEventListener("fetch", (event) => {
   if (request.url.startsWith(`${registration.scope}build/`)) return event.respondWith(fetchAndKeep(request));
   event.respondWith(answer(request, isNewWindow ? undefined : clientId));
 });
+
+/** Stores the files one by one, with pauses. All at once, they would delay the first clicks on the page. */
+async function store() {
+  const cache = await caches.open(CACHE);
+  try {
+    for (const file of FILES) {
+      await cache.add(new Request(new URL(file, registration.scope), { cache: "no-cache" }));
+      await new Promise((resolve) => setTimeout(resolve, PAUSE));
+    }
+  } catch (error) {
+    await caches.delete(CACHE);
+    throw error;
+  }
+}
 
 /** The address of the note that contains the version of a window. Each version's cache has the notes of its windows. */
 const noteOf = (id) => `${registration.scope}?window=${id}`;
