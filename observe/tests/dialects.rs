@@ -403,6 +403,20 @@ fn an_old_vote_and_a_late_vote_for_the_leader_break_no_rule() {
 }
 
 #[test]
+fn a_vote_that_changes_within_a_term_is_no_old_vote() {
+    let noted = |line, term: u8, vote: u8| with(line, "state", json!({"currentTerm": term, "votedFor": vote}));
+    let refusal = |at, to| vote(at, [0, to], 2, [0, 0], false);
+    for lines in [
+        vec![noted(first(200, 1), 1, 2)],
+        vec![vote(200, [2, 1], 2, [0, 0], true), noted(refusal(400, 1), 2, 0)],
+        vec![noted(refusal(200, 2), 2, 1), vote(400, [2, 1], 2, [0, 0], false)],
+    ] {
+        let report = read(&text(&lines), &[]);
+        assert_eq!(report.broken.first().map(|it| it.finding.rule), Some(Rule::OneVotePerTerm), "{lines:?}");
+    }
+}
+
+#[test]
 fn a_vote_as_a_number_needs_its_value_for_yes() {
     let text = text(&[first(5, 1)]).replace(r#""VoteGranted":true"#, r#""IsVote":1"#);
     let reason = &read(&text, &["IsVote=VoteGranted"]).unknown[0].unread.reason;

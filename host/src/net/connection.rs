@@ -215,7 +215,7 @@ impl Way {
             return super::tls::Stream::open(tls, Incoming(stream), &host, ends, identity.cluster()).map(Self::Tls);
         }
         let (opening, greeting) = identity.party()?.connect(to.0, system().random()?).map_err(io::Error::other)?;
-        write_blocks(&*stream, [&greeting[..]])?;
+        write_block(&*stream, &greeting)?;
         let mut reader = BufReader::new(Incoming(Arc::clone(&stream)));
         wait(&mut reader)?;
         let channel = opening.finish(&read_block(&mut reader)?).map_err(io::Error::other)?;
@@ -233,7 +233,7 @@ impl Way {
         let greeting = read_block(&mut reader)?;
         let accepted = identity.party()?.accept(&greeting, system().random()?);
         let (channel, from, answer) = accepted.map_err(io::Error::other)?;
-        write_blocks(&*stream, [&answer[..]])?;
+        write_block(&*stream, &answer)?;
         Ok((Self::Pinned(Pinned::new(stream, reader, channel)), NodeId(from)))
     }
 }
@@ -328,10 +328,10 @@ pub(crate) fn wait(reader: &mut impl BufRead) -> io::Result<()> {
     }
 }
 
-/// Writes blocks of bytes, each with its length.
-pub(super) fn write_blocks<'a>(stream: &dyn Stream, blocks: impl IntoIterator<Item = &'a [u8]>) -> io::Result<()> {
+/// Writes a block of bytes with its length.
+pub(super) fn write_block(stream: &dyn Stream, block: &[u8]) -> io::Result<()> {
     let mut bytes = vec![];
-    blocks.into_iter().try_for_each(|block| add_block(&mut bytes, block))?;
+    add_block(&mut bytes, block)?;
     stream.write_all(&bytes)
 }
 

@@ -11,7 +11,7 @@ use bytes::Bytes;
 use raftarium_core::{LogIndex, NodeId};
 use serde::{Deserialize, Serialize};
 
-use super::connection::{Incoming, connect, decode, encode, read_block, write_blocks};
+use super::connection::{Incoming, connect, decode, encode, read_block, write_block};
 use crate::address::Address;
 use crate::sys::Stream;
 
@@ -34,7 +34,7 @@ pub(crate) fn post(address: &Address, letters: &[Letter]) -> io::Result<()> {
     let stream = connect(address)?;
     stream.set_timeout(super::connection::ANSWER_MAX)?;
     stream.write_all(&[FIRST])?;
-    write_blocks(&*stream, [&encode(&letters)?[..]])
+    write_block(&*stream, &encode(&letters)?)
 }
 
 /// Returns the letters, if this new connection brings some.

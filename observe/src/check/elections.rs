@@ -2,7 +2,7 @@
 
 use super::event::{Act, Event, Format, Kind, Server};
 use super::finding::{Excuse, Finding, Rule};
-use super::history::Place;
+use super::history::{Place, TERMS_MAX};
 use super::judge::{Checked, Judge};
 
 /// The vote of a server in a term.
@@ -63,6 +63,18 @@ impl Judge<'_> {
         self.test.events.get(reign.place..=self.horizon()).is_some_and(|events| events.iter().any(is_order))
     }
 
+    /// Whether `votedFor` can be left from an earlier term: the server has granted no vote in this one, and `candidate` got
+    /// votes before.
+    fn is_old_vote(&self, term: u64, candidate: Server) -> bool {
+        let (server, votes) = (self.event.server, &self.history.votes);
+        let earlier = votes.range(..(term, Server(0), Server(0))).rev().take(TERMS_MAX);
+        self.test.format == Format::Calls
+            && candidate != server
+            && !votes.contains_key(&(term, candidate, server))
+            && self.ballot(term, server).is_none_or(|first| first.proof == Proof::Request)
+            && earlier.map(|(&(_, to, _), _)| to).any(|to| to == candidate)
+    }
+
     fn ballot(&self, term: u64, voter: Server) -> Option<Ballot> {
         let counts = |ballot: &Ballot| ballot.proof == Proof::Promise || !self.has_restarted(voter, ballot);
         self.ballots.get(&(term, voter)).copied().filter(counts)
@@ -107,11 +119,11 @@ impl Judge<'_> {
         let (Some(term), Some(vote)) = (state.term, state.vote) else { return Ok(()) };
         if let Some(candidate) = vote {
             let is_harmless = self.is_elected(term, candidate, |place| place <= self.place);
-            // Each vote has a line of its own. Without one, the variable is left from an earlier term.
-            let is_old = self.test.format == Format::Calls
-                && candidate != server
-                && !self.history.votes.contains_key(&(term, candidate, server));
-            return if is_harmless || is_old { Ok(()) } else { self.vote(term, server, candidate, Proof::Memory) };
+            return if is_harmless || self.is_old_vote(term, candidate) {
+                Ok(())
+            } else {
+                self.vote(term, server, candidate, Proof::Memory)
+            };
         }
         let Some(first) = self.ballot(term, server) else { return Ok(()) };
         // etcd writes the line of a vote before it sets the variable.

@@ -97,7 +97,7 @@ fn the_owner_of_a_certificate_is_blamed_and_not_the_server_that_refuses_it() {
 fn a_fault_that_is_still_open_comes_first_in_the_remedy() {
     for seed in [9212, 9213] {
         assert!(with_seed(seed).report().remedy.starts_with("Check the certificate"));
-        // Without these lines, the restart is a fault of its own.
+        // The restart counts as a fault if no line shows a planned stop.
         let is_kept = |line: &&str| ["shut", "signal"].iter().all(|word| !line.to_lowercase().contains(word));
         let cut = |(name, bytes): &(String, Vec<u8>)| {
             let kept: String = String::from_utf8_lossy(bytes).split_inclusive('\n').filter(is_kept).collect();

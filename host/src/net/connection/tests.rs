@@ -59,8 +59,8 @@ impl Ends {
             });
             let (client, _) = outside.accept().expect("the client");
             let inside = TcpStream::connect(address(&inside)).expect("it listens");
-            write_blocks(&inside, [&read_block(&mut &client).expect("the greeting")[..]]).expect("it reads");
-            write_blocks(&client, [&read_block(&mut &inside).expect("the answer")[..]]).expect("it reads");
+            write_block(&inside, &read_block(&mut &client).expect("the greeting")).expect("it reads");
+            write_block(&client, &read_block(&mut &inside).expect("the answer")).expect("it reads");
             let blocks = std::iter::from_fn(|| read_block(&mut &client).ok()).collect();
             // The server may have closed the connection already.
             let _ = inside.write_all(&tamper(blocks)).and_then(|()| inside.shutdown(Shutdown::Write));
@@ -149,7 +149,7 @@ fn an_offer_never_waits_for_the_reader_and_loses_no_frame() {
         let client = Connection::open(address, NodeId(1), &ends.client, Hello::Client).expect("it listens");
         let (server, _) = server.join().expect("no panic").expect("a known key");
         let offer = |number| client.offer(&encode(&frame(number)).expect("short")).expect("it is open");
-        // Nobody reads, so the buffers fill up.
+        // The server does not read yet, so the buffers fill up.
         let last = (0..).find(|&number| offer(number) == Some(false)).expect("an endless range");
         assert_eq!(offer(0), None);
         scope.spawn(move || client.send(&encode(&frame(last + 1)).expect("short")).expect("it reads"));
