@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::io;
 use std::net::ToSocketAddrs;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
@@ -54,6 +54,8 @@ struct Queue {
 struct Level {
     queued: AtomicU64,
     in_flight: AtomicU64,
+    /// Whether the link has failed, and has carried nothing since.
+    is_broken: AtomicBool,
     /// The link and its edition, while its thread waits for a load.
     parked: Mutex<Option<(Link, u64)>>,
 }
@@ -116,6 +118,12 @@ impl Links {
     pub(crate) fn about(&self, server: NodeId, age_max: Duration) -> Option<About> {
         let (about, age) = self.shared.abouts.locked().get(&server).map(|(about, since)| (*about, since.elapsed()))?;
         (age <= age_max).then(|| About { wall: about.wall + age, ..about })
+    }
+
+    /// Whether the link for the messages to a server has failed, as it does when the server stops.
+    pub(crate) fn is_broken(&self, server: NodeId) -> bool {
+        let routes = self.routes.locked();
+        routes.queues.get(&(server, Lane::Messages)).is_some_and(|queue| queue.level.is_broken.load(Ordering::Relaxed))
     }
 
     /// Replaces the letters that all links carry.
@@ -265,7 +273,9 @@ impl Courier {
         while let Some((load, mut bytes)) = self.next(loads) {
             // The other side may have closed the old link.
             let was_open = self.link.is_some();
-            match self.send(&load).or_else(|error| if was_open { self.send(&load) } else { Err(error) }) {
+            let sent = self.send(&load).or_else(|error| if was_open { self.send(&load) } else { Err(error) });
+            self.level.is_broken.store(sent.is_err(), Ordering::Relaxed);
+            match sent {
                 Ok(()) => {
                     if !std::mem::replace(&mut is_reached, true) {
                         tracing::info!("{id} reaches {to} again");
@@ -297,9 +307,11 @@ impl Courier {
             match next {
                 Ok(first) => break first,
                 Err(RecvTimeoutError::Disconnected) => return None,
-                // The other side would close an idle link.
                 Err(RecvTimeoutError::Timeout) => {
-                    _ = self.link.take_if(|link| link.idle().is_err() || since.elapsed() > IDLE_MAX / 2)
+                    let broken = self.link.take_if(|link| link.idle().is_err());
+                    self.level.is_broken.store(broken.is_some(), Ordering::Relaxed);
+                    // The other side would close an idle link.
+                    self.link.take_if(|_| since.elapsed() > IDLE_MAX / 2);
                 }
             }
             self.report();

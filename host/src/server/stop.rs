@@ -12,6 +12,8 @@ use crate::storage::disk::Task;
 
 /// The time between two looks at a stop.
 const PAUSE: Duration = Duration::from_millis(10);
+/// The longest wait for a successor, whatever the election timeout is.
+const HANDOVER_MAX: Duration = Duration::from_secs(10);
 
 /// A stop that has begun.
 #[derive(Clone, Copy)]
@@ -38,7 +40,8 @@ impl<M: StateMachine> Server<M> {
         match stop {
             Stop::Delayed(until) if now < until && self.facts.delays.exist() => return false,
             Stop::Delayed(_) => {
-                self.stop = Some(Stop::Ending(now + self.node.config().settings().election_timeout_max * 2))
+                let elections = self.node.config().settings().election_timeout_max * 2;
+                self.stop = Some(Stop::Ending(now + elections.min(HANDOVER_MAX)));
             }
             Stop::Ending(until) if now >= until => return true,
             Stop::Ending(_) => {}
@@ -64,11 +67,12 @@ impl<M: StateMachine> Server<M> {
             self.node.membership().is_voter(follower.id())
                 && only.is_none_or(|only| only == follower.id())
                 && follower.last_contact().is_some_and(|at| now.since(at) < timeout)
+                && !self.links.is_broken(follower.id())
                 && (!must_apply || applies(follower.id()))
         });
         let best = can_lead.max_by_key(|follower| (applies(follower.id()), follower.matched()));
         let Some(successor) = best.map(|follower| follower.id()) else { return false };
-        if self.node.transferring_to().is_none() {
+        if self.node.transferring_to().is_none_or(|chosen| self.links.is_broken(chosen)) {
             // An error means that the successor is no voter any more. The next look finds another one.
             let _ = self.node.transfer_leadership(now, successor);
         }

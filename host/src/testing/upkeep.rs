@@ -12,6 +12,7 @@ use super::operator::put;
 use super::program::{COMPARE_EVERY, DEAD_AFTER, FOLDER, Spare};
 use crate::status::Status;
 use crate::sys::simulated::{self, MachineId};
+use crate::sys::system;
 
 fn voters(status: &Status) -> Vec<MachineId> {
     status.members.iter().filter(|member| member.is_voter).map(|member| member.id).collect()
@@ -143,8 +144,28 @@ impl Cluster {
             }
             3 => self.keep_learner(id),
             4 => self.stop_late(&server),
-            _ => server.served.ready()(SOON).and_then(Result::ok).ok_or_else(|| format!("S{id} is not ready")),
+            _ => {
+                server.served.ready()(SOON).and_then(Result::ok).ok_or_else(|| format!("S{id} is not ready"))?;
+                self.stop_before_leader(id)
+            }
         }
+    }
+
+    /// A follower stops just before its leader. Another voter must take over sooner than an election timeout allows.
+    fn stop_before_leader(&mut self, id: MachineId) -> Checked {
+        // All voters catch up, and replace their silent links.
+        self.pass(Duration::from_secs(5))?;
+        let is_other = |leader: &MachineId| *leader != id;
+        let Some(Status { leader, term, .. }) = self.status(id) else { return Ok(()) };
+        let Some(leader) = leader.filter(is_other).and_then(|leader| self.server(leader)) else { return Ok(()) };
+        self.stop(id)?;
+        let _stop = leader.served.stop();
+        system().sleep(Duration::from_millis(280));
+        if !self.voters.iter().any(|voter| self.status(*voter).is_some_and(|status| status.term > term)) {
+            return Err(format!("S{} hands over to nobody, after S{id} has stopped", leader.id));
+        }
+        self.stop(leader.id)?;
+        self.calm()
     }
 
     /// A learner that is no spare gets no vote, even while a voter is down.

@@ -36,8 +36,12 @@ fn a_follower_sees_each_commit_without_a_heartbeat() {
         assert_eq!((waiting.wait(), smol::block_on(watch.changed())), (Ok(Some(nth)), Ok(nth)));
     }
     assert_eq!(watcher.wait_until(Duration::from_millis(10), |_, _| None::<()>).wait(), Ok(None));
-    // A leader with such timers would never give up a handover at its stop.
-    cluster.servers[follower].hand_over(Some(leader as u64 + 1)).wait().expect("a handover");
+
+    // The leader's stop doesn't wait for its timers either, although its successors have just left.
+    for place in [leader, (leader + 2) % 3, follower] {
+        let mut stop = cluster.servers[place].stop();
+        assert_eq!(until("it stops", || smol::block_on(smol::future::poll_once(&mut stop))), Ok(()));
+    }
     watcher.stop().wait().expect("it stops");
     assert!(matches!(watch.wait(), Err(Error::Stopped(_))));
 }

@@ -99,6 +99,12 @@ fn a_cluster_looks_after_itself() {
 }
 
 #[test]
+#[ignore = "slow"]
+fn routine_work_succeeds() {
+    Test::<Sum>::new(add).faults(&[Fault::Upkeep]).seeds(raftarium_kit::seeds("RAFTARIUM_WORLDS", 0..20)).run();
+}
+
+#[test]
 fn a_seed_always_tells_the_same_story() {
     let test = Test::<Sum>::new(add).faults(&[Fault::PowerCut, Fault::Cut, Fault::Members]);
     let story = test.story(1);
