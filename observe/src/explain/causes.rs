@@ -167,7 +167,7 @@ fn score(case: &Case<'_>, candidate: &Candidate<'_>) -> i32 {
 }
 
 impl<'a> Candidate<'a> {
-    /// Returns a candidate with one line for each place and kind.
+    /// Returns a candidate with one line for each server and kind.
     fn new(fault: Fault, proof: Proof, text: String, lines: impl IntoIterator<Item = &'a Record>) -> Self {
         let mut shown: Vec<&Record> = Vec::new();
         let mut lasts: Option<(Moment, Moment)> = None;
@@ -175,8 +175,7 @@ impl<'a> Candidate<'a> {
             let (from, to) = lasts.unwrap_or((record.since(), record.until));
             lasts = Some((from.min(record.since()), to.max(record.until)));
             let again = |known: &&Record| {
-                known.place == record.place
-                    || known.place.file == record.place.file && known.fact.repeated_by(&record.fact)
+                known.place == record.place || known.server == record.server && known.fact.repeated_by(&record.fact)
             };
             if shown.len() < 6 && !shown.iter().any(again) {
                 shown.push(record);

@@ -26,6 +26,8 @@ pub(crate) struct Record {
     /// Whether the line has a time. Otherwise, `at` is the time of a line beside it.
     pub(crate) has_time: bool,
     pub(crate) fact: Fact,
+    /// The place of the writer among the servers, once all files are read. A file can have several writers.
+    pub(crate) server: u16,
     pub(crate) place: Place,
     pub(crate) text: Arc<str>,
 }
@@ -62,19 +64,21 @@ impl Records {
         place: Place,
         text: &Arc<str>,
     ) {
+        let record = |at, fact| Record {
+            at,
+            until: at,
+            count: 1,
+            has_time: true,
+            fact,
+            server: 0,
+            place,
+            text: Arc::clone(text),
+        };
         // The lines just before this one already belong to the start.
         if let (true, Some(before)) =
             (facts.contains(&Fact::Starts), before.filter(|before| now.0 - before.0 > 2 * SECOND))
         {
-            self.all.push(Record {
-                at: before,
-                until: before,
-                count: 1,
-                has_time: true,
-                fact: Fact::Ran,
-                place,
-                text: Arc::clone(text),
-            });
+            self.all.push(record(before, Fact::Ran));
         }
         for fact in facts {
             // A new leader names itself.
@@ -86,20 +90,12 @@ impl Records {
                 // Serf's first member is the server itself, unless another one joins it in the same moment.
                 Fact::Called { name, address } if self.awaits_own_name(now) && !self.is_elsewhere(&address) => {
                     let own = [Fact::Is(name.clone()), Fact::Setting { key: "host", value: address.clone() }];
-                    self.all.extend(own.map(|fact| Record {
-                        at: now,
-                        until: now,
-                        count: 1,
-                        has_time: true,
-                        fact,
-                        place,
-                        text: Arc::clone(text),
-                    }));
+                    self.all.extend(own.map(|fact| record(now, fact)));
                     Fact::Called { name, address }
                 }
                 fact => fact,
             };
-            self.add(Record { at: now, until: now, count: 1, has_time: true, fact, place, text: Arc::clone(text) });
+            self.add(record(now, fact));
         }
     }
 

@@ -13,6 +13,7 @@ use crate::explain::servers::Servers;
 use crate::explain::states::State;
 use crate::explain::systems::System;
 use crate::explain::warnings::Warning;
+use crate::explain::words::count;
 use crate::explain::{clocks, findings, remedies, troubles};
 use crate::moment::Moment;
 
@@ -201,6 +202,9 @@ pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
     let headline = match main.map(|main| &incidents[main]).filter(|main| main.effect != Effect::SomeServers) {
         Some(main) if outages > 1 => format!("{}, in one of {outages} outages", main.headline),
         Some(main) => main.headline.clone(),
+        None if outages > 0 => {
+            format!("These logs show {}, and a separate fault", count(outages as u64, "outage", "outages"))
+        }
         None => "These logs show no time without a leader".to_owned(),
     };
     Ok(Report {

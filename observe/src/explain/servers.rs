@@ -219,8 +219,13 @@ impl Servers {
                 into.label = server.label;
             }
             into.names.extend(server.names);
-            into.records.extend(server.records);
-            into.warnings.join(server.warnings);
+            into.records.extend(server.records.into_iter().map(|record| Record { server: place as u16, ..record }));
+            let follows = into.span.zip(server.span).is_some_and(|(one, two)| one != two && one.1 <= two.0);
+            if follows && is_kin(into) {
+                into.warnings.append(server.warnings);
+            } else {
+                into.warnings.join(server.warnings);
+            }
             into.has_log = true;
             into.is_unknown = server.is_unknown;
             into.family = into.family.or(server.family);

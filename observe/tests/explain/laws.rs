@@ -67,6 +67,14 @@ fn wrongly_proved(case: &Case, report: &Report) -> Option<Code> {
 }
 
 #[test]
+fn the_headline_denies_no_outage() {
+    for case in cases::recorded() {
+        let has_outage = case.report().incidents.iter().any(|incident| incident.effect != Effect::SomeServers);
+        assert_eq!(case.report().headline.contains("no time without a leader"), !has_outage, "{}", case.name);
+    }
+}
+
+#[test]
 fn nothing_wrong_is_called_proved() {
     let wrong = |case: &Case| Some(format!("{}: {:?}", case.name, wrongly_proved(case, case.report())?));
     let failures: Vec<String> = cases::recorded().iter().filter_map(wrong).collect();

@@ -76,6 +76,16 @@ fn no_form_changes_the_answer() {
     assert!(mistakes.is_empty(), "{}", mistakes.join("\n"));
 }
 
+#[test]
+fn a_file_is_not_the_same_as_a_server() {
+    // Two servers stop in one file. A rotation separates two lines of one panic.
+    for (recording, name, seed) in [(9212, "grep -rn -C", 22), (1125, "rotated logs of pods", 147)] {
+        let (case, form) = (cases::with_seed(recording), FORMS.iter().find(|form| form.name == name).expect(name));
+        let plain = Answer::of(report(&case.files));
+        assert_eq!(mistake(&(case.name.clone(), case.files.clone()), &plain, form, seed), None);
+    }
+}
+
 /// Each recording gets as many forms as the time allows. They take turns, so all forms are used.
 #[test]
 #[ignore = "slow"]

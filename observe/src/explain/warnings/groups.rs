@@ -30,6 +30,8 @@ pub(super) struct Burst {
     /// The first and the last time.
     pub(super) span: Option<(Moment, Moment)>,
     pub(super) count: u64,
+    /// The first of the rotated files that form one log. Only another log can have a copy of these lines.
+    log: u32,
     /// The place, the whole text and the message of the first line.
     pub(super) place: Place,
     pub(super) line: String,
@@ -49,6 +51,8 @@ pub(crate) struct Warnings {
     groups: BTreeMap<Key, Group>,
     texts: BTreeMap<Level, usize>,
     bursts: usize,
+    /// The log of the last file.
+    log: u32,
 }
 
 impl Warnings {
@@ -68,7 +72,7 @@ impl Warnings {
         let span = at.map(|at| (at, at));
         let burst = || {
             let text = catalogue::cut(text.trim(), SHOWN).to_owned();
-            Burst { span, count: 1, place, line: text, message: words::message(line) }
+            Burst { span, count: 1, log: self.log, place, line: text, message: words::message(line) }
         };
         if let (Some(width), Some(last)) = (group.width, group.bursts.last_mut())
             && last.takes(span, width)
@@ -102,16 +106,24 @@ impl Warnings {
 
     /// Sets the file of all places.
     pub(crate) fn in_file(mut self, file: u32) -> Self {
-        self.all_mut().for_each(|burst| burst.place.file = file);
+        self.all_mut().for_each(|burst| (burst.place.file, burst.log) = (file, file));
+        self.log = file;
         self
     }
 
     /// Adds the warnings of the same server from another file. Files can overlap.
     pub(crate) fn join(&mut self, other: Self) {
         self.bursts += other.bursts;
+        self.log = other.log;
         for (key, group) in other.groups {
             self.groups.entry(key).or_default().bursts.extend(group.bursts);
         }
+    }
+
+    /// Adds the warnings of the file that continues the last one.
+    pub(crate) fn append(&mut self, mut next: Self) {
+        next.all_mut().for_each(|burst| burst.log = self.log);
+        self.join(Self { log: self.log, ..next });
     }
 
     /// Returns the groups with all their bursts, also those that several files have.
@@ -166,7 +178,7 @@ impl Burst {
     }
 }
 
-/// Returns the bursts of a group without the copies. If several files have lines at one time, the fullest file counts.
+/// Returns the bursts of a group without the copies. If several logs have lines at one time, the fullest log counts.
 pub(super) fn once(bursts: &[Burst]) -> Vec<&Burst> {
     let (mut timed, mut kept): (Vec<&Burst>, Vec<&Burst>) = bursts.iter().partition(|burst| burst.span.is_some());
     // Without a time, only the same text at the same place is a copy.
@@ -182,9 +194,9 @@ pub(super) fn once(bursts: &[Burst]) -> Vec<&Burst> {
         };
         let length = rest.iter().filter_map(|burst| burst.span).map(overlaps).take_while(|overlaps| *overlaps).count();
         let (together, later) = rest.split_at(length.max(1));
-        let of = |file: u32| together.iter().copied().filter(move |burst| burst.place.file == file);
-        let files: BTreeSet<u32> = together.iter().map(|burst| burst.place.file).collect();
-        let fullest = files.into_iter().rev().max_by_key(|file| of(*file).map(|burst| burst.count).sum::<u64>());
+        let of = |log: u32| together.iter().copied().filter(move |burst| burst.log == log);
+        let logs: BTreeSet<u32> = together.iter().map(|burst| burst.log).collect();
+        let fullest = logs.into_iter().rev().max_by_key(|log| of(*log).map(|burst| burst.count).sum::<u64>());
         kept.extend(fullest.into_iter().flat_map(of));
         rest = later;
     }
