@@ -5,9 +5,15 @@ use std::ffi::OsStr;
 use std::io::{self, BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus, Stdio};
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
+use std::thread;
+use std::time::Duration;
 
 use crate::error::{Error, Result};
-use crate::log;
+use crate::{log, say};
+
+/// After this time without output, the terminal names the program that a step waits for.
+const SILENCE: Duration = Duration::from_secs(5 * 60);
 
 /// Runs `command` to its end, and shows its output. During a step of the tests, the output goes to the step's log.
 ///
@@ -48,10 +54,31 @@ fn run_logged(command: &mut Command) -> io::Result<ExitStatus> {
     // `command` holds writing ends of the pipe, which would keep it open.
     command.stdout(Stdio::null()).stderr(Stdio::null());
     let mut child = child?;
-    for line in BufReader::new(reader).split(b'\n') {
-        log::write(&String::from_utf8_lossy(&line?));
-    }
+    let (sender, lines) = mpsc::channel();
+    thread::spawn(move || BufReader::new(reader).split(b'\n').try_for_each(|line| sender.send(line)));
+    copy_to_log(&lines, SILENCE, |last| {
+        say::note(format_args!("`{}` is silent. Its last line: {}", shown(command), last.trim()));
+    })?;
     child.wait()
+}
+
+/// Copies all lines. Calls `remind` with the last one after each `silence`.
+fn copy_to_log(
+    lines: &Receiver<io::Result<Vec<u8>>>,
+    silence: Duration,
+    mut remind: impl FnMut(&str),
+) -> io::Result<()> {
+    let mut last = String::new();
+    loop {
+        match lines.recv_timeout(silence) {
+            Ok(line) => {
+                last = String::from_utf8_lossy(&line?).into_owned();
+                log::write(&last);
+            }
+            Err(RecvTimeoutError::Timeout) => remind(&last),
+            Err(RecvTimeoutError::Disconnected) => return Ok(()),
+        }
+    }
 }
 
 /// Replaces this process with `command`, so that signals reach it directly. Where that is impossible, runs `command` to
@@ -116,4 +143,22 @@ fn shown(command: &Command) -> String {
         text.push("…".into());
     }
     text.join(" ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_silent_program_is_reported_with_its_last_line() {
+        let (sender, lines) = mpsc::channel();
+        ["first", "test hangs"].into_iter().try_for_each(|line| sender.send(Ok(line.into()))).expect("it is open");
+        let (mut program, mut reported) = (Some(sender), vec![]);
+        let remind = |last: &str| {
+            reported.push(last.to_owned());
+            drop(program.take());
+        };
+        copy_to_log(&lines, Duration::ZERO, remind).expect("all lines are readable");
+        assert_eq!(reported, ["test hangs"]);
+    }
 }
