@@ -14,6 +14,8 @@ const NEW_KEY: &str = "-newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes";
 pub(crate) enum Certificate {
     Valid,
     Expired,
+    /// The server's copy of the authority has expired.
+    ExpiredAuthority,
     WrongName,
     OtherAuthority,
     /// The certificate lacks the usage `clientAuth`, as those for web servers do.
@@ -29,6 +31,7 @@ pub(crate) fn issue(cluster: &Cluster, server: usize, certificate: Certificate) 
     let trusted = authority("cluster-ca")?;
     let signer = if certificate == Certificate::OtherAuthority { authority("staging-ca")? } else { trusted.clone() };
     let days = if certificate == Certificate::Expired { 0 } else { 365 };
+    let trusted_days = if certificate == Certificate::ExpiredAuthority { 0 } else { 365 };
     let usages = match certificate {
         Certificate::ServerOnly => "serverAuth",
         Certificate::ClientOnly => "clientAuth",
@@ -43,7 +46,7 @@ pub(crate) fn issue(cluster: &Cluster, server: usize, certificate: Certificate) 
     };
     let next_key = if certificate == Certificate::OtherKey { "-keyout peer.key" } else { "-keyout unused.key" };
     sh(&format!(
-        "cd {}/pki; cp {trusted}.crt ca.crt
+        "cd {}/pki; openssl x509 -in {trusted}.crt -key {trusted}.key -days {trusted_days} -out ca.crt
          printf 'subjectAltName={names}\\nextendedKeyUsage={usages}\\n' > extensions
          openssl req {NEW_KEY} -subj /CN={name} -keyout peer.key -out peer.csr
          openssl x509 -req -in peer.csr -CA {signer}.crt -CAkey {signer}.key -CAcreateserial -days {days} \

@@ -44,6 +44,11 @@ pub(crate) fn cut_between(cluster: &mut Cluster, victims: &[usize]) -> Result<In
     Ok(change(cluster, Link::CUT, |from, to| victims.contains(from) && victims.contains(to)))
 }
 
+/// Cuts all links but those of the victims, as a broken switch does if they have a second one.
+pub(crate) fn keep_only(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    Ok(change(cluster, Link::CUT, |from, to| !victims.contains(from) && !victims.contains(to)))
+}
+
 pub(crate) fn block_one_way(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     let outgoing = cluster.plan.random.bool();
     let injected = change(cluster, Link::CUT, |from, to| victims.contains(if outgoing { from } else { to }));

@@ -33,12 +33,23 @@ pub(crate) fn freeze(cluster: &mut Cluster, victims: &[usize]) -> Result<Injecte
     Ok(Injected::healed_by(move |cluster, victims| send(cluster, victims, Signal::CONT)))
 }
 
-/// Lets the victim run only in short bursts.
+/// Freezes the victims, and later kills and starts them, as a watchdog does.
+pub(crate) fn kill_frozen(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let seconds = 4.0 * cluster.plan.election_seconds() + cluster.between(3.0, 9.0);
+    freeze(cluster, victims)?;
+    cluster.pass(seconds)?;
+    cluster.end(victims, Signal::KILL);
+    cluster.start(victims)?;
+    Ok(Injected::default().with("frozen_s", seconds))
+}
+
+/// Lets the victims run only in short bursts.
 pub(crate) fn starve(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
-    let pid = cluster.pid(victims[0])?;
+    let pids = victims.iter().map(|&victim| cluster.pid(victim)).collect::<Result<Vec<_>>>()?;
     let timeout = cluster.plan.election_seconds();
     let (pause, burst) = (cluster.between(timeout * 0.8, timeout * 2.6), cluster.between(0.05, 0.4));
-    let set = move |is_frozen| signal(pid, if is_frozen { Signal::STOP } else { Signal::CONT });
+    let set =
+        move |is_frozen| pids.iter().for_each(|&pid| signal(pid, if is_frozen { Signal::STOP } else { Signal::CONT }));
     Ok(Injected::in_turns(pause, burst, set).with("pause_s", pause).with("burst_s", burst))
 }
 

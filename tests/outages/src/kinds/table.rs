@@ -6,7 +6,9 @@ use super::Victims::{
     All, Follower, Followers, Leader, LeaderAndFollower, Majority, MajorityOfFollowers, Nobody, OneOrMajority, Spare,
 };
 use super::{Effect, Kind, Need, Order, Victims};
-use crate::certificates::Certificate::{ClientOnly, Expired, OtherAuthority, OtherKey, ServerOnly, WrongName};
+use crate::certificates::Certificate::{
+    ClientOnly, Expired, ExpiredAuthority, OtherAuthority, OtherKey, ServerOnly, WrongName,
+};
 use crate::faults::{Inject, disk, host, links, planned, process, setup};
 use crate::systems::System::{self, Consul, Etcd, Nomad, Vault};
 
@@ -111,6 +113,11 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("two-leaders-killed", "not_in_log", Outage, Leader, process::kill_two_leaders).sizes(&[5]),
         kind("certificate-client-only", "certificate", Open, OneOrMajority, |c, v| setup::certificate(c, v, ClientOnly)).only(WITH_CERTIFICATES).needs(&[Need::Tls]),
         kind("leader-loses-packets", "network", Open, Leader, links::lose_at_victims),
+        kind("authority-expired", "certificate", Open, OneOrMajority, |c, v| setup::certificate(c, v, ExpiredAuthority)).only(WITH_CERTIFICATES).needs(&[Need::Tls]),
+        kind("only-one-reaches-all", "network", Outage, Follower, links::keep_only).sizes(&[5]),
+        kind("followers-starved", "no_majority", Open, MajorityOfFollowers, process::starve).also(&["leader_stalled"]),
+        kind("slow-disk-all", "slow_disk", Outage, All, disk::slow).sizes(SEVERAL),
+        kind("leader-killed-by-watchdog", "leader_stalled", Outage, Leader, process::kill_frozen),
     ]
 }
 
