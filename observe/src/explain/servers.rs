@@ -220,7 +220,9 @@ impl Servers {
             }
             into.names.extend(server.names);
             into.records.extend(server.records.into_iter().map(|record| Record { server: place as u16, ..record }));
-            let follows = into.span.zip(server.span).is_some_and(|(one, two)| one != two && one.1 <= two.0);
+            // The threads of a program write their lines slightly out of order.
+            let follows =
+                into.span.zip(server.span).is_some_and(|(one, two)| one != two && one.1.0 <= two.0.0 + SECOND / 10);
             if follows && is_kin(into) {
                 into.warnings.append(server.warnings);
             } else {

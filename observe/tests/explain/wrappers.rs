@@ -5,6 +5,9 @@ mod forms;
 mod lines;
 mod packing;
 
+use std::fs;
+use std::path::Path;
+
 use forms::{FORMS, Form, Keeps};
 use raftarium_kit::Random;
 use raftarium_observe::{Certainty, Code, Files, Log, Report, explain};
@@ -58,7 +61,18 @@ fn mistake((case, files): &(String, Vec<File>), plain: &Answer, form: &Form, see
             && (found.code == plain.code || found.certainty != Certainty::Proved)
     };
     let is_right = found.as_ref().is_ok_and(|found| found == plain || is_honest(found));
-    (!is_right).then(|| format!("{case} as {}, seed {seed}:\n  {found:?}\n  is not {plain:?}", form.name))
+    (!is_right)
+        .then(|| format!("{case} as {}, in {}:\n  {found:?}\n  is not {plain:?}", form.name, keep(&wrapped, seed)))
+}
+
+/// Writes the files of a failure, and returns their folder.
+fn keep(files: &[File], seed: u64) -> String {
+    let folder = format!("{}/wrapped-with-seed-{seed}", env!("CARGO_TARGET_TMPDIR"));
+    for (name, bytes) in files {
+        let path = Path::new(&folder).join(name);
+        fs::create_dir_all(path.parent().expect("a folder")).and_then(|()| fs::write(&path, bytes)).expect(name);
+    }
+    folder
 }
 
 #[test]
@@ -77,13 +91,31 @@ fn no_form_changes_the_answer() {
 }
 
 #[test]
-fn a_file_is_not_the_same_as_a_server() {
-    // Two servers stop in one file. A rotation separates two lines of one panic.
-    for (recording, name, seed) in [(9212, "grep -rn -C", 22), (1125, "rotated logs of pods", 147)] {
+fn rare_meetings_of_a_recording_and_a_form_keep_the_answer() {
+    const PODS: &str = "rotated logs of pods";
+    let pairs = [
+        // Two servers stop in one file.
+        (9212, "grep -rn -C", 22),
+        // A rotation separates two lines of one panic.
+        (1125, PODS, 147),
+        // A rotation separates lines whose times are out of order.
+        (12002, PODS, 1575),
+        // A rotated file begins with two announcements of a leader.
+        (12007, PODS, 3003),
+        // A rotated file has only a banner.
+        (3003, PODS, 15804),
+        (3016, PODS, 15753),
+        // The next log begins less than two seconds before the end of a short one.
+        (3044, "cat, or kubectl logs -l", 14479),
+        // A frequent line is exactly as wide as the screen.
+        (2023, "a terminal that wraps", 17327),
+    ];
+    let check = |(recording, name, seed)| {
         let (case, form) = (cases::with_seed(recording), FORMS.iter().find(|form| form.name == name).expect(name));
-        let plain = Answer::of(report(&case.files));
-        assert_eq!(mistake(&(case.name.clone(), case.files.clone()), &plain, form, seed), None);
-    }
+        mistake(&(case.name.clone(), case.files.clone()), &Answer::of(report(&case.files)), form, seed)
+    };
+    let mistakes: Vec<String> = pairs.into_iter().filter_map(check).collect();
+    assert!(mistakes.is_empty(), "{}", mistakes.join("\n"));
 }
 
 /// Each recording gets as many forms as the time allows. They take turns, so all forms are used.

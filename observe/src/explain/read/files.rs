@@ -124,8 +124,9 @@ impl Files {
     /// Adds a file of a folder that was read piece by piece. It is only counted if it is no log.
     pub fn add_member(&mut self, mut log: Log) {
         log.finish();
-        // A dump of goroutines names the program, too.
-        if log.records() > 0 || log.system.is_some() && log.reading.logged > 0 {
+        // A dump of goroutines names the program, too. A rotated file can have only a banner with warnings.
+        let warns = log.writers.iter().any(|writer| !writer.warnings.is_empty());
+        if log.records() > 0 || log.system.is_some() && (log.reading.logged > 0 || warns) {
             return self.logs.push(log);
         }
         self.skipped += 1;

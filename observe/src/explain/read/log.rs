@@ -196,7 +196,10 @@ impl Log {
     fn read_source(&mut self, mut entries: Vec<Entry<'_>>, named: usize) {
         let name = entries[0].line.source.as_deref().map(Name::from);
         let known = self.sources.iter().position(|source| source.name == name);
-        let mut source = known.map_or_else(|| Source::new(name.clone()), |index| self.sources.swap_remove(index));
+        let mut source = known.map_or_else(
+            || Source::new(name.clone(), super::names::is_run(&self.path)),
+            |index| self.sources.swap_remove(index),
+        );
         entries::fill_times(&mut entries, source.last);
         let read = |entry: &Entry<'_>| {
             let mut facts = Facts::read(&entry.line);

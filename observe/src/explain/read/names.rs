@@ -26,6 +26,12 @@ pub(super) fn family(path: &str) -> (&str, &str) {
     (folder, &name[..name.match_indices('-').map(|(at, _)| at).find(is_date).unwrap_or(name.len())])
 }
 
+/// Whether this is the file of one run of a container. The kubelet numbers them.
+pub(super) fn is_run(path: &str) -> bool {
+    let (folder, name) = family(path);
+    !folder.is_empty() && name.parse::<u32>().is_ok()
+}
+
 /// Returns the name of the file, or of its folder if every server has such a file. `None` if neither tells anything.
 pub(super) fn server(path: &str) -> Option<String> {
     let (folder, name) = family(path);

@@ -31,7 +31,12 @@ pub(super) fn repair(rows: &mut Vec<Row>) {
     let joins: Vec<bool> = rows.windows(2).zip(&fulls).map(goes_on).collect();
     let joined = joins.iter().filter(|joins| **joins).count();
     let full = || rows.iter().zip(&fulls).filter(|(_, is_full)| **is_full).map(|(row, _)| row);
-    if joined >= 2 && joined * 2 > full().count() {
+    // Repetitions of one message have the same length without any pager.
+    let letters = |row: &Row| row.bytes.iter().copied().filter(|c| matches!(c, b'g'..=b'z')).collect::<Vec<u8>>();
+    let messages: BTreeSet<Vec<u8>> = full().map(letters).collect();
+    let wrapped: BTreeSet<Vec<u8>> =
+        rows.iter().zip(&joins).filter(|(_, joins)| **joins).map(|(row, _)| letters(row)).collect();
+    if joined >= 2 && joined * 2 > full().count() || wrapped.len() >= 4 && wrapped.len() * 2 > messages.len() {
         let mut joins = joins.into_iter();
         rows.dedup_by(|next, row| {
             let joins = joins.next() == Some(true) && row.bytes.len() < super::rows::LONGEST / 2;
@@ -42,9 +47,6 @@ pub(super) fn repair(rows: &mut Vec<Row>) {
         });
         return;
     }
-    // Repetitions of one message have the same length without any pager.
-    let letters = |row: &Row| row.bytes.iter().copied().filter(|c| matches!(c, b'g'..=b'z')).collect::<Vec<u8>>();
-    let messages: BTreeSet<Vec<u8>> = full().map(letters).collect();
     let is_marked = full().all(|row| row.bytes.ends_with(b">"));
     let count = |row: &Row, sign: u8| memchr::memchr_iter(sign, &row.bytes).count();
     let is_open = |row: &Row| count(row, b'"') % 2 == 1 || count(row, b'(') > count(row, b')');

@@ -10,7 +10,7 @@ const ETCD: &str = "etcdserver etcdmain embed rafthttp raft wal snap mvcc backen
                     fileutil netutil traceutil v3compactor compactor lease etcd-client pkg schema";
 
 /// Words in banners, in errors at the start, and in stack traces.
-const SIGNS: [(&str, System); 17] = [
+const SIGNS: [(&str, System); 18] = [
     ("go.etcd.io/etcd", System::Etcd),
     ("coreos/etcd", System::Etcd),
     ("go.etcd.io/raft", System::Etcd),
@@ -24,6 +24,7 @@ const SIGNS: [(&str, System); 17] = [
     ("Error initializing core", System::Vault),
     ("Error initializing listener of type", System::Vault),
     ("github.com/hashicorp/nomad/", System::Nomad),
+    ("Nomad is not secure", System::Nomad),
     ("Nomad agent", System::Nomad),
     ("github.com/rqlite/", System::Rqlite),
     ("github.com/hashicorp/raft", System::HashiCorp),

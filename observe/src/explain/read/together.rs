@@ -85,9 +85,7 @@ fn share_ids(logs: &mut [Log]) {
     let mut families: BTreeMap<(String, String), Vec<&mut Writer>> = BTreeMap::new();
     for log in logs {
         let (folder, name) = names::family(&log.path);
-        // The kubelet numbers the runs of a container.
-        let is_run = !folder.is_empty() && name.parse::<u32>().is_ok();
-        let file = (folder.to_owned(), if is_run { "0" } else { name }.to_owned());
+        let file = (folder.to_owned(), if names::is_run(&log.path) { "0" } else { name }.to_owned());
         let is_lone = log.writers.len() == 1;
         for writer in log.writers.iter_mut().filter(|writer| !writer.is_unknown) {
             let source = writer.source.as_ref().map(|source| (source.to_string(), String::new()));

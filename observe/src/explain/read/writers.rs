@@ -32,6 +32,8 @@ pub(super) struct Source {
     id: Option<Name>,
     /// Whether the lines of several servers alternate.
     is_mixed: bool,
+    /// Whether the path of the file shows that it belongs to one container.
+    is_container: bool,
 }
 
 /// Returns the id by which a line names its own writer. One server always has the same one while it runs.
@@ -52,8 +54,8 @@ pub(super) fn id(line: &Line<'_>, facts: &mut Facts) -> Option<Name> {
 }
 
 impl Source {
-    pub(super) fn new(name: Option<Name>) -> Self {
-        Self { name, ..Self::default() }
+    pub(super) fn new(name: Option<Name>, is_container: bool) -> Self {
+        Self { name, is_container, ..Self::default() }
     }
 
     /// Returns the writer of each entry. `read` has the facts and the id of each.
@@ -72,7 +74,7 @@ impl Source {
                 index == 0 && spans[0].zip(self.last).is_none_or(|((first, _), last)| first.0 + JUMP >= last.0);
             let before = self.id.clone().filter(|_| continues);
             let lives = self.lives(&read[part.clone()], before);
-            self.is_mixed |= lives.is_none() || has_echo(&entries[part.clone()]);
+            self.is_mixed |= lives.is_none() || !self.is_container && has_echo(&entries[part.clone()]);
             // Servers that listen on all addresses write the same one.
             if self.name.is_none() && all.iter().all(|id| is_any(id)) {
                 self.is_mixed |= has_two_names(&entries[part.clone()], &read[part.clone()]);
@@ -166,7 +168,8 @@ fn parts(entries: &[Entry<'_>]) -> Vec<Range<usize>> {
     let (mut parts, mut start, mut last) = (Vec::new(), 0, None::<Moment>);
     for (index, entry) in entries.iter().enumerate() {
         let Some(at) = entry.at.filter(|_| entry.is_exact) else { continue };
-        if last.replace(at).is_some_and(|last| at.0 + JUMP < last.0) {
+        let jump = if index > 0 && entries[index - 1].opens { JUMP / 2 } else { JUMP };
+        if last.replace(at).is_some_and(|last| at.0 + jump < last.0) {
             let end = index - entries[start..index].iter().rev().take_while(|entry| entry.opens).count();
             parts.push(start..end);
             start = end;

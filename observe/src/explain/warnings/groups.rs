@@ -88,6 +88,10 @@ impl Warnings {
         }
     }
 
+    pub(crate) fn is_empty(&self) -> bool {
+        self.groups.is_empty()
+    }
+
     /// Changes all times, such as to another year or clock.
     pub(crate) fn move_times(&mut self, change: impl Fn(&mut Moment)) {
         for (first, last) in self.all_mut().filter_map(|burst| burst.span.as_mut()) {
