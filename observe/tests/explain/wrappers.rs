@@ -118,6 +118,16 @@ fn rare_meetings_of_a_recording_and_a_form_keep_the_answer() {
     assert!(mistakes.is_empty(), "{}", mistakes.join("\n"));
 }
 
+#[test]
+fn a_merged_file_keeps_its_doubts_under_a_numbered_name() {
+    let form = FORMS.iter().find(|form| form.name == "kubectl logs -f -l").expect("a form");
+    let (_, bytes) = (form.wrap)(&forms::Recording::new(&cases::with_seed(12007).files), &mut Random::new(0)).remove(0);
+    for name in ["logs/all.log", "logs/20261228.log"] {
+        let answer = Answer::of(report(&[(name.to_owned(), bytes.clone())]));
+        assert!(!answer.doubts.is_empty() && answer.certainty != Certainty::Proved, "{name}: {answer:?}");
+    }
+}
+
 /// Each recording gets as many forms as the time allows. They take turns, so all forms are used.
 #[test]
 #[ignore = "slow"]

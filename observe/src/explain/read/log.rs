@@ -197,7 +197,7 @@ impl Log {
         let name = entries[0].line.source.as_deref().map(Name::from);
         let known = self.sources.iter().position(|source| source.name == name);
         let mut source = known.map_or_else(
-            || Source::new(name.clone(), super::names::is_run(&self.path)),
+            || Source::new(name.clone(), super::names::is_container(&self.path)),
             |index| self.sources.swap_remove(index),
         );
         entries::fill_times(&mut entries, source.last);
