@@ -12,7 +12,7 @@ use crate::storage::disk::Task;
 
 /// The time between two looks at a stop.
 const PAUSE: Duration = Duration::from_millis(10);
-/// The longest wait for a successor, whatever the election timeout is.
+/// The longest wait for a successor, even with a long election timeout.
 const HANDOVER_MAX: Duration = Duration::from_secs(10);
 
 /// A stop that has begun.
