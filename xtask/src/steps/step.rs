@@ -30,12 +30,13 @@ pub(crate) enum Step {
     Peers,
     /// Random runs for 90 seconds, on all cores
     Swarm,
+    // The build of the page ends with a native program, so it would wait for the other lane.
+    /// The packed npm package in Node
+    Npm,
     /// The release build of the page
     Page,
     /// The download size of the page
     Weight,
-    /// The packed npm package in Node
-    Npm,
     /// oxlint and tsc on the JavaScript
     Scripts,
     /// The packed npm package with bundlers and other runtimes
