@@ -24,5 +24,6 @@ mod states;
 mod systems;
 mod text;
 mod troubles;
+mod twins;
 pub(crate) mod warnings;
 mod words;

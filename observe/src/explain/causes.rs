@@ -4,6 +4,7 @@ mod absence;
 mod addresses;
 mod case;
 mod links;
+mod naps;
 mod reported;
 mod speed;
 mod stops;

@@ -49,6 +49,11 @@ impl Cluster {
         };
         let is_forced = servers.records().any(|record| record.fact == Fact::Forced);
         listed.dedup_by(|later, earlier| later.1 < earlier.1 && is_old(later.0) && !is_forced);
+        // The first list can be the result of a removal.
+        let drops = sizes(|fact| matches!(fact, Fact::Dropped(_)).then_some(0));
+        if let Some(&(at, left)) = listed.first().filter(|first| drops.contains(&(first.0, 0))) {
+            listed.insert(0, (Moment(at.0 - 1), left + 1));
+        }
         let needed = sizes(|fact| if let Fact::Majority(needed) = fact { Some(*needed) } else { None });
         let (history, membership) = (History::new(&servers), membership(&servers));
         Self { history, membership, sizes: [listed, needed], servers, system, span, election }
@@ -75,7 +80,7 @@ impl Cluster {
         let [listed, needed] = self.sizes.each_ref().map(latest);
         match (listed, needed) {
             (Some((time, voters)), needed)
-                if needed.is_none_or(|(later, needed)| later < time || voters / 2 + 1 == needed) =>
+                if needed.is_none_or(|(later, needed)| later < time && time <= at || voters / 2 + 1 == needed) =>
             {
                 Some(voters)
             }

@@ -163,7 +163,7 @@ pub(crate) enum Fact {
     Trip(i64),
     /// A leader needs this many votes.
     Majority(usize),
-    /// A request for a pre-vote arrived, or an answer that grants no vote.
+    /// A request for a pre-vote arrived, or an answer that grants no vote. The name can be empty.
     Heard(Name),
     /// Somebody stops the program.
     Stops,
@@ -253,6 +253,10 @@ pub(crate) enum Fact {
     },
     /// The host doesn't have the address at which the server should listen.
     NotHere(Name),
+    /// The server runs under the ID of this other member.
+    Twin(Name),
+    /// A leader of HashiCorp takes this server off its list. The autopilot often adds it again.
+    Dropped(Name),
     /// The server starts without any data.
     Empty,
     /// The leader hasn't heard from a follower for this long, in microseconds.

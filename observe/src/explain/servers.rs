@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::explain::fact::{Fact, Name};
 use crate::explain::read::Log;
 use crate::explain::record::Record;
+use crate::explain::twins;
 use crate::explain::warnings::Warnings;
 use crate::moment::{Moment, SECOND};
 
@@ -113,7 +114,8 @@ pub(crate) fn is_local(address: &str) -> bool {
 
 impl Servers {
     /// Groups the records of all logs.
-    pub(crate) fn new(logs: Vec<Log>) -> Self {
+    pub(crate) fn new(mut logs: Vec<Log>) -> Self {
+        twins::separate(&mut logs);
         let (mut members, mut called, mut others) = (Vec::new(), Vec::new(), BTreeSet::new());
         for record in logs.iter().flat_map(|log| &log.writers).flat_map(|writer| &writer.records.all) {
             match &record.fact {
@@ -242,9 +244,10 @@ impl Servers {
             stalls(&mut server.records, server.span);
             for record in &server.records {
                 match &record.fact {
-                    Fact::Asked { peer, .. } | Fact::Got { peer, .. } | Fact::Gave { peer, .. } => {
-                        mentioned.push(peer.clone())
-                    }
+                    Fact::Asked { peer, .. }
+                    | Fact::Got { peer, .. }
+                    | Fact::Gave { peer, .. }
+                    | Fact::Denied { peer, .. } => mentioned.push(peer.clone()),
                     Fact::Unreachable { peer, .. } | Fact::Reachable(peer) | Fact::NewerTerm { peer, .. } => {
                         mentioned.push(peer.clone())
                     }

@@ -92,7 +92,8 @@ fn health(cluster: &Cluster, place: usize) -> Health {
     let last = |wanted: fn(&Fact) -> bool| {
         server.records.iter().rev().find(|record| wanted(&record.fact)).map(|record| record.until)
     };
-    let bad = last(|fact| matches!(fact, Fact::Says(Meaning::Damaged | Meaning::Forgot | Meaning::Diverged)));
+    let bad =
+        last(|fact| matches!(fact, Fact::Says(Meaning::Damaged | Meaning::Forgot | Meaning::Diverged) | Fact::Twin(_)));
     let works = last(|fact| matches!(fact, Fact::Healthy | Fact::Leads));
     if bad > works {
         return Health::BadData;

@@ -91,7 +91,10 @@ fn start(cluster: &Cluster, gap: &Gap, stalls: &BTreeSet<(usize, Moment)>) -> Op
     let others = servers.all.iter().enumerate().filter(|(other, _)| *other != last.leader);
     let end = gap.to.map_or(i64::MAX, |to| to.0);
     let began = if last.open { Moment(i64::MIN / 2) } else { last.from };
-    let near = others.flat_map(|(_, server)| server.between((from.0 - late).max(began.0 + 1), end));
+    // After its own restart, a server can't tell since when the leader is gone.
+    let is_witness = |record: &&Record| record.fact != Fact::Starts || record.at <= from;
+    let near = others
+        .flat_map(|(_, server)| server.between((from.0 - late).max(began.0 + 1), end).iter().take_while(is_witness));
     let misses = |record: &&Record| matches!(record.fact, Fact::Lost { .. } | Fact::Role { role: Role::Candidate, .. });
     let noticed = near.clone().filter(misses).map(|record| record.at).min();
     let breaks = near
@@ -259,7 +262,7 @@ fn is_odd(fact: &Fact) -> bool {
         Fact::SlowDisk(_) | Fact::Late(_) | Fact::NoContact { .. } | Fact::Lost { .. } | Fact::NoLeader => true,
         Fact::Unreachable { .. } | Fact::OtherCluster(_) | Fact::NotHere(_) | Fact::Unlisted { .. } => true,
         Fact::Refuses { why, .. } => why.is_certificate(),
-        Fact::Role { role: Role::Candidate, .. } | Fact::Empty => true,
+        Fact::Role { role: Role::Candidate, .. } | Fact::Empty | Fact::Twin(_) => true,
         _ => false,
     }
 }

@@ -1,6 +1,7 @@
 //! Loads the cases, and reads their truth.
 
 use std::collections::BTreeMap;
+use std::env;
 use std::fs;
 use std::io::{Cursor, Read as _};
 use std::path::Path;
@@ -58,17 +59,19 @@ pub(crate) fn in_folder(folder: impl AsRef<Path>) -> Vec<Case> {
     }))
 }
 
-/// Returns the recordings of `cargo xtask outages`.
+/// Returns the recordings of `cargo xtask outages`: the packed ones, and those in `RAFTARIUM_NEW_OUTAGES`.
 pub(crate) fn recorded() -> &'static [Case] {
     static CASES: LazyLock<Vec<Case>> = LazyLock::new(|| {
-        let packed = fs::File::open(Path::new(OUTAGES).join("recorded.tar.gz")).expect("the archive");
-        let mut archive = tar::Archive::new(flate2::read::GzDecoder::new(packed));
-        group(archive.entries().expect("an archive").filter_map(|entry| {
+        let packed = fs::read(Path::new(OUTAGES).join("recorded.tar.xz")).expect("the archive");
+        let mut archive = tar::Archive::new(lzma_rust2::XzReader::new(packed.as_slice(), false));
+        let mut cases = group(archive.entries().expect("an archive").filter_map(|entry| {
             let (mut entry, mut bytes) = (entry.expect("a file"), Vec::new());
             entry.read_to_end(&mut bytes).expect("readable");
             let path = entry.path().expect("a path").to_string_lossy().into_owned();
             path.split_once('/').map(|(case, name)| (case.to_owned(), (name.to_owned(), bytes)))
-        }))
+        }));
+        cases.extend(env::var_os("RAFTARIUM_NEW_OUTAGES").into_iter().flat_map(in_folder));
+        cases
     });
     &CASES
 }

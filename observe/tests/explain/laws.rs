@@ -101,6 +101,20 @@ fn no_long_outage_is_invented() {
 }
 
 #[test]
+fn no_sentence_miscounts_servers_or_starts() {
+    for case in cases::recorded().iter().filter(|case| !case.kind().ends_with("-removed")) {
+        let size = &case.expected["servers"];
+        for cause in case.report().incidents.iter().flat_map(|incident| &incident.causes) {
+            let says = |words: &str| cause.text.contains(words);
+            let is_true = (!says("the only server") || size == 1)
+                && (!says("A leader needs") || says(&format!("of {size} servers")))
+                && (!says("soon ended again") || case.kind().contains("crash-loop"));
+            assert!(is_true, "{}: {}", case.name, cause.text);
+        }
+    }
+}
+
+#[test]
 fn each_log_keeps_its_own_server() {
     for case in cases::recorded() {
         let servers = case.report().servers.iter().filter(|server| server.has_log);
@@ -120,6 +134,8 @@ fn check_parts(seeds: std::ops::Range<u64>) {
         let is_same = code == whole.cause.code || causes.any(|known| known == code);
         // A part can lack the trouble, or show a fault that the whole explains further.
         let is_true = if code == Code::NoFault { !case.shows_outage(&less) } else { case.allows(code) };
+        // Only its own log tells a machine that is off from one that is cut off, so the answer names both.
+        let is_true = is_true || case.kind().ends_with("switched-off") && less.cause.text.contains("a machine is off");
         let is_less_sure = certainty == Certainty::Unknown || rank(certainty) < rank(whole.cause.certainty);
         if !(is_same || is_true || is_less_sure || case.is_hidden() && certainty != Certainty::Proved) {
             failures.push(format!(

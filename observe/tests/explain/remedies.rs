@@ -5,7 +5,7 @@ use std::slice;
 
 use raftarium_observe::{Code, Report, Step};
 
-use crate::cases::{Case, recorded, report, with_seed};
+use crate::cases::{Case, recorded, report, seconds, with_seed};
 
 fn of_kind(kind: &str) -> impl Iterator<Item = &'static Case> {
     let cases: Vec<_> = recorded().iter().filter(|case| case.kind() == kind).collect();
@@ -112,7 +112,11 @@ fn a_fault_that_is_still_open_comes_first_in_the_remedy() {
 fn no_healed_fault_is_called_open() {
     for case in recorded().iter().filter(|case| case.report().remedy.starts_with("Another fault")) {
         let faults = case.expected["faults"].as_array().expect("a list");
-        assert!(faults.iter().any(|fault| fault["to"].is_null()), "{}: {}", case.name, case.report().remedy);
+        let stretches = case.report().servers.iter().flat_map(|lane| &lane.stretches);
+        let end = seconds(&stretches.map(|stretch| stretch.to).max().expect("a line").to_string());
+        // A starved server writes its last lines just after the end of the fault.
+        let outlasts_logs = faults.iter().any(|fault| fault["to"].as_str().is_none_or(|to| seconds(to) > end - 0.1));
+        assert!(outlasts_logs, "{}: {}", case.name, case.report().remedy);
     }
 }
 
@@ -171,4 +175,11 @@ fn a_server_that_may_have_started_again_can_be_skipped() {
     for case in of_kind("memory-exhausted").filter(|case| case.expected["seed"] == 9222) {
         assert!(case.report().remedy.contains("Skip a server that already runs"), "{}", case.report().remedy);
     }
+}
+
+#[test]
+fn a_copy_of_another_member_is_replaced_and_the_original_stays() {
+    let report = with_seed(15169).report();
+    assert!(report.cause.text.starts_with("node1 runs under the ID of node2."), "{}", report.text());
+    assert!(report.remedy.contains("member remove d4fe") && !report.remedy.contains("e78d"), "{}", report.remedy);
 }

@@ -63,7 +63,7 @@ struct Options {
     #[arg(long)]
     list: bool,
     /// Record nothing, and pack a selection of the recordings for the tests
-    #[arg(long, value_name = "FILE", num_args = 0..=1, default_missing_value = "observe/tests/outages/recorded.tar.gz")]
+    #[arg(long, value_name = "FILE", num_args = 0..=1, default_missing_value = "observe/tests/outages/recorded.tar.xz")]
     pack: Option<PathBuf>,
     /// Record one case with these programs. The batch sets this option inside the new namespaces
     #[arg(long, hide = true)]

@@ -5,8 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
-use flate2::Compression;
-use flate2::write::GzEncoder;
+use lzma_rust2::{XzOptions, XzWriter};
 use serde_json::Value;
 
 const MAX_BYTES: usize = 3_000_000;
@@ -59,7 +58,7 @@ fn select(recordings: &Path, budget: usize) -> Result<(Vec<PathBuf>, usize)> {
 }
 
 fn compress(folders: &[PathBuf]) -> Result<Vec<u8>> {
-    let mut archive = tar::Builder::new(GzEncoder::new(Vec::new(), Compression::best()));
+    let mut archive = tar::Builder::new(XzWriter::new(Vec::new(), XzOptions::with_preset(6))?);
     for folder in folders {
         for file in entries(folder)? {
             let content = fs::read(&file).with_context(|| format!("reading {}", file.display()))?;
@@ -83,7 +82,7 @@ fn entries(folder: &Path) -> Result<Vec<PathBuf>> {
 
 #[cfg(test)]
 mod tests {
-    use flate2::read::GzDecoder;
+    use lzma_rust2::XzReader;
     use serde_json::json;
 
     use super::*;
@@ -112,7 +111,7 @@ mod tests {
     fn the_archive_depends_only_on_names_and_contents() {
         let [first, second] = [recordings(), recordings()].map(|root| compress(&[root.path().join("v")]).unwrap());
         assert_eq!(first, second);
-        let mut archive = tar::Archive::new(GzDecoder::new(first.as_slice()));
+        let mut archive = tar::Archive::new(XzReader::new(first.as_slice(), false));
         let names = archive.entries().unwrap().map(|entry| entry.unwrap().path().unwrap().display().to_string());
         assert_eq!(Vec::from_iter(names), ["v/a.log", "v/expected.json"]);
     }

@@ -1,6 +1,7 @@
 //! Finds the servers that the others missed, and reads their own logs of that time.
 
 use super::case::{Case, Said};
+use super::naps;
 use crate::explain::fact::{Fact, Failure, Role};
 use crate::explain::record::Record;
 use crate::explain::states::State;
@@ -66,12 +67,36 @@ impl<'a> Absence<'a> {
         }
     }
 
-    /// Whether its log ends, although its host goes on accepting connections. A server that is cut off would complain.
-    pub(super) fn is_frozen(&self, case: &Case<'_>) -> bool {
+    /// Whether its log ends while the others miss it for long. A server that is cut off would complain.
+    pub(super) fn is_mute(&self, case: &Case<'_>) -> bool {
         let waited = case.cluster.span.1.0 - self.from.0 > 3 * case.cluster.notice().1;
+        self.away == Away::Silent && self.to.is_none() && case.server(self.server).has_log && waited
+    }
+
+    /// Whether it is mute, although its host goes on accepting connections.
+    pub(super) fn is_frozen(&self, case: &Case<'_>) -> bool {
         let accepts = self.fails(|why| why == Failure::Silent).next().is_some()
             && self.fails(|why| matches!(why, Failure::NoConnect | Failure::NoHost)).next().is_none();
-        self.away == Away::Silent && self.to.is_none() && case.server(self.server).has_log && waited && accepts
+        self.is_mute(case) && accepts
+    }
+
+    /// Returns the line that shows the end of its program, if it had been silent for long by then. The kernel closes the
+    /// connections of a program that ends, and a server that is cut off would complain.
+    pub(super) fn hung_until(&self, case: &Case<'a>) -> Option<&'a Record> {
+        let to = self.to.filter(|_| self.away == Away::Vanished)?;
+        let mut failures = case.around().filter_map(|(_, record)| match &record.fact {
+            Fact::Unreachable { peer, why } if case.named(peer) == Some(self.server) && record.until >= case.core.0 => {
+                Some((*why, record))
+            }
+            _ => None,
+        });
+        let (why, end) = failures.find(|(why, line)| match why {
+            // etcd 3.4 also reports a lost connection after its own timeout.
+            Failure::Broken => ["EOF", "reset"].iter().any(|word| line.text.contains(word)),
+            _ => matches!(why, Failure::Refused | Failure::NoConnect | Failure::NoHost),
+        })?;
+        let is_late = end.at.0 - case.trouble.to?.0 > LASTING && end.at <= to;
+        (is_late && matches!(why, Failure::Broken | Failure::Refused)).then_some(end)
     }
 
     pub(super) fn fails(&self, wanted: impl Fn(Failure) -> bool) -> impl Iterator<Item = Said<'a>> {
@@ -212,9 +237,11 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
         }
         (_, Some(wakes))
             if is_leader
-                && wakes.fact == Fact::NoQuorum
+                && me.between(wakes.at.0, wakes.at.0 + SECOND / 20).iter().any(|line| line.fact == Fact::NoQuorum)
                 && case.cluster.system != System::Etcd
-                && acts.iter().all(|act| act.at > first) =>
+                && acts
+                    .iter()
+                    .all(|act| act.at > first || act.until < first && matches!(act.fact, Fact::NoContact { .. })) =>
         {
             (Away::Slept, vec![wakes])
         }
@@ -228,6 +255,13 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
     };
     if let (Away::Slept, Some(wakes)) = (absence.away, absence.own.first()) {
         (absence.from, absence.to) = (from.min(wakes.since()), Some(wakes.at));
+    }
+    if matches!(absence.away, Away::Awake | Away::Slept)
+        && !leader_slept
+        && own_step.is_some_and(|(_, step)| step.fact == Fact::NoQuorum)
+        && let Some((wakes, last)) = naps::find(case, server, Moment(since))
+    {
+        (absence.away, absence.own, absence.to) = (Away::Slept, vec![wakes], Some(last));
     }
     Some(absence)
 }
@@ -275,6 +309,8 @@ fn back(case: &Case<'_>, server: usize, first: Moment, missed: &[Said<'_>]) -> O
     let last = missed.iter().map(|(_, record)| record.until).max().unwrap_or(first);
     let is_back = |(me, record): &(usize, &Record)| match &record.fact {
         Fact::Reachable(peer) => case.named(peer) == Some(server) || *me == server,
+        // Until its own timeout, a follower still names the dead leader when it refuses a vote.
+        Fact::Follows { .. } if *me != server && record.text.contains("have a leader") => false,
         Fact::Got { peer, .. } | Fact::Follows { leader: peer, .. } if case.named(peer) == Some(server) => true,
         Fact::Follows { .. } | Fact::Role { role: Role::Leader, .. } => *me == server,
         _ => false,
@@ -347,6 +383,11 @@ fn down<'a>(case: &Case<'a>, server: usize, missed: &[Said<'a>]) -> Option<Absen
         (_, Some(stop)) => (Away::Stopped, Some(stop)),
         _ => (Away::Vanished, starts),
     };
+    // Before a failed start, the server ran for an unknown time after its last line.
+    let fails_later = crash.is_some_and(|crash| crash.at.0 > case.core.1.0 + 5 * SECOND);
+    if fails_later && !case.trouble.is_outage() && missed.iter().all(|said| said.1.until < from) {
+        return None;
+    }
     if away == Away::Vanished {
         // It ended at some time after its last line.
         let noticed = missed.iter().map(|(_, record)| record.at).filter(|at| *at >= from).min();
@@ -363,6 +404,17 @@ fn down<'a>(case: &Case<'a>, server: usize, missed: &[Said<'a>]) -> Option<Absen
         from = noticed.unwrap_or(from).min(to.unwrap_or(case.core.1));
     }
     let restarts = spans[place..=last].chunk_by(|one, two| one.state == two.state);
-    let restarts = restarts.filter(|run| run[0].state == State::Down && away == Away::Vanished).skip(1).count();
+    let ends = restarts.filter(|run| run[0].state == State::Down && away == Away::Vanished).skip(1);
+    // Each start of Vault begins sealed.
+    let seals = |at: Moment| me.between(at.0, at.0).iter().any(|record| record.fact == Fact::Sealed);
+    let restarts = ends.filter(|run| !seals(run[0].from)).count();
+    // No further start shows the last end, but the others are refused again.
+    let is_refused_after = |end: Moment| {
+        let refusals =
+            missed.iter().filter(|said| matches!(said.1.fact, Fact::Unreachable { why: Failure::Refused, .. }));
+        refusals.map(|said| said.1.until.0).max() > Some(end.0 + LASTING)
+    };
+    let to =
+        to.filter(|to| restarts == 0 || me.span.is_none_or(|(_, end)| end.0 - to.0 > life || !is_refused_after(end)));
     Some(Absence { server, away, from, to, restarts, own: own.into_iter().collect(), missed: missed.to_vec() })
 }

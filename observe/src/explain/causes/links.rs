@@ -141,6 +141,7 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
                     Proof::Implied
                 }
             }
+            Away::Silent if absence.is_mute(case) => Proof::Hinted,
             _ if absence.fails(|why| why == Failure::NoConnect).next().is_some() => Proof::Implied,
             Away::Silent if !silent.is_empty() || is_leader => Proof::Hinted,
             _ => continue,

@@ -78,6 +78,7 @@ pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
         .iter()
         .filter_map(|row| reported(case, row))
         .chain(emptied(case))
+        .chain(copied(case))
         .chain(cut_short(case))
         .chain(forced(case))
         .collect()
@@ -187,6 +188,16 @@ fn emptied<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         ),
     };
     Some(candidate.on(servers).marking(&found, |_| "starts empty".to_owned()))
+}
+
+/// Servers run with the data of other members.
+fn copied<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let found = case.find(|fact| matches!(fact, Fact::Twin(_)));
+    let (server, Record { fact: Fact::Twin(id), .. }) = *found.first()? else { return None };
+    let (name, other) = (case.label(server), case.name(id));
+    let text = format!("{name} runs under the ID of {other}. So it has the data folder of {other}, or a copy of it.");
+    let candidate = Candidate::new(Fault::Forgot, Proof::Shown, text, found.iter().map(|said| said.1));
+    Some(candidate.on(found.iter().map(|said| said.0)).marking(&found, |_| "wrong folder".to_owned()))
 }
 
 /// etcd repairs a damaged log by cutting it off. If a majority does so, it elects a leader that lacks committed entries.

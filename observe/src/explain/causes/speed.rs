@@ -83,6 +83,20 @@ fn stalled<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
                 ..candidate.measuring(to.0 - from.0).check(format!("the state of the process on {name} (ps, top)"))
             });
         }
+        (None, Some(absence)) if absence.away == Away::Vanished => {
+            let (from, end) = (case.trouble.times(case.cluster).0, absence.hung_until(case)?);
+            let time = end.at.0 - from.0;
+            let text = format!(
+                "{name}, the leader, wrote nothing and answered nobody for {}. Only then did its host close the connections, and it started again. So the program or its machine hung.",
+                length(time)
+            );
+            let candidate =
+                Candidate::new(Fault::Stalled(time), Proof::Implied, text, [end].into_iter().chain(absence.lines()));
+            let marks = vec![Mark { server: leader, from, to: end.at, label: "frozen".to_owned() }];
+            let check =
+                format!("the log of the program that restarted {name}, and the kernel's messages (journalctl -k)");
+            return Some(Candidate { marks, ..candidate.on([leader]).measuring(time).check(check) });
+        }
         (None, Some(absence)) if absence.away == Away::Silent => {
             let text = format!(
                 "{name}, the leader, may have stood still: a paused machine, or a program without processor time."

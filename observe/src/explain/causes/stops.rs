@@ -99,6 +99,7 @@ fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     // At the edge of the logs, the reason for a stop can be just outside.
     let is_seen = case.knows_voters()
         && case.led.is_some()
+        && case.find(|fact| *fact == Fact::Empty).iter().all(|said| said.1.at < from)
         && case.trouble.is_outage()
         && lost
             .iter()
@@ -116,7 +117,9 @@ fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         Proof::Hinted
     } else if lost.iter().all(|absence| absence.is_shown()) && is_seen {
         Proof::Shown
-    } else if lost.iter().all(|absence| absence.away != Away::Silent || absence.is_frozen(case)) {
+    } else if lost.iter().all(|absence| {
+        absence.away != Away::Silent || absence.is_mute(case) && absence.fails(Failure::is_silent).next().is_some()
+    }) {
         Proof::Implied
     } else {
         Proof::Hinted
@@ -381,7 +384,9 @@ fn passed<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let longest = absent.iter().filter_map(|absence| Some(absence.to?.0 - absence.from.0)).max();
     // Heartbeats have their own connections, so they can keep a leader whose entries reach nobody.
     let members = together(case).into_iter().filter(|absence| case.is_member(absence.server));
-    if members.count() >= case.too_many().max(1) {
+    // The autopilot can remove a missed server, and add it again later.
+    let voters = absent.iter().filter_map(|absence| case.cluster.voters(absence.from)).fold(case.voters(), usize::max);
+    if members.count() >= voters.div_ceil(2).max(1) {
         let text = format!(
             "{leader} stayed the leader, but it missed {names} at the same time. Writes may have failed \
              meanwhile, and these logs don't show why."

@@ -180,7 +180,8 @@ fn register(plan: &mut Plan<'_>, member: &Member, via: Option<&Member>) {
     let (cluster, name) = (plan.cluster, name(member));
     let url = peer_url(cluster, member);
     let update = etcdctl(cluster, via).and(" member update {} --peer-urls={}", &[&id(cluster, member), &url]);
-    plan.run(&[member], format!("Register {name} at an address that the others reach."), [update]);
+    let text = format!("Register {name} at an address that the others reach. Stop here if a second server has its ID.");
+    plan.run(&[member], text, [update]);
     let with = flags(cluster, &[("initial-advertise-peer-urls", url)]);
     plan.run(&[member], format!("Restart {name} with {with}. Its --listen-peer-urls must cover this address."), []);
 }

@@ -96,6 +96,10 @@ fn votes(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
     if text.starts_with("pre-vote ") || text.starts_with("rejecting pre-vote") {
         facts.setting("pre-vote", "true");
     }
+    if text.starts_with("duplicate requestVote for same term") {
+        facts.add(Fact::Heard("".into()));
+        return true;
+    }
     if text.starts_with("heartbeat timeout") && text.contains("starting election") {
         // `heartbeat timeout reached, starting election: last-leader-addr=…`, until 1.1 `Heartbeat timeout from "…" reached`
         let old = scan(text, "heartbeat timeout from \"{}\" reached").map(|[leader]| Name::from(leader));
@@ -231,6 +235,10 @@ fn replication(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         }
         let list = line.field("servers").map(Cow::into_owned).unwrap_or_else(|| text.to_owned());
         facts.configuration(&list);
+        // JSON has the number of the command.
+        if matches!(line.field("command").as_deref(), Some("RemoveServer" | "3")) {
+            facts.facts.extend(line.field("server-id").map(|id| Fact::Dropped(Name::from(&*id))));
+        }
         // A server that joins isn't a voter yet, and doesn't log the later lists.
         if text.starts_with("initial") && list.contains("Nonvoter") {
             facts.facts.retain(|fact| !matches!(fact, Fact::Voters(_)));

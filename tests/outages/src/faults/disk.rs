@@ -128,6 +128,16 @@ pub(crate) fn clone_folder(cluster: &mut Cluster, victims: &[usize]) -> Result<I
     Ok(Injected::default())
 }
 
+/// Starts two victims with each other's folders, as after attaching the wrong volumes.
+pub(crate) fn swap_folders(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    cluster.end(victims, Signal::TERM);
+    let [one, two] = [0, 1].map(|place| &cluster.servers[victims[place]].machine);
+    let (aside, one, two) = (format!("{}/aside", one.folder), &one.data, &two.data);
+    sh(&format!("mkdir {aside} && mv {one}/* {aside} && mv {two}/* {one} && mv {aside}/* {two}"))?;
+    cluster.start(victims)?;
+    Ok(Injected::default())
+}
+
 /// Damages etcd's WAL, or the others' `raft.db`.
 pub(crate) fn damage_log(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     let system = cluster.system();

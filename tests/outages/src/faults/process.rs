@@ -43,6 +43,16 @@ pub(crate) fn kill_frozen(cluster: &mut Cluster, victims: &[usize]) -> Result<In
     Ok(Injected::default().with("frozen_s", seconds))
 }
 
+/// Ends the victims together with their machines, so that nobody closes their connections.
+pub(crate) fn switch_off(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let cut = super::links::isolate(cluster, victims)?;
+    cluster.end(victims, Signal::KILL);
+    Ok(Injected::healed_by(move |cluster, victims| {
+        cut.heal.map_or(Ok(()), |mend| mend(cluster, victims))?;
+        cluster.start(victims)
+    }))
+}
+
 /// Lets the victims run only in short bursts.
 pub(crate) fn starve(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     let pids = victims.iter().map(|&victim| cluster.pid(victim)).collect::<Result<Vec<_>>>()?;

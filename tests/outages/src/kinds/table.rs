@@ -118,6 +118,16 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("followers-starved", "no_majority", Open, MajorityOfFollowers, process::starve).also(&["leader_stalled"]),
         kind("slow-disk-all", "slow_disk", Outage, All, disk::slow).sizes(SEVERAL),
         kind("leader-killed-by-watchdog", "leader_stalled", Outage, Leader, process::kill_frozen),
+        kind("follower-far-away", "timeouts", Open, Follower, links::delay_victims).also(&["network"]),
+        kind("follower-flapping", "network", Open, Follower, links::flap),
+        kind("leader-folder-emptied", "data_lost", Open, Leader, disk::empty),
+        kind("all-starved", "leader_stalled", Open, All, process::starve).also(&["no_majority"]),
+        kind("leader-switched-off", "not_in_log", Outage, Leader, process::switch_off).needs(&[Need::Healing]),
+        kind("majority-switched-off", "no_majority", Outage, Majority, process::switch_off),
+        kind("leader-crash-loop", "not_in_log", Outage, Leader, process::crash_again),
+        kind("leader-removed", "no_fault", Planned, Leader, planned::remove_member).only(&[Etcd]),
+        kind("follower-one-way-block", "network", Open, Follower, links::block_one_way),
+        kind("folders-swapped", "data_lost", Open, Followers, disk::swap_folders).only(&[Etcd]).sizes(&[3]).also(&["wrong_address"]),
     ]
 }
 

@@ -1,0 +1,54 @@
+//! Tells a follower that stood still from one that was cut off. Both miss their leader, but the first does so only when it
+//! wakes up, and then reaches the others at once.
+
+use super::case::{Case, Said};
+use crate::explain::fact::{Fact, Failure, Role};
+use crate::explain::record::Record;
+use crate::explain::systems::System;
+use crate::moment::{Moment, SECOND};
+
+/// A server that wakes up reaches the others within this time.
+const AT_ONCE: i64 = SECOND / 10;
+/// Random timeouts of two running servers hardly ever end within this time.
+const TOGETHER: i64 = SECOND / 200;
+
+/// Returns the first complaint of a follower and the time of its last one, if it had just woken up at each of them.
+pub(super) fn find<'a>(case: &Case<'a>, server: usize, since: Moment) -> Option<(&'a Record, Moment)> {
+    let leader = case.leader().filter(|leader| *leader != server && case.server(*leader).has_log)?;
+    // The host of a stalled program accepts connections.
+    if case
+        .around()
+        .any(|said| matches!(said.1.fact, Fact::Unreachable { why: Failure::NoConnect | Failure::NoHost, .. }))
+    {
+        return None;
+    }
+    let is_timeout = |fact: &Fact| matches!(fact, Fact::Lost { .. } | Fact::Role { role: Role::Candidate, .. });
+    let complains = |(me, record): &Said<'a>| {
+        let waits = matches!(record.fact, Fact::Unreachable { why: Failure::Silent, .. } | Fact::WriteFails(_));
+        *me == server && record.at >= since && (waits || is_timeout(&record.fact))
+    };
+    let is_contact = |(me, record): Said<'a>| {
+        let peer = match &record.fact {
+            Fact::Reachable(peer) | Fact::Follows { leader: peer, .. } => Some(peer),
+            fact => fact.sender(),
+        };
+        let is_unnamed = me == leader && peer.is_some_and(|peer| peer.is_empty());
+        is_unnamed
+            || peer
+                .and_then(|peer| case.named(peer))
+                .is_some_and(|peer| [(server, leader), (leader, server)].contains(&(me, peer)))
+    };
+    let has_woken = |own: &&Record| {
+        case.around().any(|(other, record)| {
+            let is_near = |limit: i64| [record.at, record.until].iter().any(|at| (at.0 - own.at.0).abs() < limit);
+            let is_twin = ![server, leader].contains(&other) && is_timeout(&record.fact) && is_timeout(&own.fact);
+            is_near(AT_ONCE) && is_contact((other, record))
+                || is_twin && is_near(TOGETHER) && case.cluster.system != System::Etcd
+        })
+    };
+    // Whole seconds are too coarse.
+    let own: Vec<&Record> =
+        case.during().filter(complains).map(|said| said.1).filter(|own| own.at.0 % SECOND != 0).take(20).collect();
+    let last = own.iter().map(|own| own.until).max()?;
+    own.iter().all(has_woken).then_some((own[0], last))
+}
