@@ -75,7 +75,10 @@ impl<'a> Absence<'a> {
 
     /// Whether it is mute, although its host goes on accepting connections.
     pub(super) fn is_frozen(&self, case: &Case<'_>) -> bool {
-        let accepts = self.fails(|why| why == Failure::Silent).next().is_some()
+        // The streams of etcd are old connections, which also time out if the machine is off.
+        let accepts = self
+            .fails(|why| why == Failure::Silent)
+            .any(|said| !said.1.text.contains("stream") || said.1.until.0 - self.from.0 > DIAL)
             && self.fails(|why| matches!(why, Failure::NoConnect | Failure::NoHost)).next().is_none();
         self.is_mute(case) && accepts
     }

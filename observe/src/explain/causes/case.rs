@@ -151,6 +151,17 @@ impl<'a> Case<'a> {
         lists.into_iter().max().is_none_or(|(_, voters)| voters.iter().any(|voter| is_it(voter)))
     }
 
+    /// Returns the line in which the cluster removes this server during the trouble. A forced server removes all others.
+    pub(super) fn removal(&self, server: usize) -> Option<&'a Record> {
+        let found = self.find(|fact| matches!(fact, Fact::Removed(name) if self.named(name) == Some(server)));
+        let is_at_start = |line: &&Record| self.trouble.start.is_some_and(|start| line.at.0 < start.latest.0 + SECOND);
+        found
+            .first()
+            .map(|said| said.1)
+            .filter(is_at_start)
+            .filter(|_| self.find(|fact| *fact == Fact::Forced).is_empty())
+    }
+
     /// Returns the time in which these faults, and the servers that were away, left no majority.
     pub(super) fn without_majority(&self, causes: &[Candidate<'_>]) -> Option<(Moment, Moment)> {
         let faults = causes

@@ -115,8 +115,11 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         let misses = |(me, record): Said<'_>| {
             me == absence.server && matches!(record.fact, Fact::Unreachable { why, .. } if why.is_silent())
         };
+        // A message that arrives after the outage doesn't show that its receiver ran before.
+        let is_late = |line: &&Record| line.fact.sender().is_some() && case.trouble.to.is_some_and(|to| to < line.at);
         let this = match absence.away {
             Away::Awake if is_bystander && case.trouble.is_outage() => continue,
+            Away::Awake if !is_leader && absence.own.first().is_some_and(is_late) => Proof::Hinted,
             Away::Awake if !silent.is_empty() && (is_unconnected || case.around().any(misses)) => Proof::Shown,
             // A server that waits for its disk also leaves open connections without an answer.
             Away::Awake if !silent.is_empty() => Proof::Implied,

@@ -95,6 +95,10 @@ fn reported<'a>(
         let lines = case.server(absence.server).between(absence.from.0 - 10 * SECOND, case.core.0.0);
         found.extend(lines.iter().filter(|record| record.fact == fact).map(|record| (absence.server, record)));
     }
+    // A removed leader can end before it says so.
+    if *meaning == Meaning::Removed && case.trouble.is_outage() {
+        found.extend(case.leader().and_then(|leader| Some((leader, case.removal(leader)?))));
+    }
     // Vault says so at each start and stop.
     if *meaning == Meaning::Sealed {
         let stays = |server: usize| {

@@ -64,7 +64,8 @@ fn together<'c, 'a>(case: &'c Case<'a>) -> Vec<&'c Absence<'a>> {
 
 /// Too few servers run. With another fault, fewer of them are enough.
 fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
-    let out = together(case);
+    let mut out = together(case);
+    out.retain(|absence| case.removal(absence.server).is_none());
     let down: Vec<&Absence<'a>> = out.iter().copied().filter(|absence| absence.is_down()).collect();
     let lost = if down.len() >= case.too_many() { down.clone() } else { out };
     let is_one_of_many = !case.knows_voters() && case.voters() < 3 && !case.trouble.is_outage();
@@ -192,7 +193,13 @@ pub(super) fn also_down<'a>(case: &Case<'a>, first: &Candidate<'a>) -> Option<Ca
 fn sealed<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let sealed: Vec<&Absence<'a>> = case.absent.iter().filter(|absence| absence.away == Away::Sealed).collect();
     let logs = case.cluster.servers.all.iter().filter(|server| server.has_log).count();
-    let is_leader = sealed.iter().any(|absence| Some(absence.server) == case.leader());
+    // A leader that was killed, and started sealed, had already lost its role.
+    let was_killed = |absence: &Absence<'a>| {
+        let lines = case.server(absence.server).between(absence.from.0 - SECOND, i64::MAX).iter();
+        let mut facts = lines.map(|line| &line.fact);
+        facts.find(|fact| matches!(fact, Fact::Starts | Fact::Stops | Fact::Sealed)) == Some(&Fact::Starts)
+    };
+    let is_leader = sealed.iter().any(|absence| Some(absence.server) == case.leader() && !was_killed(absence));
     let is_part = case.trouble.is_outage() && (!is_leader || together(case).len() >= case.too_many());
     // Each start begins sealed.
     let is_fresh = |absence: &&Absence<'a>| {

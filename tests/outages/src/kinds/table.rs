@@ -128,6 +128,11 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("leader-removed", "no_fault", Planned, Leader, planned::remove_member).only(&[Etcd]),
         kind("follower-one-way-block", "network", Open, Follower, links::block_one_way),
         kind("folders-swapped", "data_lost", Open, Followers, disk::swap_folders).only(&[Etcd]).sizes(&[3]).also(&["wrong_address"]),
+        kind("all-stopped", "no_majority", Outage, All, process::stop).needs(&[Need::Healing]),
+        kind("leader-and-follower-frozen", "leader_stalled", Outage, LeaderAndFollower, process::freeze).needs(&[Need::Healing]).also(&["no_majority"]),
+        kind("leader-old-copy", "data_lost", Open, Leader, disk::restore_old_copy).only(&[Etcd]),
+        kind("follower-loses-packets", "network", Open, Follower, links::lose_at_victims),
+        kind("leader-port-blocked", "network", Outage, Leader, links::block_peer_port),
     ]
 }
 
