@@ -322,6 +322,11 @@ impl Writer<'_> {
             )),
             (_, Some(doubt), _) => Some(doubt.clone()),
             (.., None) if harmless.is_none() => Some("No line shows that the cluster had a leader.".to_owned()),
+            _ if harmless.is_none()
+                && cluster.history.leaders.last().is_some_and(|led| !cluster.servers.all[led.leader].has_log) =>
+            {
+                Some("No line shows a fault, but the leader's log is missing.".to_owned())
+            }
             _ if harmless.is_none() && cluster.system != System::Etcd => Some(format!(
                 "The cluster had a leader, and no line up to {} shows a fault. But slow writes would leave no line.",
                 cluster.span.1.clock()

@@ -106,6 +106,16 @@ fn start(cluster: &Cluster, gap: &Gap, stalls: &BTreeSet<(usize, Moment)>) -> Op
         if cluster.has_overslept(last.leader, step) {
             // If nobody has missed it earlier, all servers may have stood still since their last line.
             let awake = from.0 - SECOND / 20;
+            // A running leader would have warned of a follower that lost it.
+            let wrote = servers.all[last.leader].between(began.0, awake).iter().map(|record| record.until).max();
+            let unheard =
+                servers.all.iter().flat_map(|server| server.between(wrote.unwrap_or(began).0 + 1, from.0 - late));
+            if let Some(lost) =
+                unheard.filter(|record| matches!(record.fact, Fact::Lost { .. })).map(|record| record.at).min()
+            {
+                let [earliest, best] = [late, soon].map(|time| Moment(lost.0 - time).max(began));
+                return Some(Start { earliest, best, latest: from });
+            }
             let lines = servers.all.iter().filter_map(|server| server.between(i64::MIN, awake).last());
             let quiet = lines.map(|record| record.at).max().unwrap_or(began);
             let missed = noticed.filter(|noticed| noticed.0 < awake).map(|noticed| Moment(noticed.0 - late));

@@ -13,6 +13,7 @@ fn name(records: &[Record]) -> Option<Name> {
 pub(crate) fn separate(logs: &mut [Log]) {
     let writers = logs.iter().flat_map(|log| &log.writers);
     let all: Vec<_> = writers.filter_map(|one| Some((one.id.clone()?, name(&one.records.all)?, one.span?))).collect();
+    let mut borrowed = Vec::new();
     for writer in logs.iter_mut().flat_map(|log| &mut log.writers) {
         let records = &mut writer.records.all;
         let (Some(id), Some(me), Some((from, _))) = (writer.id.clone(), name(records), writer.span) else { continue };
@@ -30,6 +31,13 @@ pub(crate) fn separate(logs: &mut [Log]) {
             if record.text.contains("mismatch") {
                 (record.fact, writer.id) = (Fact::Twin(id.clone()), None);
             }
+        }
+        borrowed.extend(writer.id.is_none().then_some((id, from)));
+    }
+    // The copy confirms entries in the name of the original, which then seems to have lost them.
+    for (id, from) in borrowed {
+        for writer in logs.iter_mut().flat_map(|log| &mut log.writers).filter(|one| one.id.as_ref() == Some(&id)) {
+            writer.records.all.retain(|record| record.at < from || record.fact != Fact::Says(Meaning::Forgot));
         }
     }
 }

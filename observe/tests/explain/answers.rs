@@ -97,6 +97,8 @@ fn the_length_of_an_outage_is_near_the_time_without_writes() {
     let kinds = [
         "leader-killed-",
         "leader-frozen-",
+        "leader-and-follower-frozen-",
+        "power-lost-",
         "majority-killed-",
         "majority-stopped-",
         "all-cut-",

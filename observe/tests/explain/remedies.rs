@@ -183,3 +183,9 @@ fn a_copy_of_another_member_is_replaced_and_the_original_stays() {
     assert!(report.cause.text.starts_with("node1 runs under the ID of node2."), "{}", report.text());
     assert!(report.remedy.contains("member remove d4fe") && !report.remedy.contains("e78d"), "{}", report.remedy);
 }
+
+#[test]
+fn an_original_that_panics_because_of_its_copy_keeps_its_data() {
+    let remedy = &with_seed(18172).report().remedy;
+    assert!(remedy.contains("On cedar, move the old data") && !remedy.contains("On alder, move"), "{remedy}");
+}

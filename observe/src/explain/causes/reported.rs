@@ -108,7 +108,7 @@ fn reported<'a>(
                 .iter()
                 .any(|record| matches!(record.fact, Fact::Unsealed | Fact::Stops | Fact::Role { .. }))
         };
-        found.retain(|said| stays(said.0));
+        found.retain(|said| stays(said.0) && !case.server(said.0).is_unknown);
     }
     let servers: BTreeSet<usize> = found.iter().map(|said| said.0).collect();
     let (before, after) = text.split_once("{line}").unwrap_or((text, ""));

@@ -294,6 +294,11 @@ fn first_start<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let &(_, start) = starts.first().filter(|_| !case.trouble.is_outage())?;
     let leads = |fact: &Fact| matches!(fact, Fact::Role { role: Role::Leader, .. } | Fact::Follows { .. });
     let (_, leads) = case.around().find(|(_, record)| leads(&record.fact) && record.at >= start.at)?;
+    // Trouble that follows soon is no part of the start.
+    let settled = starts.last()?.1.at.max(leads.at).0 + case.cluster.notice().1;
+    if case.during().any(|(_, record)| matches!(record.fact, Fact::Lost { .. }) && record.at.0 > settled) {
+        return None;
+    }
     let text = "The servers started, and had a leader.".to_owned();
     Some(Candidate::new(Fault::Passed, Proof::Implied, text, [start, leads]).on(starts.iter().map(|said| said.0)))
 }

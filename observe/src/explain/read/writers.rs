@@ -121,7 +121,7 @@ impl Source {
             if facts.facts.contains(&Fact::Starts) {
                 start.get_or_insert(index);
             } else if start.is_none() {
-                has_ended |= facts.facts.iter().any(|fact| matches!(fact, Fact::Stops | Fact::Crashes | Fact::Killed));
+                has_ended |= has_end(facts);
             }
             let Some(id) = id else { continue };
             match lives.last() {
@@ -141,6 +141,10 @@ impl Source {
     }
 }
 
+fn has_end(facts: &Facts) -> bool {
+    facts.facts.iter().any(|fact| matches!(fact, Fact::Stops | Fact::Crashes | Fact::Killed))
+}
+
 /// Whether a new leader is announced twice at once. Each server of Consul does that once.
 fn has_echo(entries: &[Entry<'_>]) -> bool {
     let announcements: Vec<_> =
@@ -158,6 +162,10 @@ fn has_echo(entries: &[Entry<'_>]) -> bool {
 fn has_two_names(entries: &[Entry<'_>], read: &[(Facts, Option<Name>)]) -> bool {
     let mut names = BTreeMap::new();
     entries.iter().zip(read).any(|(entry, (facts, _))| {
+        // After its end, a server can start with another address.
+        if has_end(facts) {
+            names.clear();
+        }
         let name = facts.facts.iter().find(|fact| matches!(fact, Fact::Is(_)));
         name.is_some_and(|name| *names.entry(entry.line.text.split(':').next()).or_insert(name) != name)
     })

@@ -133,6 +133,11 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("leader-old-copy", "data_lost", Open, Leader, disk::restore_old_copy).only(&[Etcd]),
         kind("follower-loses-packets", "network", Open, Follower, links::lose_at_victims),
         kind("leader-port-blocked", "network", Outage, Leader, links::block_peer_port),
+        kind("log-damaged-leader", "data_lost", Open, Leader, disk::damage_log),
+        kind("followers-routes-rejected", "network", Outage, MajorityOfFollowers, host::reject_routes),
+        kind("all-crash-loop", "no_majority", Outage, All, process::crash_again).needs(&[Need::Healing]),
+        kind("leader-memory-exhausted", "out_of_resources", Open, Leader, host::exhaust_memory),
+        kind("follower-crash-loop", "no_fault", Unnoticed, Follower, process::crash_again).also(&["sealed"]),
     ]
 }
 
