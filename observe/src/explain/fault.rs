@@ -138,4 +138,6 @@ pub(crate) struct Situation {
     pub(crate) serves: bool,
     /// Whether the cause is etcd's alarm CORRUPT. All servers log it, whichever has the bad data.
     pub(crate) is_corrupt: bool,
+    /// Whether the cause is a server that runs under the ID of another member.
+    pub(crate) has_twin: bool,
 }

@@ -201,6 +201,8 @@ fn copied<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let (name, other) = (case.label(server), case.name(id));
     let text = format!("{name} runs under the ID of {other}. So it has the data folder of {other}, or a copy of it.");
     let candidate = Candidate::new(Fault::Forgot, Proof::Shown, text, found.iter().map(|said| said.1));
+    // The copy takes over the connections of the original.
+    let candidate = Candidate { hits_all: case.trouble.is_outage() && case.named(id) == case.leader(), ..candidate };
     Some(candidate.on(found.iter().map(|said| said.0)).marking(&found, |_| "wrong folder".to_owned()))
 }
 

@@ -31,6 +31,7 @@ pub(super) struct Cluster<'a> {
     /// Whether the cluster with the real data takes writes.
     pub(super) serves: bool,
     pub(super) is_corrupt: bool,
+    pub(super) has_twin: bool,
     version: Option<[u32; 3]>,
 }
 
@@ -48,6 +49,7 @@ impl<'a> Cluster<'a> {
             host: if situation.system == System::Etcd { host(members) } else { Host::Plain },
             serves: situation.serves && !is_split,
             is_corrupt: situation.is_corrupt,
+            has_twin: situation.has_twin,
             version: situation.version.as_deref().and_then(version),
         }
     }

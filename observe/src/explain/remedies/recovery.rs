@@ -114,6 +114,13 @@ pub(super) fn replace(plan: &mut Plan<'_>, bad: &[&Member]) {
         plan.run(&[], text, program.list(cluster, None));
     }
     plan.stop(bad, "");
+    if cluster.has_twin {
+        for member in intact.iter().filter(|member| member.health != Health::Down) {
+            let text =
+                format!("Restart {}. A leader must forget the entries that only the copy confirmed.", name(member));
+            plan.run(&[member], text, []);
+        }
+    }
     require_majority(plan, &intact);
     plan.copy(bad);
     // etcd adds no member while another one is away.

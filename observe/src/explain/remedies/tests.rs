@@ -94,6 +94,7 @@ fn situation((system, version, data): Install, states: &str) -> Situation {
         members: states.chars().zip(('a'..).zip(1..)).map(member).collect(),
         serves: false,
         is_corrupt: false,
+        has_twin: false,
     }
 }
 
