@@ -155,7 +155,8 @@ fn widened(cluster: &Cluster, trouble: Trouble, verdict: &Verdict<'_>, all: &[Tr
         (_, Some((from, to)))
             if !is_known(from, to) && !trouble.is_outage() && !cause.is_on_links() && cause.fault != Fault::Blocked =>
         {
-            Trouble { effect: Effect::NoWrites, start: Some(Start::exactly(from)), to: end(to), ..trouble }
+            let elected = cluster.history.leaders.iter().map(|led| led.from).find(|at| *at >= to);
+            Trouble { effect: Effect::NoWrites, start: Some(Start::exactly(from)), to: end(to).or(elected), ..trouble }
         }
         // The odd lines of a start can come shortly before the fault.
         _ if !trouble.is_outage() => Trouble { start: since.or(trouble.start), ..trouble },

@@ -53,6 +53,10 @@ impl History {
     pub(crate) fn new(servers: &Servers) -> Self {
         let spans = states::of(servers);
         let mut leaders = leaders(&spans);
+        // Lines without a writer show no further leader.
+        if leaders.iter().any(|led| !servers.all[led.leader].is_unknown) {
+            leaders.retain(|led| !servers.all[led.leader].is_unknown);
+        }
         cut(&mut leaders, &spans, servers);
         let gaps = gaps(&leaders, &spans, servers);
         let history = Self { spans, leaders, gaps, deserted: Vec::new() };
@@ -261,8 +265,10 @@ fn gaps(leaders: &[Leadership], spans: &[Vec<Span>], servers: &Servers) -> Vec<G
         let is_alone = |span: &Span| span.from < led.from && span.to > end && span.to > span.from;
         // A follower can also find its leader just after the end of the leader's log.
         let goes_on = !spans[led.leader].is_empty() && led.from.0 - end.0 < HANDOVER;
-        let missed = before.leader != led.leader || before.ended || !goes_on && alone().any(is_alone);
-        let is_other = before.leader != led.leader;
+        // A log that begins in the middle can lack the name under which the others know this leader.
+        let may_be_same = led.open && servers.all[led.leader].names.is_empty() && !servers.all[before.leader].has_log;
+        let is_other = before.leader != led.leader && !may_be_same;
+        let missed = is_other || before.ended || !goes_on && alone().any(is_alone);
         before = *led;
         if !missed {
             end = end.max(led.to);

@@ -173,7 +173,8 @@ fn outages(cluster: &Cluster) -> Vec<Trouble> {
         for record in
             server.records.iter().filter(|record| matches!(record.fact, Fact::WriteFails(_)) && record.count > 1)
         {
-            let Some(led) = cluster.history.before(record.until).filter(|led| led.leader == me) else { continue };
+            let mut leaders = [record.until, record.at].into_iter().filter_map(|at| cluster.history.before(at));
+            let Some(led) = leaders.find(|led| led.leader == me) else { continue };
             let (from, to) = (record.since().max(led.from), record.until.min(led.to));
             if to.0 - from.0 >= LASTING {
                 let goes_on = cluster.span.1.0 - to.0 < LASTING;

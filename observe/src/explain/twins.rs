@@ -32,9 +32,12 @@ pub(crate) fn separate(logs: &mut [Log]) {
                 (record.fact, writer.id) = (Fact::Twin(id.clone()), None);
             }
         }
-        borrowed.extend(writer.id.is_none().then_some((id, from)));
+        if writer.id.is_none() {
+            records.retain(|record| record.fact != Fact::Says(Meaning::Forgot));
+            borrowed.push((id, from));
+        }
     }
-    // The copy confirms entries in the name of the original, which then seems to have lost them.
+    // Each of the two confirms entries in the name of the other, which then seems to have lost them.
     for (id, from) in borrowed {
         for writer in logs.iter_mut().flat_map(|log| &mut log.writers).filter(|one| one.id.as_ref() == Some(&id)) {
             writer.records.all.retain(|record| record.at < from || record.fact != Fact::Says(Meaning::Forgot));

@@ -468,3 +468,13 @@ fn a_failed_start_between_two_joined_files_belongs_to_neither() {
     assert!(report.files[0].doubt().is_some_and(|doubt| doubt.contains("doesn't show which server")));
     assert!(report.warnings.iter().any(|warning| format!("{warning:?}").contains("freelist page: 0")));
 }
+
+#[test]
+fn failed_writes_before_an_election_belong_to_the_outage() {
+    let incident = cases::with_seed(18125).report().main_incident().expect("an outage");
+    assert!(
+        incident.from.zip(incident.to).is_some_and(|(from, to)| to.0 - from.0 > 20_000_000),
+        "{}",
+        incident.headline
+    );
+}

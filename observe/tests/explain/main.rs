@@ -3,6 +3,7 @@
 mod answers;
 mod cases;
 mod laws;
+mod parts;
 mod remedies;
 mod times;
 mod wrappers;

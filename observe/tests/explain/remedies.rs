@@ -188,5 +188,8 @@ fn a_copy_of_another_member_is_replaced_and_the_original_stays() {
 fn an_original_that_panics_because_of_its_copy_keeps_its_data() {
     let remedy = &with_seed(18172).report().remedy;
     assert!(remedy.contains("On cedar, move the old data") && !remedy.contains("On alder, move"), "{remedy}");
-    assert!(remedy.find("Restart birch.").is_some_and(|at| Some(at) < remedy.find("Start alder.")), "{remedy}");
+    assert!(
+        remedy.find("Stop birch and alder.").is_some_and(|at| Some(at) < remedy.find("Start birch and alder.")),
+        "{remedy}"
+    );
 }

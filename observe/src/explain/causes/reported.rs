@@ -130,7 +130,19 @@ fn reported<'a>(
         (false, false) => Proof::Implied,
         (false, true) => Proof::Hinted,
     };
-    found.first()?;
+    let &(server, first) = found.first()?;
+    // A server reads its log only at its start.
+    let mut run =
+        case.server(server).between(i64::MIN, first.at.0).iter().rev().take_while(|line| line.fact != Fact::Starts);
+    let worked = |line: &Record| line.fact == Fact::Healthy && first.at.0 - line.at.0 > 3 * SECOND;
+    if *meaning == Meaning::Forgot && run.any(worked) {
+        let text = format!(
+            "{} lacks entries that were confirmed in its name, although it didn't restart. A second server may run with a copy of its data folder.",
+            case.label(server)
+        );
+        let candidate = Candidate::new(Fault::Unknown, Proof::Shown, text, [first]).on(servers);
+        return Some(Candidate { checks: case.missing_logs(), ..candidate });
+    }
     let candidate = Candidate::new(fault.clone(), proof, text, found.iter().map(|said| said.1)).on(servers);
     Some(Candidate { hits_all: *fault == Fault::Quota, ..candidate.marking(&found, |_| (*label).to_owned()) })
 }

@@ -299,6 +299,13 @@ fn first_start<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     if case.during().any(|(_, record)| matches!(record.fact, Fact::Lost { .. }) && record.at.0 > settled) {
         return None;
     }
+    let had_joined = |absence: &Absence<'a>| {
+        let mut earlier = case.around().take_while(|said| said.1.at.0 < absence.from.0 - SECOND);
+        earlier.any(|said| matches!(&said.1.fact, Fact::Reachable(peer) if case.named(peer) == Some(absence.server)))
+    };
+    if case.absent.iter().any(had_joined) {
+        return None;
+    }
     let text = "The servers started, and had a leader.".to_owned();
     Some(Candidate::new(Fault::Passed, Proof::Implied, text, [start, leads]).on(starts.iter().map(|said| said.0)))
 }
@@ -394,8 +401,14 @@ fn passed<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     }
     let (names, leader) = (case.names(&servers(&absent)), case.label(leader));
     let longest = absent.iter().filter_map(|absence| Some(absence.to?.0 - absence.from.0)).max();
+    // A server that joins is no voter yet.
+    let votes = |absence: &Absence<'a>| {
+        let mut earlier = case.cluster.membership.iter().rev().filter(|line| line.at <= absence.from);
+        let listed = earlier.find_map(|line| if let Fact::Voters(voters) = &line.fact { Some(voters) } else { None });
+        listed.is_none_or(|voters| voters.iter().any(|voter| case.named(voter) == Some(absence.server)))
+    };
     // Heartbeats have their own connections, so they can keep a leader whose entries reach nobody.
-    let members = together(case).into_iter().filter(|absence| case.is_member(absence.server));
+    let members = together(case).into_iter().filter(|absence| case.is_member(absence.server) && votes(absence));
     // The autopilot can remove a missed server, and add it again later.
     let voters = absent.iter().filter_map(|absence| case.cluster.voters(absence.from)).fold(case.voters(), usize::max);
     if members.count() >= voters.div_ceil(2).max(1) {

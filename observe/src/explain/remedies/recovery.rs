@@ -88,7 +88,9 @@ pub(super) fn recover(plan: &mut Plan<'_>) {
 pub(super) fn require_majority(plan: &mut Plan<'_>, others: &[&Member]) {
     let (cluster, via) = (plan.cluster, others.first().copied());
     let program = program(cluster);
-    plan.wake(others);
+    if !cluster.has_twin {
+        plan.wake(others);
+    }
     if !cluster.serves {
         plan.say(super::advice::RESUME);
     }
@@ -114,12 +116,12 @@ pub(super) fn replace(plan: &mut Plan<'_>, bad: &[&Member]) {
         plan.run(&[], text, program.list(cluster, None));
     }
     plan.stop(bad, "");
-    if cluster.has_twin {
-        for member in intact.iter().filter(|member| member.health != Health::Down) {
-            let text =
-                format!("Restart {}. A leader must forget the entries that only the copy confirmed.", name(member));
-            plan.run(&[member], text, []);
-        }
+    if cluster.has_twin && !intact.is_empty() {
+        plan.stop(
+            &intact,
+            "Writes stop for a moment, but the leader must forget the entries that only the copy confirmed.",
+        );
+        plan.resume(&intact, "");
     }
     require_majority(plan, &intact);
     plan.copy(bad);

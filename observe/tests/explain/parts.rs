@@ -1,0 +1,48 @@
+//! People often have only one log, or the last lines of each.
+
+use raftarium_observe::{Code, Report};
+
+use crate::cases::{File, report, with_seed};
+
+fn only(seed: u64, file: &str) -> Report {
+    report(&Vec::from_iter(with_seed(seed).files.iter().filter(|(name, _)| name == file).cloned()))
+}
+
+fn tails(seed: u64) -> Report {
+    let tail = |(name, bytes): &File| {
+        let lines = Vec::from_iter(bytes.split_inclusive(|byte| *byte == b'\n'));
+        (name.clone(), lines[lines.len().saturating_sub(50)..].concat())
+    };
+    report(&Vec::from_iter(with_seed(seed).files.iter().map(tail)))
+}
+
+#[test]
+fn a_server_that_did_not_restart_has_not_lost_its_folder() {
+    let report = only(18172, "a.log");
+    assert!(report.cause.code == Code::NotInLog && report.cause.text.contains("a copy"), "{}", report.text());
+}
+
+#[test]
+fn a_loss_soon_after_the_first_start_is_named() {
+    let report = only(18108, "host2-consul.log");
+    assert!(report.cause.text.contains("missed node3"), "{}", report.text());
+}
+
+#[test]
+fn a_server_that_joins_stops_no_writes() {
+    let text = only(18015, "a.log").cause.text;
+    assert!(!text.contains("Writes may have failed"), "{text}");
+}
+
+#[test]
+fn an_election_just_before_the_end_closes_the_outage() {
+    assert!(tails(18142).main_incident().expect("an outage").to.is_some());
+}
+
+#[test]
+fn a_leader_without_a_name_does_not_take_over_from_itself() {
+    let joined = with_seed(18122).files.iter().flat_map(|(_, bytes)| bytes).copied().collect();
+    for report in [tails(18108), report(&[("all.log".to_owned(), joined)])] {
+        assert!(report.gaps.is_empty(), "{}", report.text());
+    }
+}
