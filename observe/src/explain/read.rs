@@ -27,6 +27,7 @@ mod writers;
 
 pub use files::{BadFile, Files};
 pub use log::Log;
+pub(crate) use log::Writer;
 use serde::ser::SerializeStruct;
 pub(crate) use together::settle;
 

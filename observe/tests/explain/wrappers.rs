@@ -102,6 +102,12 @@ fn rare_meetings_of_a_recording_and_a_form_keep_the_answer() {
         (12002, PODS, 1575),
         // A rotated file begins with two announcements of a leader.
         (12007, PODS, 3003),
+        // A server runs under the id of another one.
+        (15131, PODS, 5706),
+        (15169, PODS, 9837),
+        (18172, PODS, 9888),
+        (15131, "cat, or kubectl logs -l", 5707),
+        (18172, "cat, or kubectl logs -l", 9889),
         // A rotated file has only a banner.
         (3003, PODS, 15804),
         (3016, PODS, 15753),

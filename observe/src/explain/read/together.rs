@@ -86,21 +86,30 @@ fn share_ids(logs: &mut [Log]) {
     for log in logs {
         let (folder, name) = names::family(&log.path);
         let file = (folder.to_owned(), if names::is_run(&log.path) { "0" } else { name }.to_owned());
-        let is_lone = log.writers.len() == 1;
+        let is_bare = log.writers.iter().all(|writer| writer.source.is_none());
         for writer in log.writers.iter_mut().filter(|writer| !writer.is_unknown) {
             let source = writer.source.as_ref().map(|source| (source.to_string(), String::new()));
-            if let Some(family) = source.or_else(|| is_lone.then(|| file.clone())) {
+            if let Some(family) = source.or_else(|| is_bare.then(|| file.clone())) {
                 families.entry(family).or_default().push(writer);
             }
         }
     }
-    for (family, writers) in families.values_mut().enumerate() {
+    let mut family = 0;
+    for writers in families.values_mut() {
         writers.sort_by_key(|writer| age(writer.span));
         let follows =
             |pair: &[&mut Writer]| pair[0].span.zip(pair[1].span).is_none_or(|(one, two)| one.1.0 <= two.0.0 + JUMP);
-        let ids: BTreeSet<Name> = writers.iter().filter_map(|writer| writer.id.clone()).collect();
-        if ids.len() <= 1 && writers.windows(2).all(follows) {
-            writers.iter_mut().for_each(|writer| (writer.id, writer.family) = (ids.first().cloned(), Some(family)));
+        if !writers.windows(2).all(follows) {
+            continue;
+        }
+        // A server that is set up again has another id from then on.
+        let mut id = writers.iter().find_map(|writer| writer.id.clone());
+        family += 1;
+        for writer in writers {
+            if writer.id.is_some() && writer.id != id {
+                (id, family) = (writer.id.clone(), family + 1);
+            }
+            (writer.id, writer.family) = (id.clone(), Some(family));
         }
     }
 }

@@ -102,6 +102,7 @@ impl Source {
                 authors[part.start..=part.start + last].fill(Author::Unknown);
             }
         }
+        self.is_mixed |= self.name.is_none() && parts.len() > 1 && shares_an_id(&authors, read);
         self.id = read.iter().rev().find_map(|(_, id)| id.clone()).or(self.id.take());
         self.last = entries.last().and_then(|entry| entry.at).or(self.last);
         if self.is_mixed {
@@ -139,6 +140,15 @@ impl Source {
         }
         Some(lives)
     }
+}
+
+/// Whether two servers of etcd write the same id, as after copying a data folder.
+fn shares_an_id(authors: &[Author], read: &[(Facts, Option<Name>)]) -> bool {
+    let mut names = BTreeMap::new();
+    authors.iter().zip(read).any(|(author, (facts, _))| {
+        let name = facts.facts.iter().find(|fact| matches!(fact, Fact::Is(_)) && facts.system == Some(System::Etcd));
+        matches!(author, Author::Named(_)) && name.is_some_and(|name| *names.entry(author).or_insert(name) != name)
+    })
 }
 
 fn has_end(facts: &Facts) -> bool {
