@@ -98,7 +98,13 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
 fn lasts_to_the_end(cluster: &Cluster, trouble: &Trouble, cause: &Candidate<'_>) -> bool {
     let (from, to) = trouble.times(cluster);
     let repeats = cause.lasts.is_some_and(|(first, last)| {
-        cluster.span.1.0 - last.0 < troubles::LASTING && last.0 - first.0 >= troubles::LASTING
+        // A restart after the last line can have ended the fault.
+        let restarts = |server: &usize| {
+            cluster.servers.all[*server].between(last.0 + 1, i64::MAX).iter().any(|line| line.fact == Fact::Starts)
+        };
+        !cause.servers.iter().any(restarts)
+            && cluster.span.1.0 - last.0 < troubles::LASTING
+            && last.0 - first.0 >= troubles::LASTING
     });
     let stays_down = |server: &usize| {
         let last = cluster.history.spans[*server].last();

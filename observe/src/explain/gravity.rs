@@ -35,7 +35,8 @@ pub(crate) fn gravest(cluster: &Cluster, incidents: &[Incident], stops: &[bool])
 /// of a similar length. A needless election often only follows from another fault.
 fn gravity(cluster: &Cluster, incident: &Incident, earlier: &[Incident]) -> (bool, u8, i64) {
     let code = incident.causes[0].code;
-    let has_root = earlier.iter().any(|other| is_fault(other.causes[0].code) && follows(other, incident, 60 * SECOND));
+    let is_root = |other: Code| is_fault(other) || (other, code) == (Code::NotInLog, Code::DisruptiveMember);
+    let has_root = earlier.iter().any(|other| is_root(other.causes[0].code) && follows(other, incident, 60 * SECOND));
     let length = match (incident.to, code) {
         // etcd hardly logs the refused writes, so the logs can end at once. Only an operator ends this outage.
         (None, Code::Quota) => i64::MAX,

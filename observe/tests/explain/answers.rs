@@ -478,3 +478,9 @@ fn failed_writes_before_an_election_belong_to_the_outage() {
         incident.headline
     );
 }
+
+#[test]
+fn the_end_of_a_leader_comes_before_the_election_at_its_return() {
+    let text = &cases::with_seed(20115).report().cause.text;
+    assert!(text.contains("infra4, the leader, ended without a word"), "{text}");
+}

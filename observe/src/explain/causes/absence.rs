@@ -73,6 +73,14 @@ impl<'a> Absence<'a> {
         self.away == Away::Silent && self.to.is_none() && case.server(self.server).has_log && waited
     }
 
+    /// Whether all requests that timed out can be from before its start.
+    pub(super) fn precedes_start(&self, case: &Case<'_>) -> bool {
+        let last = self.fails(Failure::is_silent).map(|said| said.1.until.0).max();
+        let lines =
+            last.zip(self.own.first()).map(|(last, own)| case.server(self.server).between(last - DIAL, own.at.0));
+        lines.is_some_and(|lines| lines.iter().any(|line| line.fact == Fact::Starts))
+    }
+
     /// Whether it is mute, although its host goes on accepting connections.
     pub(super) fn is_frozen(&self, case: &Case<'_>) -> bool {
         // The streams of etcd are old connections, which also time out if the machine is off.

@@ -119,6 +119,7 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         let is_late = |line: &&Record| line.fact.sender().is_some() && case.trouble.to.is_some_and(|to| to < line.at);
         let this = match absence.away {
             Away::Awake if is_bystander && case.trouble.is_outage() => continue,
+            Away::Awake if absence.precedes_start(case) => Proof::Hinted,
             Away::Awake if !is_leader && absence.own.first().is_some_and(is_late) => Proof::Hinted,
             Away::Awake if !silent.is_empty() && (is_unconnected || case.around().any(misses)) => Proof::Shown,
             // A server that waits for its disk also leaves open connections without an answer.
