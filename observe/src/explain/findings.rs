@@ -97,7 +97,8 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
 /// Whether a known fault is still at work when the logs end.
 fn lasts_to_the_end(cluster: &Cluster, trouble: &Trouble, cause: &Candidate<'_>) -> bool {
     let (from, to) = trouble.times(cluster);
-    let repeats = cause.lasts.is_some_and(|(first, last)| {
+    // A server reports a stall only when it is over.
+    let repeats = cause.lasts.filter(|_| !matches!(cause.fault, Fault::Stalled(_))).is_some_and(|(first, last)| {
         // A restart after the last line can have ended the fault.
         let restarts = |server: &usize| {
             cluster.servers.all[*server].between(last.0 + 1, i64::MAX).iter().any(|line| line.fact == Fact::Starts)

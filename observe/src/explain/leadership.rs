@@ -293,11 +293,13 @@ fn gaps(leaders: &[Leadership], spans: &[Vec<Span>], servers: &Servers) -> Vec<G
     // The only server ended.
     let last = leaders.iter().max_by_key(|led| led.to).filter(|_| servers.all.len() == 1);
     let is_down = last.is_some_and(|last| spans[last.leader].last().is_some_and(|span| span.state == State::Down));
-    // A removed server hears no more from the leader.
+    // A removed server hears no more from the leader, until it is added again.
     let is_dropped = |server: usize| {
         let last = leaders.last().filter(|_| !ended);
         let lines = last.map_or(&[][..], |last| servers.all[last.leader].between(last.from.0, i64::MAX));
-        lines.iter().any(|record| matches!(&record.fact, Fact::Dropped(id) if servers.find(id) == Some(server)))
+        let is_about =
+            |fact: &&Fact| matches!(fact, Fact::Dropped(id) | Fact::Reachable(id) if servers.find(id) == Some(server));
+        matches!(lines.iter().map(|record| &record.fact).rfind(is_about), Some(Fact::Dropped(_)))
     };
     if is_down || spans.iter().enumerate().any(|(server, spans)| searches(spans) && !is_dropped(server)) {
         gaps.push(Gap { from: Some(end), to: None });

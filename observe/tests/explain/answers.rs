@@ -484,3 +484,15 @@ fn the_end_of_a_leader_comes_before_the_election_at_its_return() {
     let text = &cases::with_seed(20115).report().cause.text;
     assert!(text.contains("infra4, the leader, ended without a word"), "{text}");
 }
+
+#[test]
+fn a_server_that_was_removed_and_added_again_can_miss_its_leader() {
+    let mut files = cases::with_seed(18108).files.clone();
+    let (_, log) = files.iter_mut().find(|(name, _)| name == "host1-consul.log").expect("the log of node3");
+    for second in [20, 30] {
+        let line =
+            "[INFO]  agent.server.raft: entering candidate state: node=\"Node at 10.69.119.65:8300 [Candidate]\"";
+        log.extend(format!("    2026-12-29T01:31:{second}.100Z {line} term={second}\n").bytes());
+    }
+    assert!(report(&files).gaps.last().is_some_and(|gap| gap.to.is_none()));
+}

@@ -134,8 +134,6 @@ fn check_parts(seeds: std::ops::Range<u64>) {
         let is_same = code == whole.cause.code || causes.any(|known| known == code);
         // A part can lack the trouble, or show a fault that the whole explains further.
         let is_true = if code == Code::NoFault { !case.shows_outage(&less) } else { case.allows(code) };
-        // Only its own log tells a machine that is off from one that is cut off, so the answer names both.
-        let is_true = is_true || case.kind().ends_with("switched-off") && less.cause.text.contains("a machine is off");
         let is_less_sure = certainty == Certainty::Unknown || rank(certainty) < rank(whole.cause.certainty);
         if !(is_same || is_true || is_less_sure || case.is_hidden() && certainty != Certainty::Proved) {
             failures.push(format!(

@@ -5,7 +5,7 @@ use std::slice;
 
 use raftarium_observe::{Code, Report, Step};
 
-use crate::cases::{Case, recorded, report, seconds, with_seed};
+use crate::cases::{Case, recorded, report, with_seed};
 
 fn of_kind(kind: &str) -> impl Iterator<Item = &'static Case> {
     let cases: Vec<_> = recorded().iter().filter(|case| case.kind() == kind).collect();
@@ -112,11 +112,7 @@ fn a_fault_that_is_still_open_comes_first_in_the_remedy() {
 fn no_healed_fault_is_called_open() {
     for case in recorded().iter().filter(|case| case.report().remedy.starts_with("Another fault")) {
         let faults = case.expected["faults"].as_array().expect("a list");
-        let stretches = case.report().servers.iter().flat_map(|lane| &lane.stretches);
-        let end = seconds(&stretches.map(|stretch| stretch.to).max().expect("a line").to_string());
-        // A starved server writes its last lines just after the end of the fault.
-        let outlasts_logs = faults.iter().any(|fault| fault["to"].as_str().is_none_or(|to| seconds(to) > end - 0.1));
-        assert!(outlasts_logs, "{}: {}", case.name, case.report().remedy);
+        assert!(faults.iter().any(|fault| fault["to"].is_null()), "{}: {}", case.name, case.report().remedy);
     }
 }
 
@@ -188,6 +184,7 @@ fn a_copy_of_another_member_is_replaced_and_the_original_stays() {
 fn an_original_that_panics_because_of_its_copy_keeps_its_data() {
     let remedy = &with_seed(18172).report().remedy;
     assert!(remedy.contains("On cedar, move the old data") && !remedy.contains("On alder, move"), "{remedy}");
+    assert!(!remedy.contains("you are done"), "{remedy}");
     assert!(
         remedy.find("Stop birch and alder.").is_some_and(|at| Some(at) < remedy.find("Start birch and alder.")),
         "{remedy}"

@@ -68,11 +68,6 @@ pub(crate) fn expected(plan: &Plan, faults: &[Fault], gaps: &[Gap], end: Moment)
             code = "disruptive_member";
         }
     }
-    // A follower also returns between the cuts of a flapping link. And a short election lets writes wait without failing.
-    let returns = main.size.contains_key("up_s") || harmless && main.to.is_some();
-    if !plan.has_pre_vote() && main.kind.victims == Victims::Follower && returns {
-        also.insert("disruptive_member");
-    }
     also.remove(code);
     let files: Map<_, _> = plan.names.iter().zip(&plan.files).map(|(name, file)| (name.clone(), json!(file))).collect();
     Ok(json!({

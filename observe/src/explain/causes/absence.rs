@@ -81,7 +81,7 @@ impl<'a> Absence<'a> {
         lines.is_some_and(|lines| lines.iter().any(|line| line.fact == Fact::Starts))
     }
 
-    /// Whether it is mute, although its host goes on accepting connections.
+    /// Whether the host of a mute server still accepts connections.
     pub(super) fn is_frozen(&self, case: &Case<'_>) -> bool {
         // The streams of etcd are old connections, which also time out if the machine is off.
         let accepts = self

@@ -117,6 +117,7 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         };
         // A message that arrives after the outage doesn't show that its receiver ran before.
         let is_late = |line: &&Record| line.fact.sender().is_some() && case.trouble.to.is_some_and(|to| to < line.at);
+        let starts = |(me, line): Said<'_>| me == absence.server && line.fact == Fact::Starts && line.at > absence.from;
         let this = match absence.away {
             Away::Awake if is_bystander && case.trouble.is_outage() => continue,
             Away::Awake if absence.precedes_start(case) => Proof::Hinted,
@@ -145,7 +146,7 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
                     Proof::Implied
                 }
             }
-            Away::Silent if absence.is_mute(case) => Proof::Hinted,
+            Away::Silent if absence.is_mute(case) || case.around().any(starts) => Proof::Hinted,
             _ if absence.fails(|why| why == Failure::NoConnect).next().is_some() => Proof::Implied,
             Away::Silent if !silent.is_empty() || is_leader => Proof::Hinted,
             _ => continue,

@@ -41,9 +41,10 @@ pub(super) fn find<'a>(case: &Case<'a>, server: usize, since: Moment) -> Option<
     let has_woken = |own: &&Record| {
         case.around().any(|(other, record)| {
             let is_near = |limit: i64| [record.at, record.until].iter().any(|at| (at.0 - own.at.0).abs() < limit);
-            let is_twin = ![server, leader].contains(&other) && is_timeout(&record.fact) && is_timeout(&own.fact);
+            let is_other_timeout =
+                ![server, leader].contains(&other) && is_timeout(&record.fact) && is_timeout(&own.fact);
             is_near(AT_ONCE) && is_contact((other, record))
-                || is_twin && is_near(TOGETHER) && case.cluster.system != System::Etcd
+                || is_other_timeout && is_near(TOGETHER) && case.cluster.system != System::Etcd
         })
     };
     // Whole seconds are too coarse.

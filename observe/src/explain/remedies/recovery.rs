@@ -77,7 +77,7 @@ pub(super) fn recover(plan: &mut Plan<'_>) {
         )),
         _ => {}
     }
-    if matches!(cluster.fault, Fault::Forgot | Fault::EmptyMajority) {
+    if matches!(cluster.fault, Fault::Forgot | Fault::EmptyMajority) && !(cluster.has_twin && has_majority) {
         let text = "If it was only not mounted, start with it again, and you are done.";
         plan.say(format!("Look for the original data folder of {}. {text}", names(&bad)));
     }
