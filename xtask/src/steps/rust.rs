@@ -23,8 +23,11 @@ const WEB: &str = "--package raftarium-ui --package raftarium-js --package rafta
                    --package raftarium-explain-js --package raftarium-check-js";
 /// Selects the benchmarks that run in wasm.
 const WASM_BENCHMARKS: &str = "--package raftarium-bench --package raftarium-bench-world --examples";
-/// Selects the tests with `#[ignore]`, except the measurements.
-const SLOW_TESTS: &str = "--lib --bins --tests -- --ignored --skip by_hand_";
+/// Selects the tests with `#[ignore]`, except the measurements and [`SLOW_WORLDS`].
+const SLOW_TESTS: &str = "--tests -- --ignored --skip by_hand_ --skip long_lives::";
+/// Selects the slow tests of simulated services. Only they repay the time that it takes to optimize the service crate.
+const SLOW_WORLDS: &str = "--config profile.dev.package.raftarium.opt-level='s' \
+                           --config profile.dev.package.raftarium.codegen-units=1 --test world -- --ignored long_lives::";
 
 pub(super) fn format() -> Result<()> {
     process::run(&mut cargo("fmt --all --check"))
@@ -61,7 +64,10 @@ pub(super) fn native(part: Part) -> Result<()> {
     let test = |which: &str| cargo(&format!("test --no-fail-fast {which}"));
     match part {
         Part::Default => process::run(&mut test("--workspace")),
-        Part::Slow => process::run_all([test(&format!("--workspace {SLOW_TESTS}")), test(CERTIFICATES)]),
+        Part::Slow => {
+            let slow = [SLOW_TESTS, SLOW_WORLDS].map(|which| test(&format!("--workspace {which}")));
+            process::run_all(slow.into_iter().chain([test(CERTIFICATES)]))
+        }
     }
 }
 
