@@ -55,6 +55,14 @@ impl Record {
 }
 
 impl Records {
+    /// Notes until when the program `ran` in the file before, if this file `begins` with its next start.
+    pub(crate) fn follow(&mut self, ran: Moment, begins: Moment) {
+        let start = self.all.iter().find(|record| record.fact == Fact::Starts);
+        if let Some(start) = start.filter(|start| start.at.0 - begins.0 < SECOND && start.at.0 - ran.0 > 2 * SECOND) {
+            self.all.insert(0, Record { at: ran, until: ran, fact: Fact::Ran, ..start.clone() });
+        }
+    }
+
     /// Adds the facts of a line. `before` is the time of the line before it.
     pub(crate) fn note(
         &mut self,

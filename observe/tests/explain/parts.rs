@@ -46,3 +46,10 @@ fn a_leader_without_a_name_does_not_take_over_from_itself() {
         assert!(report.gaps.is_empty(), "{}", report.text());
     }
 }
+
+#[test]
+fn one_silent_machine_without_a_log_is_no_fault_of_the_network() {
+    let others = with_seed(16005).files.iter().filter(|(name, _)| name != "192.168.106.27.log");
+    let report = report(&Vec::from_iter(others.cloned()));
+    assert!(report.cause.code == Code::NotInLog && report.text().contains("the log of etcd-2"), "{}", report.text());
+}

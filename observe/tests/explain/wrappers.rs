@@ -115,6 +115,15 @@ fn rare_meetings_of_a_recording_and_a_form_keep_the_answer() {
         (3044, "cat, or kubectl logs -l", 14479),
         // A frequent line is exactly as wide as the screen.
         (2023, "a terminal that wraps", 17327),
+        // A fatal line follows such a line.
+        (2087, "a terminal that wraps", 20438),
+        // A rotated file has only a warning that any program could write.
+        (9026, PODS, 5196),
+        (1133, PODS, 6828),
+        // A rotation separates a start from the last line before it.
+        (15125, PODS, 810),
+        // Three logs are shorter than two seconds.
+        (3017, "cat, or kubectl logs -l", 16825),
     ];
     let check = |(recording, name, seed)| {
         let (case, form) = (cases::with_seed(recording), FORMS.iter().find(|form| form.name == name).expect(name));

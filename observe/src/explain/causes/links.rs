@@ -105,6 +105,7 @@ fn between<'a>(
 fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let (mut found, mut own, mut proof) = (Vec::new(), Vec::new(), Proof::Hinted);
     let (mut one_way, mut links) = (false, BTreeSet::new());
+    let unreached = case.absent.iter().filter(|absence| absence.fails(Failure::is_silent).next().is_some()).count();
     for absence in case.absent.iter().filter(|absence| matches!(absence.away, Away::Awake | Away::Silent)) {
         let silent: Vec<Said<'a>> = absence.fails(Failure::is_silent).collect();
         let is_leader = case.leader() == Some(absence.server);
@@ -147,6 +148,10 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
                 }
             }
             Away::Silent if absence.is_mute(case) || case.around().any(starts) => Proof::Hinted,
+            // Without its log, a machine that is off looks the same. But several are rarely off at once.
+            Away::Silent if !case.server(absence.server).has_log && !silent.is_empty() && unreached == 1 => {
+                Proof::Hinted
+            }
             _ if absence.fails(|why| why == Failure::NoConnect).next().is_some() => Proof::Implied,
             Away::Silent if !silent.is_empty() || is_leader => Proof::Hinted,
             _ => continue,
@@ -169,6 +174,13 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     }
     if found.is_empty() {
         return None;
+    }
+    // If a leader's log begins as it steps down, it may have stood still until then.
+    let may_wake = |(me, record): Said<'_>| {
+        record.fact == Fact::NoQuorum && case.server(me).span.is_some_and(|span| record.at.0 - span.0.0 < SECOND / 20)
+    };
+    if proof == Proof::Implied && case.during().any(may_wake) {
+        proof = Proof::Hinted;
     }
     let has_logs = !own.is_empty();
     let lines: Vec<&Record> = found.iter().map(|said| said.1).take(4).chain(own).collect();
@@ -351,7 +363,10 @@ fn disruptive<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     // A leader that stops, or has just started again, loses its role anyway.
     let restarts = case.find(|fact| matches!(fact, Fact::Starts | Fact::Stops | Fact::HandsOver));
     let restarts = restarts.into_iter().filter(|said| said.1.at <= newer.at);
-    let unwell = stalls.into_iter().chain(restarts).filter(|said| said.0 == leader);
+    // So does one that has just lost its majority.
+    let is_alone = restarts.clone().map(|said| said.0).collect::<BTreeSet<_>>().len() >= case.too_many();
+    let restarts = restarts.filter(|said| said.0 == leader || is_alone);
+    let unwell = stalls.into_iter().filter(|said| said.0 == leader).chain(restarts);
     let against: Vec<&Record> = elected.chain(unwell).map(|said| said.1).collect();
     let follows_at_once = case.trouble.to.is_none_or(|to| to <= newer.at);
     let has_pre_vote = case.cluster.pre_vote() == Some(true);

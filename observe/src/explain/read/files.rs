@@ -70,6 +70,8 @@ impl Kind {
 #[derive(Debug, Default)]
 pub struct Files {
     logs: Vec<Log>,
+    /// Members with warnings of an unknown program. They count as skipped, unless they turn out to be rotated logs.
+    unsure: Vec<Log>,
     /// The number of members that are no logs.
     skipped: u64,
     /// The first of them with text, for the answer that none is a log.
@@ -131,7 +133,10 @@ impl Files {
         }
         self.skipped += 1;
         if self.other.is_none() && !log.odd.is_empty() {
-            self.other.insert(Log::new(log.path)).odd = log.odd;
+            self.other.insert(Log::new(&log.path)).odd.clone_from(&log.odd);
+        }
+        if warns && self.unsure.len() < LOGS {
+            self.unsure.push(log);
         }
     }
 
@@ -139,6 +144,7 @@ impl Files {
     pub fn join(&mut self, other: Self) {
         self.skipped += other.skipped;
         self.logs.extend(other.logs);
+        self.unsure.extend(other.unsure);
         self.other = self.other.take().or(other.other);
         self.packed = self.packed.take().or(other.packed);
     }
@@ -161,6 +167,9 @@ impl Files {
 
     /// Returns the logs with their whole names, such as `bundle.zip/a/etcd.log`.
     pub fn into_named_logs(mut self) -> Vec<Log> {
+        self.unsure.retain(|log| log.has_kin(&self.logs));
+        self.skipped -= self.unsure.len() as u64;
+        self.logs.append(&mut self.unsure);
         if self.logs.is_empty() {
             self.logs.extend(self.other.or_else(|| Some(Log::new(&self.packed.as_ref()?.file))));
         }

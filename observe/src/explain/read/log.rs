@@ -42,7 +42,7 @@ pub(crate) struct Writer {
     /// A number that the rotated files of one server share, even if none of them has an id.
     pub(crate) family: Option<usize>,
     /// The time of the program's last line.
-    last: Option<Moment>,
+    pub(super) last: Option<Moment>,
     /// The records before each jump back in time.
     parts: Vec<Vec<Record>>,
 }
@@ -145,10 +145,13 @@ impl Log {
             writer.records.all = parts.into_iter().flatten().collect();
         }
         self.writers.sort_by_key(|writer| writer.is_unknown);
-        // The warnings of another program say nothing about a server.
-        if self.system.is_none() && self.records() == 0 {
-            self.writers.clear();
-        }
+    }
+
+    /// Whether this is a rotated file of a known log. Such a file can have only unknown lines.
+    pub(super) fn has_kin(&self, logs: &[Self]) -> bool {
+        let family = super::names::family(&self.path);
+        logs.iter()
+            .any(|log| log.system.is_some() && log.path != self.path && super::names::family(&log.path) == family)
     }
 
     /// Moves times without a year to the year of another time.
@@ -162,6 +165,7 @@ impl Log {
         let spans = self.writers.iter_mut().map(|writer| &mut writer.span).chain([&mut self.span]);
         spans.flatten().flat_map(|(first, last)| [first, last]).for_each(&change);
         for writer in &mut self.writers {
+            writer.last.iter_mut().for_each(&change);
             writer.records.move_times(&change);
             writer.warnings.move_times(&change);
         }

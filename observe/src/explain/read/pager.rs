@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::line::Level;
 use super::peel::like;
 use super::rows::Row;
 use super::{envelope, forms};
@@ -79,6 +80,6 @@ fn begins(row: &Row, first: &Row) -> bool {
             && envelope::Envelope::read(envelope).stamp.is_some()
             && text.starts_with(char::is_alphabetic)
         || forms::find(&text).is_some()
-        || text.starts_with("panic: ")
+        || forms::grave(&text) == Some(Level::Fatal)
         || text.starts_with("==> ")
 }

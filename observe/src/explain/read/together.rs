@@ -11,6 +11,13 @@ use crate::moment::{Moment, SECOND};
 /// Finishes all logs, puts them on the clock of the first one, and names their servers.
 pub(crate) fn settle(logs: &mut [Log]) {
     logs.iter_mut().for_each(Log::finish);
+    for index in 0..logs.len() {
+        // The warnings of another program say nothing about a server.
+        let log = &logs[index];
+        if log.system.is_none() && log.records() == 0 && !log.has_kin(logs) {
+            logs[index].writers.clear();
+        }
+    }
     if let Some(dated) = logs.iter().filter_map(|log| log.dated).max() {
         logs.iter_mut().for_each(|log| log.date(dated));
     }
@@ -46,9 +53,14 @@ fn oldest_first(logs: &mut [Log]) {
         let kin = (index..logs.len()).filter(|other| family(&logs[*other]) == Some(own));
         let oldest = kin.min_by_key(|other| age(logs[*other].span)).unwrap_or(index);
         logs.swap(index, oldest);
+        let Some(before) = logs[..index].iter().rfind(|log| family(log) == Some(own)) else { continue };
+        let (span, ran) = (before.span, before.writers[0].last);
+        let writer = &mut logs[index].writers[0];
+        if let Some((ran, (begins, _))) = ran.zip(writer.span) {
+            writer.records.follow(ran, begins);
+        }
         // A line with whole seconds comes after the last line of the file before.
-        let before = logs[..index].iter().rfind(|log| family(log) == Some(own)).and_then(|log| log.span);
-        if let Some((_, end)) = before {
+        if let Some((_, end)) = span {
             logs[index].move_times(|at| {
                 if at.0 == end.0 - end.0.rem_euclid(SECOND) {
                     *at = end;

@@ -82,9 +82,10 @@ impl Source {
             let lives = lives.unwrap_or_default();
             if lives.is_empty() {
                 // Rotated files of one server don't overlap.
+                let slack = if entries[part.start].opens { JUMP / 2 } else { JUMP };
                 let overlaps = |other: usize| {
                     let both = spans[index].zip(spans.get(other).copied().flatten());
-                    both.is_some_and(|(one, two)| one.0.0 + JUMP < two.1.0 && two.0.0 + JUMP < one.1.0)
+                    both.is_some_and(|(one, two)| one.0.0 + slack < two.1.0 && two.0.0 + slack < one.1.0)
                 };
                 let is_first = index == 0 && only == Some(Author::Only);
                 let is_same =
