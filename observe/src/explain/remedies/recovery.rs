@@ -47,7 +47,9 @@ pub(super) fn recover(plan: &mut Plan<'_>) {
     // Removed servers don't count, but the logs often have the number of voters from before.
     has_majority |= *cluster.fault == Fault::Removed && cluster.serves && cluster.left(&bad) > 0;
     if cluster.serves && (bad.is_empty() || !has_majority) {
-        return plan.say("The cluster takes writes again. Check that it has your data, and keep all old data folders.");
+        return plan.say(
+            "The cluster takes writes again. Check that all servers run and have your data. Keep all old data folders.",
+        );
     }
     // These faults need a second server, so one server alone isn't the whole cluster.
     let is_partial = matches!(cluster.fault, Fault::OtherCluster | Fault::Forced) && cluster.size() == 1;

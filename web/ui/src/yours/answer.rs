@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use raftarium_observe::{Certainty, Incident, Report};
+use raftarium_observe::{Certainty, Effect, Incident, Report};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -168,7 +168,9 @@ fn when(incident: &Incident) -> String {
         (None, Some(from)) => format!("began at {}", from.clock()),
         (None, None) => "began before these logs".to_owned(),
     };
-    let to = incident.to.map_or_else(|| "has no end in these logs".to_owned(), |to| format!("ended at {}", to.clock()));
+    // Only an outage has a line that shows its end.
+    let end = if incident.effect == Effect::SomeServers { "was last seen" } else { "ended" };
+    let to = incident.to.map_or_else(|| "has no end in these logs".to_owned(), |to| format!("{end} at {}", to.clock()));
     format!("{day}{from}, and {to}")
 }
 
