@@ -122,6 +122,10 @@ fn rare_meetings_of_a_recording_and_a_form_keep_the_answer() {
         (1133, PODS, 6828),
         // A rotation separates a start from the last line before it.
         (15125, PODS, 810),
+        // A banner has a warning without an arrow.
+        (15125, "docker logs -t", 17043),
+        // A server returns to its first address before a rotation.
+        (2076, PODS, 17844),
         // Three logs are shorter than two seconds.
         (3017, "cat, or kubectl logs -l", 16825),
     ];

@@ -220,7 +220,9 @@ fn postpone_errors(entries: &mut [Entry<'_>]) {
 pub(super) fn fill_times(entries: &mut [Entry<'_>], mut last: Option<Moment>) {
     let mut opens = false;
     for entry in entries.iter_mut() {
-        opens = !entry.is_exact && (opens || is_banner(&entry.line));
+        // After a collector's time, a warning in a banner looks like a line with its own time.
+        let interrupts = opens && entry.line.written.contains(" WARNING: ");
+        opens = interrupts || !entry.is_exact && (opens || is_banner(&entry.line));
         entry.opens = opens;
         entry.at = match (entry.at, last) {
             // Some lines have no fractions of a second.

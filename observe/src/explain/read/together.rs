@@ -95,9 +95,11 @@ fn lone(log: &mut Log) -> Option<&mut Writer> {
 /// Rotated files belong to one server, although only some of them have its id.
 fn share_ids(logs: &mut [Log]) {
     let mut families: BTreeMap<(String, String), Vec<&mut Writer>> = BTreeMap::new();
+    let mut containers = BTreeSet::new();
     for log in logs {
         let (folder, name) = names::family(&log.path);
         let file = (folder.to_owned(), if names::is_run(&log.path) { "0" } else { name }.to_owned());
+        containers.extend(names::is_container(&log.path).then(|| file.clone()));
         let is_bare = log.writers.iter().all(|writer| writer.source.is_none());
         for writer in log.writers.iter_mut().filter(|writer| !writer.is_unknown) {
             let source = writer.source.as_ref().map(|source| (source.to_string(), String::new()));
@@ -107,12 +109,16 @@ fn share_ids(logs: &mut [Log]) {
         }
     }
     let mut family = 0;
-    for writers in families.values_mut() {
+    for (name, writers) in &mut families {
         writers.sort_by_key(|writer| age(writer.span));
         let follows =
             |pair: &[&mut Writer]| pair[0].span.zip(pair[1].span).is_none_or(|(one, two)| one.1.0 <= two.0.0 + JUMP);
         if !writers.windows(2).all(follows) {
-            continue;
+            if !containers.contains(name) {
+                continue;
+            }
+            // A container has one server, so this one has returned to an earlier address.
+            writers.sort_by_key(|writer| writer.span.map(|(_, last)| last));
         }
         // A server that is set up again has another id from then on.
         let mut id = writers.iter().find_map(|writer| writer.id.clone());
