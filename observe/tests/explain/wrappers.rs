@@ -124,6 +124,7 @@ fn rare_meetings_of_a_recording_and_a_form_keep_the_answer() {
         (15125, PODS, 810),
         // A banner has a warning without an arrow.
         (15125, "docker logs -t", 17043),
+        (15125, "Grafana's text", 17060),
         // A server returns to its first address before a rotation.
         (2076, PODS, 17844),
         // Three logs are shorter than two seconds.

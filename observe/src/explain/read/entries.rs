@@ -221,7 +221,7 @@ pub(super) fn fill_times(entries: &mut [Entry<'_>], mut last: Option<Moment>) {
     let mut opens = false;
     for entry in entries.iter_mut() {
         // After a collector's time, a warning in a banner looks like a line with its own time.
-        let interrupts = opens && entry.line.written.contains(" WARNING: ");
+        let interrupts = opens && entry.line.written.contains("WARNING: ");
         opens = interrupts || !entry.is_exact && (opens || is_banner(&entry.line));
         entry.opens = opens;
         entry.at = match (entry.at, last) {
