@@ -1,6 +1,6 @@
 //! `cargo xtask test`: runs the checks, and reports their durations, failures and gaps.
 //!
-//! Three lanes of steps run side by side, because each lane often waits, or uses only one core.
+//! The steps for Rust run beside those for the web, because each side often uses only one core.
 
 mod javascript;
 mod rust;
@@ -44,9 +44,8 @@ pub(crate) fn run(options: &TestOptions) -> Result<()> {
     }
     let start = Instant::now();
     let plan = plan(options);
-    let lanes: [Vec<_>; 3] = [Lane::Checks, Lane::Native, Lane::Web]
-        .map(|lane| plan.iter().filter(|(step, _)| step.lane() == lane).collect());
-    let echo = if lanes.iter().filter(|lane| !lane.is_empty()).count() == 1 { Echo::On } else { Echo::Off };
+    let lanes = [Lane::Rust, Lane::Web].map(|lane| plan.iter().filter(|(step, _)| step.lane() == lane).collect());
+    let echo = if lanes.iter().any(Vec::is_empty) { Echo::On } else { Echo::Off };
     let tools = Tools::open()?;
     fs::create_dir_all(workspace::scratch().join("logs")).map_err(Error::file("creating target/logs"))?;
     let outcomes: Vec<_> = thread::scope(|scope| {

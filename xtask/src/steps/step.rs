@@ -57,10 +57,8 @@ pub(super) enum Part {
 /// Steps that run one after the other.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Lane {
-    /// The steps that only compile Rust.
-    Checks,
-    /// The steps that run native programs.
-    Native,
+    /// The steps that cargo runs.
+    Rust,
     /// The steps that need wasm or Node.
     Web,
 }
@@ -81,8 +79,7 @@ impl Step {
     pub(super) fn lane(self) -> Lane {
         match self {
             Self::Page | Self::Weight | Self::Npm | Self::Scripts | Self::Environments | Self::Browser => Lane::Web,
-            Self::Native | Self::Swarm => Lane::Native,
-            Self::Fmt | Self::Clippy | Self::NoStd | Self::Doc | Self::Msrv | Self::Peers => Lane::Checks,
+            _ => Lane::Rust,
         }
     }
 
