@@ -49,6 +49,12 @@ pub(crate) fn keep_only(cluster: &mut Cluster, victims: &[usize]) -> Result<Inje
     Ok(change(cluster, Link::CUT, |from, to| !victims.contains(from) && !victims.contains(to)))
 }
 
+/// Leaves each server only the links to its two neighbours in a ring.
+pub(crate) fn keep_ring(cluster: &mut Cluster, _: &[usize]) -> Result<Injected> {
+    let last = cluster.all().len() - 1;
+    Ok(change(cluster, Link::CUT, |from, to| (2..last).contains(&from.abs_diff(*to))))
+}
+
 pub(crate) fn block_one_way(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     let outgoing = cluster.plan.random.bool();
     let injected = change(cluster, Link::CUT, |from, to| victims.contains(if outgoing { from } else { to }));

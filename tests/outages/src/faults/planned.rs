@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::Injected;
 use crate::cluster::Cluster;
-use crate::shell::retry;
+use crate::shell::{retry, signal};
 use crate::systems::{System, config, etcd};
 
 pub(crate) fn nothing(_: &mut Cluster, _: &[usize]) -> Result<Injected> {
@@ -22,6 +22,12 @@ pub(crate) fn rolling_restart(cluster: &mut Cluster, victims: &[usize]) -> Resul
         cluster.await_health(&cluster.all(), 40.0)?;
         cluster.pass(up)?;
     }
+    Ok(Injected::default())
+}
+
+/// Lets the victims read their unchanged settings again, as `systemctl reload` does.
+pub(crate) fn reload(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    victims.iter().try_for_each(|&victim| cluster.pid(victim).map(|pid| signal(pid, Signal::HUP)))?;
     Ok(Injected::default())
 }
 

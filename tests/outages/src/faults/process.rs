@@ -16,6 +16,21 @@ pub(crate) fn stop(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected>
     end_in_turn(cluster, victims, Signal::TERM)
 }
 
+/// Ends the victims as the watchdog of systemd does. Go then prints all stacks.
+pub(crate) fn abort(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    end_in_turn(cluster, victims, Signal::ABORT)
+}
+
+/// Kills the victims with long pauses, as if nobody noticed the first loss.
+pub(crate) fn kill_slowly(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let pause = cluster.between(8.0, 20.0);
+    for victim in victims {
+        cluster.end(&[*victim], Signal::KILL);
+        cluster.pass(pause)?;
+    }
+    Ok(Injected::healed_by(Cluster::start).with("pause_s", pause))
+}
+
 fn end_in_turn(cluster: &mut Cluster, victims: &[usize], signal: Signal) -> Result<Injected> {
     let pause = cluster.between(-2.0, 2.0).max(0.0);
     for victim in victims {

@@ -75,8 +75,17 @@ pub(crate) fn lose_certificate(cluster: &mut Cluster, victims: &[usize]) -> Resu
 
 /// Restarts the victims with an empty file in place of the authority, as after a template that failed.
 pub(crate) fn empty_authority(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    truncate(cluster, victims, "ca.crt", 0)
+}
+
+/// Restarts the victims with only the start of their key, as after an interrupted copy.
+pub(crate) fn truncate_key(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    truncate(cluster, victims, "peer.key", 100)
+}
+
+fn truncate(cluster: &mut Cluster, victims: &[usize], file: &str, bytes: usize) -> Result<Injected> {
     restart(cluster, victims, |cluster, victim| {
-        Ok(fs::write(format!("{}/pki/ca.crt", cluster.servers[victim].machine.folder), "")?)
+        sh(&format!("truncate --size {bytes} {}/pki/{file}", cluster.servers[victim].machine.folder))
     })?;
     Ok(Injected::healed_by(|cluster, victims| {
         restart(cluster, victims, |cluster, victim| certificates::issue(cluster, victim, Certificate::Valid))

@@ -138,6 +138,11 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("all-crash-loop", "no_majority", Outage, All, process::crash_again).needs(&[Need::Healing]),
         kind("leader-memory-exhausted", "out_of_resources", Open, Leader, host::exhaust_memory),
         kind("follower-crash-loop", "no_fault", Unnoticed, Follower, process::crash_again).also(&["sealed"]),
+        kind("only-neighbours-reached", "network", Open, All, links::keep_ring).sizes(&[5]),
+        kind("leader-aborted", "not_in_log", Outage, Leader, process::abort),
+        kind("majority-killed-slowly", "no_majority", Outage, MajorityOfFollowers, process::kill_slowly),
+        kind("settings-reloaded", "no_fault", Unnoticed, All, planned::reload).only(&[Consul, Vault, Nomad]),
+        kind("key-truncated", "certificate", Open, OneOrMajority, setup::truncate_key).only(WITH_CERTIFICATES).needs(&[Need::Tls]).also(&["cannot_start"]),
     ]
 }
 
