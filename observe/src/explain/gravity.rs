@@ -13,17 +13,22 @@ pub(crate) fn gravest(cluster: &Cluster, incidents: &[Incident], stops: &[bool])
     let is_side_effect = |place: &usize| {
         let (incident, stopped) = (&incidents[*place], || incidents.iter().zip(stops).filter(|(_, is)| **is));
         match incident.causes[0].code {
+            // A server that a proved fault has kept away returns with a newer term. That fault needs the operator.
+            Code::DisruptiveMember
+                if length(cluster, incident) < RESTART
+                    && incidents.iter().any(|first| is_proved_fault(first) && follows(first, incident, RESTART)) =>
+            {
+                true
+            }
             // Without pre-vote, the return of a stopped server can cost a short election.
             Code::DisruptiveMember => stopped().any(|(stop, _)| {
                 let is_longer = stop.effect >= incident.effect && length(cluster, stop) > length(cluster, incident);
                 stop.causes[0].code == Code::NoFault && is_longer && follows(stop, incident, 60 * SECOND)
             }),
             // If the servers return from a restart with a fault, that fault needs the operator.
-            Code::NoMajority if stops[*place] && length(cluster, incident) < RESTART => incidents.iter().any(|later| {
-                let Diagnosis { code, certainty, .. } = later.causes[0];
-                let is_shown = is_fault(code) && code != Code::NoMajority && certainty == Certainty::Proved;
-                is_shown && follows(incident, later, RESTART)
-            }),
+            Code::NoMajority if stops[*place] && length(cluster, incident) < RESTART => {
+                incidents.iter().any(|later| is_proved_fault(later) && follows(incident, later, RESTART))
+            }
             _ => false,
         }
     };
@@ -57,6 +62,11 @@ fn gravity(cluster: &Cluster, incident: &Incident, earlier: &[Incident]) -> (boo
         _ => length,
     };
     (code != Code::NoFault, rank, weight)
+}
+
+fn is_proved_fault(incident: &Incident) -> bool {
+    let Diagnosis { code, certainty, .. } = incident.causes[0];
+    is_fault(code) && code != Code::NoMajority && certainty == Certainty::Proved
 }
 
 fn is_fault(code: Code) -> bool {

@@ -203,7 +203,7 @@ pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
         Some(main) if outages > 1 => format!("{}, in one of {outages} outages", main.headline),
         Some(main) => main.headline.clone(),
         None if outages > 0 => {
-            format!("These logs show {}, and a separate fault", count(outages as u64, "outage", "outages"))
+            format!("These logs show {}, and this fault", count(outages as u64, "outage", "outages"))
         }
         None => "These logs show no time without a leader".to_owned(),
     };

@@ -496,3 +496,18 @@ fn a_server_that_was_removed_and_added_again_can_miss_its_leader() {
     }
     assert!(report(&files).gaps.last().is_some_and(|gap| gap.to.is_none()));
 }
+
+#[test]
+fn a_proved_fault_comes_before_the_election_at_its_end() {
+    let report = cases::with_seed(20168).report();
+    assert_eq!(report.cause.code, Code::Certificate, "{}", report.text());
+    assert!(report.incidents.iter().any(|incident| incident.causes[0].code == Code::DisruptiveMember));
+}
+
+#[test]
+fn an_unknown_error_of_an_earlier_run_is_listed() {
+    let error = br#"{"level":"error","ts":"2026-12-26T01:40:38.096925Z","msg":"an unknown message"}"#;
+    let log = cases::with_seed(1200).files[0].1.clone();
+    let text = report(&[("etcd/0.log".to_owned(), error.to_vec()), ("etcd/1.log".to_owned(), log)]).text();
+    assert!(text.contains("an unknown message") && !text.contains("missed its leader"), "{text}");
+}

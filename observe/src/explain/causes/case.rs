@@ -217,7 +217,7 @@ impl<'a> Case<'a> {
                 format!("{} was the last leader. These logs don't show the cause.", self.label(old))
             }
             _ if !self.trouble.is_outage() => {
-                "A server missed its leader or another server. These logs don't show the cause.".to_owned()
+                "A server knew no leader, or missed another server. These logs don't show the cause.".to_owned()
             }
             _ => "These logs don't show the cause.".to_owned(),
         };

@@ -149,9 +149,8 @@ impl Log {
 
     /// Whether this is a rotated file of a known log. Such a file can have only unknown lines.
     pub(super) fn has_kin(&self, logs: &[Self]) -> bool {
-        let family = super::names::family(&self.path);
-        logs.iter()
-            .any(|log| log.system.is_some() && log.path != self.path && super::names::family(&log.path) == family)
+        let family = super::names::kin(&self.path);
+        logs.iter().any(|log| log.system.is_some() && log.path != self.path && super::names::kin(&log.path) == family)
     }
 
     /// Moves times without a year to the year of another time.

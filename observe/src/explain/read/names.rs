@@ -27,9 +27,15 @@ pub(super) fn family(path: &str) -> (&str, &str) {
 }
 
 /// Whether this is the file of one run of a container. The kubelet numbers them.
-pub(super) fn is_run(path: &str) -> bool {
+fn is_run(path: &str) -> bool {
     let (folder, name) = family(path);
     !folder.is_empty() && name.parse::<u32>().is_ok()
+}
+
+/// Returns a key that all rotated files and all runs of one server share.
+pub(super) fn kin(path: &str) -> (&str, &str) {
+    let (folder, name) = family(path);
+    (folder, if is_run(path) { "0" } else { name })
 }
 
 /// Whether the path has the kubelet's form, `NAMESPACE_POD_UID/CONTAINER/0.log`. Such a file has only one server.

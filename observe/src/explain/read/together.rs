@@ -97,8 +97,8 @@ fn share_ids(logs: &mut [Log]) {
     let mut families: BTreeMap<(String, String), Vec<&mut Writer>> = BTreeMap::new();
     let mut containers = BTreeSet::new();
     for log in logs {
-        let (folder, name) = names::family(&log.path);
-        let file = (folder.to_owned(), if names::is_run(&log.path) { "0" } else { name }.to_owned());
+        let (folder, name) = names::kin(&log.path);
+        let file = (folder.to_owned(), name.to_owned());
         containers.extend(names::is_container(&log.path).then(|| file.clone()));
         let is_bare = log.writers.iter().all(|writer| writer.source.is_none());
         for writer in log.writers.iter_mut().filter(|writer| !writer.is_unknown) {
