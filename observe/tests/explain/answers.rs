@@ -511,3 +511,11 @@ fn an_unknown_error_of_an_earlier_run_is_listed() {
     let text = report(&[("etcd/0.log".to_owned(), error.to_vec()), ("etcd/1.log".to_owned(), log)]).text();
     assert!(text.contains("an unknown message") && !text.contains("missed its leader"), "{text}");
 }
+
+#[test]
+fn a_log_that_ends_tells_a_hung_start_and_a_dead_machine() {
+    for (seed, code) in [(21161, Code::CannotStart), (21101, Code::NoMajority)] {
+        let report = cases::with_seed(seed).report();
+        assert_eq!(report.cause.code, code, "{}", report.text());
+    }
+}

@@ -69,7 +69,10 @@ impl<'a> Absence<'a> {
 
     /// Whether its log ends while the others miss it for long. A server that is cut off would complain.
     pub(super) fn is_mute(&self, case: &Case<'_>) -> bool {
-        let waited = case.cluster.span.1.0 - self.from.0 > 3 * case.cluster.notice().1;
+        // The others can miss a follower late, but it has had no leader since the outage began.
+        let start = case.trouble.start.filter(|_| case.trouble.is_outage()).map(|start| start.latest);
+        let start = start.filter(|start| case.server(self.server).span.is_some_and(|(_, last)| last < *start));
+        let waited = case.cluster.span.1.0 - start.unwrap_or(self.from).min(self.from).0 > 3 * case.cluster.notice().1;
         self.away == Away::Silent && self.to.is_none() && case.server(self.server).has_log && waited
     }
 

@@ -323,11 +323,13 @@ fn hung_start<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         let opened = own.iter().find(|record| is_open(&record.fact)).map(|record| record.at.0);
         let banner = own.iter().find(|record| matches!(record.fact, Fact::Version(_)));
         let banner = banner.filter(|banner| opened.is_some_and(|opened| opened - banner.at.0 > START));
+        let launch = own.iter().find(|record| matches!(record.fact, Fact::Setting { key: "agent", .. }));
+        let launch = launch.filter(|launch| opened.unwrap_or(case.cluster.span.1.0) - launch.at.0 > START);
         // The host of a stopped program refuses connections.
         let is_waiting = |at: i64| at - absence.from.0 > START && opened.is_none_or(|opened| at < opened);
         let mut accepted = absence.fails(|why| why == Failure::Silent);
         let timeout = accepted.find(|(witness, line)| hears(*witness) && is_waiting(line.at.0));
-        banner.or(timeout.map(|said| said.1)).or_else(|| last_refusal(case, absence, opened?))
+        banner.or(launch).or(timeout.map(|said| said.1)).or_else(|| last_refusal(case, absence, opened?))
     };
     let may_hang = matches!(case.cluster.system, System::Consul | System::Nomad);
     let stopped = case.absent.iter().filter(|absence| may_hang && absence.away == Away::Stopped);

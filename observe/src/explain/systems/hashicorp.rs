@@ -268,6 +268,12 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         facts.facts.extend([Fact::Starts, Fact::Sealed]);
         return true;
     }
+    // Only in JSON does this line have a time.
+    if text.starts_with("starting Nomad agent") {
+        facts.system = Some(System::Nomad);
+        facts.setting("agent", "starting");
+        return true;
+    }
     if text.starts_with("security barrier not initialized") {
         facts.add(Fact::Empty);
         return true;
