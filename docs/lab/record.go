@@ -44,8 +44,8 @@ func recordTest() {
 	}
 }
 
-// Returns the variables of a server, read under its lock. Without a lock of these names, there are none.
-func recordState(raft reflect.Value) map[string]int64 {
+// Returns the variables of a server and the time, read under its lock. Without a lock of these names, there are no variables.
+func recordState(raft reflect.Value) (map[string]int64, time.Time) {
 	state := map[string]int64{}
 	var mu reflect.Value
 	for _, name := range []string{"mu", "mutex", "lock", "lk"} {
@@ -54,11 +54,11 @@ func recordState(raft reflect.Value) map[string]int64 {
 		}
 	}
 	if !mu.IsValid() {
-		return state
+		return state, time.Now()
 	}
 	lock, isLock := reflect.NewAt(mu.Type(), mu.Addr().UnsafePointer()).Interface().(sync.Locker)
 	if !isLock {
-		return state
+		return state, time.Now()
 	}
 	lock.Lock()
 	defer lock.Unlock()
@@ -76,7 +76,7 @@ func recordState(raft reflect.Value) map[string]int64 {
 			}
 		}
 	}
-	return state
+	return state, time.Now()
 }
 
 // Begins the line of a call. The returned function ends it, after the handler.
@@ -89,8 +89,7 @@ func record(svc *Service, rpc string, args, reply reflect.Value) func() {
 	// The handler may change its arguments.
 	request, _ := json.Marshal(args.Interface())
 	return func() {
-		state := recordState(raft)
-		ended := time.Now()
+		state, ended := recordState(raft)
 		answer, _ := json.Marshal(reply.Interface())
 		line, _ := json.Marshal(map[string]interface{}{
 			"began": began.UnixNano(), "ts": ended.UnixNano(), "rpc": rpc, "state": state,

@@ -340,12 +340,41 @@ fn a_sentence_claims_only_the_steps_that_the_lines_show() {
         ("S2 asked for votes in term 1, and also voted for S0.", vec![asks, vote(200, [0, 2], 1, [0, 0], true)]),
         ("S1 voted for S0 in term 1, and forgot this vote.", vec![voteless(stale)]),
         (
+            "S1 voted for S0 in term 1, and forgot this vote after an AppendEntries from S0.",
+            vec![voteless(first(5, 1))],
+        ),
+        (
+            "S1 voted for S0 in term 1, and forgot this vote in an AppendEntries from S0, or before.",
+            vec![voteless(first(400, 1))],
+        ),
+        (
+            "S0 acts as the leader of term 2, but no other server has voted for it.",
+            vec![first(5, 1), append(200, [0, 1], 2, [1, 1], &[], 0)],
+        ),
+        (
             "S1 accepted a heartbeat after entry 1 of term 1 from S0, but does not have this entry.",
             vec![first(5, 2), append(200, [0, 1], 1, [1, 1], &[], 0)],
         ),
     ] {
         let report = read(&text(&lines), &[]);
         assert_eq!(report.broken.first().map(|broken| &*broken.finding.story), Some(story));
+    }
+}
+
+#[test]
+fn the_harm_points_to_the_step_that_is_missing() {
+    let commits = |line, commit: u8| with(line, "state", json!({"commitIndex": commit}));
+    let beat = |at, before, commit| append(at, [0, 1], 1, before, &[], commit);
+    let both = append(5, [0, 1], 1, [0, 0], &[1, 1], 0);
+    let refused = with(first(5, 2), "reply", json!({"Term": 0, "Success": false}));
+    for (words, lines) in [
+        ("It led term 1", vec![first(5, 1), append(200, [0, 1], 2, [1, 1], &[], 0)]),
+        ("Step 5", vec![both, commits(beat(200, [2, 1], 1), 1), commits(beat(400, [0, 0], 2), 0)]),
+        ("adopt each newer term", vec![with(refused, "state", json!({"currentTerm": 0}))]),
+    ] {
+        let report = read(&text(&lines), &[]);
+        let finding = &report.broken.first().expect(words).finding;
+        assert!(finding.harm.contains(words) && finding.mistake.is_none(), "{}", report.text());
     }
 }
 

@@ -187,7 +187,14 @@ impl Judge<'_> {
         let peak = known.commit;
         if commit < peak.value {
             let did = format!("had committed entry {}, but its commit index went back to {commit}", peak.value);
-            let finding = self.finding(Rule::NothingGoesBack, server, &did);
+            let mut finding = self.finding(Rule::NothingGoesBack, server, &did);
+            let request = self.event.request().filter(|it| it.is_order() && it.commit > peak.value);
+            if request.is_some_and(|it| it.entry.index.checked_add(it.count) == Some(commit)) {
+                finding.harm =
+                    "In Figure 2, the commit index only grows. Step 5 of AppendEntries lowers it if a request \
+                                ends before it, so keep the larger value."
+                        .to_owned();
+            }
             // A restart ends a leadership, and also resets the applied index.
             let leads = state.role == Some(Role::Leader) && self.test.events[peak.place].state.term == state.term;
             let still_runs = self.test.shows_starts || leads || commit > 0 && state.applied > Some(commit);

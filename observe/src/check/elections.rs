@@ -5,6 +5,9 @@ use super::finding::{Excuse, Finding, Rule};
 use super::history::{Place, TERMS_MAX};
 use super::judge::{Checked, Judge};
 
+/// A short election timeout, in microseconds. After this time, a timer can have changed a server without a line.
+const TIMEOUT: i64 = 100_000;
+
 /// The vote of a server in a term.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Ballot {
@@ -138,7 +141,14 @@ impl Judge<'_> {
             _ if self.has_restarted(server, &first) => " in a restart".to_owned(),
             // Other calls only reveal that the vote is gone.
             Act::Answer { request, .. } if request.is_order() && request.term == term => {
-                format!(" after {} from {}", request.kind.name(), self.name(request.from))
+                let call = format!("{} from {}", request.kind.name(), self.name(request.from));
+                let may_time_out =
+                    self.test.format.has_threads() && event.at - self.test.events[first.place].at > TIMEOUT;
+                if may_time_out && first.proof > Proof::Request {
+                    format!(" in {call}, or before")
+                } else {
+                    format!(" after {call}")
+                }
             }
             _ => String::new(),
         };
@@ -170,13 +180,34 @@ impl Judge<'_> {
         if between.nth(1).is_some() { self.if_alone(finding) } else { Err(finding) }
     }
 
+    /// Whether a line shows this server as a candidate of the term.
+    fn has_run(&self, term: u64, server: Server) -> bool {
+        let next_vote = self.history.votes.range((term, server, Server(0))..).next();
+        self.ballots.get(&(term, server)).is_some_and(|ballot| ballot.candidate == server)
+            || self.logs.campaigns.contains_key(&(term, server))
+            || next_vote.is_some_and(|(&(of, to, _), _)| (of, to) == (term, server))
+    }
+
+    /// Adds the likely mistake of a leader without a majority.
+    fn unelected(&self, term: u64, finding: Finding) -> Finding {
+        let led = self.history.reigns.range(..term).rev().take(TERMS_MAX).find(|(_, it)| it.leader == finding.server);
+        match led.filter(|_| !self.has_run(term, finding.server)) {
+            Some((old, _)) => {
+                let harm =
+                    format!("{} It led term {old}, so it may go on sending after it has stepped down.", finding.harm);
+                Finding { harm, ..finding }
+            }
+            None => finding.like("win-without-majority"),
+        }
+    }
+
     fn check_leader(&mut self, term: u64, leader: Server) -> Checked {
         let history = self.history;
         let Some(reign) = history.reigns.get(&term) else { return Ok(()) };
         if reign.leader != leader {
             let did = format!("acts as the leader of term {term}, but {} leads this term", self.name(reign.leader));
             let finding = self.finding(Rule::ElectionSafety, leader, &did).against(self.line(reign.place));
-            return Err(finding.like("win-without-majority"));
+            return Err(self.unelected(term, finding));
         }
         if reign.place != self.place || !reign.is_whole {
             return Ok(());
@@ -191,8 +222,12 @@ impl Judge<'_> {
         }
         let all = voters[0].all();
         let votes = all.iter().filter(|&voter| has_voted(voter, self.place)).count();
-        let did = format!("acts as the leader of term {term} with {votes} of {} votes", all.len());
-        let finding = self.finding(Rule::ElectionSafety, leader, &did).like("win-without-majority");
+        let did = if self.has_run(term, leader) {
+            format!("acts as the leader of term {term} with {votes} of {} votes", all.len())
+        } else {
+            format!("acts as the leader of term {term}, but no other server has voted for it")
+        };
+        let finding = self.unelected(term, self.finding(Rule::ElectionSafety, leader, &did));
         if wins(self.horizon()) { self.doubt(finding, Excuse::Order) } else { Err(finding) }
     }
 }

@@ -1,7 +1,7 @@
 //! The rules about the term of a single server, and about the fields of a single line.
 
 use super::event::{Act, EntryId, Event, Kind, Voters};
-use super::finding::Rule;
+use super::finding::{Finding, Rule};
 use super::history::Place;
 use super::judge::{Checked, Judge};
 
@@ -103,7 +103,11 @@ impl Judge<'_> {
             return impossible(&format!("handled a message in the name of {}", self.name(owner)));
         }
         match state.term {
-            Some(own) if own < term => impossible(&format!("is still in term {own} after a message of term {term}")),
+            Some(own) if own < term => {
+                let harm = "A server must adopt each newer term, or it can follow an old leader (§5.1).".to_owned();
+                impossible(&format!("is still in term {own} after a message of term {term}"))
+                    .map_err(|finding| if self.test.format.has_calls() { Finding { harm, ..finding } } else { finding })
+            }
             _ => Ok(()),
         }
     }
