@@ -304,7 +304,7 @@ impl<M: StateMachine> Server<M> {
                 return Ok(());
             }
             self.node.flush(self.clock.now());
-            match self.inputs.recv_timeout(self.wait()) {
+            match self.next_input() {
                 Ok(input) => self.take(input)?,
                 Err(RecvTimeoutError::Timeout) => {}
                 Err(error @ RecvTimeoutError::Disconnected) => return Err(error.into()),
@@ -319,6 +319,15 @@ impl<M: StateMachine> Server<M> {
             self.propose_gathered();
             self.node.wake(self.clock.now());
         }
+    }
+
+    fn next_input(&self) -> Result<Input<M>, RecvTimeoutError> {
+        self.inputs.try_recv().or_else(|_| {
+            if let Some(pause) = self.gather.pause() {
+                sys::system().sleep(pause.min(self.wait()));
+            }
+            self.inputs.recv_timeout(self.wait())
+        })
     }
 
     /// Returns the time until something must happen without an input.

@@ -143,7 +143,8 @@ pub(crate) struct Read<M: StateMachine> {
 
 pub(crate) struct Asks<M: StateMachine> {
     last: u64,
-    all: BTreeMap<u64, Ask<M>>,
+    /// A map moves its values at each removal, so they are in boxes.
+    all: BTreeMap<u64, Box<Ask<M>>>,
     /// The requests that go out together, before the server waits.
     pub(super) outgoing: Vec<(NodeId, Parcel)>,
     own: Own,
@@ -189,7 +190,7 @@ impl<M: StateMachine> Asks<M> {
     }
 
     /// Removes a request that has a result.
-    pub(super) fn take(&mut self, id: u64) -> Option<Ask<M>> {
+    pub(super) fn take(&mut self, id: u64) -> Option<Box<Ask<M>>> {
         let ask = self.all.remove(&id)?;
         if let Then::Own(sequence, ..) = &ask.then {
             self.own.unanswered.remove(sequence);
@@ -219,7 +220,9 @@ impl<M: StateMachine> Server<M> {
         self.asks.last += 1;
         let id = self.asks.last;
         let failure = "no leader is known".into();
-        self.asks.all.insert(id, Ask { request, server, then, until, sent: None, attempts: 0, repeats: 0, failure });
+        self.asks
+            .all
+            .insert(id, Box::new(Ask { request, server, then, until, sent: None, attempts: 0, repeats: 0, failure }));
         self.try_ask(id);
     }
 
@@ -253,7 +256,9 @@ impl<M: StateMachine> Server<M> {
         let is_repeated = |ask: &Ask<M>| ask.attempts > 1 && matches!(ask.request, Request::Propose(_));
         match reply {
             Reply::Again(why) => self.ask_again(id, why),
-            Reply::Refused(why) if self.asks.all.get(&id).is_some_and(is_repeated) => self.ask_again(id, why),
+            Reply::Refused(why) if self.asks.all.get(&id).is_some_and(|ask| is_repeated(ask)) => {
+                self.ask_again(id, why)
+            }
             reply => {
                 let next = self.asks.take(id).and_then(|ask| ask.end(Ok(reply)));
                 self.go_on(next);

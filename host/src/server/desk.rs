@@ -12,9 +12,8 @@ use crate::sys::Locked;
 /// The number of a call on the desk.
 pub(crate) type Ticket = u64;
 
-#[expect(clippy::large_enum_variant, reason = "a box would cost an allocation for each command")]
 pub(crate) enum Handed<M: StateMachine> {
-    Ask(Ask<M>),
+    Ask(Box<Ask<M>>),
     Read(Read<M>),
 }
 

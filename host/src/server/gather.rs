@@ -26,6 +26,11 @@ pub(super) struct Gather {
 const FORGET: usize = 8;
 /// The longest time that counts as usual. A disk can also stall.
 const USUAL_MAX: Duration = Duration::from_millis(20);
+/// From this crowd on, the server takes commands in groups, with this pause between them.
+const THRONG: usize = 32;
+const PAUSE: Duration = Duration::from_micros(200);
+/// The longest time for which a fast disk waits for more commands of a throng.
+const THRONG_WAIT: Duration = Duration::from_millis(2);
 
 impl Default for Gather {
     fn default() -> Self {
@@ -62,12 +67,21 @@ impl Gather {
         } else if self.writing.is_some() {
             // The followers can commit entries while the disk of the leader stalls.
             Some(self.since + self.usual * 4)
+        } else if self.crowd >= THRONG && self.waiting.len() < self.crowd / 3 {
+            // On a fast disk, many small writes would take the processor from the clients.
+            Some(self.since + (self.usual * 3).min(THRONG_WAIT).max(self.usual / 2))
         } else if self.waiting.len() < self.crowd {
             // Two groups that take turns would each wait for the write of the other.
             Some(self.since + self.usual / 2)
         } else {
             Some(self.since)
         }
+    }
+
+    /// Returns a time for which the server should take no input. Waking it for each command of a throng would cost more than
+    /// the command, which has to wait anyway.
+    pub(super) fn pause(&self) -> Option<Duration> {
+        (self.crowd >= THRONG && !self.waiting.is_empty()).then_some(PAUSE)
     }
 
     /// Returns the commands. `open` others are in the log, and have no answer yet.
@@ -129,5 +143,14 @@ mod tests {
         assert_eq!(gather.until(), Some(at(2_010 + 250)), "four clients were active, so three more commands can come");
         (0..3).for_each(|_| add(&mut gather, 2_020));
         assert_eq!(gather.until(), Some(at(2_010)), "all of them are here");
+        assert_eq!(gather.pause(), None);
+
+        gather.take(100);
+        assert_eq!(gather.pause(), None, "an idle server wakes at once");
+        add(&mut gather, 3_000);
+        assert_eq!(gather.pause(), Some(PAUSE));
+        assert_eq!(gather.until(), Some(at(3_000 + 1_500)), "a throng fills larger writes");
+        (0..40).for_each(|_| add(&mut gather, 3_100));
+        assert_eq!(gather.until(), Some(at(3_000 + 250)));
     }
 }

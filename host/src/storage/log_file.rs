@@ -36,10 +36,10 @@ const SEALED: u8 = 0xfe;
 const SEAL: usize = 17;
 /// The last byte of each record in the logs of earlier versions, which have neither seals nor receipts.
 const END: u8 = 0xff;
-/// The number of zeros that are written at once.
-const RESERVE: usize = 64 << 10;
+/// The fewest and the most zeros that are written at once. Between them, they are enough for 64 records like the last one.
+const RESERVE: (usize, usize) = (64 << 10, 512 << 10);
 /// The longest record that gets new zeros. For longer ones, the zeros would cost more than they save.
-const SHORT: usize = RESERVE / 16;
+const SHORT: usize = RESERVE.1 / 16;
 
 pub(crate) struct LogFile {
     file: Box<dyn File>,
@@ -91,7 +91,7 @@ impl LogFile {
     pub(crate) fn append(&mut self, record: &[u8]) -> io::Result<()> {
         self.write(&framed(record, &self.seal))?;
         if record.len() <= SHORT && self.reserved <= self.end {
-            self.reserve()?;
+            self.reserve((64 * record.len()).clamp(RESERVE.0, RESERVE.1))?;
         }
         self.file.sync()?;
         self.write(&receipt(self.end, &self.seal))
@@ -103,9 +103,9 @@ impl LogFile {
         Ok(())
     }
 
-    fn reserve(&mut self) -> io::Result<()> {
-        self.reserved = self.end + RESERVE;
-        match self.file.write_at(self.end, &vec![0; RESERVE]) {
+    fn reserve(&mut self, length: usize) -> io::Result<()> {
+        self.reserved = self.end + length;
+        match self.file.write_at(self.end, &vec![0; length]) {
             // The last free bytes are still good for records.
             Err(error) if error.kind() == io::ErrorKind::StorageFull => Ok(()),
             written => written,

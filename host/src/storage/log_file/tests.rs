@@ -95,3 +95,15 @@ fn short_records_fill_the_reserved_zeros_and_damage_before_them_is_found() {
     second[log.end - receipt(0, &log.seal).len() - 1] ^= 1;
     assert_eq!(read(&second), Err(5));
 }
+
+#[test]
+fn a_batch_of_commands_reserves_space_for_more_batches() {
+    let folder = raftarium_kit::Folder::new("batches");
+    let mut log = LogFile::create(&folder.join("log"), b"start").expect("a log");
+    let files = [7; 40].map(|byte| {
+        log.append(&[byte; 10_000]).expect("a write");
+        std::fs::read(folder.join("log")).expect("it was written")
+    });
+    assert_eq!(files[0].len(), files[39].len());
+    assert_eq!(read(&files[39]).map(|records| records.len()), Ok(41));
+}
