@@ -103,6 +103,8 @@ function countLayers(devtools) {
 async function frames(suffix, speed, throttle) {
   return withPage(suffix, countFrames, async (page, person, devtools) => {
     await person.reach(1_000);
+    // The search for a button runs in the page, and would cost frames.
+    const send = await person.button("Send").elementHandle();
     await devtools.send("Emulation.setCPUThrottlingRate", { rate: throttle });
     await person.play(speed);
     await page.waitForTimeout(500);
@@ -110,7 +112,7 @@ async function frames(suffix, speed, throttle) {
     const finish = await watchMainThread(devtools);
     const start = Date.now();
     while (Date.now() - start < COUNTED_MS) {
-      await person.button("Send").evaluate((button) => button.click());
+      await send.evaluate((button) => button.click());
       await page.waitForTimeout(400);
     }
     const seconds = (Date.now() - start) / 1_000;

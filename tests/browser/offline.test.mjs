@@ -216,6 +216,23 @@ test("a new version waits until the user reloads", async () => {
   await page.close();
 });
 
+test("a new version with a missing file is dropped, and the old one stays whole", async (t) => {
+  const { page } = await visit.open("", { media: { reducedMotion: "reduce" } });
+  await kept(page);
+  const [worker, stored] = [path.join(folder, "worker.js"), await addresses(page)];
+  const written = await readFile(worker, "utf8");
+  t.after(() => writeFile(worker, written));
+  await writeFile(worker, `${written.replace(/const VERSION = ".*?"/, 'const VERSION = "torn"')};FILES.splice(3, 0, "missing.js");`);
+  const state = await page.evaluate(async () => {
+    const { installing } = await (await navigator.serviceWorker.ready).update();
+    if (installing?.state === "installing") await new Promise((resolve) => installing.addEventListener("statechange", resolve));
+    return installing?.state ?? "redundant";
+  });
+  assert.equal(state, "redundant");
+  assert.deepEqual(await addresses(page), stored);
+  await page.close();
+});
+
 test("the page can be installed: its manifest has a name, a start address and valid icons", async (t) => {
   const visit = await startVisit({ installs: true });
   t.after(() => visit.close());

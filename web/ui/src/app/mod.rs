@@ -80,7 +80,7 @@ pub(crate) fn App() -> Html {
     let dispatch: Dispatch = use_callback((), move |action, ()| dispatcher.dispatch(action));
     let state: &State = &state;
 
-    let ([logs, asked, told], clock) = use_turns(state);
+    let ([logs, asked, told, charted], clock) = use_turns(state);
     let gone = use_memo(Rc::clone(&logs), |logs| logs.overwritten());
     let mistaken = use_memo(Rc::clone(&state.view), |_| state.mistaken());
     use_frames(state.playing, &dispatch);
@@ -150,7 +150,7 @@ pub(crate) fn App() -> Html {
                 if messages {
                     <section class="panel messages" aria-labelledby="messages-title">
                         <h2 id="messages-title">{ "Messages over time" }</h2>
-                        <SpaceTime state={State::clone(&asked)} />
+                        <SpaceTime state={State::clone(&charted)} />
                     </section>
                 }
                 if state.other.is_none() && state.learning.is_none() && state.foreign.is_none() {
@@ -173,7 +173,7 @@ pub(crate) fn App() -> Html {
             } else if let Some(learning) = &state.learning {
                 <BeatPanel learning={Rc::clone(learning)} notice={state.notice.clone()} view={Rc::clone(&state.view)} />
             } else {
-                { time_bar(&clock, &told) }
+                <ContextProvider<Instant> context={clock.now}>{ time_bar(&clock, &told) }</ContextProvider<Instant>>
             }
             }
             <Unseen run_version={state.run_version} moment={Some(state.now).filter(|now| !state.playing && *now > Instant::ZERO && state.learning.is_none())} wanted={state.wanted.clone()} settings={state.settings()} progress={progress(state)} news={Rc::clone(&state.news)} />

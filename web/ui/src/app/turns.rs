@@ -9,15 +9,15 @@ use crate::state::{PANELS, State};
 /// Returns the state that each panel should show, and that of the time bar.
 ///
 /// After most actions, all panels show the latest state. While the run plays, they take [turns](crate::state::Pace). They
-/// are then up to a tenth of a second old, which nobody notices. On a slow device, the time bar moves only with a panel, so
-/// that the frames in between draw nothing but the cluster.
+/// are then up to a tenth of a second old, which nobody notices. On a slow device, they can be a second old, and
+/// the time bar moves only with a panel, so that the frames in between draw nothing but the cluster.
 #[hook]
 pub(crate) fn use_turns(state: &State) -> ([Rc<State>; PANELS], Rc<State>) {
     let latest = Rc::new(state.clone());
     let shown = use_mut_ref(|| [(); PANELS].map(|()| Rc::clone(&latest)));
     let clock = use_mut_ref(|| Rc::clone(&latest));
     let (mut shown, mut clock) = (shown.borrow_mut(), clock.borrow_mut());
-    if state.frame.is_none_or(|pace| pace.panel().is_some() || !pace.is_slow()) {
+    if state.frame.is_none_or(|pace| pace.moves_clock()) {
         *clock = Rc::clone(&latest);
     }
     match state.frame {

@@ -1,40 +1,49 @@
 //! Decides when a panel follows the run while it plays.
 
 /// The usual time between the updates of two panels, in microseconds of real time.
-const USUAL: u64 = 33_000;
-/// The time between two frames, if none is late.
+const USUAL: u64 = 16_000;
+/// The time between two frames of a common screen.
 const FRAME: u64 = 17_000;
 /// The longest time between two updates.
-const LONGEST: u64 = 300_000;
+const LONGEST: u64 = 200_000;
+/// Late frames may lose one part in this many of the time.
+const SHARE: u64 = 20;
 
 /// The number of panels that take turns.
-pub(crate) const PANELS: usize = 3;
-/// The panel with the clients.
+pub(crate) const PANELS: usize = 4;
+const LOGS: usize = 0;
 const CLIENTS: usize = 1;
+const EVENTS: usize = 2;
+const DIAGRAM: usize = 3;
+/// People compare the logs with the moving messages, so the logs get every second turn.
+const TURNS: [usize; 6] = [LOGS, CLIENTS, LOGS, EVENTS, LOGS, DIAGRAM];
 
-/// Panels take turns. On a slow device, they wait longer, so that they take at most a quarter of the time.
+/// Panels take turns. They wait longer while frames are late.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Pace {
     turn: usize,
     /// The panel to update in this frame.
     due: Option<usize>,
-    /// The time since the last turn.
+    /// The time since the last update.
     rested: u64,
-    /// The time between the last turn and the next one.
+    /// The time between two turns.
     wait: u64,
+    /// The shortest frame so far. A screen that saves power has long frames, which are not late.
+    frame: Option<u64>,
 }
 
 impl Pace {
     /// Returns the pace in the next frame, which comes `real` microseconds later.
     pub(crate) fn after(self, real: u64) -> Self {
-        let late = real.saturating_sub(FRAME);
-        let wait = if self.due.is_some() { (USUAL + 4 * late).min(LONGEST) } else { self.wait };
-        let rested = self.rested + real;
-        if rested < wait {
-            return Self { due: None, rested, wait, ..self };
+        let frame = self.frame.unwrap_or(2 * FRAME).min(real.max(FRAME));
+        let late = real.saturating_sub(frame);
+        let wait = (self.wait + 2 * late).saturating_sub(2 * real / SHARE).clamp(USUAL, LONGEST);
+        let next = Self { due: None, rested: self.rested + real, wait, frame: Some(frame), ..self };
+        if next.rested < wait {
+            return next;
         }
-        let turn = (self.turn + 1) % PANELS;
-        Self { turn, due: Some(turn), rested: 0, wait }
+        let turn = (self.turn + 1) % TURNS.len();
+        Self { turn, due: Some(TURNS[turn]), rested: 0, ..next }
     }
 
     /// Returns the pace after an action that changes no panel at once.
@@ -47,9 +56,9 @@ impl Pace {
         Self { due: Some(CLIENTS), ..self }
     }
 
-    /// Whether the last turn made its frame late.
-    pub(crate) const fn is_slow(&self) -> bool {
-        self.wait > 2 * USUAL
+    /// Whether the time bar moves in this frame. After late frames, it waits for a panel that is quick to draw.
+    pub(crate) const fn moves_clock(&self) -> bool {
+        self.wait <= 4 * USUAL || matches!(self.due, Some(CLIENTS | EVENTS))
     }
 
     /// Returns the panel to update in this frame.
@@ -62,47 +71,45 @@ impl Pace {
 mod tests {
     use super::*;
 
-    /// Returns the updates of three panels in ten seconds, if an update makes the next frame late.
-    fn updates(late: u64) -> (usize, u64) {
-        let (mut pace, mut time, mut parts) = (Pace::default(), 0, Vec::new());
+    /// Returns the updates of each panel in ten seconds, if an update makes the next frame late.
+    fn updates(pace: &mut Pace, frame: u64, late: u64) -> [u64; PANELS] {
+        let (mut time, mut counts) = (0, [0; PANELS]);
         while time < 10_000_000 {
-            let real = if pace.panel().is_some() { 16_667 + late } else { 16_667 };
+            let real = if pace.panel().is_some() { frame + late } else { frame };
             time += real;
-            pace = pace.after(real);
-            parts.extend(pace.panel());
+            *pace = pace.after(real);
+            pace.panel().into_iter().for_each(|panel| counts[panel] += 1);
         }
-        assert!(parts.windows(2).all(|two| two[1] == (two[0] + 1) % 3), "{parts:?}");
-        (parts.len(), parts.len() as u64 * late)
+        counts
     }
 
     #[test]
-    fn panels_follow_quickly_and_take_a_quarter_of_the_time_at_most() {
-        assert!((290..=300).contains(&updates(0).0));
-        for late in [5_000, 20_000, 60_000] {
-            let (count, lost) = updates(late);
-            assert!(count >= 30 && lost <= 2_500_000, "{late}: {count}, {lost}");
+    fn panels_follow_quickly_unless_frames_are_late() {
+        assert_eq!(updates(&mut Pace::default(), 16_667, 0), [300, 100, 100, 100]);
+        assert_eq!(updates(&mut Pace::default(), 33_334, 0), [150, 50, 50, 50]);
+        for (late, most) in [(5_000, 700_000), (16_667, 1_000_000), (45_000, 2_500_000)] {
+            let mut pace = Pace::default();
+            let counts = updates(&mut pace, 16_667, late);
+            assert!(counts[0] >= 23 && counts.iter().all(|count| *count >= 7), "{late}: {counts:?}");
+            assert!(counts.iter().sum::<u64>() * late <= most, "{late}: {counts:?}");
+            assert!(updates(&mut pace, 16_667, 0)[0] > 240 && pace.unchanged().moves_clock(), "it recovers");
         }
     }
 
     #[test]
     fn a_request_appears_at_once_and_nobody_loses_a_turn() {
         for late in [0, 60_000] {
-            let (mut pace, mut seen) = (Pace::default(), [0; PANELS]);
+            let (mut pace, mut seen) = (Pace::default(), Vec::new());
             for frame in 0..600 {
                 pace = pace.after(16_667 + if pace.panel().is_some() { late } else { 0 });
-                if let Some(panel) = pace.panel() {
-                    seen[panel] += 1;
-                } else if frame % 8 == 0 {
+                seen.extend(pace.panel());
+                if frame % 8 == 0 {
                     assert_eq!(pace.unchanged().panel(), None);
                     pace = pace.asked();
                     assert_eq!(pace.panel(), Some(CLIENTS));
                 }
             }
-            assert!(
-                seen.iter().all(|turns| *turns >= 10)
-                    && seen.iter().max() <= seen.iter().min().map(|min| min + 1).as_ref(),
-                "{seen:?}"
-            );
+            assert!(seen.len() >= 60 && seen.iter().eq(TURNS.iter().cycle().skip(1).take(seen.len())), "{seen:?}");
         }
     }
 }
