@@ -259,6 +259,12 @@ impl<M: StateMachine> Options<M> {
         let moved = setup::own_line(folder, id).filter(|line| Some(&line.address) == self.listen.as_ref());
         let given = self.addresses.get(&id).cloned().map(Peer::from).or(moved);
         let me = given.or_else(|| known.get(id).cloned()).or(context).ok_or_else(|| format!("{id} has no address"))?;
+        // The operator's commands come with the certificate of this server, which must fit its host.
+        identity.learn(id, me.address.clone().into());
+        #[cfg(feature = "rustls")]
+        if let Some(Err(flaw)) = identity.tls().zip(identity.host(id)).map(|(tls, host)| tls.check(&host)) {
+            tracing::warn!("{id}: other servers may refuse its certificate {flaw}");
+        }
         let listeners = listener::bind(self.listen.as_ref().unwrap_or(&me.address))?;
 
         let clock = Clock::start();

@@ -192,6 +192,9 @@ impl Access {
             };
             failures.push(format!("{member} at {}: {failure}", peer.address));
         }
+        if failures.is_empty() {
+            failures.push("The folder lists no such server. A new folder needs `create` or `join`".into());
+        }
         Err(format!("no server answers. {}", failures.join("; ")).into())
     }
 }

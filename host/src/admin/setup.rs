@@ -210,8 +210,9 @@ pub fn skip(folder: impl AsRef<Path>, entry: u64) -> Result<()> {
     let failed =
         files::read_if_any(&folder.join(FAILED))?.and_then(|line| Skip::parse(std::str::from_utf8(&line).ok()?));
     let Some((index, skip)) = failed.filter(|(index, _)| index.0 == entry) else {
+        let other = failed.map_or(String::new(), |(index, _)| format!(", but at entry {index}"));
         return Err(format!(
-            "{}: this server has not failed at entry {entry}. A server that still runs needs no `skip`",
+            "{}: this server has not failed at entry {entry}{other}. A server that still runs needs no `skip`",
             folder.display()
         )
         .into());

@@ -269,7 +269,8 @@ impl Courier {
         if let Err(error) = self.address.to_socket_addrs() {
             tracing::warn!("{id}: {error}; it tries again");
         }
-        let mut is_reached = true;
+        // Each kind of error is logged once, until the link works again.
+        let mut failures = vec![];
         while let Some((load, mut bytes)) = self.next(loads) {
             // The other side may have closed the old link.
             let was_open = self.link.is_some();
@@ -277,12 +278,13 @@ impl Courier {
             self.level.is_broken.store(sent.is_err(), Ordering::Relaxed);
             match sent {
                 Ok(()) => {
-                    if !std::mem::replace(&mut is_reached, true) {
+                    if !std::mem::take(&mut failures).is_empty() {
                         tracing::info!("{id} reaches {to} again");
                     }
                 }
                 Err(error) => {
-                    if std::mem::take(&mut is_reached) {
+                    if !failures.contains(&error.kind()) {
+                        failures.push(error.kind());
                         tracing::warn!("{id} cannot reach {to} at {}: {error}", self.address);
                     }
                     self.post_letters();

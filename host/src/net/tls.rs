@@ -6,9 +6,10 @@ use std::sync::{Arc, Mutex};
 use std::{fmt, fs};
 
 use raftarium_core::{ClusterId, NodeId};
-use rustls::client::verify_server_name;
+use rustls::client::danger::ServerCertVerifier;
+use rustls::client::{WebPkiServerVerifier, verify_server_name};
 use rustls::pki_types::pem::PemObject;
-use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
+use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
 use rustls::server::{ParsedCertificate, WebPkiClientVerifier};
 use rustls::{ClientConfig, ClientConnection, RootCertStore, ServerConfig, ServerConnection, StreamOwned};
 use serde::{Deserialize, Serialize};
@@ -34,6 +35,10 @@ pub struct Tls {
 struct Configs {
     client: Arc<ClientConfig>,
     server: Arc<ServerConfig>,
+    roots: Arc<RootCertStore>,
+    chain: Vec<CertificateDer<'static>>,
+    /// Whether the files have been invalid since.
+    is_old: bool,
 }
 
 impl fmt::Debug for Tls {
@@ -56,10 +61,29 @@ impl Tls {
     /// Returns the content of the files. During a renewal, the key and the certificate may not fit together.
     fn configs(&self) -> Configs {
         let mut last = self.last.locked();
-        if let Ok(configs) = Configs::read(&self.files) {
-            *last = configs;
+        match Configs::read(&self.files) {
+            Ok(configs) => *last = configs,
+            Err(_) if last.is_old => {}
+            Err(error) => {
+                tracing::warn!("{error}. The last valid certificate stays in use, but a restart would fail");
+                last.is_old = true;
+            }
         }
         last.clone()
+    }
+
+    /// Checks the own certificate as another server does, at both ends of a connection.
+    pub(crate) fn check(&self, host: &str) -> Result<(), String> {
+        let verify = || -> Result<()> {
+            let Configs { client, roots, chain, .. } = self.configs();
+            let (provider, now) = (|| Arc::clone(client.crypto_provider()), UnixTime::now());
+            let (own, rest) = chain.split_first().ok_or("it is empty")?;
+            let of_servers = WebPkiServerVerifier::builder_with_provider(Arc::clone(&roots), provider()).build()?;
+            of_servers.verify_server_cert(own, rest, &ServerName::try_from(host)?, &[], now)?;
+            let of_clients = WebPkiClientVerifier::builder_with_provider(roots, provider()).build()?;
+            Ok(of_clients.verify_client_cert(own, rest, now).map(drop)?)
+        };
+        verify().map_err(|error| format!("{}: {error}", self.files[1].display()))
     }
 }
 
@@ -79,17 +103,19 @@ impl Configs {
         let secret = PrivateKeyDer::from_pem_slice(&read(key)?).map_err(|error| invalid(key, &error))?;
 
         let (provider, versions) = (Arc::new(rustls::crypto::aws_lc_rs::default_provider()), [&rustls::version::TLS13]);
-        let verifier =
-            WebPkiClientVerifier::builder_with_provider(Arc::clone(&roots), Arc::clone(&provider)).build()?;
+        let verifier = WebPkiClientVerifier::builder_with_provider(Arc::clone(&roots), Arc::clone(&provider))
+            .build()
+            .map_err(|error| invalid(authority, &error))?;
         let client = ClientConfig::builder_with_provider(Arc::clone(&provider))
             .with_protocol_versions(&versions)?
-            .with_root_certificates(roots)
-            .with_client_auth_cert(chain.clone(), secret.clone_key())?;
+            .with_root_certificates(Arc::clone(&roots))
+            .with_client_auth_cert(chain.clone(), secret.clone_key())
+            .map_err(|error| format!("{} does not fit {}: {error}", key.display(), certificate.display()))?;
         let server = ServerConfig::builder_with_provider(provider)
             .with_protocol_versions(&versions)?
             .with_client_cert_verifier(verifier)
-            .with_single_cert(chain, secret)?;
-        Ok(Self { client: client.into(), server: server.into() })
+            .with_single_cert(chain.clone(), secret)?;
+        Ok(Self { client: client.into(), server: server.into(), roots, chain, is_old: false })
     }
 }
 
@@ -227,4 +253,51 @@ fn read_frame(reader: &mut impl BufRead) -> io::Result<Vec<u8>> {
 
 fn broken() -> io::Error {
     io::Error::other("the connection has failed in an earlier frame")
+}
+
+#[cfg(test)]
+mod tests {
+    use raftarium_kit::{Folder, LIMIT, free_address};
+
+    use super::*;
+    use crate::Raft;
+    use crate::admin::commands::carry_out;
+    use crate::machine::tests::Pairs;
+
+    fn read(certificate: &str, key: &str) -> Result<Tls> {
+        let file = |name: &str| Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/certificates").join(name);
+        Tls::read(file("one.pem"), file(&format!("{certificate}.pem")), file(&format!("{key}.key")))
+    }
+
+    #[test]
+    fn an_operator_needs_a_certificate_for_the_host_of_its_server() {
+        let folder = Folder::new("operator");
+        let [own, backup] = ["1", "backup"].map(|name| folder.join(name).display().to_string());
+        let line = crate::key(&own, 1, free_address().into(), "").expect("a new folder");
+        crate::create(&own, &line).expect("a new server");
+        let options = |name| Raft::<Pairs>::options().call_timeout(LIMIT).tls(read(name, name).expect("valid"));
+        let server = options("good").open(&own).expect("it starts");
+        for (words, answer) in [
+            (&["backup", &own, &backup][..], "bytes"),
+            (&["status", &own], "S1"),
+            (&["status", &own, "--servers"], &line),
+            (&["compare", &own], "the same data"),
+        ] {
+            let run = |name| carry_out(&options(name), "pairs", words, &|_| ());
+            assert!(run("good").expect(words[0]).contains(answer), "{words:?}");
+            assert!(run("other-host").is_err() && run("other-authority").is_err(), "{words:?}");
+        }
+        server.stop().wait().expect("it stops");
+    }
+
+    #[test]
+    fn a_flaw_of_the_own_certificate_names_its_file() {
+        let check = |name| read(name, name).expect("valid").check("127.0.0.1");
+        assert_eq!(check("good"), Ok(()));
+        for name in ["other-host", "other-authority"] {
+            assert!(check(name).is_err_and(|flaw| flaw.contains(&format!("{name}.pem: "))), "{name}");
+        }
+        let error = read("good", "other-host").expect_err("another key").to_string();
+        assert!(error.contains("other-host.key does not fit") && error.contains("good.pem"), "{error}");
+    }
 }
