@@ -114,7 +114,13 @@ fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
             && begins.is_some_and(|first| absence.fails(|why| why == Failure::Silent).any(|said| said.1.at < first))
             && absence.fails(|why| !why.is_silent()).next().is_none()
     });
-    let proof = if is_early || is_unseen || is_doubtful {
+    // Logs that end in the middle of a quick restart don't show how it ends.
+    let is_starting = lost.iter().all(|absence| {
+        absence.to.is_none()
+            && case.cluster.span.1.0 - absence.from.0 <= START + SECOND
+            && launch(case, absence).is_some()
+    });
+    let proof = if is_early || is_unseen || is_doubtful || is_starting {
         Proof::Hinted
     } else if lost.iter().all(|absence| absence.is_shown()) && is_seen {
         Proof::Shown
@@ -323,8 +329,8 @@ fn hung_start<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         let opened = own.iter().find(|record| is_open(&record.fact)).map(|record| record.at.0);
         let banner = own.iter().find(|record| matches!(record.fact, Fact::Version(_)));
         let banner = banner.filter(|banner| opened.is_some_and(|opened| opened - banner.at.0 > START));
-        let launch = own.iter().find(|record| matches!(record.fact, Fact::Setting { key: "agent", .. }));
-        let launch = launch.filter(|launch| opened.unwrap_or(case.cluster.span.1.0) - launch.at.0 > START);
+        let launch =
+            launch(case, absence).filter(|launch| opened.unwrap_or(case.cluster.span.1.0) - launch.at.0 > START);
         // The host of a stopped program refuses connections.
         let is_waiting = |at: i64| at - absence.from.0 > START && opened.is_none_or(|opened| at < opened);
         let mut accepted = absence.fails(|why| why == Failure::Silent);
@@ -343,6 +349,12 @@ fn hung_start<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     candidate.lines = hung.iter().filter_map(|absence| absence.own.first().copied()).chain(signs).take(6).collect();
     candidate.marks.iter_mut().for_each(|mark| mark.label = "start hangs".to_owned());
     Some(candidate.check("lslocks, while the start hangs: look for raft.db"))
+}
+
+/// Returns the line with which the program of an absent server begins, before its Raft runs.
+fn launch<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<&'a Record> {
+    let own = case.server(absence.server).between(absence.from.0, i64::MAX);
+    own.iter().find(|record| matches!(record.fact, Fact::Setting { key: "agent", .. }))
 }
 
 /// Returns the leader's last line about a refused connection, if it then waited in silence until the server's Raft ran.
