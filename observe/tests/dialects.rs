@@ -368,7 +368,7 @@ fn the_harm_points_to_the_step_that_is_missing() {
     let both = append(5, [0, 1], 1, [0, 0], &[1, 1], 0);
     let refused = with(first(5, 2), "reply", json!({"Term": 0, "Success": false}));
     for (words, lines) in [
-        ("It led term 1", vec![first(5, 1), append(200, [0, 1], 2, [1, 1], &[], 0)]),
+        ("S0 led term 1", vec![first(5, 1), append(200, [0, 1], 2, [1, 1], &[], 0)]),
         ("Step 5", vec![both, commits(beat(200, [2, 1], 1), 1), commits(beat(400, [0, 0], 2), 0)]),
         ("adopt each newer term", vec![with(refused, "state", json!({"currentTerm": 0}))]),
     ] {

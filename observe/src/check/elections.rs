@@ -193,8 +193,11 @@ impl Judge<'_> {
         let led = self.history.reigns.range(..term).rev().take(TERMS_MAX).find(|(_, it)| it.leader == finding.server);
         match led.filter(|_| !self.has_run(term, finding.server)) {
             Some((old, _)) => {
-                let harm =
-                    format!("{} It led term {old}, so it may go on sending after it has stepped down.", finding.harm);
+                let harm = format!(
+                    "{} {} led term {old}, and may go on sending after it steps down.",
+                    finding.harm,
+                    self.name(finding.server)
+                );
                 Finding { harm, ..finding }
             }
             None => finding.like("win-without-majority"),
