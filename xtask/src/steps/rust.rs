@@ -66,7 +66,8 @@ pub(super) fn native(part: Part) -> Result<()> {
         Part::Default => process::run(&mut test("--workspace")),
         Part::Slow => {
             let slow = [SLOW_TESTS, SLOW_WORLDS].map(|which| test(&format!("--workspace {which}")));
-            process::run_all(slow.into_iter().chain([test(&format!("{CERTIFICATES} --lib certificate"))]))
+            let certificates = [test(CERTIFICATES), test(&format!("{CERTIFICATES} --lib net::tls"))];
+            process::run_all(slow.into_iter().chain(certificates))
         }
     }
 }
