@@ -26,7 +26,7 @@ const WASM_BENCHMARKS: &str = "--package raftarium-bench --package raftarium-ben
 /// Selects the tests with `#[ignore]`, except the measurements and [`SLOW_WORLDS`].
 const SLOW_TESTS: &str = "--tests -- --ignored --skip by_hand_ --skip long_lives::";
 /// Selects the slow tests of simulated services. Only they repay the time that it takes to optimize the service crate.
-const SLOW_WORLDS: &str = "--config profile.dev.package.raftarium.opt-level='s' \
+const SLOW_WORLDS: &str = "--config profile.dev.package.raftarium.opt-level=2 \
                            --config profile.dev.package.raftarium.codegen-units=1 --test world -- --ignored long_lives::";
 
 pub(super) fn format() -> Result<()> {
@@ -34,21 +34,20 @@ pub(super) fn format() -> Result<()> {
 }
 
 pub(super) fn lint(part: Part, tools: &Tools) -> Result<()> {
-    let clippy = |which: &str| cargo(&format!("clippy --keep-going {which} -- -D warnings"));
+    let clippy = |which: &str| patient_cargo(&format!("clippy --keep-going {which} -- -D warnings"));
     let for_wasm = |which| clippy(&format!("--target {WASM} {which}"));
     tools.need_rust_targets()?;
     match part {
-        Part::Default => process::run_all([
-            clippy("--workspace --all-targets"),
-            clippy(CORE_ALONE),
-            clippy(RELEASED_CORE),
-            for_wasm(WEB),
-        ]),
+        Part::Default => {
+            process::run_all([clippy("--workspace --all-targets"), clippy(CORE_ALONE), clippy(RELEASED_CORE)])
+        }
         Part::Slow => {
             let others = OTHER_SYSTEMS.into_iter().filter(|target| has_library(target));
             let others = others.map(|target| clippy(&format!("--target {target} {SERVICE_ALONE}")));
             process::run_all(
-                [clippy(SERVICE_ALONE), clippy(CERTIFICATES), for_wasm(WASM_BENCHMARKS)].into_iter().chain(others),
+                [clippy(SERVICE_ALONE), clippy(CERTIFICATES), for_wasm(WEB), for_wasm(WASM_BENCHMARKS)]
+                    .into_iter()
+                    .chain(others),
             )
         }
     }
@@ -63,7 +62,10 @@ fn has_library(target: &str) -> bool {
 pub(super) fn native(part: Part) -> Result<()> {
     let test = |which: &str| cargo(&format!("test --no-fail-fast {which}"));
     match part {
-        Part::Default => process::run(&mut test("--workspace")),
+        Part::Default => {
+            process::run(&mut patient_cargo("test --workspace --no-run"))?;
+            process::run(&mut test("--workspace"))
+        }
         Part::Slow => {
             let slow = [SLOW_TESTS, SLOW_WORLDS].map(|which| test(&format!("--workspace {which}")));
             let certificates = [test(CERTIFICATES), test(&format!("{CERTIFICATES} --lib net::tls"))];
@@ -119,5 +121,13 @@ pub(super) fn peers(tools: &Tools) -> Result<()> {
 pub(super) fn cargo(words: &str) -> Command {
     let mut cargo = Command::new("cargo");
     cargo.args(words.split(' '));
+    cargo
+}
+
+/// Like [`cargo`], with a low priority. The builds for the web can use only one core, so they should never wait for it.
+fn patient_cargo(words: &str) -> Command {
+    let Some(nice) = process::find("nice").filter(|_| cfg!(unix)) else { return cargo(words) };
+    let mut cargo = Command::new(nice);
+    cargo.arg("cargo").args(words.split(' '));
     cargo
 }

@@ -30,15 +30,15 @@ pub(crate) enum Step {
     Peers,
     /// Random runs for 90 seconds, on all cores
     Swarm,
-    // The build of the page ends with a native program, so it would wait for the other lane.
-    /// The packed npm package in Node
-    Npm,
+    // The builds come first, because they use only one core. The first step builds the package.
+    /// oxlint and tsc on the JavaScript
+    Scripts,
     /// The release build of the page
     Page,
     /// The download size of the page
     Weight,
-    /// oxlint and tsc on the JavaScript
-    Scripts,
+    /// The packed npm package in Node
+    Npm,
     /// The packed npm package with bundlers and other runtimes
     Environments,
     /// The page in a real Chromium
