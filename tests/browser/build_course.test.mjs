@@ -13,9 +13,9 @@ import { START, STEPS } from "../../web/build/steps.js";
 import { PLANTED, plant } from "../npm/planted.mjs";
 import { build } from "./builder.mjs";
 import { shot, startVisit } from "./harness.mjs";
+import { violations } from "./looks.mjs";
 import { meet } from "./person.mjs";
 
-const require = createRequire(import.meta.url);
 const { unzipSync } = createRequire(new URL("../../web/build/", import.meta.url))("fflate");
 const released = (name) => readFileSync(new URL(`../released/${name}`, import.meta.url), "utf8");
 
@@ -29,12 +29,10 @@ const planted = ([, step, , ...changes]) => ({ step, code: plant(solutionOf(step
 
 /** Takes a picture in both themes, and lets axe judge them. */
 async function look(page, name) {
-  await page.evaluate(readFileSync(require.resolve("axe-core/axe.min.js"), "utf8"));
   for (const colorScheme of ["dark", "light"]) {
     await page.emulateMedia({ colorScheme });
     await shot(page, `build-${name}-${colorScheme}`);
-    const { violations } = await page.evaluate(() => globalThis.axe.run({ iframes: false }));
-    assert.deepEqual(violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`), [], `${name}, ${colorScheme}`);
+    assert.deepEqual(await violations(page, { iframes: false }), [], `${name}, ${colorScheme}`);
   }
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), name);
 }

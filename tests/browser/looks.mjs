@@ -6,9 +6,9 @@ import { createRequire } from "node:module";
 const axe = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 /** Returns the violations that axe finds in the current page. */
-export async function violations(page) {
-  await page.evaluate(axe);
-  const { violations: found } = await page.evaluate(() => globalThis.axe.run({ resultTypes: ["violations"] }));
+export async function violations(page, options = {}) {
+  if (await page.evaluate(() => !globalThis.axe)) await page.evaluate(axe);
+  const found = await page.evaluate(async (given) => (await globalThis.axe.run({ resultTypes: ["violations"], ...given })).violations, options);
   return found.map(({ id, help, nodes }) => `${id}: ${help}: ${nodes.map(({ target }) => target.join(" ")).join(", ")}`);
 }
 
