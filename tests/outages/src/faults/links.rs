@@ -24,14 +24,14 @@ pub(crate) fn isolate(cluster: &mut Cluster, victims: &[usize]) -> Result<Inject
     Ok(change(cluster, Link::CUT, |from, to| victims.contains(from) != victims.contains(to)))
 }
 
-/// Cuts and mends the victim's links in turn, as a loose cable does.
+/// Cuts and mends the victims' links in turn, as a loose cable does.
 pub(crate) fn flap(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     let timeout = cluster.plan.election_seconds();
     let (down, up) = (cluster.between(timeout * 1.5, timeout * 3.5), cluster.between(0.5, 2.0));
-    let (network, victim, all) = (cluster.network.clone(), victims[0], cluster.all());
+    let (network, victims, all) = (cluster.network.clone(), victims.to_vec(), cluster.all());
     let set = move |is_cut| {
         let link = if is_cut { Link::CUT } else { Link::default() };
-        for &other in &all {
+        for (&victim, &other) in victims.iter().flat_map(|victim| all.iter().map(move |other| (victim, other))) {
             network.set_link(victim, other, link);
             network.set_link(other, victim, link);
         }

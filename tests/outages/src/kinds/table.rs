@@ -143,6 +143,16 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("majority-killed-slowly", "no_majority", Outage, MajorityOfFollowers, process::kill_slowly),
         kind("settings-reloaded", "no_fault", Unnoticed, All, planned::reload).only(&[Consul, Vault, Nomad]),
         kind("key-truncated", "certificate", Open, OneOrMajority, setup::truncate_key).only(WITH_CERTIFICATES).needs(&[Need::Tls]).also(&["cannot_start"]),
+        kind("followers-flapping", "network", Open, MajorityOfFollowers, links::flap),
+        kind("leader-disk-read-only", "disk_error", Open, Leader, host::mount_read_only),
+        kind("majority-aborted", "no_majority", Outage, Majority, process::abort),
+        kind("follower-port-blocked", "network", Open, Follower, links::block_peer_port),
+        kind("all-certificates-expired", "certificate", Outage, All, |c, v| setup::certificate(c, v, Expired)).only(WITH_CERTIFICATES).needs(&[Need::Tls]),
+        kind("all-disks-full", "disk_full", Open, All, disk::fill),
+        kind("followers-lose-packets", "network", Open, MajorityOfFollowers, links::lose_at_victims),
+        kind("leader-and-follower-switched-off", "no_majority", Outage, LeaderAndFollower, process::switch_off).sizes(&[3]),
+        kind("all-names-lost", "name_resolution", Open, All, setup::lose_names).only(&[Etcd, Vault]).needs(&[Need::Names]),
+        kind("leader-database-truncated", "data_lost", Open, Leader, disk::truncate_database),
     ]
 }
 
