@@ -6,6 +6,7 @@ mod case;
 mod links;
 mod naps;
 mod reported;
+mod returns;
 mod speed;
 mod stops;
 
@@ -62,8 +63,14 @@ pub(crate) struct Verdict<'a> {
 }
 
 /// The sources of candidates. Their order decides nothing.
-const SOURCES: [for<'a> fn(&Case<'a>) -> Vec<Candidate<'a>>; 5] =
-    [reported::candidates, addresses::candidates, links::candidates, speed::candidates, stops::candidates];
+const SOURCES: [for<'a> fn(&Case<'a>) -> Vec<Candidate<'a>>; 6] = [
+    reported::candidates,
+    addresses::candidates,
+    links::candidates,
+    returns::candidates,
+    speed::candidates,
+    stops::candidates,
+];
 
 /// A rival has at most this many points less than the winner.
 const CLOSE: i32 = 20;
@@ -94,6 +101,10 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
     };
     let second = all.iter().position(is_second).map(|place| all.remove(place));
     let second = second.or_else(|| stops::also_down(case, &best));
+    let link = (best.fault == Fault::Disruptive && second.is_none()).then(|| returns::bad_link(case, &best)).flatten();
+    let has_lasting_link = link.is_some() && returns::repeats(case, &best);
+    all.retain(|other| link.is_none() || other.fault != Fault::Blocked);
+    let second = second.or(link);
     let least = if best.fault == Fault::Unknown { i32::MIN } else { score(case, &best) - CLOSE };
     let rival = all.into_iter().find(|other| {
         let is_fault = !matches!(other.fault, Fault::Planned | Fault::Passed | Fault::Unknown);
@@ -101,6 +112,7 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
     });
     let certainty = |candidate: &Candidate<'_>| match candidate.fault.code() {
         Code::NotInLog => Certainty::Unknown,
+        Code::DisruptiveMember if has_lasting_link => Certainty::Likely,
         // A missing log can have a deeper cause.
         _ if (candidate.depth() < 2 || candidate.fault.code() == Code::Sealed) && !case.is_complete() => {
             Certainty::Likely
@@ -114,9 +126,10 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
         }
         _ => Certainty::Likely,
     };
-    // "Too few servers run" is only the symptom of a fault on one of them.
+    // "Too few servers run" is only the symptom of a fault on one of them. So are repeated needless elections.
     let mut causes: Vec<Candidate<'a>> = [best].into_iter().chain(second).collect();
-    if matches!(&causes[..], [best, second] if best.fault.code() == Code::NoMajority && second.depth() > best.depth() && second.fault.code() != Code::NotInLog)
+    if has_lasting_link
+        || matches!(&causes[..], [best, second] if best.fault.code() == Code::NoMajority && second.depth() > best.depth() && second.fault.code() != Code::NotInLog)
     {
         causes.reverse();
     }

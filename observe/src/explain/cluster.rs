@@ -49,10 +49,11 @@ impl Cluster {
         };
         let is_forced = servers.records().any(|record| record.fact == Fact::Forced);
         listed.dedup_by(|later, earlier| later.1 < earlier.1 && is_old(later.0) && !is_forced);
-        // The first list can be the result of a removal.
+        // The first list can be the result of removals. The lists of one second are one record.
         let drops = sizes(|fact| matches!(fact, Fact::Dropped(_)).then_some(0));
         if let Some(&(at, left)) = listed.first().filter(|first| drops.contains(&(first.0, 0))) {
-            listed.insert(0, (Moment(at.0 - 1), left + 1));
+            let removals = drops.iter().filter(|drop| (0..SECOND).contains(&(drop.0.0 - at.0)));
+            listed.insert(0, (Moment(at.0 - 1), left + removals.count()));
         }
         let needed = sizes(|fact| if let Fact::Majority(needed) = fact { Some(*needed) } else { None });
         let (history, membership) = (History::new(&servers), membership(&servers));

@@ -97,16 +97,17 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
 /// Whether a known fault is still at work when the logs end.
 fn lasts_to_the_end(cluster: &Cluster, trouble: &Trouble, cause: &Candidate<'_>) -> bool {
     let (from, to) = trouble.times(cluster);
-    // A server reports a stall only when it is over.
-    let repeats = cause.lasts.filter(|_| !matches!(cause.fault, Fault::Stalled(_))).is_some_and(|(first, last)| {
-        // A restart after the last line can have ended the fault.
-        let restarts = |server: &usize| {
-            cluster.servers.all[*server].between(last.0 + 1, i64::MAX).iter().any(|line| line.fact == Fact::Starts)
-        };
-        !cause.servers.iter().any(restarts)
-            && cluster.span.1.0 - last.0 < troubles::LASTING
-            && last.0 - first.0 >= troubles::LASTING
-    });
+    // A server reports a stall only when it is over. And old connections fail after the return of a server.
+    let repeats =
+        cause.lasts.filter(|_| !matches!(cause.fault, Fault::Stalled(_) | Fault::Down)).is_some_and(|(first, last)| {
+            // A restart after the last line can have ended the fault.
+            let restarts = |server: &usize| {
+                cluster.servers.all[*server].between(last.0 + 1, i64::MAX).iter().any(|line| line.fact == Fact::Starts)
+            };
+            !cause.servers.iter().any(restarts)
+                && cluster.span.1.0 - last.0 < troubles::LASTING
+                && last.0 - first.0 >= troubles::LASTING
+        });
     let stays_down = |server: &usize| {
         let last = cluster.history.spans[*server].last();
         last.is_some_and(|span| span.state == State::Down && (from..=to).contains(&span.from))

@@ -33,12 +33,12 @@ pub(crate) fn gravest(cluster: &Cluster, incidents: &[Incident], stops: &[bool])
         }
     };
     let own = (0..incidents.len()).rev().filter(|place| !is_side_effect(place));
-    own.max_by_key(|&place| gravity(cluster, &incidents[place], &incidents[..place]))
+    own.max_by_key(|&place| gravity(cluster, &incidents[place], &incidents[..place], stops[place]))
 }
 
 /// A fault comes before a planned stop, an outage before trouble on some servers, and a known cause before an unknown one
 /// of a similar length. A needless election often only follows from another fault.
-fn gravity(cluster: &Cluster, incident: &Incident, earlier: &[Incident]) -> (bool, u8, i64) {
+fn gravity(cluster: &Cluster, incident: &Incident, earlier: &[Incident], is_stop: bool) -> (bool, u8, i64) {
     let code = incident.causes[0].code;
     let is_root = |other: Code| is_fault(other) || (other, code) == (Code::NotInLog, Code::DisruptiveMember);
     let has_root = earlier.iter().any(|other| is_root(other.causes[0].code) && follows(other, incident, 60 * SECOND));
@@ -57,7 +57,7 @@ fn gravity(cluster: &Cluster, incident: &Incident, earlier: &[Incident]) -> (boo
     let weight = match code {
         Code::DisruptiveMember if has_root => 0,
         // Most remedies restart the servers with the fault.
-        Code::NoMajority if incident.to.is_some() && has_root => length / 8,
+        Code::NoMajority if is_stop && incident.to.is_some() && has_root => length / 8,
         Code::NotInLog | Code::DisruptiveMember => length / 8,
         _ => length,
     };

@@ -109,11 +109,13 @@ fn leaders(spans: &[Vec<Span>]) -> Vec<Leadership> {
         }
     }
     // Followers know leaders whose logs are missing, or end early.
-    let mut known = BTreeMap::new();
+    let (mut known, own) = (BTreeMap::new(), leaders.len());
     for (index, span) in spans.iter().flat_map(|spans| spans.iter().enumerate()) {
         let State::Follows(leader) = span.state else { continue };
         let same = |led: &Leadership| {
-            let overlaps = (led.open || led.from <= span.to) && span.from <= led.to;
+            // The log of a new leader can end before all followers have named it.
+            let news = if led.ended || spans[led.leader].is_empty() { led.to } else { Moment(led.from.0 + SECOND) };
+            let overlaps = (led.open || led.from <= span.to) && span.from <= led.to.max(news);
             led.leader == leader && (led.term.is_some() && led.term == span.term || overlaps)
         };
         // The leader's own log knows better.
@@ -130,7 +132,7 @@ fn leaders(spans: &[Vec<Span>]) -> Vec<Leadership> {
         match close.map(|index| &mut leaders[index]) {
             Some(known) => {
                 // Each follower learns of it at another time.
-                if known.open || spans[leader].is_empty() {
+                if known.open || close >= Some(own) {
                     known.from = known.from.min(span.from);
                 }
                 if !known.ended {
@@ -243,9 +245,14 @@ fn gaps(leaders: &[Leadership], spans: &[Vec<Span>], servers: &Servers) -> Vec<G
         }
         return gaps;
     };
-    // The first start of a cluster is no outage.
+    // The first start of a cluster is no outage. But a restart can end one that began before the logs.
+    let stops_alone = |spans: &Vec<Span>| {
+        let mut early = spans.iter().take_while(|span| span.from < first.from);
+        early.any(|span| span.state == State::Without) && early.any(|span| span.state == State::Down)
+    };
     let is_new = first.term.is_some_and(|term| term <= FIRST_TERMS)
-        || servers.records().any(|record| record.fact == Fact::Starts && record.at <= first.from);
+        || !spans.iter().any(stops_alone)
+            && servers.records().any(|record| record.fact == Fact::Starts && record.at <= first.from);
     // The log of this leader begins with the end of its leadership.
     let is_open = first.open || spans[first.leader].first().is_some_and(|span| span.from == first.to);
     if !is_new && !is_open && alone().any(|span| span.from < first.from && span.to.0 >= span.from.0 + HANDOVER) {
@@ -301,7 +308,13 @@ fn gaps(leaders: &[Leadership], spans: &[Vec<Span>], servers: &Servers) -> Vec<G
             |fact: &&Fact| matches!(fact, Fact::Dropped(id) | Fact::Reachable(id) if servers.find(id) == Some(server));
         matches!(lines.iter().map(|record| &record.fact).rfind(is_about), Some(Fact::Dropped(_)))
     };
-    if is_down || spans.iter().enumerate().any(|(server, spans)| searches(spans) && !is_dropped(server)) {
+    // The leader has lost its majority for good, and the logs end before its next election.
+    let gave_up = leaders.last().filter(|_| ended).is_some_and(|last| {
+        let down = spans.iter().filter_map(|spans| spans.last()).filter(|span| span.state == State::Down);
+        let lines = servers.all[last.leader].between(last.from.0, i64::MAX);
+        2 * down.count() >= servers.count() && lines.iter().any(|line| line.fact == Fact::NoQuorum)
+    });
+    if is_down || gave_up || spans.iter().enumerate().any(|(server, spans)| searches(spans) && !is_dropped(server)) {
         gaps.push(Gap { from: Some(end), to: None });
     }
     gaps

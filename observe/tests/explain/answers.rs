@@ -519,3 +519,12 @@ fn a_log_that_ends_tells_a_hung_start_and_a_dead_machine() {
         assert_eq!(report.cause.code, code, "{}", report.text());
     }
 }
+
+#[test]
+fn the_link_behind_repeated_needless_elections_comes_first() {
+    for seed in [16012, 16128, 21145, 21173] {
+        let incident = cases::with_seed(seed).report().main_incident().expect("an outage");
+        let codes = Vec::from_iter(incident.causes.iter().map(|cause| cause.code));
+        assert_eq!(codes, [Code::Network, Code::DisruptiveMember], "{seed}");
+    }
+}

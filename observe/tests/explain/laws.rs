@@ -157,3 +157,18 @@ fn less_input_gives_the_same_cause_or_less_certainty() {
 fn less_input_gives_the_same_cause_or_less_certainty_with_more_seeds() {
     check_parts(1..3);
 }
+
+#[test]
+#[ignore = "slow"]
+fn the_order_of_the_files_changes_no_cause_and_no_gap() {
+    let answer = |report: &Report| {
+        (report.cause.code, report.cause.certainty, Vec::from_iter(report.gaps.iter().map(|gap| (gap.from, gap.to))))
+    };
+    let differs = |case: &Case| {
+        let (usual, other) =
+            (answer(case.report()), answer(&cases::report(&Vec::from_iter(case.files.iter().rev().cloned()))));
+        (usual != other).then(|| format!("{}: {other:?} is not {usual:?}", case.name))
+    };
+    let failures: Vec<String> = cases::recorded().iter().filter_map(differs).collect();
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}

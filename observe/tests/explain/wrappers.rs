@@ -129,6 +129,10 @@ fn rare_meetings_of_a_recording_and_a_form_keep_the_answer() {
         (2076, PODS, 17844),
         // Three logs are shorter than two seconds.
         (3017, "cat, or kubectl logs -l", 16825),
+        // The leader's log ends just after its election.
+        (18008, "aws logs get-query-results", 494),
+        // The longest lines of a file are whole JSON that ends with a number.
+        (21013, PODS, 759),
     ];
     let check = |(recording, name, seed)| {
         let (case, form) = (cases::with_seed(recording), FORMS.iter().find(|form| form.name == name).expect(name));

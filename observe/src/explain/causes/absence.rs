@@ -231,7 +231,16 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
             && record.since() <= first
             && record.until.0 >= first.0 - late
     });
-    let acts: Vec<&Record> = mine.filter(|record| is_sign_of_life(record, first)).collect();
+    let mut acts: Vec<&Record> = mine.filter(|record| is_sign_of_life(record, first)).collect();
+    // A running follower misses a stalled leader when the others do.
+    let lost = case.during().find(|said| said.1.at.0 >= since && matches!(said.1.fact, Fact::Lost { .. }));
+    if let Some(((_, lost), act)) = lost.zip(acts.first()).filter(|_| leader_slept && !is_leader)
+        && act.at > first
+        && act.at.0 - lost.at.0 > 2 * late
+        && me.between(lost.at.0, first.0).is_empty()
+    {
+        acts.clear();
+    }
     let wakes =
         me.between(first.0, i64::MAX).iter().find(|record| !record.fact.describes() && record.fact != Fact::Ran);
     let wakes =

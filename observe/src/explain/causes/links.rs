@@ -1,4 +1,4 @@
-//! Causes between the servers: lost packets, certificates, names, other clusters, and needless elections.
+//! Causes between the servers: lost packets, certificates, names and other clusters.
 
 use std::collections::BTreeSet;
 
@@ -6,18 +6,21 @@ use super::absence::{Absence, Away};
 use super::case::Said;
 use super::{Candidate, Case, Proof};
 use crate::explain::catalogue::Meaning;
-use crate::explain::fact::{Denial, Fact, Failure, Role};
+use crate::explain::fact::{Denial, Fact, Failure};
 use crate::explain::fault::Fault;
 use crate::explain::incident::Mark;
 use crate::explain::record::Record;
 use crate::explain::systems::System;
 use crate::moment::{Moment, SECOND};
 
+/// The checks that confirm lost packets.
+pub(super) const CHECKS: [&str; 2] = [
+    "a connection from each server to Raft's port on each other one (nc -vz)",
+    "the time of a round trip between the servers (ping)",
+];
+
 pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
-    [blocked(case), certificate(case), name(case), other_cluster(case), disruptive(case)]
-        .into_iter()
-        .flatten()
-        .collect()
+    [blocked(case), certificate(case), name(case), other_cluster(case)].into_iter().flatten().collect()
 }
 
 /// Returns few servers that have an end of each broken link: the one server that is cut off, and not its many peers.
@@ -31,6 +34,8 @@ fn culprits(case: &Case<'_>, mut links: BTreeSet<(usize, usize)>) -> BTreeSet<us
                 peers.collect::<BTreeSet<_>>().len(),
                 links.iter().filter(|(_, two)| two == end).count(),
                 case.ends_alone(*end),
+                // A leader that goes on reaches a majority.
+                !case.trouble.is_outage() && case.leader() != Some(*end),
             )
         };
         let Some(worst) = ends.into_iter().max_by_key(rank) else { return found };
@@ -210,12 +215,7 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
             .min(case.trouble.start.filter(|_| case.trouble.is_outage()).map_or(mark.from, |start| start.best));
     }
     let measured = candidate.marks.first().map(|mark| mark.to.0 - mark.from.0);
-    let checks = if has_logs {
-        let connection = "a connection from each server to Raft's port on each other one (nc -vz)";
-        vec![connection.to_owned(), "the time of a round trip between the servers (ping)".to_owned()]
-    } else {
-        case.missing_logs()
-    };
+    let checks = if has_logs { CHECKS.map(str::to_owned).into() } else { case.missing_logs() };
     let stalls = case
         .find(|fact| matches!(fact, Fact::Late(time) | Fact::SlowDisk(time) if *time >= case.cluster.notice().0 / 2));
     let against = stalls.into_iter().filter(|said| proof < Proof::Shown || candidate.servers.contains(&said.0));
@@ -340,55 +340,4 @@ fn other_cluster<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         Candidate::new(Fault::OtherCluster, Proof::Shown, text, found.iter().map(|said| said.1))
     });
     Some(candidate.check("the cluster ID and the list of members on each server"))
-}
-
-/// Another server came with a newer term, and the healthy leader had to step down.
-fn disruptive<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
-    let (leader, start) = (case.leader().filter(|_| case.trouble.is_outage())?, case.trouble.start?);
-    let (peer, newer) = case.during().find_map(|(me, record)| match &record.fact {
-        Fact::NewerTerm { peer, .. } if me == leader && (record.at.0 - start.latest.0).abs() < 2 * SECOND => {
-            Some((peer, record))
-        }
-        _ => None,
-    })?;
-    let denied = case.find(|fact| matches!(fact, Fact::Denied { .. }));
-    let by = case.named(peer).or_else(|| denied.iter().find_map(|said| case.named(said.1.fact.sender()?)));
-    // If the newer term has a majority, the others had lost the leader before.
-    let elected = case.during().filter(|(me, record)| {
-        let wins = matches!(record.fact, Fact::Role { role: Role::Leader, .. });
-        let misses = matches!(record.fact, Fact::Gave { .. }) && Some(*me) != by && *me != leader;
-        (wins || misses) && record.at < newer.at && record.at > case.led.map_or(record.at, |led| led.from)
-    });
-    let stalls = case.find(|fact| matches!(fact, Fact::Late(time) | Fact::SlowDisk(time) if *time >= SECOND / 2));
-    // A leader that stops, or has just started again, loses its role anyway.
-    let restarts = case.find(|fact| matches!(fact, Fact::Starts | Fact::Stops | Fact::HandsOver));
-    let restarts = restarts.into_iter().filter(|said| said.1.at <= newer.at);
-    // So does one that has just lost its majority.
-    let is_alone = restarts.clone().map(|said| said.0).collect::<BTreeSet<_>>().len() >= case.too_many();
-    let restarts = restarts.filter(|said| said.0 == leader || is_alone);
-    let unwell = stalls.into_iter().filter(|said| said.0 == leader).chain(restarts);
-    let against: Vec<&Record> = elected.chain(unwell).map(|said| said.1).collect();
-    let follows_at_once = case.trouble.to.is_none_or(|to| to <= newer.at);
-    let has_pre_vote = case.cluster.pre_vote() == Some(true);
-    let is_unseen = denied.is_empty() && by.is_none_or(|by| !case.server(by).has_log);
-    let proof = match (
-        is_unseen || follows_at_once && denied.is_empty() || has_pre_vote || !against.is_empty(),
-        denied.is_empty(),
-    ) {
-        (true, _) => Proof::Hinted,
-        (false, true) => Proof::Implied,
-        (false, false) => Proof::Shown,
-    };
-    let name = by.map_or("Another server", |by| case.label(by));
-    let text = format!(
-        "{name} asked for votes that nobody needed. Its newer term forced {}, a healthy leader, to step down.",
-        case.label(leader)
-    );
-    let lines = std::iter::once(newer).chain(denied.into_iter().map(|said| said.1));
-    let candidate = Candidate::new(Fault::Disruptive, proof, text, lines).on(by).against(against);
-    let candidate = candidate.marking(&[(by.unwrap_or(leader), newer)], |_| "newer term".to_owned());
-    Some(Candidate {
-        hits_all: proof > Proof::Hinted,
-        ..candidate.check(format!("the log of {name} before this time"))
-    })
 }

@@ -120,9 +120,16 @@ fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
             && case.cluster.span.1.0 - absence.from.0 <= START + SECOND
             && launch(case, absence).is_some()
     });
+    // If they asked for votes in vain before their stop, the outage has another cause, too.
+    let is_late = lost.iter().all(|absence| {
+        let since = case.trouble.start.map_or(i64::MAX, |start| start.latest.0).min(absence.from.0);
+        let mut lines = case.server(absence.server).between(since, absence.from.0).iter();
+        let asks = lines.find(|line| matches!(line.fact, Fact::Role { role: Role::Candidate, .. }));
+        absence.away == Away::Stopped && asks.is_some_and(|line| absence.from.0 - line.at.0 > 10 * SECOND)
+    });
     let proof = if is_early || is_unseen || is_doubtful || is_starting {
         Proof::Hinted
-    } else if lost.iter().all(|absence| absence.is_shown()) && is_seen {
+    } else if lost.iter().all(|absence| absence.is_shown()) && is_seen && !is_late {
         Proof::Shown
     } else if lost.iter().all(|absence| {
         absence.away != Away::Silent || absence.is_mute(case) && absence.fails(Failure::is_silent).next().is_some()

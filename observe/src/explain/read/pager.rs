@@ -51,8 +51,12 @@ pub(super) fn repair(rows: &mut Vec<Row>) {
     let is_marked = full().all(|row| row.bytes.ends_with(b">"));
     let count = |row: &Row, sign: u8| memchr::memchr_iter(sign, &row.bytes).count();
     let is_open = |row: &Row| count(row, b'"') % 2 == 1 || count(row, b'(') > count(row, b')');
+    let is_whole = |row: &Row| {
+        let is_object = memchr::memmem::find(&row.bytes, b"{\"").is_some() && count(row, b'{') == count(row, b'}');
+        row.bytes.ends_with(b"\"}") || is_object && row.bytes.ends_with(b"}")
+    };
     if is_marked || messages.len() >= 4 || full().any(is_open) && messages.len() >= 2 {
-        for row in rows.iter_mut().filter(|row| is_full(row) && !row.bytes.ends_with(b"\"}")) {
+        for row in rows.iter_mut().filter(|row| is_full(row) && !is_whole(row)) {
             row.is_cut = true;
         }
     }
