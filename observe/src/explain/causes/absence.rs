@@ -159,7 +159,9 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
         case.leader() == Some(*me) && at_start && steps_down
     });
     // The lease of a running leader ends before the timeouts of its followers.
-    let overslept = own_step.filter(|(me, step)| case.cluster.has_overslept(*me, step)).map(|(_, step)| step);
+    let overslept = own_step
+        .filter(|(me, step)| case.cluster.has_overslept(*me, step) || naps::is_heard(case, *me, step))
+        .map(|(_, step)| step);
     let leader_slept = overslept.is_some()
         || own_step.is_some_and(|(_, step)| {
             let is_earlier = |said: &Said<'a>| (since..step.at.0).contains(&said.1.at.0);

@@ -111,6 +111,8 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let (mut found, mut own, mut proof) = (Vec::new(), Vec::new(), Proof::Hinted);
     let (mut one_way, mut links) = (false, BTreeSet::new());
     let unreached = case.absent.iter().filter(|absence| absence.fails(Failure::is_silent).next().is_some()).count();
+    let leader_slept = case.trouble.is_outage()
+        && case.absent.iter().any(|absence| absence.away == Away::Slept && case.leader() == Some(absence.server));
     for absence in case.absent.iter().filter(|absence| matches!(absence.away, Away::Awake | Away::Silent)) {
         let silent: Vec<Said<'a>> = absence.fails(Failure::is_silent).collect();
         let is_leader = case.leader() == Some(absence.server);
@@ -126,9 +128,14 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         let starts = |(me, line): Said<'_>| me == absence.server && line.fact == Fact::Starts && line.at > absence.from;
         let this = match absence.away {
             Away::Awake if is_bystander && case.trouble.is_outage() => continue,
+            Away::Awake if leader_slept && absence.missed.is_empty() => Proof::Hinted,
             Away::Awake if absence.precedes_start(case) => Proof::Hinted,
             Away::Awake if !is_leader && absence.own.first().is_some_and(is_late) => Proof::Hinted,
             Away::Awake if !silent.is_empty() && (is_unconnected || case.around().any(misses)) => Proof::Shown,
+            // Its heartbeats have answers, and only entries need its disk.
+            Away::Awake if !case.trouble.is_outage() && !silent.is_empty() && only_entries_wait(absence) => {
+                Proof::Hinted
+            }
             // A server that waits for its disk also leaves open connections without an answer.
             Away::Awake if !silent.is_empty() => Proof::Implied,
             Away::Awake if absence.fails(|why| why == Failure::Refused).next().is_some() => Proof::Hinted,
@@ -180,9 +187,10 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     if found.is_empty() {
         return None;
     }
-    // If a leader's log begins as it steps down, it may have stood still until then.
+    // If a leader's log begins as it steps down, or the others hear of it at once, it may have stood still until then.
     let may_wake = |(me, record): Said<'_>| {
-        record.fact == Fact::NoQuorum && case.server(me).span.is_some_and(|span| record.at.0 - span.0.0 < SECOND / 20)
+        let begins = case.server(me).span.is_some_and(|span| record.at.0 - span.0.0 < SECOND / 20);
+        record.fact == Fact::NoQuorum && (begins || super::naps::is_heard(case, me, record))
     };
     if proof == Proof::Implied && case.during().any(may_wake) {
         proof = Proof::Hinted;
@@ -221,6 +229,12 @@ fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let against = stalls.into_iter().filter(|said| proof < Proof::Shown || candidate.servers.contains(&said.0));
     let against: Vec<&Record> = against.map(|said| said.1).collect();
     Some(Candidate { checks, measured, ..candidate.against(against) })
+}
+
+/// Whether only entries to this server time out, and it never misses its leader.
+fn only_entries_wait(absence: &Absence<'_>) -> bool {
+    absence.missed.iter().all(|said| said.1.text.contains("appendEntries"))
+        && absence.own.iter().all(|line| matches!(line.fact, Fact::WriteFails(_)))
 }
 
 /// Whether the others answer each time that this server misses its leader. A server that wakes up from a stall does that.

@@ -1,5 +1,7 @@
-//! Tells a follower that stood still from one that was cut off. Both miss their leader, but the first does so only when it
+//! Tells a server that stood still from one that was cut off. Both miss the others, but the first does so only when it
 //! wakes up, and then reaches the others at once.
+
+use std::collections::BTreeSet;
 
 use super::case::{Case, Said};
 use crate::explain::fact::{Fact, Failure, Role};
@@ -52,4 +54,13 @@ pub(super) fn find<'a>(case: &Case<'a>, server: usize, since: Moment) -> Option<
         case.during().filter(complains).map(|said| said.1).filter(|own| own.at.0 % SECOND != 0).take(20).collect();
     let last = own.iter().map(|own| own.until).max()?;
     own.iter().all(has_woken).then_some((own[0], last))
+}
+
+/// Whether a majority gets the leader's refusals at the moment at which it steps down for lack of one.
+pub(super) fn is_heard(case: &Case<'_>, leader: usize, step: &Record) -> bool {
+    let hears = |(me, line): &Said<'_>| {
+        *me != leader && (0..AT_ONCE / 2).contains(&(line.at.0 - step.at.0)) && line.text.contains("not the leader")
+    };
+    let witnesses: BTreeSet<usize> = case.during().filter(hears).map(|said| said.0).collect();
+    step.fact == Fact::NoQuorum && witnesses.len() >= (case.voters() / 2).max(2)
 }

@@ -154,7 +154,19 @@ fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         (_, false, false, _) => "don't answer",
     };
     let names = case.names(&servers(&lost));
+    let is_dropped = |absence: &&Absence<'a>| {
+        let mut lines = case.around().filter(|said| absence.from < said.1.at && said.1.at < from);
+        lines.any(|said| matches!(&said.1.fact, Fact::Dropped(id) if case.named(id) == Some(absence.server)))
+    };
+    let dropped = servers(&Vec::from_iter(lost.iter().copied().filter(is_dropped)));
     let mut text = match voters {
+        _ if !dropped.is_empty() && case.trouble.is_outage() => {
+            let (left, gone) = (case.voters(), case.names(&dropped));
+            let (all, needed) = (left + dropped.len(), left / 2 + 1);
+            format!(
+                "{count} of {all} servers {verb}: {names}. The cluster had removed {gone}. A leader needs {needed} of the other {left}."
+            )
+        }
         1 => format!("{names}, the only server, {verb}."),
         _ => format!("{count} of {voters} servers {verb}: {names}. A leader needs {} of {voters}.", voters / 2 + 1),
     };
