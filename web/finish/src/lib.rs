@@ -47,7 +47,7 @@ pub fn finish(folder: &Path, build: Build) -> io::Result<()> {
     if page.contains(RELOADS) {
         return Ok(());
     }
-    let page = if build == Build::Release { split_program(folder, page)? } else { page };
+    let page = if build == Build::Release { split_program(folder, without_style_comments(&page))? } else { page };
     fs::write(&index, page.replacen("</head>", &format!("<script>\n{OFFLINE}</script>\n</head>"), 1))?;
     let mut files = files(folder, "")?;
     // Only other programs show the pictures of links. The worker stores "Build" when somebody opens it.
@@ -73,6 +73,23 @@ fn write_previews(folder: &Path, address: &str) -> io::Result<()> {
 
 fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
+}
+
+/// Removes the comments that begin a line of a style sheet. They would add 3 kB to the download.
+fn without_style_comments(page: &str) -> String {
+    let (mut in_style, mut in_comment) = (false, false);
+    let is_kept = |line: &&str| {
+        in_comment |= in_style && line.trim_start().starts_with("/*");
+        let is_kept = !in_comment;
+        in_comment &= !line.contains("*/");
+        assert!(
+            is_kept || in_comment || line.trim_end().ends_with("*/"),
+            "a rule follows a comment in its line: {line}"
+        );
+        in_style = line.contains("<style>") || in_style && !line.contains("</style>");
+        is_kept
+    };
+    page.replace("<style>/*", "<style>\n/*").split_inclusive('\n').filter(is_kept).collect()
 }
 
 /// Splits the program in `folder`, and returns `page` with the addresses of its parts.
@@ -184,6 +201,12 @@ fn files(folder: &Path, prefix: &str) -> io::Result<Vec<String>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_style_sheets_lose_their_comments() {
+        let page = "<style>/* one\n two */\na {\n  /* three */\n  content: \"/*\";\n}\n</style><script>\n/* four */\n";
+        assert_eq!(without_style_comments(page), "<style>\na {\n  content: \"/*\";\n}\n</style><script>\n/* four */\n");
+    }
 
     #[test]
     fn the_page_of_an_attack_has_its_title_and_no_foreign_html() {
