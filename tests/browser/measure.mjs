@@ -108,16 +108,22 @@ async function frames(suffix, speed, throttle) {
     await devtools.send("Emulation.setCPUThrottlingRate", { rate: throttle });
     await person.play(speed);
     await page.waitForTimeout(500);
-    await page.evaluate(() => (globalThis.raftariumFrames.length = 0));
+    const write = async () => {
+      for (const start = Date.now(); Date.now() - start < COUNTED_MS; ) {
+        await send.evaluate((button) => button.click());
+        await page.waitForTimeout(400);
+      }
+    };
+    const start = await page.evaluate(() => {
+      globalThis.raftariumFrames.length = 0;
+      return performance.now();
+    });
+    await write();
+    const [counted, end] = await page.evaluate(() => [globalThis.raftariumFrames, performance.now()]);
+    // A trace costs frames itself, so it follows the count.
     const finish = await watchMainThread(devtools);
-    const start = Date.now();
-    while (Date.now() - start < COUNTED_MS) {
-      await send.evaluate((button) => button.click());
-      await page.waitForTimeout(400);
-    }
-    const seconds = (Date.now() - start) / 1_000;
-    const counted = await page.evaluate(() => globalThis.raftariumFrames);
-    return { counted, rate: counted.length / seconds, work: await finish(), layers: await countLayers(devtools) };
+    await write();
+    return { counted, rate: (1_000 * counted.length) / (end - start), work: await finish(), layers: await countLayers(devtools) };
   });
 }
 

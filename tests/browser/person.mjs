@@ -208,6 +208,7 @@ export class Person {
     await mouse.down();
     await mouse.move(track.x + track.width * part, thumb.y, { steps: 8 });
     await mouse.up();
+    assert.equal(await this.page.evaluate(() => String(getSelection())), "", "dragging selects no text");
   }
 
   /** Returns the box of the bar that the thumb moves along. */

@@ -68,7 +68,7 @@ use crate::time::{are_beside, time_bar};
 use crate::yours::YourCluster;
 use crate::yours::finding::finding;
 
-/// The whole page, with its panels, menus and dialogs.
+/// Owns the state. In most frames, only the components that read the time are rendered.
 #[component]
 pub(crate) fn App() -> Html {
     let state = use_reducer_eq(|| {
@@ -78,18 +78,33 @@ pub(crate) fn App() -> Html {
     });
     let dispatcher = state.dispatcher();
     let dispatch: Dispatch = use_callback((), move |action, ()| dispatcher.dispatch(action));
-    let state: &State = &state;
+    use_frames(state.playing, &dispatch);
+    let shown = use_memo(state.page_version, |_| State::clone(&state));
+    html! {
+        <ContextProvider<Dispatch> context={dispatch}><ContextProvider<Instant> context={state.now}>
+            <Page state={shown} />
+        </ContextProvider<Instant>></ContextProvider<Dispatch>>
+    }
+}
 
+#[derive(Properties, PartialEq)]
+struct PageProps {
+    state: Rc<State>,
+}
+
+/// The whole page, with its panels, menus and dialogs.
+#[component]
+fn Page(PageProps { state }: &PageProps) -> Html {
+    let dispatch = use_dispatch();
     let ([logs, asked, told, charted], clock) = use_turns(state);
     let gone = use_memo(Rc::clone(&logs), |logs| logs.overwritten());
     let mistaken = use_memo(Rc::clone(&state.view), |_| state.mistaken());
-    use_frames(state.playing, &dispatch);
     let shape = use_shape();
     let messages = are_beside(state);
     let low = if shape.is_wide() { !shape.high } else { logs.space_time_open };
 
     html! {
-        <ContextProvider<Dispatch> context={dispatch.clone()}><ContextProvider<Instant> context={state.now}>
+        <>
             if let Some(files) = &state.yours {
                 <YourCluster files={Rc::clone(files)} notice={state.notice.clone()} />
             } else {
@@ -184,7 +199,7 @@ pub(crate) fn App() -> Html {
             if let Some(open) = state.dialog {
                 { dialog(state, open) }
             }
-        </ContextProvider<Instant>></ContextProvider<Dispatch>>
+        </>
     }
 }
 

@@ -2,13 +2,15 @@
 
 use std::rc::Rc;
 
+use raftarium_sim::why::Question;
 use raftarium_sim::{Request, RequestId, View};
 use yew::prelude::*;
 
 use crate::clients::request::{asked, standing, status};
 use crate::common::questions::of_request;
 use crate::common::time_link::time_link;
-use crate::state::{Action, Dispatch, on, use_dispatch};
+use crate::state::{Action, on, use_dispatch};
+use crate::widgets::keyed;
 
 /// The maximum number of requests in the list.
 const MOST: usize = 50;
@@ -23,18 +25,29 @@ pub(crate) struct Props {
 /// Lists the latest requests, newest first.
 #[component]
 pub(crate) fn Requests(props: &Props) -> Html {
-    let dispatch = use_dispatch();
-    let requests = &props.view.requests;
+    let Props { view, wrong } = props;
+    let rows = view.requests.iter().rev().take(MOST).map(|request| {
+        html! { <Row key={request.id.0} request={request.clone()} question={of_request(view, request.id)} wrong={*wrong == Some(request.id)} /> }
+    });
     html! {
-        <ul class="requests" aria-label="Requests" tabindex="0">{ for requests.iter().rev().take(MOST).map(|request| row(&dispatch, &props.view, request, props.wrong == Some(request.id))) }</ul>
+        <ul class="requests" aria-label="Requests" tabindex="0">{ keyed(rows) }</ul>
     }
 }
 
-fn row(dispatch: &Dispatch, view: &View, request: &Request, wrong: bool) -> Html {
+#[derive(Properties, PartialEq)]
+struct RowProps {
+    request: Request,
+    question: Option<Question>,
+    wrong: bool,
+}
+
+#[component]
+fn Row(props: &RowProps) -> Html {
+    let dispatch = &use_dispatch();
+    let RowProps { ref request, question, wrong } = *props;
     let standing = standing(request);
-    let question = of_request(view, request.id);
     html! {
-        <li key={request.id.0} class={classes!(standing.class(), wrong.then_some("wrong"))}>
+        <li class={classes!(standing.class(), wrong.then_some("wrong"))}>
             <span class="mark" aria-hidden="true">{ standing.mark() }</span>
             <span class="who">{ request.client.to_string() }</span>
             <span class="what">{ asked(&request.op) }</span>

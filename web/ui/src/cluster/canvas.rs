@@ -32,6 +32,7 @@ pub(crate) fn Canvas(props: &Props) -> Html {
     let node = use_node_ref();
     let now = use_context::<Instant>().unwrap_or_default();
     let palette = use_mut_ref(|| None::<Palette>);
+    let fitted = use_mut_ref(|| None::<((Size, f64), CanvasRenderingContext2d)>);
     let again = use_force_update();
     use_effect_with((), {
         let palette = Rc::clone(&palette);
@@ -50,10 +51,17 @@ pub(crate) fn Canvas(props: &Props) -> Html {
         let (ring, view, selection, longest) = (Rc::clone(ring), Rc::clone(view), *selection, *longest);
         move || {
             let Some(canvas) = node.cast::<HtmlCanvasElement>() else { return };
-            let Some(context) = fit(&canvas, ring.size) else { return };
+            let (mut fitted, wanted) = (fitted.borrow_mut(), (ring.size, shape().sharp));
+            match &*fitted {
+                Some((shape, context)) if *shape == wanted => {
+                    context.clear_rect(0.0, 0.0, ring.size.width, ring.size.height)
+                }
+                _ => *fitted = fit(&canvas, ring.size).map(|context| (wanted, context)),
+            }
+            let Some((_, context)) = &*fitted else { return };
             let mut palette = palette.borrow_mut();
             let palette = palette.get_or_insert_with(|| Palette::read(&canvas));
-            paint(&context, palette, &Picture { ring: &ring, view: &view, now, selection, longest, cargo: &cargo });
+            paint(context, palette, &Picture { ring: &ring, view: &view, now, selection, longest, cargo: &cargo });
         }
     });
     let Size { width, height } = props.ring.size;

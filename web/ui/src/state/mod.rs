@@ -162,6 +162,8 @@ pub(crate) struct State {
     pub(crate) side: Side,
     /// Increases with every action.
     version: u64,
+    /// The version of the last action that changed more than the time.
+    pub(crate) page_version: u64,
     /// Increases with every change of the run, and therefore of its link.
     pub(crate) run_version: u64,
 }
@@ -307,6 +309,7 @@ impl State {
             other: None,
             side: Side::Only,
             version: 0,
+            page_version: 0,
             run_version: 0,
         }
     }

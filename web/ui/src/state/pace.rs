@@ -56,6 +56,11 @@ impl Pace {
         Self { due: Some(CLIENTS), ..self }
     }
 
+    /// Returns the pace after a click on a server. The inspector, which has the place of the events, shows it at once.
+    pub(crate) const fn selected(self) -> Self {
+        Self { due: Some(EVENTS), rested: 0, ..self }
+    }
+
     /// Whether the time bar moves in this frame. After late frames, it waits for a panel that is quick to draw.
     pub(crate) const fn moves_clock(&self) -> bool {
         self.wait <= 4 * USUAL || matches!(self.due, Some(CLIENTS | EVENTS))

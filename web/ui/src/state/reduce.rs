@@ -37,12 +37,14 @@ impl Reducible for State {
                 Action::Select(Selection::Server(server)) => state.answer_with(server),
                 _ => return self,
             }
+            state.page_version = state.version;
             set_latest(&state);
             return Rc::new(state);
         }
         let mut state = Self::clone(&self);
         state.version += 1;
         state.frame = None;
+        let is_frame = matches!(action, Action::Frame(_));
         match action {
             action if action.needs_simulation() && state.with_world(World::is_recorded) => {
                 state.complain(About::Command, recorded::UNCHANGED.to_owned());
@@ -95,6 +97,7 @@ impl Reducible for State {
                 if selection == Selection::Nothing || selection != state.selection {
                     state.why = None;
                 }
+                state.frame = self.frame.filter(|_| selection.server().is_some()).map(Pace::selected);
                 state.selection = selection;
                 state.sheet = None;
                 // The inspector takes the place of the panel.
@@ -223,6 +226,12 @@ impl Reducible for State {
             Action::CloseTask => state.task = None,
         }
         state.task = state.task.map(|task| task.after(&state.view));
+        let is_calm = is_frame
+            && state.frame.is_some_and(|pace| pace.panel().is_none() && !pace.moves_clock())
+            && Rc::ptr_eq(&self.view, &state.view)
+            && state.learning.is_none()
+            && state.other.is_none();
+        state.page_version = if is_calm { self.page_version } else { state.version };
         set_latest(&state);
         Rc::new(state)
     }
@@ -406,6 +415,22 @@ mod tests {
 
     fn crash(server: NodeId) -> Action {
         Action::Do(Command::Crash { server })
+    }
+
+    #[test]
+    fn a_slow_device_renders_the_page_only_if_more_than_the_time_changes() {
+        let (mut state, mut calm) = (after(start(), [at(1_000), Action::Pause, Action::PlayOrPause]), 0);
+        for _ in 0..200 {
+            let next = after(Rc::clone(&state), [Action::Frame(50_000)]);
+            if next.page_version == state.page_version {
+                assert!(next.now > state.now && next.view == state.view);
+                assert_eq!(next.frame.map(|pace| pace.panel()), Some(None));
+                calm += 1;
+            }
+            assert_ne!(after(Rc::clone(&next), [Action::Pause]).page_version, next.page_version);
+            state = next;
+        }
+        assert!((20..=150).contains(&calm), "{calm}");
     }
 
     /// Someone may press a key several times before the page draws again.
