@@ -141,7 +141,7 @@ impl Metrics {
     /// visible column is always complete.
     pub(crate) fn newest(self, width: f64, last: u64) -> f64 {
         let beyond = (self.side + (last + 1) as f64 * self.column - width).max(0.0);
-        (beyond / self.column) as u64 as f64 * self.column
+        ((beyond / self.column) as u64).min(last.saturating_sub(1)) as f64 * self.column
     }
 }
 
@@ -173,6 +173,11 @@ mod tests {
 
     const METRICS: Metrics = Metrics { density: Density::Comfortable, column: 56.0, row: 44.0, head: 20.0, side: 90.0 };
     const SIZE: Size = Size { width: 550.0, height: 260.0 };
+
+    #[test]
+    fn a_frame_without_room_for_one_column_begins_with_the_newest_entry() {
+        assert_eq!(METRICS.newest(METRICS.side + 40.0, 3), 2.0 * METRICS.column);
+    }
 
     #[test]
     fn short_logs_are_drawn_completely() {
