@@ -5,21 +5,35 @@ use yew::prelude::*;
 
 use crate::logs::grid::{Cell, Shown};
 use crate::state::{Entry, Side};
-use crate::widgets::geometry::px_hundredths;
+use crate::widgets::geometry::{px, px_hundredths};
 use crate::widgets::term;
 
 /// Longer texts may need two lines.
 const LONG: usize = 14;
 
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) side: Side,
+    pub(crate) this: Entry,
+    pub(crate) cell: Cell,
+    /// The position of its column, in pixels.
+    pub(crate) left: f64,
+    pub(crate) selected: bool,
+    pub(crate) reachable: bool,
+}
+
 /// Shows the entry at an index, the leader's markers for it, and an entry that was just deleted there.
-pub(crate) fn cell(side: Side, this: Entry, cell: &Cell, style: String, selected: bool, reachable: bool) -> Html {
+#[component]
+pub(crate) fn Place(props: &Props) -> Html {
+    let Props { side, this, ref cell, left, selected, reachable } = *props;
+    let style = format!("left:{}px", px(left));
     let gone = cell.gone.map(|(term, left)| {
         let class = classes!("gone", term.map_or("t0", term::class));
         let style = format!("--left:{}", px_hundredths(f64::from(left) / 8.0));
         html! { <span {class} {style} aria-hidden="true">{ term.map(|term| term.to_string()) }</span> }
     });
     html! {
-        <div key={cell.index} class={classes!("place", cell.commit.then_some("commit"))} role="cell" aria-colindex={(cell.index + 1).to_string()} {style}>
+        <div class={classes!("place", cell.commit.then_some("commit"))} role="cell" aria-colindex={(cell.index + 1).to_string()} {style}>
             { cell.entry.as_ref().map(|entry| button(side, this, entry, selected, reachable)) }
             if cell.matched {
                 <span class="match" aria-hidden="true" />

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use raftarium_sim::core::LogIndex;
 use yew::prelude::*;
 
-use crate::logs::cell::cell;
+use crate::logs::cell::Place;
 use crate::logs::grid::{Density, Grid, Metrics, Row, Snapshot};
 use crate::state::{Entry, Side, use_side};
 use crate::widgets::geometry::px;
@@ -92,7 +92,7 @@ fn Line(props: &LineProps) -> Html {
     let cells = row.cells.iter().filter(|cell| !cell.is_empty()).map(|one| {
         let this = Entry { server: row.id, index: LogIndex(one.index) };
         let (selected, reachable) = (*selected == Some(this.index), *reachable == Some(this.index));
-        cell(side, this, one, left(metrics, one.index), selected, reachable)
+        html! { <Place key={one.index} {side} {this} cell={one.clone()} left={metrics.left(one.index)} {selected} {reachable} /> }
     });
     html! {
         <div class="row" role="row" aria-rowindex={(row.id.0 + 1).to_string()} aria-owns={side.id(&header(row))}>

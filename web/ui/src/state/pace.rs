@@ -39,7 +39,9 @@ impl Pace {
         let late = real.saturating_sub(frame);
         let wait = (self.wait + 2 * late).saturating_sub(2 * real / SHARE).clamp(USUAL, LONGEST);
         let next = Self { due: None, rested: self.rested + real, wait, frame: Some(frame), ..self };
-        if next.rested < wait {
+        // The browser makes up for one long frame, but not for several in a row.
+        let is_behind = wait > 4 * USUAL && (self.due.is_some() || late > FRAME / 2);
+        if next.rested < wait + if is_behind { LONGEST / 2 } else { 0 } {
             return next;
         }
         let turn = (self.turn + 1) % TURNS.len();
@@ -61,9 +63,9 @@ impl Pace {
         Self { due: Some(EVENTS), rested: 0, ..self }
     }
 
-    /// Whether the time bar moves in this frame. After late frames, it waits for a panel that is quick to draw.
+    /// Whether the time bar moves in this frame. After late frames, it waits for the turn of a panel that is quick to draw.
     pub(crate) const fn moves_clock(&self) -> bool {
-        self.wait <= 4 * USUAL || matches!(self.due, Some(CLIENTS | EVENTS))
+        self.wait <= 4 * USUAL || self.rested == 0 && matches!(self.due, Some(CLIENTS | EVENTS))
     }
 
     /// Returns the panel to update in this frame.
