@@ -34,7 +34,7 @@ fn culprits(case: &Case<'_>, mut links: BTreeSet<(usize, usize)>) -> BTreeSet<us
                 peers.collect::<BTreeSet<_>>().len(),
                 links.iter().filter(|(_, two)| two == end).count(),
                 case.ends_alone(*end),
-                // A leader that goes on reaches a majority.
+                // Without an outage, the leader still has its majority.
                 !case.trouble.is_outage() && case.leader() != Some(*end),
             )
         };
