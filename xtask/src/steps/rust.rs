@@ -34,7 +34,9 @@ pub(super) fn format() -> Result<()> {
 }
 
 pub(super) fn lint(part: Part, tools: &Tools) -> Result<()> {
-    let clippy = |which: &str| patient_cargo(&format!("clippy --keep-going {which} -- -D warnings"));
+    // In the slow part, the steps for Rust take longer than those for the web.
+    let cargo = if part == Part::Default { patient_cargo } else { cargo };
+    let clippy = |which: &str| cargo(&format!("clippy --keep-going {which} -- -D warnings"));
     let for_wasm = |which| clippy(&format!("--target {WASM} {which}"));
     tools.need_rust_targets()?;
     match part {
