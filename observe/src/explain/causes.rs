@@ -103,7 +103,7 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
     let second = second.or_else(|| stops::also_down(case, &best));
     let link = (best.fault == Fault::Disruptive && second.is_none()).then(|| returns::bad_link(case, &best)).flatten();
     let has_lasting_link = link.is_some() && returns::repeats(case, &best);
-    all.retain(|other| link.is_none() || other.fault != Fault::Blocked);
+    all.retain(|other| link.is_none() || other.fault != Fault::Blocked || other.servers != best.servers);
     let second = second.or(link);
     let least = if best.fault == Fault::Unknown { i32::MIN } else { score(case, &best) - CLOSE };
     let rival = all.into_iter().find(|other| {

@@ -68,7 +68,7 @@ use crate::time::{are_beside, time_bar};
 use crate::yours::YourCluster;
 use crate::yours::finding::finding;
 
-/// Owns the state. In most frames, only the components that read the time are rendered.
+/// Owns the state. On a slow device, most frames render only the components that read the time.
 #[component]
 pub(crate) fn App() -> Html {
     let state = use_reducer_eq(|| {

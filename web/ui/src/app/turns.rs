@@ -9,7 +9,7 @@ use crate::state::{PANELS, State};
 /// Returns the state that each panel should show, and that of the time bar.
 ///
 /// After most actions, all panels show the latest state. While the run plays, they take [turns](crate::state::Pace). They
-/// are then up to a tenth of a second old, which nobody notices. On a slow device, they can be a second old, and
+/// are then up to a tenth of a second old, which nobody notices. On a slow device, they can be two seconds old, and
 /// the time bar moves only with a panel, so that the frames in between draw nothing but the cluster.
 #[hook]
 pub(crate) fn use_turns(state: &State) -> ([Rc<State>; PANELS], Rc<State>) {
