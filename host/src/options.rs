@@ -273,7 +273,7 @@ impl<M: StateMachine> Options<M> {
         let (room, flags, watchers) = (Room::new(self.waiting_max), self.own.given, Arc::new(Watchers::new()));
         let about =
             Arc::new(About { id, me, clock, patience, facts: Arc::clone(&facts), room, flags, end: End::default() });
-        let (mut server, inputs) = Server::start(Parts {
+        let (server, inputs, main) = Server::start(Parts {
             node,
             state,
             differs: audit::earlier_difference(folder)?,
@@ -297,7 +297,8 @@ impl<M: StateMachine> Options<M> {
         let listening = listener::listen(listeners, identity, reception)?;
         crate::sys::spawn("raft", move || {
             let ender = Ender(about);
-            let result = server.run().map_err(|error| Error::Stopped(error.to_string().into()));
+            let (server, result) = main.run(server);
+            let result = result.map_err(|error| Error::Stopped(error.to_string().into()));
             if let Err(error) = &result {
                 tracing::error!("{id}: {error}");
             }

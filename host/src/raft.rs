@@ -21,9 +21,9 @@ use crate::net::connection::COMMAND_MAX;
 use crate::net::request::{Reply, Request};
 use crate::peer::Peer;
 use crate::room::{Room, Seat};
-use crate::server::Input;
 use crate::server::asks::{Command, Read, Wish, applied, propose};
 use crate::server::facts::Facts;
+use crate::server::{Input, Inputs};
 use crate::state::Applied;
 use crate::state::control::{self, Control};
 use crate::status::Status;
@@ -45,7 +45,7 @@ const COMPARE_MAX: Duration = Duration::from_secs(10);
 /// begun, and can be awaited or waited for.
 #[derive(Debug)]
 pub struct Raft<M: StateMachine> {
-    inputs: Sender<Input<M>>,
+    inputs: Inputs<M>,
     server: Arc<About>,
     /// They end with the threads of the server, even after a panic.
     watchers: Weak<Watchers<M>>,
@@ -105,7 +105,7 @@ impl End {
 
 /// Stops the server when its last user drops it.
 #[derive(Debug)]
-struct Guard<M: StateMachine>(Sender<Input<M>>);
+struct Guard<M: StateMachine>(Inputs<M>);
 
 impl<M: StateMachine> Drop for Guard<M> {
     fn drop(&mut self) {
@@ -125,7 +125,7 @@ pub struct Changed {
 }
 
 impl<M: StateMachine> Raft<M> {
-    pub(crate) fn new(inputs: Sender<Input<M>>, server: Arc<About>, watchers: Weak<Watchers<M>>) -> Self {
+    pub(crate) fn new(inputs: Inputs<M>, server: Arc<About>, watchers: Weak<Watchers<M>>) -> Self {
         let guard = Some(Arc::new(Guard(inputs.clone())));
         Self { inputs, server, watchers, guard }
     }

@@ -14,16 +14,15 @@ use crate::net::link::{About, Load};
 use crate::net::listener::{Client, Receiver};
 use crate::net::request::{Parcel, Reply};
 use crate::raft::Raft;
-use crate::server::Input;
 use crate::server::facts::Facts;
+use crate::server::{Input, Inputs};
 use crate::sys::Locked;
-use crate::sys::channel::Sender;
 
 /// Serves the connection of a client until it ends.
 pub type Serve<M> = Arc<dyn Fn(&Raft<M>, &Client<'_>) + Send + Sync>;
 
 pub(crate) struct Reception<M: StateMachine> {
-    pub(crate) inputs: Sender<Input<M>>,
+    pub(crate) inputs: Inputs<M>,
     pub(crate) raft: Raft<M>,
     pub(crate) facts: Arc<Facts>,
     pub(crate) identity: Identity,
@@ -33,7 +32,7 @@ pub(crate) struct Reception<M: StateMachine> {
 
 impl<M: StateMachine> Receiver for Reception<M> {
     fn take(&self, from: NodeId, load: Load) -> io::Result<()> {
-        let pass = |input| self.inputs.send(input).map_err(|_| io::Error::from(ErrorKind::BrokenPipe));
+        let pass = |input| self.inputs.handle(input).map_err(|_| io::Error::from(ErrorKind::BrokenPipe));
         match load {
             Load::Message(message) if self.identity.is_removed(from) => pass(Input::Removed(message)),
             Load::Message(message) => pass(Input::Peer(message)),

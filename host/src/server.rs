@@ -1,4 +1,4 @@
-//! A server: the loop that connects the node, the disk, the state machine and the network. It never waits for any of them.
+//! A server connects the node, the disk, the state machine and the network. It never waits for any of them.
 
 pub(crate) mod applier;
 pub(crate) mod asks;
@@ -19,6 +19,7 @@ pub(crate) mod roster;
 mod skips;
 mod snapshots;
 mod stop;
+mod turns;
 mod upkeep;
 
 use std::collections::BTreeMap;
@@ -46,6 +47,7 @@ use self::roster::Roster;
 use self::skips::{Compared, Skips};
 use self::snapshots::Snapshots;
 use self::stop::Stop;
+use self::turns::{Main, Worker};
 use self::upkeep::Upkeep;
 use crate::call::Answer;
 use crate::clock::{Clock, LeaderClock};
@@ -64,9 +66,11 @@ use crate::storage::later::Later;
 use crate::storage::log_file::Corrupt;
 use crate::storage::spool::Spool;
 use crate::storage::{FAILED, Storage, Update};
-use crate::sys::channel::{self, Receiver, RecvTimeoutError, Sender};
+use crate::sys::channel::{self, Sender};
 use crate::sys::{self, Locked, Thread};
 use crate::watch::{Feed, Watchers};
+
+pub(crate) type Inputs<M> = turns::Inputs<Server<M>>;
 
 pub(crate) enum Input<M: StateMachine> {
     Peer(Message),
@@ -128,8 +132,6 @@ enum Origin {
     There(Asker),
 }
 
-/// The length of the input queue. If it is full, the senders wait.
-const INPUTS_MAX: usize = 1_024;
 /// The time between two looks at versions, the clock and snapshots.
 const CHORES: Duration = Duration::from_millis(250);
 
@@ -144,8 +146,7 @@ pub(crate) struct Server<M: StateMachine> {
     facts: Arc<Facts>,
     desk: Arc<Desk<M>>,
     replies: Arc<Replies>,
-    inputs: Receiver<Input<M>>,
-    own_inputs: Sender<Input<M>>,
+    own_inputs: Inputs<M>,
     clock: Clock,
     leader_clock: LeaderClock,
     held: Arc<Held>,
@@ -174,6 +175,7 @@ pub(crate) struct Server<M: StateMachine> {
     patience: Duration,
     stop_timeout: Duration,
     is_removed: bool,
+    has_lost_applier: bool,
     stop: Option<Stop>,
 }
 
@@ -199,8 +201,8 @@ pub(crate) struct Parts<M: StateMachine> {
 }
 
 impl<M: StateMachine> Server<M> {
-    /// Starts the threads of a server. Returns the server, and the sender for its inputs.
-    pub(crate) fn start(parts: Parts<M>) -> Result<(Self, Sender<Input<M>>)> {
+    /// Starts the threads of a server. Returns the server, and both sides of its inputs.
+    pub(crate) fn start(parts: Parts<M>) -> Result<(Self, Inputs<M>, Main<Self>)> {
         let Parts { mut node, storage, roster, skipped, later, links, clock, facts, watchers, .. } = parts;
         let damage = parts.state.as_ref().err().map(|damage| format!("{}: {}", damage.file.display(), damage.found));
         if let Some(damage) = &damage {
@@ -210,7 +212,7 @@ impl<M: StateMachine> Server<M> {
             node.request_snapshot(clock.now()).map_err(alone)?;
         }
         let state = parts.state.unwrap_or_default();
-        let ((sender, inputs), (applier, jobs)) = (channel::bounded(INPUTS_MAX), channel::unbounded());
+        let ((sender, main), (applier, jobs)) = (turns::new(), channel::unbounded());
         let (desk, replies) = (Arc::new(Desk::new()), Arc::new(Replies::new(Arc::clone(&links))));
         facts.note(&state, node.applied_index());
         let skips = Skips::new(&skipped);
@@ -245,7 +247,7 @@ impl<M: StateMachine> Server<M> {
                 waiting.release(*id);
             }
             // An error means that the server has ended.
-            _ = reports.send(Input::Disk(report));
+            _ = reports.handle(Input::Disk(report));
         })?;
         node.observe();
         let mut server = Self {
@@ -259,7 +261,6 @@ impl<M: StateMachine> Server<M> {
             facts,
             desk,
             replies,
-            inputs,
             own_inputs: sender.clone(),
             clock,
             leader_clock: LeaderClock::default(),
@@ -282,60 +283,19 @@ impl<M: StateMachine> Server<M> {
             patience: parts.patience,
             stop_timeout: parts.stop_timeout,
             is_removed: false,
+            has_lost_applier: false,
             stop: None,
         };
         server.meet_members();
-        Ok((server, sender))
+        Ok((server, sender, main))
     }
 
-    /// Runs the server until it stops.
-    pub(crate) fn run(&mut self) -> Result<()> {
-        loop {
-            self.do_chores()?;
-            self.notice_removal();
-            self.check_skips();
-            self.look_at_asks();
-            self.announce_commit();
-            self.carry_out();
-            self.links.send_parcels(self.asks.outgoing.drain(..));
-            self.give_notices();
-            self.watchers.end_late(self.clock.now());
-            if self.has_stopped() {
-                return Ok(());
-            }
-            self.node.flush(self.clock.now());
-            match self.next_input() {
-                Ok(input) => self.take(input)?,
-                Err(RecvTimeoutError::Timeout) => {}
-                Err(error @ RecvTimeoutError::Disconnected) => return Err(error.into()),
-            }
-            // Take all waiting inputs before `wake`. The followers' answers may be among them, and a leader that checks
-            // for answers too early steps down. Inputs that are taken together also share messages and syncs.
-            for _ in 0..INPUTS_MAX {
-                let Ok(input) = self.inputs.try_recv() else { break };
-                self.take(input)?;
-            }
-            self.send_queued();
-            self.propose_gathered();
-            self.node.wake(self.clock.now());
-        }
-    }
-
-    fn next_input(&self) -> Result<Input<M>, RecvTimeoutError> {
-        self.inputs.try_recv().or_else(|_| {
-            if let Some(pause) = self.gather.pause() {
-                sys::system().sleep(pause.min(self.wait()));
-            }
-            self.inputs.recv_timeout(self.wait())
-        })
-    }
-
-    /// Returns the time until something must happen without an input.
-    fn wait(&self) -> Duration {
+    /// Returns the time at which something must happen without an input.
+    fn next_timer(&self) -> Instant {
         let (deadline, gathered) = (self.node.deadline(), self.gather.until());
         let deadlines = [deadline.map(|deadline| deadline.at), gathered, self.next_look(), self.next_stop()];
         let deadlines = deadlines.into_iter().chain([self.notices.next_commit(), self.watchers.next_end()]);
-        deadlines.flatten().fold(self.chores_at, Instant::min).since(self.clock.now())
+        deadlines.flatten().fold(self.chores_at, Instant::min)
     }
 
     fn do_chores(&mut self) -> Result<()> {
@@ -343,14 +303,15 @@ impl<M: StateMachine> Server<M> {
         if now < self.chores_at {
             return Ok(());
         }
-        self.chores_at = now + CHORES;
-        if self.threads[0].has_ended() {
-            // Its last input can name the entry.
-            while let Ok(input) = self.inputs.try_recv() {
-                self.take(input)?;
-            }
+        if self.has_lost_applier {
             return Err("the state machine has panicked".into());
         }
+        if self.threads[0].has_ended() {
+            // Its last input can name the entry, and is taken before the next look.
+            self.has_lost_applier = true;
+            return Ok(());
+        }
+        self.chores_at = now + CHORES;
         // The clock must see whether a jump lasts.
         self.facts.wall.locked().now();
         if !self.node.is_leader() {
@@ -447,61 +408,6 @@ impl<M: StateMachine> Server<M> {
         let _ = self.applier.send(job);
     }
 
-    /// Handles an input. The node gets the current time. With an earlier time, a follower would promise too little time
-    /// to a leader that trusts its lease.
-    fn take(&mut self, input: Input<M>) -> Result<()> {
-        let now = self.clock.now();
-        match input {
-            Input::Peer(message) => {
-                if let Err(rejection) = self.node.receive(now, message) {
-                    tracing::warn!("{}: a message was rejected: {rejection}", self.node.id());
-                }
-            }
-            Input::Removed(message) => self.tell_removed(&message),
-            Input::Letters(letters, is_from_member) => {
-                self.take_letters(letters.clone());
-                if is_from_member {
-                    self.file_letters(letters);
-                }
-            }
-            Input::Skips(other, fates) => self.hear_skips(other, fates),
-            Input::Compared(compared) => self.compared_skips(compared),
-            Input::Hashes(other, hashes) => self.hear_hashes(other, hashes),
-            Input::Hashed(hashed) => self.hashed(hashed),
-            Input::Replaced(result) => self.rebuilt(&result),
-            Input::Parcels(other, requests, replies) => {
-                requests.into_iter().for_each(|(id, request)| self.requested(now, (other, id), request));
-                replies.into_iter().for_each(|(id, reply)| self.replied(id, reply));
-            }
-            Input::Disk(report) => self.took_disk(now, report)?,
-            Input::Applied(index) => self.node.applied(now, index)?,
-            Input::Unreadable(index) => self.send_to_disk(Task::File(FAILED, Skip::Unreadable.line(index).into())),
-            Input::Panicked(index, why) => {
-                self.send_to_disk(Task::File(FAILED, Skip::Panicked.line(index).into()));
-                let remedy = format!("Either correct the program, or run `skip FOLDER {index}` for each failed server");
-                return Err(format!("the state machine has panicked at entry {index}: {why}. {remedy}").into());
-            }
-            Input::Saved(saved) => self.compact(saved),
-            Input::Wish(wish, needs) => self.wish(wish, needs),
-            Input::Repeat(session, command) => self.repeat(session, command),
-            Input::Session(opened) => self.opened_own(opened),
-            Input::Ticked => self.ticked(),
-            Input::Read(read) => self.read(read),
-            Input::ReadHere(read) => self.read_here(read),
-            Input::Ready(read) => self.read_now(read),
-            Input::Notices(feed) => self.notices.add(feed),
-            Input::Metrics(answer) => _ = answer.send(Ok(self.timings.text(&self.status()))),
-            Input::Snapshot(answer, until) => self.want_snapshot(answer, until),
-            Input::Rebuild(answer, until) => self.want_rebuild(answer, until),
-            Input::Save(encoding, save) => self.apply(Job::Save(encoding, save)),
-            Input::Status(answer) => _ = answer.send(Ok(self.status())),
-            Input::Servers(answer) => _ = answer.send(Ok(self.servers().to_string())),
-            Input::Configure(change, answer) => _ = answer.send(self.configure(now, change)),
-            Input::Stop => self.begin_stop(),
-        }
-        Ok(())
-    }
-
     fn took_disk(&mut self, now: Instant, report: Report<M>) -> Result<()> {
         match report {
             Report::Written(id, time) => {
@@ -588,5 +494,95 @@ impl<M: StateMachine> Server<M> {
         let refused = |error: String| Error::Refused(error.into());
         let config = raftarium_core::Config::new(settings).map_err(|error| refused(error.to_string()))?;
         self.node.configure(now, config).map_err(|error| refused(error.to_string()))
+    }
+}
+
+impl<M: StateMachine> Worker for Server<M> {
+    type Input = Input<M>;
+
+    fn now(&self) -> Instant {
+        self.clock.now()
+    }
+
+    /// Handles an input. The node gets the current time. With an earlier time, a follower would promise too little time
+    /// to a leader that trusts its lease.
+    fn take(&mut self, input: Input<M>) -> Result<()> {
+        let now = self.clock.now();
+        match input {
+            Input::Peer(message) => {
+                if let Err(rejection) = self.node.receive(now, message) {
+                    tracing::warn!("{}: a message was rejected: {rejection}", self.node.id());
+                }
+            }
+            Input::Removed(message) => self.tell_removed(&message),
+            Input::Letters(letters, is_from_member) => {
+                self.take_letters(letters.clone());
+                if is_from_member {
+                    self.file_letters(letters);
+                }
+            }
+            Input::Skips(other, fates) => self.hear_skips(other, fates),
+            Input::Compared(compared) => self.compared_skips(compared),
+            Input::Hashes(other, hashes) => self.hear_hashes(other, hashes),
+            Input::Hashed(hashed) => self.hashed(hashed),
+            Input::Replaced(result) => self.rebuilt(&result),
+            Input::Parcels(other, requests, replies) => {
+                requests.into_iter().for_each(|(id, request)| self.requested(now, (other, id), request));
+                replies.into_iter().for_each(|(id, reply)| self.replied(id, reply));
+            }
+            Input::Disk(report) => self.took_disk(now, report)?,
+            Input::Applied(index) => self.node.applied(now, index)?,
+            Input::Unreadable(index) => self.send_to_disk(Task::File(FAILED, Skip::Unreadable.line(index).into())),
+            Input::Panicked(index, why) => {
+                self.send_to_disk(Task::File(FAILED, Skip::Panicked.line(index).into()));
+                let remedy = format!("Either correct the program, or run `skip FOLDER {index}` for each failed server");
+                return Err(format!("the state machine has panicked at entry {index}: {why}. {remedy}").into());
+            }
+            Input::Saved(saved) => self.compact(saved),
+            Input::Wish(wish, needs) => self.wish(wish, needs),
+            Input::Repeat(session, command) => self.repeat(session, command),
+            Input::Session(opened) => self.opened_own(opened),
+            Input::Ticked => self.ticked(),
+            Input::Read(read) => self.read(read),
+            Input::ReadHere(read) => self.read_here(read),
+            Input::Ready(read) => self.read_now(read),
+            Input::Notices(feed) => self.notices.add(feed),
+            Input::Metrics(answer) => _ = answer.send(Ok(self.timings.text(&self.status()))),
+            Input::Snapshot(answer, until) => self.want_snapshot(answer, until),
+            Input::Rebuild(answer, until) => self.want_rebuild(answer, until),
+            Input::Save(encoding, save) => self.apply(Job::Save(encoding, save)),
+            Input::Status(answer) => _ = answer.send(Ok(self.status())),
+            Input::Servers(answer) => _ = answer.send(Ok(self.servers().to_string())),
+            Input::Configure(change, answer) => _ = answer.send(self.configure(now, change)),
+            Input::Stop => self.begin_stop(),
+        }
+        Ok(())
+    }
+
+    fn wake(&mut self) {
+        self.node.wake(self.clock.now());
+    }
+
+    fn act(&mut self) -> Result<Option<Instant>> {
+        self.send_queued();
+        self.propose_gathered();
+        self.do_chores()?;
+        self.notice_removal();
+        self.check_skips();
+        self.look_at_asks();
+        self.announce_commit();
+        self.carry_out();
+        self.links.send_parcels(self.asks.outgoing.drain(..));
+        self.give_notices();
+        self.watchers.end_late(self.clock.now());
+        if self.has_stopped() {
+            return Ok(None);
+        }
+        self.node.flush(self.clock.now());
+        Ok(Some(self.next_timer()))
+    }
+
+    fn pause(&self) -> Option<Duration> {
+        self.gather.pause()
     }
 }

@@ -9,12 +9,12 @@ use std::time::Duration;
 
 use raftarium_core::{Entry, Instant, LogIndex, NodeId};
 
-use super::Input;
 use super::audit::Hashed;
 use super::desk::{Desk, Handed, Ticket};
 use super::facts::Facts;
 use super::replies::{Asker, Replies};
 use super::skips::Skips;
+use super::{Input, Inputs};
 use crate::clock::Clock;
 use crate::encoding::Encoding;
 use crate::error::{Error, panic_text};
@@ -26,7 +26,7 @@ use crate::state::{Applied, State, Step};
 use crate::storage::later::Later;
 use crate::storage::spool::Spool;
 use crate::sys::Locked;
-use crate::sys::channel::{Receiver, Sender};
+use crate::sys::channel::Receiver;
 use crate::watch::Watchers;
 
 /// Replies to other servers travel together, but wait for no further command after this time.
@@ -68,7 +68,7 @@ pub(super) struct Applier<M: StateMachine> {
     pub(super) facts: Arc<Facts>,
     pub(super) desk: Arc<Desk<M>>,
     pub(super) replies: Arc<Replies>,
-    pub(super) inputs: Sender<Input<M>>,
+    pub(super) inputs: Inputs<M>,
     pub(super) later: Later,
     pub(super) folder: PathBuf,
 }
@@ -154,7 +154,7 @@ impl<M: StateMachine> Applier<M> {
         self.replies.send(replies);
         if self.last > before {
             self.changed();
-            self.report(Input::Applied(self.last));
+            _ = self.inputs.handle(Input::Applied(self.last));
         }
     }
 

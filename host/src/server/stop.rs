@@ -84,9 +84,8 @@ impl<M: StateMachine> Server<M> {
         self.end_asks(why);
         self.end_handed(None, why);
         self.facts.delays.ask();
-        let Self { applier, disk, later, threads, inputs, watchers, .. } = self;
-        // Other threads may wait, because the queue of inputs is full.
-        drop((applier, inputs));
+        let Self { applier, disk, later, threads, watchers, .. } = self;
+        drop(applier);
         later.stop();
         // An error means that the thread has already ended.
         let _ = disk.send(Task::Stop);
