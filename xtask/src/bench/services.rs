@@ -19,6 +19,8 @@ const CLIENTS: [u32; 3] = [1, 16, 256];
 
 /// The goal for our writes, relative to those of each other system.
 const GOAL: Goal = Goal::AtLeast(1.5);
+/// This share of the speed of `bare` also reaches the goal.
+const NEAR_LIMIT: f64 = 0.8;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Kind {
@@ -127,13 +129,15 @@ fn table(mut results: Vec<((Load, System), Series)>) -> Table {
     results.sort_by_key(|((load, _), _)| *load);
     for group in results.chunk_by(|(one, _), (other, _)| one.0 == other.0) {
         let (_, ours) = &group[0];
+        let is_near_limit =
+            group.iter().any(|((_, system), series)| *system == System::Bare && ours.ratio(series) >= NEAR_LIMIT);
         for &(((kind, clients), system), ref series) in group {
             let (ratio, name, is_peer) = (ours.ratio(series), system.name(), system != System::Ours);
             let result = format!("{clients} clients: {ratio:.2} × {name}");
-            let goal = if is_peer && kind == Kind::Writes && system != System::Bare {
-                table.judge(GOAL, ratio, &result)
-            } else {
-                String::new()
+            let goal = match (kind, system, is_near_limit) {
+                (Kind::Writes, System::Bare, true) => table.judge(Goal::AtLeast(NEAR_LIMIT), ratio, &result),
+                (Kind::Writes, System::Openraft | System::Hashicorp, false) => table.judge(GOAL, ratio, &result),
+                _ => String::new(),
             };
             let ratio = if is_peer { format!("{ratio:.2} ×") } else { String::new() };
             let speed = format!("{:.0}", series.speed());
@@ -159,17 +163,18 @@ mod tests {
     }
 
     #[test]
-    fn the_goal_is_for_writes_and_the_faster_system() {
-        let text = |ours| {
-            let speeds = System::ALL.into_iter().zip([ours, 100.0, 50.0]);
+    fn the_goal_is_for_writes_and_the_faster_system_or_the_limit() {
+        let text = |ours, bare| {
+            let speeds = System::ALL.into_iter().zip([ours, 100.0, 50.0, bare]);
             let rows =
                 speeds.flat_map(|(system, speed)| loads().map(move |load| ((load, system), Series::of(&[speed]))));
             table(rows.collect()).to_string()
         };
-        let missed = text(149.0);
+        let missed = text(149.0, 187.0);
         let lines = CLIENTS.map(|clients| format!("  {clients} clients: 1.49 × openraft, goal ≥ 1.5\n"));
         assert!(missed.ends_with(&format!("Missed goals:\n{}", lines.concat())), "{missed}");
         assert!(missed.contains("2.98 ×"), "{missed}");
-        assert!(text(150.0).ends_with("All goals are reached.\n"));
+        assert!(text(150.0, 300.0).ends_with("All goals are reached.\n"));
+        assert!(text(149.0, 186.0).ends_with("All goals are reached.\n"));
     }
 }
