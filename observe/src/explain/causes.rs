@@ -4,7 +4,9 @@ mod absence;
 mod addresses;
 mod case;
 mod links;
+mod majority;
 mod naps;
+mod packets;
 mod reported;
 mod returns;
 mod speed;
@@ -100,7 +102,7 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
         is_apart(other) && (other.proof == Proof::Shown || needs_help && other.fault != Fault::Down)
     };
     let second = all.iter().position(is_second).map(|place| all.remove(place));
-    let second = second.or_else(|| stops::also_down(case, &best));
+    let second = second.or_else(|| majority::also_down(case, &best));
     let link = (best.fault == Fault::Disruptive && second.is_none()).then(|| returns::bad_link(case, &best)).flatten();
     let has_lasting_link = link.is_some() && returns::repeats(case, &best);
     all.retain(|other| link.is_none() || other.fault != Fault::Blocked || other.servers != best.servers);

@@ -1,23 +1,18 @@
-//! Causes between the servers: lost packets, certificates, names and other clusters.
+//! Causes between the servers: certificates, names and other clusters.
 
 use std::collections::BTreeSet;
 
-use super::absence::{Absence, Away};
+use super::absence::Away;
 use super::case::Said;
+use super::packets::blocked;
 use super::{Candidate, Case, Proof};
 use crate::explain::catalogue::Meaning;
-use crate::explain::fact::{Denial, Fact, Failure};
+use crate::explain::fact::{Fact, Failure};
 use crate::explain::fault::Fault;
 use crate::explain::incident::Mark;
 use crate::explain::record::Record;
 use crate::explain::systems::System;
-use crate::moment::{Moment, SECOND};
-
-/// The checks that confirm lost packets.
-pub(super) const CHECKS: [&str; 2] = [
-    "a connection from each server to Raft's port on each other one (nc -vz)",
-    "the time of a round trip between the servers (ping)",
-];
+use crate::moment::SECOND;
 
 pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
     [blocked(case), certificate(case), name(case), other_cluster(case)].into_iter().flatten().collect()
@@ -80,7 +75,7 @@ fn owners(case: &Case<'_>, found: &[Said<'_>]) -> BTreeSet<usize> {
 }
 
 /// Returns a candidate for lines in which servers can't talk to their peers. `links` are further broken ones.
-fn between<'a>(
+pub(super) fn between<'a>(
     case: &Case<'a>,
     found: &[Said<'a>],
     mut links: BTreeSet<(usize, usize)>,
@@ -104,149 +99,6 @@ fn between<'a>(
     let logs = case.cluster.servers.all.iter().filter(|server| server.has_log).count();
     let hits_all = writers.len() == logs && peers.len() >= case.too_many() && case.trouble.is_outage();
     Candidate { marks, hits_all, ..candidate }
-}
-
-/// Servers run, and don't reach each other.
-fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
-    let (mut found, mut own, mut proof) = (Vec::new(), Vec::new(), Proof::Hinted);
-    let (mut one_way, mut links) = (false, BTreeSet::new());
-    let unreached = case.absent.iter().filter(|absence| absence.fails(Failure::is_silent).next().is_some()).count();
-    let leader_slept = case.trouble.is_outage()
-        && case.absent.iter().any(|absence| absence.away == Away::Slept && case.leader() == Some(absence.server));
-    for absence in case.absent.iter().filter(|absence| matches!(absence.away, Away::Awake | Away::Silent)) {
-        let silent: Vec<Said<'a>> = absence.fails(Failure::is_silent).collect();
-        let is_leader = case.leader() == Some(absence.server);
-        // The servers that are out already explain why the leader stepped down.
-        let is_bystander = absence.missed.iter().all(|said| said.1.fact == Fact::NoQuorum)
-            && case.absent.iter().filter(|other| other.is_out()).count() >= case.too_many();
-        let is_unconnected = absence.fails(|why| matches!(why, Failure::NoConnect | Failure::NoHost)).next().is_some();
-        let misses = |(me, record): Said<'_>| {
-            me == absence.server && matches!(record.fact, Fact::Unreachable { why, .. } if why.is_silent())
-        };
-        // A message that arrives after the outage doesn't show that its receiver ran before.
-        let is_late = |line: &&Record| line.fact.sender().is_some() && case.trouble.to.is_some_and(|to| to < line.at);
-        let starts = |(me, line): Said<'_>| me == absence.server && line.fact == Fact::Starts && line.at > absence.from;
-        let this = match absence.away {
-            Away::Awake if is_bystander && case.trouble.is_outage() => continue,
-            Away::Awake if leader_slept && absence.missed.is_empty() => Proof::Hinted,
-            Away::Awake if absence.precedes_start(case) => Proof::Hinted,
-            Away::Awake if !is_leader && absence.own.first().is_some_and(is_late) => Proof::Hinted,
-            Away::Awake if !silent.is_empty() && (is_unconnected || case.around().any(misses)) => Proof::Shown,
-            // Its heartbeats have answers, and only entries need its disk.
-            Away::Awake if !case.trouble.is_outage() && !silent.is_empty() && only_entries_wait(absence) => {
-                Proof::Hinted
-            }
-            // A server that waits for its disk also leaves open connections without an answer.
-            Away::Awake if !silent.is_empty() => Proof::Implied,
-            Away::Awake if absence.fails(|why| why == Failure::Refused).next().is_some() => Proof::Hinted,
-            Away::Awake if case.trouble.is_outage() && !absence.missed.is_empty() => {
-                // A leader that stood still also learns of the newer term. And a long cut leaves lines about timeouts.
-                let only_hears = is_leader
-                    && absence.own.first().is_some_and(|record| matches!(record.fact, Fact::NewerTerm { .. }));
-                let is_long = case.core.1.0 - case.core.0.0 > 30 * SECOND + case.cluster.notice().1
-                    && absence.missed.iter().all(|said| matches!(said.1.fact, Fact::Lost { .. }));
-                if only_hears || is_long { Proof::Hinted } else { Proof::Implied }
-            }
-            Away::Awake
-                if absence.missed.is_empty() && case.leader().is_some_and(|leader| case.server(leader).has_log) =>
-            {
-                Proof::Implied
-            }
-            Away::Awake if absence.missed.iter().any(|said| matches!(said.1.fact, Fact::NoContact { .. })) => {
-                if is_heard_at_once(case, absence) {
-                    Proof::Hinted
-                } else {
-                    Proof::Implied
-                }
-            }
-            Away::Silent if absence.is_mute(case) || case.around().any(starts) => Proof::Hinted,
-            // Without its log, a machine that is off looks the same. But several are rarely off at once.
-            Away::Silent if !case.server(absence.server).has_log && !silent.is_empty() && unreached == 1 => {
-                Proof::Hinted
-            }
-            _ if absence.fails(|why| why == Failure::NoConnect).next().is_some() => Proof::Implied,
-            Away::Silent if !silent.is_empty() || is_leader => Proof::Hinted,
-            _ => continue,
-        };
-        let hears = |record: &&&Record| matches!(record.fact, Fact::Denied { why: Denial::HasLeader, .. });
-        one_way |= is_leader && silent.is_empty() && absence.own.iter().any(|record| hears(&record));
-        if this > Proof::Hinted {
-            links.extend(absence.missed.iter().map(|said| (said.0, absence.server)));
-        }
-        if this > proof {
-            (found, own, proof) = (Vec::new(), Vec::new(), this);
-        }
-        if this == proof {
-            found.extend(if silent.is_empty() { absence.missed.clone() } else { silent });
-            found.extend(
-                absence.own.first().filter(|_| absence.missed.is_empty()).map(|record| (absence.server, *record)),
-            );
-            own.extend(absence.own.first());
-        }
-    }
-    if found.is_empty() {
-        return None;
-    }
-    // If a leader's log begins as it steps down, or the others hear of it at once, it may have stood still until then.
-    let may_wake = |(me, record): Said<'_>| {
-        let begins = case.server(me).span.is_some_and(|span| record.at.0 - span.0.0 < SECOND / 20);
-        record.fact == Fact::NoQuorum && (begins || super::naps::is_heard(case, me, record))
-    };
-    if proof == Proof::Implied && case.during().any(may_wake) {
-        proof = Proof::Hinted;
-    }
-    let has_logs = !own.is_empty();
-    let lines: Vec<&Record> = found.iter().map(|said| said.1).take(4).chain(own).collect();
-    let mut candidate = between(case, &found, links, "cut off", |names| {
-        let text = match (has_logs, one_way) {
-            (true, true) => format!(
-                "{names} ran and heard the others, but they didn't hear it. So its packets were lost or held back on the way."
-            ),
-            (true, false) => format!(
-                "Packets between {names} and the others were lost on the way, or took too long. The servers at both ends ran, and missed each other."
-            ),
-            (false, _) => format!(
-                "No answer comes over the links of {names}: packets vanish on the way, or a machine is off. A stopped program would refuse the connection."
-            ),
-        };
-        Candidate::new(Fault::Blocked, proof, text, lines)
-    });
-    for mark in &mut candidate.marks {
-        let awake = case.absent.iter().filter(|absence| absence.away == Away::Awake);
-        let waits = case.server(mark.server).records.iter().filter(|record| {
-            matches!(record.fact, Fact::WriteFails(_)) && record.since() <= case.core.1 && record.until >= case.core.0
-        });
-        mark.to =
-            awake.filter_map(|absence| absence.to).chain(waits.map(|record| record.until)).fold(mark.to, Moment::max);
-        mark.from = mark
-            .from
-            .min(case.trouble.start.filter(|_| case.trouble.is_outage()).map_or(mark.from, |start| start.best));
-    }
-    let measured = candidate.marks.first().map(|mark| mark.to.0 - mark.from.0);
-    let checks = if has_logs { CHECKS.map(str::to_owned).into() } else { case.missing_logs() };
-    let stalls = case
-        .find(|fact| matches!(fact, Fact::Late(time) | Fact::SlowDisk(time) if *time >= case.cluster.notice().0 / 2));
-    let against = stalls.into_iter().filter(|said| proof < Proof::Shown || candidate.servers.contains(&said.0));
-    let against: Vec<&Record> = against.map(|said| said.1).collect();
-    Some(Candidate { checks, measured, ..candidate.against(against) })
-}
-
-/// Whether only entries to this server time out, and it never misses its leader.
-fn only_entries_wait(absence: &Absence<'_>) -> bool {
-    absence.missed.iter().all(|said| said.1.text.contains("appendEntries"))
-        && absence.own.iter().all(|line| matches!(line.fact, Fact::WriteFails(_)))
-}
-
-/// Whether the others answer each time that this server misses its leader. A server that wakes up from a stall does that.
-fn is_heard_at_once(case: &Case<'_>, absence: &Absence<'_>) -> bool {
-    let is_heard = |lost: &Record| {
-        let answers =
-            case.around().filter(|said| said.0 != absence.server && matches!(said.1.fact, Fact::Denied { .. }));
-        answers.flat_map(|said| [said.1.at, said.1.until]).any(|at| (0..SECOND / 20).contains(&(at.0 - lost.at.0)))
-    };
-    let losses = case.find(|fact| matches!(fact, Fact::Lost { .. }));
-    let mut own = losses.iter().filter(|said| said.0 == absence.server).peekable();
-    own.peek().is_some() && own.all(|said| is_heard(said.1))
 }
 
 /// Servers refuse each other's certificates.

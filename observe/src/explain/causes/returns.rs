@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{Candidate, Case, Proof, links};
+use super::{Candidate, Case, Proof, packets};
 use crate::explain::fact::{Fact, Role};
 use crate::explain::fault::Fault;
 use crate::explain::incident::Mark;
@@ -95,7 +95,7 @@ pub(super) fn bad_link<'a>(case: &Case<'a>, election: &Candidate<'a>) -> Option<
     let from = missed.since().min(asks.at);
     Some(Candidate {
         marks: vec![Mark { server: by, from, to: newer.at, label: "cut off".to_owned() }],
-        checks: links::CHECKS.map(str::to_owned).into(),
+        checks: packets::CHECKS.map(str::to_owned).into(),
         ..Candidate::new(Fault::Blocked, Proof::Implied, text, [missed, asks]).on([by]).measuring(newer.at.0 - from.0)
     })
 }

@@ -1,14 +1,13 @@
-//! Servers that don't run: too many of them, the leader alone, on purpose, or only for a while.
+//! Servers that don't run: the leader alone, on purpose, or only for a while.
 
 use std::collections::BTreeSet;
 
 use super::absence::{Absence, Away};
+use super::majority::too_few;
 use super::{Candidate, Case, Proof};
-use crate::explain::answer::Code;
-use crate::explain::catalogue::Meaning;
 use crate::explain::fact::{Fact, Failure, Role};
 use crate::explain::fault::Fault;
-use crate::explain::incident::{Effect, Mark};
+use crate::explain::incident::Mark;
 use crate::explain::record::Record;
 use crate::explain::states::START;
 use crate::explain::systems::System;
@@ -30,7 +29,13 @@ pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
 }
 
 /// Returns a candidate about these absent servers.
-fn about<'a>(case: &Case<'a>, absent: &[&Absence<'a>], fault: Fault, proof: Proof, text: String) -> Candidate<'a> {
+pub(super) fn about<'a>(
+    case: &Case<'a>,
+    absent: &[&Absence<'a>],
+    fault: Fault,
+    proof: Proof,
+    text: String,
+) -> Candidate<'a> {
     let mark = |absence: &&Absence<'a>| {
         let label = match absence.away {
             Away::Stopped => "stopped",
@@ -49,169 +54,17 @@ fn about<'a>(case: &Case<'a>, absent: &[&Absence<'a>], fault: Fault, proof: Proo
     Candidate { marks, measured, ..candidate.on(servers(absent)) }
 }
 
-fn servers(absent: &[&Absence<'_>]) -> BTreeSet<usize> {
+pub(super) fn servers(absent: &[&Absence<'_>]) -> BTreeSet<usize> {
     absent.iter().map(|absence| absence.server).collect()
 }
 
 /// Returns the most servers that were out at the same time.
-fn together<'c, 'a>(case: &'c Case<'a>) -> Vec<&'c Absence<'a>> {
+pub(super) fn together<'c, 'a>(case: &'c Case<'a>) -> Vec<&'c Absence<'a>> {
     let out = || case.absent.iter().filter(|absence| absence.is_out());
     let at = |one: &Absence<'a>| {
         out().filter(|other| other.from <= one.from && other.to.is_none_or(|to| to > one.from)).collect::<Vec<_>>()
     };
     out().map(at).max_by_key(Vec::len).unwrap_or_default()
-}
-
-/// Too few servers run. With another fault, fewer of them are enough.
-fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
-    let mut out = together(case);
-    out.retain(|absence| case.removal(absence.server).is_none());
-    let down: Vec<&Absence<'a>> = out.iter().copied().filter(|absence| absence.is_down()).collect();
-    let lost = if down.len() >= case.too_many() { down.clone() } else { out };
-    let is_one_of_many = !case.knows_voters() && case.voters() < 3 && !case.trouble.is_outage();
-    let from = lost.iter().map(|absence| absence.from).max()?;
-    let to = lost.iter().filter_map(|absence| absence.to).min();
-    // A leader that goes on has a majority.
-    let leads = case.cluster.history.before(from).is_some_and(|led| {
-        (!led.ended || led.to.0 > from.0 + 2 * case.cluster.notice().1)
-            && !lost.iter().any(|absence| absence.server == led.leader)
-    });
-    let is_shutdown = to.is_none()
-        && lost.iter().all(|absence| absence.away == Away::Stopped)
-        && case.cluster.span.1.0 - from.0 < 10 * SECOND;
-    if lost.len() < case.too_many() || is_one_of_many || !case.trouble.is_outage() && (leads || is_shutdown) {
-        return None;
-    }
-    // An election shows that a majority ran.
-    if case.trouble.effect == Effect::NoLeader
-        && case.trouble.to.is_some_and(|end| to.is_none_or(|to| to.0 > end.0 + 2 * SECOND))
-        && lost.iter().all(|absence| absence.is_down() && absence.away != Away::Refuses)
-    {
-        return None;
-    }
-    // If the outage goes on long after their return, it has another cause.
-    let end = case.trouble.times(case.cluster).1;
-    let is_early = to.is_some_and(|to| {
-        end.0 - to.0 > 2 * case.cluster.notice().1 + 2 * SECOND
-            && lost.iter().all(|absence| absence.to.is_some_and(|to| end.0 - to.0 > 2 * case.cluster.notice().1))
-    });
-    // Without a line about a missing leader, the others may be only a part of the cluster.
-    let is_unseen = !case.trouble.is_outage() && lost.iter().any(|absence| !case.server(absence.server).has_log);
-    // At the edge of the logs, the reason for a stop can be just outside.
-    let is_seen = case.knows_voters()
-        && case.led.is_some()
-        && case.find(|fact| *fact == Fact::Empty).iter().all(|said| said.1.at < from)
-        && case.trouble.is_outage()
-        && lost
-            .iter()
-            .filter(|absence| absence.away == Away::Vanished)
-            .all(|absence| case.server(absence.server).span.is_some_and(|(first, _)| first < absence.from))
-        && (to.is_some() && case.trouble.to.is_some() || to.is_none() && end.0 - from.0 > 10 * SECOND);
-    // A log that begins with a start doesn't show a stop, if the server's port accepted connections until then.
-    let is_doubtful = lost.iter().any(|absence| {
-        let begins = case.server(absence.server).span.map(|(first, _)| first);
-        absence.away == Away::Vanished
-            && begins.is_some_and(|first| absence.fails(|why| why == Failure::Silent).any(|said| said.1.at < first))
-            && absence.fails(|why| !why.is_silent()).next().is_none()
-    });
-    // Logs that end in the middle of a quick restart don't show how it ends.
-    let is_starting = lost.iter().all(|absence| {
-        absence.to.is_none()
-            && case.cluster.span.1.0 - absence.from.0 <= START + SECOND
-            && launch(case, absence).is_some()
-    });
-    // If they asked for votes in vain before their stop, the outage has another cause, too.
-    let is_late = lost.iter().all(|absence| {
-        let since = case.trouble.start.map_or(i64::MAX, |start| start.latest.0).min(absence.from.0);
-        let mut lines = case.server(absence.server).between(since, absence.from.0).iter();
-        let asks = lines.find(|line| matches!(line.fact, Fact::Role { role: Role::Candidate, .. }));
-        absence.away == Away::Stopped && asks.is_some_and(|line| absence.from.0 - line.at.0 > 10 * SECOND)
-    });
-    let proof = if is_early || is_unseen || is_doubtful || is_starting {
-        Proof::Hinted
-    } else if lost.iter().all(|absence| absence.is_shown()) && is_seen && !is_late {
-        Proof::Shown
-    } else if lost.iter().all(|absence| {
-        absence.away != Away::Silent || absence.is_mute(case) && absence.fails(Failure::is_silent).next().is_some()
-    }) {
-        Proof::Implied
-    } else {
-        Proof::Hinted
-    };
-    let (count, voters, is_over) =
-        (lost.len(), case.voters().max(lost.len()), case.trouble.to.is_some() && case.trouble.is_outage());
-    let sealed: Vec<&Absence<'a>> = lost.iter().copied().filter(|absence| absence.away == Away::Sealed).collect();
-    let verb = match (sealed.len() == count, down.len() >= count, is_over, count) {
-        (true, _, true, 1) => "was sealed",
-        (true, _, true, _) => "were sealed",
-        (true, _, false, 1) => "is sealed",
-        (true, _, false, _) => "are sealed",
-        (_, true, true, _) => "didn't run",
-        (_, true, false, 1) => "doesn't run",
-        (_, true, false, _) => "don't run",
-        (_, false, true, _) => "didn't answer",
-        (_, false, false, 1) => "doesn't answer",
-        (_, false, false, _) => "don't answer",
-    };
-    let names = case.names(&servers(&lost));
-    let is_dropped = |absence: &&Absence<'a>| {
-        let mut lines = case.around().filter(|said| absence.from < said.1.at && said.1.at < from);
-        lines.any(|said| matches!(&said.1.fact, Fact::Dropped(id) if case.named(id) == Some(absence.server)))
-    };
-    let dropped = servers(&Vec::from_iter(lost.iter().copied().filter(is_dropped)));
-    let mut text = match voters {
-        _ if !dropped.is_empty() && case.trouble.is_outage() => {
-            let (left, gone) = (case.voters(), case.names(&dropped));
-            let (all, needed) = (left + dropped.len(), left / 2 + 1);
-            format!(
-                "{count} of {all} servers {verb}: {names}. The cluster had removed {gone}. A leader needs {needed} of the other {left}."
-            )
-        }
-        1 => format!("{names}, the only server, {verb}."),
-        _ => format!("{count} of {voters} servers {verb}: {names}. A leader needs {} of {voters}.", voters / 2 + 1),
-    };
-    if !sealed.is_empty() && sealed.len() < count {
-        text += &format!(" Sealed: {}.", case.names(&servers(&sealed)));
-    }
-    if lost.iter().any(|absence| absence.restarts > 0) {
-        text += " In between, a server started and soon ended again.";
-    }
-    if sealed.len() == case.cluster.servers.all.iter().filter(|server| server.has_log).count() {
-        return None;
-    }
-    let fault = if sealed.len() == count { Fault::TooManySealed } else { Fault::Down };
-    let crashed = lost.iter().filter(|absence| absence.away == Away::Crashed).find_map(|absence| absence.own.first());
-    if let Some(crash) = crashed {
-        text += &format!(" The last line before the end is: “{}”", message(&crash.text));
-    }
-    let mut candidate = about(case, &lost, fault, proof, text);
-    if proof < Proof::Shown {
-        candidate.checks = case.missing_logs();
-    }
-    // A server that can't start tells nothing about the others.
-    (voters > 1 || case.knows_voters() || case.trouble.is_outage()).then_some(candidate)
-}
-
-/// Returns the servers that didn't run, if a fault on the others stopped the cluster only together with them.
-pub(super) fn also_down<'a>(case: &Case<'a>, first: &Candidate<'a>) -> Option<Candidate<'a>> {
-    // A forced server tells the others that they are removed, and they end.
-    let removed = case.find(|fact| first.fault == Fault::Forced && *fact == Fact::Says(Meaning::Removed));
-    let is_explained = |server: usize| first.servers.contains(&server) || removed.iter().any(|said| said.0 == server);
-    // Its own log ends, and the cluster has no leader from then on.
-    let has_ended = |absence: &Absence<'a>| {
-        let is_open = case.trouble.is_outage() && case.trouble.to.is_none() && absence.to.is_none();
-        absence.away == Away::Silent && is_open && case.server(absence.server).has_log && !first.is_on_links()
-    };
-    let is_away = |absence: &&Absence<'a>| (absence.is_down() || has_ended(absence)) && !is_explained(absence.server);
-    let down: Vec<&Absence<'a>> = case.absent.iter().filter(is_away).collect();
-    let is_alone = first.servers.len() >= case.too_many() || first.fault.code() == Code::NoMajority;
-    if first.depth() == 0 || down.is_empty() || is_alone || first.servers.len() + down.len() < case.too_many() {
-        return None;
-    }
-    let result = if down.len() < case.too_many() { "no server to spare" } else { "no majority" };
-    let verb = if down.iter().all(|absence| absence.is_down()) { "run" } else { "answer" };
-    let text = format!("{} didn't {verb}, so the cluster had {result}.", case.names(&servers(&down)));
-    Some(about(case, &down, Fault::Down, Proof::Implied, text))
 }
 
 /// A minority is sealed, or every server, so that nobody even looks for a leader.
@@ -371,7 +224,7 @@ fn hung_start<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 }
 
 /// Returns the line with which the program of an absent server begins, before its Raft runs.
-fn launch<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<&'a Record> {
+pub(super) fn launch<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<&'a Record> {
     let own = case.server(absence.server).between(absence.from.0, i64::MAX);
     own.iter().find(|record| matches!(record.fact, Fact::Setting { key: "agent", .. }))
 }
