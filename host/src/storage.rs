@@ -177,10 +177,15 @@ impl Storage {
         Ok(snapshot_path(&self.dir, state.base).with_extension("new"))
     }
 
+    /// Whether the log still waits for its snapshot at `base`. A leader's snapshot can also end with this very entry.
+    fn is_compacting(&self, base: EntryId) -> bool {
+        base == self.base && self.snapshot(base).is_none()
+    }
+
     /// Ends the compaction at `base`, when its snapshot is written. Returns false if a leader's snapshot has replaced
     /// the log in the meantime.
     pub(crate) fn end_compaction(&mut self, base: EntryId, snapshot: Snapshot) -> Result<bool> {
-        if base != self.base {
+        if !self.is_compacting(base) {
             return Ok(false);
         }
         let path = snapshot_path(&self.dir, base);

@@ -19,7 +19,9 @@ const PAUSE: Duration = Duration::from_secs(60);
 
 #[derive(Default)]
 pub(super) struct Snapshots {
-    is_under_way: bool,
+    /// Whether the state is being encoded. That goes on even if a leader's snapshot arrives.
+    is_saving: bool,
+    is_writing: bool,
     /// Whether the node waits for one. It repeats its request only after longer and longer times.
     pub(super) is_wanted: bool,
     /// Whether the newest one is damaged, so that followers need another one.
@@ -33,7 +35,7 @@ pub(super) struct Snapshots {
 impl Snapshots {
     /// Notes that a new snapshot is on the disk.
     pub(super) const fn written(&mut self) {
-        (self.is_under_way, self.is_wanted, self.is_damaged) = (false, false, false);
+        (self.is_writing, self.is_wanted, self.is_damaged) = (false, false, false);
     }
 }
 
@@ -69,11 +71,11 @@ impl<M: StateMachine> Server<M> {
     }
 
     fn begin_snapshot(&mut self) {
-        if self.snapshots.is_under_way || self.clock.now() < self.snapshots.not_before || self.facts.halted().is_some()
-        {
+        let is_under_way = self.snapshots.is_saving || self.snapshots.is_writing;
+        if is_under_way || self.clock.now() < self.snapshots.not_before || self.facts.halted().is_some() {
             return;
         }
-        (self.snapshots.is_under_way, self.snapshots.began) = (true, self.clock.now());
+        (self.snapshots.is_saving, self.snapshots.began) = (true, self.clock.now());
         let inputs = self.own_inputs.clone();
         // An error means that the server has ended.
         self.apply(Job::Save(self.snapshots.encoding, Box::new(move |saved| _ = inputs.send(Input::Saved(saved)))));
@@ -81,7 +83,7 @@ impl<M: StateMachine> Server<M> {
 
     /// Starts a new log after the entry for which this state is the snapshot.
     pub(super) fn compact(&mut self, saved: Result<(LogIndex, Spool), String>) {
-        self.snapshots.is_under_way = false;
+        self.snapshots.is_saving = false;
         let (last, state) = match saved {
             Ok(saved) => saved,
             Err(_) if self.facts.halted().is_some() => return,
@@ -100,7 +102,7 @@ impl<M: StateMachine> Server<M> {
         // In the meantime, a leader's snapshot may have replaced the log up to a later entry.
         let term = self.node.log().term_at(last).filter(|_| last > self.node.log().snapshot().index);
         if let Some((term, membership)) = term.zip(self.node.membership_at(last).cloned()) {
-            self.snapshots.is_under_way = true;
+            self.snapshots.is_writing = true;
             self.send_to_disk(Task::Compact(self.log_after(EntryId::new(last, term), membership), state));
         }
     }

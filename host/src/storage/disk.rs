@@ -93,7 +93,7 @@ impl<M: StateMachine> Disk<M> {
                     });
                 }
                 // A leader's snapshot has replaced the log, and has removed this file.
-                Task::SnapshotWritten(base, Err(_)) if base != self.storage.base => {}
+                Task::SnapshotWritten(base, Err(_)) if !self.storage.is_compacting(base) => {}
                 Task::SnapshotWritten(_, Err(_)) if self.later.stops() => {}
                 Task::SnapshotWritten(base, written) => {
                     if self.storage.end_compaction(base, written?)? {
@@ -136,40 +136,4 @@ impl<M: StateMachine> Disk<M> {
 }
 
 #[cfg(test)]
-mod tests {
-
-    use raftarium_core::{Boot, Membership, Term};
-    use raftarium_kit::{Folder, LIMIT};
-
-    use super::*;
-    use crate::machine::tests::Pairs;
-
-    /// The thread that writes snapshots is blocked here. A large snapshot would have the same effect.
-    #[test]
-    fn writes_do_not_wait_for_a_snapshot() {
-        let (id, dir) = (NodeId(1), Folder::new("disk"));
-        let membership = Membership::new([id]).expect("a voter");
-        Storage::create(&dir, id, &DurableState::new(membership.clone())).expect("a new folder");
-        let later = Later::start().expect("a thread");
-        let (storage, _, state) = Storage::open::<Pairs>(&dir, None, later.clone()).expect("a new server");
-        let (inputs, reports) = channel::bounded(10);
-        let (disk, thread) =
-            start::<Pairs>(storage, later.clone(), move |report| _ = inputs.send(report)).expect("a thread");
-        let (unblock, blocked) = channel::unbounded::<()>();
-        later.run(move || _ = blocked.recv());
-
-        let start = DurableState { base: EntryId::new(LogIndex(1), Term(1)), ..DurableState::new(membership) };
-        disk.send(Task::Compact(start, state.encode(Default::default()).expect("it has an encoding").into()))
-            .expect("it runs");
-        // If the disk thread wrote the snapshot itself, its report would come before that of the second write.
-        for sequence in [1, 2] {
-            let write = PersistId { boot: Boot(1), sequence };
-            disk.send(Task::Write(write, Update { hard_state: None, entries: vec![] })).expect("it runs");
-            assert!(matches!(reports.recv_timeout(LIMIT), Ok(Report::Written(id, _)) if id == write));
-        }
-        drop(unblock);
-        assert!(matches!(reports.recv_timeout(LIMIT), Ok(Report::Compacted(LogIndex(1)))));
-        disk.send(Task::Stop).expect("it runs");
-        thread.join().expect("it does not panic");
-    }
-}
+mod tests;

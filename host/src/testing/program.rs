@@ -183,6 +183,7 @@ pub(super) trait Served: Send + Sync {
     fn alive(&self) -> Pending<()>;
     fn delay_stop(&self) -> crate::Delay;
     fn status(&self) -> Call<Status>;
+    fn snapshot(&self) -> Call<u64>;
     fn stop(&self) -> Call<()>;
 }
 
@@ -273,6 +274,10 @@ impl<M: StateMachine> Served for (Raft<Watched<M>>, Version<M>) {
 
     fn status(&self) -> Call<Status> {
         self.0.status()
+    }
+
+    fn snapshot(&self) -> Call<u64> {
+        self.0.snapshot()
     }
 
     fn stop(&self) -> Call<()> {

@@ -138,7 +138,10 @@ impl Cluster {
             2 => {
                 // The installation of a snapshot can take long.
                 disk(id, |disk| disk.sync_time = Duration::from_millis(120));
+                // Its own snapshots can be under way, also for the same entry.
+                let _before = self.dice.one_in(2).then(|| server.served.snapshot());
                 self.must(id, "rebuild FOLDER")?;
+                let _after = self.dice.one_in(2).then(|| server.served.snapshot());
                 self.calm()?;
                 self.must(id, "compare FOLDER").map(drop)
             }
