@@ -358,7 +358,8 @@ impl Writer<'_> {
         let is_whole = missing.is_empty() && cluster.voters(cluster.span.1).is_some();
         if harmless.is_none() {
             answer.text = format!(
-                "The cluster had a leader, and the logs show no fault up to their last line, at {}.",
+                "The cluster had a leader, and the logs show no fault up to their last line, at {}. But clients that \
+                 couldn't connect would leave no line.",
                 cluster.span.1.clock()
             );
         } else if was_planned && is_whole {

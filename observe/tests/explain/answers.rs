@@ -373,6 +373,22 @@ fn a_restart_of_the_majority_is_never_called_all_right() {
 }
 
 #[test]
+fn a_stop_soon_after_the_first_start_is_shown_with_its_own_lines() {
+    let text = cases::with_seed(23118).report().text();
+    assert!(
+        text.contains("stopped infra2 and infra1") && !text.contains("large packets") && !text.contains("18:35:16"),
+        "{text}"
+    );
+}
+
+#[test]
+fn quiet_logs_of_etcd_say_what_they_would_not_show() {
+    let is_quiet = |case: &&Case| case.report().cause.code == Code::NoFault && case.report().incidents.is_empty();
+    let text = cases::recorded().iter().find(is_quiet).expect("a healthy etcd").report().cause.text.clone();
+    assert!(text.contains("couldn't connect"), "{text}");
+}
+
+#[test]
 fn logs_that_would_not_show_slow_writes_give_no_all_clear() {
     let cause = &cases::with_seed(12114).report().cause;
     assert_eq!((cause.code, cause.certainty), (Code::NotInLog, Certainty::Unknown), "{}", cause.text);

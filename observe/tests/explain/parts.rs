@@ -53,3 +53,10 @@ fn one_silent_machine_without_a_log_is_no_fault_of_the_network() {
     let report = report(&Vec::from_iter(others.cloned()));
     assert!(report.cause.code == Code::NotInLog && report.text().contains("the log of etcd-2"), "{}", report.text());
 }
+
+#[test]
+fn several_silent_machines_without_logs_are_no_fault_of_the_network() {
+    let report = only(24502, "10.29.240.51.log");
+    let rival = report.main_incident().and_then(|incident| incident.rival.as_ref()).map(|rival| rival.code);
+    assert_eq!((report.cause.code, rival), (Code::NotInLog, Some(Code::Network)), "{}", report.text());
+}

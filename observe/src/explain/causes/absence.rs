@@ -11,6 +11,8 @@ use crate::moment::{Moment, SECOND};
 
 /// An attempt to connect ends within this time.
 const DIAL: i64 = 11 * SECOND;
+/// A leader's log that ends this long before the others wasn't just copied earlier.
+const LEADER_MUTE: i64 = 10 * SECOND;
 
 /// The reason for which a server was missed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -71,8 +73,12 @@ impl<'a> Absence<'a> {
     pub(super) fn is_mute(&self, case: &Case<'_>) -> bool {
         // The others can miss a follower late, but it has had no leader since the outage began.
         let start = case.trouble.start.filter(|_| case.trouble.is_outage()).map(|start| start.latest);
-        let start = start.filter(|start| case.server(self.server).span.is_some_and(|(_, last)| last < *start));
-        let waited = case.cluster.span.1.0 - start.unwrap_or(self.from).min(self.from).0 > 3 * case.cluster.notice().1;
+        let ends_before =
+            |server: usize| case.server(server).span.zip(start).is_some_and(|((_, last), start)| last < start);
+        let since = start.filter(|_| ends_before(self.server)).map_or(self.from, |start| start.min(self.from));
+        // A running leader reports a lost link at once, however long the election timeout is.
+        let most = if case.leader().is_some_and(ends_before) { LEADER_MUTE } else { i64::MAX };
+        let waited = case.cluster.span.1.0 - since.0 > most.min(3 * case.cluster.notice().1);
         self.away == Away::Silent && self.to.is_none() && case.server(self.server).has_log && waited
     }
 
@@ -120,8 +126,11 @@ impl<'a> Absence<'a> {
 
     /// Returns its own first line, and the most telling one of the others.
     pub(super) fn lines(&self) -> impl Iterator<Item = &'a Record> {
-        let telling = self.fails(|why| why == Failure::Refused || why.is_silent()).next();
-        self.own.first().copied().into_iter().chain(telling.or(self.missed.first().copied()).map(|(_, record)| record))
+        // A server can also have been missed long before its stop.
+        let is_current = |said: &Said<'a>| self.away != Away::Stopped || said.1.at.0 > self.from.0 - SECOND;
+        let telling = self.fails(|why| why == Failure::Refused || why.is_silent());
+        let other = telling.chain(self.missed.iter().copied()).find(is_current);
+        self.own.first().copied().into_iter().chain(other.map(|(_, record)| record))
     }
 }
 

@@ -91,7 +91,6 @@ pub(super) fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 /// Returns how well one absence shows lost packets. `silent` are the requests to its server that timed out.
 fn proof_of(case: &Case<'_>, absence: &Absence<'_>, silent: &[Said<'_>]) -> Option<Proof> {
     let is_leader = case.leader() == Some(absence.server);
-    let unreached = case.absent.iter().filter(|absence| absence.fails(Failure::is_silent).next().is_some()).count();
     let leader_slept = case.trouble.is_outage()
         && case.absent.iter().any(|absence| absence.away == Away::Slept && case.leader() == Some(absence.server));
     // The servers that are out already explain why the leader stepped down.
@@ -134,12 +133,26 @@ fn proof_of(case: &Case<'_>, absence: &Absence<'_>, silent: &[Said<'_>]) -> Opti
             }
         }
         Away::Silent if absence.is_mute(case) || case.around().any(starts) => Proof::Hinted,
-        // Without its log, a machine that is off looks the same. But several are rarely off at once.
-        Away::Silent if !case.server(absence.server).has_log && !silent.is_empty() && unreached == 1 => Proof::Hinted,
+        // Without its log, a machine that is off looks the same.
+        Away::Silent if !case.server(absence.server).has_log && !silent.is_empty() && !is_new_and_alone(case) => {
+            Proof::Hinted
+        }
         _ if absence.fails(|why| why == Failure::NoConnect).next().is_some() => Proof::Implied,
         Away::Silent if !silent.is_empty() || is_leader => Proof::Hinted,
         _ => return None,
     })
+}
+
+/// Whether a server has reached none of several others since its start. A new cluster has closed ports more often than
+/// machines that are off.
+fn is_new_and_alone(case: &Case<'_>) -> bool {
+    let unreached = case.absent.iter().filter(|absence| absence.fails(Failure::is_silent).next().is_some());
+    // etcd ends its start by publishing its name.
+    let is_starting = |(_, line): Said<'_>| {
+        line.fact == Fact::Starts
+            || ["publish error", "failed to publish"].iter().any(|words| line.text.contains(words))
+    };
+    unreached.count() > 1 && case.led.is_none() && case.around().any(is_starting)
 }
 
 /// Whether only entries to this server time out, and it never misses its leader.

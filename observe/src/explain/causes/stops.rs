@@ -16,6 +16,7 @@ use crate::moment::SECOND;
 
 /// More stops than this within ten minutes are no planned restart.
 const OFTEN: usize = 2;
+const SUPERVISOR: &str = "the log of the program that starts and stops it: kubelet, systemd or Docker";
 
 pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
     let planned = planned(case);
@@ -124,9 +125,7 @@ fn planned<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
                 "{name} was stopped {times} times within a few minutes. Its log doesn't name the program that stopped it."
             );
             let candidate = Candidate::new(Fault::Unknown, Proof::Shown, text, stops).on([server]);
-            return Some(
-                candidate.check("the log of the program that starts and stops it: kubelet, systemd or Docker"),
-            );
+            return Some(candidate.check(SUPERVISOR));
         }
     }
     if case.trouble.is_outage() {
@@ -298,6 +297,13 @@ fn passed<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     // The autopilot can remove a missed server, and add it again later.
     let voters = absent.iter().filter_map(|absence| case.cluster.voters(absence.from)).fold(case.voters(), usize::max);
     if members.count() >= voters.div_ceil(2).max(1) {
+        if absent.iter().all(|absence| absence.away == Away::Stopped) {
+            let text = format!(
+                "{leader} stayed the leader, but somebody stopped {names} at the same time. Writes may have failed \
+                 meanwhile. These logs don't show the reason for the stops."
+            );
+            return Some(about(case, &absent, Fault::Unknown, Proof::Implied, text).check(SUPERVISOR));
+        }
         let text = format!(
             "{leader} stayed the leader, but it missed {names} at the same time. Writes may have failed \
              meanwhile, and these logs don't show why."
