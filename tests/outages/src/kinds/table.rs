@@ -153,6 +153,11 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("leader-and-follower-switched-off", "no_majority", Outage, LeaderAndFollower, process::switch_off).sizes(&[3]),
         kind("all-names-lost", "name_resolution", Open, All, setup::lose_names).only(&[Etcd, Vault]).needs(&[Need::Names]),
         kind("leader-database-truncated", "data_lost", Open, Leader, disk::truncate_database),
+        kind("followers-one-way-block", "network", Outage, MajorityOfFollowers, links::block_one_way),
+        kind("all-switched-off", "no_majority", Outage, All, process::switch_off).needs(&[Need::Healing]),
+        kind("leader-disk-errors", "disk_error", Open, Leader, |c, v| host::fail_disk(c, v, "EIO")),
+        kind("followers-killed-by-watchdog", "no_majority", Outage, MajorityOfFollowers, process::kill_frozen),
+        kind("all-folders-closed", "cannot_start", Outage, All, host::close_folder),
     ]
 }
 
