@@ -67,6 +67,10 @@ impl Facts {
             facts.add(Fact::Killed);
             facts.facts.extend(killed.then_some(Fact::Says(Meaning::NoMemory)));
         }
+        // A line of a stack.
+        if line.text.starts_with("github.com/boltdb/bolt.Open(") || line.text.starts_with("go.etcd.io/bbolt.Open(") {
+            facts.setting("opens-database", "");
+        }
         facts.entry = catalogue::entry(line);
         match facts.entry.map(|entry| entry.meaning) {
             None | Some(Meaning::Harmless | Meaning::Transient | Meaning::Effect) => {}

@@ -449,10 +449,22 @@ fn a_leader_of_vault_that_never_becomes_active_takes_no_writes() {
 
 #[test]
 fn an_election_without_a_failed_connection_does_not_blame_the_network() {
-    let swapped = [("logs.tar.gz".to_owned(), include_bytes!("../outages/names-swapped.tar.gz").to_vec())];
-    for report in [cases::with_seed(13153).report(), &report(&swapped)] {
-        assert_eq!(report.cause.code, Code::NotInLog, "{}", report.text());
-    }
+    let report = cases::with_seed(13153).report();
+    assert_eq!(report.cause.code, Code::NotInLog, "{}", report.text());
+}
+
+#[test]
+fn a_leader_that_follows_itself_has_a_wrong_address_for_another_member() {
+    let mixed = report(&[("logs.tar.gz".to_owned(), include_bytes!("../outages/names-swapped.tar.gz").to_vec())]);
+    assert_eq!(mixed.cause.code, Code::WrongAddress, "{}", mixed.text());
+    let remedy = &cases::with_seed(25103).report().remedy;
+    assert!(remedy.contains("prod-vault-81dc"), "{remedy}");
+}
+
+#[test]
+fn a_fault_of_memory_while_the_database_opens_suggests_damage() {
+    let report = report(&[("logs.tar.gz".to_owned(), include_bytes!("../outages/log-damaged.tar.gz").to_vec())]);
+    assert_eq!((report.cause.code, report.cause.certainty), (Code::DataLost, Certainty::Likely), "{}", report.text());
 }
 
 #[test]

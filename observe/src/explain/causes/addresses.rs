@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{Candidate, Case, Proof};
-use crate::explain::fact::{Fact, Failure, Name};
+use crate::explain::fact::{Fact, Failure, Name, Role};
 use crate::explain::fault::Fault;
 use crate::explain::incident::Mark;
 use crate::explain::record::Record;
@@ -21,7 +21,7 @@ pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
             registered_locally(case),
         ]);
     }
-    all.extend([wrong_port(case), moved(case), misled(case)]);
+    all.extend([wrong_port(case), moved(case), misled(case), follows_itself(case)]);
     let check = |candidate: Candidate<'a>| candidate.check("the list of members, beside the address of each server");
     all.into_iter().flatten().map(check).collect()
 }
@@ -196,6 +196,27 @@ fn misled<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     );
     let candidate = Candidate::new(Fault::Misnamed, Proof::Shown, text, found.iter().map(|found| found.2));
     Some(candidate.on(found.iter().map(|found| found.1)))
+}
+
+/// HashiCorp's leader steps down when entries arrive, and follows their sender. That can be the leader itself.
+fn follows_itself<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    case.during().find_map(|(me, record)| {
+        let Fact::Follows { leader, .. } = &record.fact else { return None };
+        if case.named(leader) != Some(me) || !record.text.contains("have a leader") {
+            return None;
+        }
+        let earlier = case.server(me).between(i64::MIN, record.at.0 - 1).iter();
+        let step = earlier.rev().find(|line| matches!(line.fact, Fact::Role { .. }))?;
+        // Older lines can be from before a hole in the log.
+        let follows = matches!(step.fact, Fact::Role { role: Role::Follower, .. })
+            && record.at.0 - step.at.0 <= case.cluster.notice().1;
+        let text = format!(
+            "{} became its own follower. So its entries for another member came back to it: that member's name leads to the wrong address.",
+            case.label(me)
+        );
+        let others = (0..case.cluster.servers.all.len()).filter(|other| *other != me);
+        follows.then(|| Candidate::new(Fault::Misnamed, Proof::Implied, text, [step, record]).on(others).on_all())
+    })
 }
 
 /// A server runs and listens at another port than the others call.

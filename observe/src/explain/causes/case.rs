@@ -102,6 +102,10 @@ impl<'a> Case<'a> {
         self.led.map(|led| led.leader)
     }
 
+    pub(super) fn lacks_leaders_log(&self) -> bool {
+        self.leader().is_some_and(|leader| !self.server(leader).has_log)
+    }
+
     pub(super) fn next_leader(&self) -> Option<usize> {
         let to = self.trouble.to?;
         self.cluster.history.before(to).map(|led| led.leader)

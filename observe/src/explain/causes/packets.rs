@@ -106,6 +106,7 @@ fn proof_of(case: &Case<'_>, absence: &Absence<'_>, silent: &[Said<'_>]) -> Opti
     Some(match absence.away {
         Away::Awake if is_bystander && case.trouble.is_outage() => return None,
         Away::Awake if leader_slept && absence.missed.is_empty() => Proof::Hinted,
+        Away::Awake if case.lacks_leaders_log() && is_back_at_once(case, absence, silent) => Proof::Hinted,
         Away::Awake if absence.precedes_start(case) => Proof::Hinted,
         Away::Awake if !is_leader && absence.own.first().is_some_and(is_late) => Proof::Hinted,
         Away::Awake if !silent.is_empty() && (is_unconnected || case.around().any(misses)) => Proof::Shown,
@@ -153,6 +154,12 @@ fn is_new_and_alone(case: &Case<'_>) -> bool {
             || ["publish error", "failed to publish"].iter().any(|words| line.text.contains(words))
     };
     unreached.count() > 1 && case.led.is_none() && case.around().any(is_starting)
+}
+
+/// Whether connections time out and work again in the same moment, without an election. They do so after a pause of all servers.
+fn is_back_at_once(case: &Case<'_>, absence: &Absence<'_>, silent: &[Said<'_>]) -> bool {
+    !case.trouble.is_outage()
+        && silent.first().zip(absence.to).is_some_and(|(said, to)| to.0 - said.1.at.0 < SECOND / 2)
 }
 
 /// Whether only entries to this server time out, and it never misses its leader.

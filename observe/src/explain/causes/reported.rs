@@ -78,6 +78,7 @@ pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
         .iter()
         .filter_map(|row| reported(case, row))
         .chain(emptied(case))
+        .chain(unreadable(case))
         .chain(copied(case))
         .chain(cut_short(case))
         .chain(forced(case))
@@ -145,6 +146,23 @@ fn reported<'a>(
     }
     let candidate = Candidate::new(fault.clone(), proof, text, found.iter().map(|said| said.1)).on(servers);
     Some(Candidate { hits_all: *fault == Fault::Quota, ..candidate.marking(&found, |_| (*label).to_owned()) })
+}
+
+/// BoltDB trusts the positions in its file, so damage can make it read beyond the end.
+fn unreadable<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let stack = |(server, crash): Said<'a>| {
+        let mut later = case.server(server).between(crash.at.0, crash.at.0 + SECOND).iter();
+        let frame = later.find(|line| matches!(line.fact, Fact::Setting { key: "opens-database", .. }))?;
+        crash.text.contains("fatal error: fault").then_some(((server, crash), frame))
+    };
+    let (found, frames): (Vec<Said<'a>>, Vec<_>) =
+        case.find(|fact| *fact == Fact::Crashes).into_iter().filter_map(stack).unzip();
+    found.first()?;
+    let servers: BTreeSet<usize> = found.iter().map(|said| said.0).collect();
+    let text = format!("{} crashed while opening the database, so its file seems damaged.", case.names(&servers));
+    let candidate = Candidate::new(Fault::Damaged, Proof::Implied, text, found.iter().map(|said| said.1).chain(frames));
+    let candidate = candidate.on(servers).check("bbolt check on a copy of the file");
+    Some(candidate.marking(&found, |_| "data damaged".to_owned()))
 }
 
 /// Servers that had data start without any.

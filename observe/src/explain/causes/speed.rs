@@ -198,7 +198,12 @@ fn latency<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     );
     let waits = case.find(|fact| matches!(fact, Fact::Late(time) | Fact::SlowDisk(time) if *time >= trip / 3));
     let against: Vec<&Record> = waits.into_iter().map(|said| said.1).collect();
-    let proof = if delays.len() > 2 && ends.len() > 1 { Proof::Shown } else { Proof::Implied };
+    let proof = match (ends.len() > 1, delays.len() > 2) {
+        (true, true) => Proof::Shown,
+        // Two followers that wake up together also answer each other late.
+        (true, false) if case.lacks_leaders_log() && trip < timeout => Proof::Hinted,
+        _ => Proof::Implied,
+    };
     let marks = ends.iter().map(|&server| Mark {
         server,
         from: lines[0].since(),
