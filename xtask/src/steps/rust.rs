@@ -34,8 +34,6 @@ pub(super) fn format() -> Result<()> {
 }
 
 pub(super) fn lint(part: Part, tools: &Tools) -> Result<()> {
-    // In the slow part, the steps for Rust take longer than those for the web.
-    let cargo = if part == Part::Default { patient_cargo } else { cargo };
     let clippy = |which: &str| cargo(&format!("clippy --keep-going {which} -- -D warnings"));
     let for_wasm = |which| clippy(&format!("--target {WASM} {which}"));
     tools.need_rust_targets()?;
@@ -64,10 +62,7 @@ fn has_library(target: &str) -> bool {
 pub(super) fn native(part: Part) -> Result<()> {
     let test = |which: &str| cargo(&format!("test --no-fail-fast {which}"));
     match part {
-        Part::Default => {
-            process::run(&mut patient_cargo("test --workspace --no-run"))?;
-            process::run(&mut test("--workspace"))
-        }
+        Part::Default => process::run(&mut test("--workspace")),
         Part::Slow => {
             let slow = [SLOW_TESTS, SLOW_WORLDS].map(|which| test(&format!("--workspace {which}")));
             let certificates = [test(CERTIFICATES), test(&format!("{CERTIFICATES} --lib net::tls"))];
@@ -123,13 +118,5 @@ pub(super) fn peers(tools: &Tools) -> Result<()> {
 pub(super) fn cargo(words: &str) -> Command {
     let mut cargo = Command::new("cargo");
     cargo.args(words.split(' '));
-    cargo
-}
-
-/// Like [`cargo`], with a low priority. The builds for the web can use only one core, so they should never wait for it.
-fn patient_cargo(words: &str) -> Command {
-    let Some(nice) = process::find("nice").filter(|_| cfg!(unix)) else { return cargo(words) };
-    let mut cargo = Command::new(nice);
-    cargo.arg("cargo").args(words.split(' '));
     cargo
 }
