@@ -101,7 +101,7 @@ fn change<M: StateMachine>(
     // An earlier attempt may have replaced it.
     let stranger = old.filter(|old| !is_member(*old));
     if let Some(old) = stranger.filter(|_| !new.is_some_and(|(new, _)| is_member(*new))) {
-        let next = new.map(|(new, _)| format!(". If an earlier attempt has removed it, run `add` for S{new}"));
+        let next = new.map(|(new, _)| format!(". If it is already removed, run `add` for S{new}"));
         let why = format!("S{old} is no member of the cluster{}", next.unwrap_or_default());
         return Ok(status.and(Err(Error::Refused(why.into()))));
     }

@@ -85,8 +85,11 @@ impl<M: StateMachine> Server<M> {
         let error = match step {
             Step::HandOver { to } => self.node.transfer_leadership(now, to).err().map(|error| error.to_string()),
             _ => step.change().and_then(|change| {
-                let address = address.filter(|_| matches!(change, Change::AddLearner(_)));
-                let changes: Vec<Change> = [change].into_iter().chain(address).collect();
+                // The first step always adds the new server. So a repeated command can tell that it has begun.
+                let joins = joins.filter(|id| !status.membership.has(*id)).map(Change::AddLearner);
+                let address = address.filter(|_| joins.is_some());
+                let joins = joins.filter(|joins| *joins != change);
+                let changes: Vec<Change> = [change].into_iter().chain(joins).chain(address).collect();
                 self.node.change_membership(now, &changes, Transition::Auto).err().map(|error| error.to_string())
             }),
         };

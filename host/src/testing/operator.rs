@@ -158,9 +158,10 @@ impl Cluster {
         match result {
             Ok(text) if text.contains("different data") => return Err(text),
             Err(why) if why.contains("different data") => return Err(why),
-            // An earlier attempt has removed the old server.
             Err(why) if why.contains("run `add`") => {
-                old.inspect(|old| self.dismiss(*old));
+                if old.is_some_and(|old| self.voters.contains(&old)) {
+                    return Err(format!("an interrupted `{line}` can't be repeated: {why}"));
+                }
                 self.change = Some(Change { old: None, new });
                 return self.try_change(longest);
             }
@@ -275,7 +276,7 @@ impl Cluster {
         self.calm()?;
         let id = self.victim();
         let other = self.helper(Some(id));
-        match (self.dice.below(8), other) {
+        match (self.dice.below(9), other) {
             (0, _) => {
                 self.must_not(id, "remove FOLDER 99", "there is no S99")?;
                 self.must_not(id, "backup FOLDER FOLDER/log", "this file is the log")?;
@@ -327,6 +328,20 @@ impl Cluster {
                 self.kill(id, |_| ());
                 for adds in [false, true] {
                     self.begin_change(Some(id), adds)?;
+                    self.finish_change()?;
+                }
+            }
+            (8, Some(other)) if self.voters.len() > 2 => {
+                // The operator replaces a dead server, and restarts the one that has this command.
+                self.kill(id, |_| ());
+                self.pass(Duration::from_secs(2))?;
+                self.begin_change(Some(id), true)?;
+                if let Some(new) = self.change.and_then(|change| change.new) {
+                    put(other, "/server", self.machines[&new].line.clone());
+                    let time = self.dice.millis(30);
+                    let _ = self.command(other, &format!("replace FOLDER {id} /server"), time);
+                    self.kill(other, |_| ());
+                    self.start(other)?;
                     self.finish_change()?;
                 }
             }

@@ -21,6 +21,12 @@ fn the_operator_gets_advice_that_works() {
     }
 }
 
+#[test]
+#[ignore = "slow"]
+fn the_cluster_survives_its_operator() {
+    Test::<Sum>::new(add).faults(&[Fault::Mistake]).seeds(raftarium_kit::seeds("RAFTARIUM_WORLDS", 0..20)).run();
+}
+
 /// In these seeds, a new server is killed just after it has heard of a skip.
 #[test]
 #[ignore = "slow"]
