@@ -19,22 +19,32 @@ const REPAIRS = [
   [/^Give Raft's data a fast disk/, /^slow-disk/],
   [/look for pauses of the virtual machine/, /^leader-(frozen|starved)/],
   [/resume its machine or process/, /frozen/],
-  [/free some space/, /^disk-full/],
-  [/^Keep Raft's port/, /isolated|minority|cut|block|loss/],
-  [/^Shorten the round trip/, /^latency/],
-  [/^Repair the name server/, /^names-lost/],
-  [/Its host needs this address again/, /^addresses-changed/],
-  [/renew the certificates/, /^certificate-expired/],
+  [/free some space/, /disks?-full/],
+  [/the volume has no inodes left/, /^(inodes-exhausted|disk-quota)/],
+  [/raise the limit of file sizes/, /^file-size-limited/],
+  [/repair or replace the disk/, /disk-(errors|read-only)/],
+  [/ more memory, /, /memory-exhausted/],
+  [/raise the limit of open files/, /^descriptors-exhausted/],
+  [/give the server's user access/, /folders?-closed/],
+  [/find the process that holds the data folder/, /^folder-locked/],
+  [/^Keep Raft's port/, /isolated|minority|cut|block|loss|loses?-packets|routes|flapping|^only-/],
+  [/^Shorten the round trip|use a faster link/, /^latency|far-away/],
+  [/^Repair the name server/, /names-(lost|swapped)/],
+  [/Its host needs this address again/, /^address(es-changed|-lost)/],
+  [/has lost its address by mistake/, /^address-lost/],
+  [/renew the certificates/, /-expired/],
+  [/check that TLS is on|switch TLS on/, /^tls-switched-off/],
+  [/the key belongs to the certificate/, /^(certificate-other-key|key-truncated)/],
   [/install a certificate that has/, /^certificate-wrong-name/],
-  [/certificates of the same authority/, /^certificate-other-authority/],
-  [/unless it has both key usages/, /^certificate-server-only/],
+  [/certificates of the same authority/, /^(certificate-other-authority|authority-emptied)/],
+  [/unless it has both key usages/, /^certificate-(server|client)-only/],
   [/^Install the same release/, /^older-release/],
   [/find the program that has the port/, /^port-taken/],
-  [/correct the setting that the error names/, /^(setting-invalid|timeouts-contradict)/],
+  [/correct the setting that the error names/, /^(setting-invalid|timeouts-contradict|certificate-missing)/],
 ];
 /** Steps that change nothing here. */
 const REMARK =
-  /^(Another fault|Find |Look for |Check |Choose |Then run three|There is nothing|The cluster takes writes|If no majority|If ping between|If a server runs but|If the alarm returns|Only a majority|In Kubernetes|Give Raft's data its own|Give the server its own|Set --initial-advertise-peer-urls|On .*, look for other programs)/;
+  /^(Another fault|Find |Look for |Check |Choose |Then run three|There is nothing|The cluster takes writes|If no majority|If you forced|If a server runs but|If the alarm returns|Only a majority|In Kubernetes|Give Raft's data its own|Give the server its own|Set --initial-advertise-peer-urls|On .*, look for other programs)/;
 const PROCESS = /^(Stop|Start|Restart) (.+?)(?: with (--.+?))?(?:, one at a time)?\.(?: |$)/;
 
 const [recording = "", description = ""] = process.argv.slice(2);
@@ -125,6 +135,7 @@ function fill(line, name) {
   const values = {
     CERT_FILE: "/var/lib/pki/peer.crt",
     INITIAL_CLUSTER: last(/ETCD_INITIAL_CLUSTER="(.*)"/g),
+    KEY_FILE: "/var/lib/pki/peer.key",
     MEMBER_ID: last(new RegExp(`^(\\w+), \\w+, ${name}, `, "gm")),
     PEER_URL: named(name).peer_url,
     REVISION: last(/"revision":(\d+)/g),
@@ -148,12 +159,16 @@ function succeeds(line, name) {
   return result.status === 0;
 }
 
+/** Ends the faults that this advice is about. Returns whether there was one. */
+async function repair(/** @type {string} */ text) {
+  const fits = (/** @type {string} */ kind) => REPAIRS.some(([advice, kinds]) => advice.test(text) && kinds.test(kind));
+  const faults = expected.faults.filter(({ kind, to }) => to === null && fits(kind));
+  for (const { kind } of faults) await heal(kind);
+  return faults.length > 0;
+}
+
 async function carryOut(/** @type {Step} */ step) {
-  console.log(step.text, step.loses ? `\n  LOSES ${step.loses}` : "");
   const repairs = REPAIRS.filter(([advice]) => advice.test(step.text));
-  for (const { kind, to } of expected.faults) {
-    if (to === null && repairs.some(([, kinds]) => kinds.test(kind))) await heal(kind);
-  }
   const several = /^On (.+? and \S+), /.exec(step.text)?.[1]?.split(/, | and /);
   for (const name of step.server ? [step.server] : (several ?? Object.keys(servers).slice(0, 1))) {
     for (const line of step.commands.map((command) => fill(command, name))) {
@@ -189,5 +204,12 @@ const causes = report.incidents[report.main_incident]?.causes ?? [];
 if (!causes.some((cause) => cause.steps.length > 0)) throw new Error("the report has no remedy");
 for (const cause of causes) {
   console.log(`CAUSE ${cause.code}: ${cause.text}`);
-  for (const step of cause.steps) await carryOut(step);
+  for (const step of cause.steps) {
+    console.log(step.text, step.loses ? `\n  LOSES ${step.loses}` : "");
+    if ((await repair(step.text)) && step.text.endsWith("start the server. You are done then.")) {
+      for (const server of Object.values(servers)) start(server, []);
+      break;
+    }
+    await carryOut(step);
+  }
 }

@@ -54,6 +54,7 @@ fn move_crashes(server: &mut Server, misses: &[Miss]) {
     for lines in server.records.chunk_by_mut(|one, two| (one.at, one.has_time) == (two.at, two.has_time)) {
         is_starting = lines.iter().fold(is_starting, |is_starting, record| match record.fact {
             Fact::Starts => true,
+            Fact::Version(_) if !record.has_time => true,
             Fact::Role { .. } => false,
             _ => is_starting,
         });

@@ -465,6 +465,9 @@ fn a_leader_that_follows_itself_has_a_wrong_address_for_another_member() {
 fn a_fault_of_memory_while_the_database_opens_suggests_damage() {
     let report = report(&[("logs.tar.gz".to_owned(), include_bytes!("../outages/log-damaged.tar.gz").to_vec())]);
     assert_eq!((report.cause.code, report.cause.certainty), (Code::DataLost, Certainty::Likely), "{}", report.text());
+    // Both crash right after their banners, long before the third server misses them.
+    let lines = &report.main_incident().expect("an outage").causes[0].lines;
+    assert!(lines.iter().all(|line| line.at.clock().starts_with("19:16:38")), "{}", report.text());
 }
 
 #[test]

@@ -136,7 +136,7 @@ fn servers_that_a_forced_one_removed_are_no_second_fault() {
 
 #[test]
 fn servers_that_have_their_port_again_are_not_registered_anew() {
-    for case in of_kind("port-changed") {
+    for case in of_kind("port-changed").filter(|case| !case.expected["faults"][0]["to"].is_null()) {
         let report = case.report();
         let cause = &report.main_incident().expect("an outage").causes[0];
         for victim in case.expected["faults"][0]["victims"].as_array().expect("a list") {
@@ -189,4 +189,50 @@ fn an_original_that_panics_because_of_its_copy_keeps_its_data() {
         remedy.find("Stop birch and alder.").is_some_and(|at| Some(at) < remedy.find("Start birch and alder.")),
         "{remedy}"
     );
+}
+
+#[test]
+fn etcd_is_never_told_to_listen_at_a_name_or_to_advertise_a_loopback_address() {
+    for case in recorded() {
+        for word in text(case.report()).split_whitespace() {
+            let host = |flag: &str| Some(word.strip_prefix(flag)?.split_once("//")?.1.rsplit_once(':')?.0);
+            let is_name = host("--listen-peer-urls=").is_some_and(|host| host.contains(char::is_lowercase));
+            let is_local = host("--initial-advertise-peer-urls=").is_some_and(|host| host.starts_with("127."));
+            assert!(!is_name && !is_local, "{}: {word}", case.name);
+        }
+    }
+    assert!(with_seed(26034).report().remedy.contains("--listen-peer-urls=http://0.0.0.0:2380"));
+}
+
+#[test]
+fn a_loopback_address_that_was_corrected_is_no_cause() {
+    let case = of_kind("majority-killed").find(|case| case.name.starts_with("etcd-3.5")).expect("a recording");
+    let change = |(name, bytes): &(String, Vec<u8>)| {
+        let text = String::from_utf8_lossy(bytes);
+        let line = text.lines().find(|line| line.contains("added-peer-peer-urls")).expect("a member");
+        let (start, _) = line.split_once("://").expect("a URL");
+        (name.clone(), text.replacen(line, &format!("{start}://127.0.0.1:2380\"]}}\n{line}"), 1).into_bytes())
+    };
+    let report = report(&Vec::from_iter(case.files.iter().map(change)));
+    assert!(!report.text().contains("myself"), "{}", report.text());
+}
+
+#[test]
+fn a_remedy_names_the_limit_or_file_of_its_fault() {
+    for (kind, words) in [
+        ("inodes-exhausted", "df -i"),
+        ("disk-quota", "reached a quota"),
+        ("file-size-limited", "LimitFSIZE"),
+        ("certificate-other-key", "key belongs to the certificate"),
+        ("tls-switched-off", "TLS"),
+    ] {
+        assert!(of_kind(kind).any(|case| case.report().remedy.contains(words)), "{kind}");
+    }
+    assert!(with_seed(26054).report().remedy.contains("has lost its address"));
+}
+
+#[test]
+fn a_cluster_that_stays_stopped_gets_no_all_clear() {
+    let report = report(&[("logs.tar.gz".to_owned(), include_bytes!("../outages/all-stopped.tar.gz").to_vec())]);
+    assert!(!report.text().contains("Nothing is wrong") && report.remedy.starts_with("Start "), "{}", report.text());
 }

@@ -133,6 +133,8 @@ fn rare_meetings_of_a_recording_and_a_form_keep_the_answer() {
         (18008, "aws logs get-query-results", 494),
         // The longest lines of a file are whole JSON that ends with a number.
         (21013, PODS, 759),
+        // A crash comes long after the line before it.
+        (25129, "Datadog's CSV", 546),
     ];
     let check = |(recording, name, seed)| {
         let (case, form) = (cases::with_seed(recording), FORMS.iter().find(|form| form.name == name).expect(name));

@@ -9,6 +9,7 @@ use crate::explain::incident::Mark;
 use crate::explain::record::Record;
 use crate::explain::servers::{is_any, is_local};
 use crate::explain::words::list;
+use crate::moment::{Moment, SECOND};
 
 pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
     let mut all = vec![not_here(case), unlisted(case)];
@@ -118,12 +119,25 @@ fn old_addresses<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 }
 
 /// One member is registered at a loopback address, and others aren't.
-fn registered_locally<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+pub(super) fn registered_locally<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let members = case.cluster.membership.iter().filter_map(|record| match &record.fact {
         Fact::Member { id, address } => Some((id, address, record)),
         _ => None,
     });
-    let (local, others): (Vec<_>, Vec<_>) = members.partition(|(_, address, _)| is_local(address));
+    let (mut local, others): (Vec<_>, Vec<_>) = members.partition(|(_, address, _)| is_local(address));
+    // An address that was corrected before the trouble is no cause.
+    let is_local_at = |member: &Name, at: Moment| {
+        case.cluster.servers.all.iter().any(|server| {
+            let last = server.between(i64::MIN, at.0).iter().rev().find_map(|record| match &record.fact {
+                Fact::Member { id, address } if id == member => Some(address),
+                _ => None,
+            });
+            last.is_some_and(|address| is_local(address))
+        })
+    };
+    // A later start lists the members again, with all their changes.
+    let end = |line: &Record| case.core.1.max(Moment(line.at.0 + SECOND));
+    local.retain(|(id, _, line)| is_local_at(id, case.core.0) || is_local_at(id, end(line)));
     // A cluster on one machine can use such addresses.
     let (id, address, _) = *local.first().filter(|_| !others.is_empty())?;
     let text = format!(
@@ -177,7 +191,8 @@ fn moved<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 /// Returns the lines in which a server refuses a TLS connection that was meant for another member, with that member.
 pub(super) fn misdirected<'a>(case: &Case<'a>) -> Vec<(usize, usize, &'a Record)> {
     let meant = |(me, record): (usize, &'a Record)| {
-        let (_, rest) = ["ServerName \"", "server-name="].iter().find_map(|key| record.text.split_once(key))?;
+        let (_, rest) =
+            ["ServerName ", "server-name=", "\"server-name\":"].iter().find_map(|key| record.text.split_once(key))?;
         let host = rest.trim_start_matches('"').split(['"', ' ']).next()?;
         let other = case.cluster.servers.at_host(host).filter(|other| *other != me)?;
         Some((me, other, record))

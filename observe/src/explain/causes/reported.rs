@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::addresses::registered_locally;
 use super::case::Said;
 use super::{Candidate, Case, Proof};
 use crate::explain::catalogue::Meaning;
@@ -99,6 +100,10 @@ fn reported<'a>(
     // A removed leader can end before it says so.
     if *meaning == Meaning::Removed && case.trouble.is_outage() {
         found.extend(case.leader().and_then(|leader| Some((leader, case.removal(leader)?))));
+    }
+    // At a loopback address, a server gets the messages that it sends to another member.
+    if *meaning == Meaning::WrongAddress && case.trouble.is_outage() && registered_locally(case).is_some() {
+        found.retain(|said| !said.1.text.contains("mismatch member"));
     }
     // Vault says so at each start and stop.
     if *meaning == Meaning::Sealed {

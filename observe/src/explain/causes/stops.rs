@@ -149,9 +149,14 @@ fn planned<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     // A leader can outlast a short restart of its majority, but its writes wait.
     let returning =
         together(case).into_iter().filter(|absence| absence.to.is_some() && stopped.contains(&absence.server));
-    let (proof, text) = match case.voters() > 1 && returning.count() >= case.too_many() {
-        true => (Proof::Implied, text + " They were down at the same time, so writes had to wait."),
-        false => (Proof::Shown, text),
+    let staying = case.absent.iter().filter(|absence| absence.to.is_none() && stopped.contains(&absence.server));
+    let (proof, text) = if case.voters() > 1 && returning.count() >= case.too_many() {
+        (Proof::Implied, text + " They were down at the same time, so writes had to wait.")
+    } else if case.knows_voters() && staying.filter(|absence| case.is_member(absence.server)).count() >= case.too_many()
+    {
+        (Proof::Implied, text + " The cluster takes no writes until a later start, which these logs don't show.")
+    } else {
+        (Proof::Shown, text)
     };
     let candidate = Candidate::new(Fault::Planned, proof, text, lines).on(stopped.into_iter().chain(case.leader()));
     Some(

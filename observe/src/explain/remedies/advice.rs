@@ -19,6 +19,10 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
     let is_etcd = cluster.system == System::Etcd;
     match *cluster.fault {
         Fault::Unknown => {}
+        Fault::Planned if affected.iter().any(|member| member.health == Health::Down) => {
+            let stopped = cluster.those(|member| member.affected && member.health == Health::Down);
+            plan.resume(&stopped, "Skip a server that runs again, or is meant to stay off.");
+        }
         Fault::Planned | Fault::Passed => plan.say("There is nothing to do."),
         Fault::Damaged if cluster.is_corrupt => etcd::corruption(plan),
         Fault::OtherCluster if matches!(cluster.system, System::Consul | System::Nomad) => hashicorp::strangers(plan),
@@ -63,11 +67,13 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
         }
         Fault::DiskFull | Fault::Quota => {
             let text = "free some space, or enlarge the volume. Delete nothing in the data folder: its logs are data";
-            inspect(plan, text, "df -h {}");
+            inspect(plan, text, &["df -h {}", "df -i {}"]);
+            plan.say("If space is free, the volume has no inodes left, or the server's user has reached a quota. Raise that limit.");
             start(plan);
             plan.say("Give Raft's data its own volume, and watch its free space.");
         }
         Fault::DiskError => {
+            plan.say("If the error is \"file too large\", raise the limit of file sizes (LimitFSIZE in systemd), and start the server. You are done then.");
             plan.run(
                 &affected,
                 format!("On {who}, read the kernel's messages about the disk."),
@@ -91,7 +97,7 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
                 plan.say(format!("Look for a firewall, a changed route, or a broken link in front of {who}."));
             }
             plan.say(format!("Keep {port} open between all servers, in both directions."));
-            plan.say("If ping between the servers takes more than half of the election timeout, the link is too slow.");
+            plan.say("If ping between the servers takes more than half of the election timeout, use a faster link, or raise the timeout to ten round trips.");
         }
         Fault::NameResolution | Fault::Misnamed => {
             let hosts = affected.iter().filter_map(|member| Word::new(member.address.as_ref()?.rsplit_once(':')?.0));
@@ -126,7 +132,7 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
             inspect(
                 plan,
                 "give the server's user access to the file in the error, and to the data folder",
-                "namei -l {}",
+                &["namei -l {}"],
             );
             start(plan);
         }
@@ -165,15 +171,16 @@ fn start(plan: &mut Plan<'_>) {
     }
 }
 
-/// Adds a step for each affected server, with a command that looks at its folders.
-fn inspect(plan: &mut Plan<'_>, text: &str, template: &'static str) {
+/// Adds a step for each affected server, with commands that look at its folders.
+fn inspect(plan: &mut Plan<'_>, text: &str, templates: &[&'static str]) {
     let cluster = plan.cluster;
     let affected = cluster.affected();
     if affected.is_empty() {
         plan.say(format!("On {}, {text}.", names(&affected)));
     }
     for member in affected {
-        let commands = [cluster.data(member)].into_iter().chain(wal(member)).map(|folder| sh(template, &[&folder]));
+        let folders = [cluster.data(member)].into_iter().chain(wal(member));
+        let commands = folders.flat_map(|folder| templates.iter().map(move |template| sh(template, &[&folder])));
         plan.run(&[member], format!("On {}, {text}.", name(member)), commands);
     }
 }
@@ -248,6 +255,11 @@ fn certificate(plan: &mut Plan<'_>, failure: Failure) {
             plan.say("Compare the TLS settings of all servers, and switch TLS on where it is missing.");
         }
         _ => {
+            let text = format!(
+                "On {who}, check that TLS is on, and that the key belongs to the certificate: both commands must print the same. Replace a wrong or damaged file."
+            );
+            let keys = ["openssl x509 -noout -pubkey -in CERT_FILE", "openssl pkey -pubout -in KEY_FILE"];
+            plan.run(&affected, text, keys.map(|command| sh(command, &[])));
             let text = "Give all servers certificates of the same authority, and let them trust it. Each certificate needs the key usages serverAuth and clientAuth.";
             plan.run(&[], text, [show()]);
         }

@@ -5,12 +5,12 @@ mod values;
 
 pub(super) use self::quota::quota;
 pub(super) use self::values::flags;
-use self::values::{client, entry, etcdctl, id, own_name, peer_url, registered};
+use self::values::{client, entry, etcdctl, id, listener, own_name, peer_url, registered};
 use super::cluster::{Cluster, Host, name, names, placeholder, wal};
 use super::plan::Plan;
 use super::recovery::{self, Program, SINCE_SNAPSHOT};
 use super::shell::{Command, Word, sh};
-use crate::explain::fault::{Fault, Member};
+use crate::explain::fault::{Fault, Health, Member};
 
 pub(super) struct Etcd;
 
@@ -152,6 +152,12 @@ pub(super) fn address(plan: &mut Plan<'_>) {
         if others.is_empty() {
             others = cluster.intact(&[]);
         }
+        if *cluster.fault == Fault::Moved && moved.iter().any(|member| member.health == Health::Down) {
+            plan.say(format!(
+                "If the host of {} has lost its address by mistake, give it back, and start the server. You are done then.",
+                names(&moved)
+            ));
+        }
         recovery::require_majority(plan, &others);
         for member in moved {
             register(plan, member, others.first().copied());
@@ -165,7 +171,8 @@ pub(super) fn address(plan: &mut Plan<'_>) {
     } else {
         for member in moved {
             let url = registered(cluster, member).unwrap_or_else(|| Word::own("OLD_PEER_URL"));
-            let with = flags(cluster, &[("listen-peer-urls", url.clone()), ("initial-advertise-peer-urls", url)]);
+            let with =
+                flags(cluster, &[("listen-peer-urls", listener(member, &url)), ("initial-advertise-peer-urls", url)]);
             plan.run(
                 &[member],
                 format!("Restart {} with {with}. Its host needs this address again.", name(member)),

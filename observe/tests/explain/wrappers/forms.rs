@@ -60,6 +60,9 @@ pub(crate) struct Recording(Vec<Vec<Line>>);
 
 impl Recording {
     pub(crate) fn new(files: &[File]) -> Self {
+        // A collector knows the time of a crash. Another time than the estimate from the plain files would be new information.
+        let has_crash = files.iter().any(|(_, bytes)| String::from_utf8_lossy(bytes).contains("out of memory"));
+        let events = if has_crash { super::report(files).events } else { Vec::new() };
         let read = |(name, bytes): &File| {
             let text = String::from_utf8_lossy(bytes);
             let host = name.trim_end_matches(".log");
@@ -73,6 +76,9 @@ impl Recording {
                 at = (at + 1).max(
                     texts[index..].iter().take(if opens { 100 } else { 1 }).find_map(|text| time(text)).unwrap_or(at),
                 );
+                let dated =
+                    events.iter().find(|event| event.line.file == *name && event.line.line as usize == index + 1);
+                at = dated.filter(|_| time(text).is_none()).map_or(at, |event| at.max(event.line.at.0));
                 Line { host: host.to_owned(), number: index + 1, at, text: (*text).to_owned() }
             };
             texts.iter().enumerate().map(line).collect()

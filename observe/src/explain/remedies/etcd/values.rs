@@ -1,5 +1,7 @@
 //! The parts of etcd's commands: clients, flags, ids and URLs.
 
+use std::net::SocketAddr;
+
 use crate::explain::fault::{Fault, Member};
 use crate::explain::remedies::cluster::{Cluster, Host, setting};
 use crate::explain::remedies::shell::{Command, Word, sh};
@@ -51,6 +53,15 @@ pub(super) fn own_name(member: &Member) -> Word {
 pub(super) fn registered(cluster: &Cluster<'_>, member: &Member) -> Option<Word> {
     let url = cluster.members.iter().find_map(|member| setting(member, "initial-advertise-peer-urls"))?;
     Word::new(&format!("{}://{}", url.split_once("://")?.0, member.address.as_ref()?))
+}
+
+/// Returns a listening URL that covers `url`. etcd refuses to listen at a name.
+pub(super) fn listener(member: &Member, url: &Word) -> Word {
+    let named = url.raw().split_once("://").filter(|(_, address)| address.parse::<SocketAddr>().is_err());
+    let Some((scheme, address)) = named else { return url.clone() };
+    let now = setting(member, "listen-peer-urls").unwrap_or_default();
+    let host = ["//0.0.0.0", "//[::]"].into_iter().find(|any| now.contains(any)).unwrap_or("//OLD_IP");
+    Word::or(address.rsplit_once(':').map(|(_, port)| format!("{scheme}:{host}:{port}")).as_deref(), "LISTEN_URL")
 }
 
 /// Returns the URL at which the others can reach a member.
