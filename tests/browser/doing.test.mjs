@@ -421,3 +421,28 @@ test("what is in a list stays in place when the list grows", async (t) => {
   assert.deepEqual(Object.fromEntries(Object.keys(lists).map((name, at) => [name, lost[at]])), { logs: 0, columns: 0, events: 0 });
   assert.deepEqual(problems, []);
 });
+
+test("Send takes a free client, although a slow device shows an older list of requests", async (t) => {
+  const { page, person } = await meet(visit, t);
+  await page.evaluate(() => {
+    globalThis.wanted = [];
+    globalThis.requestAnimationFrame = (callback) => globalThis.wanted.push(callback);
+  });
+  await person.play("1/20×");
+  const { sent, refused } = await person.button("Send").evaluate(async (button) => {
+    const rendered = () => new Promise((resolve) => setTimeout(resolve));
+    const waiting = () => document.querySelectorAll(".client .way").length;
+    const count = { sent: 0, refused: 0 };
+    for (let time = 0; time < 10_000; time += 100) {
+      for (const callback of globalThis.wanted.splice(0)) callback(time);
+      await rendered();
+      const busy = waiting();
+      if (busy === 3) continue;
+      button.click();
+      await rendered();
+      count[waiting() > busy ? "sent" : "refused"] += 1;
+    }
+    return count;
+  });
+  assert.deepEqual({ refused, isBusy: sent > 10 }, { refused: 0, isBusy: true });
+});

@@ -7,8 +7,8 @@ use yew::prelude::*;
 
 use crate::browser::focus;
 use crate::clients::ask::{Asked, RETRIES};
-use crate::facts::clients::first_free;
-use crate::state::{About, Action, use_dispatch};
+use crate::facts::clients::{first_free, waiting};
+use crate::state::{About, Action, latest, use_dispatch};
 use crate::widgets::choice::Choice;
 
 #[derive(Properties, PartialEq)]
@@ -18,8 +18,6 @@ pub(crate) struct Props {
     pub(crate) servers: usize,
     /// The number of clients.
     pub(crate) clients: u32,
-    /// The clients that are waiting for an answer.
-    pub(crate) waiting: Vec<ClientId>,
     pub(crate) propose_to: (Option<NodeId>, u32),
     /// The client for the next request, if the user has chosen one.
     pub(crate) ask_as: Option<ClientId>,
@@ -62,14 +60,16 @@ pub(crate) fn AskForm(props: &Props) -> Html {
             }
         });
     }
-    let client = filled.client.unwrap_or_else(|| first_free(&props.waiting, props.clients));
     let server = filled.server.filter(|id| id.0 <= props.servers as u64);
     let op = filled.asked.op(&filled.key, &filled.expected, &filled.value);
-    let taken = op.as_ref().is_ok_and(|op| op.check().is_ok()) && !props.waiting.contains(&client);
     let onsubmit = {
-        let filled = filled.clone();
+        let (filled, clients) = (filled.clone(), props.clients);
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
+            // On a slow device, this panel shows an older moment.
+            let waiting = waiting(&latest().shown().view);
+            let client = filled.client.unwrap_or_else(|| first_free(&waiting, clients));
+            let taken = op.as_ref().is_ok_and(|op| op.check().is_ok()) && !waiting.contains(&client);
             dispatch.emit(match op.clone() {
                 Ok(op) => Action::Ask { client, server, op, retries: filled.retries },
                 Err(why) => Action::Complain(About::Command, why),

@@ -13,7 +13,6 @@ use yew::prelude::*;
 
 use crate::clients::form::AskForm;
 use crate::clients::requests::Requests;
-use crate::facts::clients::waiting;
 use crate::facts::names;
 use crate::state::latest;
 
@@ -33,10 +32,9 @@ pub(crate) struct Props {
 pub(crate) fn Clients(props: &Props) -> Html {
     let Props { view, clients, propose_to, ask_as } = props;
     let wrong = if view.violations.is_empty() { None } else { latest().shown().first_wrong() };
-    let waiting = waiting(view);
     html! {
         <section class="panel clients" id="clients" aria-label="Clients">
-            <AskForm leader={names::leader(view).map(|leader| leader.id)} servers={view.servers.len()} clients={*clients} {waiting} propose_to={*propose_to} ask_as={*ask_as} />
+            <AskForm leader={names::leader(view).map(|leader| leader.id)} servers={view.servers.len()} clients={*clients} propose_to={*propose_to} ask_as={*ask_as} />
             if !view.requests.is_empty() {
                 <Requests view={Rc::clone(view)} {wrong} />
             }
