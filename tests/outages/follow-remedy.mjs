@@ -18,7 +18,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 const REPAIRS = [
   [/^Give Raft's data a fast disk/, /^slow-disk/],
   [/look for pauses of the virtual machine/, /^leader-(frozen|starved)/],
-  [/resume its machine or process/, /frozen/],
+  [/resume its machine or process/, /frozen|(majority|follower|all)-switched-off/],
   [/free some space/, /disks?-full/],
   [/the volume has no inodes left/, /^(inodes-exhausted|disk-quota)/],
   [/raise the limit of file sizes/, /^file-size-limited/],
@@ -29,7 +29,7 @@ const REPAIRS = [
   [/find the process that holds the data folder/, /^folder-locked/],
   [/^Keep Raft's port/, /isolated|minority|cut|block|loss|loses?-packets|routes|flapping|^only-/],
   [/^Shorten the round trip|use a faster link/, /^latency|far-away/],
-  [/^Repair the name server/, /names-(lost|swapped)/],
+  [/[Rr]epair the name server/, /names-(lost|swapped)/],
   [/Its host needs this address again/, /^address(es-changed|-lost)/],
   [/has lost its address by mistake/, /^address-lost/],
   [/renew the certificates/, /-expired/],
@@ -137,7 +137,11 @@ function fill(line, name) {
     INITIAL_CLUSTER: last(/ETCD_INITIAL_CLUSTER="(.*)"/g),
     KEY_FILE: "/var/lib/pki/peer.key",
     MEMBER_ID: last(new RegExp(`^(\\w+), \\w+, ${name}, `, "gm")),
+    OLD_IP: new URL(named(name).client_url).hostname,
+    OLD_LISTEN_URL: named(name).peer_url.replace(/\/\/[^:]+/, "//0.0.0.0"),
+    OLD_PEER_URL: named(name).peer_url,
     PEER_URL: named(name).peer_url,
+    QUOTA_BYTES: String(2 ** 31),
     REVISION: last(/"revision":(\d+)/g),
   };
   return line.replace(/\b([A-Z]+_[A-Z_]+|NAME|REVISION)\b(?!=3)/g, (word) => {
@@ -206,7 +210,7 @@ for (const cause of causes) {
   console.log(`CAUSE ${cause.code}: ${cause.text}`);
   for (const step of cause.steps) {
     console.log(step.text, step.loses ? `\n  LOSES ${step.loses}` : "");
-    if ((await repair(step.text)) && step.text.endsWith("start the server. You are done then.")) {
+    if ((await repair(step.text)) && step.text.endsWith("You are done then.")) {
       for (const server of Object.values(servers)) start(server, []);
       break;
     }

@@ -228,6 +228,7 @@ fn a_remedy_names_the_limit_or_file_of_its_fault() {
     ] {
         assert!(of_kind(kind).any(|case| case.report().remedy.contains(words)), "{kind}");
     }
+    assert!(with_seed(26034).report().remedy.contains("getent hosts cp-a.peers"));
     assert!(with_seed(26054).report().remedy.contains("has lost its address"));
 }
 

@@ -46,7 +46,7 @@ pub(crate) fn run(
         let api = cluster.api(server);
         // After a cut, TCP can wait half a minute before it sends again.
         let takes_writes = retry(60.0, || system.write(&api, "health", "1")).is_ok();
-        let missing = |key| system.has(&api, key).map(|has| (!has).then_some(key)).transpose();
+        let missing = |key| retry(20.0, || system.has(&api, key)).map(|has| (!has).then_some(key)).transpose();
         let lost: Result<Vec<_>> = confirmed.iter().map(|key| key.as_str()).filter_map(missing).collect();
         servers[&cluster.plan.names[server]] = json!({"takes_writes": takes_writes, "lost": lost.ok()});
     }

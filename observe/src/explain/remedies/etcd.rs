@@ -5,7 +5,7 @@ mod values;
 
 pub(super) use self::quota::quota;
 pub(super) use self::values::flags;
-use self::values::{client, entry, etcdctl, id, listener, own_name, peer_url, registered};
+use self::values::{client, entry, etcdctl, host_name, id, listener, own_name, peer_url, registered};
 use super::cluster::{Cluster, Host, name, names, placeholder, wal};
 use super::plan::Plan;
 use super::recovery::{self, Program, SINCE_SNAPSHOT};
@@ -144,6 +144,11 @@ pub(super) fn address(plan: &mut Plan<'_>) {
     let moved = cluster.affected();
     if matches!(cluster.host, Host::K3s { .. }) {
         return plan.say(format!("Give {} the registered address again, and fix it with --node-ip.", names(&moved)));
+    }
+    let hosts = Vec::from_iter(moved.iter().filter_map(|member| host_name(member)));
+    if *cluster.fault == Fault::Moved && !hosts.is_empty() {
+        let text = "If a name leads to the wrong host, repair the name server. You are done then.";
+        plan.run(&[], text, hosts.iter().map(|host| sh("getent hosts {}", &[host])));
     }
     // The only member needs no peer address to lead.
     let away = if cluster.size() == 1 { &[][..] } else { &moved };

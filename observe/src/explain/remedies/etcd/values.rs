@@ -55,13 +55,21 @@ pub(super) fn registered(cluster: &Cluster<'_>, member: &Member) -> Option<Word>
     Word::new(&format!("{}://{}", url.split_once("://")?.0, member.address.as_ref()?))
 }
 
+/// Returns the host at which a member is registered, if it is a name.
+pub(super) fn host_name(member: &Member) -> Option<Word> {
+    let address = member.address.as_ref().filter(|address| address.parse::<SocketAddr>().is_err())?;
+    Word::new(address.rsplit_once(':')?.0)
+}
+
 /// Returns a listening URL that covers `url`. etcd refuses to listen at a name.
 pub(super) fn listener(member: &Member, url: &Word) -> Word {
-    let named = url.raw().split_once("://").filter(|(_, address)| address.parse::<SocketAddr>().is_err());
-    let Some((scheme, address)) = named else { return url.clone() };
+    let Some((scheme, address)) = url.raw().split_once("://") else { return Word::own("OLD_LISTEN_URL") };
+    if host_name(member).is_none() {
+        return url.clone();
+    }
     let now = setting(member, "listen-peer-urls").unwrap_or_default();
     let host = ["//0.0.0.0", "//[::]"].into_iter().find(|any| now.contains(any)).unwrap_or("//OLD_IP");
-    Word::or(address.rsplit_once(':').map(|(_, port)| format!("{scheme}:{host}:{port}")).as_deref(), "LISTEN_URL")
+    Word::or(address.rsplit_once(':').map(|(_, port)| format!("{scheme}:{host}:{port}")).as_deref(), "OLD_LISTEN_URL")
 }
 
 /// Returns the URL at which the others can reach a member.
