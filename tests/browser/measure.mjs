@@ -41,6 +41,29 @@ function countFrames() {
     });
 }
 
+/**
+ * Counts the frames in which the cluster's worker draws another picture. The browser throttles no worker, so this waits
+ * after each frame until it has taken `throttle` times as long.
+ */
+function countPictures(throttle) {
+  let [drawn, before, start] = ["", "", 0];
+  const { port1, port2 } = new MessageChannel();
+  port2.onmessage = () => {
+    for (const end = start + throttle * (performance.now() - start); performance.now() < end; );
+    if (drawn !== before) globalThis.raftariumPictures.push(performance.timeOrigin + start);
+    [before, drawn] = [drawn, ""];
+  };
+  globalThis.raftariumPictures = [];
+  for (const name of ["reset", "arc", "setTransform"]) {
+    const real = OffscreenCanvasRenderingContext2D.prototype[name];
+    OffscreenCanvasRenderingContext2D.prototype[name] = function (...values) {
+      if (name === "reset") port1.postMessage((start = performance.now()));
+      drawn += values;
+      real.apply(this, values);
+    };
+  }
+}
+
 /** Runs frames as fast as possible. Each one advances the clock by a tenth of a second. */
 function hurry() {
   let time = 0;
@@ -108,6 +131,8 @@ async function frames(suffix, speed, throttle) {
     await devtools.send("Emulation.setCPUThrottlingRate", { rate: throttle });
     await person.play(speed);
     await page.waitForTimeout(500);
+    const [worker] = page.workers();
+    await worker?.evaluate(countPictures, throttle);
     const write = async () => {
       for (const start = Date.now(); Date.now() - start < COUNTED_MS; ) {
         await send.evaluate((button) => button.click());
@@ -116,14 +141,16 @@ async function frames(suffix, speed, throttle) {
     };
     const start = await page.evaluate(() => {
       globalThis.raftariumFrames.length = 0;
-      return performance.now();
+      return performance.timeOrigin + performance.now();
     });
     await write();
-    const [counted, end] = await page.evaluate(() => [globalThis.raftariumFrames, performance.now()]);
+    const [counted, end] = await page.evaluate(() => [globalThis.raftariumFrames, performance.timeOrigin + performance.now()]);
+    const pictures = (await worker?.evaluate(() => globalThis.raftariumPictures))?.filter((time) => start <= time && time <= end);
+    const [rate, pageRate] = [pictures ?? counted, counted].map((all) => (1_000 * all.length) / (end - start));
     // A trace costs frames itself, so it follows the count.
     const finish = await watchMainThread(devtools);
     await write();
-    return { counted, rate: (1_000 * counted.length) / (end - start), work: await finish(), layers: await countLayers(devtools) };
+    return { counted, rate, pageRate, work: await finish(), layers: await countLayers(devtools) };
   });
 }
 
@@ -142,7 +169,7 @@ async function costs() {
     ["51 servers, speed 1/20", "#seed=42&servers=51", "1/20×", 1, 16.7],
   ];
   for (const [name, suffix, speed, throttle, most] of cases) {
-    const { counted, rate, work, layers } = await frames(suffix, speed, throttle);
+    const { counted, rate, pageRate, work, layers } = await frames(suffix, speed, throttle);
     const of = (which) => counted.map((frame) => frame[which] ?? 0);
     const few = throttle === 1 && !suffix.includes("51");
     row(`${name}: simulation, median`, part(of("simulate"), 0.5), "ms", few ? 2 : undefined);
@@ -152,8 +179,9 @@ async function costs() {
     row("  whole frame (script, style, layout, paint), median", part(work, 0.5), "ms");
     row("  whole frame, p99", part(work, 0.99), "ms", most);
     row("  layers", layers, "");
+    row("  frames a second of the main thread", pageRate, "");
     const fewest = few ? 58 : 55;
-    rows.push({ what: "  frames a second", value: rate.toFixed(1), target: `≥ ${fewest}`, ok: rate >= fewest ? "ok" : "MISSES" });
+    rows.push({ what: "  frames a second of the cluster", value: rate.toFixed(1), target: `≥ ${fewest}`, ok: rate >= fewest ? "ok" : "MISSES" });
   }
 }
 

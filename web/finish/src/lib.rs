@@ -47,7 +47,11 @@ pub fn finish(folder: &Path, build: Build) -> io::Result<()> {
     if page.contains(RELOADS) {
         return Ok(());
     }
-    let page = if build == Build::Release { split_program(folder, without_style_comments(&page))? } else { page };
+    let page = if build == Build::Release {
+        split_program(folder, without_script_comments(&without_style_comments(&page)))?
+    } else {
+        page
+    };
     fs::write(&index, page.replacen("</head>", &format!("<script>\n{OFFLINE}</script>\n</head>"), 1))?;
     let mut files = files(folder, "")?;
     // Only other programs show the pictures of links. The worker stores "Build" when somebody opens it.
@@ -90,6 +94,16 @@ fn without_style_comments(page: &str) -> String {
         is_kept
     };
     page.replace("<style>/*", "<style>\n/*").split_inclusive('\n').filter(is_kept).collect()
+}
+
+/// Removes the lines of scripts that begin with `// `. So no template literal may have such a line.
+fn without_script_comments(page: &str) -> String {
+    let mut in_script = false;
+    let is_kept = |line: &&str| {
+        in_script = line.contains("<script>") || in_script && !line.contains("</script>");
+        !(in_script && line.trim_start().starts_with("// "))
+    };
+    page.replace("<script>//", "<script>\n//").split_inclusive('\n').filter(is_kept).collect()
 }
 
 /// Splits the program in `folder`, and returns `page` with the addresses of its parts.
@@ -206,6 +220,12 @@ mod tests {
     fn only_style_sheets_lose_their_comments() {
         let page = "<style>/* one\n two */\na {\n  /* three */\n  content: \"/*\";\n}\n</style><script>\n/* four */\n";
         assert_eq!(without_style_comments(page), "<style>\na {\n  content: \"/*\";\n}\n</style><script>\n/* four */\n");
+    }
+
+    #[test]
+    fn only_whole_lines_of_scripts_lose_their_slashes() {
+        let page = "<script>// one\n  // two\ngo(\"// a\");\n</script>\n// text\n";
+        assert_eq!(without_script_comments(page), "<script>\ngo(\"// a\");\n</script>\n// text\n");
     }
 
     #[test]

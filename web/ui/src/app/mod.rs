@@ -41,6 +41,7 @@ use crate::browser::shape::use_shape;
 use crate::browser::{document, location, on_event, prefers_reduced_motion, window};
 use crate::clients::Clients;
 use crate::cluster::Cluster;
+use crate::cluster::canvas::Ahead;
 use crate::common::share::use_drop;
 use crate::compare::{ChooseForm, halves, versus};
 use crate::facts::numbering::Numbering;
@@ -82,7 +83,7 @@ pub(crate) fn App() -> Html {
     let shown = use_memo(state.page_version, |_| State::clone(&state));
     html! {
         <ContextProvider<Dispatch> context={dispatch}><ContextProvider<Instant> context={state.now}>
-            <Page state={shown} />
+            <ContextProvider<Ahead> context={Ahead::of(&state)}><Page state={shown} /></ContextProvider<Ahead>>
         </ContextProvider<Instant>></ContextProvider<Dispatch>>
     }
 }
@@ -99,6 +100,7 @@ fn Page(PageProps { state }: &PageProps) -> Html {
     let ([logs, asked, told, charted], clock) = use_turns(state);
     let gone = use_memo(Rc::clone(&logs), |logs| logs.overwritten());
     let mistaken = use_memo(Rc::clone(&state.view), |_| state.mistaken());
+    let losses = use_memo(Rc::clone(&asked.view), |_| asked.view.status().losses().to_string());
     let shape = use_shape();
     let messages = are_beside(state);
     let low = if shape.is_wide() { !shape.high } else { logs.space_time_open };
@@ -169,7 +171,7 @@ fn Page(PageProps { state }: &PageProps) -> Html {
                     </section>
                 }
                 if state.other.is_none() && state.learning.is_none() && state.foreign.is_none() {
-                    <Rules rules={Checked::all(&asked.view)} losses={asked.view.status().losses().to_string()} run={asked.run_version} />
+                    <Rules rules={Checked::all(&asked.view)} losses={String::clone(&losses)} run={asked.run_version} />
                 }
                 if state.learning.is_some() {
                     // A lesson has no other panels.

@@ -141,7 +141,7 @@ fn shapes(place: &Element, colours: &Colours) -> Result<String, JsValue> {
         let rect = child.get_bounding_client_rect();
         let (x, y) = (rect.x() - outer.x(), rect.y() - outer.y());
         let frame = format!("x=\"{x}\" y=\"{y}\" width=\"{}\" height=\"{}\"", rect.width(), rect.height());
-        if let Some(canvas) = child.dyn_ref::<HtmlCanvasElement>() {
+        if let Some(canvas) = child.dyn_ref::<HtmlCanvasElement>().filter(|_| rect.width() > 0.0) {
             inside += &format!("<image {frame} href=\"{}\"/>", canvas.to_data_url()?);
         } else if child.tag_name() == "svg" {
             let copy = copy(&child, colours)?;

@@ -5,16 +5,27 @@ use std::time::Duration;
 
 use raftarium_sim::View;
 use raftarium_sim::core::Instant;
-use wasm_bindgen::JsCast;
-use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 use yew::prelude::*;
 
+use crate::browser::easel::{Easel, easel};
 use crate::browser::shape::shape;
-use crate::browser::theme;
+use crate::browser::{frames, theme};
 use crate::cluster::paint::{Palette, Picture, paint};
 use crate::cluster::ring::Ring;
-use crate::state::{Cargo, Selection};
+use crate::cluster::sketch::Sketch;
+use crate::state::{Cargo, Selection, State};
 use crate::widgets::geometry::{Size, px};
+
+/// The simulated microseconds that would pass in the longest frame.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) struct Ahead(u64);
+
+impl Ahead {
+    pub(crate) fn of(state: &State) -> Self {
+        let moves = state.playing && !state.is_covered();
+        Self(if moves { state.step(frames::LONGEST as u64).as_micros() as u64 } else { 0 })
+    }
+}
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -32,61 +43,56 @@ pub(crate) fn Canvas(props: &Props) -> Html {
     let node = use_node_ref();
     let now = use_context::<Instant>().unwrap_or_default();
     let palette = use_mut_ref(|| None::<Palette>);
-    let fitted = use_mut_ref(|| None::<((Size, f64), CanvasRenderingContext2d)>);
+    let Ahead(ahead) = use_context().unwrap_or_default();
+    let (lent, kept) = (use_node_ref(), use_mut_ref(|| None::<Easel>));
     let again = use_force_update();
     use_effect_with((), {
-        let palette = Rc::clone(&palette);
+        let (palette, kept) = (Rc::clone(&palette), Rc::clone(&kept));
         move |()| {
             let listeners = theme::listen(move || {
                 *palette.borrow_mut() = None;
                 again.force_update();
             });
-            move || drop(listeners)
+            move || {
+                drop(listeners);
+                kept.borrow().iter().for_each(Easel::close);
+            }
         }
     });
     use_effect({
-        let (node, palette) = (node.clone(), Rc::clone(&palette));
+        let (node, lent, palette) = (node.clone(), lent.clone(), Rc::clone(&palette));
         let Props { ring, view, selection, longest, cargo } = props;
         let cargo = Rc::clone(cargo);
         let (ring, view, selection, longest) = (Rc::clone(ring), Rc::clone(view), *selection, *longest);
         move || {
-            let Some(canvas) = node.cast::<HtmlCanvasElement>() else { return };
-            let (mut fitted, wanted) = (fitted.borrow_mut(), (ring.size, shape().sharp));
-            match &*fitted {
-                Some((shape, context)) if *shape == wanted => {
-                    context.clear_rect(0.0, 0.0, ring.size.width, ring.size.height)
-                }
-                _ => *fitted = fit(&canvas, ring.size).map(|context| (wanted, context)),
-            }
-            let Some((_, context)) = &*fitted else { return };
+            let Some((canvas, lent)) = node.cast().zip(lent.cast()) else { return };
             let mut palette = palette.borrow_mut();
             let palette = palette.get_or_insert_with(|| Palette::read(&canvas));
-            paint(context, palette, &Picture { ring: &ring, view: &view, now, selection, longest, cargo: &cargo });
+            let mut sketch = Sketch::new(ring.size, shape().sharp);
+            let speed = 1_000.0 * ahead as f64 / frames::LONGEST;
+            paint(
+                &mut sketch,
+                palette,
+                &Picture { ring: &ring, view: &view, now, speed, selection, longest, cargo: &cargo },
+            );
+            // With many servers, the frames of a worker would delay the answers to clicks.
+            let time = frames::time().filter(|_| ahead > 0 && !ring.still && !ring.many).unwrap_or(f64::NAN);
+            kept.borrow_mut().get_or_insert_with(|| easel(&canvas, &lent)).show(
+                &sketch.numbers,
+                &sketch.words.join("\n"),
+                time,
+            );
         }
     });
     let Size { width, height } = props.ring.size;
     let style = format!("width:{}px;height:{}px", px(width), px(height));
     // The style sheet defines the colours. The palette reads them from these invisible elements.
     html! {
-        <canvas class="pulses" ref={node} {style} aria-hidden="true">
-            { for Palette::CLASSES.map(|class| html! { <i {class} /> }) }
-        </canvas>
+        <>
+            <canvas class="pulses" ref={node} style={style.clone()} aria-hidden="true">
+                { for Palette::CLASSES.map(|class| html! { <i {class} /> }) }
+            </canvas>
+            <canvas class="pulses" ref={lent} {style} aria-hidden="true" hidden=true />
+        </>
     }
-}
-
-/// Clears `canvas` and returns its context. Lengths are in pixels of the page, and the resolution matches the screen.
-pub(crate) fn fit(canvas: &HtmlCanvasElement, size: Size) -> Option<CanvasRenderingContext2d> {
-    let sharp = shape().sharp;
-    let (width, height) = ((size.width * sharp) as u32, (size.height * sharp) as u32);
-    let context = canvas.get_context("2d").ok()??.dyn_into::<CanvasRenderingContext2d>().ok()?;
-    if (canvas.width(), canvas.height()) == (width, height) {
-        context.clear_rect(0.0, 0.0, size.width, size.height);
-    } else {
-        // A new size also clears the canvas.
-        canvas.set_width(width);
-        canvas.set_height(height);
-        context.scale(sharp, sharp).ok()?;
-        context.set_line_cap("round");
-    }
-    Some(context)
 }

@@ -18,6 +18,7 @@ pub(crate) mod paint;
 pub(crate) mod partition;
 pub(crate) mod ring;
 pub(crate) mod server;
+pub(crate) mod sketch;
 pub(crate) mod wait;
 
 use std::rc::Rc;

@@ -43,7 +43,9 @@ impl Reducible for State {
         }
         let mut state = Self::clone(&self);
         state.version += 1;
-        state.frame = None;
+        // After these, the cluster and the inspector answer at once. The other panels follow in the next frames.
+        let is_quick = matches!(action, Action::Do(_) | Action::DoAll(_) | Action::ShowEvents(_) | Action::PlayOrPause);
+        state.frame = is_quick.then(|| Pace::default().selected());
         let is_frame = matches!(action, Action::Frame(_));
         match action {
             action if action.needs_simulation() && state.with_world(World::is_recorded) => {
@@ -54,8 +56,7 @@ impl Reducible for State {
             Action::Frame(_) if !state.playing => {}
             Action::Frame(real) => {
                 let stop = state.next_stop();
-                let simulated = state.simulated(real);
-                state.go_on(stop.map_or(simulated, |stop| simulated.min(stop.since(state.now))));
+                state.go_on(state.step(real));
                 if state.now >= stop.unwrap_or_else(|| state.with_world(World::last_moment)) {
                     state.playing = false;
                 }
@@ -225,6 +226,7 @@ impl Reducible for State {
             Action::AddResults(text) => state.add_results(&text),
             Action::CloseTask => state.task = None,
         }
+        state.frame = state.frame.filter(|_| state.playing);
         state.task = state.task.map(|task| task.after(&state.view));
         let is_calm = is_frame
             && state.frame.is_some_and(|pace| pace.panel().is_none() && !pace.moves_clock())
@@ -238,6 +240,12 @@ impl Reducible for State {
 }
 
 impl State {
+    /// Returns the simulated time that passes in a frame of `real` microseconds.
+    pub(crate) fn step(&self, real: u64) -> Duration {
+        let simulated = self.simulated(real);
+        self.next_stop().map_or(simulated, |stop| simulated.min(stop.since(self.now)))
+    }
+
     /// Moves the timeline, and updates the state.
     pub(crate) fn go(&mut self, go: impl FnOnce(&mut Timeline)) {
         self.undone = false;
