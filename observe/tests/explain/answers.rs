@@ -559,3 +559,9 @@ fn the_link_behind_repeated_needless_elections_comes_first() {
         assert_eq!(codes, [Code::Network, Code::DisruptiveMember], "{seed}");
     }
 }
+
+#[test]
+fn a_follower_that_passes_a_newer_term_on_is_not_blamed() {
+    let report = report(&[("logs.tar.gz".to_owned(), include_bytes!("../outages/far-away.tar.gz").to_vec())]);
+    assert!(report.text().contains("etcd-2 asked") && !report.text().contains("etcd-1 asked"), "{}", report.text());
+}

@@ -26,7 +26,14 @@ fn disruptive<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         _ => None,
     })?;
     let denied = case.find(|fact| matches!(fact, Fact::Denied { .. }));
-    let by = case.named(peer).or_else(|| denied.iter().find_map(|said| case.named(said.1.fact.sender()?)));
+    // A follower that has heard of the newer term passes it on, without asking for votes itself.
+    let recent = denied.iter().filter(|said| case.led.is_none_or(|led| said.1.until >= led.from));
+    let askers = Vec::from_iter(recent.filter_map(|said| case.named(said.1.fact.sender()?)));
+    let has_asked = |server: &usize| {
+        let mut lines = case.server(*server).between(case.led.map_or(i64::MIN, |led| led.from.0), newer.at.0).iter();
+        askers.contains(server) || lines.any(|line| matches!(line.fact, Fact::Role { role: Role::Candidate, .. }))
+    };
+    let by = case.named(peer).filter(has_asked).or(askers.first().copied()).or(case.named(peer));
     // If the newer term has a majority, the others had lost the leader before.
     let elected = case.during().filter(|(me, record)| {
         let wins = matches!(record.fact, Fact::Role { role: Role::Leader, .. });
