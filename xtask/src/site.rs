@@ -6,7 +6,7 @@ use std::net::{Ipv4Addr, TcpListener};
 use crate::cli::{BuildOptions, ServeOptions};
 use crate::error::{Error, Result};
 use crate::tools::Tools;
-use crate::{fresh, process, say, workspace};
+use crate::{fresh, process, say, steps, workspace};
 
 /// The ports to try if the user names none. The first one is Trunk's default.
 const PORTS: std::ops::Range<u16> = 8080..8100;
@@ -29,6 +29,11 @@ pub(crate) fn serve(options: &ServeOptions) -> Result<()> {
             remedy: "Choose a free port with --port.".to_owned(),
         })?,
     };
+    // Trunk watches this folder, so an installation during its first build would reload the page. That build repeats
+    // a failed installation, and reports it.
+    if tools.need_node().is_ok() {
+        _ = steps::install_locked(&workspace::root().join("web/build"));
+    }
     // Without `--release`, the build skips wasm-opt and link-time optimization. The page is still fast enough.
     let mut trunk = tools.wasm_command("trunk")?;
     trunk.args(["serve", "--skip-version-check", "--port"]);
