@@ -77,3 +77,12 @@ for (const [fault, script] of [
     assert.deepEqual([pictures.size, await own.isVisible(), problems], [6, true, []]);
   });
 }
+
+test("after a crash, the number of spare servers is right before the next frame", async (t) => {
+  const { page, person } = await playByHand(t);
+  const spare = page.getByText("You can lose any 2 servers.");
+  await spare.waitFor();
+  await person.server("S3").click();
+  await page.keyboard.press("c");
+  await spare.waitFor({ state: "detached" });
+});

@@ -100,7 +100,7 @@ fn Page(PageProps { state }: &PageProps) -> Html {
     let ([logs, asked, told, charted], clock) = use_turns(state);
     let gone = use_memo(Rc::clone(&logs), |logs| logs.overwritten());
     let mistaken = use_memo(Rc::clone(&state.view), |_| state.mistaken());
-    let losses = use_memo(Rc::clone(&asked.view), |_| asked.view.status().losses().to_string());
+    let losses = use_memo(Rc::clone(&told.view), |_| told.view.status().losses().to_string());
     let shape = use_shape();
     let messages = are_beside(state);
     let low = if shape.is_wide() { !shape.high } else { logs.space_time_open };
@@ -171,14 +171,14 @@ fn Page(PageProps { state }: &PageProps) -> Html {
                     </section>
                 }
                 if state.other.is_none() && state.learning.is_none() && state.foreign.is_none() {
-                    <Rules rules={Checked::all(&asked.view)} losses={String::clone(&losses)} run={asked.run_version} />
+                    <Rules rules={Checked::all(&told.view)} losses={String::clone(&losses)} run={told.run_version} />
                 }
                 if state.learning.is_some() {
                     // A lesson has no other panels.
                 } else if state.has_open(Panel::Compare) {
                     <ChooseForm setup={Rc::clone(&state.setup)} />
                 } else if state.has_open(Panel::Operate) {
-                    <Operate status={asked.view.status()} operating={Rc::clone(&state.operating)} />
+                    <Operate status={told.view.status()} operating={Rc::clone(&state.operating)} />
                 } else if state.has_open(Panel::Events) {
                     <Events count={told.shown().record_count()} run={told.run_version} servers={told.shown().view.servers.len()} numbering={Numbering::of(&told.shown().view)} why={told.why.clone()} />
                 } else if state.inspects() {

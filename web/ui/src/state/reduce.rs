@@ -43,7 +43,7 @@ impl Reducible for State {
         }
         let mut state = Self::clone(&self);
         state.version += 1;
-        // After these, the cluster and the inspector answer at once. The other panels follow in the next frames.
+        // After these, the cluster, the rules and the side panel answer at once. The others follow in the next frames.
         let is_quick = matches!(action, Action::Do(_) | Action::DoAll(_) | Action::ShowEvents(_) | Action::PlayOrPause);
         state.frame = is_quick.then(|| Pace::default().selected());
         let is_frame = matches!(action, Action::Frame(_));
