@@ -17,7 +17,7 @@ import { setTimeout as sleep } from "node:timers/promises";
  */
 const REPAIRS = [
   [/^Give Raft's data a fast disk/, /^slow-disk/],
-  [/look for pauses of the virtual machine/, /^leader-(frozen|starved)/],
+  [/look for pauses of the virtual machine/, /frozen|starved/],
   [/resume its machine or process/, /frozen|(majority|follower|all)-switched-off/],
   [/free some space/, /disks?-full/],
   [/the volume has no inodes left/, /^(inodes-exhausted|disk-quota)/],
@@ -34,12 +34,12 @@ const REPAIRS = [
   [/has lost its address by mistake/, /^address-lost/],
   [/renew the certificates/, /-expired/],
   [/check that TLS is on|switch TLS on/, /^tls-switched-off/],
-  [/the key belongs to the certificate/, /^(certificate-other-key|key-truncated)/],
+  [/the key belongs to the certificate/, /^(certificate-(other-key|binary)|key-truncated)/],
   [/install a certificate that has/, /^certificate-wrong-name/],
   [/certificates of the same authority/, /^(certificate-other-authority|authority-emptied)/],
   [/unless it has both key usages/, /^certificate-(server|client)-only/],
   [/^Install the same release/, /^older-release/],
-  [/find the program that has the port/, /^port-taken/],
+  [/find the program that has the port/, /port-taken/],
   [/correct the setting that the error names/, /^(setting-invalid|timeouts-contradict|certificate-missing)/],
 ];
 /** Steps that change nothing here. */

@@ -161,6 +161,18 @@ pub(crate) fn truncate_database(cluster: &mut Cluster, victims: &[usize]) -> Res
     Ok(Injected::default().with("file", file).with("bytes", bytes))
 }
 
+/// Overwrites the start of the victims' database with zeros, as a disk does that loses its cache.
+pub(crate) fn zero_database(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    cluster.end(victims, Signal::KILL);
+    for &victim in victims {
+        let path = format!("{}/{}", cluster.servers[victim].machine.data, cluster.system().database());
+        fs::File::options().write(true).open(path)?.write_all_at(&[0; 2 * 4096], 0)?;
+    }
+    cluster.start(victims)?;
+    await_exit(cluster, victims)?;
+    Ok(Injected::default())
+}
+
 fn damage(cluster: &mut Cluster, victims: &[usize], file: &str) -> Result<Injected> {
     const BOLT_HEADERS: usize = 2 * 4096;
     cluster.end(victims, Signal::KILL);

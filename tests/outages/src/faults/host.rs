@@ -155,6 +155,15 @@ pub(crate) fn lock_folder(cluster: &mut Cluster, victims: &[usize]) -> Result<In
 /// Rejects the traffic between the victims and the others. Unlike with a cut link, a new connection fails at once.
 pub(crate) fn reject_routes(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     let route = pick(&mut cluster.plan.random, &["unreachable", "prohibit"]);
+    add_routes(cluster, victims, route)
+}
+
+/// Adds routes that discard the traffic between the victims and the others, as a confused network plugin does.
+pub(crate) fn add_black_holes(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    add_routes(cluster, victims, "blackhole")
+}
+
+fn add_routes(cluster: &mut Cluster, victims: &[usize], route: &'static str) -> Result<Injected> {
     let change = move |cluster: &Cluster, victims: &[usize], verb| {
         for from in cluster.all() {
             for to in cluster.all().into_iter().filter(|to| victims.contains(to) != victims.contains(&from)) {

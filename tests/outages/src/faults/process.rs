@@ -21,6 +21,11 @@ pub(crate) fn abort(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected
     end_in_turn(cluster, victims, Signal::ABORT)
 }
 
+/// Ends the victims as somebody does who only wants to see their stacks.
+pub(crate) fn quit(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    end_in_turn(cluster, victims, Signal::QUIT)
+}
+
 /// Kills the victims with long pauses, as if nobody noticed the first loss.
 pub(crate) fn kill_slowly(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     let pause = cluster.between(8.0, 20.0);

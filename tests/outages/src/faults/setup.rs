@@ -83,9 +83,18 @@ pub(crate) fn truncate_key(cluster: &mut Cluster, victims: &[usize]) -> Result<I
     truncate(cluster, victims, "peer.key", 100)
 }
 
+/// Restarts the victims with their certificate in binary form, as some authorities deliver it.
+pub(crate) fn install_der(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    change_keys(cluster, victims, "openssl x509 -in peer.crt -outform der -out peer.der; mv peer.der peer.crt")
+}
+
 fn truncate(cluster: &mut Cluster, victims: &[usize], file: &str, bytes: usize) -> Result<Injected> {
+    change_keys(cluster, victims, &format!("truncate --size {bytes} {file}"))
+}
+
+fn change_keys(cluster: &mut Cluster, victims: &[usize], command: &str) -> Result<Injected> {
     restart(cluster, victims, |cluster, victim| {
-        sh(&format!("truncate --size {bytes} {}/pki/{file}", cluster.servers[victim].machine.folder))
+        sh(&format!("cd {}/pki; {command}", cluster.servers[victim].machine.folder))
     })?;
     Ok(Injected::healed_by(|cluster, victims| {
         restart(cluster, victims, |cluster, victim| certificates::issue(cluster, victim, Certificate::Valid))
@@ -235,7 +244,15 @@ pub(crate) fn invalid_setting(cluster: &mut Cluster, victims: &[usize]) -> Resul
 
 /// Lets another program listen on the client port while the victims restart.
 pub(crate) fn take_port(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
-    let port = cluster.system().client_port();
+    listen(cluster, victims, cluster.system().client_port())
+}
+
+/// Lets another program listen on Raft's port while the victims restart.
+pub(crate) fn take_peer_port(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    listen(cluster, victims, cluster.system().peer_port())
+}
+
+fn listen(cluster: &mut Cluster, victims: &[usize], port: u16) -> Result<Injected> {
     let mut listeners = Vec::new();
     restart(cluster, victims, |cluster, victim| {
         let mut listener = cluster.servers[victim].machine.command("openssl");

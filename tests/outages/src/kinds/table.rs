@@ -158,6 +158,11 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("leader-disk-errors", "disk_error", Open, Leader, |c, v| host::fail_disk(c, v, "EIO")),
         kind("followers-killed-by-watchdog", "no_majority", Outage, MajorityOfFollowers, process::kill_frozen),
         kind("all-folders-closed", "cannot_start", Outage, All, host::close_folder),
+        kind("peer-port-taken", "cannot_start", Open, OneOrMajority, setup::take_peer_port).only(&[Etcd, Consul, Nomad]),
+        kind("certificate-binary", "certificate", Open, OneOrMajority, setup::install_der).only(WITH_CERTIFICATES).needs(&[Need::Tls]).also(&["cannot_start"]),
+        kind("routes-discard", "network", Outage, Leader, host::add_black_holes),
+        kind("database-zeroed", "data_lost", Open, OneOrMajority, disk::zero_database),
+        kind("majority-quit", "no_majority", Outage, Majority, process::quit),
     ]
 }
 
