@@ -18,7 +18,7 @@ pub(crate) use case::Case;
 
 use crate::explain::answer::{Certainty, Code};
 use crate::explain::fact::Fact;
-use crate::explain::fault::Fault;
+use crate::explain::fault::{Fault, Manner};
 use crate::explain::incident::Mark;
 use crate::explain::record::Record;
 use crate::moment::Moment;
@@ -51,6 +51,7 @@ pub(crate) struct Candidate<'a> {
     pub(crate) marks: Vec<Mark>,
     /// Its size in microseconds.
     pub(crate) measured: Option<i64>,
+    pub(crate) manner: Option<Manner>,
     /// The time that its lines cover.
     pub(crate) lasts: Option<(Moment, Moment)>,
 }
@@ -104,7 +105,7 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
     let second = all.iter().position(is_second).map(|place| all.remove(place));
     let second = second.or_else(|| majority::also_down(case, &best));
     let link = (best.fault == Fault::Disruptive && second.is_none()).then(|| returns::bad_link(case, &best)).flatten();
-    let has_lasting_link = link.is_some() && returns::repeats(case, &best);
+    let has_lasting_link = link.is_some() && returns::lasts(case, &best);
     all.retain(|other| link.is_none() || other.fault != Fault::Blocked || other.servers != best.servers);
     let second = second.or(link);
     let least = if best.fault == Fault::Unknown { i32::MIN } else { score(case, &best) - CLOSE };
@@ -209,6 +210,7 @@ impl<'a> Candidate<'a> {
             checks,
             marks,
             measured: None,
+            manner: None,
             lasts,
         }
     }

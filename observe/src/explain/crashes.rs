@@ -24,8 +24,9 @@ pub(crate) fn date(servers: &mut Servers, timeout: i64) {
     }
 }
 
+/// Whether this is a crash without a time, or with only the whole seconds of a journal.
 fn is_undated_crash(record: &Record) -> bool {
-    !record.has_time && matches!(record.fact, Fact::Crashes | Fact::Killed)
+    (!record.has_time || record.at.0 % SECOND == 0) && matches!(record.fact, Fact::Crashes | Fact::Killed)
 }
 
 /// Returns the times in which the others missed a server, in the order of their starts.
@@ -66,8 +67,9 @@ fn move_crashes(server: &mut Server, misses: &[Miss]) {
         let next = times.get(times.partition_point(|time| *time <= at));
         let noticed = misses.iter().find(|miss| miss.until >= at && miss.watches_since <= at).map(|miss| miss.from);
         // The others need a moment to notice, so a recent line is the better guess.
+        let delays = if lines[0].has_time { 1..SECOND } else { SECOND + 1..i64::MAX };
         if let Some(noticed) =
-            noticed.filter(|noticed| noticed.0 - at.0 > SECOND && next.is_none_or(|next| noticed < next))
+            noticed.filter(|noticed| delays.contains(&(noticed.0 - at.0)) && next.is_none_or(|next| noticed < next))
         {
             lines.iter_mut().for_each(|record| (record.at, record.until) = (noticed, record.until.max(noticed)));
             server.warnings.move_lines(lines[0].place, at, noticed);

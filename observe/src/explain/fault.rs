@@ -140,4 +140,14 @@ pub(crate) struct Situation {
     pub(crate) is_corrupt: bool,
     /// Whether the cause is a server that runs under the ID of another member.
     pub(crate) has_twin: bool,
+    pub(crate) manner: Option<Manner>,
+}
+
+/// The way in which servers were away.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Manner {
+    /// They went on without a new start.
+    StoodStill,
+    /// They ended soon after a start, or their logs end there.
+    EndedAgain,
 }

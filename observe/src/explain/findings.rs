@@ -8,7 +8,7 @@ use crate::explain::catalogue::Meaning;
 use crate::explain::causes::{self, Candidate, Case, Proof, Verdict};
 use crate::explain::cluster::Cluster;
 use crate::explain::fact::{Fact, Role};
-use crate::explain::fault::Fault;
+use crate::explain::fault::{Fault, Manner};
 use crate::explain::incident::{Diagnosis, Effect, Incident, Rival};
 use crate::explain::leadership::Leadership;
 use crate::explain::read::line::Level;
@@ -235,7 +235,7 @@ struct Writer<'a> {
 }
 
 /// The steps against a fault on these servers.
-type Remedy = (Fault, BTreeSet<usize>, Vec<Step>);
+type Remedy = (Fault, Option<Manner>, BTreeSet<usize>, Vec<Step>);
 
 impl Writer<'_> {
     fn quotes(&self, lines: &[&Record]) -> Vec<Quote> {
@@ -245,12 +245,14 @@ impl Writer<'_> {
     /// Returns the remedy. Long logs have the same fault many times.
     fn steps(&self, cause: &Candidate<'_>) -> Vec<Step> {
         let mut known = self.remedies.borrow_mut();
-        let is_same = |(fault, servers, _): &&Remedy| *fault == cause.fault && *servers == cause.servers;
+        let is_same = |(fault, manner, servers, _): &&Remedy| {
+            *fault == cause.fault && *manner == cause.manner && *servers == cause.servers
+        };
         if let Some((.., steps)) = known.iter().find(is_same) {
             return steps.clone();
         }
         let steps = remedies::steps(&cause.fault, &situation::of(self.cluster, cause, self.serves));
-        known.push((cause.fault.clone(), cause.servers.clone(), steps.clone()));
+        known.push((cause.fault.clone(), cause.manner, cause.servers.clone(), steps.clone()));
         steps
     }
 

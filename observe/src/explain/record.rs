@@ -89,12 +89,13 @@ impl Records {
             self.all.push(record(before, Fact::Ran));
         }
         for fact in facts {
-            // A new leader names itself.
+            // A new leader names itself, unless it has already stepped down.
             let leads = |record: &Record| {
                 matches!(record.fact, Fact::Role { role: Role::Leader, .. }) && now.0 - record.at.0 <= SECOND
             };
+            let role = || self.all.iter().rev().take(NEAR).find(|record| matches!(record.fact, Fact::Role { .. }));
             let fact = match fact {
-                Fact::Follows { leader, term: None } if self.all.iter().rev().take(NEAR).any(leads) => Fact::Is(leader),
+                Fact::Follows { leader, term: None } if role().is_some_and(leads) => Fact::Is(leader),
                 // Serf's first member is the server itself, unless another one joins it in the same moment.
                 Fact::Called { name, address } if self.awaits_own_name(now) && !self.is_elsewhere(&address) => {
                     let own = [Fact::Is(name.clone()), Fact::Setting { key: "host", value: address.clone() }];

@@ -63,6 +63,7 @@ pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situ
         members: cluster.servers.all.iter().enumerate().map(member).collect(),
         serves,
         is_corrupt: cause.lines.iter().any(is_alarm),
+        manner: cause.manner,
         has_twin: cause.lines.iter().any(|record| matches!(record.fact, Fact::Twin(_))),
     }
 }

@@ -71,6 +71,12 @@ impl Facts {
         if line.text.starts_with("github.com/boltdb/bolt.Open(") || line.text.starts_with("go.etcd.io/bbolt.Open(") {
             facts.setting("opens-database", "");
         }
+        if line.text.starts_with("[signal SIGSEGV") {
+            facts.setting("reads-outside", "");
+        }
+        if line.text.starts_with("github.com/boltdb/bolt.(*freelist).read(") {
+            facts.setting("reads-free-pages", "");
+        }
         facts.entry = catalogue::entry(line);
         match facts.entry.map(|entry| entry.meaning) {
             None | Some(Meaning::Harmless | Meaning::Transient | Meaning::Effect) => {}

@@ -15,7 +15,8 @@ struct Life {
     is_misplaced: bool,
 }
 
-fn is_misdirected(record: &Record) -> bool {
+/// Whether a server got a message for another member.
+pub(crate) fn is_misdirected(record: &Record) -> bool {
     record.fact == Fact::Says(Meaning::WrongAddress) && record.text.contains("mismatch")
 }
 

@@ -455,16 +455,23 @@ fn an_election_without_a_failed_connection_does_not_blame_the_network() {
 
 #[test]
 fn a_leader_that_follows_itself_has_a_wrong_address_for_another_member() {
-    let mixed = report(&[("logs.tar.gz".to_owned(), include_bytes!("../outages/names-swapped.tar.gz").to_vec())]);
+    let mixed = report(&cases::names_swapped().files);
     assert_eq!(mixed.cause.code, Code::WrongAddress, "{}", mixed.text());
+    assert_eq!(mixed.servers.iter().filter(|server| server.has_log).count(), 3);
     let remedy = &cases::with_seed(25103).report().remedy;
     assert!(remedy.contains("prod-vault-81dc"), "{remedy}");
 }
 
 #[test]
-fn a_fault_of_memory_while_the_database_opens_suggests_damage() {
-    let report = report(&[("logs.tar.gz".to_owned(), include_bytes!("../outages/log-damaged.tar.gz").to_vec())]);
-    assert_eq!((report.cause.code, report.cause.certainty), (Code::DataLost, Certainty::Likely), "{}", report.text());
+fn a_fault_of_memory_while_the_database_opens_shows_damage_unless_the_disk_can_have_failed() {
+    let case = cases::with_seed(25146);
+    let with_bus_error = |(name, bytes): &cases::File| {
+        (name.clone(), String::from_utf8_lossy(bytes).replace("SIGSEGV", "SIGBUS").into_bytes())
+    };
+    let other = report(&Vec::from_iter(case.files.iter().map(with_bus_error)));
+    assert_eq!((other.cause.code, other.cause.certainty), (Code::DataLost, Certainty::Likely), "{}", other.text());
+    let report = case.report();
+    assert_eq!((report.cause.code, report.cause.certainty), (Code::DataLost, Certainty::Proved), "{}", report.text());
     // Both crash right after their banners, long before the third server misses them.
     let lines = &report.main_incident().expect("an outage").causes[0].lines;
     assert!(lines.iter().all(|line| line.at.clock().starts_with("19:16:38")), "{}", report.text());
@@ -562,6 +569,18 @@ fn the_link_behind_repeated_needless_elections_comes_first() {
 
 #[test]
 fn a_follower_that_passes_a_newer_term_on_is_not_blamed() {
-    let report = report(&[("logs.tar.gz".to_owned(), include_bytes!("../outages/far-away.tar.gz").to_vec())]);
+    let report = cases::with_seed(26076).report();
     assert!(report.text().contains("etcd-2 asked") && !report.text().contains("etcd-1 asked"), "{}", report.text());
+}
+
+#[test]
+fn the_signal_that_ended_a_server_is_shown() {
+    for (kind, line) in [("majority-quit", "SIGQUIT"), ("leader-aborted", "SIGABRT")] {
+        let has_line = |case: &&Case| case.files.iter().any(|(_, bytes)| String::from_utf8_lossy(bytes).contains(line));
+        let all = Vec::from_iter(cases::recorded().iter().filter(|case| case.kind() == kind).filter(has_line));
+        assert!(!all.is_empty());
+        for case in all {
+            assert!(case.report().text().contains(line), "{}: {}", case.name, case.report().text());
+        }
+    }
 }

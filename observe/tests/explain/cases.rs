@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::env;
 use std::fs;
-use std::io::{Cursor, Read as _};
+use std::io::{Cursor, Read};
 use std::path::Path;
 use std::sync::{LazyLock, OnceLock};
 
@@ -59,21 +59,31 @@ pub(crate) fn in_folder(folder: impl AsRef<Path>) -> Vec<Case> {
     }))
 }
 
+fn unpack(archive: impl Read) -> Vec<Case> {
+    group(tar::Archive::new(archive).entries().expect("an archive").filter_map(|entry| {
+        let (mut entry, mut bytes) = (entry.expect("a file"), Vec::new());
+        entry.read_to_end(&mut bytes).expect("readable");
+        let path = entry.path().expect("a path").to_string_lossy().into_owned();
+        path.split_once('/').map(|(case, name)| (case.to_owned(), (name.to_owned(), bytes)))
+    }))
+}
+
 /// Returns the recordings of `cargo xtask outages`: the packed ones, and those in `RAFTARIUM_NEW_OUTAGES`.
 pub(crate) fn recorded() -> &'static [Case] {
     static CASES: LazyLock<Vec<Case>> = LazyLock::new(|| {
         let packed = fs::read(Path::new(OUTAGES).join("recorded.tar.xz")).expect("the archive");
-        let mut archive = tar::Archive::new(lzma_rust2::XzReader::new(packed.as_slice(), false));
-        let mut cases = group(archive.entries().expect("an archive").filter_map(|entry| {
-            let (mut entry, mut bytes) = (entry.expect("a file"), Vec::new());
-            entry.read_to_end(&mut bytes).expect("readable");
-            let path = entry.path().expect("a path").to_string_lossy().into_owned();
-            path.split_once('/').map(|(case, name)| (case.to_owned(), (name.to_owned(), bytes)))
-        }));
+        let mut cases = unpack(lzma_rust2::XzReader::new(packed.as_slice(), false));
         cases.extend(env::var_os("RAFTARIUM_NEW_OUTAGES").into_iter().flat_map(in_folder));
         cases
     });
     &CASES
+}
+
+/// Returns a recording of swapped names. It has only the logs.
+pub(crate) fn names_swapped() -> Case {
+    let packed = include_bytes!("../outages/names-swapped.tar.gz");
+    let case = unpack(flate2::read::GzDecoder::new(&packed[..])).remove(0);
+    Case { name: "names-swapped".to_owned(), ..case }
 }
 
 /// Returns the recording with this seed.
@@ -101,13 +111,15 @@ impl Case {
 
     /// Whether the logs can't show the injected fault. HashiCorp's servers don't time their disks, and etcd 3.4 names its
     /// advertised address only at its first start. No program tells that only large packets are lost, and Vault starts without
-    /// its `raft.db`, or without free inodes. A short stall of etcd's leader can leave no line.
+    /// its `raft.db`, or without free inodes. A short stall of etcd's leader can leave no line. Logs that end with
+    /// the stop of all servers are those of a planned shutdown.
     pub(crate) fn is_hidden(&self) -> bool {
         !self.name.starts_with("etcd") && self.kind().contains("slow-disk")
             || self.name.starts_with("etcd-3.4") && self.kind() == "addresses-changed"
             || self.kind() == "large-packets-lost"
             || self.name.starts_with("vault") && ["log-deleted", "inodes-exhausted"].contains(&self.kind())
             || self.name == "etcd-3.5.30-leader-starved-13153"
+            || self.name == "etcd-3.5.30-all-stopped-26085"
     }
 
     /// Whether this code is the label of the case, or accepted beside it.

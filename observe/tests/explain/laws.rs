@@ -172,3 +172,17 @@ fn the_order_of_the_files_changes_no_cause_and_no_gap() {
     let failures: Vec<String> = cases::recorded().iter().filter_map(differs).collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
+
+#[test]
+fn no_part_of_the_swapped_names_shows_another_fault() {
+    let case = cases::names_swapped();
+    for seed in 0..30 {
+        let (words, files) = part(&case, &mut Random::new(seed));
+        let Ok(less) = explain(logs(&files).expect("readable files")) else { continue };
+        let mut causes = less.incidents.iter().flat_map(|incident| &incident.causes);
+        // A server was restarted on purpose.
+        let is_true = |code| matches!(code, Code::WrongAddress | Code::NoFault | Code::NotInLog);
+        let proves_another = causes.any(|cause| cause.certainty == Certainty::Proved && !is_true(cause.code));
+        assert!(is_true(less.cause.code) && !proves_another, "{words}: {}", less.cause.text);
+    }
+}

@@ -234,6 +234,14 @@ fn a_remedy_names_the_limit_or_file_of_its_fault() {
 
 #[test]
 fn a_cluster_that_stays_stopped_gets_no_all_clear() {
-    let report = report(&[("logs.tar.gz".to_owned(), include_bytes!("../outages/all-stopped.tar.gz").to_vec())]);
+    let report = with_seed(26085).report();
     assert!(!report.text().contains("Nothing is wrong") && report.remedy.starts_with("Start "), "{}", report.text());
+}
+
+#[test]
+fn the_remedy_fits_the_way_in_which_servers_were_away() {
+    for (seed, words) in [(27072, "look for pauses"), (26092, "Start "), (27029, "Shorten"), (27075, "If ping")] {
+        let remedy = &with_seed(seed).report().remedy;
+        assert!(remedy.contains(words), "{seed}: {remedy}");
+    }
 }

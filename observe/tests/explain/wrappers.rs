@@ -160,7 +160,9 @@ fn a_merged_file_keeps_its_doubts_under_a_numbered_name() {
 fn no_recording_gets_another_answer_in_a_wrapper() {
     const BYTES: usize = 20 << 20;
     let mut cases = cases();
-    cases.extend(cases::recorded().iter().map(|case| (case.name.clone(), case.files.clone())));
+    cases.extend(
+        cases::recorded().iter().chain([&cases::names_swapped()]).map(|case| (case.name.clone(), case.files.clone())),
+    );
     let count = std::env::var("RAFTARIUM_WRAPPERS").ok().map(|count| count.parse().expect("a number"));
     let count =
         count.unwrap_or(BYTES / cases.iter().map(|(_, files)| size(files)).sum::<usize>()).clamp(1, FORMS.len());

@@ -8,6 +8,7 @@ use crate::explain::fault::Fault;
 use crate::explain::incident::Mark;
 use crate::explain::record::Record;
 use crate::explain::servers::{is_any, is_local};
+use crate::explain::systems::System;
 use crate::explain::words::list;
 use crate::moment::{Moment, SECOND};
 
@@ -22,7 +23,7 @@ pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
             registered_locally(case),
         ]);
     }
-    all.extend([wrong_port(case), moved(case), misled(case), follows_itself(case)]);
+    all.extend([wrong_port(case), moved(case), misled(case), follows_itself(case).or_else(|| deposes_itself(case))]);
     let check = |candidate: Candidate<'a>| candidate.check("the list of members, beside the address of each server");
     all.into_iter().flatten().map(check).collect()
 }
@@ -232,6 +233,25 @@ fn follows_itself<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         let others = (0..case.cluster.servers.all.len()).filter(|other| *other != me);
         follows.then(|| Candidate::new(Fault::Misnamed, Proof::Implied, text, [step, record]).on(others).on_all())
     })
+}
+
+/// New leaders step down at once, again and again, without a line about the reason. Their first entries do that to them.
+fn deposes_itself<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let wins =
+        case.find(|fact| case.cluster.system != System::Etcd && matches!(fact, Fact::Role { role: Role::Leader, .. }));
+    let steps = Vec::from_iter(wins.into_iter().filter_map(|(me, win)| {
+        let later = case.server(me).between(win.at.0, win.at.0 + SECOND / 50).iter();
+        let mut later = later.skip_while(|line| !std::ptr::eq(*line, win)).skip(1);
+        let next =
+            later.find(|line| !line.fact.describes() && !matches!(line.fact, Fact::Reachable(_) | Fact::Leads))?;
+        matches!(next.fact, Fact::Role { role: Role::Follower, .. }).then_some([win, next])
+    }));
+    let text = format!(
+        "A new leader stepped down at once {} times, and no line names a reason. This happens if its entries for another member come back to it, because that member's name leads to the wrong address.",
+        steps.len()
+    );
+    let all = 0..case.cluster.servers.all.len();
+    (steps.len() > 1).then(|| Candidate::new(Fault::Misnamed, Proof::Implied, text, steps.concat()).on(all).on_all())
 }
 
 /// A server runs and listens at another port than the others call.

@@ -125,6 +125,9 @@ fn certificate<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         found.iter().any(is_peer) || stops,
         case.trouble.to.is_none() && lasts || why.is_flaw() && case.led.is_none(),
     ) {
+        (true, _) if why == Failure::OtherName && found.iter().any(|said| is_for_sibling(&said.1.text)) => {
+            Proof::Implied
+        }
         (true, _) => Proof::Shown,
         (false, true) => Proof::Implied,
         (false, false) => Proof::Hinted,
@@ -144,6 +147,15 @@ fn certificate<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let misdirected = super::addresses::misdirected(case).into_iter().filter(|_| why == Failure::OtherName);
     let candidate = candidate.against(misdirected.map(|(.., record)| record));
     Some(candidate.check("the certificate on Raft's port of each server (openssl s_client -connect)"))
+}
+
+/// Whether a certificate is for another host of the same domain. Then the name may lead to the wrong server.
+fn is_for_sibling(line: &str) -> bool {
+    let names = line.split_once("is valid for ").and_then(|(_, rest)| rest.split_once(", not "));
+    names.is_some_and(|(valid, wanted)| {
+        let domain = wanted.split(['"', ' ']).next().and_then(|host| host.split_once('.')).map(|(_, domain)| domain);
+        valid.split(", ").filter_map(|host| host.split_once('.')).any(|(_, other)| Some(other) == domain)
+    })
 }
 
 /// The name of a server has no address.

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use super::case::{Case, Said};
-use crate::explain::fact::{Fact, Failure, Role};
+use crate::explain::fact::{Denial, Fact, Failure, Role};
 use crate::explain::record::Record;
 use crate::explain::systems::System;
 use crate::moment::{Moment, SECOND};
@@ -23,6 +23,9 @@ pub(super) fn find<'a>(case: &Case<'a>, server: usize, since: Moment) -> Option<
         .any(|said| matches!(said.1.fact, Fact::Unreachable { why: Failure::NoConnect | Failure::NoHost, .. }))
     {
         return None;
+    }
+    if let Some(lease) = overlong_lease(case, server, leader) {
+        return Some(lease);
     }
     let is_timeout = |fact: &Fact| matches!(fact, Fact::Lost { .. } | Fact::Role { role: Role::Candidate, .. });
     let complains = |(me, record): &Said<'a>| {
@@ -54,6 +57,18 @@ pub(super) fn find<'a>(case: &Case<'a>, server: usize, since: Moment) -> Option<
         case.during().filter(complains).map(|said| said.1).filter(|own| own.at.0 % SECOND != 0).take(20).collect();
     let last = own.iter().map(|own| own.until).max()?;
     own.iter().all(has_woken).then_some((own[0], last))
+}
+
+/// Returns the refusals of a follower whose lease for its old leader outlasts any timeout. etcd counts the lease in
+/// ticks, which stop with the program. The leader's heartbeats had ended before its first request for a vote.
+fn overlong_lease<'a>(case: &Case<'a>, server: usize, leader: usize) -> Option<(&'a Record, Moment)> {
+    let own = case.during().filter(|said| said.0 == server && case.cluster.system == System::Etcd).map(|said| said.1);
+    let mut refusals = own.take_while(|line| !matches!(line.fact, Fact::Role { .. })).filter(
+        |line| matches!(&line.fact, Fact::Denied { peer, why: Denial::HasLeader } if case.named(peer) == Some(leader)),
+    );
+    let first = refusals.next()?;
+    let last = refusals.last().unwrap_or(first).at;
+    (last.0 - first.at.0 > 3 * case.cluster.timeout() + SECOND).then_some((first, last))
 }
 
 /// Whether a majority gets the leader's refusals at the moment at which it steps down for lack of one.

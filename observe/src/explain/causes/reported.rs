@@ -10,6 +10,7 @@ use crate::explain::fact::{Fact, Role};
 use crate::explain::fault::Fault;
 use crate::explain::record::Record;
 use crate::explain::systems::System;
+use crate::explain::twins::is_misdirected;
 use crate::explain::words::message;
 use crate::moment::SECOND;
 
@@ -102,8 +103,9 @@ fn reported<'a>(
         found.extend(case.leader().and_then(|leader| Some((leader, case.removal(leader)?))));
     }
     // At a loopback address, a server gets the messages that it sends to another member.
-    if *meaning == Meaning::WrongAddress && case.trouble.is_outage() && registered_locally(case).is_some() {
-        found.retain(|said| !said.1.text.contains("mismatch member"));
+    let has_misdirected = found.iter().any(|said| is_misdirected(said.1));
+    if has_misdirected && case.trouble.is_outage() && registered_locally(case).is_some() {
+        found.retain(|said| !is_misdirected(said.1));
     }
     // Vault says so at each start and stop.
     if *meaning == Meaning::Sealed {
@@ -155,17 +157,27 @@ fn reported<'a>(
 
 /// BoltDB trusts the positions in its file, so damage can make it read beyond the end.
 fn unreadable<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
-    let stack = |(server, crash): Said<'a>| {
+    let below = |(server, crash): Said<'a>, wanted: &str| {
         let mut later = case.server(server).between(crash.at.0, crash.at.0 + SECOND).iter();
-        let frame = later.find(|line| matches!(line.fact, Fact::Setting { key: "opens-database", .. }))?;
-        crash.text.contains("fatal error: fault").then_some(((server, crash), frame))
+        later.find(|line| matches!(line.fact, Fact::Setting { key, .. } if key == wanted))
+    };
+    let stack = |crash: Said<'a>| {
+        let frame = below(crash, "opens-database").filter(|_| crash.1.text.contains("fatal error: fault"))?;
+        Some((crash, below(crash, "reads-free-pages").unwrap_or(frame)))
     };
     let (found, frames): (Vec<Said<'a>>, Vec<_>) =
         case.find(|fact| *fact == Fact::Crashes).into_iter().filter_map(stack).unzip();
     found.first()?;
     let servers: BTreeSet<usize> = found.iter().map(|said| said.0).collect();
-    let text = format!("{} crashed while opening the database, so its file seems damaged.", case.names(&servers));
-    let candidate = Candidate::new(Fault::Damaged, Proof::Implied, text, found.iter().map(|said| said.1).chain(frames));
+    // The length of this list comes from the file. An error of the disk would raise SIGBUS.
+    let overruns = |crash: &Said<'a>| below(*crash, "reads-outside").and(below(*crash, "reads-free-pages")).is_some();
+    let (proof, result) = if found.iter().all(overruns) {
+        (Proof::Shown, ": its list of free pages reaches beyond the file. So the file is damaged")
+    } else {
+        (Proof::Implied, ", so its file seems damaged")
+    };
+    let text = format!("{} crashed while opening the database{result}.", case.names(&servers));
+    let candidate = Candidate::new(Fault::Damaged, proof, text, found.iter().map(|said| said.1).chain(frames));
     let candidate = candidate.on(servers).check("bbolt check on a copy of the file");
     Some(candidate.marking(&found, |_| "data damaged".to_owned()))
 }

@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 
 use super::{Candidate, Case, Proof, packets};
-use crate::explain::fact::{Fact, Role};
+use crate::explain::fact::{Denial, Fact, Role};
 use crate::explain::fault::Fault;
 use crate::explain::incident::Mark;
 use crate::explain::record::Record;
+use crate::explain::systems::System;
 use crate::moment::SECOND;
 
 /// Elections within this time can have the same reason.
@@ -34,6 +35,7 @@ fn disruptive<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         askers.contains(server) || lines.any(|line| matches!(line.fact, Fact::Role { role: Role::Candidate, .. }))
     };
     let by = case.named(peer).filter(has_asked).or(askers.first().copied()).or(case.named(peer));
+    let is_guess = by != case.named(peer) && askers.iter().any(|asker| Some(*asker) != by);
     // If the newer term has a majority, the others had lost the leader before.
     let elected = case.during().filter(|(me, record)| {
         let wins = matches!(record.fact, Fact::Role { role: Role::Leader, .. });
@@ -55,7 +57,7 @@ fn disruptive<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let is_unseen = denied.is_empty() && by.is_none_or(|by| !case.server(by).has_log);
     let proof = match (
         is_unseen || follows_at_once && denied.is_empty() || has_pre_vote || !against.is_empty(),
-        denied.is_empty(),
+        denied.is_empty() || is_guess,
     ) {
         (true, _) => Proof::Hinted,
         (false, true) => Proof::Implied,
@@ -83,7 +85,8 @@ pub(super) fn bad_link<'a>(case: &Case<'a>, election: &Candidate<'a>) -> Option<
         Fact::NoContact { peer, .. } => case.named(peer) == Some(by),
         Fact::Unreachable { peer, why } => why.is_silent() && case.named(peer) == Some(by),
         _ => false,
-    })?;
+    });
+    let missed = missed.or_else(|| unanswered(case, election))?;
     let asks = before(by).find(|line| matches!(line.fact, Fact::Lost { .. }) && line.at > led.from)?;
     // A server that wakes up from a stall is heard at once.
     let is_heard =
@@ -107,8 +110,31 @@ pub(super) fn bad_link<'a>(case: &Case<'a>, election: &Candidate<'a>) -> Option<
     })
 }
 
-/// Whether the server of this election troubles another leader, too. Then its return was not the end of its fault.
-pub(super) fn repeats(case: &Case<'_>, election: &Candidate<'_>) -> bool {
+/// Returns the line with which the server of this election asks for votes again, because the leader's refusal hasn't arrived.
+fn unanswered<'a>(case: &Case<'a>, election: &Candidate<'_>) -> Option<&'a Record> {
+    // Only etcd logs each answer.
+    let &by = election.servers.first().filter(|_| case.cluster.system == System::Etcd)?;
+    let (_, refusal) = case.during().find(|(me, line)| {
+        let is_refusal =
+            matches!(&line.fact, Fact::Denied { peer, why: Denial::OldLog } if case.named(peer) == Some(by));
+        is_refusal && case.leader() == Some(*me)
+    })?;
+    let is_contact = |line: &Record| {
+        line.fact.sender().is_some_and(|peer| case.named(peer) != Some(by)) || matches!(line.fact, Fact::Follows { .. })
+    };
+    let later = case.server(by).between(refusal.at.0 - SECOND, refusal.at.0 + NEAR).iter();
+    let asks = |line: &&Record| line.at > refusal.at && matches!(line.fact, Fact::Role { role: Role::Candidate, .. });
+    // The first request can cross the answer.
+    later.take_while(|line| !is_contact(line)).filter(asks).nth(1)
+}
+
+/// Whether the fault of this election's server goes on after its return.
+pub(super) fn lasts(case: &Case<'_>, election: &Candidate<'_>) -> bool {
+    repeats(case, election) || unanswered(case, election).is_some()
+}
+
+/// Whether the server of this election troubles another leader, too.
+fn repeats(case: &Case<'_>, election: &Candidate<'_>) -> bool {
     let Some((newer, this)) = election.lines.first().zip(case.led) else { return false };
     case.cluster.history.leaders.iter().filter(|led| led.from != this.from).any(|led| {
         let (from, to) = (led.from.0.max(newer.at.0 - NEAR), led.to.0.min(newer.at.0 + NEAR));

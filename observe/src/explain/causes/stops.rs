@@ -6,7 +6,7 @@ use super::absence::{Absence, Away};
 use super::majority::too_few;
 use super::{Candidate, Case, Proof};
 use crate::explain::fact::{Fact, Failure, Role};
-use crate::explain::fault::Fault;
+use crate::explain::fault::{Fault, Manner};
 use crate::explain::incident::Mark;
 use crate::explain::record::Record;
 use crate::explain::states::START;
@@ -16,6 +16,8 @@ use crate::moment::SECOND;
 
 /// More stops than this within ten minutes are no planned restart.
 const OFTEN: usize = 2;
+/// The lines of a start and of the next election end within this time.
+const LAST_WORDS: i64 = 5 * SECOND;
 const SUPERVISOR: &str = "the log of the program that starts and stops it: kubelet, systemd or Docker";
 
 pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
@@ -52,7 +54,19 @@ pub(super) fn about<'a>(
     let marks: Vec<Mark> = absent.iter().map(mark).collect();
     let measured = marks.iter().map(|mark| mark.to.0 - mark.from.0).min();
     let candidate = Candidate::new(fault, proof, text, absent.iter().flat_map(|absence| absence.lines()));
-    Candidate { marks, measured, ..candidate.on(servers(absent)) }
+    // If a log ends right after the start that followed a kill, the next kill may have ended it.
+    let is_last_word = |absence: &Absence<'a>| {
+        let server = case.server(absence.server);
+        let start = server.records.iter().rfind(|line| line.fact == Fact::Starts);
+        let life = start.zip(server.span).map(|(start, (_, end))| end.0 - start.until.0);
+        absence.away == Away::Vanished && life.is_some_and(|life| life < LAST_WORDS)
+    };
+    let manner = if absent.iter().any(|absence| absence.restarts > 0 || is_last_word(absence)) {
+        Some(Manner::EndedAgain)
+    } else {
+        absent.iter().any(|absence| absence.away == Away::Slept).then_some(Manner::StoodStill)
+    };
+    Candidate { marks, measured, manner, ..candidate.on(servers(absent)) }
 }
 
 pub(super) fn servers(absent: &[&Absence<'_>]) -> BTreeSet<usize> {
@@ -150,10 +164,11 @@ fn planned<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let returning =
         together(case).into_iter().filter(|absence| absence.to.is_some() && stopped.contains(&absence.server));
     let staying = case.absent.iter().filter(|absence| absence.to.is_none() && stopped.contains(&absence.server));
+    let is_shutdown =
+        case.knows_voters() && staying.filter(|absence| case.is_member(absence.server)).count() >= case.too_many();
     let (proof, text) = if case.voters() > 1 && returning.count() >= case.too_many() {
         (Proof::Implied, text + " They were down at the same time, so writes had to wait.")
-    } else if case.knows_voters() && staying.filter(|absence| case.is_member(absence.server)).count() >= case.too_many()
-    {
+    } else if is_shutdown {
         (Proof::Implied, text + " The cluster takes no writes until a later start, which these logs don't show.")
     } else {
         (Proof::Shown, text)

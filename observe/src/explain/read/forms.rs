@@ -230,8 +230,15 @@ pub(super) fn bare(text: &str, style: Style) -> Line<'_> {
 pub(super) fn grave(text: &str) -> Option<Level> {
     let starts = |all: &[&str]| all.iter().any(|start| text.starts_with(start));
     let error = text.strip_prefix("Error ");
-    if starts(&["panic: ", "fatal error: ", "==> Error", "==> Failed", "error verifying flags"])
-        || error.is_some_and(|error| AT_START.iter().any(|word| error.starts_with(word)))
+    if starts(&[
+        "panic: ",
+        "fatal error: ",
+        "SIGQUIT: quit",
+        "SIGABRT: abort",
+        "==> Error",
+        "==> Failed",
+        "error verifying flags",
+    ]) || error.is_some_and(|error| AT_START.iter().any(|word| error.starts_with(word)))
     {
         Some(Level::Fatal)
     } else if error.is_some() || starts(&["Error: "]) {

@@ -166,7 +166,9 @@ fn has_echo(entries: &[Entry<'_>]) -> bool {
         |pair: &&[&Entry<'_>]| pair[0].line.text == pair[1].line.text && (1..SECOND / 2).contains(&apart(pair));
     // A single server that was cut off can hear of two elections at once, but not of its first one.
     let begins_alone = announcements.windows(2).next().is_some_and(|pair| apart(pair) > 5 * SECOND);
-    announcements.windows(2).filter(is_echo).count() > usize::from(begins_alone)
+    let has_one_start =
+        || entries.iter().filter(|entry| entry.line.text.starts_with("initial configuration")).count() == 1;
+    announcements.windows(2).filter(is_echo).count() > usize::from(begins_alone) && !(begins_alone && has_one_start())
 }
 
 /// Whether the same message gives its writer different names.

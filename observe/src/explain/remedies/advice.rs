@@ -5,7 +5,7 @@ use super::plan::Plan;
 use super::shell::{Word, sh};
 use super::{etcd, hashicorp, recovery, timeouts};
 use crate::explain::fact::Failure;
-use crate::explain::fault::{Fault, Health, Member};
+use crate::explain::fault::{Fault, Health, Manner, Member};
 use crate::explain::systems::System;
 
 /// The logs can't tell a frozen server from a dead one.
@@ -58,10 +58,7 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
             }
         }
         Fault::Stalled(pause) => {
-            let text = format!(
-                "On {who}, look for pauses of the virtual machine, stolen processor time, swapping, and limits of the container."
-            );
-            plan.run(&affected, text, [sh("vmstat 1 5", &[])]);
+            look_for_pauses(plan);
             plan.say("Give the server its own processors.");
             timeouts::outlast(plan, pause);
         }
@@ -97,7 +94,7 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
                 plan.say(format!("Look for a firewall, a changed route, or a broken link in front of {who}."));
             }
             plan.say(format!("Keep {port} open between all servers, in both directions."));
-            plan.say("If ping between the servers takes more than half of the election timeout, use a faster link, or raise the timeout to ten round trips.");
+            plan.say(timeouts::PING);
         }
         Fault::NameResolution | Fault::Misnamed => {
             let hosts = affected.iter().filter_map(|member| Word::new(member.address.as_ref()?.rsplit_once(':')?.0));
@@ -157,6 +154,12 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
     }
 }
 
+fn look_for_pauses(plan: &mut Plan<'_>) {
+    let affected = plan.cluster.affected();
+    let text = "look for pauses of the virtual machine, stolen processor time, swapping, and limits of the container";
+    plan.run(&affected, format!("On {}, {text}.", names(&affected)), [sh("vmstat 1 5", &[])]);
+}
+
 /// Returns the affected servers that aren't back.
 fn waiting<'a>(plan: &Plan<'a>) -> Vec<&'a Member> {
     let cluster = plan.cluster;
@@ -203,14 +206,25 @@ fn down(plan: &mut Plan<'_>) {
         plan.resume(&away, "The cluster takes writes, but the next failure can stop it.");
     } else if !cluster.serves && !is_data && away.is_empty() && !affected.is_empty() {
         // Their logs end without a sign of a stop.
-        plan.resume(&affected, "Skip a server that already runs.");
+        if cluster.manner.is_none() {
+            plan.resume(&affected, "Skip a server that already runs.");
+        }
     } else if !(cluster.serves || is_data && away.is_empty()) {
         plan.resume(&away, "Use the same data folder and address as before.");
     }
     if !cluster.serves && away.iter().any(|member| member.health == Health::Unknown) {
         plan.say(RESUME);
     }
-    plan.say(format!("Find out why {} stopped.", names(&affected)));
+    if cluster.manner == Some(Manner::StoodStill) {
+        look_for_pauses(plan);
+    } else {
+        plan.say(format!("Find out why {} stopped.", names(&affected)));
+    }
+    if cluster.manner == Some(Manner::EndedAgain) {
+        plan.say("Look for an impatient liveness probe or watchdog, and for a limit of memory.");
+        let all = cluster.those(|member| member.health != Health::BadData);
+        plan.resume(&all, "Skip a server that already runs. One that was killed again has left no line.");
+    }
     if !cluster.serves && !is_data && cluster.left(&away) > 0 && !cluster.has_majority(&away) {
         let guide =
             if cluster.system == System::Etcd { "etcd's disaster recovery" } else { "a recovery with peers.json" };

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::shell::Word;
-use crate::explain::fault::{Fault, Health, Member, Situation};
+use crate::explain::fault::{Fault, Health, Manner, Member, Situation};
 use crate::explain::incident::Settings;
 use crate::explain::systems::System;
 use crate::explain::words::list;
@@ -32,6 +32,7 @@ pub(super) struct Cluster<'a> {
     pub(super) serves: bool,
     pub(super) is_corrupt: bool,
     pub(super) has_twin: bool,
+    pub(super) manner: Option<Manner>,
     version: Option<[u32; 3]>,
 }
 
@@ -50,6 +51,7 @@ impl<'a> Cluster<'a> {
             serves: situation.serves && !is_split,
             is_corrupt: situation.is_corrupt,
             has_twin: situation.has_twin,
+            manner: situation.manner,
             version: situation.version.as_deref().and_then(version),
         }
     }

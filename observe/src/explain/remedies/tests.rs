@@ -95,6 +95,7 @@ fn situation((system, version, data): Install, states: &str) -> Situation {
         serves: false,
         is_corrupt: false,
         has_twin: false,
+        manner: None,
     }
 }
 

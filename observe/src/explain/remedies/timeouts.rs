@@ -11,6 +11,8 @@ use crate::moment::SECOND;
 const MILLISECOND: i64 = SECOND / 1000;
 /// Above this election timeout, a real crash would cost more than the pauses do.
 const BEARABLE: i64 = 10 * SECOND;
+/// The logs often can't tell a slow link from a broken one.
+pub(super) const PING: &str = "If ping between the servers takes more than half of the election timeout, use a faster link, or raise the timeout to ten round trips.";
 
 /// Returns the election timeout of the logs, or else the default.
 fn current(cluster: &Cluster<'_>) -> i64 {
@@ -51,8 +53,11 @@ pub(super) fn latency(plan: &mut Plan<'_>, trip: i64) {
     if now < wanted.min(longest) {
         set(plan, wanted, "A crashed leader is then replaced more slowly.");
     }
-    if now >= wanted || wanted > longest {
-        plan.say(format!("Shorten the round trip of {} between the servers.", length(trip)));
+    if now >= wanted || wanted > longest.min(BEARABLE) {
+        plan.say(format!(
+            "Shorten the round trip of {} between the servers. Each write waits at least that long.",
+            length(trip)
+        ));
     }
 }
 
@@ -95,4 +100,5 @@ pub(super) fn disruption(plan: &mut Plan<'_>) {
     }
     let who = names(&cluster.affected());
     plan.say(format!("Find out why {who} lost contact with the leader. Stop any server that is no member any more."));
+    plan.say(PING);
 }
