@@ -60,18 +60,9 @@ impl View {
         let rank = |server: &&ServerView| {
             let leads = (server.role == Some(Role::Leader)).then_some(server.term);
             let last = last(server);
-            (leads, last.term, last.index, server.term, !server.membership.voters().is_empty())
+            (has_majority(server), leads, last.term, last.index, server.term, !server.membership.voters().is_empty())
         };
-        let best = |wanted: &dyn Fn(&ServerView) -> bool| {
-            self.servers.iter().filter(|server| runs(server) && wanted(server)).max_by_key(rank)
-        };
-        // The best of all usually has a majority, and counting it for each server is slow.
-        let of_all = best(&|_| true);
-        let centre = of_all
-            .filter(|server| has_majority(server))
-            .or_else(|| best(&has_majority))
-            .or(of_all)
-            .or(self.servers.first());
+        let centre = self.servers.iter().filter(runs).max_by_key(rank).or(self.servers.first());
         let committed = self.servers.iter().map(|server| server.commit).max().unwrap_or(LogIndex::ZERO);
         let servers = self.servers.iter().map(|server| {
             let linked = centre.is_some_and(|centre| !is_cut(centre.id, server.id) && !is_cut(server.id, centre.id));
