@@ -128,7 +128,7 @@ fn unanswered<'a>(case: &Case<'a>, election: &Candidate<'_>) -> Option<&'a Recor
     later.take_while(|line| !is_contact(line)).filter(asks).nth(1)
 }
 
-/// Whether the fault of this election's server goes on after its return.
+/// Whether the server that forced this election still has its fault afterwards.
 pub(super) fn lasts(case: &Case<'_>, election: &Candidate<'_>) -> bool {
     repeats(case, election) || unanswered(case, election).is_some()
 }
