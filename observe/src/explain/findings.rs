@@ -64,8 +64,19 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
             let pause = trouble.times(cluster).0.0 - outage.times(cluster).1.0;
             outage.is_outage() && (0..60 * SECOND).contains(&pause) && other.causes.iter().any(is_same)
         });
+        // One absence can span several troubles.
+        let is_told = matches!(cause.fault, Fault::Passed | Fault::Unknown)
+            && troubles.iter().zip(&verdicts).any(|(earlier, other)| {
+                let (other, _) = &other.causes[0];
+                let first = |cause: &Candidate<'_>| cause.lines.first().map(|line| line.place);
+                earlier.times(cluster).1 < trouble.times(cluster).1
+                    && (other.fault.code() != Code::NoFault || cause.fault == Fault::Passed)
+                    && (first(other), &other.servers) == (first(cause), &cause.servers)
+            });
         trouble.is_outage()
-            || !goes_on && (!cause.marks.is_empty() || cause.fault != Fault::Passed && !cause.lines.is_empty())
+            || !goes_on
+                && !is_told
+                && (!cause.marks.is_empty() || cause.fault != Fault::Passed && !cause.lines.is_empty())
     };
     let writer = Writer { cluster, files, serves, has_doubts: !doubts.is_empty(), remedies: RefCell::default() };
     let mut news: Vec<(&Trouble, &Verdict<'_>)> = troubles.iter().zip(&verdicts).filter(is_news).collect();

@@ -4,6 +4,7 @@ use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
 use crate::explain::fact::{Fact, Role};
+use crate::explain::systems::VAULT_STARTS;
 use crate::moment::{Moment, SECOND};
 
 /// A fact that comes again within this time is one record.
@@ -134,7 +135,7 @@ impl Records {
 
     fn add(&mut self, record: Record) {
         match &record.fact {
-            Fact::Starts if self.is_starting(record.at) => return,
+            Fact::Starts if self.is_starting(&record) => return,
             // Vault announces its shutdown in a line without a time.
             Fact::Sealed => {
                 if let Some(stop) = self.all.last_mut().filter(|last| last.fact == Fact::Stops) {
@@ -171,10 +172,13 @@ impl Records {
     }
 
     /// Whether the program has just started. It writes several lines that say so.
-    fn is_starting(&self, now: Moment) -> bool {
+    fn is_starting(&self, start: &Record) -> bool {
         let ends = |fact: &Fact| matches!(fact, Fact::Role { .. } | Fact::Crashes | Fact::Stops | Fact::Killed);
         let mut since = self.all.iter().rev().take(4 * NEAR).take_while(|known| !ends(&known.fact));
-        since.any(|known| known.fact == Fact::Starts && now.0 - known.at.0 < 2 * TOGETHER)
+        since.find(|known| known.fact == Fact::Starts).is_some_and(|known| {
+            let is_again = [known, start].iter().all(|line| line.text.contains(VAULT_STARTS));
+            start.at.0 - known.at.0 < if is_again { SECOND } else { 2 * TOGETHER }
+        })
     }
 
     /// Adds a repetition to its record. Returns `false` if it is news.

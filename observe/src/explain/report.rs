@@ -5,7 +5,7 @@ use serde::Serialize;
 use crate::explain::answer::{Certainty, Code};
 use crate::explain::cluster::Cluster;
 use crate::explain::fact::Fact;
-use crate::explain::incident::{Effect, Incident, Settings};
+use crate::explain::incident::{Incident, Settings};
 use crate::explain::leadership::Leadership;
 use crate::explain::read::{Log, Reading};
 use crate::explain::record::Record;
@@ -13,7 +13,7 @@ use crate::explain::servers::Servers;
 use crate::explain::states::State;
 use crate::explain::systems::System;
 use crate::explain::warnings::Warning;
-use crate::explain::words::count;
+use crate::explain::words::overall;
 use crate::explain::{clocks, findings, remedies, troubles};
 use crate::moment::Moment;
 
@@ -198,15 +198,7 @@ pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
     let cluster = Cluster::new(servers, system);
     let findings::Findings { incidents, warnings, answer, main } = findings::find(&cluster, &names, &doubts);
     let gaps = troubles::gaps(&cluster).map(|(start, to)| Outage { from: start.map(|start| start.best), to });
-    let outages = incidents.iter().filter(|incident| incident.effect != Effect::SomeServers).count();
-    let headline = match main.map(|main| &incidents[main]).filter(|main| main.effect != Effect::SomeServers) {
-        Some(main) if outages > 1 => format!("{}, in one of {outages} outages", main.headline),
-        Some(main) => main.headline.clone(),
-        None if outages > 0 => {
-            format!("These logs show {}, and this fault", count(outages as u64, "outage", "outages"))
-        }
-        None => "These logs show no time without a leader".to_owned(),
-    };
+    let headline = overall(&incidents, main);
     Ok(Report {
         system: cluster.version().map_or_else(|| system.to_string(), |version| format!("{system} {version}")),
         headline,

@@ -46,6 +46,7 @@ pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situ
                 health(cluster, place)
             },
             affected,
+            led: cluster.history.leaders.iter().rfind(|led| led.leader == place).map(|led| led.from),
         }
     };
     let mut settings = cluster.settings();

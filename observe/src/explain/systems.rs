@@ -10,6 +10,9 @@ use crate::explain::fact::Fact;
 use crate::explain::read::line::{Level, Line, Style};
 use crate::explain::scan::{number, split};
 
+/// Vault writes this once, in its first line with a time.
+pub(crate) const VAULT_STARTS: &str = "proxy environment";
+
 /// A program that uses Raft.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum System {

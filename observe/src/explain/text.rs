@@ -8,6 +8,7 @@ use crate::explain::hide::replaced;
 use crate::explain::incident::{Diagnosis, Effect, Incident};
 use crate::explain::report::{Doing, Lane, Outage, Quote, Report, Stretch};
 use crate::explain::servers::is_id;
+use crate::explain::systems::VAULT_STARTS;
 use crate::explain::words::{length, message};
 use crate::explain::{remedies, warnings};
 use crate::moment::{Moment, SECOND};
@@ -19,6 +20,8 @@ const NAME: usize = 14;
 const NO_LEADER: &str = "no leader";
 /// The number of further incidents that the text lists.
 const OTHERS: usize = 8;
+/// The lines that show a start without saying so.
+const FIRST_LINES: [&str; 2] = [VAULT_STARTS, "server has been already initialized"];
 
 impl Report {
     /// Returns the report as text with lines of up to 80 columns.
@@ -114,7 +117,8 @@ impl Report {
     pub fn said(&self, line: &Quote) -> String {
         let servers =
             self.servers.iter().flat_map(|lane| lane.names.iter().filter(|name| is_id(name)).map(move |id| (id, lane)));
-        servers.fold(message(&line.text), |text, (id, lane)| replaced(&text, id, &lane.name))
+        let said = servers.fold(message(&line.text), |text, (id, lane)| replaced(&text, id, &lane.name));
+        if FIRST_LINES.iter().any(|first| said.starts_with(first)) { said + " (a new start)" } else { said }
     }
 
     /// Returns the time of an outage: `21 Dec, from 19:30:48.595 to 19:31:07.800 (19.2 s)`.

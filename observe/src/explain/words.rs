@@ -1,7 +1,7 @@
 //! The small parts of sentences: lengths, lists, headlines, and the messages of lines.
 
 use crate::explain::cluster::Cluster;
-use crate::explain::incident::Effect;
+use crate::explain::incident::{Effect, Incident};
 use crate::explain::read::line::{Line, quoted};
 use crate::explain::states::{Span, State};
 use crate::explain::troubles::Trouble;
@@ -55,12 +55,16 @@ pub(crate) fn headline(cluster: &Cluster, trouble: &Trouble) -> String {
     let is_alone = |(_, spans): &(_, &Vec<Span>)| spans.last().is_some_and(|span| span.state == State::Without);
     let mut seekers = cluster.servers.all.iter().zip(&cluster.history.spans).filter(is_alone).map(|(server, _)| server);
     let alone = alone.or(seekers.next().filter(|_| goes_on && seekers.next().is_none()));
+    let (from, to) = trouble.times(cluster);
+    let inside = cluster.history.leaders.iter().filter(|led| from < led.from && led.to <= to);
+    let led: i64 = inside.map(|led| led.to.0 - led.from.0).sum();
+    let leader = if led > (to.0 - from.0) / 10 { "stable leader" } else { "leader" };
     let harm = match (trouble.effect, alone) {
         (Effect::SomeServers, _) => return "No outage of the whole cluster is in these logs".to_owned(),
         (Effect::Split, _) => "The servers have different data".to_owned(),
         (Effect::NoWrites, _) => "Writes failed or waited".to_owned(),
-        (Effect::NoLeader, Some(server)) => format!("{} saw no leader", server.label),
-        (Effect::NoLeader, None) => "No leader".to_owned(),
+        (Effect::NoLeader, Some(server)) => format!("{} saw no {leader}", server.label),
+        (Effect::NoLeader, None) => format!("No {leader}"),
     };
     match (trouble.start, trouble.to) {
         (Some(start), Some(to)) => {
@@ -77,6 +81,25 @@ pub(crate) fn headline(cluster: &Cluster, trouble: &Trouble) -> String {
         (Some(start), None) => format!("{harm} since {}", start.best.clock()),
         (None, Some(to)) => format!("{harm} until {}", to.clock()),
         (None, None) => format!("{harm} in all of this time"),
+    }
+}
+
+/// Returns the headline of a report. The `main` outage needn't be the longest, because it can have caused the others.
+pub(crate) fn overall(incidents: &[Incident], main: Option<usize>) -> String {
+    let is_outage = |incident: &&Incident| incident.effect != Effect::SomeServers;
+    let outages = incidents.iter().filter(is_outage).count();
+    match main.map(|main| &incidents[main]).filter(is_outage) {
+        Some(main) if outages > 1 => {
+            let longest = incidents.iter().filter(is_outage).filter_map(|one| Some(one.to?.0 - one.from?.0)).max();
+            let own = main.to.zip(main.earliest).map_or(i64::MAX, |(to, from)| to.0 - from.0 + SECOND);
+            let longer = longest.filter(|time| *time > own).map(|time| format!(" (another took {})", length(time)));
+            format!("{}, in one of {outages} outages{}", main.headline, longer.unwrap_or_default())
+        }
+        Some(main) => main.headline.clone(),
+        None if outages > 0 => {
+            format!("These logs show {}, and this fault", count(outages as u64, "outage", "outages"))
+        }
+        None => "These logs show no time without a leader".to_owned(),
     }
 }
 

@@ -5,5 +5,6 @@ mod cases;
 mod laws;
 mod parts;
 mod remedies;
+mod sentences;
 mod times;
 mod wrappers;

@@ -245,3 +245,15 @@ fn the_remedy_fits_the_way_in_which_servers_were_away() {
         assert!(remedy.contains(words), "{seed}: {remedy}");
     }
 }
+
+#[test]
+fn a_new_cluster_begins_with_the_last_leader() {
+    let text = text(with_seed(28202).report());
+    assert!(text.contains("These steps call it alder") && text.matches("endpoint status").count() == 2, "{text}");
+}
+
+#[test]
+fn no_timeout_is_advised_against_a_pause_that_can_have_been_long() {
+    let text = text(with_seed(28079).report());
+    assert!(text.contains("look for pauses") && !text.contains("stopgap"), "{text}");
+}

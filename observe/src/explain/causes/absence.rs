@@ -435,6 +435,8 @@ fn down<'a>(case: &Case<'a>, server: usize, missed: &[Said<'a>]) -> Option<Absen
         if noticed.is_none() && has_witness && to.is_some_and(|to| to.0 > case.core.1.0 + 5 * SECOND) {
             return None;
         }
+        // A line after its next start is about a later end.
+        let noticed = noticed.filter(|at| place == last || *at <= spans[place].to);
         from = noticed.unwrap_or(from).min(to.unwrap_or(case.core.1));
     }
     let restarts = spans[place..=last].chunk_by(|one, two| one.state == two.state);
@@ -442,6 +444,9 @@ fn down<'a>(case: &Case<'a>, server: usize, missed: &[Said<'a>]) -> Option<Absen
     // Each start of Vault begins sealed.
     let seals = |at: Moment| me.between(at.0, at.0).iter().any(|record| record.fact == Fact::Sealed);
     let restarts = ends.filter(|run| !seals(run[0].from)).count();
+    // Vault can end again before anybody unseals it.
+    let launches = lines.iter().filter(|line| line.fact == Fact::Starts && line.at >= from && seals(line.at));
+    let restarts = restarts.max(launches.filter(|_| away == Away::Vanished).skip(1).count());
     // No further start shows the last end, but the others are refused again.
     let is_refused_after = |end: Moment| {
         let refusals =

@@ -247,7 +247,7 @@ fn deposes_itself<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         matches!(next.fact, Fact::Role { role: Role::Follower, .. }).then_some([win, next])
     }));
     let text = format!(
-        "A new leader stepped down at once {} times, and no line names a reason. This happens if its entries for another member come back to it, because that member's name leads to the wrong address.",
+        "A new leader stepped down at once {} times. This happens if its entries for another member come back to it, because that member's name leads to the wrong address.",
         steps.len()
     );
     let all = 0..case.cluster.servers.all.len();

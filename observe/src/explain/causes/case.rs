@@ -210,7 +210,16 @@ impl<'a> Case<'a> {
 
     /// Returns the answer if no candidate holds.
     pub(super) fn unknown(&self) -> Candidate<'a> {
+        let logs = || (0..self.cluster.servers.all.len()).filter(|server| self.server(*server).has_log);
+        let down = Vec::from_iter(self.absent.iter().filter(|absence| absence.is_down() && !absence.own.is_empty()));
+        let has_no_witness = self.trouble.is_outage() && down.len() == logs().count() && !self.is_complete();
+        let is_last = self.cluster.span.1 <= self.trouble.window.1 && self.lacks_leaders_log();
+        let alone: BTreeSet<usize> = logs().filter(|server| is_last && self.ends_alone(*server)).collect();
         let text = match (self.leader().filter(|_| self.trouble.is_outage()), self.next_leader()) {
+            _ if has_no_witness => format!(
+                "{} didn't run for a part of this time. These logs don't show the reason, or the state of the other servers.",
+                self.names(&logs().collect())
+            ),
             (Some(old), Some(new)) if old != new => {
                 let (old, new) = (self.label(old), self.label(new));
                 format!(
@@ -220,6 +229,10 @@ impl<'a> Case<'a> {
             (Some(old), None) => {
                 format!("{} was the last leader. These logs don't show the cause.", self.label(old))
             }
+            _ if !self.trouble.is_outage() && !alone.is_empty() => format!(
+                "But {} had no leader at the end of these logs, so an outage may have begun then.",
+                self.names(&alone)
+            ),
             _ if !self.trouble.is_outage() => {
                 "A server knew no leader, or missed another server. These logs don't show the cause.".to_owned()
             }
@@ -231,7 +244,8 @@ impl<'a> Case<'a> {
                 Fact::Lost { .. } | Fact::NoQuorum | Fact::WriteFails(_) | Fact::Unreachable { .. } | Fact::NoLeader
             )
         };
-        let lines = self.find(tells).into_iter().map(|(_, record)| record);
+        let own = down.iter().filter(|_| has_no_witness).map(|absence| absence.own[0]);
+        let lines = own.chain(self.find(tells).into_iter().map(|(_, record)| record));
         Candidate { checks: self.missing_logs(), ..Candidate::new(Fault::Unknown, Proof::Hinted, text, lines) }
     }
 

@@ -12,7 +12,7 @@ use crate::moment::{Moment, SECOND};
 /// A server that wakes up reaches the others within this time.
 const AT_ONCE: i64 = SECOND / 10;
 /// Random timeouts of two running servers hardly ever end within this time.
-const TOGETHER: i64 = SECOND / 200;
+pub(super) const TOGETHER: i64 = SECOND / 200;
 
 /// Returns the first complaint of a follower and the time of its last one, if it had just woken up at each of them.
 pub(super) fn find<'a>(case: &Case<'a>, server: usize, since: Moment) -> Option<(&'a Record, Moment)> {

@@ -4,14 +4,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::absence::Away;
 use super::case::Said;
+use super::naps::TOGETHER;
 use super::{Candidate, Case, Proof};
 use crate::explain::catalogue::Meaning;
 use crate::explain::fact::Fact;
 use crate::explain::fault::Fault;
 use crate::explain::incident::{Effect, Mark};
 use crate::explain::record::Record;
+use crate::explain::systems::System;
 use crate::explain::words::length;
-use crate::moment::SECOND;
+use crate::moment::{Moment, SECOND};
 
 /// The number of requests for votes on each link from which the latency is measured.
 const REQUESTS: usize = 12;
@@ -109,15 +111,40 @@ fn stalled<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     };
     let time = to.0 - from.0;
     let how = if late.is_empty() { "wrote nothing and answered nobody for at least" } else { "stood still for" };
-    let text = format!(
+    let mut text = format!(
         "{name}, the leader, {how} {}, and then went on. No line blames its disk, so the machine was probably paused or had no processor time.",
         length(time)
     );
-    let candidate = Candidate::new(Fault::Stalled(time), proof, text, lines).on([leader]).measuring(time);
+    let fellows = fellows(case, leader, to, least);
+    let mut longest = time;
+    if !fellows.is_empty() {
+        let names = case.names(&fellows.iter().map(|said| said.0).collect());
+        text += &format!(" {names} probably stood still, too, so look for a host or a limit that they share.");
+        // Nobody was awake to see the start.
+        longest = case.trouble.start.map_or(time, |start| time.max(to.0 - start.earliest.0));
+    }
+    let lines = lines.into_iter().chain(fellows.iter().map(|said| said.1));
+    let candidate = Candidate::new(Fault::Stalled(longest), proof, text, lines).on([leader]).measuring(time);
     let marks = vec![Mark { server: leader, from, to, label: format!("stall of {}", length(time)) }];
     let check =
         format!("the kernel's messages of {name} (journalctl -k), and its processor and memory use at that time");
     Some(Candidate { marks, ..candidate.check(check) })
+}
+
+/// Returns the lines of other servers that report their own stall, or first miss the leader just as it `wakes` up.
+fn fellows<'a>(case: &Case<'a>, leader: usize, wakes: Moment, least: i64) -> Vec<Said<'a>> {
+    let first_loss = case.during().find(|said| said.0 != leader && matches!(said.1.fact, Fact::Lost { .. }));
+    // In etcd, the ticks of a timeout stop with the program.
+    let is_sudden = |line: &Record| {
+        case.cluster.system != System::Etcd && line.at.0 % SECOND != 0 && (line.at.0 - wakes.0).abs() < TOGETHER
+    };
+    let shows = |(me, line): &Said<'a>| match line.fact {
+        _ if *me == leader => false,
+        Fact::Late(time) => time >= least,
+        Fact::Lost { .. } => is_sudden(line) && first_loss.is_some_and(|said| is_sudden(said.1)),
+        _ => false,
+    };
+    case.during().filter(shows).collect()
 }
 
 /// Heartbeats were late, but not late enough for an election.

@@ -59,9 +59,10 @@ pub(super) fn about<'a>(
         let server = case.server(absence.server);
         let start = server.records.iter().rfind(|line| line.fact == Fact::Starts);
         let life = start.zip(server.span).map(|(start, (_, end))| end.0 - start.until.0);
-        absence.away == Away::Vanished && life.is_some_and(|life| life < LAST_WORDS)
+        life.is_some_and(|life| life < LAST_WORDS)
     };
-    let manner = if absent.iter().any(|absence| absence.restarts > 0 || is_last_word(absence)) {
+    let mut vanished = absent.iter().filter(|absence| absence.away == Away::Vanished);
+    let manner = if vanished.any(|absence| absence.restarts > 0 || is_last_word(absence)) {
         Some(Manner::EndedAgain)
     } else {
         absent.iter().any(|absence| absence.away == Away::Slept).then_some(Manner::StoodStill)
@@ -335,6 +336,10 @@ fn passed<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         Some(time) => format!(
             "{leader} stayed the leader. It missed {names} for about {}, and these logs don't show why.",
             length(time)
+        ),
+        None if absent.iter().any(|absence| absence.away == Away::Silent) => format!(
+            "{leader} stayed the leader. It got no answer from {names}, and these logs don't show why. The cluster has \
+             removed {names}, and has fewer voters now."
         ),
         None => format!("{leader} stayed the leader, and {names} left the cluster."),
     };

@@ -11,6 +11,7 @@ use super::names;
 use super::peel::{Peeler, printable};
 use super::rows::{LONGEST, Row};
 use super::spread;
+use crate::explain::systems::VAULT_STARTS;
 use crate::moment::{Moment, SECOND, Stamp};
 
 /// A line with its place in the file.
@@ -203,7 +204,7 @@ fn postpone_errors(entries: &mut [Entry<'_>]) {
         let (error, first) = (&entries[index - 1].line, &entries[index]);
         if (error.form, error.level) == (Form::Bare, Some(Level::Fatal))
             && error.text.starts_with("Error ")
-            && first.line.text.starts_with("proxy environment")
+            && first.line.text.starts_with(VAULT_STARTS)
         {
             let is_held = |entry: &&Entry<'_>| {
                 entry.line.form == Form::Logged

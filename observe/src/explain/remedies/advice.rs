@@ -10,7 +10,7 @@ use crate::explain::systems::System;
 
 /// The logs can't tell a frozen server from a dead one.
 pub(super) const RESUME: &str =
-    "If a server runs but doesn't answer, resume its machine or process, or check its network.";
+    "If a server should run but doesn't answer, resume its machine or process, or check its network.";
 
 pub(super) fn advise(plan: &mut Plan<'_>) {
     let cluster = plan.cluster;
@@ -202,6 +202,8 @@ fn down(plan: &mut Plan<'_>) {
     let may_run = away.iter().all(|member| member.health == Health::Unknown);
     if cluster.serves && !away.is_empty() && (may_run || !cluster.has_majority(&away)) {
         plan.say("The cluster takes writes again. Check that all servers run.");
+    } else if cluster.manner == Some(Manner::EndedAgain) {
+        // A start helps only after the kills have ended.
     } else if cluster.serves && !away.is_empty() {
         plan.resume(&away, "The cluster takes writes, but the next failure can stop it.");
     } else if !cluster.serves && !is_data && away.is_empty() && !affected.is_empty() {
@@ -217,13 +219,20 @@ fn down(plan: &mut Plan<'_>) {
     }
     if cluster.manner == Some(Manner::StoodStill) {
         look_for_pauses(plan);
+        let dead = cluster.those(|member| member.affected && member.health == Health::Down);
+        if !dead.is_empty() {
+            plan.say(format!("Find out why {} stopped.", names(&dead)));
+        }
     } else {
         plan.say(format!("Find out why {} stopped.", names(&affected)));
     }
     if cluster.manner == Some(Manner::EndedAgain) {
         plan.say("Look for an impatient liveness probe or watchdog, and for a limit of memory.");
         let all = cluster.those(|member| member.health != Health::BadData);
-        plan.resume(&all, "Skip a server that already runs. One that was killed again has left no line.");
+        plan.resume(
+            &all,
+            "Skip a server that already runs, or is no member any more. One that was killed again has left no line.",
+        );
     }
     if !cluster.serves && !is_data && cluster.left(&away) > 0 && !cluster.has_majority(&away) {
         let guide =

@@ -23,6 +23,10 @@ impl Program for Etcd {
         Some(etcdctl(cluster, via).and(" endpoint health", &[]))
     }
 
+    fn index(&self, cluster: &Cluster<'_>, member: &Member) -> Option<Command> {
+        Some(etcdctl(cluster, Some(member)).and(" endpoint status --write-out=table", &[]))
+    }
+
     fn remove(&self, plan: &mut Plan<'_>, member: &Member, via: Option<&Member>) {
         let command = etcdctl(plan.cluster, via).and(" member remove {}", &[&id(plan.cluster, member)]);
         let text = format!("Remove {} from the cluster, if the list has it.", name(member));

@@ -28,6 +28,15 @@ impl Program for HashiCorp {
         None
     }
 
+    fn index(&self, cluster: &Cluster<'_>, _: &Member) -> Option<Command> {
+        match cluster.system {
+            System::Consul => Some(sh("consul info", &[])),
+            System::Nomad => Some(sh("nomad agent-info", &[])),
+            System::Vault => Some(sh("vault status", &[])),
+            _ => None,
+        }
+    }
+
     fn remove(&self, plan: &mut Plan<'_>, member: &Member, _: Option<&Member>) {
         let id = id(member);
         let command = match plan.cluster.system {

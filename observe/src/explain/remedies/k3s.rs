@@ -28,6 +28,10 @@ impl Program for K3s {
         Some(sh("kubectl get --raw=/readyz/etcd", &[]))
     }
 
+    fn index(&self, _: &Cluster<'_>, _: &Member) -> Option<Command> {
+        None
+    }
+
     fn remove(&self, plan: &mut Plan<'_>, member: &Member, _: Option<&Member>) {
         // A member's name is the node's name, a dash, and eight random digits.
         let parts = setting(member, "name").and_then(|name| name.rsplit_once('-'));

@@ -15,6 +15,8 @@ pub(super) trait Program {
     fn list(&self, cluster: &Cluster<'_>, via: Option<&Member>) -> Option<Command>;
     /// Returns a command that succeeds only if the cluster has a leader.
     fn health(&self, cluster: &Cluster<'_>, via: Option<&Member>) -> Option<Command>;
+    /// Returns a command that shows the Raft index of a running member, even without a leader.
+    fn index(&self, cluster: &Cluster<'_>, member: &Member) -> Option<Command>;
     /// Removes a stopped member. This needs a majority.
     fn remove(&self, plan: &mut Plan<'_>, member: &Member, via: Option<&Member>);
     /// Moves a member's data aside, and lets it join the `present` ones. `None` in place of a member that the logs
@@ -162,7 +164,9 @@ pub(super) fn rebuild(plan: &mut Plan<'_>, bad: &[&Member]) {
     let (program, intact) = (program(cluster), cluster.intact(bad));
     let unnamed = placeholder("OTHER_SERVER");
     let has_survivor = cluster.left(bad) > 0;
-    let kept = if has_survivor { intact.first() } else { bad.first() }.copied().unwrap_or(&unnamed);
+    // The last leader has all committed entries.
+    let newest = intact.iter().rev().max_by_key(|member| member.led);
+    let kept = if has_survivor { newest } else { bad.first() }.copied().unwrap_or(&unnamed);
     let others = cluster.those(|member| !has(&[kept], member));
     if cluster.settings.voters.is_none() {
         let text = format!(
@@ -187,10 +191,13 @@ pub(super) fn rebuild(plan: &mut Plan<'_>, bad: &[&Member]) {
     if cluster.left(bad) > 1 || (!has_survivor && bad.len() > 1) || std::ptr::eq(kept, &unnamed) {
         let among =
             if has_survivor { "intact server with the highest Raft index" } else { "server with the best data" };
-        plan.say(format!(
-            "Choose the {among}. These steps call it {}; swap the names if you choose another.",
-            name(kept)
-        ));
+        let text =
+            format!("Choose the {among}. These steps call it {}; swap the names if you choose another.", name(kept));
+        let running = intact.iter().filter(|member| member.health == Health::Runs);
+        let mut commands = Vec::from_iter(running.filter_map(|member| program.index(cluster, member)));
+        commands.dedup();
+        let hint = if commands.is_empty() { "" } else { " Ask each one that runs for its index." };
+        plan.run(&[], text + hint, commands);
     }
     plan.stop(&cluster.those(|_| true), "");
     if has_unnamed {

@@ -56,7 +56,7 @@ impl fmt::Display for Word {
 }
 
 /// A line for a shell.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Command(String);
 
 /// Returns a command, with the words in place of `{}`.

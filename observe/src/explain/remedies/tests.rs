@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::*;
 use crate::explain::fact::Failure;
-use crate::explain::fault::{Health, Member};
+use crate::explain::fault::{Health, Manner, Member};
 use crate::explain::incident::Settings;
 use crate::explain::systems::System;
 use crate::moment::SECOND;
@@ -86,6 +86,7 @@ fn situation((system, version, data): Install, states: &str) -> Situation {
             _ => Health::Unknown,
         },
         affected: state.is_uppercase(),
+        led: None,
     };
     Situation {
         system,
@@ -276,6 +277,7 @@ fn remedies_follow_the_version_and_the_settings() {
         situation
     };
     // The fault, the cluster, a text that the remedy has, and one that it lacks.
+    let away = |manner, states| Situation { manner: Some(manner), ..etcd("3.5.16", states) };
     let cases = [
         (Fault::Damaged, etcd("3.5.16", "B"), "etcdutl snapshot restore /data.copy/member/snap/db", "member remove"),
         (Fault::Damaged, etcd("3.4.23", "B"), "`etcdctl snapshot restore", "etcdutl"),
@@ -296,7 +298,9 @@ fn remedies_follow_the_version_and_the_settings() {
         (Fault::Removed, etcd("3.5.16", "Brr"), "no server ran with --force-new-cluster", "restore"),
         (Fault::LocalAddress, Situation { serves: true, ..etcd("3.5.16", "RRR") }, "member update a1", "CLIENT_URL"),
         (Fault::Down, etcd("3.5.16", "rBB"), "Find out why b and c stopped", "Start"),
-        (Fault::Down, etcd("3.5.16", "rUU"), "runs but doesn't answer", "You lose"),
+        (Fault::Down, etcd("3.5.16", "rUU"), "should run but doesn't answer", "You lose"),
+        (Fault::Down, away(Manner::StoodStill, "rRD"), "Find out why c stopped", "You lose"),
+        (Fault::Down, away(Manner::EndedAgain, "rDD"), "limit of memory. Start a, b and c", "Start b"),
         (Fault::Down, Situation { serves: true, ..etcd("3.5.16", "rDD") }, "Check that all servers run", "Start"),
         (Fault::Moved, Situation { serves: true, ..situation(INSTALLS[7], "RRR") }, "unseal Vault", "You lose"),
         (Fault::Sealed, situation(INSTALLS[7], "DDr"), "On a and b, unseal", "peers.json"),

@@ -53,7 +53,7 @@ pub(super) fn latency(plan: &mut Plan<'_>, trip: i64) {
     if now < wanted.min(longest) {
         set(plan, wanted, "A crashed leader is then replaced more slowly.");
     }
-    if now >= wanted || wanted > longest.min(BEARABLE) {
+    if now >= wanted || wanted > BEARABLE {
         plan.say(format!(
             "Shorten the round trip of {} between the servers. Each write waits at least that long.",
             length(trip)

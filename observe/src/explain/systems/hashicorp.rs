@@ -7,6 +7,7 @@ use super::{Facts, System};
 use crate::explain::fact::{Denial, Fact, Failure, Name, Role};
 use crate::explain::read::line::Line;
 use crate::explain::scan::{duration, number, scan, split};
+use crate::explain::systems::VAULT_STARTS;
 
 /// Reads a line of a program of HashiCorp.
 pub(super) fn read(line: &Line<'_>, facts: &mut Facts) {
@@ -263,7 +264,7 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
             .or_else(|| field("leader"))
             .or_else(|| text.split_once("elected: ").map(|(_, name)| name.into()))
     };
-    if text.starts_with("proxy environment") {
+    if text.starts_with(VAULT_STARTS) {
         facts.system = Some(System::Vault);
         facts.facts.extend([Fact::Starts, Fact::Sealed]);
         return true;

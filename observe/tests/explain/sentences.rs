@@ -1,0 +1,58 @@
+//! Beyond its code, an answer tells the right story.
+
+use raftarium_observe::{Code, Effect};
+
+use crate::cases::{recorded, report, with_seed};
+
+#[test]
+fn the_first_sentences_leave_out_no_part_of_the_fault() {
+    let cases = [
+        (27091, "", "3 of 3 servers didn't run"),
+        (27091, "etcd02", "etcd02 didn't run"),
+        (28044, "", "soon ended again"),
+        (28076, "", "another took 5.0 s"),
+        (28052, "", "has removed alder"),
+        (28079, "", "cedar and birch probably stood still, too"),
+        (28050, "", "probably stood still, too"),
+        (28050, "", "No stable leader"),
+    ];
+    for (seed, file, words) in cases {
+        let report = report(&Vec::from_iter(with_seed(seed).files.iter().filter(|one| one.0.contains(file)).cloned()));
+        let text = format!("{}. {}", report.headline, report.cause.text);
+        assert!(text.contains(words), "{seed}: {text}");
+    }
+}
+
+#[test]
+fn only_victims_are_said_to_have_stood_still() {
+    for case in recorded().iter().filter(|case| case.report().cause.text.contains("stood still, too")) {
+        let faults = case.expected["faults"].as_array().expect("a list").iter();
+        let victims = faults.flat_map(|fault| fault["victims"].as_array().expect("a list"));
+        assert!(victims.count() > 1, "{}: {}", case.name, case.report().cause.text);
+    }
+}
+
+#[test]
+fn one_absence_is_one_incident() {
+    let effects = Vec::from_iter(with_seed(28046).report().incidents.iter().map(|incident| incident.effect));
+    assert_eq!(effects, [Effect::NoLeader]);
+    let alone = report(&with_seed(28044).files[1..2]);
+    assert_eq!(alone.incidents.len(), 1, "{}", alone.text());
+    assert!(alone.said(&alone.lines[0]).ends_with("(a new start)"));
+}
+
+#[test]
+fn a_log_that_ends_with_a_lost_leader_says_so() {
+    let frozen = recorded().iter().filter(|case| case.name.starts_with("etcd") && case.kind() == "leader-frozen");
+    let mut checked = 0;
+    for (name, bytes) in frozen.flat_map(|case| &case.files) {
+        let log = String::from_utf8_lossy(bytes);
+        let Some(end) = log.find("lost leader").and_then(|at| Some(at + log[at..].find('\n')?)) else { continue };
+        let report = report(&[(name.clone(), log[..=end].into())]);
+        if report.headline.contains("no time without a leader") && report.cause.code == Code::NotInLog {
+            assert!(report.cause.text.contains("had no leader at the end"), "{}", report.text());
+            checked += 1;
+        }
+    }
+    assert!(checked > 0);
+}
