@@ -9,6 +9,7 @@ mod summary;
 mod tally;
 
 use std::fs::{self, File};
+use std::io::{self, Write};
 use std::thread;
 use std::time::{Duration, Instant};
 
@@ -67,7 +68,8 @@ fn list() {
             [Part::Slow] => "--slow",
             _ => "both",
         };
-        println!("{step:12} {when:8} {}", step.title());
+        // A reader such as `head` may close the pipe.
+        let _ = writeln!(io::stdout(), "{step:12} {when:8} {}", step.title());
     }
 }
 
