@@ -110,7 +110,7 @@ impl Chart {
             Room::Usual => (30.0, 184.0),
             Room::Little => (30.0, 128.0),
         };
-        (all * (room / all).clamp(5.0, most) + TOP + BOTTOM).round()
+        (all * (room / all).clamp(2.5, most) + TOP + BOTTOM).round()
     }
 
     /// Returns the distance between two lanes.
@@ -246,6 +246,13 @@ mod tests {
             numbering: Numbering::default(),
             servers: 5,
             clients: 3,
+        }
+    }
+
+    #[test]
+    fn many_servers_leave_the_logs_their_room() {
+        for room in [Room::Much, Room::Usual, Room::Little] {
+            assert!(Chart::height(51, 3, room) < Chart::height(5, 3, room) + 10.0, "{room:?}");
         }
     }
 
