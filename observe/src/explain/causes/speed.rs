@@ -120,7 +120,7 @@ fn stalled<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     if !fellows.is_empty() {
         let names = case.names(&fellows.iter().map(|said| said.0).collect());
         text += &format!(" {names} probably stood still, too, so look for a host or a limit that they share.");
-        // Nobody was awake to see the start.
+        // No running server saw the start.
         longest = case.trouble.start.map_or(time, |start| time.max(to.0 - start.earliest.0));
     }
     let lines = lines.into_iter().chain(fellows.iter().map(|said| said.1));
