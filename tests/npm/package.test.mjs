@@ -6,7 +6,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { brotliCompressSync } from "node:zlib";
 
-import { installed } from "./harness.mjs";
+import { installed, repository } from "./harness.mjs";
 
 const manifest = JSON.parse(readFileSync(path.join(installed, "package.json"), "utf8"));
 /** The size limits, in kilobytes. Raise them only on purpose. */
@@ -137,4 +137,12 @@ test("the wasm stays small", (t) => {
   t.diagnostic(`wasm: ${raw} kB, brotli ${brotli} kB`);
   assert.ok(raw < WASM_MAX, `${raw} kB`);
   assert.ok(brotli < WASM_BROTLI_MAX, `${brotli} kB with brotli`);
+});
+
+test("no program names the folder in which it was built", () => {
+  const programs = readdirSync(installed, { recursive: true }).filter((name) => name.endsWith(".wasm"));
+  assert.ok(programs.length > 0);
+  for (const name of programs) {
+    assert.ok(!readFileSync(path.join(installed, name)).includes(path.join(repository, "target")), name);
+  }
 });

@@ -88,8 +88,10 @@ fn build(tools: &Tools) -> Result<()> {
 fn generate(tools: &Tools, package: &str, output: &str) -> Result<()> {
     let (folder, name) = output.rsplit_once('/').expect("the output is in a folder");
     let mut cargo = tools.wasm_command("cargo")?;
-    cargo.args(["build", "--package", package, "--lib"]);
+    cargo.args(["rustc", "--package", package, "--lib"]);
     cargo.args(["--target", WASM, "--profile", PROFILE]);
+    // Generated code has an absolute path, which its panics would name.
+    cargo.arg("--").arg(format!("--remap-path-prefix={}=/raftarium", workspace::root().display()));
     process::run(&mut cargo)?;
 
     let mut bindgen = tools.wasm_command("wasm-bindgen")?;

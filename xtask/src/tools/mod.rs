@@ -18,7 +18,7 @@ use std::process::Command;
 use std::sync::OnceLock;
 
 use crate::error::{Error, Result};
-use crate::{process, say, workspace};
+use crate::{process, say};
 use folder::Folder;
 use program::{MICROMAMBA, Program};
 
@@ -103,10 +103,11 @@ impl Tools {
 
     /// Returns flags that keep the folders of this machine out of the output. Panics name their source files. Cargo
     /// splits the flags at spaces, so folders with spaces stay in.
+    ///
+    /// Our own sources have relative paths. A flag for them would keep clones from sharing built libraries.
     fn without_our_paths(&self) -> String {
         let home = env::var_os("CARGO_HOME").map(PathBuf::from).or_else(|| Some(env::home_dir()?.join(".cargo")));
-        let folders =
-            [(home.as_deref(), "cargo"), (Some(self.folder.path()), "tools"), (Some(workspace::root()), "raftarium")];
+        let folders = [(home.as_deref(), "cargo"), (Some(self.folder.path()), "tools")];
         let flag = |(folder, name): (Option<&Path>, &str)| {
             let folder = folder?.to_str().filter(|folder| !folder.contains(' '))?;
             Some(format!("--remap-path-prefix={folder}=/{name}"))
