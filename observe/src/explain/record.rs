@@ -64,6 +64,17 @@ impl Records {
         }
     }
 
+    /// Takes over the repetitions with which the `next` file begins, as if both were one file.
+    pub(crate) fn absorb(&mut self, next: &mut Self) {
+        let own = self.all.len();
+        for record in next.all.drain(..next.all.len().min(2 * NEAR)) {
+            if !(record.fact.repeats() && self.fold(&record)) {
+                self.all.push(record);
+            }
+        }
+        next.all.splice(..0, self.all.drain(own..));
+    }
+
     /// Adds the facts of a line. `before` is the time of the line before it.
     pub(crate) fn note(
         &mut self,
@@ -201,8 +212,8 @@ impl Records {
             }
         };
         if fits {
-            known.until = known.until.max(record.at);
-            known.count = known.count.saturating_add(1);
+            known.until = known.until.max(record.until);
+            known.count = known.count.saturating_add(record.count);
         }
         fits
     }

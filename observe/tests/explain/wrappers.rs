@@ -115,6 +115,7 @@ fn rare_meetings_of_a_recording_and_a_form_keep_the_answer() {
         (3044, "cat, or kubectl logs -l", 14479),
         // A frequent line is exactly as wide as the screen.
         (2023, "a terminal that wraps", 17327),
+        (2038, "a terminal that wraps", 5444),
         // A fatal line follows such a line.
         (2087, "a terminal that wraps", 20438),
         // A rotated file has only a warning that any program could write.
@@ -133,6 +134,9 @@ fn rare_meetings_of_a_recording_and_a_form_keep_the_answer() {
         (18008, "aws logs get-query-results", 494),
         // The longest lines of a file are whole JSON that ends with a number.
         (21013, PODS, 759),
+        // A rotation separates the repetitions of a line.
+        (18007, PODS, 17844),
+        (13122, PODS, 22944),
         // A crash comes long after the line before it.
         (25129, "Datadog's CSV", 546),
     ];

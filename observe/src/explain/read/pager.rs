@@ -37,7 +37,7 @@ pub(super) fn repair(rows: &mut Vec<Row>) {
     let messages: BTreeSet<Vec<u8>> = full().map(letters).collect();
     let wrapped: BTreeSet<Vec<u8>> =
         rows.iter().zip(&joins).filter(|(_, joins)| **joins).map(|(row, _)| letters(row)).collect();
-    if joined >= 2 && joined * 2 > full().count() || wrapped.len() >= 4 && wrapped.len() * 2 > messages.len() {
+    if joined >= 2 && joined * 2 > full().count() || wrapped.len() >= 3 && wrapped.len() * 2 > messages.len() {
         let mut joins = joins.into_iter();
         rows.dedup_by(|next, row| {
             let joins = joins.next() == Some(true) && row.bytes.len() < super::rows::LONGEST / 2;

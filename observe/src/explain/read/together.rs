@@ -68,6 +68,16 @@ fn oldest_first(logs: &mut [Log]) {
             });
         }
     }
+    // A repetition can go on through several files, so the newest one comes first.
+    for index in (1..logs.len()).rev() {
+        let (older, newer) = logs.split_at_mut(index);
+        let log = &mut newer[0];
+        let before = older.iter_mut().rfind(|other| family(log).is_some() && family(other) == family(log));
+        if let Some(before) = before.filter(|before| before.span.zip(log.span).is_some_and(|(old, new)| old.1 <= new.0))
+        {
+            before.writers[0].records.absorb(&mut log.writers[0].records);
+        }
+    }
 }
 
 /// Keeps only the words that tell servers apart: `etcd-0` of `kube-system etcd-0 etcd`.
