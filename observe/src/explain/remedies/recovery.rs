@@ -164,7 +164,7 @@ pub(super) fn rebuild(plan: &mut Plan<'_>, bad: &[&Member]) {
     let (program, intact) = (program(cluster), cluster.intact(bad));
     let unnamed = placeholder("OTHER_SERVER");
     let has_survivor = cluster.left(bad) > 0;
-    // The last leader has all committed entries.
+    // Only the last leader surely has all committed entries. An earlier one is a guess, so the operator compares.
     let newest = intact.iter().rev().max_by_key(|member| member.led);
     let kept = if has_survivor { newest } else { bad.first() }.copied().unwrap_or(&unnamed);
     let others = cluster.those(|member| !has(&[kept], member));

@@ -276,8 +276,8 @@ fn remedies_follow_the_version_and_the_settings() {
         situation.settings.pre_vote = Some(is_on);
         situation
     };
-    // The fault, the cluster, a text that the remedy has, and one that it lacks.
     let away = |manner, states| Situation { manner: Some(manner), ..etcd("3.5.16", states) };
+    // The fault, the cluster, a text that the remedy has, and one that it lacks.
     let cases = [
         (Fault::Damaged, etcd("3.5.16", "B"), "etcdutl snapshot restore /data.copy/member/snap/db", "member remove"),
         (Fault::Damaged, etcd("3.4.23", "B"), "`etcdctl snapshot restore", "etcdutl"),
