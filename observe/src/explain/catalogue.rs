@@ -6,8 +6,6 @@ mod tests;
 
 use std::cell::LazyCell;
 
-use serde_json::Value;
-
 use self::table::{Row, TABLE};
 use crate::explain::read::line::{Form, Level, Line, Style};
 use crate::explain::scan::Haystack;
@@ -171,9 +169,9 @@ fn cause(text: &Haystack, about: About) -> Option<Meaning> {
 
 /// Returns the message and its fields as `key=value`, in small letters.
 fn whole(line: &Line<'_>) -> Haystack {
-    let mut whole = cut(&line.text, LONGEST).to_owned();
-    for (key, value) in &line.fields {
-        if let (Value::String(value), false) = (value, UNREAD.contains(&key.as_str())) {
+    let mut whole = String::with_capacity(line.written.len().min(LONGEST)) + cut(&line.text, LONGEST);
+    for (key, value) in line.fields.iter() {
+        if let (Some(value), false) = (value.as_str(), UNREAD.contains(&key)) {
             whole.extend([" ", key, "=", cut(value, LONGEST)]);
         }
     }

@@ -9,6 +9,7 @@ mod clock;
 mod document;
 mod entries;
 mod envelope;
+mod fields;
 mod files;
 mod forms;
 mod json;

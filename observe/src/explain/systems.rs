@@ -5,10 +5,11 @@ mod hashicorp;
 
 use std::fmt;
 
-use crate::explain::catalogue::{self, Entry, Meaning};
+use crate::explain::catalogue::{self, Meaning};
 use crate::explain::fact::Fact;
 use crate::explain::read::line::{Level, Line, Style};
 use crate::explain::scan::{number, split};
+use crate::explain::warnings::Key;
 
 /// Vault writes this once, in its first line with a time.
 pub(crate) const VAULT_STARTS: &str = "proxy environment";
@@ -51,7 +52,8 @@ pub(crate) struct Facts {
     /// The server that the line itself names as its writer.
     pub(crate) writer: Option<crate::explain::fact::Name>,
     pub(crate) facts: Vec<Fact>,
-    pub(crate) entry: Option<Entry>,
+    /// The group of a warning, or of a graver line.
+    pub(crate) warning: Option<Key>,
 }
 
 impl Facts {
@@ -80,8 +82,9 @@ impl Facts {
         if line.text.starts_with("github.com/boltdb/bolt.(*freelist).read(") {
             facts.setting("reads-free-pages", "");
         }
-        facts.entry = catalogue::entry(line);
-        match facts.entry.map(|entry| entry.meaning) {
+        let entry = catalogue::entry(line);
+        facts.warning = (line.level >= Some(Level::Warning)).then(|| Key::of(line, entry));
+        match entry.map(|entry| entry.meaning) {
             None | Some(Meaning::Harmless | Meaning::Transient | Meaning::Effect) => {}
             Some(Meaning::WriteFails) if facts.facts.iter().any(|fact| matches!(fact, Fact::WriteFails(_))) => {}
             Some(Meaning::WriteFails) => facts.add(Fact::WriteFails(0)),

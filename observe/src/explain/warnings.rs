@@ -11,8 +11,8 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-pub(crate) use self::groups::Warnings;
-use self::groups::{Burst, Key};
+use self::groups::Burst;
+pub(crate) use self::groups::{Key, Warnings};
 pub(crate) use self::print::text;
 use crate::explain::answer::Code;
 use crate::explain::catalogue::{About, Entry, Meaning};

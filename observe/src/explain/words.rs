@@ -107,7 +107,7 @@ pub(crate) fn overall(incidents: &[Incident], main: Option<usize>) -> String {
 pub(crate) fn message(text: &str) -> String {
     let line = Line::read(text);
     if line.stamp.is_some() && !line.text.starts_with('{') {
-        let text_of = |key: &str| line.fields.get(key).and_then(serde_json::Value::as_str);
+        let text_of = |key: &str| line.fields.text(key);
         let telling = TELLING.iter().filter_map(|key| Some(format!(" {key}={}", text_of(key)?)));
         let error = text_of("error").map(|error| format!(": {error}"));
         return telling.chain(error).fold(line.text.trim_end().to_owned(), |text, part| text + &part);

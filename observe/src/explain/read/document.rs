@@ -119,7 +119,7 @@ impl Document {
     /// Reads the start of a stream of Loki: `{"stream":{"pod":"etcd-0"},"values":`.
     fn labels(&self) -> Envelope {
         let start = self.open.last().and_then(|(start, _)| self.text.get(*start..)).unwrap_or_default();
-        let fields = json::fields(&String::from_utf8_lossy(&start[..start.len().min(LONGEST / 8)])).all;
+        let fields = json::fields(&String::from_utf8_lossy(&start[..start.len().min(LONGEST / 8)])).all.into_map();
         let mut labels = Labels::default();
         fields.values().filter_map(Value::as_object).flatten().for_each(|(key, value)| labels.add(key, value));
         labels.envelope()

@@ -3,6 +3,7 @@
 use serde_json::{Deserializer, Map, Value};
 
 use super::envelope::{Envelope, Labels};
+use super::fields::{Field, Fields};
 use super::forms::Found;
 use super::line::{Form, Level, Line, Style, quoted};
 use crate::moment::{since_1970, stamp};
@@ -23,8 +24,8 @@ pub(super) enum Object<'a> {
 }
 
 /// The fields of an object, as far as they are there.
-pub(super) struct Fields {
-    pub(super) all: Map<String, Value>,
+pub(super) struct Read<'a> {
+    pub(super) all: Fields<'a>,
     pub(super) is_cut: bool,
     length: usize,
 }
@@ -36,21 +37,21 @@ pub(super) fn is_message(key: &str) -> bool {
 
 /// Reads the object at the start of `text`.
 pub(super) fn read(text: &str) -> Object<'_> {
-    let Fields { all, is_cut, length } = fields(text);
-    if is_program(&all) || is_cut && all.contains_key("level") && all.contains_key("ts") {
+    let Read { all, is_cut, length } = fields(text);
+    if has_keys_of_program(|key| all.has(key)) || is_cut && all.has("level") && all.has("ts") {
         let written = if is_cut { text } else { &text[..length] };
         return Object::Known(Found::Line(Line { written: written.into(), is_cut, ..program(all) }));
     }
-    match record(&all) {
+    match record(&all.into_map()) {
         Some((envelope, message)) => Object::Known(Found::Inside(Envelope { is_cut, ..envelope }, message)),
         None => Object::Other { length },
     }
 }
 
 /// Reads the fields of the object at the start of `text`.
-pub(super) fn fields(text: &str) -> Fields {
+pub(super) fn fields(text: &str) -> Read<'_> {
     if let Some((all, length)) = first(text) {
-        return Fields { all, is_cut: false, length };
+        return Read { all, is_cut: false, length };
     }
     let mut all = Map::new();
     let mut rest = text;
@@ -73,11 +74,11 @@ pub(super) fn fields(text: &str) -> Fields {
         }
         break;
     }
-    Fields { all, is_cut: true, length: text.len() - rest.len() }
+    Read { all: all.into(), is_cut: true, length: text.len() - rest.len() }
 }
 
 /// Returns the value at the start of `text`, and its length.
-fn first<T: serde::de::DeserializeOwned>(text: &str) -> Option<(T, usize)> {
+fn first<'a, T: serde::Deserialize<'a>>(text: &'a str) -> Option<(T, usize)> {
     let mut values = Deserializer::from_str(text).into_iter();
     let value = values.next()?.ok()?;
     Some((value, values.byte_offset()))
@@ -85,27 +86,25 @@ fn first<T: serde::de::DeserializeOwned>(text: &str) -> Option<(T, usize)> {
 
 /// Whether zap or hclog wrote these fields. Some collectors only rename the message.
 pub(super) fn is_program(fields: &Map<String, Value>) -> bool {
-    let has = |key: &str| fields.contains_key(key);
+    has_keys_of_program(|key| fields.contains_key(key))
+}
+
+fn has_keys_of_program(has: impl Fn(&str) -> bool) -> bool {
     has("msg") && (has("level") || has("ts") || has("caller"))
         || has("@level") && !has("log")
         || has("message") && has("caller")
 }
 
-fn program(mut fields: Map<String, Value>) -> Line<'static> {
-    let style = if fields.contains_key("@level") { Style::HashiCorp } else { Style::Other };
+fn program(mut fields: Fields<'_>) -> Line<'_> {
+    let style = if fields.has("@level") { Style::HashiCorp } else { Style::Other };
     let mut labels = Labels::default();
     // A collector can add its fields to those of the program, which has its own `host` and `node`.
     for key in ["kubernetes", "kubernetes.pod_name", "kubernetes.pod.name", "host.name", "hostname", "_HOSTNAME"] {
         if let Some(value) = fields.get(key) {
-            visit(key, value, 1, &mut |key, value| labels.add(key, value));
+            visit(key, &value.clone().into_value(), 1, &mut |key, value| labels.add(key, value));
         }
     }
-    let mut take = |keys: &[&str]| {
-        keys.iter().find_map(|key| fields.remove(*key)).map(|value| match value {
-            Value::String(text) => text,
-            other => other.to_string(),
-        })
-    };
+    let mut take = |keys: &[&str]| keys.iter().find_map(|key| fields.remove(key)).map(Field::into_text);
     let time = if style == Style::HashiCorp {
         take(&["@timestamp"])
     } else {
@@ -117,8 +116,8 @@ fn program(mut fields: Map<String, Value>) -> Line<'static> {
         style,
         form: Form::Logged,
         level: take(&["@level", "level"]).and_then(|level| Level::read(&level)),
-        module: take(&["@module", "caller"]).unwrap_or_default().into(),
-        text: take(&["@message", "msg", "message"]).unwrap_or_default().into(),
+        module: take(&["@module", "caller"]).unwrap_or_default(),
+        text: take(&["@message", "msg", "message"]).unwrap_or_default(),
         fields,
         ..Line::default()
     }

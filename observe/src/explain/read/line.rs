@@ -2,8 +2,7 @@
 
 use std::borrow::Cow;
 
-use serde_json::{Map, Value};
-
+use super::fields::{Field, Fields};
 use crate::moment::Stamp;
 
 /// The family of the program that wrote a line, judged by its form.
@@ -72,7 +71,7 @@ pub(crate) struct Line<'a> {
     pub(crate) module: Cow<'a, str>,
     pub(crate) text: Cow<'a, str>,
     /// The fields of a line in JSON.
-    pub(crate) fields: Map<String, Value>,
+    pub(crate) fields: Fields<'a>,
     /// The whole line, as the program wrote it.
     pub(crate) written: Cow<'a, str>,
     /// Whether its end is missing.
@@ -102,8 +101,8 @@ impl<'a> Line<'a> {
     pub(crate) fn field(&self, key: &str) -> Option<Cow<'_, str>> {
         if let Some(value) = self.fields.get(key) {
             return Some(match value {
-                Value::String(text) => text.into(),
-                other => other.to_string().into(),
+                Field::Text(text) => Cow::Borrowed(text),
+                Field::Other(other) => other.to_string().into(),
             });
         }
         let is_key = |at: &usize| {
@@ -128,7 +127,7 @@ impl<'a> Line<'a> {
             style: self.style,
             form: self.form,
             level: self.level,
-            fields: self.fields,
+            fields: self.fields.into_owned(),
             is_cut: self.is_cut,
         }
     }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::Reading;
 use super::entries::{self, Entries, Entry};
-use super::line::{Form, Level};
+use super::line::Form;
 use super::program::{self, Votes};
 use super::quote::{SHOWN, quote};
 use super::rows::{Batch, Rows};
@@ -264,10 +264,10 @@ impl Log {
     }
 
     fn note(&mut self, writer: usize, entry: &Entry<'_>, facts: Facts, is_ours: bool) {
-        let Facts { mut facts, entry: listed, .. } = facts;
+        let Facts { mut facts, warning, .. } = facts;
         let writer = &mut self.writers[writer];
         writer.span = entry.at.map(|at| widened(writer.span, at)).or(writer.span);
-        let warns = entry.line.level >= Some(Level::Warning);
+        let warns = warning.is_some();
         if writer.is_unknown {
             self.reading.without_server += u64::from(is_ours);
             self.reading.hides_writers |= warns || !facts.is_empty();
@@ -286,8 +286,8 @@ impl Log {
         }
         if warns || !facts.is_empty() {
             let (place, text) = (Place { file: 0, line: entry.number }, quote(&entry.line));
-            if warns {
-                writer.warnings.note(&entry.line, listed, entry.at, place, &text);
+            if let Some(key) = warning {
+                writer.warnings.note(&entry.line, key, entry.at, place, &text);
             }
             if !facts.is_empty() {
                 let now = entry.at.unwrap_or(Moment::new(NO_YEAR, 1, 1, 0, 0));

@@ -39,8 +39,8 @@ pub(super) fn of(line: &Line<'_>) -> Option<System> {
     let package = line.module.split(['/', '@']).next().unwrap_or_default();
     // k3s writes about its etcd in its own lines.
     let is_etcd = ETCD.split(' ').any(|known| known == package)
-        || line.fields.contains_key("local-member-id")
-        || line.fields.get("logger").is_some_and(|logger| logger == "etcd-client" || logger == "raft")
+        || line.fields.has("local-member-id")
+        || line.fields.text("logger").is_some_and(|logger| logger == "etcd-client" || logger == "raft")
         || line.text.contains("etcd");
     is_etcd.then_some(System::Etcd)
 }

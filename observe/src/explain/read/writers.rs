@@ -40,7 +40,7 @@ pub(super) struct Source {
 pub(super) fn id(line: &Line<'_>, facts: &mut Facts) -> Option<Name> {
     if line.style == Style::Other {
         // The id is 0 until etcd has read its data.
-        let field = || line.fields.get("local-member-id")?.as_str().map(Name::from);
+        let field = || line.fields.text("local-member-id").map(Name::from);
         return facts.writer.take().or_else(field).filter(|id| &**id != "0");
     }
     let id = facts.writer.take()?;

@@ -39,8 +39,7 @@ pub(super) fn read(line: &Line<'_>, facts: &mut Facts) {
         facts.system = Some(System::Etcd);
         // Most lines in JSON name their writer.
         if facts.writer.is_none() && facts.facts.len() > before {
-            facts.writer =
-                line.fields.get("local-member-id").and_then(|id| id.as_str()).filter(|id| *id != "0").map(Name::from);
+            facts.writer = line.fields.text("local-member-id").filter(|id| *id != "0").map(Name::from);
         }
     }
 }

@@ -17,11 +17,18 @@ const SHOWN: usize = 1000;
 
 /// The lines of a group agree in all of this.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Key {
+pub(crate) struct Key {
     pub(super) level: Level,
     /// `None` for the lines that came after [`TEXTS`] other texts.
     pub(super) text: Option<String>,
     pub(super) entry: Option<Entry>,
+}
+
+impl Key {
+    /// Returns the group of a line. `entry` is its place in the catalogue.
+    pub(crate) fn of(line: &Line<'_>, entry: Option<Entry>) -> Self {
+        Self { level: line.level.unwrap_or(Level::Warning), text: Some(words::general(line)), entry }
+    }
 }
 
 /// Lines of one group and one file that are close in time.
@@ -57,11 +64,9 @@ pub(crate) struct Warnings {
 
 impl Warnings {
     /// Adds a line with the level of a warning or above. `text` is the whole line.
-    pub(crate) fn note(&mut self, line: &Line<'_>, entry: Option<Entry>, at: Option<Moment>, place: Place, text: &str) {
-        let level = line.level.unwrap_or(Level::Warning);
-        let mut key = Key { level, text: Some(words::general(line)), entry };
+    pub(crate) fn note(&mut self, line: &Line<'_>, mut key: Key, at: Option<Moment>, place: Place, text: &str) {
         if !self.groups.contains_key(&key) {
-            let texts = self.texts.entry(level).or_default();
+            let texts = self.texts.entry(key.level).or_default();
             if *texts < TEXTS {
                 *texts += 1;
             } else {

@@ -22,7 +22,7 @@ fn noted<T: AsRef<str>>(lines: impl IntoIterator<Item = (i64, T)>) -> Warnings {
         let read = Line::read(text);
         warnings.note(
             &read,
-            crate::explain::catalogue::entry(&read),
+            Key::of(&read, crate::explain::catalogue::entry(&read)),
             Some(Moment(second * SECOND)),
             Place { file: 0, line },
             text,

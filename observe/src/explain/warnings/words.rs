@@ -1,7 +1,5 @@
 //! Takes the text of a group, and the text for people, from a line.
 
-use serde_json::Value;
-
 use crate::explain::catalogue::{self, cut};
 use crate::explain::read::line::{Line, Style};
 
@@ -17,7 +15,7 @@ const WORDS: [&str; 6] = ["x509", "http2", "v2", "v3", "IPv4", "/health"];
 /// Returns the message and its error, without numbers, ids, addresses, paths and keys.
 pub(super) fn general(line: &Line<'_>) -> String {
     let message = if line.style == Style::HashiCorp { without_fields(&line.text) } else { &line.text };
-    let mut text = String::new();
+    let mut text = String::with_capacity(GROUP);
     add_general(&mut text, message);
     let is_whole = message.len() == line.text.len() && line.fields.is_empty();
     if let Some(error) = catalogue::error(line).filter(|error| !is_whole && !error.is_empty()) {
@@ -32,11 +30,11 @@ pub(super) fn message(line: &Line<'_>) -> String {
     let has_module = line.style == Style::HashiCorp && !line.module.is_empty();
     let mut text = if has_module { format!("{}: {}", line.module, line.text) } else { line.text.to_string() };
     let mut fields: Vec<_> = line.fields.iter().filter(|(key, _)| !key.starts_with("stack")).collect();
-    fields.sort_by_key(|(key, _)| !matches!(key.as_str(), "error" | "err"));
+    fields.sort_by_key(|(key, _)| !matches!(*key, "error" | "err"));
     for (number, (key, value)) in fields.into_iter().enumerate() {
-        let value = match value {
-            Value::String(word) if !word.is_empty() && !word.contains(' ') => word.clone(),
-            other => other.to_string(),
+        let value = match value.as_str() {
+            Some(word) if !word.is_empty() && !word.contains(' ') => word.to_owned(),
+            _ => value.clone().into_value().to_string(),
         };
         text.extend([if number == 0 { ": " } else { " " }, key, "=", &value]);
     }
