@@ -6,7 +6,6 @@ use crate::explain::answer::Code;
 use crate::explain::fact::Failure;
 use crate::explain::incident::Settings;
 use crate::explain::systems::System;
-use crate::moment::Moment;
 
 /// A fault. Durations are in microseconds.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -123,8 +122,8 @@ pub(crate) struct Member {
     pub(crate) health: Health,
     /// Whether it has the fault.
     pub(crate) affected: bool,
-    /// The start of its last leadership.
-    pub(crate) led: Option<Moment>,
+    /// Whether it is the last leader in the logs.
+    pub(crate) led_last: bool,
 }
 
 /// The cluster at the end of the logs.

@@ -4,7 +4,7 @@ use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
 use crate::explain::fact::{Fact, Role};
-use crate::explain::systems::VAULT_STARTS;
+use crate::explain::systems::OPENINGS;
 use crate::moment::{Moment, SECOND};
 
 /// A fact that comes again within this time is one record.
@@ -187,7 +187,7 @@ impl Records {
         let ends = |fact: &Fact| matches!(fact, Fact::Role { .. } | Fact::Crashes | Fact::Stops | Fact::Killed);
         let mut since = self.all.iter().rev().take(4 * NEAR).take_while(|known| !ends(&known.fact));
         since.find(|known| known.fact == Fact::Starts).is_some_and(|known| {
-            let is_again = [known, start].iter().all(|line| line.text.contains(VAULT_STARTS));
+            let is_again = OPENINGS.iter().any(|words| known.text.contains(words) && start.text.contains(words));
             start.at.0 - known.at.0 < if is_again { SECOND } else { 2 * TOGETHER }
         })
     }

@@ -15,6 +15,10 @@ pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situ
     let emptied = if cause.fault == Fault::OtherCluster { emptied(cluster, cause) } else { Vec::new() };
     let member = |(place, server): (usize, &Server)| {
         let affected = if emptied.is_empty() { cause.servers.contains(&place) } else { emptied.contains(&place) };
+        // Followers can stall with their leader.
+        let has_stalled =
+            matches!(cause.fault, Fault::Stalled(_)) && cause.marks.iter().any(|mark| mark.server == place);
+        let affected = affected || has_stalled;
         let registered = cluster.servers.records().filter_map(|record| match &record.fact {
             Fact::Member { id, address } if cluster.servers.find(id) == Some(place) => Some((record.at, id, address)),
             _ => None,
@@ -46,7 +50,7 @@ pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situ
                 health(cluster, place)
             },
             affected,
-            led: cluster.history.leaders.iter().rfind(|led| led.leader == place).map(|led| led.from),
+            led_last: cluster.history.leaders.last().is_some_and(|led| led.leader == place),
         }
     };
     let mut settings = cluster.settings();

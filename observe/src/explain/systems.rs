@@ -13,6 +13,15 @@ use crate::explain::warnings::Key;
 
 /// Vault writes this once, in its first line with a time.
 pub(crate) const VAULT_STARTS: &str = "proxy environment";
+/// A program writes each of these once in a start. So a second one shows a new start, even if Raft hasn't run in between.
+pub(crate) const OPENINGS: [&str; 6] = [
+    VAULT_STARTS,
+    "Running:",
+    "etcd Version: ",
+    "server has been already initialized",
+    "setting up raft bolt store",
+    "rqlited starting",
+];
 
 /// A program that uses Raft.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

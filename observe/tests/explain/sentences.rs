@@ -9,6 +9,7 @@ fn the_first_sentences_leave_out_no_part_of_the_fault() {
     let cases = [
         (27091, "", "3 of 3 servers didn't run"),
         (27091, "etcd02", "etcd02 didn't run"),
+        (26092, "", "soon ended again"),
         (28044, "", "soon ended again"),
         (28076, "", "another took 5.0 s"),
         (28052, "", "has removed alder"),
@@ -55,4 +56,23 @@ fn a_log_that_ends_with_a_lost_leader_says_so() {
         }
     }
     assert!(checked > 0);
+}
+
+#[test]
+fn a_crash_loop_counts_all_its_victims() {
+    let loops = recorded().iter().filter(|case| case.kind().contains("crash-loop"));
+    let loops = Vec::from_iter(loops.filter(|case| case.report().cause.code == Code::NoMajority));
+    assert!(!loops.is_empty());
+    for case in loops {
+        let victims = case.expected["faults"][0]["victims"].as_array().expect("a list").len();
+        let text = &case.report().cause.text;
+        assert!(text.starts_with(&format!("{victims} of ")) || victims == 1, "{}: {text}", case.name);
+    }
+}
+
+#[test]
+fn the_steps_after_a_stall_name_all_stalled_servers() {
+    let report = with_seed(28079).report();
+    let step = &report.main_incident().expect("an outage").causes[0].steps[0].text;
+    assert!(["alder", "birch", "cedar"].iter().all(|name| step.contains(name)), "{step}");
 }

@@ -230,7 +230,7 @@ impl<'a> Case<'a> {
                 format!("{} was the last leader. These logs don't show the cause.", self.label(old))
             }
             _ if !self.trouble.is_outage() && !alone.is_empty() => format!(
-                "But {} had no leader at the end of these logs, so an outage may have begun then.",
+                "{} had no leader at the end of these logs, so an outage may have begun then.",
                 self.names(&alone)
             ),
             _ if !self.trouble.is_outage() => {

@@ -116,16 +116,18 @@ fn stalled<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         length(time)
     );
     let fellows = fellows(case, leader, to, least);
+    let others = fellows.iter().map(|said| said.0).collect();
     let mut longest = time;
     if !fellows.is_empty() {
-        let names = case.names(&fellows.iter().map(|said| said.0).collect());
+        let names = case.names(&others);
         text += &format!(" {names} probably stood still, too, so look for a host or a limit that they share.");
         // No running server saw the start.
         longest = case.trouble.start.map_or(time, |start| time.max(to.0 - start.earliest.0));
     }
     let lines = lines.into_iter().chain(fellows.iter().map(|said| said.1));
     let candidate = Candidate::new(Fault::Stalled(longest), proof, text, lines).on([leader]).measuring(time);
-    let marks = vec![Mark { server: leader, from, to, label: format!("stall of {}", length(time)) }];
+    let mut marks = vec![Mark { server: leader, from, to, label: format!("stall of {}", length(time)) }];
+    marks.extend(others.into_iter().map(|server| Mark { server, from, to, label: "probably stalled".to_owned() }));
     let check =
         format!("the kernel's messages of {name} (journalctl -k), and its processor and memory use at that time");
     Some(Candidate { marks, ..candidate.check(check) })

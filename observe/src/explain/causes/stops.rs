@@ -339,7 +339,7 @@ fn passed<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         ),
         None if absent.iter().any(|absence| absence.away == Away::Silent) => format!(
             "{leader} stayed the leader. It got no answer from {names}, and these logs don't show why. The cluster has \
-             removed {names}, and has fewer voters now."
+             removed {names}, so check that it still has enough voters."
         ),
         None => format!("{leader} stayed the leader, and {names} left the cluster."),
     };

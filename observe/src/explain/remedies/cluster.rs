@@ -136,7 +136,7 @@ pub(super) fn wal(member: &Member) -> Option<Word> {
 /// Returns a member that the operator has to choose.
 pub(super) fn placeholder(name: &str) -> Member {
     let (name, settings) = (name.to_owned(), BTreeMap::new());
-    Member { name, id: None, address: None, settings, health: Health::Unknown, affected: false, led: None }
+    Member { name, id: None, address: None, settings, health: Health::Unknown, affected: false, led_last: false }
 }
 
 pub(super) fn has(members: &[&Member], member: &Member) -> bool {

@@ -164,8 +164,8 @@ pub(super) fn rebuild(plan: &mut Plan<'_>, bad: &[&Member]) {
     let (program, intact) = (program(cluster), cluster.intact(bad));
     let unnamed = placeholder("OTHER_SERVER");
     let has_survivor = cluster.left(bad) > 0;
-    // Only the last leader surely has all committed entries. An earlier one is a guess, so the operator compares.
-    let newest = intact.iter().rev().max_by_key(|member| member.led);
+    // Only the last leader surely has all committed entries. An earlier one is no better than a follower.
+    let newest = intact.iter().find(|member| member.led_last).or(intact.first());
     let kept = if has_survivor { newest } else { bad.first() }.copied().unwrap_or(&unnamed);
     let others = cluster.those(|member| !has(&[kept], member));
     if cluster.settings.voters.is_none() {
@@ -191,8 +191,15 @@ pub(super) fn rebuild(plan: &mut Plan<'_>, bad: &[&Member]) {
     if cluster.left(bad) > 1 || (!has_survivor && bad.len() > 1) || std::ptr::eq(kept, &unnamed) {
         let among =
             if has_survivor { "intact server with the highest Raft index" } else { "server with the best data" };
-        let text =
-            format!("Choose the {among}. These steps call it {}; swap the names if you choose another.", name(kept));
+        let reason = if has_survivor && kept.led_last {
+            format!("{} was the last leader in these logs.", name(kept))
+        } else {
+            "These logs don't show which one is best.".to_owned()
+        };
+        let text = format!(
+            "Choose the {among}. These steps call it {}; swap the names if you choose another. {reason}",
+            name(kept)
+        );
         let running = intact.iter().filter(|member| member.health == Health::Runs);
         let mut commands = Vec::from_iter(running.filter_map(|member| program.index(cluster, member)));
         commands.dedup();

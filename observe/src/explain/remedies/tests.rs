@@ -86,7 +86,7 @@ fn situation((system, version, data): Install, states: &str) -> Situation {
             _ => Health::Unknown,
         },
         affected: state.is_uppercase(),
-        led: None,
+        led_last: false,
     };
     Situation {
         system,
@@ -318,5 +318,15 @@ fn remedies_follow_the_version_and_the_settings() {
     for (fault, situation, has, lacks) in cases {
         let remedy = remedy(fault, &situation);
         assert!(remedy.contains(has) && !remedy.contains(lacks), "{has}, not {lacks}: {remedy}");
+    }
+}
+
+#[test]
+fn a_new_cluster_from_another_server_than_the_last_leader_is_called_a_guess() {
+    for (leader, words) in [(4, "e was the last leader"), (0, "These logs don't show which one")] {
+        let mut situation = situation(INSTALLS[0], "BBBrr");
+        situation.members[leader].led_last = true;
+        let remedy = remedy(Fault::Damaged, &situation);
+        assert!(remedy.contains(words), "{remedy}");
     }
 }
