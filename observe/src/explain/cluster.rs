@@ -110,7 +110,7 @@ impl Cluster {
         self.system != System::Etcd
             && step.fact == Fact::NoQuorum
             && server.span.is_some_and(|(first, _)| first < before)
-            && !server.between(i64::MIN, step.at.0).iter().any(warns)
+            && !server.between(i64::MIN, step.at.0).iter().rev().any(warns)
     }
 
     /// Returns whether pre-vote is on. One server without it is enough to disturb the others.

@@ -54,6 +54,12 @@ fn hashes(text: &str) -> impl Iterator<Item = usize> {
     text.as_bytes().windows(3).map(move |three| hash(three) % 4096)
 }
 
+/// Returns `false` only if the text has no control characters except tabs.
+pub(crate) fn may_have_controls(text: &str) -> bool {
+    // The second range of control characters begins with 0xc2. Without an early exit, the loop is much faster.
+    text.bytes().fold(false, |any, byte| any | (byte < b' ' && byte != b'\t') | (byte == 0x7f) | (byte == 0xc2))
+}
+
 /// Returns the number at the start of `text`.
 pub(crate) fn number(text: &str) -> Option<u64> {
     let end = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());

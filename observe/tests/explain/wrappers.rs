@@ -206,7 +206,7 @@ fn the_size_of_the_pieces_does_not_matter() {
 fn damaged_forms_are_read_without_a_panic() {
     let signs = ["\"", "{", "}", "[", "]", "\n", "\\", ",", ":", " ", "\t", "é", "\u{1b}", "99999999999999999999"];
     let samples = samples(&mut Random::new(3));
-    for seed in 0..1000 {
+    for seed in 0..std::env::var("RAFTARIUM_DAMAGED_LOGS").map_or(1000, |count| count.parse().expect("a number")) {
         let mut random = Random::new(seed);
         let (name, mut bytes) = random.choose(&samples);
         for _ in 0..=random.index(12) {

@@ -265,10 +265,11 @@ fn wrong_port<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
             _ => None,
         });
         let others = case.cluster.servers.all.iter().enumerate().filter(|&(other, _)| other != server);
-        let called = others.flat_map(|(_, other)| &other.records).filter_map(|record| match &record.fact {
+        let address = |record: &'a Record| match &record.fact {
             Fact::Member { id, address } if case.named(id) == Some(server) => Some((address, record)),
             _ => None,
-        });
+        };
+        let called = others.filter_map(|(_, other)| other.records.iter().rev().find_map(address));
         let called = called.max_by_key(|(_, record)| record.at);
         if let Some(((port, listening), (address, member))) = listens.zip(called)
             && !address.ends_with(&format!(":{port}"))

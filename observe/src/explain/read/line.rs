@@ -135,12 +135,9 @@ impl<'a> Line<'a> {
 
 /// Reads a text in quotation marks at the start.
 pub(crate) fn quoted(text: &str) -> Option<Cow<'_, str>> {
-    let mut escaped = false;
-    let end = text.strip_prefix('"')?.find(|c: char| {
-        let ends = c == '"' && !escaped;
-        escaped = c == '\\' && !escaped;
-        ends
-    })?;
+    let bytes = text.strip_prefix('"')?.as_bytes();
+    let is_escaped = |at: usize| bytes[..at].iter().rev().take_while(|byte| **byte == b'\\').count() % 2 == 1;
+    let end = memchr::memchr_iter(b'"', bytes).find(|at| !is_escaped(*at))?;
     let inside = &text[1..=end];
     Some(if inside.contains('\\') {
         serde_json::from_str(&text[..end + 2]).map_or(inside.into(), Cow::Owned)
@@ -215,6 +212,15 @@ mod tests {
         }
         let (at, _, module, text) = read("    2025/02/02 20:38:37 [ERR] raft: peer has newer term");
         assert_eq!((at.as_str(), module.as_str(), text.as_str()), ("20:38:37", "raft", "peer has newer term"));
+    }
+
+    #[test]
+    fn a_quoted_text_ends_at_the_first_mark_without_an_escape() {
+        for (text, inside) in
+            [(r#""" a"#, Some("")), (r#""a\\" b""#, Some(r"a\")), (r#""é\\\"" b"#, Some(r#"é\""#)), (r#""a\""#, None)]
+        {
+            assert_eq!(quoted(text).as_deref(), inside, "{text}");
+        }
     }
 
     #[test]

@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use super::envelope::{self, Envelope};
 use super::forms::{self, Found};
 use super::line::{Level, Line, quoted};
+use crate::explain::scan::may_have_controls;
 
 /// The number of envelopes around each other that are opened.
 const DEPTH: usize = 6;
@@ -155,8 +156,7 @@ pub(super) fn like(text: &str, shape: &str) -> Option<usize> {
 /// Removes the colours of a terminal, and replaces other control characters, which a terminal would obey.
 pub(super) fn printable(text: &str) -> Cow<'_, str> {
     let text = text.trim_end_matches('\r');
-    // The second range of control characters begins with this byte. Without an early exit, the loop is much faster.
-    if !text.bytes().fold(false, |any, byte| any | (byte < b' ' && byte != b'\t') | (byte == 0x7f) | (byte == 0xc2)) {
+    if !may_have_controls(text) {
         return text.into();
     }
     let mut parts = text.split('\u{1b}');

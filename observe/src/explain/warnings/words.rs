@@ -2,6 +2,7 @@
 
 use crate::explain::catalogue::{self, cut};
 use crate::explain::read::line::{Line, Style};
+use crate::explain::scan::may_have_controls;
 
 /// The longest text of a group, in bytes.
 const GROUP: usize = 200;
@@ -47,7 +48,7 @@ fn shortened(mut text: String, most: usize) -> String {
         text.truncate(cut(&text, most).len());
         text += VALUE;
     }
-    if text.contains(char::is_control) { text.replace(char::is_control, " ") } else { text }
+    if may_have_controls(&text) || text.contains('\t') { text.replace(char::is_control, " ") } else { text }
 }
 
 /// Removes the fields from `message: key=value`.
@@ -68,10 +69,12 @@ fn add_general(text: &mut String, mut rest: &str) {
             rest.split_at(between.trim_end_matches(['/', '\\', '-']).len())
         };
         *text += cut(between, GROUP);
-        let word = after[..after.find(|c| !in_word(c)).unwrap_or(after.len())].trim_end_matches([':', '.']);
+        let letters = after.bytes().take_while(u8::is_ascii_alphabetic).count();
+        let end = after[letters..].find(|c| !in_word(c)).map_or(after.len(), |end| letters + end);
+        let word = after[..end].trim_end_matches([':', '.']);
         rest = &after[word.len()..];
         let is_quoted = between.ends_with(['"', '\'']) && rest.starts_with(['"', '\'']);
-        if is_quoted || is_value(word) {
+        if is_quoted || is_id(word) || word.len() > letters && is_value(word) {
             // Lists have any length.
             match text.trim_end_matches([' ', ',', '>', '"']).strip_suffix(VALUE) {
                 Some(before) => text.truncate(before.len() + VALUE.len()),
@@ -83,9 +86,13 @@ fn add_general(text: &mut String, mut rest: &str) {
     }
 }
 
+fn is_id(word: &str) -> bool {
+    word.len() >= 8 && word.bytes().all(|byte| byte.is_ascii_hexdigit())
+}
+
+/// Whether a word is a number, an address or a path. A word of letters is none.
 fn is_value(word: &str) -> bool {
-    let is_id = word.len() >= 8 && word.bytes().all(|byte| byte.is_ascii_hexdigit());
-    let is_path = word.starts_with('/') || word.bytes().filter(|byte| *byte == b'/').count() > 1;
+    let is_path = || word.starts_with('/') || word.bytes().filter(|byte| *byte == b'/').count() > 1;
     let has_sign = word.bytes().any(|byte| byte.is_ascii_digit() || matches!(byte, b'.' | b'\\' | b'@'));
-    (is_id || is_path || has_sign) && !WORDS.contains(&word)
+    (has_sign || is_path()) && !WORDS.contains(&word)
 }
