@@ -7,6 +7,7 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { after, before, test } from "node:test";
 import { startVisit, watchProblems } from "./harness.mjs";
+import { isLater } from "./weight.mjs";
 
 const dist = process.env.RAFTARIUM_DIST ?? fileURLToPath(new URL("../../dist", import.meta.url));
 
@@ -100,6 +101,19 @@ test("the cluster moves before the second part of the program has arrived", asyn
     const before = await now();
     release();
     await later(before);
+    await page.close();
+  }
+});
+
+test("the cluster moves with only the files that count as the first download", async () => {
+  for (const suffix of ["", "#seed=42&servers=5"]) {
+    const page = await fresh.context.newPage();
+    await page.addInitScript(() => localStorage.clear());
+    // These requests never get an answer.
+    await page.route((url) => isLater(url.pathname), () => {});
+    await page.goto(fresh.url + suffix);
+    const first = await page.locator("main[data-now]").getAttribute("data-now");
+    await page.waitForFunction((than) => Number(document.querySelector("main")?.dataset.now) > than, Number(first) + 100_000);
     await page.close();
   }
 });

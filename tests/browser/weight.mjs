@@ -16,7 +16,7 @@ const PARTS = {
 };
 
 /** Whether a file loads after the cluster moves, for offline use or at a person's request. */
-const isLater = (name) => /(^|\/)(build|lessons|scenarios|mistakes|attacks|outages|icons)\/|(^|\/)worker\.js$|-(rest|logs)-.*\.wasm$/.test(name);
+export const isLater = (name) => /(^|\/)(build|lessons|scenarios|mistakes|attacks|outages|icons)\/|(^|\/)(worker\.js|museum\.md|LICENSE\.txt)$|-(rest|logs)-.*\.wasm$/.test(name);
 
 export function brotli(bytes) {
   const { BROTLI_PARAM_QUALITY, BROTLI_PARAM_LGWIN, BROTLI_PARAM_SIZE_HINT, BROTLI_MAX_QUALITY } = constants;

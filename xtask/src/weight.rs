@@ -8,12 +8,14 @@ use crate::{process, say, workspace};
 const NUMBERS: &str = "web/ui/WEIGHT.md";
 /// The allowed difference in percent.
 const TOLERANCE: u64 = 2;
+/// The page stays below this number of bytes.
+const LIMIT: u64 = 600_000;
 
 /// Checks the download size of the page in `dist/`.
 ///
 /// # Errors
 ///
-/// [`Error::Repository`] if the size differs too much from the number in the repository.
+/// [`Error::Repository`] if the size reaches the limit, or differs too much from the number in the repository.
 pub(crate) fn check() -> Result<()> {
     let mut node = Command::new("node");
     node.arg(workspace::root().join("tests/browser/weight.mjs")).env("RAFTARIUM_DIST", workspace::root().join("dist"));
@@ -39,6 +41,9 @@ fn agreed(text: &str) -> Result<u64> {
 }
 
 fn judge(weight: u64, agreed: u64) -> Result<()> {
+    if weight >= LIMIT {
+        return Err(Error::Repository(format!("The page has {weight} bytes, but must stay below {LIMIT}")));
+    }
     let (most, least) = (agreed + agreed * TOLERANCE / 100, agreed - agreed * TOLERANCE / 100);
     let wrong = match weight {
         _ if weight > most => "more. Make the page smaller, or replace the number",
@@ -71,6 +76,11 @@ mod tests {
         for (weight, ok) in [(100_000, true), (102_000, true), (102_001, false), (98_000, true), (97_999, false)] {
             assert_eq!(judge(weight, 100_000).is_ok(), ok, "{weight}");
         }
+    }
+
+    #[test]
+    fn the_tolerance_ends_at_the_limit() {
+        assert!(judge(LIMIT - 1, LIMIT - 1).is_ok() && judge(LIMIT, LIMIT - 1).is_err());
     }
 
     #[test]

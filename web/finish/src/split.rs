@@ -45,6 +45,7 @@ const LOGS: &[&str] = &[
 const CATALOGUE: &[u8] = include_bytes!("../../../observe/src/explain/catalogue/messages.tsv");
 /// The same for the second part.
 const LATER: &[&str] = &[
+    "<char>::escape_debug_ext",
     "Error as core::fmt::Display>",
     "as core::fmt::Debug>",
     "core::fmt::builders",
@@ -84,6 +85,7 @@ const LATER: &[&str] = &[
     "raftarium_sim::words::story::sentence::commanded",
     "raftarium_sim::words::why",
     "raftarium_sim::world::World>::effect",
+    "raftarium_sim::world::World>::forged",
     "raftarium_sim::world::World>::mends",
     "raftarium_sim::world::disk::Disk>::flip",
     "raftarium_sim::world::disk::journal::parse",
