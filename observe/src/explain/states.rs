@@ -52,6 +52,8 @@ fn spans(servers: &Servers, me: usize, server: &Server) -> Vec<Span> {
     let (mut is_sealed, mut starts) = (false, None);
     // The last failed request, if only such requests say that the server has no leader.
     let mut fails: Option<&Record> = None;
+    let last_fails = server.records.iter().rfind(|record| record.fact == Fact::NoLeader);
+    let last_fails = last_fails.filter(|record| end.0 - record.until.0 < SECOND);
     for record in &server.records {
         let names_leader = matches!(record.fact, Fact::Lost { leader: Some(_) });
         if let Some(last) = fails.take_if(|last| names_leader || record.at.0 - last.until.0 > REQUESTS) {
@@ -88,6 +90,11 @@ fn spans(servers: &Servers, me: usize, server: &Server) -> Vec<Span> {
             Fact::Role { role: Role::Leader, term } => change(record.at, State::Leads, *term),
             Fact::Role { role: Role::Candidate, term } => change(record.at, State::Without, *term),
             Fact::Role { role: Role::Follower, term } => match now.state {
+                // Requests find no leader until the end, so it only yields to another candidate.
+                State::Without
+                    if term.is_none()
+                        && last_fails
+                            .is_some_and(|fails| fails.at < record.at && fails.until.0 - record.at.0 > SECOND) => {}
                 // With the library of HashiCorp, followers don't write who leads them.
                 State::Without if term.is_none() => change(record.at, State::Unknown, None),
                 State::Leads | State::Without => change(record.at, State::Without, *term),

@@ -8,8 +8,8 @@ use crate::explain::hide::replaced;
 use crate::explain::incident::{Diagnosis, Effect, Incident};
 use crate::explain::report::{Doing, Lane, Outage, Quote, Report, Stretch};
 use crate::explain::servers::is_id;
-use crate::explain::systems::VAULT_STARTS;
-use crate::explain::words::{length, message};
+use crate::explain::systems::OPENINGS;
+use crate::explain::words::{ROUGH, length, message};
 use crate::explain::{remedies, warnings};
 use crate::moment::{Moment, SECOND};
 
@@ -20,8 +20,6 @@ const NAME: usize = 14;
 const NO_LEADER: &str = "no leader";
 /// The number of further incidents that the text lists.
 const OTHERS: usize = 8;
-/// The lines that show a start without saying so.
-const FIRST_LINES: [&str; 2] = [VAULT_STARTS, "server has been already initialized"];
 
 impl Report {
     /// Returns the report as text with lines of up to 80 columns.
@@ -30,6 +28,10 @@ impl Report {
         let mut text = wrapped(&format!("{}. {}", self.headline, self.cause.text), "");
         if let Some(main) = main.filter(|main| main.effect != Effect::SomeServers) {
             let _ = writeln!(text, "  {}", self.when(&Outage { from: main.from, to: main.to }));
+            if let Some((first, last)) = main.earliest.zip(main.latest).filter(|(first, last)| last.0 - first.0 > ROUGH)
+            {
+                let _ = writeln!(text, "  The start can be anywhere between {} and {}.", first.clock(), last.clock());
+            }
         }
         let causes = main.map_or(&[][..], |main| &main.causes);
         text += &self.quoted(&self.lines, self.cause.certainty);
@@ -118,7 +120,9 @@ impl Report {
         let servers =
             self.servers.iter().flat_map(|lane| lane.names.iter().filter(|name| is_id(name)).map(move |id| (id, lane)));
         let said = servers.fold(message(&line.text), |text, (id, lane)| replaced(&text, id, &lane.name));
-        if FIRST_LINES.iter().any(|first| said.starts_with(first)) { said + " (a new start)" } else { said }
+        // Consul has no earlier line with a time that shows its start.
+        let starts_raft = said.starts_with("initial configuration") && self.system.starts_with("Consul");
+        if starts_raft || OPENINGS.iter().any(|first| said.starts_with(first)) { said + " (a new start)" } else { said }
     }
 
     /// Returns the time of an outage: `21 Dec, from 19:30:48.595 to 19:31:07.800 (19.2 s)`.

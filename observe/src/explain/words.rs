@@ -7,6 +7,8 @@ use crate::explain::states::{Span, State};
 use crate::explain::troubles::Trouble;
 use crate::moment::SECOND;
 
+/// A start that is less certain than this gets a range, however long the outage is.
+pub(crate) const ROUGH: i64 = 3 * SECOND;
 /// The fields of a line in JSON that show a cause.
 const TELLING: [&str; 9] = [
     "took",
@@ -71,7 +73,7 @@ pub(crate) fn headline(cluster: &Cluster, trouble: &Trouble) -> String {
             let (least, most) = ((to.0 - start.latest.0).max(0), to.0 - start.earliest.0);
             // Some lines have only whole seconds.
             let most = most + if to.0 % SECOND == 0 { SECOND } else { 0 };
-            let range = if most - least > most / 5 {
+            let range = if most - least > (most / 5).min(ROUGH) && length(least) != length(most) {
                 format!("{} to {}", length(least), length(most))
             } else {
                 length(to.0 - start.best.0)

@@ -2,7 +2,7 @@
 
 use raftarium_observe::{Code, Report};
 
-use crate::cases::{File, report, with_seed};
+use crate::cases::{File, recorded, report, seconds, with_seed};
 
 fn only(seed: u64, file: &str) -> Report {
     report(&Vec::from_iter(with_seed(seed).files.iter().filter(|(name, _)| name == file).cloned()))
@@ -59,4 +59,48 @@ fn several_silent_machines_without_logs_are_no_fault_of_the_network() {
     let report = only(24502, "10.29.240.51.log");
     let rival = report.main_incident().and_then(|incident| incident.rival.as_ref()).map(|rival| rival.code);
     assert_eq!((report.cause.code, rival), (Code::NotInLog, Some(Code::Network)), "{}", report.text());
+}
+
+#[test]
+fn one_log_that_ends_with_requests_without_a_leader_denies_no_outage() {
+    let mut checked = 0;
+    for case in recorded() {
+        let end = seconds(case.expected["end"].as_str().expect("a time"));
+        let lasts = case.no_writes().any(|(from, to)| to.is_none() && end - from > 10.0);
+        let fails = |file: &&File| {
+            lasts
+                && String::from_utf8_lossy(&file.1).lines().rev().take(5).any(|line| line.contains("No cluster leader"))
+        };
+        for file in case.files.iter().filter(fails) {
+            let headline = report(std::slice::from_ref(file)).headline;
+            assert!(!headline.contains("no time without a leader"), "{}: {}", case.name, file.0);
+            checked += 1;
+        }
+    }
+    assert!(checked > 0);
+}
+
+#[test]
+fn a_leader_whose_log_ends_early_may_still_lead() {
+    let mut checked = 0;
+    for case in recorded().iter().filter(|case| case.name.starts_with("etcd-3.5") && case.kind() == "follower-isolated")
+    {
+        let fault = &case.expected["faults"][0];
+        let victim = &case.expected["files"][fault["victims"][0].as_str().expect("a name")];
+        let shorten = |(name, bytes): &File| {
+            let end = fault[if victim == name { "to" } else { "from" }].as_str();
+            let is_early =
+                |line: &&str| line.split_once("\"ts\":\"").zip(end).is_none_or(|((_, time), end)| time < end);
+            (
+                name.clone(),
+                String::from_iter(String::from_utf8_lossy(bytes).split_inclusive('\n').take_while(is_early)).into(),
+            )
+        };
+        let report = report(&Vec::from_iter(case.files.iter().map(shorten)));
+        if report.cause.text.contains("was the last leader") {
+            assert!(report.cause.text.contains("or still led the others"), "{}", report.text());
+            checked += 1;
+        }
+    }
+    assert!(checked > 0);
 }

@@ -10,6 +10,11 @@ fn the_first_sentences_leave_out_no_part_of_the_fault() {
         (27091, "", "3 of 3 servers didn't run"),
         (27091, "etcd02", "etcd02 didn't run"),
         (26092, "", "soon ended again"),
+        (30001, "", "2 of 3 servers don't run"),
+        (30001, "", "etcd-0 and etcd-1 started and soon"),
+        (30006, "", "44.4 s to 54.6 s"),
+        (30129, "consul01", "3 of 5 servers don't run"),
+        (30129, "consul02", "can have more voters"),
         (28044, "", "soon ended again"),
         (28076, "", "another took 5.0 s"),
         (28052, "", "has removed alder"),
@@ -75,4 +80,16 @@ fn the_steps_after_a_stall_name_all_stalled_servers() {
     let report = with_seed(28079).report();
     let step = &report.main_incident().expect("an outage").causes[0].steps[0].text;
     assert!(["alder", "birch", "cedar"].iter().all(|name| step.contains(name)), "{step}");
+}
+
+#[test]
+fn followers_that_write_while_the_leader_misses_them_did_not_stand_still() {
+    assert_eq!(with_seed(30100).report().cause.code, Code::Network);
+}
+
+#[test]
+fn an_uncertain_start_and_a_new_start_are_called_so() {
+    let report = with_seed(30006).report();
+    assert!(report.text().contains("between 12:01:14.287 and 12:01:24.532"), "{}", report.text());
+    assert!(report.said(&report.lines[0]).ends_with("(a new start)"));
 }

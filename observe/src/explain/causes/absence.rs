@@ -283,6 +283,14 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
         (_, Some(wakes)) if wakes.at.0 - first.0 < soon / 2 || wakes.fact == Fact::Unsealed => return None,
         // New connections to it time out although it is at work.
         (_, Some(wakes)) if unconnected.is_some_and(|at| at.0 > wakes.at.0 + DIAL) => (Away::Awake, vec![wakes]),
+        // It was at work while the leader's lease ran out.
+        (_, Some(wakes))
+            if !is_leader
+                && own_step
+                    .is_some_and(|(_, step)| step.fact == Fact::NoQuorum && step.at.0 - wakes.at.0 > SECOND / 4) =>
+        {
+            (Away::Awake, vec![wakes])
+        }
         (_, Some(wakes)) => (Away::Slept, vec![wakes]),
         _ if refused.is_some() => (Away::Refuses, Vec::new()),
         _ => (Away::Silent, Vec::new()),
@@ -447,13 +455,16 @@ fn down<'a>(case: &Case<'a>, server: usize, missed: &[Said<'a>]) -> Option<Absen
     // Vault can end again before anybody unseals it.
     let launches = lines.iter().filter(|line| line.fact == Fact::Starts && line.at >= from && seals(line.at));
     let restarts = restarts.max(launches.filter(|_| away == Away::Vanished).skip(1).count());
-    // No further start shows the last end, but the others are refused again.
-    let is_refused_after = |end: Moment| {
-        let refusals =
-            missed.iter().filter(|said| matches!(said.1.fact, Fact::Unreachable { why: Failure::Refused, .. }));
-        refusals.map(|said| said.1.until.0).max() > Some(end.0 + LASTING)
+    // No further start shows the last end, but the others are refused again. etcd only reports the closed connection.
+    let is_gone_after = |end: Moment| {
+        missed.iter().any(|(_, line)| match line.fact {
+            Fact::Unreachable { why: Failure::Refused, .. } => line.until.0 > end.0 + LASTING,
+            Fact::Unreachable { why: Failure::Broken, .. } => {
+                line.at > end && case.trouble.to.is_none() && case.cluster.span.1.0 > line.at.0 + LASTING
+            }
+            _ => false,
+        })
     };
-    let to =
-        to.filter(|to| restarts == 0 || me.span.is_none_or(|(_, end)| end.0 - to.0 > life || !is_refused_after(end)));
+    let to = to.filter(|to| restarts == 0 || me.span.is_none_or(|(_, end)| end.0 - to.0 > life || !is_gone_after(end)));
     Some(Absence { server, away, from, to, restarts, own: own.into_iter().collect(), missed: missed.to_vec() })
 }

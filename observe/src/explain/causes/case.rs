@@ -215,6 +215,9 @@ impl<'a> Case<'a> {
         let has_no_witness = self.trouble.is_outage() && down.len() == logs().count() && !self.is_complete();
         let is_last = self.cluster.span.1 <= self.trouble.window.1 && self.lacks_leaders_log();
         let alone: BTreeSet<usize> = logs().filter(|server| is_last && self.ends_alone(*server)).collect();
+        let is_quiet = |server: usize| {
+            self.server(server).span.zip(self.trouble.start).is_some_and(|((_, last), start)| last < start.latest)
+        };
         let text = match (self.leader().filter(|_| self.trouble.is_outage()), self.next_leader()) {
             _ if has_no_witness => format!(
                 "{} didn't run for a part of this time. These logs don't show the reason, or the state of the other servers.",
@@ -224,6 +227,14 @@ impl<'a> Case<'a> {
                 let (old, new) = (self.label(old), self.label(new));
                 format!(
                     "The others heard nothing from {old}, and {new} took over. Whether {old} was busy, dead or cut off isn't in these logs."
+                )
+            }
+            (Some(old), None)
+                if is_quiet(old) && logs().filter(|server| !is_quiet(*server)).count() < self.too_many() =>
+            {
+                format!(
+                    "{} was the last leader, and its log ends before this time. These logs can't tell whether it failed, or still led the others.",
+                    self.label(old)
                 )
             }
             (Some(old), None) => {

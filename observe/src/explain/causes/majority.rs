@@ -142,8 +142,12 @@ fn sentence<'a>(case: &Case<'a>, lost: &[&Absence<'a>], from: Moment) -> String 
     if !sealed.is_empty() && sealed.len() < count {
         text += &format!(" Sealed: {}.", case.names(&servers(&sealed)));
     }
-    if lost.iter().any(|absence| absence.restarts > 0) {
-        text += " In between, a server started and soon ended again.";
+    if !case.knows_voters() && voters % 2 == 0 {
+        text += " The cluster can have more voters than these logs show.";
+    }
+    let looping = servers(&Vec::from_iter(lost.iter().copied().filter(|absence| absence.restarts > 0)));
+    if !looping.is_empty() {
+        text += &format!(" In between, {} started and soon ended again.", case.names(&looping));
     }
     let crashed = lost.iter().filter(|absence| absence.away == Away::Crashed).find_map(|absence| absence.own.first());
     if let Some(crash) = crashed {

@@ -231,7 +231,7 @@ fn down(plan: &mut Plan<'_>) {
         let all = cluster.those(|member| member.health != Health::BadData);
         plan.resume(
             &all,
-            "Skip a server that already runs, or is no member any more. One that was killed again has left no line.",
+            "Skip a server that already runs, or is no member any more. A kill leaves no line, so these logs can't show which servers run now.",
         );
     }
     if !cluster.serves && !is_data && cluster.left(&away) > 0 && !cluster.has_majority(&away) {

@@ -185,19 +185,24 @@ pub(super) fn rebuild(plan: &mut Plan<'_>, bad: &[&Member]) {
             (names, false) => names,
         };
         plan.say(format!(
-            "Check {who}. Such a server may run, and have newer data. If it has a leader, stop here, and run raftarium explain with its log."
+            "Check {who}. A server whose state isn't in these logs may run, and have newer data. If it has a leader now, stop here, and run raftarium explain with the newest logs."
         ));
     }
     if cluster.left(bad) > 1 || (!has_survivor && bad.len() > 1) || std::ptr::eq(kept, &unnamed) {
         let among =
             if has_survivor { "intact server with the highest Raft index" } else { "server with the best data" };
+        let ids = if matches!(cluster.system, System::Consul | System::Nomad) {
+            " A server's id is in its file node-id."
+        } else {
+            ""
+        };
         let reason = if has_survivor && kept.led_last {
             format!("{} was the last leader in these logs.", name(kept))
         } else {
             "These logs don't show which one is best.".to_owned()
         };
         let text = format!(
-            "Choose the {among}. These steps call it {}; swap the names if you choose another. {reason}",
+            "Choose the {among}. {reason} These steps call it {}. If you choose another, swap the names, addresses, ids and folders in all commands.{ids}",
             name(kept)
         );
         let running = intact.iter().filter(|member| member.health == Health::Runs);
