@@ -137,6 +137,8 @@ fn rare_meetings_of_a_recording_and_a_form_keep_the_answer() {
         // A rotation separates the repetitions of a line.
         (18007, PODS, 17844),
         (13122, PODS, 22944),
+        // Half of the longest lines just fit the screen.
+        (9407, "a terminal that wraps", 2027),
         // A crash comes long after the line before it.
         (25129, "Datadog's CSV", 546),
     ];

@@ -37,7 +37,11 @@ pub(super) fn repair(rows: &mut Vec<Row>) {
     let messages: BTreeSet<Vec<u8>> = full().map(letters).collect();
     let wrapped: BTreeSet<Vec<u8>> =
         rows.iter().zip(&joins).filter(|(_, joins)| **joins).map(|(row, _)| letters(row)).collect();
-    if joined >= 2 && joined * 2 > full().count() || wrapped.len() >= 3 && wrapped.len() * 2 > messages.len() {
+    let count = |row: &Row, sign: u8| memchr::memchr_iter(sign, &row.bytes).count();
+    // The next row closes a quotation of this one.
+    let closes = |(pair, joins): &(&[Row], &bool)| **joins && pair.iter().all(|row| count(row, b'"') % 2 == 1);
+    let closed = rows.windows(2).zip(&joins).filter(closes).count();
+    if joined >= 2 && joined * 2 + closed > full().count() || wrapped.len() >= 3 && wrapped.len() * 2 > messages.len() {
         let mut joins = joins.into_iter();
         rows.dedup_by(|next, row| {
             let joins = joins.next() == Some(true) && row.bytes.len() < super::rows::LONGEST / 2;
@@ -49,7 +53,6 @@ pub(super) fn repair(rows: &mut Vec<Row>) {
         return;
     }
     let is_marked = full().all(|row| row.bytes.ends_with(b">"));
-    let count = |row: &Row, sign: u8| memchr::memchr_iter(sign, &row.bytes).count();
     let is_open = |row: &Row| count(row, b'"') % 2 == 1 || count(row, b'(') > count(row, b')');
     let is_whole = |row: &Row| {
         let is_object = memchr::memmem::find(&row.bytes, b"{\"").is_some() && count(row, b'{') == count(row, b'}');
