@@ -14,7 +14,6 @@ use crate::cluster::paint::{Palette, Picture, paint};
 use crate::cluster::ring::Ring;
 use crate::cluster::sketch::Sketch;
 use crate::state::{Cargo, Selection, State};
-use crate::widgets::geometry::{Size, px};
 
 /// The simulated microseconds that would pass in the longest frame.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -84,8 +83,7 @@ pub(crate) fn Canvas(props: &Props) -> Html {
             );
         }
     });
-    let Size { width, height } = props.ring.size;
-    let style = format!("width:{}px;height:{}px", px(width), px(height));
+    let style = props.ring.size.style();
     // The style sheet defines the colours. The palette reads them from these invisible elements.
     html! {
         <>

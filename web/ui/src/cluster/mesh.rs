@@ -34,7 +34,7 @@ pub(crate) fn Mesh(props: &Props) -> Html {
         }
     }
     html! {
-        <svg class="mesh" viewBox={format!("0 0 {} {}", px(size.width), px(size.height))} aria-hidden="true">
+        <svg class="mesh" style={size.style()} viewBox={format!("0 0 {} {}", px(size.width), px(size.height))} aria-hidden="true">
             <path d={works} />
             if !props.parted {
                 <path class="cut" d={cut} />

@@ -16,6 +16,13 @@ pub(crate) struct Size {
     pub(crate) height: f64,
 }
 
+impl Size {
+    /// Returns the style that gives an element this size.
+    pub(crate) fn style(self) -> String {
+        format!("width:{}px;height:{}px", px(self.width), px(self.height))
+    }
+}
+
 impl Point {
     pub(crate) const fn new(x: f64, y: f64) -> Self {
         Self { x, y }
