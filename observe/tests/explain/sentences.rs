@@ -93,3 +93,12 @@ fn an_uncertain_start_and_a_new_start_are_called_so() {
     assert!(report.text().contains("between 12:01:14.287 and 12:01:24.532"), "{}", report.text());
     assert!(report.said(&report.lines[0]).ends_with("(a new start)"));
 }
+
+#[test]
+fn an_unknown_line_after_an_arrow_is_listed() {
+    let change = |(name, bytes): &(String, Vec<u8>)| {
+        (name.clone(), String::from_utf8_lossy(bytes).replace("Couldn't parse PEM", "some unknown words").into_bytes())
+    };
+    let text = report(&Vec::from_iter(with_seed(31024).files.iter().map(change))).text();
+    assert!(text.contains("some unknown words"), "{text}");
+}

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::absence::{Absence, Away};
+use super::case::Said;
 use super::majority::too_few;
 use super::{Candidate, Case, Proof};
 use crate::explain::fact::{Fact, Failure, Role};
@@ -227,7 +228,11 @@ fn hung_start<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         let is_waiting = |at: i64| at - absence.from.0 > START && opened.is_none_or(|opened| at < opened);
         let mut accepted = absence.fails(|why| why == Failure::Silent);
         let timeout = accepted.find(|(witness, line)| hears(*witness) && is_waiting(line.at.0));
-        banner.or(launch).or(timeout.map(|said| said.1)).or_else(|| last_refusal(case, absence, opened?))
+        banner
+            .or(launch)
+            .or(timeout.map(|said| said.1))
+            .or_else(|| last_refusal(case, absence, opened?))
+            .or_else(|| unrefused(case, absence, opened?).filter(|said| hears(said.0)).map(|said| said.1))
     };
     let may_hang = matches!(case.cluster.system, System::Consul | System::Nomad);
     let stopped = case.absent.iter().filter(|absence| may_hang && absence.away == Away::Stopped);
@@ -263,6 +268,20 @@ fn last_refusal<'a>(case: &Case<'a>, absence: &Absence<'a>, opened: i64) -> Opti
         log.between(absence.from.0, opened).iter().filter(|line| why(line).is_some()).max_by_key(|line| line.until)?;
     let goes_on = log.span.is_some_and(|(_, end)| end.0 >= opened);
     (why(last) == Some(Failure::Refused) && opened - last.until.0 > 2 * START && goes_on).then_some(last)
+}
+
+/// Returns the first of a long row of requests for votes that didn't fail. So the server's port was open before its Raft ran.
+fn unrefused<'a>(case: &Case<'a>, absence: &Absence<'a>, opened: i64) -> Option<Said<'a>> {
+    let is_meanwhile = |line: &Record| absence.from < line.at && line.at.0 < opened;
+    let mut asks = case
+        .during()
+        .filter(|said| is_meanwhile(said.1) && matches!(said.1.fact, Fact::Role { role: Role::Candidate, .. }));
+    let (witness, first) = asks.next().filter(|_| case.is_member(absence.server))?;
+    let lasts = asks.any(|said| said.0 == witness && said.1.at.0 - first.at.0 > 2 * START);
+    let fails = |(_, line): Said<'a>| {
+        matches!(line.fact, Fact::Unreachable { .. }) && line.until >= first.at && line.at.0 < opened
+    };
+    (lasts && !case.during().any(fails)).then_some((witness, first))
 }
 
 /// A server ended, and the logs don't name a cause that is known here.

@@ -18,6 +18,20 @@ const LEVELS: [&str; 7] = ["TRACE", "DEBUG", "INFO", "WARN", "ERROR", "ERR", "FA
 const ETCD: [&str; 8] = ["etcd", "etcdmain", "etcdserver", "etcdhttp", "raft", "rafthttp", "snap", "wal"];
 /// Consul, Vault and Nomad end after "Error" and one of these words.
 const AT_START: [&str; 7] = ["initializing", "starting", "parsing", "loading", "configuring", "creating", "setting up"];
+/// The ordinary lines after `==>`. Consul and Nomad print their errors after the same arrow, without a level.
+const NOTICES: [&str; 11] = [
+    "Starting",
+    "Vault ",
+    "Consul agent",
+    "Nomad agent",
+    "Log data",
+    "Loaded",
+    "Caught",
+    "Reloading",
+    "Gracefully",
+    "Joining",
+    "Newer",
+];
 
 /// The result of a search.
 pub(super) enum Found<'a> {
@@ -237,6 +251,8 @@ pub(super) fn grave(text: &str) -> Option<Level> {
         "SIGABRT: abort",
         "==> Error",
         "==> Failed",
+        "==> failed",
+        "==> Couldn't",
         "error verifying flags",
     ]) || error.is_some_and(|error| AT_START.iter().any(|word| error.starts_with(word)))
     {
@@ -244,7 +260,8 @@ pub(super) fn grave(text: &str) -> Option<Level> {
     } else if error.is_some() || starts(&["Error: "]) {
         Some(Level::Error)
     } else {
-        starts(&["==> WARNING", "WARNING! "]).then_some(Level::Warning)
+        let is_odd = |rest: &str| !rest.ends_with("<==") && !NOTICES.iter().any(|start| rest.starts_with(start));
+        (starts(&["WARNING! "]) || text.strip_prefix("==> ").is_some_and(is_odd)).then_some(Level::Warning)
     }
 }
 
