@@ -70,13 +70,18 @@ pub(crate) fn is_in_sources(path: &str) -> bool {
     let Ok(mut source) = fs::read_to_string(file) else { return false };
     // A method has the path of its type, also if it is in a module below the type.
     if path.contains(">::") {
-        let below = fs::read_dir(folder).into_iter().flatten().flatten();
-        source.extend(below.filter_map(|entry| fs::read_to_string(entry.path()).ok()));
+        source += &all_below(&folder);
     }
     let words: Vec<&str> = source.split(|c: char| !c.is_alphanumeric() && c != '_').collect();
     let defines =
         |item| words.windows(2).any(|two| ["fn", "struct", "enum", "impl"].contains(&two[0]) && two[1] == item);
     segments.take_while(|segment| *segment != "inner_fn" && !segment.starts_with('{')).all(defines)
+}
+
+/// Returns the text of all files in a folder and in its subfolders.
+fn all_below(folder: &Path) -> String {
+    let paths = fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path());
+    paths.map(|path| fs::read_to_string(&path).unwrap_or_else(|_| all_below(&path))).collect()
 }
 
 #[cfg(test)]
