@@ -95,10 +95,10 @@ fn an_uncertain_start_and_a_new_start_are_called_so() {
 }
 
 #[test]
-fn an_unknown_line_after_an_arrow_is_listed() {
+fn an_unknown_line_after_an_arrow_is_listed_as_an_error() {
     let change = |(name, bytes): &(String, Vec<u8>)| {
         (name.clone(), String::from_utf8_lossy(bytes).replace("Couldn't parse PEM", "some unknown words").into_bytes())
     };
     let text = report(&Vec::from_iter(with_seed(31024).files.iter().map(change))).text();
-    assert!(text.contains("some unknown words"), "{text}");
+    assert!(text.contains("some unknown words") && text.contains("ERROR 2 times"), "{text}");
 }

@@ -259,9 +259,11 @@ pub(super) fn grave(text: &str) -> Option<Level> {
         Some(Level::Fatal)
     } else if error.is_some() || starts(&["Error: "]) {
         Some(Level::Error)
+    } else if starts(&["==> WARNING", "WARNING! "]) {
+        Some(Level::Warning)
     } else {
         let is_odd = |rest: &str| !rest.ends_with("<==") && !NOTICES.iter().any(|start| rest.starts_with(start));
-        (starts(&["WARNING! "]) || text.strip_prefix("==> ").is_some_and(is_odd)).then_some(Level::Warning)
+        text.strip_prefix("==> ").is_some_and(is_odd).then_some(Level::Error)
     }
 }
 
