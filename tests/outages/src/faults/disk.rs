@@ -173,6 +173,19 @@ pub(crate) fn zero_database(cluster: &mut Cluster, victims: &[usize]) -> Result<
     Ok(Injected::default())
 }
 
+/// Puts a folder in the place of the victims' database, as Docker does if a mounted file is missing.
+pub(crate) fn hide_database(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    cluster.end(victims, Signal::TERM);
+    for &victim in victims {
+        let path = format!("{}/{}", cluster.servers[victim].machine.data, cluster.system().database());
+        fs::remove_file(&path)?;
+        fs::create_dir(&path)?;
+    }
+    cluster.start(victims)?;
+    await_exit(cluster, victims)?;
+    Ok(Injected::default())
+}
+
 fn damage(cluster: &mut Cluster, victims: &[usize], file: &str) -> Result<Injected> {
     const BOLT_HEADERS: usize = 2 * 4096;
     cluster.end(victims, Signal::KILL);

@@ -55,6 +55,19 @@ pub(crate) fn keep_ring(cluster: &mut Cluster, _: &[usize]) -> Result<Injected> 
     Ok(change(cluster, Link::CUT, |from, to| (2..last).contains(&from.abs_diff(*to))))
 }
 
+/// Separates three zones from each other.
+pub(crate) fn split_zones(cluster: &mut Cluster, _: &[usize]) -> Result<Injected> {
+    Ok(change(cluster, Link::CUT, |from, to| from % 3 != to % 3))
+}
+
+/// Delays only the packets that the victims send, as a full uplink does.
+pub(crate) fn delay_outgoing(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let timeout = cluster.plan.election_seconds();
+    let seconds = cluster.between(timeout * 2.0, timeout * 4.0);
+    let link = Link { delay: Duration::from_secs_f64(seconds), ..Link::default() };
+    Ok(change(cluster, link, |from, to| victims.contains(from) && from != to).with("delay_s", seconds))
+}
+
 pub(crate) fn block_one_way(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     let outgoing = cluster.plan.random.bool();
     let injected = change(cluster, Link::CUT, |from, to| victims.contains(if outgoing { from } else { to }));

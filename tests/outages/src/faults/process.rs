@@ -26,6 +26,11 @@ pub(crate) fn quit(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected>
     end_in_turn(cluster, victims, Signal::QUIT)
 }
 
+/// Ends the victims as Ctrl+C does.
+pub(crate) fn interrupt(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    end_in_turn(cluster, victims, Signal::INT)
+}
+
 /// Kills the victims with long pauses, as if nobody noticed the first loss.
 pub(crate) fn kill_slowly(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     let pause = cluster.between(8.0, 20.0);

@@ -88,6 +88,15 @@ pub(crate) fn install_der(cluster: &mut Cluster, victims: &[usize]) -> Result<In
     change_keys(cluster, victims, "openssl x509 -in peer.crt -outform der -out peer.der; mv peer.der peer.crt")
 }
 
+/// Restarts the victims with a key that needs a passphrase.
+pub(crate) fn encrypt_key(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    change_keys(
+        cluster,
+        victims,
+        "openssl pkey -in peer.key -aes256 -passout pass:secret -out new.key; mv new.key peer.key",
+    )
+}
+
 fn truncate(cluster: &mut Cluster, victims: &[usize], file: &str, bytes: usize) -> Result<Injected> {
     change_keys(cluster, victims, &format!("truncate --size {bytes} {file}"))
 }

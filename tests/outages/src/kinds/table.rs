@@ -163,6 +163,11 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("routes-discard", "network", Outage, Leader, host::add_black_holes),
         kind("database-zeroed", "data_lost", Open, OneOrMajority, disk::zero_database),
         kind("majority-quit", "no_majority", Outage, Majority, process::quit),
+        kind("key-encrypted", "certificate", Open, OneOrMajority, setup::encrypt_key).only(WITH_CERTIFICATES).needs(&[Need::Tls]).also(&["cannot_start"]),
+        kind("database-is-folder", "data_lost", Open, OneOrMajority, disk::hide_database).also(&["cannot_start"]),
+        kind("majority-interrupted", "no_majority", Outage, Majority, process::interrupt),
+        kind("zones-split", "network", Outage, All, links::split_zones).sizes(&[5]),
+        kind("leader-uplink-full", "timeouts", Open, Leader, links::delay_outgoing).also(&["network"]),
     ]
 }
 
