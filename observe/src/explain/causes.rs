@@ -3,6 +3,7 @@
 mod absence;
 mod addresses;
 mod case;
+mod downtime;
 mod links;
 mod majority;
 mod naps;
@@ -115,7 +116,8 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
     });
     let certainty = |candidate: &Candidate<'_>| match candidate.fault.code() {
         Code::NotInLog => Certainty::Unknown,
-        Code::DisruptiveMember if has_lasting_link => Certainty::Likely,
+        // One needless election explains neither further ones, nor an outage without an end.
+        Code::DisruptiveMember if case.trouble.to.is_none() || returns::lasts(case, candidate) => Certainty::Likely,
         // A missing log can have a deeper cause.
         _ if (candidate.depth() < 2 || candidate.fault.code() == Code::Sealed) && !case.is_complete() => {
             Certainty::Likely

@@ -337,6 +337,11 @@ impl Writer<'_> {
             answer.text += " Its return forced another election.";
         }
         let was_planned = answer.certainty == Certainty::Proved && !disturbs;
+        let mut leaders = cluster.history.leaders.iter().map(|led| cluster.servers.all[led.leader].has_log);
+        let lacks_leader = match harmless {
+            Some(_) => !missing.is_empty() && !leaders.any(|has_log| has_log),
+            None => leaders.next_back() == Some(false),
+        };
         let flaw = match (errors, doubts.first(), leads) {
             (1.., ..) => Some(format!(
                 "The logs have {} that no cause explains.",
@@ -344,11 +349,7 @@ impl Writer<'_> {
             )),
             (_, Some(doubt), _) => Some(doubt.clone()),
             (.., None) if harmless.is_none() => Some("No line shows that the cluster had a leader.".to_owned()),
-            _ if harmless.is_none()
-                && cluster.history.leaders.last().is_some_and(|led| !cluster.servers.all[led.leader].has_log) =>
-            {
-                Some("No line shows a fault, but the leader's log is missing.".to_owned())
-            }
+            _ if lacks_leader => Some("No line shows a fault, but the leader's log is missing.".to_owned()),
             _ if harmless.is_none() && cluster.system != System::Etcd => Some(format!(
                 "The cluster had a leader, and no line up to {} shows a fault. But slow writes would leave no line.",
                 cluster.span.1.clock()

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::explain::fact::Fact;
-use crate::explain::servers::Servers;
+use crate::explain::servers::{Server, Servers};
 use crate::explain::states::{self, Span, State};
 use crate::moment::{Moment, SECOND};
 
@@ -250,8 +250,13 @@ fn gaps(leaders: &[Leadership], spans: &[Vec<Span>], servers: &Servers) -> Vec<G
         let mut early = spans.iter().take_while(|span| span.from < first.from);
         early.any(|span| span.state == State::Without) && early.any(|span| span.state == State::Down)
     };
+    let waits = |(spans, server): (&Vec<Span>, &Server)| {
+        spans.iter().any(|span| span.state == State::Without && first.from.0 - span.from.0 > HANDOVER)
+            && server.between(i64::MIN, first.from.0).iter().all(|record| record.fact != Fact::Starts)
+    };
     let is_new = first.term.is_some_and(|term| term <= FIRST_TERMS)
         || !spans.iter().any(stops_alone)
+            && !spans.iter().zip(&servers.all).any(waits)
             && servers.records().any(|record| record.fact == Fact::Starts && record.at <= first.from);
     // The log of this leader begins with the end of its leadership.
     let is_open = first.open || spans[first.leader].first().is_some_and(|span| span.from == first.to);

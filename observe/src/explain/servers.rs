@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::explain::fact::{Fact, Name};
+use crate::explain::fact::{Fact, Failure, Name};
 use crate::explain::read::Log;
 use crate::explain::record::Record;
 use crate::explain::twins;
@@ -347,15 +347,20 @@ fn without_copies(records: &mut Vec<Record>) {
 /// it stood still itself.
 fn stalls(records: &mut Vec<Record>, span: Option<(Moment, Moment)>) {
     let mut known: BTreeMap<Name, Moment> = BTreeMap::new();
-    let mut found = Vec::new();
+    let (mut found, mut refused) = (Vec::new(), None);
     for record in records.iter() {
+        if matches!(record.fact, Fact::Unreachable { why: Failure::Refused, .. }) {
+            refused = Some(record.at);
+        }
         let Fact::NoContact { peer, time } = &record.fact else { continue };
+        let has_worked = refused.is_some_and(|at| (SECOND..time - SECOND).contains(&(record.at.0 - at.0)));
         let before = known.insert(peer.clone(), record.until);
         let is_first = before.is_none_or(|before| before.0 < record.at.0 - time);
         let log_begins = span.map_or(record.at, |(first, _)| first);
         if is_first
+            && !has_worked
             && (*time >= STALL || *time > LEASES + LEASES / 2 && *time % LEASES >= LEASES / 5)
-            && log_begins.0 < record.at.0 - time / 4
+            && log_begins.0 < record.at.0 - (time / 4).max(SECOND)
         {
             found.push(Record { fact: Fact::Late(*time), ..record.clone() });
         }

@@ -139,6 +139,14 @@ fn spans(servers: &Servers, me: usize, server: &Server) -> Vec<Span> {
                 begin(&mut spans, record, record.at, State::Without, now.term);
             }
             Fact::NoLeader if now.state == State::Unknown => change(record.at, State::Without, None),
+            // The log can end before the follower's own timeout.
+            Fact::NoLeader
+                if matches!(now.state, State::Follows(_))
+                    && end.0 - record.at.0 > START
+                    && last_fails.is_some_and(|last| last.place == record.place) =>
+            {
+                change(record.at, State::Without, None)
+            }
             Fact::Late(_) | Fact::Leads => leads_until_now(&mut spans),
             Fact::Crashes | Fact::Killed | Fact::Sealed => change(record.at, State::Down, None),
             Fact::Unsealed if now.state == State::Down => change(record.at, State::Unknown, None),

@@ -54,6 +54,14 @@ const PROCESSES: [&str; 7] = ["(etcd)", "(consul)", "(vault)", "(nomad)", "(rqli
 /// A program ends after these messages, although their level is lower.
 const GIVES_UP: [&str; 3] = ["Error starting agent", "failed to verify flags", "error verifying flags"];
 
+/// The functions that read a database first.
+const OPENS_DATABASE: [&str; 4] = [
+    "github.com/boltdb/bolt.Open(",
+    "go.etcd.io/bbolt.Open(",
+    "github.com/hashicorp/raft-boltdb.New(",
+    "github.com/hashicorp/raft-boltdb/v2.New(",
+];
+
 /// The facts in a line.
 #[derive(Debug, Default)]
 pub(crate) struct Facts {
@@ -82,7 +90,7 @@ impl Facts {
             facts.facts.extend(killed.then_some(Fact::Says(Meaning::NoMemory)));
         }
         // A line of a stack.
-        if line.text.starts_with("github.com/boltdb/bolt.Open(") || line.text.starts_with("go.etcd.io/bbolt.Open(") {
+        if OPENS_DATABASE.iter().any(|frame| line.text.starts_with(frame)) {
             facts.setting("opens-database", "");
         }
         if line.text.starts_with("[signal SIGSEGV") {

@@ -57,6 +57,12 @@ impl Warning {
         self.servers.iter_mut().chain([&mut self.text, &mut self.message, &mut self.example.text]).for_each(hide);
     }
 
+    /// Whether these are the panics with which Go repeats the logged messages of another group.
+    fn repeats(&self, other: &Self) -> bool {
+        self.text.strip_prefix("panic: ").is_some_and(|text| other.text.starts_with(text))
+            && (self.level, self.count, &self.servers) == (other.level, other.count, &other.servers)
+    }
+
     fn is_rest(&self) -> bool {
         self.text == REST
     }
@@ -151,6 +157,8 @@ pub(crate) fn list(servers: &Servers, files: &[String], explained: &[Explained])
             summary(key, &bursts, files).map(|warning| Warning { explained, ..warning })
         })
         .collect();
+    let fatal = Vec::from_iter(list.iter().filter(|one| one.explained && one.level == Level::Fatal).cloned());
+    list.iter_mut().for_each(|one| one.explained |= fatal.iter().any(|other| one.repeats(other)));
     list.sort_by_key(|one| {
         (one.explained, Reverse(one.level), one.is_rest(), routine(one.meaning), one.count, one.first)
     });

@@ -584,3 +584,15 @@ fn the_signal_that_ended_a_server_is_shown() {
         }
     }
 }
+
+#[test]
+fn a_panic_that_repeats_an_explained_line_is_explained() {
+    let warnings = &cases::with_seed(30121).report().warnings;
+    assert!(warnings.iter().find(|one| one.text == "panic: failed to open database").expect("a panic").explained);
+}
+
+#[test]
+fn lines_of_the_first_start_prove_no_later_kill() {
+    let incident = cases::with_seed(30002).report().main_incident().expect("an outage");
+    assert!(incident.causes[0].lines.iter().all(|quote| Some(quote.at) >= incident.from), "{incident:?}");
+}

@@ -1,5 +1,8 @@
 //! Laws that hold for every recording, and for each part of one.
 
+use std::collections::BTreeSet;
+use std::env;
+
 use raftarium_kit::Random;
 use raftarium_observe::{Certainty, Code, Effect, Incident, Moment, Report, explain};
 
@@ -123,8 +126,12 @@ fn each_log_keeps_its_own_server() {
 }
 
 fn check_parts(seeds: std::ops::Range<u64>) {
+    check(cases::recorded().iter().flat_map(|case| seeds.clone().map(move |seed| (case, seed))));
+}
+
+fn check(parts: impl Iterator<Item = (&'static Case, u64)>) {
     let mut failures = Vec::new();
-    for (case, seed) in cases::recorded().iter().flat_map(|case| seeds.clone().map(move |seed| (case, seed))) {
+    for (case, seed) in parts {
         let whole = case.report();
         let (words, files) =
             part(case, &mut Random::new(case.expected["seed"].as_u64().expect("a seed") * 1000 + seed));
@@ -153,9 +160,21 @@ fn less_input_gives_the_same_cause_or_less_certainty() {
 }
 
 #[test]
+fn parts_that_resemble_another_fault_are_less_certain() {
+    #[rustfmt::skip]
+    let parts = [
+        (1109, 13), (1111, 26), (1240, 18), (2015, 11), (2076, 39), (5124, 19), (9115, 34), (9403, 7), (9407, 5),
+        (13142, 20), (15007, 40), (15014, 52), (16004, 10), (18019, 24), (20115, 29), (21156, 26), (22112, 8),
+        (22124, 20), (25135, 27), (25136, 29), (25172, 29), (26076, 22), (27072, 29), (27072, 32), (28011, 7),
+        (28214, 37), (30103, 22), (30120, 13), (31001, 2), (31016, 5), (31019, 8), (31034, 12), (31047, 10), (31053, 2),
+    ];
+    check(parts.into_iter().map(|(case, seed)| (cases::with_seed(case), seed)));
+}
+
+#[test]
 #[ignore = "slow"]
 fn less_input_gives_the_same_cause_or_less_certainty_with_more_seeds() {
-    check_parts(1..3);
+    check_parts(1..env::var("RAFTARIUM_PARTS").map_or(3, |parts| parts.parse().expect("a number")));
 }
 
 #[test]
@@ -184,5 +203,15 @@ fn no_part_of_the_swapped_names_shows_another_fault() {
         let is_true = |code| matches!(code, Code::WrongAddress | Code::NoFault | Code::NotInLog);
         let proves_another = causes.any(|cause| cause.certainty == Certainty::Proved && !is_true(cause.code));
         assert!(is_true(less.cause.code) && !proves_another, "{words}: {}", less.cause.text);
+    }
+}
+
+#[test]
+fn no_cause_quotes_a_line_twice() {
+    for case in cases::recorded() {
+        for cause in case.report().incidents.iter().flat_map(|incident| &incident.causes) {
+            let places = BTreeSet::from_iter(cause.lines.iter().map(|quote| (&quote.file, quote.line)));
+            assert_eq!(places.len(), cause.lines.len(), "{}: {}", case.name, cause.text);
+        }
     }
 }

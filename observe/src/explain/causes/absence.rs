@@ -1,10 +1,9 @@
 //! Finds the servers that the others missed, and reads their own logs of that time.
 
 use super::case::{Case, Said};
-use super::naps;
+use super::{downtime, naps};
 use crate::explain::fact::{Fact, Failure, Role};
 use crate::explain::record::Record;
-use crate::explain::states::State;
 use crate::explain::systems::System;
 use crate::explain::troubles::LASTING;
 use crate::moment::{Moment, SECOND};
@@ -127,7 +126,11 @@ impl<'a> Absence<'a> {
     /// Returns its own first line, and the most telling one of the others.
     pub(super) fn lines(&self) -> impl Iterator<Item = &'a Record> {
         // A server can also have been missed long before its stop.
-        let is_current = |said: &Said<'a>| self.away != Away::Stopped || said.1.at.0 > self.from.0 - SECOND;
+        let is_current = |said: &Said<'a>| match self.away {
+            Away::Stopped => said.1.at.0 > self.from.0 - SECOND,
+            Away::Vanished => said.1.until.0 > self.from.0 - SECOND,
+            _ => true,
+        };
         let telling = self.fails(|why| why == Failure::Refused || why.is_silent());
         let other = telling.chain(self.missed.iter().copied()).find(is_current);
         self.own.first().copied().into_iter().chain(other.map(|(_, record)| record))
@@ -154,6 +157,12 @@ pub(super) fn find<'a>(case: &Case<'a>) -> Vec<Absence<'a>> {
     if !unfit.is_empty() {
         found = all.filter_map(|server| of(case, server, &unfit)).collect();
     }
+    // A log that begins in the middle can lack the name under which the others miss its server.
+    let nameless = found.iter().filter(|one| one.is_down() && case.is_nameless(one.server)).count();
+    found
+        .extract_if(.., |one| one.away == Away::Refuses && !case.server(one.server).has_log)
+        .take(nameless)
+        .for_each(drop);
     found
 }
 
@@ -199,7 +208,7 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
     if !missed.is_empty() {
         missed.extend(case.around().filter(|said| said.1.since() > case.core.1 && later(said) && misses(said)));
     }
-    if let Some(down) = down(case, server, &missed) {
+    if let Some(down) = downtime::find(case, server, &missed) {
         return Some(down);
     }
     let Some(first) = missed.iter().map(|(_, record)| record.at).min() else { return alone(case, server) };
@@ -279,17 +288,32 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
         {
             (Away::Slept, vec![wakes])
         }
+        // Its log begins only when the outage ends.
+        _ if acts.first().is_some_and(|act| {
+            case.begins_with(server, act)
+                && act.at.0 - first.0 > LASTING
+                && case.trouble.to.is_some_and(|to| to.0 - act.at.0 < SECOND / 2)
+        }) =>
+        {
+            (Away::Silent, Vec::new())
+        }
         _ if !acts.is_empty() => (Away::Awake, acts),
         (_, Some(wakes)) if wakes.at.0 - first.0 < soon / 2 || wakes.fact == Fact::Unsealed => return None,
         // New connections to it time out although it is at work.
         (_, Some(wakes)) if unconnected.is_some_and(|at| at.0 > wakes.at.0 + DIAL) => (Away::Awake, vec![wakes]),
-        // It was at work while the leader's lease ran out.
+        // A running follower can be this quiet, because its timeout begins with the leader's last heartbeat.
         (_, Some(wakes))
             if !is_leader
-                && own_step
-                    .is_some_and(|(_, step)| step.fact == Fact::NoQuorum && step.at.0 - wakes.at.0 > SECOND / 4) =>
+                && !leader_slept
+                && own_step.is_some_and(|(_, step)| step.fact == Fact::NoQuorum && wakes.at.0 - step.at.0 < late) =>
         {
             (Away::Awake, vec![wakes])
+        }
+        // A leader that still sends entries can have led all the time.
+        (_, Some(wakes))
+            if case.lacks_start() && matches!(wakes.fact, Fact::Reachable(_) | Fact::Leads) && is_leader =>
+        {
+            return None;
         }
         (_, Some(wakes)) => (Away::Slept, vec![wakes]),
         _ if refused.is_some() => (Away::Refuses, Vec::new()),
@@ -369,102 +393,4 @@ fn back(case: &Case<'_>, server: usize, first: Moment, missed: &[Said<'_>]) -> O
     let all =
         servers.flat_map(|(me, of)| of.between(since, i64::MAX).iter().map(move |record| (me, record)).find(is_back));
     all.map(|(_, record)| record.at).min()
-}
-
-/// Returns the absence that the server's own log shows.
-fn down<'a>(case: &Case<'a>, server: usize, missed: &[Said<'a>]) -> Option<Absence<'a>> {
-    let (spans, me) = (&case.cluster.history.spans[server], case.server(server));
-    let start = if case.trouble.is_outage() { case.trouble.times(case.cluster).0 } else { case.core.0 };
-    let is_joining = case.cluster.span.1.0 - case.cluster.span.0.0 < 60 * SECOND
-        && me.records.iter().any(|record| record.fact == Fact::Empty);
-    let is_down = |place: &usize| {
-        let span = spans[*place];
-        // Vault is sealed when its log begins, and nobody misses it yet.
-        let is_new = *place <= 2
-            && (*place + 1 < spans.len() || is_joining)
-            && !case.trouble.is_outage()
-            && me.span.is_some_and(|(first, _)| span.from.0 - first.0 < SECOND);
-        span.state == State::Down
-            && !is_new
-            && span.from.0 <= case.core.1.0 + SECOND
-            && (span.to > start || place + 1 == spans.len())
-    };
-    // A server that ends again soon after each start is away all the time.
-    let life = if case.trouble.is_outage() { LASTING } else { SECOND };
-    let downs: Vec<usize> = (0..spans.len()).filter(is_down).collect();
-    let mut runs = downs.chunk_by(|one, two| spans[*two].from.0 - spans[*one].to.0 < life);
-    let length = |run: &&[usize]| spans[run[run.len() - 1]].to.0 - spans[run[0]].from.max(start).0;
-    let run = if case.trouble.is_outage() { runs.rev().max_by_key(length) } else { runs.next() }?;
-    let (mut place, last) = (run[0], run[run.len() - 1]);
-    while place >= 2
-        && spans[place - 2].state == State::Down
-        && spans[place - 1].to.0 - spans[place - 1].from.0 < SECOND
-    {
-        place -= 2;
-    }
-    let (mut from, to) = (spans[place].from, (last + 1 < spans.len()).then_some(spans[last].to));
-    let lines = me.between(from.0 - 10 * SECOND, to.map_or(i64::MAX, |to| to.0));
-    let ended =
-        |fact: Fact| lines.iter().filter(move |record| record.fact == fact && record.at.0 <= from.0 + 10 * SECOND);
-    let waits =
-        lines.iter().rfind(|record| matches!(record.fact, Fact::Sealed | Fact::Stops | Fact::Starts | Fact::Crashes));
-    let starts = lines.iter().rfind(|record| record.fact == Fact::Starts && record.at >= from);
-    let is_sealed = waits.is_some_and(|waits| {
-        let stops = ended(Fact::Stops)
-            .any(|stop| starts.is_none_or(|starts| starts.at < stop.at) && stop.at.0 >= waits.at.0 - 10 * SECOND);
-        waits.fact == Fact::Sealed
-            && !stops
-            && to.is_none_or(|to| to.0 - waits.at.0 > (waits.at.0 - from.0).max(5 * SECOND))
-    });
-    let crash = lines.iter().find(|record| matches!(record.fact, Fact::Crashes | Fact::Killed) && record.at >= from);
-    let (away, own) = match (crash, ended(Fact::Stops).next_back()) {
-        (Some(crash), _) => (Away::Crashed, Some(crash)),
-        _ if is_sealed => {
-            (Away::Sealed, lines.iter().find(|record| record.fact == Fact::Sealed && record.at >= from).or(waits))
-        }
-        (_, Some(stop)) => (Away::Stopped, Some(stop)),
-        _ => (Away::Vanished, starts),
-    };
-    // Before a failed start, the server ran for an unknown time after its last line.
-    let fails_later = crash.is_some_and(|crash| crash.at.0 > case.core.1.0 + 5 * SECOND);
-    if fails_later && !case.trouble.is_outage() && missed.iter().all(|said| said.1.until < from) {
-        return None;
-    }
-    if away == Away::Vanished {
-        // It ended at some time after its last line.
-        let noticed = missed.iter().map(|(_, record)| record.at).filter(|at| *at >= from).min();
-        let has_witness = case
-            .cluster
-            .servers
-            .all
-            .iter()
-            .enumerate()
-            .any(|(other, of)| other != server && !of.between(case.core.0.0, case.core.1.0).is_empty());
-        if noticed.is_none() && has_witness && to.is_some_and(|to| to.0 > case.core.1.0 + 5 * SECOND) {
-            return None;
-        }
-        // A line after its next start is about a later end.
-        let noticed = noticed.filter(|at| place == last || *at <= spans[place].to);
-        from = noticed.unwrap_or(from).min(to.unwrap_or(case.core.1));
-    }
-    let restarts = spans[place..=last].chunk_by(|one, two| one.state == two.state);
-    let ends = restarts.filter(|run| run[0].state == State::Down && away == Away::Vanished).skip(1);
-    // Each start of Vault begins sealed.
-    let seals = |at: Moment| me.between(at.0, at.0).iter().any(|record| record.fact == Fact::Sealed);
-    let restarts = ends.filter(|run| !seals(run[0].from)).count();
-    // Vault can end again before anybody unseals it.
-    let launches = lines.iter().filter(|line| line.fact == Fact::Starts && line.at >= from && seals(line.at));
-    let restarts = restarts.max(launches.filter(|_| away == Away::Vanished).skip(1).count());
-    // No further start shows the last end, but the others are refused again. etcd only reports the closed connection.
-    let is_gone_after = |end: Moment| {
-        missed.iter().any(|(_, line)| match line.fact {
-            Fact::Unreachable { why: Failure::Refused, .. } => line.until.0 > end.0 + LASTING,
-            Fact::Unreachable { why: Failure::Broken, .. } => {
-                line.at > end && case.trouble.to.is_none() && case.cluster.span.1.0 > line.at.0 + LASTING
-            }
-            _ => false,
-        })
-    };
-    let to = to.filter(|to| restarts == 0 || me.span.is_none_or(|(_, end)| end.0 - to.0 > life || !is_gone_after(end)));
-    Some(Absence { server, away, from, to, restarts, own: own.into_iter().collect(), missed: missed.to_vec() })
 }

@@ -196,7 +196,7 @@ pub(super) fn misdirected<'a>(case: &Case<'a>) -> Vec<(usize, usize, &'a Record)
             ["ServerName ", "server-name=", "\"server-name\":"].iter().find_map(|key| record.text.split_once(key))?;
         let host = rest.trim_start_matches('"').split(['"', ' ']).next()?;
         let other = case.cluster.servers.at_host(host).filter(|other| *other != me)?;
-        Some((me, other, record))
+        (case.server(other).has_log || !case.is_nameless(me)).then_some((me, other, record))
     };
     case.find(|fact| matches!(fact, Fact::Refuses { .. })).into_iter().filter_map(meant).collect()
 }

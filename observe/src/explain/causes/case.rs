@@ -84,6 +84,27 @@ impl<'a> Case<'a> {
         self.cluster.servers.find(name)
     }
 
+    /// Whether the log of this server doesn't say who wrote it.
+    pub(super) fn is_nameless(&self, place: usize) -> bool {
+        self.server(place).has_log && self.server(place).names.is_empty()
+    }
+
+    /// Whether the log of this server shows nothing of the time before this line.
+    pub(super) fn begins_with(&self, place: usize, line: &Record) -> bool {
+        self.server(place).span.is_some_and(|(first, _)| line.at.0 - first.0 < SECOND / 20)
+    }
+
+    /// Whether the logs begin too late to show how the outage began.
+    pub(super) fn lacks_start(&self) -> bool {
+        self.trouble.is_outage()
+            && self.trouble.start.is_none_or(|start| start.earliest.0 - self.cluster.span.0.0 < SECOND)
+    }
+
+    /// Whether this log is short enough to be only the end of a stop. Vault seals then, too.
+    pub(super) fn may_have_stopped(&self, place: usize) -> bool {
+        self.server(place).span.is_some_and(|(first, last)| last.0 - first.0 < SECOND)
+    }
+
     pub(super) fn label(&self, place: usize) -> &'a str {
         &self.server(place).label
     }

@@ -8,6 +8,7 @@ use crate::explain::catalogue::Meaning;
 use crate::explain::fact::{Fact, Failure, Role};
 use crate::explain::fault::Fault;
 use crate::explain::incident::Effect;
+use crate::explain::record::Record;
 use crate::explain::states::START;
 use crate::explain::words::message;
 use crate::moment::{Moment, SECOND};
@@ -15,7 +16,9 @@ use crate::moment::{Moment, SECOND};
 /// Returns the cause if the absent servers alone leave no majority.
 pub(super) fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let mut out = together(case);
-    out.retain(|absence| case.removal(absence.server).is_none());
+    out.retain(|absence| {
+        case.removal(absence.server).is_none() && (case.trouble.is_outage() || case.is_member(absence.server))
+    });
     let down: Vec<&Absence<'a>> = out.iter().copied().filter(|absence| absence.is_down()).collect();
     let lost = if down.len() >= case.too_many() { down } else { out };
     let is_one_of_many = !case.knows_voters() && case.voters() < 3 && !case.trouble.is_outage();
@@ -35,7 +38,10 @@ pub(super) fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     // An election shows that a majority ran.
     if case.trouble.effect == Effect::NoLeader
         && case.trouble.to.is_some_and(|end| to.is_none_or(|to| to.0 > end.0 + 2 * SECOND))
-        && lost.iter().all(|absence| absence.is_down() && absence.away != Away::Refuses)
+        && lost.iter().all(|absence| {
+            absence.is_down()
+                && (absence.away != Away::Refuses || !case.knows_voters() && case.voters().is_multiple_of(2))
+        })
     {
         return None;
     }
@@ -66,6 +72,7 @@ fn proof<'a>(case: &Case<'a>, lost: &[&Absence<'a>], from: Moment, to: Option<Mo
     // At the edge of the logs, the reason for a stop can be just outside.
     let is_seen = case.knows_voters()
         && case.led.is_some()
+        && (!case.lacks_start() || lost.iter().all(|absence| absence.away == Away::Sealed))
         && case.find(|fact| *fact == Fact::Empty).iter().all(|said| said.1.at < from)
         && case.trouble.is_outage()
         && lost
@@ -91,9 +98,17 @@ fn proof<'a>(case: &Case<'a>, lost: &[&Absence<'a>], from: Moment, to: Option<Mo
         let since = case.trouble.start.map_or(i64::MAX, |start| start.latest.0).min(absence.from.0);
         let mut lines = case.server(absence.server).between(since, absence.from.0).iter();
         let asks = lines.find(|line| matches!(line.fact, Fact::Role { role: Role::Candidate, .. }));
-        absence.away == Away::Stopped && asks.is_some_and(|line| absence.from.0 - line.at.0 > 10 * SECOND)
+        absence.away == Away::Stopped && asks.is_some() && absence.from.0 - since > 10 * SECOND
     });
-    if is_early || is_unseen || is_doubtful || is_starting {
+    // A stop without a time, at the end of a log, can have come after the outage.
+    let is_undated = case.trouble.to.is_some()
+        && lost.iter().any(|absence| {
+            let is_last = |line: &&Record| {
+                !line.has_time && case.server(absence.server).span.is_some_and(|span| span.1 == line.at)
+            };
+            absence.away == Away::Stopped && absence.own.first().is_some_and(is_last)
+        });
+    if is_undated || is_early || is_unseen || is_doubtful || is_starting {
         Proof::Hinted
     } else if lost.iter().all(|absence| absence.is_shown()) && is_seen && !is_late {
         Proof::Shown
@@ -158,6 +173,10 @@ fn sentence<'a>(case: &Case<'a>, lost: &[&Absence<'a>], from: Moment) -> String 
 
 /// Returns the servers that didn't run, if a fault on the others stopped the cluster only together with them.
 pub(super) fn also_down<'a>(case: &Case<'a>, first: &Candidate<'a>) -> Option<Candidate<'a>> {
+    // No line shows a hung start, but the stops before it are certain, and explain the outage, too.
+    if first.fault == Fault::Locked && first.proof < Proof::Shown && first.servers.len() >= case.too_many() {
+        return too_few(case);
+    }
     // A forced server tells the others that they are removed, and they end.
     let removed = case.find(|fact| first.fault == Fault::Forced && *fact == Fact::Says(Meaning::Removed));
     let is_explained = |server: usize| first.servers.contains(&server) || removed.iter().any(|said| said.0 == server);

@@ -46,11 +46,19 @@ pub(super) fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     }
     // If a leader's log begins as it steps down, or the others hear of it at once, it may have stood still until then.
     let may_wake = |(me, record): Said<'_>| {
-        let begins = case.server(me).span.is_some_and(|span| record.at.0 - span.0.0 < SECOND / 20);
-        record.fact == Fact::NoQuorum && (begins || super::naps::is_heard(case, me, record))
+        record.fact == Fact::NoQuorum && (case.begins_with(me, record) || super::naps::is_heard(case, me, record))
     };
     if proof == Proof::Implied && case.during().any(may_wake) {
         proof = Proof::Hinted;
+    }
+    let is_unconnected =
+        |said: &Said<'_>| matches!(said.1.fact, Fact::Unreachable { why: Failure::NoConnect | Failure::NoHost, .. });
+    if case.lacks_start() && !found.iter().any(is_unconnected) {
+        // Servers that wake up also miss each other for a moment.
+        proof = Proof::Hinted;
+    } else if case.trouble.start.is_none() {
+        // The servers can have got new addresses before these logs.
+        proof = proof.min(Proof::Implied);
     }
     let has_logs = !own.is_empty();
     let lines: Vec<&Record> = found.iter().map(|said| said.1).take(4).chain(own).collect();
@@ -103,11 +111,17 @@ fn proof_of(case: &Case<'_>, absence: &Absence<'_>, silent: &[Said<'_>]) -> Opti
     // A message that arrives after the outage doesn't show that its receiver ran before.
     let is_late = |line: &&Record| line.fact.sender().is_some() && case.trouble.to.is_some_and(|to| to < line.at);
     let starts = |(me, line): Said<'_>| me == absence.server && line.fact == Fact::Starts && line.at > absence.from;
+    // Its heartbeats still arrive, so its machine runs.
+    let is_followed = is_leader
+        && case.server(absence.server).has_log
+        && !case.trouble.is_outage()
+        && !(0..case.cluster.servers.all.len()).any(|server| case.ends_alone(server));
     Some(match absence.away {
         Away::Awake if is_bystander && case.trouble.is_outage() => return None,
         Away::Awake if leader_slept && absence.missed.is_empty() => Proof::Hinted,
         Away::Awake if case.lacks_leaders_log() && is_back_at_once(case, absence, silent) => Proof::Hinted,
-        Away::Awake if absence.precedes_start(case) => Proof::Hinted,
+        Away::Awake if absence.precedes_start(case) || complains_late(case, absence) => Proof::Hinted,
+        Away::Awake if !is_leader && silent.is_empty() && only_answers(case, absence) => Proof::Hinted,
         Away::Awake if !is_leader && absence.own.first().is_some_and(is_late) => Proof::Hinted,
         Away::Awake if !silent.is_empty() && (is_unconnected || case.around().any(misses)) => Proof::Shown,
         // Its heartbeats have answers, and only entries need its disk.
@@ -121,10 +135,13 @@ fn proof_of(case: &Case<'_>, absence: &Absence<'_>, silent: &[Said<'_>]) -> Opti
                 is_leader && absence.own.first().is_some_and(|record| matches!(record.fact, Fact::NewerTerm { .. }));
             let is_long = case.core.1.0 - case.core.0.0 > 30 * SECOND + case.cluster.notice().1
                 && absence.missed.iter().all(|said| matches!(said.1.fact, Fact::Lost { .. }));
-            if only_hears || is_long { Proof::Hinted } else { Proof::Implied }
+            let is_unseen = case.lacks_leaders_log() && !is_leader;
+            if only_hears || is_long || is_unseen || case.during().any(starts) { Proof::Hinted } else { Proof::Implied }
         }
         Away::Awake if absence.missed.is_empty() && case.leader().is_some_and(|leader| case.server(leader).has_log) => {
-            Proof::Implied
+            // Without a later line, all others may have failed.
+            let leaders_end = case.leader().and_then(|leader| case.server(leader).span).map(|span| span.1);
+            if absence.to.is_some() || leaders_end > Some(absence.from) { Proof::Implied } else { Proof::Hinted }
         }
         Away::Awake if absence.missed.iter().any(|said| matches!(said.1.fact, Fact::NoContact { .. })) => {
             if is_heard_at_once(case, absence) {
@@ -134,10 +151,8 @@ fn proof_of(case: &Case<'_>, absence: &Absence<'_>, silent: &[Said<'_>]) -> Opti
             }
         }
         Away::Silent if absence.is_mute(case) || case.around().any(starts) => Proof::Hinted,
-        // Without its log, a machine that is off looks the same.
-        Away::Silent if !case.server(absence.server).has_log && !silent.is_empty() && !is_new_and_alone(case) => {
-            Proof::Hinted
-        }
+        // Without its own lines, a machine that is off looks the same.
+        Away::Silent if !silent.is_empty() && !is_followed && !is_new_and_alone(case) => Proof::Hinted,
         _ if absence.fails(|why| why == Failure::NoConnect).next().is_some() => Proof::Implied,
         Away::Silent if !silent.is_empty() || is_leader => Proof::Hinted,
         _ => return None,
@@ -178,4 +193,33 @@ fn is_heard_at_once(case: &Case<'_>, absence: &Absence<'_>) -> bool {
     let losses = case.find(|fact| matches!(fact, Fact::Lost { .. }));
     let mut own = losses.iter().filter(|said| said.0 == absence.server).peekable();
     own.peek().is_some() && own.all(|said| is_heard(said.1))
+}
+
+/// Whether the first complaint of this server ends a silence in which the others had long missed it, or their leader.
+fn complains_late(case: &Case<'_>, absence: &Absence<'_>) -> bool {
+    let Some(own) = absence.own.first() else { return false };
+    let Some(last) = case.server(absence.server).between(i64::MIN, own.at.0 - SECOND).last() else { return false };
+    let late = case.cluster.notice().1;
+    let (from, to) = (last.until.0 + late, own.at.0 - 2 * late);
+    let is_it = |peer: &str| case.named(peer) == Some(absence.server);
+    let misses = |line: &Record| match &line.fact {
+        Fact::Unreachable { peer, why: Failure::Silent } if is_it(peer) => Some(true),
+        Fact::Lost { .. } if case.lacks_leaders_log() && matches!(own.fact, Fact::Lost { .. }) => Some(true),
+        Fact::Reachable(peer) if is_it(peer) => Some(false),
+        _ => None,
+    };
+    from < to
+        && case
+            .cluster
+            .servers
+            .all
+            .iter()
+            .any(|other| other.between(from, to).iter().rev().find_map(misses) == Some(true))
+}
+
+/// Whether the log of this follower ends in the outage, without a complaint. It may have run only for a moment.
+fn only_answers(case: &Case<'_>, absence: &Absence<'_>) -> bool {
+    let mut later = case.server(absence.server).between(absence.from.0, i64::MAX).iter();
+    case.trouble.to.is_none()
+        && later.all(|line| line.fact.describes() || matches!(line.fact, Fact::Denied { .. } | Fact::Follows { .. }))
 }

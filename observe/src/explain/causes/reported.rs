@@ -133,7 +133,8 @@ fn reported<'a>(
         let mut same_run = later.take_while(|record| record.fact != Fact::Starts);
         same_run.any(|record| matches!(record.fact, Fact::Healthy | Fact::Role { role: Role::Leader, .. }))
     };
-    let proof = match (ends || is_grave, found.iter().all(works)) {
+    let may_stop = |said: &Said<'_>| *meaning == Meaning::Sealed && case.may_have_stopped(said.0);
+    let proof = match (ends && !found.iter().all(may_stop) || is_grave, found.iter().all(works)) {
         (true, _) => Proof::Shown,
         (false, false) => Proof::Implied,
         (false, true) => Proof::Hinted,
@@ -162,7 +163,8 @@ fn unreadable<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         later.find(|line| matches!(line.fact, Fact::Setting { key, .. } if key == wanted))
     };
     let stack = |crash: Said<'a>| {
-        let frame = below(crash, "opens-database").filter(|_| crash.1.text.contains("fatal error: fault"))?;
+        let is_outside = ["fatal error: fault", "out of range"].iter().any(|words| crash.1.text.contains(words));
+        let frame = below(crash, "opens-database").filter(|_| is_outside)?;
         Some((crash, below(crash, "reads-free-pages").unwrap_or(frame)))
     };
     let (found, frames): (Vec<Said<'a>>, Vec<_>) =

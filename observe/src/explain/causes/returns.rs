@@ -55,8 +55,11 @@ fn disruptive<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let follows_at_once = case.trouble.to.is_none_or(|to| to <= newer.at);
     let has_pre_vote = case.cluster.pre_vote() == Some(true);
     let is_unseen = denied.is_empty() && by.is_none_or(|by| !case.server(by).has_log);
+    // Neither the time before nor the time after shows a healthy leader.
+    let is_new = case.lacks_start() || case.led.is_some_and(|led| newer.at.0 - led.from.0 < case.cluster.timeout());
+    let is_unsettled = is_new && case.trouble.to.is_none();
     let proof = match (
-        is_unseen || follows_at_once && denied.is_empty() || has_pre_vote || !against.is_empty(),
+        is_unseen || is_unsettled || follows_at_once && denied.is_empty() || has_pre_vote || !against.is_empty(),
         denied.is_empty() || is_guess,
     ) {
         (true, _) => Proof::Hinted,

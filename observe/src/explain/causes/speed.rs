@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::absence::Away;
+use super::absence::{Absence, Away};
 use super::case::Said;
 use super::naps::TOGETHER;
 use super::{Candidate, Case, Proof};
 use crate::explain::catalogue::Meaning;
-use crate::explain::fact::Fact;
+use crate::explain::fact::{Fact, Failure, Role};
 use crate::explain::fault::Fault;
 use crate::explain::incident::{Effect, Mark};
 use crate::explain::record::Record;
@@ -70,7 +70,7 @@ fn stalled<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
             case.trouble.times(case.cluster).0.min(absence.from),
             absence.to?,
             absence.lines().collect(),
-            Proof::Implied,
+            if has_only_slept(case, absence) { Proof::Implied } else { Proof::Hinted },
         ),
         (None, Some(absence)) if absence.is_frozen(case) => {
             let text = format!(
@@ -131,6 +131,17 @@ fn stalled<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let check =
         format!("the kernel's messages of {name} (journalctl -k), and its processor and memory use at that time");
     Some(Candidate { marks, ..candidate.check(check) })
+}
+
+/// Whether nothing but a stall explains the silence of this leader.
+fn has_only_slept(case: &Case<'_>, absence: &Absence<'_>) -> bool {
+    let is_rejected = absence.fails(|why| why == Failure::Other).any(|said| said.1.text.contains("connect: "));
+    // A new start begins in the old term.
+    let is_other = |line: &&Record| match line.fact {
+        Fact::Role { role: Role::Follower, term: Some(term) } => case.led.is_some_and(|led| led.term == Some(term)),
+        _ => false,
+    };
+    !is_rejected && !absence.own.first().is_some_and(is_other)
 }
 
 /// Returns the lines of other servers that report their own stall, or first miss the leader just as it `wakes` up.
@@ -202,7 +213,8 @@ fn steady<'a>(sent: &[&'a Record], arrivals: &[&'a Record]) -> Option<(i64, [&'a
     let (delay, pair) = timed.max_by_key(|(delay, _)| (count(*delay), -delay))?;
     // The last ones can still be on their way.
     let most = sent.len().min(arrivals.len());
-    (count(delay) > 1 && 2 * count(delay) >= most || sent.len() + arrivals.len() == 2).then_some((delay, pair))
+    let is_single = sent.len() + arrivals.len() == 2 && pair[0].at.0 % SECOND != 0;
+    (count(delay) > 1 && 2 * count(delay) >= most || is_single).then_some((delay, pair))
 }
 
 /// Messages take too long. A sum of both directions doesn't depend on the clocks.
@@ -228,9 +240,9 @@ fn latency<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let waits = case.find(|fact| matches!(fact, Fact::Late(time) | Fact::SlowDisk(time) if *time >= trip / 3));
     let against: Vec<&Record> = waits.into_iter().map(|said| said.1).collect();
     let proof = match (ends.len() > 1, delays.len() > 2) {
-        (true, true) => Proof::Shown,
         // Two followers that wake up together also answer each other late.
-        (true, false) if case.lacks_leaders_log() && trip < timeout => Proof::Hinted,
+        (true, _) if case.lacks_leaders_log() && trip < timeout => Proof::Hinted,
+        (true, true) => Proof::Shown,
         _ => Proof::Implied,
     };
     let marks = ends.iter().map(|&server| Mark {

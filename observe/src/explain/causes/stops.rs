@@ -112,7 +112,11 @@ fn sealed<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         case,
         &sealed,
         Fault::Sealed,
-        if is_all && sealed.iter().all(|absence| absence.is_shown()) { Proof::Shown } else { Proof::Implied },
+        if is_all && sealed.iter().all(|absence| absence.is_shown() && !case.may_have_stopped(absence.server)) {
+            Proof::Shown
+        } else {
+            Proof::Implied
+        },
         text,
     );
     let candidate = candidate.check("vault status on each server");
@@ -162,6 +166,13 @@ fn planned<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         (_, false) => format!("Somebody stopped {} on purpose.", case.names(&stopped)),
         (None, true) => return None,
     };
+    let had_leader = found
+        .first()
+        .is_some_and(|said| case.cluster.history.before(said.1.at).is_some_and(|led| led.from < said.1.at));
+    if !had_leader && hands.is_none() && stopped.len() >= case.too_many() {
+        let text = text + " These logs don't show whether the cluster took writes before or meanwhile.";
+        return Some(Candidate::new(Fault::Unknown, Proof::Shown, text, lines).on(stopped).check(SUPERVISOR));
+    }
     // A leader can outlast a short restart of its majority, but its writes wait.
     let returning =
         together(case).into_iter().filter(|absence| absence.to.is_some() && stopped.contains(&absence.server));
@@ -244,6 +255,7 @@ fn hung_start<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     );
     let mut candidate = about(case, &hung, Fault::Locked, Proof::Implied, text);
     candidate.lines = hung.iter().filter_map(|absence| absence.own.first().copied()).chain(signs).take(6).collect();
+    candidate.lines.dedup_by_key(|line| line.place);
     candidate.marks.iter_mut().for_each(|mark| mark.label = "start hangs".to_owned());
     Some(candidate.check("lslocks, while the start hangs: look for raft.db"))
 }

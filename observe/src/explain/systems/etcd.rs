@@ -195,7 +195,6 @@ fn network(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         "failed to dial {} on stream {}",
         "failed to read {} on stream {}",
         "failed to heartbeat {} ({}",
-        "failed to reach the peerURL({})",
         "lost the TCP streaming connection with peer {} ({}",
         "peer {} became inactive{}",
     ] {
