@@ -16,7 +16,7 @@ import { setTimeout as sleep } from "node:timers/promises";
  * @type {[RegExp, RegExp][]}
  */
 const REPAIRS = [
-  [/^Give Raft's data a fast disk/, /^slow-disk/],
+  [/^Give Raft's data a fast disk/, /^slow-disk|^database-slow/],
   [/look for pauses of the virtual machine/, /frozen|starved/],
   [/resume its machine or process/, /frozen|(majority|follower|all)-switched-off/],
   [/free some space/, /disks?-full/],
@@ -25,16 +25,18 @@ const REPAIRS = [
   [/repair or replace the disk/, /disk-(errors|read-only)/],
   [/ more memory, /, /memory-exhausted/],
   [/raise the limit of open files/, /^descriptors-exhausted/],
+  [/uses up the local ports/, /^ports-exhausted/],
+  [/raise the limit of threads/, /^threads-exhausted/],
   [/give the server's user access/, /folders?-closed/],
   [/find the process that holds the data folder/, /^folder-locked/],
-  [/^Keep Raft's port/, /isolated|minority|cut|block|loss|loses?-packets|routes|flapping|^only-/],
-  [/^Shorten the round trip|use a faster link/, /^latency|far-away/],
-  [/[Rr]epair the name server/, /names-(lost|swapped)/],
+  [/^Keep Raft's port/, /isolated|minority|cut|block|loss|loses?-packets|routes|flapping|^only-|^firewall|^rate|^zones/],
+  [/^Shorten the round trip|use a faster link/, /^latency|far-away|uplink/],
+  [/[Rr]epair the name server/, /names-(lost|swapped)|^resolver/],
   [/Its host needs this address again/, /^address(es-changed|-lost)/],
   [/has lost its address by mistake/, /^address-lost/],
   [/renew the certificates/, /-expired/],
   [/check that TLS is on|switch TLS on/, /^tls-switched-off/],
-  [/the key belongs to the certificate/, /^(certificate-(other-key|binary)|key-truncated)/],
+  [/the key belongs to the certificate/, /^(certificate-(other-key|binary)|key-(truncated|encrypted))/],
   [/install a certificate that has/, /^certificate-wrong-name/],
   [/certificates of the same authority/, /^(certificate-other-authority|authority-emptied)/],
   [/unless it has both key usages/, /^certificate-(server|client)-only/],
@@ -44,7 +46,7 @@ const REPAIRS = [
 ];
 /** Steps that change nothing here. */
 const REMARK =
-  /^(Another fault|Find |Look for |Check |Choose |Then run three|There is nothing|The cluster takes writes|If no majority|If you forced|If a server should run but|If the alarm returns|Only a majority|In Kubernetes|Give Raft's data its own|Give the server its own|Set --initial-advertise-peer-urls|On .*, look for other programs)/;
+  /^(Another fault|Find |Look for |Check |Choose |Then run three|There is nothing|The cluster takes writes|If no majority|If you forced|If \S+ can run at|Next time|If a server should run but|If the alarm returns|Only a majority|In Kubernetes|Give Raft's data its own|Give the server its own|Set --initial-advertise-peer-urls|On .*, look for other programs)/;
 const PROCESS = /^(Stop|Start|Restart) (.+?)(?: with (--.+?))?(?:, one at a time)?\.(?: |$)/;
 
 const [recording = "", description = ""] = process.argv.slice(2);

@@ -90,6 +90,12 @@ impl Plan {
         Ipv4Addr::new(a, b, c, 2)
     }
 
+    /// Returns an address of the servers' network that no machine has.
+    pub(crate) fn unused_address(&self) -> Ipv4Addr {
+        let [a, b, c, _] = self.addresses[0].octets();
+        Ipv4Addr::new(a, b, c, 250)
+    }
+
     pub(crate) fn has_pre_vote(&self) -> bool {
         let default_since = match self.program.system {
             System::Etcd => [3, 5, 0],

@@ -14,12 +14,15 @@ use crate::cluster::Cluster;
 use crate::shell::{retry, sh, signal};
 use crate::systems::{System, etcd};
 
-/// Attaches `strace` to the victims, with an `injection` for `fsync` and `fdatasync`.
-pub(super) fn trace_syncs(cluster: &Cluster, victims: &[usize], injection: &str) -> Result<Vec<Child>> {
+pub(super) const SYNCS: &str = "fsync,fdatasync";
+
+/// Attaches `strace` to the victims, with an `effect` on these system calls.
+pub(super) fn trace(cluster: &Cluster, victims: &[usize], calls: &str, effect: &str) -> Result<Vec<Child>> {
+    let (traced, injection) = (format!("trace={calls}"), format!("inject={calls}:{effect}"));
     let mut tracers = Vec::new();
     for &victim in victims {
         let pid = cluster.pid(victim)?.as_raw_nonzero().to_string();
-        let options = ["-f", "-o", "/dev/null", "-e", "trace=fsync,fdatasync", "-e", injection, "-p", &pid];
+        let options = ["-f", "-o", "/dev/null", "-e", &traced, "-e", &injection, "-p", &pid];
         tracers.push(Command::new("strace").args(options).stderr(Stdio::null()).spawn()?);
         retry(5.0, || {
             let status = fs::read_to_string(format!("/proc/{pid}/status"))?;
@@ -33,9 +36,17 @@ pub(super) fn trace_syncs(cluster: &Cluster, victims: &[usize], injection: &str)
 
 /// Delays each `fsync` and `fdatasync` of the victims.
 pub(crate) fn slow(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    delay(cluster, victims, SYNCS)
+}
+
+/// Delays only the writes to the victims' database, as a slow volume does if the Raft log has another one.
+pub(crate) fn slow_database(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    delay(cluster, victims, "pwrite64")
+}
+
+fn delay(cluster: &mut Cluster, victims: &[usize], calls: &str) -> Result<Injected> {
     let seconds = cluster.between(2.2, 6.0);
-    let delay = format!("inject=fsync,fdatasync:delay_enter={}", (seconds * 1e6) as u64);
-    let mut tracers = trace_syncs(cluster, victims, &delay)?;
+    let mut tracers = trace(cluster, victims, calls, &format!("delay_enter={}", (seconds * 1e6) as u64))?;
     let heal = move |_: &mut Cluster, _: &[usize]| {
         tracers.iter().for_each(|tracer| signal(Pid::from_child(tracer), Signal::TERM));
         tracers.iter_mut().try_for_each(|tracer| Ok(tracer.wait().map(drop)?))
@@ -98,6 +109,23 @@ pub(crate) fn delete_log(cluster: &mut Cluster, victims: &[usize]) -> Result<Inj
     let files = if cluster.system() == System::Etcd { "*.wal" } else { "raft.db" };
     super::setup::restart(cluster, victims, |cluster, victim| {
         sh(&format!("rm {}/{}/{files}", cluster.servers[victim].machine.data, cluster.system().raft_folder()))
+    })?;
+    Ok(Injected::default())
+}
+
+/// Deletes the victims' database and keeps their Raft log, as a cleanup of large files does.
+pub(crate) fn delete_database(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    super::setup::restart(cluster, victims, |cluster, victim| {
+        Ok(fs::remove_file(format!("{}/{}", cluster.servers[victim].machine.data, cluster.system().database()))?)
+    })?;
+    Ok(Injected::default())
+}
+
+/// Cuts the victims' snapshots in half, as an interrupted copy does.
+pub(crate) fn truncate_snapshots(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    super::setup::restart(cluster, victims, |cluster, victim| {
+        let folder = format!("{}/member/snap", cluster.servers[victim].machine.data);
+        sh(&format!("cd {folder}; for file in *.snap; do truncate --size=$(($(wc -c < $file) / 2)) $file; done"))
     })?;
     Ok(Injected::default())
 }

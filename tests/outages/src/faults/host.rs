@@ -29,11 +29,11 @@ fn unwrap(cluster: &mut Cluster, victim: usize) -> Result<()> {
 
 /// Fails each `fsync` and `fdatasync` of the victims with an error such as `EIO`, even after a restart.
 pub(crate) fn fail_disk(cluster: &mut Cluster, victims: &[usize], error: &str) -> Result<Injected> {
-    let injection = format!("inject=fsync,fdatasync:error={error}");
+    let (calls, effect) = (disk::SYNCS, format!("error={error}"));
     for &victim in victims {
-        wrap(cluster, victim, &format!("strace -D -f -qq -o /dev/null -e trace=fsync,fdatasync -e {injection}"))?;
+        wrap(cluster, victim, &format!("strace -D -f -qq -o /dev/null -e trace={calls} -e inject={calls}:{effect}"))?;
     }
-    let mut tracers = disk::trace_syncs(cluster, victims, &injection)?;
+    let mut tracers = disk::trace(cluster, victims, calls, &effect)?;
     Ok(Injected::healed_by(move |cluster, victims| {
         cluster.end(victims, Signal::KILL);
         tracers.iter_mut().try_for_each(|tracer| tracer.wait().map(drop))?;
@@ -175,6 +175,24 @@ fn add_routes(cluster: &mut Cluster, victims: &[usize], route: &'static str) -> 
     };
     change(cluster, victims, "add")?;
     Ok(Injected::healed_by(move |cluster, victims| change(cluster, victims, "del")).with("route", route))
+}
+
+/// Restarts the victims with too few threads, as a low `TasksMax` of systemd does.
+pub(crate) fn exhaust_threads(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let strace = "strace -D -f -qq -o /dev/null -e trace=clone,clone3 -e inject=clone,clone3:error=EAGAIN:when=2+";
+    restart(cluster, victims, |cluster, victim| wrap(cluster, victim, strace))?;
+    await_exit(cluster, victims)?;
+    Ok(Injected::healed_by(|cluster, victims| restart(cluster, victims, unwrap)))
+}
+
+/// Restarts the victims without a free port for their own connections, as a leak of sockets does.
+pub(crate) fn exhaust_ports(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let reserve = |cluster: &Cluster, victim: usize, ports: &str| {
+        let script = format!("echo {ports} > /proc/sys/net/ipv4/ip_local_reserved_ports");
+        output(cluster.servers[victim].machine.command("sh").args(["-c", &script])).map(drop)
+    };
+    restart(cluster, victims, |cluster, victim| reserve(cluster, victim, "32768-60999"))?;
+    Ok(Injected::healed_by(move |cluster, victims| victims.iter().try_for_each(|&victim| reserve(cluster, victim, ""))))
 }
 
 /// Restarts the victims without their address, as after a boot on which the network comes late.

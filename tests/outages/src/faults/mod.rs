@@ -1,6 +1,7 @@
 //! Injects faults. Each function takes the cluster and the victims, and returns the way to heal the fault.
 
 pub(crate) mod disk;
+pub(crate) mod firewall;
 pub(crate) mod host;
 pub(crate) mod links;
 pub(crate) mod planned;

@@ -123,6 +123,22 @@ pub(crate) fn lose_names(cluster: &mut Cluster, victims: &[usize]) -> Result<Inj
     rename(cluster, victims)
 }
 
+/// Leaves the names to a resolver that doesn't answer.
+pub(crate) fn silence_resolver(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let settings = format!("nameserver {}\n", cluster.plan.unused_address());
+    for server in &cluster.servers {
+        fs::write(format!("{}/resolv.conf", server.machine.folder), &settings)?;
+    }
+    lose_names(cluster, victims)
+}
+
+/// Adds a voter that never starts.
+pub(crate) fn add_absent_member(cluster: &mut Cluster, _: &[usize]) -> Result<Injected> {
+    let url = format!("{}://{}:2380", config::peer_scheme(cluster), cluster.plan.unused_address());
+    retry(10.0, || cluster.api(0).post("/v3/cluster/member/add", &json!({"peerURLs": [url]})))?;
+    Ok(Injected::default().with("url", url))
+}
+
 /// Restarts the victims after a change of the names.
 fn rename(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     // Go remembers /etc/hosts for five seconds.

@@ -54,6 +54,8 @@ pub(crate) enum Need {
     PreVote,
     NoPreVote,
     Quota,
+    /// etcd takes snapshots early. Without one, it rebuilds a lost database from its log.
+    Snapshots,
     Spare,
     OlderRelease,
     /// The fault shows only after its end, so it always ends before the logs do.

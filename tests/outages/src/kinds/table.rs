@@ -9,7 +9,7 @@ use super::{Effect, Kind, Need, Order, Victims};
 use crate::certificates::Certificate::{
     ClientOnly, Expired, ExpiredAuthority, OtherAuthority, OtherKey, ServerOnly, WrongName,
 };
-use crate::faults::{Inject, disk, host, links, planned, process, setup};
+use crate::faults::{Inject, disk, firewall, host, links, planned, process, setup};
 use crate::systems::System::{self, Consul, Etcd, Nomad, Vault};
 
 const ANY_SIZE: &[usize] = &[1, 2, 3, 5];
@@ -168,6 +168,16 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("majority-interrupted", "no_majority", Outage, Majority, process::interrupt),
         kind("zones-split", "network", Outage, All, links::split_zones).sizes(&[5]),
         kind("leader-uplink-full", "timeouts", Open, Leader, links::delay_outgoing).also(&["network"]),
+        kind("firewall-rejects", "network", Open, OneOrMajority, firewall::reject_peer_port),
+        kind("threads-exhausted", "out_of_resources", Open, OneOrMajority, host::exhaust_threads).also(&["cannot_start"]),
+        kind("resolver-silent", "name_resolution", Open, OneOrMajority, setup::silence_resolver).only(&[Etcd, Vault]).needs(&[Need::Names]),
+        kind("member-never-started", "no_majority", Outage, Nobody, setup::add_absent_member).only(&[Etcd]).sizes(&[1]),
+        kind("database-deleted", "data_lost", Open, OneOrMajority, disk::delete_database).only(&[Etcd, Vault]).needs(&[Need::Snapshots]),
+        kind("snapshots-truncated", "data_lost", Open, OneOrMajority, disk::truncate_snapshots).only(&[Etcd]).needs(&[Need::Snapshots]),
+        kind("ports-exhausted", "out_of_resources", Open, OneOrMajority, host::exhaust_ports).also(&["network"]),
+        kind("gossip-blocked", "network", Open, OneOrMajority, firewall::block_gossip).only(&[Consul, Nomad]),
+        kind("rate-limited", "network", Open, Majority, firewall::limit_rate).also(&["timeouts"]),
+        kind("database-slow", "slow_disk", Open, All, disk::slow_database).only(&[Etcd]),
     ]
 }
 

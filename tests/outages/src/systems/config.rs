@@ -6,6 +6,7 @@ use anyhow::Result;
 use serde_json::{Value, json};
 
 use crate::cluster::Cluster;
+use crate::kinds::Need;
 use crate::systems::{System, etcd};
 
 const CA: &str = "/var/lib/pki/ca.crt";
@@ -64,6 +65,7 @@ fn etcd(cluster: &Cluster, server: usize) -> Value {
         "heartbeat-interval": plan.settings.election_timeout_ms / 10,
         "pre-vote": plan.settings.pre_vote,
         "quota-backend-bytes": plan.settings.quota_bytes,
+        "snapshot-count": plan.scenario.needs(Need::Snapshots).then_some(10),
         "logger": plan.settings.json_logs.then_some("zap"),
     });
     if plan.settings.peer_tls {

@@ -1,0 +1,36 @@
+//! Filters the packets that arrive at a server, with `nft` in its network namespace.
+
+use anyhow::Result;
+
+use super::Injected;
+use crate::cluster::Cluster;
+use crate::shell::output;
+use crate::systems::System;
+
+fn filter(cluster: &Cluster, victims: &[usize], rule: &str) -> Result<Injected> {
+    let apply = |cluster: &Cluster, victims: &[usize], script: &str| {
+        victims
+            .iter()
+            .try_for_each(|&victim| output(cluster.servers[victim].machine.command("nft").arg(script)).map(drop))
+    };
+    let chain = "add table ip wall; add chain ip wall arrivals { type filter hook input priority 0; }";
+    apply(cluster, victims, &format!("{chain}; add rule ip wall arrivals iif eth0 {rule}"))?;
+    Ok(Injected::healed_by(move |cluster, victims| apply(cluster, victims, "delete table ip wall")).with("rule", rule))
+}
+
+/// Answers each packet for the victims' Raft port with a reset. A stopped program looks the same from outside.
+pub(crate) fn reject_peer_port(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    filter(cluster, victims, &format!("tcp dport {} reject with tcp reset", cluster.system().peer_port()))
+}
+
+/// Drops the victims' gossip. Raft still passes.
+pub(crate) fn block_gossip(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let port = if cluster.system() == System::Nomad { 4648 } else { 8301 };
+    filter(cluster, victims, &format!("meta l4proto {{ tcp, udp }} th dport {port} drop"))
+}
+
+/// Lets only a few packets per second reach the victims' Raft port, as a guard against floods does.
+pub(crate) fn limit_rate(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let (port, rate) = (cluster.system().peer_port(), cluster.plan.random.u8(1..4));
+    filter(cluster, victims, &format!("tcp dport {port} limit rate over {rate}/second drop"))
+}
