@@ -53,6 +53,9 @@ pub(crate) enum Meaning {
     NoPermission,
     NoMemory,
     NoDescriptors,
+    NoThreads,
+    /// The server gets no local port for a new connection.
+    NoPorts,
     /// Vault is sealed, or can't unseal.
     Sealed,
     /// The clocks of the servers differ.

@@ -106,7 +106,8 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
     let second = all.iter().position(is_second).map(|place| all.remove(place));
     let second = second.or_else(|| majority::also_down(case, &best));
     let link = (best.fault == Fault::Disruptive && second.is_none()).then(|| returns::bad_link(case, &best)).flatten();
-    let has_lasting_link = link.is_some() && returns::lasts(case, &best);
+    let has_lasting_link = link.is_some() && returns::lasts(case, &best)
+        || second.as_ref().is_some_and(|second| returns::is_outlasted(case, &best, second));
     all.retain(|other| link.is_none() || other.fault != Fault::Blocked || other.servers != best.servers);
     let second = second.or(link);
     let least = if best.fault == Fault::Unknown { i32::MIN } else { score(case, &best) - CLOSE };
@@ -117,7 +118,9 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
     let certainty = |candidate: &Candidate<'_>| match candidate.fault.code() {
         Code::NotInLog => Certainty::Unknown,
         // One needless election explains neither further ones, nor an outage without an end.
-        Code::DisruptiveMember if case.trouble.to.is_none() || returns::lasts(case, candidate) => Certainty::Likely,
+        Code::DisruptiveMember if case.trouble.to.is_none() || has_lasting_link || returns::lasts(case, candidate) => {
+            Certainty::Likely
+        }
         // A missing log can have a deeper cause.
         _ if (candidate.depth() < 2 || candidate.fault.code() == Code::Sealed) && !case.is_complete() => {
             Certainty::Likely
@@ -265,6 +268,7 @@ impl<'a> Candidate<'a> {
                 | Fault::Moved
                 | Fault::Misnamed
                 | Fault::LocalAddress
+                | Fault::NoPorts
         )
     }
 

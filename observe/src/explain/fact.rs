@@ -169,6 +169,8 @@ pub(crate) enum Fact {
     Stops,
     /// The program ended because of an error.
     Crashes,
+    /// An error that no logger wrote, and that the catalogue lacks.
+    Complains,
     /// The system ended the program.
     Killed,
     Role {
@@ -214,6 +216,8 @@ pub(crate) enum Fact {
     },
     /// One write to the disk took this long, in microseconds.
     SlowDisk(i64),
+    /// One committed write took this long to reach the database, in microseconds.
+    SlowApply(i64),
     /// The leader sent its heartbeats this much too late.
     Late(i64),
     /// The server can't reach another one.
@@ -278,10 +282,12 @@ impl Fact {
         matches!(
             self,
             Self::SlowDisk(_)
+                | Self::SlowApply(_)
                 | Self::Late(_)
                 | Self::WriteFails(_)
                 | Self::Trip(_)
                 | Self::Says(_)
+                | Self::Complains
                 | Self::Unreachable { .. }
                 | Self::Refuses { .. }
                 | Self::ClientRefused(_)
@@ -308,6 +314,7 @@ impl Fact {
                 | Self::Setting { .. }
                 | Self::Member { .. }
                 | Self::Voters(_)
+                | Self::Complains
                 | Self::Says(_)
         )
     }
@@ -316,7 +323,7 @@ impl Fact {
     pub(crate) fn duration(&self) -> Option<i64> {
         match *self {
             Self::SlowDisk(time) | Self::Late(time) | Self::WriteFails(time) | Self::Trip(time) => Some(time),
-            Self::NoContact { time, .. } => Some(time),
+            Self::SlowApply(time) | Self::NoContact { time, .. } => Some(time),
             _ => None,
         }
     }

@@ -12,6 +12,8 @@ use crate::explain::systems::System;
 pub(crate) enum Fault {
     /// The slowest write took this long.
     SlowDisk(i64),
+    /// Committed writes wait for the database. Raft's timeouts play no part.
+    SlowDatabase,
     DiskFull,
     DiskError,
     Quota,
@@ -59,6 +61,8 @@ pub(crate) enum Fault {
     BadSetting,
     NoMemory,
     NoDescriptors,
+    NoThreads,
+    NoPorts,
     /// A first start, a planned stop, or a handover.
     Planned,
     /// Servers started, or a minority was away and came back.
@@ -69,7 +73,7 @@ pub(crate) enum Fault {
 impl Fault {
     pub(crate) fn code(&self) -> Code {
         match self {
-            Self::SlowDisk(_) => Code::SlowDisk,
+            Self::SlowDisk(_) | Self::SlowDatabase => Code::SlowDisk,
             Self::DiskFull => Code::DiskFull,
             Self::DiskError => Code::DiskError,
             Self::Quota => Code::Quota,
@@ -87,7 +91,7 @@ impl Fault {
             Self::OtherVersion => Code::MixedVersions,
             Self::Disruptive => Code::DisruptiveMember,
             Self::PortTaken | Self::Locked | Self::NoPermission | Self::BadSetting => Code::CannotStart,
-            Self::NoMemory | Self::NoDescriptors => Code::OutOfResources,
+            Self::NoMemory | Self::NoDescriptors | Self::NoThreads | Self::NoPorts => Code::OutOfResources,
             Self::Planned | Self::Passed => Code::NoFault,
             Self::Removed | Self::Unknown => Code::NotInLog,
         }
@@ -152,4 +156,6 @@ pub(crate) enum Manner {
     StoodStill,
     /// They ended soon after a start, or their logs end there.
     EndedAgain,
+    /// They were added to a single server, and never answered.
+    NeverJoined,
 }

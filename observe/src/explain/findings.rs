@@ -11,6 +11,7 @@ use crate::explain::fact::{Fact, Role};
 use crate::explain::fault::{Fault, Manner};
 use crate::explain::incident::{Diagnosis, Effect, Incident, Rival};
 use crate::explain::leadership::Leadership;
+use crate::explain::read::levels;
 use crate::explain::read::line::Level;
 use crate::explain::record::Record;
 use crate::explain::remedies::Step;
@@ -86,7 +87,11 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
     let stops: Vec<bool> = news.iter().map(|(_, verdict)| verdict.causes[0].0.is_stop()).collect();
     let main = gravity::gravest(cluster, &incidents, &stops);
     if let Some(main) = main {
-        let is_other = |code: Code| incidents[main].causes.iter().all(|cause| cause.code != code);
+        // Slow packets also look like lost ones.
+        let is_other = |code: Code| {
+            let is_same = |known: Code| known == code || (known, code) == (Code::Timeouts, Code::Network);
+            !incidents[main].causes.iter().any(|cause| is_same(cause.code))
+        };
         let open = news.iter().rposition(|(trouble, verdict)| {
             let (cause, _) = &verdict.causes[0];
             is_other(cause.fault.code()) && lasts_to_the_end(cluster, trouble, cause)
@@ -228,11 +233,11 @@ fn is_alarming(group: &Warning) -> bool {
     let is_late = ["heartbeat on time", "server is likely overloaded"].iter().any(|words| group.text.contains(words));
     let took = group.message.split_once("took=").and_then(|(_, rest)| duration(rest.split(' ').next()?));
     let is_rare = group.meaning == Some(Meaning::Slow) && group.count < 10 && took.is_some_and(|took| took < SECOND);
-    !is_late
-        && !is_rare
-        && group
-            .meaning
-            .is_some_and(|meaning| !matches!(meaning, Meaning::Harmless | Meaning::Transient | Meaning::Clock))
+    let is_grave = match group.meaning {
+        Some(meaning) => !matches!(meaning, Meaning::Harmless | Meaning::Transient | Meaning::Clock),
+        None => levels::complains(&group.text),
+    };
+    is_grave && !is_late && !is_rare
 }
 
 /// Turns verdicts into the parts of a report.

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::explain::fact::Fact;
+use crate::explain::fact::{Fact, Role};
+use crate::explain::record::Record;
 use crate::explain::servers::{Server, Servers};
 use crate::explain::states::{self, Span, State};
 use crate::moment::{Moment, SECOND};
@@ -319,7 +320,23 @@ fn gaps(leaders: &[Leadership], spans: &[Vec<Span>], servers: &Servers) -> Vec<G
         let lines = servers.all[last.leader].between(last.from.0, i64::MAX);
         2 * down.count() >= servers.count() && lines.iter().any(|line| line.fact == Fact::NoQuorum)
     });
-    if is_down || gave_up || spans.iter().enumerate().any(|(server, spans)| searches(spans) && !is_dropped(server)) {
+    // After a start, requests can fail although Raft has its leader. A voter without one would ask for votes.
+    let is_content = |server: usize| {
+        let lines = &servers.all[server].records;
+        let role = lines.iter().rfind(|line| matches!(line.fact, Fact::Role { .. } | Fact::Lost { .. }));
+        let starts = |role: &&Record| {
+            matches!(role.fact, Fact::Role { role: Role::Follower, term: None })
+                && servers.all[server]
+                    .between(role.at.0 - SECOND, role.at.0)
+                    .iter()
+                    .any(|line| line.fact == Fact::Starts)
+        };
+        let waited = role.filter(starts).zip(servers.all[server].span).map(|(role, (_, last))| last.0 - role.at.0);
+        let has_leader = !ended && leaders.last().is_some_and(|last| servers.all[last.leader].has_log);
+        has_leader && waited.is_some_and(|time| time > 3 * NOTICE)
+    };
+    let is_alone = |(server, spans): (usize, &Vec<Span>)| searches(spans) && !is_dropped(server) && !is_content(server);
+    if is_down || gave_up || spans.iter().enumerate().any(is_alone) {
         gaps.push(Gap { from: Some(end), to: None });
     }
     gaps

@@ -13,6 +13,7 @@ mod fields;
 mod files;
 mod forms;
 mod json;
+pub(crate) mod levels;
 pub(crate) mod line;
 mod log;
 mod names;

@@ -160,6 +160,16 @@ impl Servers {
                     lone && word == stem || word == source || !service.is_empty() && word == service
                 };
                 let file_name = others.iter().find(|name| is_here(name)).cloned();
+                // The first vote that a candidate counts is usually its own, but another server can be quicker.
+                let asked = BTreeSet::from_iter(writer.records.all.iter().filter_map(|record| match &record.fact {
+                    Fact::Asked { peer, .. } => Some(peer.clone()),
+                    _ => None,
+                }));
+                let is_peer = |record: &Record| {
+                    record.text.contains("ote granted")
+                        && matches!(&record.fact, Fact::Is(name) if asked.contains(name))
+                };
+                writer.records.all.retain(|record| !is_peer(record));
                 let own: Vec<Name> = writer
                     .records
                     .all

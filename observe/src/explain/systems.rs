@@ -7,7 +7,7 @@ use std::fmt;
 
 use crate::explain::catalogue::{self, Meaning};
 use crate::explain::fact::Fact;
-use crate::explain::read::line::{Level, Line, Style};
+use crate::explain::read::line::{Form, Level, Line, Style};
 use crate::explain::scan::{number, split};
 use crate::explain::warnings::Key;
 
@@ -100,6 +100,9 @@ impl Facts {
             facts.setting("reads-free-pages", "");
         }
         let entry = catalogue::entry(line);
+        if (line.form, line.level, entry) == (Form::Bare, Some(Level::Error), None) {
+            facts.add(Fact::Complains);
+        }
         facts.warning = (line.level >= Some(Level::Warning)).then(|| Key::of(line, entry));
         match entry.map(|entry| entry.meaning) {
             None | Some(Meaning::Harmless | Meaning::Transient | Meaning::Effect) => {}

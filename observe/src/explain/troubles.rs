@@ -272,6 +272,7 @@ fn is_odd(fact: &Fact) -> bool {
         }
         Fact::SlowDisk(_) | Fact::Late(_) | Fact::NoContact { .. } | Fact::Lost { .. } | Fact::NoLeader => true,
         Fact::Unreachable { .. } | Fact::OtherCluster(_) | Fact::NotHere(_) | Fact::Unlisted { .. } => true,
+        Fact::SlowApply(_) => true,
         Fact::Refuses { why, .. } => why.is_certificate(),
         Fact::Role { role: Role::Candidate, .. } | Fact::Empty | Fact::Twin(_) => true,
         _ => false,

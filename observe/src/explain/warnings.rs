@@ -116,7 +116,7 @@ fn code(meaning: Meaning) -> Option<Code> {
         Meaning::WrongAddress => Code::WrongAddress,
         Meaning::BadTimeouts => Code::Timeouts,
         Meaning::BadSetting | Meaning::PortTaken | Meaning::Locked | Meaning::NoPermission => Code::CannotStart,
-        Meaning::NoMemory | Meaning::NoDescriptors => Code::OutOfResources,
+        Meaning::NoMemory | Meaning::NoDescriptors | Meaning::NoThreads | Meaning::NoPorts => Code::OutOfResources,
         Meaning::Sealed => Code::Sealed,
         Meaning::Harmless
         | Meaning::Transient

@@ -107,6 +107,12 @@ pub(crate) fn overall(incidents: &[Incident], main: Option<usize>) -> String {
 
 /// Returns the message of a line, without what surrounds it. The end of a long line can be missing.
 pub(crate) fn message(text: &str) -> String {
+    // JSON can hold line breaks, and the commands of a terminal.
+    let words = decoded(text).replace(char::is_control, " ");
+    Vec::from_iter(words.split(' ').filter(|word| !word.is_empty())).join(" ")
+}
+
+fn decoded(text: &str) -> String {
     let line = Line::read(text);
     if line.stamp.is_some() && !line.text.starts_with('{') {
         let text_of = |key: &str| line.fields.text(key);

@@ -3,6 +3,7 @@
 mod answers;
 mod cases;
 mod laws;
+mod levels;
 mod parts;
 mod remedies;
 mod sentences;

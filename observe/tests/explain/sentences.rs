@@ -2,7 +2,7 @@
 
 use raftarium_observe::{Code, Effect};
 
-use crate::cases::{recorded, report, with_seed};
+use crate::cases::{File, recorded, report, with_seed};
 
 #[test]
 fn the_first_sentences_leave_out_no_part_of_the_fault() {
@@ -101,4 +101,53 @@ fn an_unknown_line_after_an_arrow_is_listed_as_an_error() {
     };
     let text = report(&Vec::from_iter(with_seed(31024).files.iter().map(change))).text();
     assert!(text.contains("some unknown words") && text.contains("ERROR 2 times"), "{text}");
+}
+
+#[test]
+fn the_answer_names_the_servers_with_the_fault() {
+    let cases = [
+        (40102, "gave the program on prod-etcd-2cb0 and prod-etcd-4cda no further thread"),
+        (40101, "as a voter, and it didn't answer"),
+        (40103, "nomad01, nomad03 and nomad05 ran and asked for votes"),
+        (40111, "node1 and node3 ran and asked for votes"),
+        (40019, "Connections of nomad02 fail"),
+        (42077, "as a voter, and it didn't answer"),
+    ];
+    for (seed, words) in cases {
+        let text = &with_seed(seed).report().cause.text;
+        assert!(text.contains(words), "{seed}: {text}");
+    }
+}
+
+#[test]
+fn a_stop_does_not_explain_the_time_after_the_return() {
+    let hide = |(name, bytes): &File| {
+        let text = String::from_utf8_lossy(bytes).replace("cannot assign", "no").replace("already in use", "unfit");
+        (name.clone(), text.into_bytes())
+    };
+    let cause = report(&Vec::from_iter(with_seed(42114).files.iter().map(hide))).cause;
+    assert_eq!(cause.code, Code::NotInLog, "{}", cause.text);
+}
+
+#[test]
+fn a_quoted_message_has_no_control_character() {
+    let colour = |(name, bytes): &File| {
+        (name.clone(), String::from_utf8_lossy(bytes).replace(" occurred", "\\u001b[31m occurred").into_bytes())
+    };
+    let report = report(&Vec::from_iter(with_seed(42114).files.iter().map(colour)));
+    assert!(
+        report.cause.text.contains("[31m") && !report.cause.text.contains(char::is_control),
+        "{}",
+        report.cause.text
+    );
+    assert!(!report.text().contains('\u{1b}'), "{}", report.text());
+}
+
+#[test]
+fn a_missing_address_for_ipv6_is_no_lack_of_ports() {
+    let local = |(name, bytes): &File| {
+        (name.clone(), String::from_utf8_lossy(bytes).replace("dial tcp 1", "dial tcp [::1]:1").into_bytes())
+    };
+    let cause = report(&Vec::from_iter(with_seed(42118).files.iter().map(local))).cause;
+    assert_ne!(cause.code, Code::OutOfResources, "{}", cause.text);
 }

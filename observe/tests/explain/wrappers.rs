@@ -94,6 +94,9 @@ fn no_form_changes_the_answer() {
 fn rare_meetings_of_a_recording_and_a_form_keep_the_answer() {
     const PODS: &str = "rotated logs of pods";
     let pairs = [
+        // A bar begins the further lines of a message, and also ends the name in Docker Compose.
+        (3027, "talosctl logs", 374),
+        (12018, "kubectl logs --prefix", 423),
         // Two servers stop in one file.
         (9212, "grep -rn -C", 22),
         // A rotation separates two lines of one panic.

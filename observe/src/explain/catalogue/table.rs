@@ -163,6 +163,8 @@ fn named(name: &str) -> Option<Meaning> {
         "no_permission" => Meaning::NoPermission,
         "no_memory" => Meaning::NoMemory,
         "no_descriptors" => Meaning::NoDescriptors,
+        "no_ports" => Meaning::NoPorts,
+        "no_threads" => Meaning::NoThreads,
         "sealed" => Meaning::Sealed,
         "clock" => Meaning::Clock,
         "forced" => Meaning::Forced,

@@ -197,7 +197,23 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
             Fact::NoQuorum => !leader_slept && case.server(server).has_log && case.leader() == Some(*other),
             _ => false,
         };
-        *other != server && is_about_me && !is_unfit
+        // A closed port says nothing about an outage that began after the server had been reached again.
+        let is_over = || {
+            let mut later = case.server(*other).between(record.until.0, since).iter();
+            matches!(record.fact, Fact::Unreachable { why: Failure::Refused, .. })
+                && case.trouble.is_outage()
+                && later.any(|line| matches!(&line.fact, Fact::Reachable(peer) if is_me(peer)))
+        };
+        // A server that stops closes its connections itself.
+        let closes = || {
+            let mut earlier = case.server(*other).between(record.at.0 - 15 * SECOND, record.at.0).iter().rev();
+            matches!(record.fact, Fact::Unreachable { why: Failure::Broken | Failure::Other, .. })
+                && case.cluster.system == System::Etcd
+                && earlier
+                    .find(|line| matches!(line.fact, Fact::Stops | Fact::Starts))
+                    .is_some_and(|line| line.fact == Fact::Stops)
+        };
+        *other != server && is_about_me && !is_unfit && !is_over() && !closes()
     };
     // Lines about a timeout come long after the silence began.
     let end = case.core.1.0 + if case.trouble.is_outage() { 12 * SECOND } else { 0 };

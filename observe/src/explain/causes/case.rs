@@ -123,6 +123,15 @@ impl<'a> Case<'a> {
         self.led.map(|led| led.leader)
     }
 
+    /// Whether the outage began as the leader stepped down for lack of a majority.
+    pub(super) fn has_lost_quorum(&self) -> bool {
+        let start = self.trouble.start.filter(|_| self.trouble.is_outage());
+        self.leader().zip(start).is_some_and(|(leader, start)| {
+            let lines = self.server(leader).between(start.latest.0 - SECOND / 20, start.latest.0);
+            lines.iter().any(|line| line.fact == Fact::NoQuorum)
+        })
+    }
+
     pub(super) fn lacks_leaders_log(&self) -> bool {
         self.leader().is_some_and(|leader| !self.server(leader).has_log)
     }

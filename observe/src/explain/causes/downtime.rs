@@ -11,6 +11,8 @@ use crate::moment::{Moment, SECOND};
 pub(super) fn find<'a>(case: &Case<'a>, server: usize, missed: &[Said<'a>]) -> Option<Absence<'a>> {
     let (spans, me) = (&case.cluster.history.spans[server], case.server(server));
     let start = if case.trouble.is_outage() { case.trouble.times(case.cluster).0 } else { case.core.0 };
+    // A leader steps down only some time after it has lost its majority.
+    let earliest = case.trouble.start.filter(|_| case.has_lost_quorum()).map_or(start, |start| start.earliest);
     let is_joining = case.cluster.span.1.0 - case.cluster.span.0.0 < 60 * SECOND
         && me.records.iter().any(|record| record.fact == Fact::Empty);
     let is_down = |place: &usize| {
@@ -23,7 +25,7 @@ pub(super) fn find<'a>(case: &Case<'a>, server: usize, missed: &[Said<'a>]) -> O
         span.state == State::Down
             && !is_new
             && span.from.0 <= case.core.1.0 + SECOND
-            && (span.to > start || place + 1 == spans.len())
+            && (span.to > earliest || place + 1 == spans.len())
     };
     // A server that ends again soon after each start is away all the time.
     let life = if case.trouble.is_outage() { LASTING } else { SECOND };

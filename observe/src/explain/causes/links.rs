@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::absence::Away;
 use super::case::Said;
-use super::packets::blocked;
+use super::packets::{blocked, rejected};
 use super::{Candidate, Case, Proof};
 use crate::explain::catalogue::Meaning;
 use crate::explain::fact::{Fact, Failure};
@@ -15,7 +15,10 @@ use crate::explain::systems::System;
 use crate::moment::SECOND;
 
 pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
-    [blocked(case), certificate(case), name(case), other_cluster(case)].into_iter().flatten().collect()
+    [rejected(case).or_else(|| blocked(case)), certificate(case), name(case), other_cluster(case)]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 /// Returns few servers that have an end of each broken link: the one server that is cut off, and not its many peers.

@@ -1,12 +1,15 @@
 //! Too few servers run.
 
+use std::collections::BTreeSet;
+
 use super::absence::{Absence, Away};
+use super::case::Said;
 use super::stops::{about, launch, servers, together};
 use super::{Candidate, Case, Proof};
 use crate::explain::answer::Code;
 use crate::explain::catalogue::Meaning;
 use crate::explain::fact::{Fact, Failure, Role};
-use crate::explain::fault::Fault;
+use crate::explain::fault::{Fault, Manner};
 use crate::explain::incident::Effect;
 use crate::explain::record::Record;
 use crate::explain::states::START;
@@ -52,11 +55,62 @@ pub(super) fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let fault = if sealed == lost.len() { Fault::TooManySealed } else { Fault::Down };
     let proof = proof(case, &lost, from, to);
     let mut candidate = about(case, &lost, fault, proof, sentence(case, &lost, from));
+    // Then the missing majority is only a symptom, and another start would fail again.
+    if let Some((server, error)) = lost.iter().find_map(|absence| Some((absence.server, unknown_error(case, absence)?)))
+    {
+        let (name, line) = (case.label(server), message(&error.text));
+        if !candidate.text.contains(&line) {
+            candidate.text += &format!(" {name} wrote: “{line}”");
+        }
+        candidate.text += " Raftarium doesn't know this error, so read it first.";
+        candidate.lines.retain(|known| known.place != error.place);
+        candidate.lines.insert(0, error);
+        let check = format!("the lines around this error in the log of {name}");
+        return Some(Candidate { fault: Fault::Unknown, ..candidate.check(check) });
+    }
     if proof < Proof::Shown {
         candidate.checks = case.missing_logs();
     }
     // A server that can't start tells nothing about the others.
     (case.voters().max(lost.len()) > 1 || case.knows_voters() || case.trouble.is_outage()).then_some(candidate)
+}
+
+/// Returns the error with which an absent server ended or failed to start, if no line gives it a meaning.
+fn unknown_error<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<&'a Record> {
+    let end = absence.to.map_or(i64::MAX, |to| to.0);
+    let lines = case.server(absence.server).between(absence.from.0 - SECOND, end);
+    // A signal comes from outside.
+    let is_error = |line: &&Record| matches!(line.fact, Fact::Crashes | Fact::Complains) && !line.text.contains("SIG");
+    let is_known = lines.iter().any(|line| {
+        matches!(line.fact, Fact::Says(_) | Fact::NotHere(_) | Fact::Setting { key: "opens-database", .. })
+    });
+    lines.iter().find(is_error).filter(|_| absence.is_down() && !is_known)
+}
+
+/// Returns the cause if a single server has lost its majority to a new voter, which never answered.
+pub(super) fn never_joined<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let leader = case.leader().filter(|_| case.trouble.is_outage() && case.voters() == 2)?;
+    let (_, step) = case.during().find(|said| said.0 == leader && said.1.fact == Fact::NoQuorum)?;
+    let absence = case.absent.iter().find(|absence| absence.server != leader && absence.is_out())?;
+    let is_new = |name: &str| case.named(name) == Some(absence.server);
+    let (log, step) = (case.server(leader), step.at.0);
+    // A server also lists its voters one by one at its start, but it doesn't lead then.
+    let mut leading = log.between(case.core.0.0.max(case.led?.from.0 + 1), step).iter();
+    let added = leading.rfind(|line| matches!(&line.fact, Fact::Voters(all) if all.iter().any(|id| is_new(id))))?;
+    let answers = |line: &Record| match &line.fact {
+        Fact::Reachable(peer) => is_new(peer),
+        fact => fact.sender().is_some_and(|peer| is_new(peer)),
+    };
+    if log.between(i64::MIN, step).iter().any(answers) {
+        return None;
+    }
+    let (old, new) = (case.label(leader), case.label(absence.server));
+    let text =
+        format!("Somebody added {new} as a voter, and it didn't answer. From then on, {old} needed 2 of 2 votes.");
+    let mut candidate = about(case, &[absence], Fault::Down, Proof::Implied, text);
+    candidate.lines.insert(0, added);
+    candidate.marks.iter_mut().for_each(|mark| mark.from = added.at);
+    Some(Candidate { manner: Some(Manner::NeverJoined), checks: case.missing_logs(), ..candidate })
 }
 
 /// Returns how well the lines show that these servers, all away between `from` and `to`, caused the trouble.
@@ -66,6 +120,15 @@ fn proof<'a>(case: &Case<'a>, lost: &[&Absence<'a>], from: Moment, to: Option<Mo
     let is_early = to.is_some_and(|to| {
         end.0 - to.0 > 2 * case.cluster.notice().1 + 2 * SECOND
             && lost.iter().all(|absence| absence.to.is_some_and(|to| end.0 - to.0 > 2 * case.cluster.notice().1))
+    });
+    // So it has if all of them are back, and ask for votes in vain.
+    let all_back =
+        lost.iter().map(|absence| absence.to).collect::<Option<Vec<_>>>().and_then(|all| all.into_iter().max());
+    let is_in_vain = all_back.filter(|_| case.trouble.effect == Effect::NoLeader).is_some_and(|back| {
+        lost.iter().all(|absence| {
+            let mut lines = case.server(absence.server).between(back.0, end.0 - 10 * SECOND).iter();
+            lines.any(|line| matches!(line.fact, Fact::Role { role: Role::Candidate, .. }))
+        })
     });
     // Without a line about a missing leader, the others may be only a part of the cluster.
     let is_unseen = !case.trouble.is_outage() && lost.iter().any(|absence| !case.server(absence.server).has_log);
@@ -80,6 +143,15 @@ fn proof<'a>(case: &Case<'a>, lost: &[&Absence<'a>], from: Moment, to: Option<Mo
             .filter(|absence| absence.away == Away::Vanished)
             .all(|absence| case.server(absence.server).span.is_some_and(|(first, _)| first < absence.from))
         && (to.is_some() && case.trouble.to.is_some() || to.is_none() && end.0 - from.0 > 10 * SECOND);
+    // If more logs go on than servers are left, some of them belong to the missed servers under other names.
+    let asks = |said: &Said<'a>| {
+        matches!(said.1.fact, Fact::Role { role: Role::Candidate, .. })
+            && said.1.at > from
+            && to.is_none_or(|to| said.1.at < to)
+            && lost.iter().all(|absence| absence.server != said.0)
+    };
+    let running = BTreeSet::from_iter(case.during().filter(asks).map(|said| said.0));
+    let is_double = running.iter().any(|server| case.is_nameless(*server)) && running.len() >= case.too_many().max(2);
     // A log that begins with a start doesn't show a stop, if the server's port accepted connections until then.
     let is_doubtful = lost.iter().any(|absence| {
         let begins = case.server(absence.server).span.map(|(first, _)| first);
@@ -108,7 +180,7 @@ fn proof<'a>(case: &Case<'a>, lost: &[&Absence<'a>], from: Moment, to: Option<Mo
             };
             absence.away == Away::Stopped && absence.own.first().is_some_and(is_last)
         });
-    if is_undated || is_early || is_unseen || is_doubtful || is_starting {
+    if is_undated || is_early || is_in_vain || is_unseen || is_double || is_doubtful || is_starting {
         Proof::Hinted
     } else if lost.iter().all(|absence| absence.is_shown()) && is_seen && !is_late {
         Proof::Shown

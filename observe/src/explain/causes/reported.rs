@@ -15,7 +15,7 @@ use crate::explain::words::message;
 use crate::moment::SECOND;
 
 /// A meaning with its fault, its label in a picture, and its sentence. `{}` stands for the servers, `{line}` for the message.
-const REPORTED: [(Meaning, Fault, &str, &str); 17] = [
+const REPORTED: [(Meaning, Fault, &str, &str); 19] = [
     (Meaning::DiskFull, Fault::DiskFull, "disk full", "The disk of {} is full, so Raft can't write its log."),
     (Meaning::DiskError, Fault::DiskError, "disk error", "The disk of {} fails, or refuses writes: “{line}”"),
     (
@@ -72,6 +72,18 @@ const REPORTED: [(Meaning, Fault, &str, &str); 17] = [
         "no descriptors",
         "The program on {} has too many open files, so it can open no more connections or files.",
     ),
+    (
+        Meaning::NoThreads,
+        Fault::NoThreads,
+        "no threads",
+        "The system gave the program on {} no further thread: “{line}”",
+    ),
+    (
+        Meaning::NoPorts,
+        Fault::NoPorts,
+        "no free port",
+        "The program on {} gets no local port for a new connection: “{line}”",
+    ),
     (Meaning::Sealed, Fault::Sealed, "sealed", "Vault is sealed on {}: “{line}”"),
 ];
 
@@ -123,10 +135,17 @@ fn reported<'a>(
     let line = if text.contains("{line}") { message(&found.first()?.1.text) } else { String::new() };
     let text = before.replace("{}", &case.names(&servers)) + &line + after;
     // Some faults matter only if the server ends because of them.
-    let ends = case.absent.iter().any(|absence| servers.contains(&absence.server) && absence.is_down());
+    let ends = case.absent.iter().any(|absence| servers.contains(&absence.server) && absence.is_down())
+        && *fault != Fault::NoPorts;
     let is_grave = matches!(
         fault,
-        Fault::DiskFull | Fault::DiskError | Fault::Quota | Fault::Removed | Fault::NoMemory | Fault::NoDescriptors
+        Fault::DiskFull
+            | Fault::DiskError
+            | Fault::Quota
+            | Fault::Removed
+            | Fault::NoMemory
+            | Fault::NoDescriptors
+            | Fault::NoThreads
     );
     let works = |said: &Said<'_>| {
         let later = case.server(said.0).between(said.1.until.0 + 1, said.1.until.0 + 5 * SECOND).iter();

@@ -89,7 +89,7 @@ pub(super) fn bad_link<'a>(case: &Case<'a>, election: &Candidate<'a>) -> Option<
         Fact::Unreachable { peer, why } => why.is_silent() && case.named(peer) == Some(by),
         _ => false,
     });
-    let missed = missed.or_else(|| unanswered(case, election))?;
+    let missed = missed.or_else(|| unanswered(case, election)).or_else(|| overtaken(case, by, newer))?;
     let asks = before(by).find(|line| matches!(line.fact, Fact::Lost { .. }) && line.at > led.from)?;
     // A server that wakes up from a stall is heard at once.
     let is_heard =
@@ -113,6 +113,16 @@ pub(super) fn bad_link<'a>(case: &Case<'a>, election: &Candidate<'a>) -> Option<
     })
 }
 
+/// Returns the request for votes whose term reached the leader only after two further elections.
+fn overtaken<'a>(case: &Case<'a>, by: usize, newer: &Record) -> Option<&'a Record> {
+    let Fact::NewerTerm { term: Some(term), .. } = newer.fact else { return None };
+    let asks = |wanted: u64| {
+        let mut lines = case.server(by).between(newer.at.0 - NEAR, newer.at.0).iter();
+        lines.find(|line| matches!(line.fact, Fact::Asked { term, .. } if term == wanted))
+    };
+    asks(term.saturating_add(2)).and(asks(term))
+}
+
 /// Returns the line with which the server of this election asks for votes again, because the leader's refusal hasn't arrived.
 fn unanswered<'a>(case: &Case<'a>, election: &Candidate<'_>) -> Option<&'a Record> {
     // Only etcd logs each answer.
@@ -134,6 +144,14 @@ fn unanswered<'a>(case: &Case<'a>, election: &Candidate<'_>) -> Option<&'a Recor
 /// Whether the server that forced this election still has its fault afterwards.
 pub(super) fn lasts(case: &Case<'_>, election: &Candidate<'_>) -> bool {
     repeats(case, election) || unanswered(case, election).is_some()
+}
+
+/// Whether the outage outlasts this election, and its later lines show lost packets.
+pub(super) fn is_outlasted(case: &Case<'_>, election: &Candidate<'_>, other: &Candidate<'_>) -> bool {
+    let (from, to) = case.trouble.times(case.cluster);
+    let settled = from.0 + 2 * case.cluster.notice().1;
+    (&election.fault, &other.fault, other.proof) == (&Fault::Disruptive, &Fault::Blocked, Proof::Shown)
+        && other.lines.iter().any(|line| (settled..to.0).contains(&line.at.0))
 }
 
 /// Whether the server of this election troubles another leader, too.

@@ -21,7 +21,10 @@ const REQUESTS: usize = 12;
 const JITTER: i64 = 10_000;
 
 pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
-    [slow_disk(case), stalled(case), late(case), latency(case), settings(case)].into_iter().flatten().collect()
+    [slow_disk(case).or_else(|| slow_database(case)), stalled(case), late(case), latency(case), settings(case)]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 /// Returns the lines of this kind, the longest duration first.
@@ -53,6 +56,28 @@ fn slow_disk<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let candidate =
         candidate.marking(&found, label).check(format!("the latency of the disk of {names} at that time (iostat -x)"));
     Some(Candidate { measured: took, ..candidate })
+}
+
+/// Committed writes wait for the database, while Raft's log is quick.
+fn slow_database<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let mut found = longest(case, |fact| matches!(fact, Fact::SlowApply(_)));
+    // A stall in the middle of a write leaves this line, too, but then the others miss the server.
+    found.retain(|said| case.absent.iter().all(|absence| absence.server != said.0));
+    let took = found.first()?.1.fact.duration()?;
+    let slow: BTreeSet<usize> = found.iter().map(|said| said.0).collect();
+    let names = case.names(&slow);
+    let text = format!(
+        "One committed write waited {} for the database of {names}. A slow disk is the usual reason, and a defragmentation or a very large read another.",
+        length(took)
+    );
+    let stalls = case.find(|fact| matches!(fact, Fact::Late(time) if *time >= took / 2));
+    let candidate = Candidate::new(Fault::SlowDatabase, Proof::Implied, text, found.iter().map(|said| said.1));
+    let candidate = candidate.on(slow).against(stalls.into_iter().map(|said| said.1));
+    let candidate =
+        candidate.marking(&found, |line| format!("write of {}", length(line.fact.duration().unwrap_or(took))));
+    Some(
+        candidate.check(format!("backend_commit_duration_seconds of {names}, and the latency of the disk (iostat -x)")),
+    )
 }
 
 /// The leader's program stood still.

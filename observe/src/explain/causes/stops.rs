@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::absence::{Absence, Away};
 use super::case::Said;
-use super::majority::too_few;
+use super::majority::{never_joined, too_few};
 use super::{Candidate, Case, Proof};
 use crate::explain::fact::{Fact, Failure, Role};
 use crate::explain::fault::{Fault, Manner};
@@ -23,7 +23,8 @@ const SUPERVISOR: &str = "the log of the program that starts and stops it: kubel
 
 pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
     let planned = planned(case);
-    let too_few = too_few(case)
+    let too_few = never_joined(case)
+        .or_else(|| too_few(case))
         .filter(|_| case.voters() > 1 || planned.as_ref().is_none_or(|planned| planned.fault != Fault::Unknown));
     let mut all: Vec<Candidate<'a>> =
         [too_few, sealed(case), planned, first_start(case), hung_start(case)].into_iter().flatten().collect();
@@ -310,7 +311,7 @@ fn ended<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<Candidate<'a>> {
         }
         Away::Vanished | Away::Refuses if case.trouble.is_outage() || !is_over && case.is_member(absence.server) => {
             format!(
-                "{who} didn't run any more: its host closed or refused the connections. These logs don't show the reason."
+                "{who} didn't run any more, or a firewall rejected its connections: its host closed or refused them. These logs don't show the reason."
             )
         }
         Away::Silent | Away::Awake if !case.trouble.is_outage() && !is_over && case.is_member(absence.server) => {

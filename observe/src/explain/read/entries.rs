@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use super::clock::Clock;
 use super::envelope::Envelope;
-use super::forms;
+use super::levels;
 use super::line::{Form, Level, Line, Style};
 use super::names;
 use super::peel::{Peeler, printable};
@@ -64,6 +64,9 @@ impl Entries {
                 }
                 continues
             });
+            for Entry { line, .. } in entries.iter_mut().filter(|entry| entry.line.level.is_none()) {
+                line.level = levels::complains(&line.text).then_some(Level::Error);
+            }
             postpone_errors(entries);
         }
         sources
@@ -254,5 +257,5 @@ fn is_banner(line: &Line<'_>) -> bool {
     let words = ["Starting", "configuration", "WARNING"];
     line.written.starts_with("==> ")
         && words.iter().any(|word| line.written.contains(word))
-        && forms::grave(&line.written) != Some(Level::Fatal)
+        && levels::grave(&line.written) != Some(Level::Fatal)
 }

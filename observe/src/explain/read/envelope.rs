@@ -4,7 +4,7 @@ use std::net::IpAddr;
 
 use serde_json::Value;
 
-use super::forms::grave;
+use super::levels::grave;
 use super::line::{Level, Style};
 use super::names;
 use crate::moment::{NO_YEAR, Stamp, on_day, since_1970, stamp};
@@ -128,16 +128,16 @@ pub(super) fn length(text: &str) -> usize {
             last_time = Some(stamp.is_none_or(|stamp| !stamp.has_year));
             rest = after;
             continue;
-        } else if last_time.is_some() && is_tag(word, false) {
+        } else if last_time.is_some() && is_tag(word, false)
+            || word.starts_with("[pod/")
+            || word.strip_suffix(':').is_some_and(|host| host.parse::<IpAddr>().is_ok())
+        {
             after
         } else if last_time.is_some_and(|is_syslog| is_tag(second, is_syslog)) && is_name(word)
             || matches!((word, second), ("stdout" | "stderr", "F" | "P"))
             || second == "|" && word.len() > 1 && is_name(word)
         {
             after_two
-        } else if word.starts_with("[pod/") || word.strip_suffix(':').is_some_and(|host| host.parse::<IpAddr>().is_ok())
-        {
-            after
         } else if let Some((_, after)) = start.split_once('}').filter(|_| last_time.is_some() && word.starts_with('{'))
         {
             after

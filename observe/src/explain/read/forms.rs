@@ -4,6 +4,7 @@ use std::borrow::Cow;
 
 use super::envelope::Envelope;
 use super::json::{self, Object};
+use super::levels::grave;
 use super::line::{Form, Level, Line, Style, quoted};
 use crate::explain::scan::split;
 use crate::moment::{NO_YEAR, on_day, stamp};
@@ -16,22 +17,6 @@ const GRPC: [&str; 3] = ["INFO", "WARNING", "ERROR"];
 const LEVELS: [&str; 7] = ["TRACE", "DEBUG", "INFO", "WARN", "ERROR", "ERR", "FATAL"];
 /// The parts of early releases of etcd.
 const ETCD: [&str; 8] = ["etcd", "etcdmain", "etcdserver", "etcdhttp", "raft", "rafthttp", "snap", "wal"];
-/// Consul, Vault and Nomad end after "Error" and one of these words.
-const AT_START: [&str; 7] = ["initializing", "starting", "parsing", "loading", "configuring", "creating", "setting up"];
-/// The ordinary lines after `==>`. Consul and Nomad print their errors after the same arrow, without a level.
-const NOTICES: [&str; 11] = [
-    "Starting",
-    "Vault ",
-    "Consul agent",
-    "Nomad agent",
-    "Log data",
-    "Loaded",
-    "Caught",
-    "Reloading",
-    "Gracefully",
-    "Joining",
-    "Newer",
-];
 
 /// The result of a search.
 pub(super) enum Found<'a> {
@@ -238,33 +223,6 @@ pub(super) fn bare(text: &str, style: Style) -> Line<'_> {
         old_etcd(text, &mut line);
     }
     line
-}
-
-/// Returns the level of a panic, or of an error or warning that a program prints without its logger.
-pub(super) fn grave(text: &str) -> Option<Level> {
-    let starts = |all: &[&str]| all.iter().any(|start| text.starts_with(start));
-    let error = text.strip_prefix("Error ");
-    if starts(&[
-        "panic: ",
-        "fatal error: ",
-        "SIGQUIT: quit",
-        "SIGABRT: abort",
-        "==> Error",
-        "==> Failed",
-        "==> failed",
-        "==> Couldn't",
-        "error verifying flags",
-    ]) || error.is_some_and(|error| AT_START.iter().any(|word| error.starts_with(word)))
-    {
-        Some(Level::Fatal)
-    } else if error.is_some() || starts(&["Error: "]) {
-        Some(Level::Error)
-    } else if starts(&["==> WARNING", "WARNING! "]) {
-        Some(Level::Warning)
-    } else {
-        let is_odd = |rest: &str| !rest.ends_with("<==") && !NOTICES.iter().any(|start| rest.starts_with(start));
-        text.strip_prefix("==> ").is_some_and(is_odd).then_some(Level::Error)
-    }
 }
 
 /// Until 2.2, etcd wrote no level.

@@ -87,6 +87,6 @@ fn begins(row: &Row, first: &Row) -> bool {
             && envelope::Envelope::read(envelope).stamp.is_some()
             && text.starts_with(char::is_alphabetic)
         || forms::find(&text).is_some()
-        || forms::grave(&text) == Some(Level::Fatal)
+        || super::levels::grave(&text) == Some(Level::Fatal)
         || text.starts_with("==> ")
 }

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 
 use super::envelope::{self, Envelope};
 use super::forms::{self, Found};
+use super::levels::grave;
 use super::line::{Level, Line, quoted};
 use crate::explain::scan::may_have_controls;
 
@@ -104,11 +105,11 @@ impl Peeler {
     fn bare<'a>(&self, text: &'a str, outer: &Envelope) -> (Line<'a>, Option<Level>) {
         let learnt = self.shapes.iter().filter_map(|shape| like(text, shape)).max().unwrap_or(0);
         let mut start = learnt.max(envelope::length(text));
-        if start == 0 && forms::grave(text.trim_start()).is_none() {
+        if start == 0 && grave(text.trim_start()).is_none() {
             // One word before a panic is an envelope. Docker Compose names a container that has ended.
             let word = text.find(' ').map_or(0, |end| end + 1);
             let is_label = text[..word].ends_with([' ']) && text[..word].trim_end().ends_with([':', ']', '|']);
-            let is_panic = is_label && forms::grave(&text[word..]) == Some(Level::Fatal);
+            let is_panic = is_label && grave(&text[word..]) == Some(Level::Fatal);
             start = if is_panic || text[word..].starts_with("exited with code ") { word } else { 0 };
         }
         let envelope = Envelope::read(&text[..start]).inside(outer);

@@ -43,6 +43,7 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
         Fault::Latency(trip) => timeouts::latency(plan, trip),
         Fault::BadTimeouts => timeouts::align(plan),
         Fault::Disruptive => timeouts::disruption(plan),
+        Fault::Down if cluster.manner == Some(Manner::NeverJoined) => recovery::undo_addition(plan),
         Fault::Down => down(plan),
         Fault::Certificate(failure) => certificate(plan, failure),
         Fault::SlowDisk(write) => {
@@ -56,6 +57,13 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
             } else {
                 plan.say(text);
             }
+        }
+        Fault::SlowDatabase => {
+            let text = format!(
+                "On {who}, look for other programs that use the disk, a defragmentation, and very large reads."
+            );
+            plan.run(&affected, text, [sh("iostat -x 1 5", &[])]);
+            plan.say("Give Raft's data a fast disk. The 99th percentile of backend_commit_duration_seconds should stay below 25 ms.");
         }
         Fault::Stalled(pause) => {
             look_for_pauses(plan);
@@ -144,6 +152,18 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
         Fault::NoMemory => {
             plan.run(&affected, format!("Give {who} more memory, a higher limit, or fewer other programs."), []);
             start(plan);
+        }
+        Fault::NoThreads => {
+            let text = format!(
+                "On {who}, raise the limit of threads: TasksMax in systemd, or the container's limit of processes."
+            );
+            plan.run(&affected, text + " If it isn't reached, memory for the threads is missing.", []);
+            start(plan);
+        }
+        Fault::NoPorts => {
+            let text = format!("On {who}, find the program that uses up the local ports, or widen their range.");
+            let range = "sysctl net.ipv4.ip_local_port_range net.ipv4.ip_local_reserved_ports";
+            plan.run(&affected, text, [sh("ss -s", &[]), sh(range, &[])]);
         }
         Fault::NoDescriptors => {
             let text = format!("On {who}, raise the limit of open files (LimitNOFILE=65536 in systemd).");

@@ -158,6 +158,21 @@ fn join<'a>(plan: &mut Plan<'_>, members: &[&'a Member], mut present: Vec<Option
     plan.run(via.as_slice(), text, program.list(cluster, via));
 }
 
+/// Adds the steps for a single server whose second voter never answered. The removal of that voter would need its own vote.
+pub(super) fn undo_addition(plan: &mut Plan<'_>) {
+    let cluster = plan.cluster;
+    let (new, old) = (cluster.affected(), cluster.those(|member| member.led_last && !member.affected));
+    if let (&[old], false) = (&old[..], cluster.serves) {
+        let (new, old_name) = (names(&new), name(old));
+        plan.say(format!(
+            "If {new} can run at its registered address, start it there, and let {old_name} reach it. Then skip the other steps."
+        ));
+        plan.stop(&[old], &format!("Keep {new} stopped."));
+        program(cluster).force(plan, old, &format!("the writes that {old_name} doesn't know to be committed"));
+    }
+    plan.say("Next time, add a server without a vote first: as a learner, or as a non-voter. Promote it when it runs.");
+}
+
 /// Builds a new cluster from one server, because no majority can return.
 pub(super) fn rebuild(plan: &mut Plan<'_>, bad: &[&Member]) {
     let cluster = plan.cluster;

@@ -9,7 +9,7 @@ use crate::explain::incident::Settings;
 use crate::explain::systems::System;
 use crate::moment::SECOND;
 
-const FAULTS: [Fault; 34] = {
+const FAULTS: [Fault; 37] = {
     use Fault::*;
     [
         SlowDisk(3 * SECOND),
@@ -44,6 +44,9 @@ const FAULTS: [Fault; 34] = {
         BadSetting,
         NoMemory,
         NoDescriptors,
+        NoThreads,
+        NoPorts,
+        SlowDatabase,
         Planned,
         Unknown,
     ]

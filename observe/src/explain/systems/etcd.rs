@@ -5,6 +5,7 @@ use super::{Facts, System};
 use crate::explain::fact::{Denial, Fact, Failure, Name, Role};
 use crate::explain::read::line::Line;
 use crate::explain::scan::{duration, number, scan, split};
+use crate::explain::troubles::LASTING;
 use crate::moment::SECOND;
 
 /// The fields of etcd's first line that remedies need.
@@ -299,6 +300,10 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         facts.facts.extend(field("took").and_then(|took| duration(&took)).map(Fact::SlowDisk));
         return true;
     }
+    if let Some(took) = slow_write(line, text) {
+        facts.add(Fact::SlowApply(took));
+        return true;
+    }
     if text == "configuring peer listeners" || text == "Running: " || text == "server has been already initialized" {
         facts.add(Fact::Starts);
         return true;
@@ -471,6 +476,16 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
     ]
     .iter()
     .any(|start| text.starts_with(start))
+}
+
+/// Returns the time that the database needed for one put, if it was seconds. Reads and ranges can be slow for their size.
+fn slow_write(line: &Line<'_>, text: &str) -> Option<i64> {
+    let took = match text {
+        "apply request took too long" => duration(&line.field("took")?),
+        _ => split(text.strip_prefix("request \"")?, " took too long (")
+            .and_then(|(_, rest)| duration(rest.split(')').next()?)),
+    };
+    took.filter(|took| *took >= LASTING && line.says("put:<"))
 }
 
 /// `node-a=http://10.0.0.1:2380,node-b=…`

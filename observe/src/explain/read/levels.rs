@@ -1,0 +1,91 @@
+//! Gives a level to the lines that no logger wrote: those of Go's runtime, a shell, a container or systemd.
+
+use super::line::Level;
+
+/// Consul, Vault and Nomad end after "Error" and one of these words.
+const AT_START: [&str; 7] = ["initializing", "starting", "parsing", "loading", "configuring", "creating", "setting up"];
+/// The ordinary lines after `==>`. Consul and Nomad print their errors after the same arrow, without a level.
+const NOTICES: [&str; 11] = [
+    "Starting",
+    "Vault ",
+    "Consul agent",
+    "Nomad agent",
+    "Log data",
+    "Loaded",
+    "Caught",
+    "Reloading",
+    "Gracefully",
+    "Joining",
+    "Newer",
+];
+/// The words of an error, in small letters.
+const COMPLAINTS: [&str; 21] = [
+    "error",
+    "fatal",
+    "failed",
+    "failure",
+    "cannot",
+    "can't",
+    "could not",
+    "couldn't",
+    "unable to",
+    "denied",
+    "refused",
+    "invalid",
+    "illegal",
+    "killed",
+    "no such",
+    "no space",
+    "not found",
+    "not defined",
+    "not permitted",
+    "core dumped",
+    "segmentation fault",
+];
+
+/// Returns the level of a panic, or of an error or warning that a program prints without its logger.
+pub(super) fn grave(text: &str) -> Option<Level> {
+    let starts = |all: &[&str]| all.iter().any(|start| text.starts_with(start));
+    let error = text.strip_prefix("Error ");
+    if starts(&[
+        "panic: ",
+        "fatal error: ",
+        "==> Error",
+        "==> Failed",
+        "==> failed",
+        "==> Couldn't",
+        "error verifying flags",
+    ]) || is_signal(text)
+        || error.is_some_and(|error| AT_START.iter().any(|word| error.starts_with(word)))
+    {
+        Some(Level::Fatal)
+    } else if error.is_some() || starts(&["Error: "]) {
+        Some(Level::Error)
+    } else if starts(&["==> WARNING", "WARNING! "]) {
+        Some(Level::Warning)
+    } else {
+        let is_odd = |rest: &str| !rest.ends_with("<==") && !NOTICES.iter().any(|start| rest.starts_with(start));
+        text.strip_prefix("==> ").is_some_and(is_odd).then_some(Level::Error)
+    }
+}
+
+/// Whether Go reports the signal that ends the program: `SIGILL: illegal instruction`.
+fn is_signal(text: &str) -> bool {
+    let name = text.strip_prefix("SIG").and_then(|rest| rest.split_once(": "));
+    name.is_some_and(|(name, _)| (3..7).contains(&name.len()) && name.bytes().all(|byte| byte.is_ascii_uppercase()))
+}
+
+/// Whether a line has the words of an error. Names in a stack trace don't count, and neither do the further lines of a message.
+pub(crate) fn complains(text: &str) -> bool {
+    if text.starts_with(['|', '*']) || text.contains("\":\"") {
+        return false;
+    }
+    let text = text.to_ascii_lowercase();
+    let is_whole = |(at, word): (usize, &str)| {
+        let (before, after) = (&text[..at], &text[at + word.len()..]);
+        let after = after.trim_start_matches(['.', ',', ':', ';', '!', ')', '\'', '"']);
+        (before.is_empty() || before.ends_with([' ', '\t', '(', '\'', '"']))
+            && (after.is_empty() || after.starts_with(' '))
+    };
+    COMPLAINTS.iter().any(|word| text.match_indices(word).any(is_whole))
+}

@@ -1,0 +1,64 @@
+//! Errors that no logger wrote have no level, and are listed all the same.
+
+use raftarium_observe::{Certainty, Code, Report};
+
+use crate::cases::{File, recorded, report, with_seed};
+
+/// Returns the answer for a rolling restart whose first log ends with this line.
+fn with(line: &str) -> Report {
+    let mut all =
+        recorded().iter().filter(|case| case.name.starts_with("etcd-3.5") && case.kind() == "rolling-restart");
+    let mut files = all.find(|case| case.report().cause.certainty == Certainty::Proved).expect("a case").files.clone();
+    files[0].1.extend(format!("{line}\n").bytes());
+    report(&files)
+}
+
+#[test]
+fn an_error_without_a_level_is_listed_and_rules_out_that_nothing_is_wrong() {
+    for line in [
+        "runtime/cgo: pthread_create failed: Resource temporarily unavailable",
+        "SIGILL: illegal instruction",
+        "SIGSEGV: segmentation violation",
+        "Segmentation fault (core dumped)",
+        "exec /usr/local/bin/etcd: exec format error",
+        "etcd: error while loading shared libraries: libc.so.6: cannot open shared object file",
+        "/entrypoint.sh: line 4: etcd: command not found",
+        "chown: changing ownership of '/var/lib/etcd': Operation not permitted",
+        "etcd.service: Failed with result 'oom-kill'.",
+    ] {
+        let report = with(line);
+        assert!(report.warnings.iter().any(|group| group.example.text == line), "{line}: {}", report.text());
+        assert_ne!(report.cause.code, Code::NoFault, "{line}");
+    }
+}
+
+#[test]
+fn a_name_in_a_stack_or_a_setting_is_no_error() {
+    for line in [
+        "github.com/hashicorp/nomad/nomad.(*Server).reapFailedEvaluations(0xc000, 0xc000)",
+        "\t/usr/lib/go/src/errors/error.go:12 +0x1d",
+        "main.failed(0x0)",
+        "error=none fail-fast=false",
+    ] {
+        assert!(with(line).cause.text.starts_with("Nothing is wrong"), "{line}");
+    }
+}
+
+#[test]
+fn an_unknown_error_at_each_start_is_quoted_and_no_mere_loss_of_the_majority() {
+    let rename = |(name, bytes): &File| {
+        let text =
+            String::from_utf8_lossy(bytes).replace("runtime/cgo: pthread_create failed", "loader: mapping failed");
+        (name.clone(), text.into_bytes())
+    };
+    for seed in [40102, 40121, 40123] {
+        let cause = report(&Vec::from_iter(with_seed(seed).files.iter().map(rename))).cause;
+        assert!(cause.code == Code::NotInLog && cause.text.contains("mapping failed"), "{seed}: {}", cause.text);
+    }
+}
+
+#[test]
+fn a_warning_about_an_unknown_failure_rules_out_that_nothing_is_wrong() {
+    let report = with("WARNING: 2026/12/30 23:07:45 the pool failed to grow");
+    assert_eq!(report.cause.code, Code::NotInLog, "{}", report.text());
+}
