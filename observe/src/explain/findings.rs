@@ -174,6 +174,7 @@ fn widened(cluster: &Cluster, trouble: Trouble, verdict: &Verdict<'_>, all: &[Tr
         {
             Trouble { effect: Effect::NoWrites, to: end(to), ..trouble }
         }
+        (Fault::Planned, _) if !trouble.is_outage() => Trouble { start: since.or(trouble.start), ..trouble },
         // A removed server is no voter.
         (Fault::Planned | Fault::Passed | Fault::Unknown | Fault::Removed, _) => trouble,
         (_, Some((from, to)))

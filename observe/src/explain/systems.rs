@@ -82,9 +82,11 @@ impl Facts {
             Style::Other => etcd::read(line, &mut facts),
         }
         banner(&line.text, &mut facts);
-        // The kernel also writes about other programs.
+        // The kernel and systemd also write about other programs.
         let ours = |(_, process): (&str, &str)| PROCESSES.iter().any(|name| process.contains(name));
-        let killed = split(&line.text, "Out of memory: Killed process ").is_some_and(ours);
+        let is_unit = |unit: &str| PROCESSES.iter().any(|name| unit.starts_with(name.trim_matches(['(', ')'])));
+        let killed = split(&line.text, "Out of memory: Killed process ").is_some_and(ours)
+            || line.written.strip_suffix(".service: Failed with result 'oom-kill'.").is_some_and(is_unit);
         if killed || line.text == "Killed" || line.text.contains("exited with code 137") {
             facts.add(Fact::Killed);
             facts.facts.extend(killed.then_some(Fact::Says(Meaning::NoMemory)));
@@ -168,5 +170,10 @@ mod tests {
         };
         let facts = |name: &str| Facts::read(&Line::read(&line(name))).facts;
         assert_eq!((facts("rqlited"), facts("java")), (vec![Fact::Killed, Fact::Says(Meaning::NoMemory)], vec![]));
+        let unit = |name: &str| {
+            let line = format!("Aug 14 17:37:24 db7 systemd[1]: {name}.service: Failed with result 'oom-kill'.");
+            Facts::read(&Line::read(&line)).facts
+        };
+        assert_eq!((unit("nomad"), unit("java")), (facts("rqlited"), vec![]));
     }
 }

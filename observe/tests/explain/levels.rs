@@ -25,6 +25,7 @@ fn an_error_without_a_level_is_listed_and_rules_out_that_nothing_is_wrong() {
         "/entrypoint.sh: line 4: etcd: command not found",
         "chown: changing ownership of '/var/lib/etcd': Operation not permitted",
         "etcd.service: Failed with result 'oom-kill'.",
+        "etcd.service: Main process exited, code=killed, status=9/KILL",
     ] {
         let report = with(line);
         assert!(report.warnings.iter().any(|group| group.example.text == line), "{line}: {}", report.text());
@@ -61,4 +62,15 @@ fn an_unknown_error_at_each_start_is_quoted_and_no_mere_loss_of_the_majority() {
 fn a_warning_about_an_unknown_failure_rules_out_that_nothing_is_wrong() {
     let report = with("WARNING: 2026/12/30 23:07:45 the pool failed to grow");
     assert_eq!(report.cause.code, Code::NotInLog, "{}", report.text());
+}
+
+#[test]
+fn a_journal_keeps_the_meaning_of_an_error_without_a_level() {
+    let journal = |(name, bytes): &File| {
+        let text = String::from_utf8_lossy(bytes);
+        let line = |line: &str| format!("Dec 30 22:47:00 {} nomad[800]: {line}\n", name.trim_end_matches(".log"));
+        (name.clone(), String::from_iter(text.lines().map(line)).into_bytes())
+    };
+    let text = report(&Vec::from_iter(with_seed(40123).files.iter().map(journal))).text();
+    assert!(text.contains("raise the limit of threads"), "{text}");
 }

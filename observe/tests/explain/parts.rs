@@ -104,3 +104,27 @@ fn a_leader_whose_log_ends_early_may_still_lead() {
     }
     assert!(checked > 0);
 }
+
+#[test]
+fn logs_that_begin_after_a_restart_show_no_lost_packets() {
+    let tail = |(name, bytes): &File| {
+        let lines = Vec::from_iter(bytes.split_inclusive(|byte| *byte == b'\n'));
+        (name.clone(), lines[lines.len().saturating_sub(100)..].concat())
+    };
+    let cause = report(&Vec::from_iter(with_seed(42106).files.iter().map(tail))).cause;
+    assert_ne!(cause.code, Code::Network, "{}", cause.text);
+}
+
+#[test]
+fn refused_connections_alone_admit_a_firewall() {
+    let text = only(40109, "host1-consul.log").cause.text;
+    assert!(text.contains("A firewall"), "{text}");
+}
+
+#[test]
+fn the_next_leader_does_not_hand_over_to_itself() {
+    let report = only(42115, "cp-c.log");
+    let incident = report.incidents.iter().find(|one| one.causes[0].text.contains("gave the")).expect("a handover");
+    assert!(incident.causes[0].text.starts_with("cp-a gave"), "{}", report.text());
+    assert_eq!(incident.from, Some(incident.causes[0].lines[0].at));
+}

@@ -232,6 +232,9 @@ fn sentence<'a>(case: &Case<'a>, lost: &[&Absence<'a>], from: Moment) -> String 
     if !case.knows_voters() && voters % 2 == 0 {
         text += " The cluster can have more voters than these logs show.";
     }
+    if lost.iter().all(|absence| absence.away == Away::Refuses) {
+        text += " A firewall that rejects connections would leave the same lines.";
+    }
     let looping = servers(&Vec::from_iter(lost.iter().copied().filter(|absence| absence.restarts > 0)));
     if !looping.is_empty() {
         text += &format!(" In between, {} started and soon ended again.", case.names(&looping));

@@ -104,6 +104,9 @@ pub(super) fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
             (true, true) => format!(
                 "{names} ran and heard the others, but they didn't hear it. So its packets were lost or held back on the way."
             ),
+            (true, false) if names.contains(" and ") => format!(
+                "Packets to or from {names} were lost on the way, or took too long. The servers at both ends ran, and missed each other."
+            ),
             (true, false) => format!(
                 "Packets between {names} and the others were lost on the way, or took too long. The servers at both ends ran, and missed each other."
             ),
@@ -156,6 +159,8 @@ fn proof_of(case: &Case<'_>, absence: &Absence<'_>, silent: &[Said<'_>]) -> Opti
     // A message that arrives after the outage doesn't show that its receiver ran before.
     let is_late = |line: &&Record| line.fact.sender().is_some() && case.trouble.to.is_some_and(|to| to < line.at);
     let starts = |(me, line): Said<'_>| me == absence.server && line.fact == Fact::Starts && line.at > absence.from;
+    let closed = absence.fails(|why| why == Failure::Broken).next();
+    let begins_later = closed.zip(case.server(absence.server).span).is_some_and(|(said, (first, _))| said.1.at < first);
     // Its heartbeats still arrive, so its machine runs.
     let is_followed = is_leader
         && case.server(absence.server).has_log
@@ -163,6 +168,8 @@ fn proof_of(case: &Case<'_>, absence: &Absence<'_>, silent: &[Said<'_>]) -> Opti
         && !(0..case.cluster.servers.all.len()).any(|server| case.ends_alone(server));
     Some(match absence.away {
         Away::Awake if is_bystander && case.trouble.is_outage() => return None,
+        // A program that ends closes its connections, and its log can begin with the next start.
+        Away::Awake if silent.is_empty() && begins_later => Proof::Hinted,
         Away::Awake if leader_slept && absence.missed.is_empty() => Proof::Hinted,
         Away::Awake if case.lacks_leaders_log() && is_back_at_once(case, absence, silent) => Proof::Hinted,
         Away::Awake if absence.precedes_start(case) || complains_late(case, absence) => Proof::Hinted,

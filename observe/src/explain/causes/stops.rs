@@ -13,7 +13,7 @@ use crate::explain::record::Record;
 use crate::explain::states::START;
 use crate::explain::systems::System;
 use crate::explain::words::{length, message};
-use crate::moment::SECOND;
+use crate::moment::{Moment, SECOND};
 
 /// More stops than this within ten minutes are no planned restart.
 const OFTEN: usize = 2;
@@ -158,10 +158,17 @@ fn planned<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         }
     }
     let text = match (hands, stopped.is_empty()) {
-        (Some((server, _)), true) => {
+        // The next leader writes about the handover, too.
+        (Some((server, line)), true) => {
+            let before = case.cluster.history.before(Moment(line.at.0 - 1)).map(|led| led.leader);
+            let giver = if line.text.contains("received") {
+                before.filter(|old| old != server)
+            } else {
+                before.or(Some(*server))
+            };
             format!(
                 "{} gave the leadership to another server on purpose.",
-                case.label(case.leader().unwrap_or(*server))
+                giver.map_or("The leader", |giver| case.label(giver))
             )
         }
         (_, false) => format!("Somebody stopped {} on purpose.", case.names(&stopped)),

@@ -65,7 +65,7 @@ impl Entries {
                 continues
             });
             for Entry { line, .. } in entries.iter_mut().filter(|entry| entry.line.level.is_none()) {
-                line.level = levels::complains(&line.text).then_some(Level::Error);
+                line.level = levels::complains(&line.written).then_some(Level::Error);
             }
             postpone_errors(entries);
         }
@@ -178,16 +178,17 @@ fn cut(line: &mut Line<'_>) {
     }
 }
 
-/// Whether this is a further line of hclog: `error=`, and then `| text` for each line of the value. Or it is the first item in a
+/// Whether this is a further line of hclog: `error=`, and then `| text` for each line of the value. Or it is an item in a
 /// printed list of errors: `1 error occurred:`, and then `* text`.
 fn continues(first: &Line<'_>, next: &Line<'_>) -> bool {
     let text = &*next.written;
     let is_key = |key: &str| !key.is_empty() && key.chars().all(|c| c.is_ascii_alphanumeric() || "_-.".contains(c));
+    let is_item = next.form == Form::Bare && text.starts_with("* ") && first.written.contains(" occurred:");
     let goes_on = || match first.form {
         Form::Bare => first.written.ends_with(" occurred:") && text.trim_start().starts_with("* "),
         form => {
             (first.style, form) == (Style::HashiCorp, Form::Logged)
-                && (text.starts_with('|') || text.split_once('=').is_some_and(|(key, _)| is_key(key)))
+                && (text.starts_with('|') || is_item || text.split_once('=').is_some_and(|(key, _)| is_key(key)))
         }
     };
     next.form == Form::Bare && first.written.len() < LONGEST && goes_on()

@@ -19,7 +19,7 @@ const NOTICES: [&str; 11] = [
     "Newer",
 ];
 /// The words of an error, in small letters.
-const COMPLAINTS: [&str; 21] = [
+const COMPLAINTS: [&str; 22] = [
     "error",
     "fatal",
     "failed",
@@ -41,6 +41,7 @@ const COMPLAINTS: [&str; 21] = [
     "not permitted",
     "core dumped",
     "segmentation fault",
+    "main process exited",
 ];
 
 /// Returns the level of a panic, or of an error or warning that a program prints without its logger.

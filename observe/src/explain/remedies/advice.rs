@@ -157,7 +157,7 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
             let text = format!(
                 "On {who}, raise the limit of threads: TasksMax in systemd, or the container's limit of processes."
             );
-            plan.run(&affected, text + " If it isn't reached, memory for the threads is missing.", []);
+            plan.run(&affected, text + " If that limit is high enough, give the server more memory.", []);
             start(plan);
         }
         Fault::NoPorts => {
