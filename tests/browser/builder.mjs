@@ -14,15 +14,18 @@ const timeout = 600_000;
  * @param {{ code?: string, step?: number, link?: string }} start
  */
 export async function build(visit, t, { code, step = 1, link = "" } = {}) {
-  const page = await visit.context.newPage();
-  t.after(() => page.close());
-  const problems = watchProblems(page);
-  await page.goto(`${visit.url}site.webmanifest`);
-  await page.evaluate(([text, number]) => {
+  // A browser with a window asks the host for the icon of a plain file, in vain. So this file gets its own tab.
+  const file = await visit.context.newPage();
+  await file.goto(`${visit.url}site.webmanifest`);
+  await file.evaluate(([text, number]) => {
     localStorage.clear();
     if (text) localStorage.setItem("raftarium-build-code", text);
     localStorage.setItem("raftarium-build", `{"version":1,"step":${number}}`);
   }, /** @type {const} */ ([code, step]));
+  await file.close();
+  const page = await visit.context.newPage();
+  t.after(() => page.close());
+  const problems = watchProblems(page);
   await page.goto(`${visit.url}build/${link}`);
   await page.getByRole("heading", { level: 2 }).first().waitFor();
   const [editor, verdict] = [page.getByRole("textbox", { name: "Program" }), page.getByRole("group", { name: "Verdict" })];
