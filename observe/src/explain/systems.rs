@@ -77,6 +77,20 @@ impl Facts {
     /// Reads a line.
     pub(crate) fn read(line: &Line<'_>) -> Self {
         let mut facts = Self::default();
+        // A line of a stack.
+        if OPENS_DATABASE.iter().any(|frame| line.text.starts_with(frame)) {
+            facts.setting("opens-database", "");
+        }
+        if line.text.starts_with("[signal SIGSEGV") {
+            facts.setting("reads-outside", "");
+        }
+        if line.text.starts_with("github.com/boltdb/bolt.(*freelist).read(") {
+            facts.setting("reads-free-pages", "");
+        }
+        // The log of a crash loop consists mostly of such lines.
+        if is_frame(line) {
+            return facts;
+        }
         match line.style {
             Style::HashiCorp => hashicorp::read(line, &mut facts),
             Style::Other => etcd::read(line, &mut facts),
@@ -90,16 +104,6 @@ impl Facts {
         if killed || line.text == "Killed" || line.text.contains("exited with code 137") {
             facts.add(Fact::Killed);
             facts.facts.extend(killed.then_some(Fact::Says(Meaning::NoMemory)));
-        }
-        // A line of a stack.
-        if OPENS_DATABASE.iter().any(|frame| line.text.starts_with(frame)) {
-            facts.setting("opens-database", "");
-        }
-        if line.text.starts_with("[signal SIGSEGV") {
-            facts.setting("reads-outside", "");
-        }
-        if line.text.starts_with("github.com/boltdb/bolt.(*freelist).read(") {
-            facts.setting("reads-free-pages", "");
         }
         let entry = catalogue::entry(line);
         if (line.form, line.level, entry) == (Form::Bare, Some(Level::Error), None) {
@@ -126,6 +130,14 @@ impl Facts {
     fn setting(&mut self, key: &'static str, value: &str) {
         self.add(Fact::Setting { key, value: value.into() });
     }
+}
+
+/// Whether this is a call or a place in one of Go's stack traces: `main.run(0x0)`, or `/src/main.go:12 +0x1d`.
+fn is_frame(line: &Line<'_>) -> bool {
+    let first = line.text.split(' ').next().unwrap_or_default();
+    let is_call = || line.text.ends_with(')') && first.split_once('(').is_some_and(|(name, _)| name.contains('.'));
+    let is_place = || first.rsplit_once(':').is_some_and(|(file, row)| file.ends_with(".go") && !row.is_empty());
+    (line.form, line.style, line.level) == (Form::Bare, Style::Other, None) && (is_call() || is_place())
 }
 
 /// Reads the table that HashiCorp's programs print at their start. Its lines have neither a time nor a level.

@@ -78,15 +78,17 @@ fn is_signal(text: &str) -> bool {
 
 /// Whether a line has the words of an error. Names in a stack trace don't count, and neither do the further lines of a message.
 pub(crate) fn complains(text: &str) -> bool {
-    if text.starts_with(['|', '*']) || text.contains("\":\"") {
-        return false;
-    }
-    let text = text.to_ascii_lowercase();
-    let is_whole = |(at, word): (usize, &str)| {
-        let (before, after) = (&text[..at], &text[at + word.len()..]);
-        let after = after.trim_start_matches(['.', ',', ':', ';', '!', ')', '\'', '"']);
-        (before.is_empty() || before.ends_with([' ', '\t', '(', '\'', '"']))
-            && (after.is_empty() || after.starts_with(' '))
+    let bytes = text.as_bytes();
+    let is_word = |at: usize, word: &str| {
+        let fits = bytes[at..].get(..word.len()).is_some_and(|start| start.eq_ignore_ascii_case(word.as_bytes()));
+        fits && bytes[at + word.len()..]
+            .iter()
+            .find(|byte| !b".,:;!)'\"".contains(byte))
+            .is_none_or(|byte| *byte == b' ')
     };
-    COMPLAINTS.iter().any(|word| text.match_indices(word).any(is_whole))
+    let mut starts =
+        (0..bytes.len()).filter(|at| *at == 0 || matches!(bytes[at - 1], b' ' | b'\t' | b'(' | b'\'' | b'"'));
+    starts.any(|at| bytes[at].is_ascii_alphabetic() && COMPLAINTS.iter().any(|word| is_word(at, word)))
+        && !text.starts_with(['|', '*'])
+        && !text.contains("\":\"")
 }
