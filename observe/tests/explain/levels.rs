@@ -18,6 +18,8 @@ fn an_error_without_a_level_is_listed_and_rules_out_that_nothing_is_wrong() {
     for line in [
         "runtime/cgo: pthread_create failed: Resource temporarily unavailable",
         "SIGILL: illegal instruction",
+        "Aborted",
+        "Out of memory",
         "SIGSEGV: segmentation violation",
         "Segmentation fault (core dumped)",
         "exec /usr/local/bin/etcd: exec format error",

@@ -19,7 +19,7 @@ const NOTICES: [&str; 11] = [
     "Newer",
 ];
 /// The words of an error, in small letters.
-const COMPLAINTS: [&str; 22] = [
+const COMPLAINTS: [&str; 24] = [
     "error",
     "fatal",
     "failed",
@@ -34,6 +34,8 @@ const COMPLAINTS: [&str; 22] = [
     "invalid",
     "illegal",
     "killed",
+    "aborted",
+    "out of memory",
     "no such",
     "no space",
     "not found",
