@@ -74,7 +74,8 @@ impl Machine {
         command
     }
 
-    fn sh(&self, script: &str) -> Result<()> {
+    /// Runs a shell script on this machine.
+    pub(crate) fn sh(&self, script: &str) -> Result<()> {
         output(self.command("sh").args(["-ec", script])).map(drop)
     }
 }

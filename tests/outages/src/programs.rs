@@ -11,13 +11,14 @@ use crate::shell::{find, output};
 use crate::systems::System;
 
 /// The tools that a recording needs, with their Debian packages.
-const TOOLS: [(&str, &str); 9] = [
+const TOOLS: [(&str, &str); 10] = [
     ("unshare", "util-linux"),
     ("nsenter", "util-linux"),
     ("prlimit", "util-linux"),
     ("setsid", "util-linux"),
     ("mount", "mount"),
     ("ip", "iproute2"),
+    ("ss", "iproute2"),
     ("nft", "nftables"),
     ("strace", "strace"),
     ("openssl", "openssl"),

@@ -243,3 +243,20 @@ fn damage(cluster: &mut Cluster, victims: &[usize], file: &str) -> Result<Inject
     await_exit(cluster, victims)?;
     Ok(Injected::default().with("file", file))
 }
+
+/// Lets Vault's audit log fill a small disk of its own. Vault refuses each request that it can't audit.
+pub(crate) fn fill_audit_disk(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let mount = |cluster: &Cluster, server: usize, options: &str| {
+        let script = format!("mkdir -p /var/lib/audit; mount -t tmpfs -o {options} audit /var/lib/audit");
+        cluster.servers[server].machine.sh(&script)
+    };
+    let kilobytes = cluster.plan.random.u32(100..300);
+    for server in cluster.all() {
+        mount(cluster, server, &format!("size={}k", if victims.contains(&server) { kilobytes } else { 100_000 }))?;
+    }
+    let api = cluster.api(victims[0]);
+    api.put("/v1/sys/audit/file", &json!({"type": "file", "options": {"file_path": "/var/lib/audit/audit.log"}}))?;
+    retry(30.0, || System::Vault.write(&api, "health", "1").err().context("the audit log still has space"))?;
+    let heal = move |cluster: &mut Cluster, victims: &[usize]| mount(cluster, victims[0], "remount,size=100m");
+    Ok(Injected::healed_by(heal).with("kilobytes", kilobytes))
+}

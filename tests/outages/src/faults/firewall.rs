@@ -34,3 +34,20 @@ pub(crate) fn limit_rate(cluster: &mut Cluster, victims: &[usize]) -> Result<Inj
     let (port, rate) = (cluster.system().peer_port(), cluster.plan.random.u8(1..4));
     filter(cluster, victims, &format!("tcp dport {port} limit rate over {rate}/second drop"))
 }
+
+/// Drops the packets of the open connections between the victims, as a firewall does that loses its state.
+/// New connections pass.
+pub(crate) fn forget_connections(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let client = cluster.plan.client_address().to_string();
+    let mut connections = Vec::new();
+    for &victim in victims {
+        let mut list = cluster.servers[victim].machine.command("ss");
+        for line in output(list.args(["-Htn", "state", "established", "not", "dst", &client]))?.lines() {
+            // The last two columns are the local and the remote end. An IPv6 socket writes `[::ffff:10.0.0.3]:2380`.
+            let ends = line.split_whitespace().skip(2).collect::<Vec<_>>().join(":");
+            connections.push(ends.replace("[::ffff:", "").replace(']', "").replace(':', " . "));
+        }
+    }
+    let rule = format!("ip daddr . tcp dport . ip saddr . tcp sport {{ {} }} drop", connections.join(", "));
+    filter(cluster, victims, &rule)
+}

@@ -1,6 +1,7 @@
-//! Takes away the disk, memory, descriptors, folder, lock or routes of a server.
+//! Takes away the disk, memory, descriptors, folder, lock, routes or program of a server.
 
 use std::fs::{self, File};
+use std::io::Read;
 use std::os::unix::fs::PermissionsExt;
 
 use anyhow::{Context, Result, bail, ensure};
@@ -13,7 +14,7 @@ use crate::plan::pick;
 use crate::shell::{output, retry, sh};
 
 /// Puts `words` before the victim's command at its next starts.
-fn wrap(cluster: &mut Cluster, victim: usize, words: &str) -> Result<()> {
+pub(super) fn wrap(cluster: &mut Cluster, victim: usize, words: &str) -> Result<()> {
     let (program, server) = (&cluster.plan.program.path, &mut cluster.servers[victim]);
     let (folder, name) = program.parent().zip(program.file_name()).context("the program has no folder")?;
     server.program = format!("{}/wrapper", server.machine.folder).into();
@@ -22,7 +23,7 @@ fn wrap(cluster: &mut Cluster, victim: usize, words: &str) -> Result<()> {
     Ok(fs::set_permissions(&server.program, fs::Permissions::from_mode(0o755))?)
 }
 
-fn unwrap(cluster: &mut Cluster, victim: usize) -> Result<()> {
+pub(super) fn unwrap(cluster: &mut Cluster, victim: usize) -> Result<()> {
     cluster.servers[victim].program.clone_from(&cluster.plan.program.path);
     Ok(())
 }
@@ -206,4 +207,22 @@ pub(crate) fn lose_address(cluster: &mut Cluster, victims: &[usize]) -> Result<I
             cluster.servers[victim].machine.set_address(cluster.network.address(victim))
         })
     }))
+}
+
+/// Restarts the victims with a program that isn't executable or is built for another processor, as after a bad upgrade.
+pub(crate) fn break_program(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    const ELF_MACHINE: usize = 18;
+    let (flaw, mode) = pick(&mut cluster.plan.random, &[("mode", 0o644), ("processor", 0o755)]);
+    // The kernel refuses the program after its header, so the rest needs no copy.
+    let mut header = [0; 4096];
+    File::open(&cluster.plan.program.path)?.read_exact(&mut header)?;
+    header[ELF_MACHINE] = 0;
+    restart(cluster, victims, |cluster, victim| {
+        let path = format!("{}/{}.new", cluster.servers[victim].machine.folder, cluster.system());
+        fs::write(&path, header)?;
+        fs::set_permissions(&path, fs::Permissions::from_mode(mode))?;
+        wrap(cluster, victim, "sh -c 'exec /var/lib/$0.new \"$@\"'")
+    })?;
+    await_exit(cluster, victims)?;
+    Ok(Injected::healed_by(|cluster, victims| restart(cluster, victims, unwrap)).with("flaw", flaw))
 }

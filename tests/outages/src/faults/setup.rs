@@ -1,16 +1,19 @@
 //! Restarts servers with wrong settings, certificates, addresses or programs.
 
 use std::fs;
-use std::net::Ipv4Addr;
+use std::io::{Read, Write};
+use std::net::{Ipv4Addr, TcpListener};
 use std::process::Stdio;
+use std::thread;
 
 use anyhow::{Context, Result};
 use rustix::process::Signal;
 use serde_json::{Value, json};
 
-use super::{Injected, await_exit, disk};
+use super::{Injected, await_exit, disk, host};
 use crate::certificates::{self, Certificate};
 use crate::cluster::Cluster;
+use crate::plan::pick;
 use crate::shell::{retry, sh, sleep};
 use crate::systems::{System, config, etcd};
 
@@ -232,6 +235,34 @@ pub(crate) fn register_loopback(cluster: &mut Cluster, victims: &[usize]) -> Res
     }
     restart(cluster, victims, |_, _| Ok(()))?;
     Ok(Injected::default())
+}
+
+/// Restarts the victims with Docker's bridge as a second interface. They detect its address, and advertise it.
+pub(crate) fn add_bridge(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let script = "ip tuntap add docker0 mode tap; ip addr add 172.17.0.1/16 dev docker0; ip link set docker0 up";
+    victims.iter().try_for_each(|&victim| cluster.servers[victim].machine.sh(script))?;
+    // Nomad detects its address if it listens on all interfaces. Consul needs a template.
+    let address = if cluster.system() == System::Nomad { "0.0.0.0" } else { "{{ GetPrivateIP }}" };
+    reconfigure(cluster, victims, &json!({"bind_addr": address}))
+}
+
+/// Restarts the victims with a web proxy in their environment. `NO_PROXY` lacks the peers, and the proxy refuses them.
+pub(crate) fn inherit_proxy(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    // etcd takes a 403 for its removal from the cluster, and its log then hides the cause.
+    let status = pick(&mut cluster.plan.random, &["502 Bad Gateway", "503 Service Unavailable"]);
+    let proxy = TcpListener::bind((cluster.plan.client_address(), 3128))?;
+    let url = format!("http://{}", proxy.local_addr()?);
+    thread::spawn(move || {
+        for mut stream in proxy.incoming().flatten() {
+            _ = stream.read(&mut [0; 4096]);
+            _ = stream.write_all(format!("HTTP/1.0 {status}\r\nContent-Length: 0\r\n\r\n").as_bytes());
+        }
+    });
+    restart(cluster, victims, |cluster, victim| {
+        let own = cluster.network.address(victim);
+        host::wrap(cluster, victim, &format!("env HTTP_PROXY={url} HTTPS_PROXY={url} NO_PROXY=localhost,{own}"))
+    })?;
+    Ok(Injected::healed_by(|cluster, victims| restart(cluster, victims, host::unwrap)).with("status", status))
 }
 
 pub(crate) fn downgrade(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {

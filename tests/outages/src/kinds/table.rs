@@ -178,6 +178,11 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("gossip-blocked", "network", Open, OneOrMajority, firewall::block_gossip).only(&[Consul, Nomad]),
         kind("rate-limited", "network", Open, Majority, firewall::limit_rate).also(&["timeouts"]),
         kind("database-slow", "slow_disk", Open, All, disk::slow_database).only(&[Etcd]),
+        kind("connections-forgotten", "network", Outage, All, firewall::forget_connections).sizes(SEVERAL),
+        kind("program-broken", "cannot_start", Outage, Majority, host::break_program).sizes(ANY_SIZE),
+        kind("audit-disk-full", "disk_full", Outage, Leader, disk::fill_audit_disk).only(&[Vault]).sizes(ANY_SIZE),
+        kind("proxy-inherited", "network", Outage, All, setup::inherit_proxy).only(&[Etcd]).sizes(SEVERAL),
+        kind("bridge-added", "wrong_address", Outage, All, setup::add_bridge).only(&[Consul, Nomad]),
     ]
 }
 
