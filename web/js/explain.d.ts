@@ -96,8 +96,8 @@ export interface Step {
 
 /** Warnings, errors or panics with the same text. */
 export interface Warning {
-  /** The gravest level among them. */
-  level: "debug" | "info" | "warning" | "error" | "fatal";
+  /** Their level. It is `unknown` for lines that have none, and aren't understood. */
+  level: "debug" | "info" | "unknown" | "warning" | "error" | "fatal";
   /** The message and its error, without numbers and addresses. */
   text: string;
   count: number;

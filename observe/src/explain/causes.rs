@@ -8,6 +8,7 @@ mod links;
 mod majority;
 mod naps;
 mod packets;
+mod rejections;
 mod reported;
 mod returns;
 mod speed;
@@ -106,8 +107,8 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
     let second = all.iter().position(is_second).map(|place| all.remove(place));
     let second = second.or_else(|| majority::also_down(case, &best));
     let link = (best.fault == Fault::Disruptive && second.is_none()).then(|| returns::bad_link(case, &best)).flatten();
-    let has_lasting_link = link.is_some() && returns::lasts(case, &best)
-        || second.as_ref().is_some_and(|second| returns::is_outlasted(case, &best, second));
+    let has_bad_link =
+        link.is_some() || second.as_ref().is_some_and(|second| returns::is_outlasted(case, &best, second));
     all.retain(|other| link.is_none() || other.fault != Fault::Blocked || other.servers != best.servers);
     let second = second.or(link);
     let least = if best.fault == Fault::Unknown { i32::MIN } else { score(case, &best) - CLOSE };
@@ -118,13 +119,11 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
     let certainty = |candidate: &Candidate<'_>| match candidate.fault.code() {
         Code::NotInLog => Certainty::Unknown,
         // One needless election explains neither further ones, nor an outage without an end.
-        Code::DisruptiveMember if case.trouble.to.is_none() || has_lasting_link || returns::lasts(case, candidate) => {
+        Code::DisruptiveMember if case.trouble.to.is_none() || has_bad_link || returns::lasts(case, candidate) => {
             Certainty::Likely
         }
         // A missing log can have a deeper cause.
-        _ if (candidate.depth() < 2 || candidate.fault.code() == Code::Sealed) && !case.is_complete() => {
-            Certainty::Likely
-        }
+        _ if candidate.may_be_symptom() && !case.is_complete() => Certainty::Likely,
         _ if candidate.proof == Proof::Shown
             && candidate.against.is_empty()
             && rival.is_none()
@@ -134,9 +133,9 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
         }
         _ => Certainty::Likely,
     };
-    // "Too few servers run" is only the symptom of a fault on one of them. So are repeated needless elections.
+    // "Too few servers run" is only the symptom of a fault on one of them. So is a needless election after a bad link.
     let mut causes: Vec<Candidate<'a>> = [best].into_iter().chain(second).collect();
-    if has_lasting_link
+    if has_bad_link
         || matches!(&causes[..], [best, second] if best.fault.code() == Code::NoMajority && second.depth() > best.depth() && second.fault.code() != Code::NotInLog)
     {
         causes.reverse();
@@ -270,6 +269,11 @@ impl<'a> Candidate<'a> {
                 | Fault::LocalAddress
                 | Fault::NoPorts
         )
+    }
+
+    /// Whether the fault of another server can leave the same lines.
+    fn may_be_symptom(&self) -> bool {
+        self.depth() < 2 && self.manner != Some(Manner::Rejected) || self.fault.code() == Code::Sealed
     }
 
     /// Returns how far the fault is from the symptoms. A deeper fault explains a shallower one on the same server.

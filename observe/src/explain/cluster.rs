@@ -8,6 +8,7 @@ use crate::explain::incident::Settings;
 use crate::explain::leadership::History;
 use crate::explain::record::Record;
 use crate::explain::servers::Servers;
+use crate::explain::states::State;
 use crate::explain::systems::System;
 use crate::moment::{Moment, SECOND};
 
@@ -111,6 +112,11 @@ impl Cluster {
             && step.fact == Fact::NoQuorum
             && server.span.is_some_and(|(first, _)| first < before)
             && !server.between(i64::MIN, step.at.0).iter().rev().any(warns)
+    }
+
+    /// Whether this server has no leader at the end of its log.
+    pub(crate) fn ends_alone(&self, server: usize) -> bool {
+        self.history.spans[server].last().is_some_and(|span| span.state == State::Without)
     }
 
     /// Returns whether pre-vote is on. One server without it is enough to disturb the others.

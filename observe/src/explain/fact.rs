@@ -36,6 +36,8 @@ pub(crate) enum Failure {
     OtherName,
     /// A certificate lacks the key usage for this end of the connection.
     KeyUsage,
+    /// The ends have no version of TLS, or no cipher suite, in common.
+    OtherTls,
     /// A certificate is refused for another reason.
     Certificate,
     /// Only one end uses TLS.
@@ -63,6 +65,8 @@ impl Failure {
             Self::KeyUsage
         } else if has(&["TLS connection attempted", "no certificates configured", "first record does not look like"]) {
             Self::NoTls
+        } else if has(&["protocol version", "only unsupported versions", "no cipher suite"]) && has(&["tls: "]) {
+            Self::OtherTls
         } else if has(&["x509:", "certificate", "tls: handshake failure", "tls: oversized"]) {
             Self::Certificate
         } else if has(&[
@@ -109,7 +113,7 @@ impl Failure {
     }
 
     pub(crate) fn is_certificate(self) -> bool {
-        self.is_flaw() || matches!(self, Self::Certificate | Self::NoTls)
+        self.is_flaw() || matches!(self, Self::OtherTls | Self::Certificate | Self::NoTls)
     }
 
     /// Whether the certificate itself is wrong. Otherwise, either end can have the wrong setting.
@@ -226,6 +230,8 @@ pub(crate) enum Fact {
         why: Failure,
     },
     Reachable(Name),
+    /// The host of another server resets the open connection to it.
+    Reset(Name),
     /// The server refuses a connection.
     Refuses {
         from: Name,
@@ -296,6 +302,7 @@ impl Fact {
                 | Self::Leads
                 | Self::OtherCluster(_)
                 | Self::Reachable(_)
+                | Self::Reset(_)
                 | Self::Member { .. }
                 | Self::Majority(_)
                 | Self::Empty

@@ -158,4 +158,6 @@ pub(crate) enum Manner {
     EndedAgain,
     /// They were added to a single server, and never answered.
     NeverJoined,
+    /// They ran, and their port refused connections.
+    Rejected,
 }

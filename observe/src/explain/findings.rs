@@ -128,10 +128,12 @@ fn lasts_to_the_end(cluster: &Cluster, trouble: &Trouble, cause: &Candidate<'_>)
         let last = cluster.history.spans[*server].last();
         last.is_some_and(|span| span.state == State::Down && (from..=to).contains(&span.from))
     };
+    let ends_alone = |server: &usize| cluster.ends_alone(*server);
     // A needless election is an event.
     !matches!(cause.fault.code(), Code::NoFault | Code::NotInLog | Code::DisruptiveMember)
         // A slow disk or a starved program also looks like lost packets.
         && (cause.fault != Fault::Blocked || cause.proof == Proof::Shown)
+        && (cause.manner != Some(Manner::Rejected) || cause.servers.iter().any(ends_alone))
         && (trouble.to.is_none() || repeats || cause.servers.iter().any(stays_down))
 }
 
@@ -228,7 +230,7 @@ fn explained(cluster: &Cluster, trouble: &Trouble, verdict: &Verdict<'_>) -> Vec
     verdict.causes.iter().map(window).chain(leaders.map(election)).collect()
 }
 
-/// Whether a mere warning rules out that all is well.
+/// Whether an error or a warning rules out that all is well.
 fn is_alarming(group: &Warning) -> bool {
     // Heartbeats that are late by a relevant time have an incident.
     let is_late = ["heartbeat on time", "server is likely overloaded"].iter().any(|words| group.text.contains(words));
@@ -238,7 +240,7 @@ fn is_alarming(group: &Warning) -> bool {
         Some(meaning) => !matches!(meaning, Meaning::Harmless | Meaning::Transient | Meaning::Clock),
         None => levels::complains(&group.text),
     };
-    is_grave && !is_late && !is_rare
+    group.level > Level::Warning || group.level == Level::Warning && is_grave && !is_late && !is_rare
 }
 
 /// Turns verdicts into the parts of a report.
@@ -320,11 +322,9 @@ impl Writer<'_> {
             )
         });
         let leads = leads.max_by_key(|record| (record.at, record.place));
-        let errors: u64 = warnings
-            .iter()
-            .filter(|group| !group.explained && (group.level > Level::Warning || is_alarming(group)))
-            .map(|group| group.count)
-            .sum();
+        let open = || warnings.iter().filter(|group| !group.explained);
+        let unknown: u64 = open().filter(|group| group.level == Level::Unknown).map(|group| group.count).sum();
+        let errors: u64 = open().filter(|group| is_alarming(group)).map(|group| group.count).sum();
         let missing: Vec<&str> =
             cluster.servers.all.iter().filter(|server| !server.has_log).map(|server| server.label.as_str()).collect();
         let mut answer = harmless.cloned().unwrap_or_else(|| Diagnosis {
@@ -354,6 +354,10 @@ impl Writer<'_> {
                 count(errors, "error or warning", "errors or warnings")
             )),
             (_, Some(doubt), _) => Some(doubt.clone()),
+            _ if unknown > 0 => Some(format!(
+                "The logs have {} without a level that Raftarium doesn't understand.",
+                count(unknown, "line", "lines")
+            )),
             (.., None) if harmless.is_none() => Some("No line shows that the cluster had a leader.".to_owned()),
             _ if lacks_leader => Some("No line shows a fault, but the leader's log is missing.".to_owned()),
             _ if harmless.is_none() && cluster.system != System::Etcd => Some(format!(

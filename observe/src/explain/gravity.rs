@@ -14,9 +14,9 @@ pub(crate) fn gravest(cluster: &Cluster, incidents: &[Incident], stops: &[bool])
         let (incident, stopped) = (&incidents[*place], || incidents.iter().zip(stops).filter(|(_, is)| **is));
         match incident.causes[0].code {
             // A server that a proved fault has kept away returns with a newer term. That fault needs the operator.
-            Code::DisruptiveMember
-                if length(cluster, incident) < RESTART
-                    && incidents.iter().any(|first| is_proved_fault(first) && follows(first, incident, RESTART)) =>
+            _ if is_needless_election(incident)
+                && length(cluster, incident) < RESTART
+                && incidents.iter().any(|first| is_proved_fault(first) && follows(first, incident, RESTART)) =>
             {
                 true
             }
@@ -55,13 +55,19 @@ fn gravity(cluster: &Cluster, incident: &Incident, earlier: &[Incident], is_stop
         _ => 2,
     };
     let weight = match code {
-        Code::DisruptiveMember if has_root => 0,
+        _ if has_root && is_needless_election(incident) => 0,
         // Most remedies restart the servers with the fault.
         Code::NoMajority if is_stop && incident.to.is_some() && has_root => length / 8,
         Code::NotInLog | Code::DisruptiveMember => length / 8,
         _ => length,
     };
     (code != Code::NoFault, rank, weight)
+}
+
+/// Whether a newer term began this outage, perhaps after a bad link.
+fn is_needless_election(incident: &Incident) -> bool {
+    let is_link = |cause: &&Diagnosis| cause.code == Code::Network && cause.certainty != Certainty::Proved;
+    incident.causes.iter().find(|cause| !is_link(cause)).is_some_and(|cause| cause.code == Code::DisruptiveMember)
 }
 
 fn is_proved_fault(incident: &Incident) -> bool {

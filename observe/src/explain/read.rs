@@ -17,6 +17,7 @@ pub(crate) mod levels;
 pub(crate) mod line;
 mod log;
 mod names;
+pub(crate) mod ordinary;
 mod pager;
 mod peel;
 mod program;

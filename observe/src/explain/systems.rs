@@ -8,6 +8,7 @@ use std::fmt;
 use crate::explain::catalogue::{self, Meaning};
 use crate::explain::fact::Fact;
 use crate::explain::read::line::{Form, Level, Line, Style};
+use crate::explain::read::ordinary;
 use crate::explain::scan::{number, split};
 use crate::explain::warnings::Key;
 
@@ -69,7 +70,7 @@ pub(crate) struct Facts {
     /// The server that the line itself names as its writer.
     pub(crate) writer: Option<crate::explain::fact::Name>,
     pub(crate) facts: Vec<Fact>,
-    /// The group of a warning, or of a graver line.
+    /// The group of a warning, of a graver line, or of an unknown one without a level.
     pub(crate) warning: Option<Key>,
 }
 
@@ -87,8 +88,8 @@ impl Facts {
         if line.text.starts_with("github.com/boltdb/bolt.(*freelist).read(") {
             facts.setting("reads-free-pages", "");
         }
-        // The log of a crash loop consists mostly of such lines.
-        if is_frame(line) {
+        let lacks_level = (line.form, line.level) == (Form::Bare, None);
+        if lacks_level && ordinary::is_frame(&line.written) {
             return facts;
         }
         match line.style {
@@ -109,7 +110,9 @@ impl Facts {
         if (line.form, line.level, entry) == (Form::Bare, Some(Level::Error), None) {
             facts.add(Fact::Complains);
         }
-        facts.warning = (line.level >= Some(Level::Warning)).then(|| Key::of(line, entry));
+        let is_unknown =
+            lacks_level && entry.is_none() && facts.facts.is_empty() && !ordinary::is_ordinary(&line.written);
+        facts.warning = (is_unknown || line.level >= Some(Level::Warning)).then(|| Key::of(line, entry));
         match entry.map(|entry| entry.meaning) {
             None | Some(Meaning::Harmless | Meaning::Transient | Meaning::Effect) => {}
             Some(Meaning::WriteFails) if facts.facts.iter().any(|fact| matches!(fact, Fact::WriteFails(_))) => {}
@@ -130,14 +133,6 @@ impl Facts {
     fn setting(&mut self, key: &'static str, value: &str) {
         self.add(Fact::Setting { key, value: value.into() });
     }
-}
-
-/// Whether this is a call or a place in one of Go's stack traces: `main.run(0x0)`, or `/src/main.go:12 +0x1d`.
-fn is_frame(line: &Line<'_>) -> bool {
-    let first = line.text.split(' ').next().unwrap_or_default();
-    let is_call = || line.text.ends_with(')') && first.split_once('(').is_some_and(|(name, _)| name.contains('.'));
-    let is_place = || first.rsplit_once(':').is_some_and(|(file, row)| file.ends_with(".go") && !row.is_empty());
-    (line.form, line.style, line.level) == (Form::Bare, Style::Other, None) && (is_call() || is_place())
 }
 
 /// Reads the table that HashiCorp's programs print at their start. Its lines have neither a time nor a level.

@@ -1,6 +1,6 @@
 //! Errors that no logger wrote have no level, and are listed all the same.
 
-use raftarium_observe::{Certainty, Code, Report};
+use raftarium_observe::{Certainty, Code, Level, Report};
 
 use crate::cases::{File, recorded, report, with_seed};
 
@@ -36,15 +36,68 @@ fn an_error_without_a_level_is_listed_and_rules_out_that_nothing_is_wrong() {
 }
 
 #[test]
-fn a_name_in_a_stack_or_a_setting_is_no_error() {
+fn an_unknown_line_is_listed_and_rules_out_that_nothing_is_wrong() {
+    // bash and dash write the first five after a signal, and the next three are texts of systemd 252.
+    for line in [
+        "Terminated",
+        "Hangup",
+        "File size limit exceeded",
+        "CPU time limit exceeded",
+        "bash: line 1: 31891 Hangup                  sh -c 'kill -HUP $$'",
+        "etcd.service: Watchdog timeout (limit 30s)!",
+        "etcd.service: Start request repeated too quickly.",
+        "etcd.service: Scheduled restart job, restart counter is at 4.",
+        "disk is read-only",
+        "Warning: the volume is detached",
+        "level=error msg=full",
+        "磁盘只读",
+    ] {
+        let report = with(line);
+        let group = report.warnings.iter().find(|group| group.example.text == line);
+        assert_eq!(group.map(|group| (group.level, group.explained)), Some((Level::Unknown, false)), "{line}");
+        assert_eq!(report.cause.code, Code::NotInLog, "{line}");
+        assert!(report.text().contains("UNKNOWN once on"), "{}", report.text());
+    }
+}
+
+#[test]
+fn no_recording_has_an_unknown_line() {
+    for case in recorded() {
+        let unknown = case.report().warnings.iter().find(|group| group.level == Level::Unknown);
+        assert_eq!(unknown.map(|group| &group.example.text), None, "{}", case.name);
+    }
+}
+
+#[test]
+fn a_flood_of_unknown_lines_hides_no_warning() {
+    let word = |number: u32| String::from_iter([1, 26].map(|unit| char::from(b'a' + (number / unit % 26) as u8)));
+    let flood = String::from_iter((0..600).map(|number| format!("odd {}\n", word(number))));
+    let report = with(&(flood + "WARNING: 2026/12/30 23:07:45 the pool is small"));
+    assert_eq!(report.warnings[0].text, "the pool is small");
+    assert_eq!(report.warnings.iter().filter(|group| !group.explained).map(|group| group.count).sum::<u64>(), 601);
+}
+
+#[test]
+fn stacks_prompts_and_notices_of_other_tools_are_no_faults() {
     for line in [
         "github.com/hashicorp/nomad/nomad.(*Server).reapFailedEvaluations(0xc000, 0xc000)",
         "\t/usr/lib/go/src/errors/error.go:12 +0x1d",
         "main.failed(0x0)",
-        "error=none fail-fast=false",
+        "rip    0x474621",
+        "root@a:~# journalctl -u etcd",
+        "[root@a ~]# cat etcd.log",
+        "-- Journal begins at Wed 2026-12-30 01:00:00 UTC. --",
+        "Stopping etcd.service - etcd - highly-available key value store...",
+        "etcd.service: Deactivated successfully.",
     ] {
         assert!(with(line).cause.text.starts_with("Nothing is wrong"), "{line}");
     }
+}
+
+#[test]
+fn a_setting_is_no_error() {
+    let report = with("error=none fail-fast=false");
+    assert!(report.warnings.iter().all(|group| group.explained || group.level == Level::Unknown), "{}", report.text());
 }
 
 #[test]

@@ -14,7 +14,7 @@ use crate::moment::{Moment, SECOND};
 
 pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
     let mut all = vec![not_here(case), unlisted(case)];
-    if case.trouble.is_outage() || (0..case.cluster.servers.all.len()).any(|server| case.ends_alone(server)) {
+    if case.trouble.is_outage() || (0..case.cluster.servers.all.len()).any(|server| case.cluster.ends_alone(server)) {
         all.extend([
             outsider(case),
             asks_itself(case),
@@ -55,7 +55,7 @@ fn outsider<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         let name = case.server(me).names.iter().find(|name| name.contains(':'))?;
         let is_later = |later: &Record| later.at > record.at && matches!(later.fact, Fact::Voters(_));
         let is_member = voters.iter().any(|voter| case.named(voter) == Some(me));
-        if is_member || !case.ends_alone(me) || case.cluster.membership.iter().any(is_later) {
+        if is_member || !case.cluster.ends_alone(me) || case.cluster.membership.iter().any(is_later) {
             return None;
         }
         let voters: Vec<String> = voters.iter().map(|voter| case.name(voter)).collect();

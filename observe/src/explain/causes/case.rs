@@ -10,7 +10,6 @@ use crate::explain::fault::Fault;
 use crate::explain::leadership::Leadership;
 use crate::explain::record::Record;
 use crate::explain::servers::Server;
-use crate::explain::states::State;
 use crate::explain::troubles::Trouble;
 use crate::explain::words::list;
 use crate::moment::{Moment, SECOND};
@@ -155,11 +154,6 @@ impl<'a> Case<'a> {
         self.voters() - self.voters() / 2
     }
 
-    /// Whether this server has no leader at the end of its log.
-    pub(super) fn ends_alone(&self, server: usize) -> bool {
-        self.cluster.history.spans[server].last().is_some_and(|span| span.state == State::Without)
-    }
-
     /// Whether the logs of all voters are there. Without them, a server's own reason can be missing.
     pub(super) fn is_complete(&self) -> bool {
         self.cluster.servers.all.iter().filter(|server| server.has_log && !server.is_unknown).count() >= self.voters()
@@ -244,7 +238,7 @@ impl<'a> Case<'a> {
         let down = Vec::from_iter(self.absent.iter().filter(|absence| absence.is_down() && !absence.own.is_empty()));
         let has_no_witness = self.trouble.is_outage() && down.len() == logs().count() && !self.is_complete();
         let is_last = self.cluster.span.1 <= self.trouble.window.1 && self.lacks_leaders_log();
-        let alone: BTreeSet<usize> = logs().filter(|server| is_last && self.ends_alone(*server)).collect();
+        let alone: BTreeSet<usize> = logs().filter(|server| is_last && self.cluster.ends_alone(*server)).collect();
         let is_quiet = |server: usize| {
             self.server(server).span.zip(self.trouble.start).is_some_and(|((_, last), start)| last < start.latest)
         };

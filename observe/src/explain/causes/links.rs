@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use super::absence::Away;
 use super::case::Said;
-use super::packets::{blocked, rejected};
+use super::packets::blocked;
+use super::rejections::rejected;
 use super::{Candidate, Case, Proof};
 use crate::explain::catalogue::Meaning;
 use crate::explain::fact::{Fact, Failure};
@@ -31,7 +32,7 @@ fn culprits(case: &Case<'_>, mut links: BTreeSet<(usize, usize)>) -> BTreeSet<us
             (
                 peers.collect::<BTreeSet<_>>().len(),
                 links.iter().filter(|(_, two)| two == end).count(),
-                case.ends_alone(*end),
+                case.cluster.ends_alone(*end),
                 // Without an outage, the leader still has its majority.
                 !case.trouble.is_outage() && case.leader() != Some(*end),
             )
@@ -139,6 +140,7 @@ fn certificate<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         Failure::Expired => "a certificate has expired, or isn't valid yet",
         Failure::OtherName => "a certificate is for another name or address",
         Failure::KeyUsage => "a certificate lacks a key usage",
+        Failure::OtherTls => "the ends have no version of TLS, or no cipher suite, in common",
         Failure::NoTls => "only one end uses TLS",
         _ => "a certificate isn't accepted",
     };

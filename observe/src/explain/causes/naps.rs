@@ -79,3 +79,12 @@ pub(super) fn is_heard(case: &Case<'_>, leader: usize, step: &Record) -> bool {
     let witnesses: BTreeSet<usize> = case.during().filter(hears).map(|said| said.0).collect();
     step.fact == Fact::NoQuorum && witnesses.len() >= (case.voters() / 2).max(2)
 }
+
+/// Whether all followers miss the leader at the moment at which it steps down. The lease of a running leader ends earlier.
+pub(super) fn is_with_all(case: &Case<'_>, leader: usize, step: &Record) -> bool {
+    let is_near = |line: &Record| matches!(line.fact, Fact::Lost { .. }) && (line.at.0 - step.at.0).abs() < AT_ONCE / 2;
+    let witnesses =
+        BTreeSet::from_iter(case.during().filter(|said| said.0 != leader && is_near(said.1)).map(|said| said.0));
+    let logs = case.cluster.servers.all.iter().filter(|server| server.has_log).count();
+    case.cluster.system != System::Etcd && witnesses.len() >= logs.max(3) - 1
+}

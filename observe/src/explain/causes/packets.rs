@@ -1,14 +1,13 @@
-//! Lost and rejected packets.
+//! Lost packets.
 
 use std::collections::BTreeSet;
 
 use super::absence::{Absence, Away};
 use super::case::Said;
 use super::links::between;
-use super::{Candidate, Case, Proof};
-use crate::explain::fact::{Denial, Fact, Failure, Role};
+use super::{Candidate, Case, Proof, naps};
+use crate::explain::fact::{Denial, Fact, Failure};
 use crate::explain::fault::Fault;
-use crate::explain::incident::Mark;
 use crate::explain::record::Record;
 use crate::moment::{Moment, SECOND};
 
@@ -17,42 +16,6 @@ pub(super) const CHECKS: [&str; 2] = [
     "a connection from each server to Raft's port on each other one (nc -vz)",
     "the time of a round trip between the servers (ping)",
 ];
-
-/// Servers ask for votes while their port refuses connections. A program that has ended refuses them, too, but writes nothing.
-pub(super) fn rejected<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
-    let shows = |absence: &Absence<'a>| {
-        let refusals = || absence.fails(|why| why == Failure::Refused).map(|said| said.1);
-        let (first, last) = (refusals().min_by_key(|line| line.at)?, refusals().map(|line| line.until).max()?);
-        // After a start, it may listen at another port.
-        let server = case.server(absence.server);
-        let (since, own) = (first.at.0 - SECOND, |from, to| server.between(from, to).iter());
-        let restarts = |line: &Record| {
-            matches!(
-                line.fact,
-                Fact::Starts | Fact::Stops | Fact::Crashes | Fact::Killed | Fact::Sealed | Fact::Unsealed
-            )
-        };
-        let is_steady =
-            server.span.is_some_and(|(begins, _)| begins.0 < since) && !own(since, last.0 + SECOND).any(restarts);
-        let asks = |line: &&Record| matches!(line.fact, Fact::Role { role: Role::Candidate, .. });
-        let asks = own(first.at.0, last.0 - SECOND).find(asks).filter(|_| is_steady)?;
-        Some((
-            Mark { server: absence.server, from: first.at, to: last, label: "port rejected".to_owned() },
-            [first, asks],
-        ))
-    };
-    let awake = case.absent.iter().filter(|absence| absence.away == Away::Awake && !case.lacks_start());
-    let (marks, lines): (Vec<_>, Vec<_>) = awake.filter_map(shows).unzip();
-    let measured = marks.iter().map(|mark| mark.to.0 - mark.from.0).min()?;
-    let servers: BTreeSet<usize> = marks.iter().map(|mark| mark.server).collect();
-    let text = format!(
-        "{} ran and asked for votes, but connections to Raft's port there were refused. So a firewall or a proxy rejected them.",
-        case.names(&servers)
-    );
-    let candidate = Candidate::new(Fault::Blocked, Proof::Implied, text, lines.into_iter().flatten());
-    let candidate = candidate.on(servers).measuring(measured).check(CHECKS[0]);
-    Some(Candidate { marks, ..candidate.check("the rules of the firewall (nft list ruleset, iptables -S)") })
-}
 
 /// Servers run, and don't reach each other.
 pub(super) fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
@@ -83,7 +46,8 @@ pub(super) fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     }
     // If a leader's log begins as it steps down, or the others hear of it at once, it may have stood still until then.
     let may_wake = |(me, record): Said<'_>| {
-        record.fact == Fact::NoQuorum && (case.begins_with(me, record) || super::naps::is_heard(case, me, record))
+        record.fact == Fact::NoQuorum
+            && (case.begins_with(me, record) || naps::is_heard(case, me, record) || naps::is_with_all(case, me, record))
     };
     if proof == Proof::Implied && case.during().any(|said| may_wake(said) || has_unknown_error(said.1)) {
         proof = Proof::Hinted;
@@ -165,7 +129,7 @@ fn proof_of(case: &Case<'_>, absence: &Absence<'_>, silent: &[Said<'_>]) -> Opti
     let is_followed = is_leader
         && case.server(absence.server).has_log
         && !case.trouble.is_outage()
-        && !(0..case.cluster.servers.all.len()).any(|server| case.ends_alone(server));
+        && !(0..case.cluster.servers.all.len()).any(|server| case.cluster.ends_alone(server));
     Some(match absence.away {
         Away::Awake if is_bystander && case.trouble.is_outage() => return None,
         // A program that ends closes its connections, and its log can begin with the next start.

@@ -80,6 +80,12 @@ fn slow_database<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     )
 }
 
+/// Whether the old leader asked for votes in this outage before it fell silent. Then its silence didn't begin the outage.
+fn ran_in_between(case: &Case<'_>, absence: &Absence<'_>) -> bool {
+    let mut lines = case.server(absence.server).between(case.trouble.times(case.cluster).0.0, absence.from.0).iter();
+    lines.any(|line| matches!(line.fact, Fact::Role { role: Role::Candidate, .. }))
+}
+
 /// The leader's program stood still.
 fn stalled<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     // etcd blames its disk only for a write of more than a second.
@@ -95,7 +101,11 @@ fn stalled<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
             case.trouble.times(case.cluster).0.min(absence.from),
             absence.to?,
             absence.lines().collect(),
-            if has_only_slept(case, absence) { Proof::Implied } else { Proof::Hinted },
+            if has_only_slept(case, absence) && !ran_in_between(case, absence) {
+                Proof::Implied
+            } else {
+                Proof::Hinted
+            },
         ),
         (None, Some(absence)) if absence.is_frozen(case) => {
             let text = format!(

@@ -8,6 +8,7 @@ use super::envelope::Envelope;
 use super::levels;
 use super::line::{Form, Level, Line, Style};
 use super::names;
+use super::ordinary;
 use super::peel::{Peeler, printable};
 use super::rows::{LONGEST, Row};
 use super::spread;
@@ -24,6 +25,8 @@ pub(super) struct Entry<'a> {
     pub(super) is_exact: bool,
     /// Whether it is in the banner with which a program starts.
     pub(super) opens: bool,
+    /// Whether it is a row in a banner, or the rest of a message from before this batch.
+    pub(super) is_part: bool,
     /// Whether a collector has exported it.
     pub(super) is_exported: bool,
 }
@@ -67,6 +70,7 @@ impl Entries {
             for Entry { line, .. } in entries.iter_mut().filter(|entry| entry.line.level.is_none()) {
                 line.level = levels::complains(&line.written).then_some(Level::Error);
             }
+            mark_parts(entries);
             postpone_errors(entries);
         }
         sources
@@ -178,18 +182,13 @@ fn cut(line: &mut Line<'_>) {
     }
 }
 
-/// Whether this is a further line of hclog: `error=`, and then `| text` for each line of the value. Or it is an item in a
-/// printed list of errors: `1 error occurred:`, and then `* text`.
+/// Whether this is a further line of hclog, or an item in a printed list of errors: `1 error occurred:`, and then `* text`.
 fn continues(first: &Line<'_>, next: &Line<'_>) -> bool {
     let text = &*next.written;
-    let is_key = |key: &str| !key.is_empty() && key.chars().all(|c| c.is_ascii_alphanumeric() || "_-.".contains(c));
     let is_item = next.form == Form::Bare && text.starts_with("* ") && first.written.contains(" occurred:");
     let goes_on = || match first.form {
         Form::Bare => first.written.ends_with(" occurred:") && text.trim_start().starts_with("* "),
-        form => {
-            (first.style, form) == (Style::HashiCorp, Form::Logged)
-                && (text.starts_with('|') || is_item || text.split_once('=').is_some_and(|(key, _)| is_key(key)))
-        }
+        form => (first.style, form) == (Style::HashiCorp, Form::Logged) && (is_item || ordinary::is_sequel(text)),
     };
     next.form == Form::Bare && first.written.len() < LONGEST && goes_on()
 }
@@ -200,6 +199,18 @@ fn append(first: &mut Line<'_>, next: &Line<'_>) {
         text.to_mut().push_str(&next.written);
     }
     first.is_cut |= next.is_cut;
+}
+
+fn mark_parts(entries: &mut [Entry<'_>]) {
+    // A file can begin in the middle of a banner or a message.
+    let (mut is_first, mut in_banner) = (true, true);
+    for Entry { line, is_part, .. } in entries {
+        let text = &*line.written;
+        is_first &= line.form == Form::Bare;
+        in_banner = text.starts_with("==> ") || in_banner && (line.form == Form::Bare || text.contains("WARNING: "));
+        let is_rest = || text.starts_with("* ") || ordinary::is_sequel(text);
+        *is_part = line.level.is_none() && (in_banner && ordinary::is_row(text) || is_first && is_rest());
+    }
 }
 
 /// Vault holds its first lines back. If its start fails, it prints the error, and only then these lines.

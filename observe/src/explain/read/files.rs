@@ -127,7 +127,7 @@ impl Files {
     pub fn add_member(&mut self, mut log: Log) {
         log.finish();
         // A dump of goroutines names the program, too. A rotated file can have only a banner with warnings.
-        let warns = log.writers.iter().any(|writer| !writer.warnings.is_empty());
+        let warns = log.writers.iter().any(|writer| writer.warnings.has_levels());
         if log.records() > 0 || log.system.is_some() && (log.reading.logged > 0 || warns) {
             return self.logs.push(log);
         }

@@ -5,7 +5,7 @@ use super::line::Level;
 /// Consul, Vault and Nomad end after "Error" and one of these words.
 const AT_START: [&str; 7] = ["initializing", "starting", "parsing", "loading", "configuring", "creating", "setting up"];
 /// The ordinary lines after `==>`. Consul and Nomad print their errors after the same arrow, without a level.
-const NOTICES: [&str; 11] = [
+pub(super) const NOTICES: [&str; 11] = [
     "Starting",
     "Vault ",
     "Consul agent",

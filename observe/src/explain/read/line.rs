@@ -24,6 +24,8 @@ pub enum Level {
     Debug,
     /// Ordinary events.
     Info,
+    /// The line has no level, and isn't understood. So it can be an error.
+    Unknown,
     /// Something is odd.
     Warning,
     /// Something failed.

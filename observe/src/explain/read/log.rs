@@ -206,6 +206,7 @@ impl Log {
         entries::fill_times(&mut entries, source.last);
         let read = |entry: &Entry<'_>| {
             let mut facts = Facts::read(&entry.line);
+            facts.warning.take_if(|_| entry.is_part);
             facts.system = facts.system.or_else(|| program::of(&entry.line));
             let id = writers::id(&entry.line, &mut facts);
             (facts, id)
@@ -226,7 +227,8 @@ impl Log {
             let is_ours = is_ours(entry, &facts);
             self.count(entry, &facts, is_ours);
             let author = if is_stray && author == Author::Only { Author::Unknown } else { author };
-            if is_ours || has_server && author != Author::Unknown {
+            let is_listed = facts.warning.is_some() && (has_server || is_stray);
+            if is_ours || is_listed || has_server && author != Author::Unknown {
                 let writer = self.writer(name.as_ref(), author);
                 self.note(writer, entry, facts, is_ours);
             }
@@ -270,7 +272,7 @@ impl Log {
         let warns = warning.is_some();
         if writer.is_unknown {
             self.reading.without_server += u64::from(is_ours);
-            self.reading.hides_writers |= warns || !facts.is_empty();
+            self.reading.hides_writers |= warns && entry.line.level.is_some() || !facts.is_empty();
             facts.retain(|fact| {
                 fact.repeats() || matches!(fact, Fact::Version(..) | Fact::Member { .. } | Fact::Voters(..))
             });

@@ -6,6 +6,7 @@ use super::envelope::{self, Envelope};
 use super::forms::{self, Found};
 use super::levels::grave;
 use super::line::{Level, Line, quoted};
+use super::ordinary;
 use crate::explain::scan::may_have_controls;
 
 /// The number of envelopes around each other that are opened.
@@ -60,7 +61,7 @@ impl Peeler {
         take: &mut dyn FnMut(Peeled<'a>),
     ) {
         let text = text.trim_start_matches('\u{feff}').trim_end();
-        let Some((start, found)) = forms::find(text).filter(|_| depth < DEPTH) else {
+        let Some((start, found)) = (depth < DEPTH && !is_plain_frame(text)).then(|| forms::find(text)).flatten() else {
             return take(Peeled::Bare(text.into(), outer.clone()));
         };
         let before = &text[..start];
@@ -104,6 +105,9 @@ impl Peeler {
 
     fn bare<'a>(&self, text: &'a str, outer: &Envelope) -> (Line<'a>, Option<Level>) {
         let learnt = self.shapes.iter().filter_map(|shape| like(text, shape)).max().unwrap_or(0);
+        if learnt == 0 && is_plain_frame(text) {
+            return (wrapped(forms::bare(text, outer.style), outer.clone()), outer.level);
+        }
         let mut start = learnt.max(envelope::length(text));
         if start == 0 && grave(text.trim_start()).is_none() {
             // One word before a panic is an envelope. Docker Compose names a container that has ended.
@@ -126,6 +130,16 @@ fn wrapped(mut line: Line<'_>, envelope: Envelope) -> Line<'_> {
     line.outer = envelope.stamp.or(line.outer);
     line.is_cut |= envelope.is_cut;
     line
+}
+
+/// Whether this is a line of a stack trace without an envelope. The log of a crash loop consists mostly of such lines.
+fn is_plain_frame(text: &str) -> bool {
+    let is_name = |byte: &u8| byte.is_ascii_alphanumeric() || b"./_-@".contains(byte);
+    let after_name = |text: &str| text.bytes().find(|byte| !is_name(byte));
+    match text.strip_prefix('\t') {
+        Some(place) => after_name(place) == Some(b':') && ordinary::is_frame(place),
+        None => after_name(text) == Some(b'(') && ordinary::is_frame(text),
+    }
 }
 
 fn holds_line(message: &str) -> bool {

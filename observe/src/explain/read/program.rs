@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::line::{Form, Line};
+use crate::explain::scan::split;
 use crate::explain::systems::System;
 
 /// The packages of etcd that write to its log.
@@ -34,7 +35,7 @@ const SIGNS: [(&str, System); 18] = [
 /// Returns the program that a line shows.
 pub(super) fn of(line: &Line<'_>) -> Option<System> {
     if line.form == Form::Bare {
-        return SIGNS.iter().find(|(sign, _)| line.written.contains(sign)).map(|(_, system)| *system);
+        return SIGNS.iter().find(|(sign, _)| split(&line.written, sign).is_some()).map(|(_, system)| *system);
     }
     let package = line.module.split(['/', '@']).next().unwrap_or_default();
     // k3s writes about its etcd in its own lines.

@@ -94,7 +94,12 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
             let port =
                 cluster.members.iter().find_map(|member| member.address.as_ref()?.rsplit_once(':')?.1.parse().ok());
             let port = port.map_or("Raft's port".to_owned(), |port: u16| format!("Raft's port (TCP {port})"));
-            if cluster.serves {
+            if cluster.manner == Some(Manner::Rejected) {
+                let text = format!(
+                    "On {who}, look for a rule that rejects connections. Then look at proxies in front of the servers."
+                );
+                plan.run(&affected, text, [sh("nft list ruleset", &[]), sh("iptables -S", &[])]);
+            } else if cluster.serves {
                 plan.say(format!(
                     "Find the reason why {who} lost contact: a firewall, a changed route, or a broken link."
                 ));
@@ -102,7 +107,9 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
                 plan.say(format!("Look for a firewall, a changed route, or a broken link in front of {who}."));
             }
             plan.say(format!("Keep {port} open between all servers, in both directions."));
-            plan.say(timeouts::PING);
+            if cluster.manner.is_none() {
+                plan.say(timeouts::PING);
+            }
         }
         Fault::NameResolution | Fault::Misnamed => {
             let hosts = affected.iter().filter_map(|member| Word::new(member.address.as_ref()?.rsplit_once(':')?.0));
@@ -293,6 +300,9 @@ fn certificate(plan: &mut Plan<'_>, failure: Failure) {
         Failure::KeyUsage => {
             let text = "Check the certificate of each server, and replace it unless it has both key usages, serverAuth and clientAuth. Each server is also a client of the others.";
             plan.run(&[], text, [show()]);
+        }
+        Failure::OtherTls => {
+            plan.say("Compare the versions of TLS and the cipher suites in the settings of all servers. Allow the same ones everywhere.");
         }
         Failure::NoTls => {
             plan.say("Compare the TLS settings of all servers, and switch TLS on where it is missing.");

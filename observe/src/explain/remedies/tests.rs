@@ -9,7 +9,7 @@ use crate::explain::incident::Settings;
 use crate::explain::systems::System;
 use crate::moment::SECOND;
 
-const FAULTS: [Fault; 37] = {
+const FAULTS: [Fault; 38] = {
     use Fault::*;
     [
         SlowDisk(3 * SECOND),
@@ -28,6 +28,7 @@ const FAULTS: [Fault; 37] = {
         Certificate(Failure::OtherName),
         Certificate(Failure::Certificate),
         Certificate(Failure::NoTls),
+        Certificate(Failure::OtherTls),
         Down,
         Sealed,
         Damaged,

@@ -36,6 +36,11 @@ pub(super) fn read(line: &Line<'_>, facts: &mut Facts) {
     let text = &*line.text;
     let before = facts.facts.len();
     let known = raft(text, facts) || network(line, text, facts) || server(line, text, facts);
+    if let Some(Fact::Unreachable { peer, why: Failure::Broken }) = facts.facts.last()
+        && line.says("read: connection reset by peer")
+    {
+        facts.add(Fact::Reset(peer.clone()));
+    }
     if known || facts.facts.len() > before {
         facts.system = Some(System::Etcd);
         // Most lines in JSON name their writer.

@@ -27,7 +27,7 @@ pub(crate) struct Key {
 impl Key {
     /// Returns the group of a line. `entry` is its place in the catalogue.
     pub(crate) fn of(line: &Line<'_>, entry: Option<Entry>) -> Self {
-        Self { level: line.level.unwrap_or(Level::Warning), text: Some(words::general(line)), entry }
+        Self { level: line.level.unwrap_or(Level::Unknown), text: Some(words::general(line)), entry }
     }
 }
 
@@ -63,7 +63,7 @@ pub(crate) struct Warnings {
 }
 
 impl Warnings {
-    /// Adds a line with the level of a warning or above. `text` is the whole line.
+    /// Adds a line to the group `key`. `text` is the whole line.
     pub(crate) fn note(&mut self, line: &Line<'_>, mut key: Key, at: Option<Moment>, place: Place, text: &str) {
         if !self.groups.contains_key(&key) {
             let texts = self.texts.entry(key.level).or_default();
@@ -93,8 +93,9 @@ impl Warnings {
         }
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
-        self.groups.is_empty()
+    /// Whether any line is a warning or worse. Any text file has unknown lines.
+    pub(crate) fn has_levels(&self) -> bool {
+        self.groups.keys().any(|key| key.level > Level::Unknown)
     }
 
     /// Changes all times, such as to another year or clock.

@@ -46,6 +46,7 @@ fn heading(warning: &Warning) -> String {
     let level = match warning.level {
         Level::Fatal => "FATAL",
         Level::Error => "ERROR",
+        Level::Unknown => "UNKNOWN",
         _ => "WARN",
     };
     let mut servers = warning.servers.iter().take(SERVERS).map(String::as_str).collect::<Vec<_>>().join(", ");

@@ -132,6 +132,7 @@ fn warning(report: &Report, warning: &Warning) -> Html {
     let (class, level) = match warning.level {
         Level::Fatal => ("level fatal", "Fatal"),
         Level::Error => ("level", "Error"),
+        Level::Unknown => ("level", "Unknown"),
         _ => ("level", "Warning"),
     };
     let time = first.zip(*last).map(|(first, last)| match first {

@@ -1,0 +1,77 @@
+//! Servers that ask for votes while their port refuses connections. A program that has ended refuses them, too, but writes nothing.
+
+use std::collections::BTreeSet;
+
+use super::absence::{Absence, Away};
+use super::packets::CHECKS;
+use super::{Candidate, Case, Proof};
+use crate::explain::fact::{Fact, Failure, Role};
+use crate::explain::fault::{Fault, Manner};
+use crate::explain::incident::Mark;
+use crate::explain::record::Record;
+use crate::moment::{Moment, SECOND};
+
+/// The evidence about one server.
+struct Rejection<'a> {
+    mark: Mark,
+    lines: [&'a Record; 2],
+    /// Whether the same run of its program had a leader before. Otherwise it may listen at another port.
+    had_leader: bool,
+}
+
+pub(super) fn rejected<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let awake = case.absent.iter().filter(|absence| absence.away == Away::Awake && !case.lacks_start());
+    let all = Vec::from_iter(awake.filter_map(|absence| rejection(case, absence)));
+    let measured = all.iter().map(|one| one.mark.to.0 - one.mark.from.0).min()?;
+    let servers = BTreeSet::from_iter(all.iter().map(|one| one.mark.server));
+    let text = format!(
+        "{} ran and asked for votes, but connections to Raft's port there were refused. So a firewall or a proxy rejected them.",
+        case.names(&servers)
+    );
+    let proof = if all.iter().all(|one| one.had_leader) { Proof::Shown } else { Proof::Implied };
+    let candidate = Candidate::new(Fault::Blocked, proof, text, all.iter().flat_map(|one| one.lines));
+    let candidate = candidate.on(servers).measuring(measured).check(CHECKS[0]);
+    let marks = all.into_iter().map(|one| one.mark).collect();
+    let candidate = candidate.check("the rules of the firewall (nft list ruleset, iptables -S)");
+    Some(Candidate { marks, manner: Some(Manner::Rejected), ..candidate })
+}
+
+fn rejection<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<Rejection<'a>> {
+    let (first, last) = refusals(case, absence)?;
+    let server = case.server(absence.server);
+    let (since, own) = (first.at.0 - SECOND, |from, to| server.between(from, to).iter());
+    let restarts = |line: &Record| {
+        matches!(line.fact, Fact::Starts | Fact::Stops | Fact::Crashes | Fact::Killed | Fact::Sealed | Fact::Unsealed)
+    };
+    if server.span.is_none_or(|(begins, _)| begins.0 >= since) || own(since, last.0 + SECOND).any(restarts) {
+        return None;
+    }
+    let asks =
+        own(first.at.0, last.0 - SECOND).find(|line| matches!(line.fact, Fact::Role { role: Role::Candidate, .. }))?;
+    let had_leader = own(i64::MIN, asks.at.0).rev().take_while(|line| !restarts(line)).any(|line| {
+        matches!(
+            line.fact,
+            Fact::Follows { .. } | Fact::Lost { leader: Some(_) } | Fact::Role { role: Role::Leader, .. }
+        )
+    });
+    let mark = Mark { server: absence.server, from: first.at, to: last, label: "port rejected".to_owned() };
+    Some(Rejection { mark, lines: [first, asks], had_leader })
+}
+
+/// Returns the first refused connection to an absent server, and the time of the last one.
+fn refusals<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<(&'a Record, Moment)> {
+    let lines = || absence.fails(|why| why == Failure::Refused).map(|said| said.1);
+    lines().min_by_key(|line| line.at).zip(lines().map(|line| line.until).max()).or_else(|| reset(case, absence))
+}
+
+/// Returns the reset with which an absence begins, and the time of the next connection. etcd logs no refusal in between.
+fn reset<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<(&'a Record, Moment)> {
+    // A later reset only shows that the other end has given up after a timeout.
+    let latest = (absence.from.0 + SECOND / 10).min(case.trouble.times(case.cluster).0.0 + SECOND);
+    let is_it = |peer: &str| case.named(peer) == Some(absence.server);
+    let (me, reset) =
+        case.during().find(|(_, line)| matches!(&line.fact, Fact::Reset(peer) if is_it(peer)) && line.at.0 < latest)?;
+    let mut later = case.server(me).between(reset.at.0 + SECOND, i64::MAX).iter();
+    let back = later.find(|line| matches!(&line.fact, Fact::Reachable(peer) if is_it(peer)));
+    Some((reset, back.map_or(case.cluster.span.1, |line| line.at)))
+}
