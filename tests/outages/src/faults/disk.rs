@@ -11,6 +11,7 @@ use serde_json::json;
 
 use super::{Injected, await_exit};
 use crate::cluster::Cluster;
+use crate::plan::pick;
 use crate::shell::{retry, sh, signal};
 use crate::systems::{System, etcd};
 
@@ -212,6 +213,40 @@ pub(crate) fn hide_database(cluster: &mut Cluster, victims: &[usize]) -> Result<
     cluster.start(victims)?;
     await_exit(cluster, victims)?;
     Ok(Injected::default())
+}
+
+/// Kills the victims, and empties the file with their ID or gossip keys, as a power cut does to a file without `fsync`.
+pub(crate) fn empty_state_file(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let files = if cluster.system() == System::Nomad {
+        ["server/node-id", "server/serf.keyring"]
+    } else {
+        ["node-id", "serf/local.keyring"]
+    };
+    let file = pick(&mut cluster.plan.random, &files);
+    cluster.end(victims, Signal::KILL);
+    for &victim in victims {
+        fs::File::options().write(true).open(format!("{}/{file}", cluster.servers[victim].machine.data))?.set_len(0)?;
+    }
+    cluster.start(victims)?;
+    await_exit(cluster, victims)?;
+    Ok(Injected::default().with("file", file))
+}
+
+/// Flips a bit of one key in the victims' database, as bad memory does. The file stays valid, but the copies differ.
+pub(crate) fn flip_bit(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let key = format!("app/s0-{}", cluster.plan.random.u8(10..15));
+    for &victim in victims {
+        let path = format!("{}/{}", cluster.servers[victim].machine.data, cluster.system().database());
+        // A running etcd could copy the key's page between the read and the write.
+        signal(cluster.pid(victim)?, Signal::STOP);
+        let (content, file) = (fs::read(&path)?, fs::File::options().write(true).open(&path)?);
+        // Free pages hold old copies of the key.
+        for (place, _) in content.windows(key.len()).enumerate().filter(|(_, bytes)| *bytes == key.as_bytes()) {
+            file.write_all_at(&[content[place] ^ 2], place as u64)?;
+        }
+        signal(cluster.pid(victim)?, Signal::CONT);
+    }
+    Ok(Injected::default().with("key", key))
 }
 
 fn damage(cluster: &mut Cluster, victims: &[usize], file: &str) -> Result<Injected> {

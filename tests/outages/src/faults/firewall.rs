@@ -1,4 +1,8 @@
-//! Filters the packets that arrive at a server, with `nft` in its network namespace.
+//! Filters or diverts the packets of a server, with `nft` in its network namespace.
+
+use std::io::Read;
+use std::net::TcpListener;
+use std::thread;
 
 use anyhow::Result;
 
@@ -7,15 +11,14 @@ use crate::cluster::Cluster;
 use crate::shell::output;
 use crate::systems::System;
 
+fn apply(cluster: &Cluster, victims: &[usize], script: &str) -> Result<()> {
+    victims.iter().try_for_each(|&victim| output(cluster.servers[victim].machine.command("nft").arg(script)).map(drop))
+}
+
 fn filter(cluster: &Cluster, victims: &[usize], rule: &str) -> Result<Injected> {
-    let apply = |cluster: &Cluster, victims: &[usize], script: &str| {
-        victims
-            .iter()
-            .try_for_each(|&victim| output(cluster.servers[victim].machine.command("nft").arg(script)).map(drop))
-    };
     let chain = "add table ip wall; add chain ip wall arrivals { type filter hook input priority 0; }";
     apply(cluster, victims, &format!("{chain}; add rule ip wall arrivals iif eth0 {rule}"))?;
-    Ok(Injected::healed_by(move |cluster, victims| apply(cluster, victims, "delete table ip wall")).with("rule", rule))
+    Ok(Injected::healed_by(|cluster, victims| apply(cluster, victims, "delete table ip wall")).with("rule", rule))
 }
 
 /// Answers each packet for the victims' Raft port with a reset. A stopped program looks the same from outside.
@@ -50,4 +53,19 @@ pub(crate) fn forget_connections(cluster: &mut Cluster, victims: &[usize]) -> Re
     }
     let rule = format!("ip daddr . tcp dport . ip saddr . tcp sport {{ {} }} drop", connections.join(", "));
     filter(cluster, victims, &rule)
+}
+
+/// Restarts the victims behind the proxy of a service mesh, which accepts and closes their Raft connections.
+pub(crate) fn add_sidecar(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let proxy = TcpListener::bind((cluster.plan.client_address(), 15001))?;
+    let rule = format!("oif eth0 tcp dport {} dnat to {}", cluster.system().peer_port(), proxy.local_addr()?);
+    thread::spawn(move || {
+        for mut stream in proxy.incoming().flatten() {
+            thread::spawn(move || stream.read(&mut [0]));
+        }
+    });
+    let chain = "add table ip mesh; add chain ip mesh departures { type nat hook output priority -100; }";
+    let script = format!("{chain}; add rule ip mesh departures {rule}");
+    super::setup::restart(cluster, victims, |cluster, victim| apply(cluster, &[victim], &script))?;
+    Ok(Injected::healed_by(|cluster, victims| apply(cluster, victims, "delete table ip mesh")))
 }

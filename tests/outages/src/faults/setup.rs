@@ -221,6 +221,29 @@ pub(crate) fn change_port(cluster: &mut Cluster, victims: &[usize]) -> Result<In
     reconfigure(cluster, victims, &changes)
 }
 
+/// Lets the victims listen for their peers only on the loopback interface. They still advertise their real address.
+pub(crate) fn listen_on_loopback(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let own = r#"{{ GetInterfaceIP "eth0" }}"#;
+    let changes = match cluster.system() {
+        System::Etcd => json!({"listen-peer-urls": format!("{}://127.0.0.1:2380", config::peer_scheme(cluster))}),
+        System::Consul => json!({"bind_addr": "127.0.0.1", "advertise_addr": own}),
+        System::Vault => json!({"listener": {"tcp": {"cluster_address": "127.0.0.1:8201"}}}),
+        System::Nomad => {
+            json!({"addresses": {"rpc": "127.0.0.1", "serf": "127.0.0.1"}, "advertise": {"rpc": own, "serf": own}})
+        }
+    };
+    reconfigure(cluster, victims, &changes)
+}
+
+/// Restarts Vault with automatic unsealing, while the service that holds the key is down.
+pub(crate) fn lose_key_service(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    // Vault asks the service before it reads its data, so the cluster needn't have used this seal before.
+    let address = format!("http://{}:8200", cluster.plan.client_address());
+    let transit = json!({"address": address, "token": "unseal", "mount_path": "transit/", "key_name": "unseal"});
+    let injected = reconfigure(cluster, victims, &json!({"seal": {"transit": transit}}))?;
+    await_exit(cluster, victims).map(|()| injected.with("settings", "seal.transit"))
+}
+
 /// Registers each victim at a loopback address. Open connections outlast the change, so the victims restart.
 pub(crate) fn register_loopback(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     let leader = cluster.leader_among(&cluster.all())?;

@@ -56,6 +56,8 @@ pub(crate) enum Need {
     Quota,
     /// etcd takes snapshots early. Without one, it rebuilds a lost database from its log.
     Snapshots,
+    /// etcd compares the hashes of its members' databases every few seconds.
+    HashChecks,
     Spare,
     OlderRelease,
     /// The fault shows only after its end, so it always ends before the logs do.

@@ -183,6 +183,11 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("audit-disk-full", "disk_full", Outage, Leader, disk::fill_audit_disk).only(&[Vault]).sizes(ANY_SIZE),
         kind("proxy-inherited", "network", Outage, All, setup::inherit_proxy).only(&[Etcd]).sizes(SEVERAL),
         kind("bridge-added", "wrong_address", Outage, All, setup::add_bridge).only(&[Consul, Nomad]),
+        kind("listening-on-loopback", "wrong_address", Outage, All, setup::listen_on_loopback).sizes(SEVERAL),
+        kind("sidecar-added", "network", Outage, All, firewall::add_sidecar).sizes(SEVERAL),
+        kind("key-service-down", "cannot_start", Outage, Majority, setup::lose_key_service).only(&[Vault]).sizes(ANY_SIZE).also(&["sealed"]),
+        kind("state-file-emptied", "data_lost", Outage, Majority, disk::empty_state_file).only(&[Consul, Nomad]).sizes(ANY_SIZE).also(&["cannot_start"]),
+        kind("bit-flipped", "data_lost", Outage, Follower, disk::flip_bit).only(&[Etcd]).needs(&[Need::HashChecks]),
     ]
 }
 

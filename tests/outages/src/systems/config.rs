@@ -66,6 +66,7 @@ fn etcd(cluster: &Cluster, server: usize) -> Value {
         "pre-vote": plan.settings.pre_vote,
         "quota-backend-bytes": plan.settings.quota_bytes,
         "snapshot-count": plan.scenario.needs(Need::Snapshots).then_some(10),
+        "experimental-corrupt-check-time": plan.scenario.needs(Need::HashChecks).then_some("5s"),
         "logger": plan.settings.json_logs.then_some("zap"),
     });
     if plan.settings.peer_tls {
