@@ -92,6 +92,10 @@ pub(crate) fn exceed_quota(cluster: &mut Cluster, _: &[usize]) -> Result<Injecte
 /// Kills the victims, and empties their data folders.
 pub(super) fn erase(cluster: &mut Cluster, victims: &[usize]) -> Result<()> {
     cluster.end(victims, Signal::KILL);
+    delete_files(cluster, victims)
+}
+
+fn delete_files(cluster: &Cluster, victims: &[usize]) -> Result<()> {
     for &victim in victims {
         cluster.note("empty the folder of", victim);
         sh(&format!("find {} -mindepth 1 -delete", cluster.servers[victim].machine.data))?;
@@ -102,6 +106,13 @@ pub(super) fn erase(cluster: &mut Cluster, victims: &[usize]) -> Result<()> {
 pub(crate) fn empty(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     erase(cluster, victims)?;
     cluster.start(victims)?;
+    Ok(Injected::default())
+}
+
+/// Deletes the files of running victims, as a cleanup job does. Open files last, so only the next snapshot fails.
+pub(crate) fn delete_while_running(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    delete_files(cluster, victims)?;
+    await_exit(cluster, victims)?;
     Ok(Injected::default())
 }
 

@@ -69,3 +69,17 @@ pub(crate) fn add_sidecar(cluster: &mut Cluster, victims: &[usize]) -> Result<In
     super::setup::restart(cluster, victims, |cluster, victim| apply(cluster, &[victim], &script))?;
     Ok(Injected::healed_by(|cluster, victims| apply(cluster, victims, "delete table ip mesh")))
 }
+
+/// Gives the victims' new Raft connections a gateway's address as their source, as a masquerading rule does.
+/// etcd compares the source with the peer's certificate. Open connections keep their source, so the victims restart.
+pub(crate) fn masquerade(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let sources: Vec<_> = victims.iter().map(|&victim| cluster.network.address(victim).to_string()).collect();
+    let (port, gateway) = (cluster.system().peer_port(), cluster.plan.unused_address());
+    // The network has no gateway, so the receivers translate the source.
+    let chain = "add table ip gateway; add chain ip gateway arrivals { type nat hook input priority 100; }";
+    let rule = format!("iif eth0 ip saddr {{ {} }} tcp dport {port} snat to {gateway}", sources.join(", "));
+    apply(cluster, &cluster.all(), &format!("{chain}; add rule ip gateway arrivals {rule}"))?;
+    super::setup::restart(cluster, victims, |_, _| Ok(()))?;
+    let heal = |cluster: &mut Cluster, _: &[usize]| apply(cluster, &cluster.all(), "delete table ip gateway");
+    Ok(Injected::healed_by(heal).with("source", gateway.to_string()))
+}

@@ -6,10 +6,12 @@ use std::os::unix::fs::PermissionsExt;
 
 use anyhow::{Context, Result, bail, ensure};
 use rustix::process::{Resource, Rlimit, Signal, getrlimit, prlimit};
+use serde_json::json;
 
-use super::setup::restart;
+use super::setup::{reconfigure, restart};
 use super::{Injected, await_exit, disk};
 use crate::cluster::Cluster;
+use crate::machine::Machine;
 use crate::plan::pick;
 use crate::shell::{output, retry, sh};
 
@@ -118,8 +120,17 @@ pub(crate) fn exhaust_inodes(cluster: &mut Cluster, victims: &[usize]) -> Result
 
 /// Gives the victims' data to another user, as a careless restore does.
 pub(crate) fn close_folder(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
-    let give = |cluster: &Cluster, victim: usize, user: u32| {
-        sh(&format!("chown -R {user}:{user} {}/*", cluster.servers[victim].machine.data))
+    close(cluster, victims, |machine| format!("{}/*", machine.data))
+}
+
+/// Restarts the victims with a key that only another user may read, as after a renewal by hand.
+pub(crate) fn close_key(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    close(cluster, victims, |machine| format!("{}/pki/peer.key", machine.folder))
+}
+
+fn close(cluster: &mut Cluster, victims: &[usize], files: fn(&Machine) -> String) -> Result<Injected> {
+    let give = move |cluster: &Cluster, victim: usize, user: u32| {
+        sh(&format!("chown -R {user}:{user} {}", files(&cluster.servers[victim].machine)))
     };
     restart(cluster, victims, |cluster, victim| {
         give(cluster, victim, 1000)?;
@@ -225,4 +236,27 @@ pub(crate) fn break_program(cluster: &mut Cluster, victims: &[usize]) -> Result<
     })?;
     await_exit(cluster, victims)?;
     Ok(Injected::healed_by(|cluster, victims| restart(cluster, victims, unwrap)).with("flaw", flaw))
+}
+
+/// Gives the victims a netmask that excludes their peers, as a wrong DHCP lease does. The client keeps its route.
+pub(crate) fn narrow_netmask(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    for &victim in victims {
+        let (own, client) = (cluster.network.address(victim), cluster.plan.client_address());
+        let script = format!("ip addr add {own}/32 dev eth0; ip route add {client} dev eth0 src {own}");
+        cluster.servers[victim].machine.sh(&format!("ip addr flush dev eth0; {script}"))?;
+    }
+    Ok(Injected::healed_by(|cluster, victims| {
+        let restore = |&victim: &usize| cluster.servers[victim].machine.set_address(cluster.network.address(victim));
+        victims.iter().try_for_each(restore)
+    }))
+}
+
+/// Restarts Vault with `mlock`, but without the right to lock memory, as in a container without `IPC_LOCK`.
+pub(crate) fn deny_memory_lock(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    for &victim in victims {
+        // In a new user namespace, the limit holds for root, too.
+        wrap(cluster, victim, "prlimit --memlock=65536 unshare --map-root-user")?;
+    }
+    let injected = reconfigure(cluster, victims, &json!({"disable_mlock": false}))?;
+    await_exit(cluster, victims).map(|()| injected)
 }

@@ -29,7 +29,7 @@ pub(super) fn restart(
 }
 
 /// Restarts the victims with other settings. Healing restores the usual ones.
-fn reconfigure(cluster: &mut Cluster, victims: &[usize], changes: &Value) -> Result<Injected> {
+pub(super) fn reconfigure(cluster: &mut Cluster, victims: &[usize], changes: &Value) -> Result<Injected> {
     let apply = |cluster: &mut Cluster, victims: &[usize], changes: &Value| {
         restart(cluster, victims, |cluster, victim| {
             cluster.servers[victim].changes = changes.clone();

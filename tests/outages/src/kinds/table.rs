@@ -188,6 +188,11 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("key-service-down", "cannot_start", Outage, Majority, setup::lose_key_service).only(&[Vault]).sizes(ANY_SIZE).also(&["sealed"]),
         kind("state-file-emptied", "data_lost", Outage, Majority, disk::empty_state_file).only(&[Consul, Nomad]).sizes(ANY_SIZE).also(&["cannot_start"]),
         kind("bit-flipped", "data_lost", Outage, Follower, disk::flip_bit).only(&[Etcd]).needs(&[Need::HashChecks]),
+        kind("peers-masqueraded", "certificate", Outage, All, firewall::masquerade).only(&[Etcd]).sizes(SEVERAL).needs(&[Need::Tls]).also(&["network"]),
+        kind("netmask-wrong", "network", Outage, Majority, host::narrow_netmask).sizes(SEVERAL),
+        kind("key-unreadable", "cannot_start", Outage, Majority, host::close_key).only(WITH_CERTIFICATES).needs(&[Need::Tls]).also(&["certificate"]),
+        kind("memory-lock-denied", "cannot_start", Outage, Majority, host::deny_memory_lock).only(&[Vault]).sizes(ANY_SIZE),
+        kind("folder-deleted-while-running", "data_lost", Outage, Majority, disk::delete_while_running).only(&[Etcd]).needs(&[Need::Snapshots]),
     ]
 }
 
