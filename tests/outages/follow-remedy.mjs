@@ -27,9 +27,15 @@ const REPAIRS = [
   [/raise the limit of open files/, /^descriptors-exhausted/],
   [/uses up the local ports/, /^ports-exhausted/],
   [/raise the limit of threads/, /^threads-exhausted/],
-  [/give the server's user access/, /folders?-closed/],
+  [/give the server's user access/, /folders?-closed|^key-unreadable/],
   [/find the process that holds the data folder/, /^folder-locked/],
-  [/^Keep Raft's port/, /isolated|minority|cut|block|loss|loses?-packets|routes|flapping|^only-|^firewall|^rate|^zones/],
+  [/^Keep Raft's port/, /isolated|minority|cut|block|loss|loses?-packets|routes|flapping|^only-|^firewall|^rate|^zones|^netmask/],
+  [/look for a rule that rejects/, /^firewall-rejects/],
+  [/Add all members to NO_PROXY/, /^proxy-inherited/],
+  [/^Look for a sidecar/, /^sidecar-added/],
+  [/has dropped its connections/, /^connections-forgotten/],
+  [/correct the address to listen at/, /^listening-on-loopback/],
+  [/the program's file exists/, /^program-broken/],
   [/^Shorten the round trip|use a faster link/, /^latency|far-away|uplink/],
   [/[Rr]epair the name server/, /names-(lost|swapped)|^resolver/],
   [/Its host needs this address again/, /^address(es-changed|-lost)/],
@@ -46,7 +52,7 @@ const REPAIRS = [
 ];
 /** Steps that change nothing here. */
 const REMARK =
-  /^(Another fault|Find |Look for |Check |Choose |Then run three|There is nothing|The cluster takes writes|If no majority|If you forced|If \S+ can run at|Next time|If a server should run but|If the alarm returns|Only a majority|In Kubernetes|Give Raft's data its own|Give the server its own|Set --initial-advertise-peer-urls|On .*, look for other programs)/;
+  /^(Another fault|Find |Look for |Check |Choose |Then run three|There is nothing|The cluster takes writes|If no majority|If there is none|If these variables|If you forced|If \S+ can run at|Next time|If a server should run but|If the alarm returns|Only a majority|In Kubernetes|Give Raft's data its own|Give the server its own|Set --initial-advertise-peer-urls|On .*, look for other programs)/;
 const PROCESS = /^(Stop|Start|Restart) (.+?)(?: with (--.+?))?(?:, one at a time)?\.(?: |$)/;
 
 const [recording = "", description = ""] = process.argv.slice(2);

@@ -51,6 +51,8 @@ pub(crate) enum Meaning {
     /// Another process holds the data folder.
     Locked,
     NoPermission,
+    /// The system can't run the program's file.
+    NoProgram,
     NoMemory,
     NoDescriptors,
     NoThreads,

@@ -10,6 +10,7 @@ mod naps;
 mod packets;
 mod rejections;
 mod reported;
+mod restarts;
 mod returns;
 mod speed;
 mod stops;
@@ -68,10 +69,11 @@ pub(crate) struct Verdict<'a> {
 }
 
 /// The sources of candidates. Their order decides nothing.
-const SOURCES: [for<'a> fn(&Case<'a>) -> Vec<Candidate<'a>>; 6] = [
+const SOURCES: [for<'a> fn(&Case<'a>) -> Vec<Candidate<'a>>; 7] = [
     reported::candidates,
     addresses::candidates,
     links::candidates,
+    restarts::candidates,
     returns::candidates,
     speed::candidates,
     stops::candidates,
@@ -107,8 +109,8 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
     let second = all.iter().position(is_second).map(|place| all.remove(place));
     let second = second.or_else(|| majority::also_down(case, &best));
     let link = (best.fault == Fault::Disruptive && second.is_none()).then(|| returns::bad_link(case, &best)).flatten();
-    let has_bad_link =
-        link.is_some() || second.as_ref().is_some_and(|second| returns::is_outlasted(case, &best, second));
+    let has_bad_link = link.is_some()
+        || best.fault == Fault::Disruptive && second.as_ref().is_some_and(|second| second.fault == Fault::Blocked);
     all.retain(|other| link.is_none() || other.fault != Fault::Blocked || other.servers != best.servers);
     let second = second.or(link);
     let least = if best.fault == Fault::Unknown { i32::MIN } else { score(case, &best) - CLOSE };
@@ -123,7 +125,9 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
             Certainty::Likely
         }
         // A missing log can have a deeper cause.
-        _ if candidate.may_be_symptom() && !case.is_complete() => Certainty::Likely,
+        _ if (candidate.depth() < 2 || candidate.fault.code() == Code::Sealed) && !case.is_complete() => {
+            Certainty::Likely
+        }
         _ if candidate.proof == Proof::Shown
             && candidate.against.is_empty()
             && rival.is_none()
@@ -267,21 +271,21 @@ impl<'a> Candidate<'a> {
                 | Fault::Moved
                 | Fault::Misnamed
                 | Fault::LocalAddress
+                | Fault::NotListening
                 | Fault::NoPorts
         )
-    }
-
-    /// Whether the fault of another server can leave the same lines.
-    fn may_be_symptom(&self) -> bool {
-        self.depth() < 2 && self.manner != Some(Manner::Rejected) || self.fault.code() == Code::Sealed
     }
 
     /// Returns how far the fault is from the symptoms. A deeper fault explains a shallower one on the same server.
     fn depth(&self) -> i32 {
         match self.fault {
             Fault::Unknown | Fault::Passed | Fault::Planned => 0,
+            // Something has answered in the servers' place.
+            Fault::Blocked if matches!(self.manner, Some(Manner::Rejected | Manner::Closed | Manner::Proxied)) => 2,
             Fault::Down | Fault::Blocked | Fault::Stalled(_) | Fault::Disruptive => 1,
             Fault::Sealed | Fault::TooManySealed | Fault::Latency(_) | Fault::NameResolution => 2,
+            // Any more exact fault explains these.
+            Fault::NotListening | Fault::FailsToStart => 2,
             Fault::DiskFull | Fault::DiskError | Fault::EmptyMajority | Fault::Forced | Fault::OtherCluster => 4,
             _ => 3,
         }

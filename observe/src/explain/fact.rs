@@ -28,6 +28,10 @@ pub(crate) enum Failure {
     NoHost,
     /// The connection was open, and ended.
     Broken,
+    /// The server uses its loopback address to call another host.
+    FromLoopback,
+    /// A proxy answers with an error that etcd never sends.
+    Proxy,
     /// The address of a name isn't found.
     Name,
     /// A certificate is expired, or not valid yet.
@@ -52,6 +56,14 @@ impl Failure {
         // Vault answers so while it is sealed, or changes its role.
         if has(&["tls: internal error", "tls: unrecognized name", "tls: no application protocol"]) {
             Self::Other
+        } else if has(&[
+            "Bad Gateway",
+            "Service Unavailable",
+            "Gateway Timeout",
+            "Proxy Authentication",
+            "proxyconnect ",
+        ]) {
+            Self::Proxy
         } else if has(&["has expired", "is not yet valid"]) {
             Self::Expired
         } else if has(&[
@@ -77,6 +89,8 @@ impl Failure {
             "Name or service not known",
         ]) {
             Self::Name
+        } else if has(&["dial tcp 127."]) && has(&[":0->"]) && has(&["invalid argument"]) {
+            Self::FromLoopback
         } else if has(&["no route to host", "host is down", "network is unreachable"]) {
             Self::NoHost
         } else if has(&["connection refused", "actively refused"]) {

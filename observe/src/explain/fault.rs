@@ -30,6 +30,8 @@ pub(crate) enum Fault {
     LocalAddress,
     /// A member has another address or port than the one at which it is registered.
     Moved,
+    /// The servers run, and don't listen at the addresses that the others call.
+    NotListening,
     /// The name of a member leads to another one.
     Misnamed,
     Certificate(Failure),
@@ -58,7 +60,11 @@ pub(crate) enum Fault {
     PortTaken,
     Locked,
     NoPermission,
+    /// The system can't run the program's file.
+    NoProgram,
     BadSetting,
+    /// Each start ends with an error that the catalogue lacks.
+    FailsToStart,
     NoMemory,
     NoDescriptors,
     NoThreads,
@@ -81,7 +87,7 @@ impl Fault {
             Self::Blocked => Code::Network,
             Self::Latency(_) | Self::BadTimeouts => Code::Timeouts,
             Self::NameResolution => Code::NameResolution,
-            Self::LocalAddress | Self::Moved | Self::Misnamed => Code::WrongAddress,
+            Self::LocalAddress | Self::Moved | Self::NotListening | Self::Misnamed => Code::WrongAddress,
             Self::Certificate(_) => Code::Certificate,
             Self::Down | Self::TooManySealed => Code::NoMajority,
             Self::Sealed => Code::Sealed,
@@ -90,7 +96,12 @@ impl Fault {
             Self::OtherCluster => Code::OtherCluster,
             Self::OtherVersion => Code::MixedVersions,
             Self::Disruptive => Code::DisruptiveMember,
-            Self::PortTaken | Self::Locked | Self::NoPermission | Self::BadSetting => Code::CannotStart,
+            Self::PortTaken
+            | Self::Locked
+            | Self::NoPermission
+            | Self::NoProgram
+            | Self::BadSetting
+            | Self::FailsToStart => Code::CannotStart,
             Self::NoMemory | Self::NoDescriptors | Self::NoThreads | Self::NoPorts => Code::OutOfResources,
             Self::Planned | Self::Passed => Code::NoFault,
             Self::Removed | Self::Unknown => Code::NotInLog,
@@ -160,4 +171,10 @@ pub(crate) enum Manner {
     NeverJoined,
     /// They ran, and their port refused connections.
     Rejected,
+    /// A proxy answered in their place.
+    Proxied,
+    /// Something closed each new connection to them.
+    Closed,
+    /// Their open connections died, and new ones worked.
+    Forgotten,
 }

@@ -84,6 +84,7 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
     news.sort_by_key(|(trouble, _)| trouble.start.map(|start| start.best));
     let mut incidents: Vec<Incident> =
         news.iter().map(|(trouble, verdict)| writer.incident(trouble, verdict)).collect();
+    incidents.iter_mut().for_each(|incident| doubt_symptoms(cluster, incident, &warnings));
     let stops: Vec<bool> = news.iter().map(|(_, verdict)| verdict.causes[0].0.is_stop()).collect();
     let main = gravity::gravest(cluster, &incidents, &stops);
     if let Some(main) = main {
@@ -108,6 +109,25 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
         }
     };
     Findings { incidents, warnings, answer, main }
+}
+
+/// An unexplained error or an unknown line of a missing server can be the reason for its absence.
+fn doubt_symptoms(cluster: &Cluster, incident: &mut Incident, warnings: &[Warning]) {
+    let (from, to) = (incident.earliest.unwrap_or(cluster.span.0), incident.to.unwrap_or(cluster.span.1));
+    let is_suspect = |group: &&Warning| {
+        let is_near =
+            group.first.zip(group.last).is_none_or(|(first, last)| first <= to && from.0 - last.0 < 2 * SECOND);
+        !group.explained && group.level != Level::Warning && is_near
+    };
+    for cause in incident.causes.iter_mut().filter(|cause| cause.code == Code::NoMajority) {
+        let is_own = |name: &String| cause.servers.iter().any(|server| cluster.servers.all[*server].label == *name);
+        if cause.certainty == Certainty::Proved
+            && warnings.iter().filter(is_suspect).any(|group| group.servers.iter().any(is_own))
+        {
+            cause.certainty = Certainty::Likely;
+            cause.collect_next.push("the unexplained errors of these servers, which can be the reason".to_owned());
+        }
+    }
 }
 
 /// Whether a known fault is still at work when the logs end.

@@ -112,6 +112,25 @@ pub(crate) fn is_local(address: &str) -> bool {
     is_any(address) || ["127.", "localhost", "[::1]"].iter().any(|start| address.starts_with(start))
 }
 
+fn host(address: &str) -> &str {
+    address.rsplit_once(':').map_or(address, |(host, _)| host)
+}
+
+/// Returns the hosts that several servers claim, and that are the address of none. Each machine has its own 172.17.0.1.
+fn shared_hosts(called: &[(Name, Name)], members: &[(Name, Name)]) -> BTreeSet<String> {
+    let (mut claims, mut hosts) = (BTreeMap::<&str, BTreeSet<&str>>::new(), BTreeMap::<&str, BTreeSet<&str>>::new());
+    for (name, address) in called.iter().filter(|(_, address)| !is_local(address)) {
+        let name = name.split('.').next().unwrap_or_default();
+        claims.entry(host(address)).or_default().insert(name);
+        hosts.entry(name).or_default().insert(host(address));
+    }
+    let registered = BTreeSet::from_iter(members.iter().map(|(_, address)| host(address)));
+    claims.retain(|claimed, names| {
+        names.len() > 1 && (!registered.contains(claimed) || names.iter().all(|name| hosts[name].len() > 1))
+    });
+    claims.into_keys().map(str::to_owned).collect()
+}
+
 impl Servers {
     /// Groups the records of all logs.
     pub(crate) fn new(mut logs: Vec<Log>) -> Self {
@@ -127,6 +146,10 @@ impl Servers {
                 Fact::Follows { leader, .. } if !leader.contains(':') => _ = others.insert(leader.clone()),
                 _ => {}
             }
+        }
+        let shared = shared_hosts(&called, &members);
+        for pairs in [&mut called, &mut members] {
+            pairs.retain(|(_, address)| !shared.contains(host(address)));
         }
         let all_local = members.iter().all(|(_, address)| is_local(address));
         let mut aliases = Aliases::default();
@@ -180,7 +203,7 @@ impl Servers {
                     })
                     .chain(writer.id.clone())
                     .chain(file_name)
-                    .filter(|name| is_name(name))
+                    .filter(|name| is_name(name) && !shared.contains(host(name)))
                     .collect();
                 for pair in own.windows(2) {
                     aliases.join(&pair[0], &pair[1]);
@@ -325,7 +348,6 @@ impl Servers {
 
     /// Returns the only server on the host of this address.
     pub(crate) fn at_host(&self, address: &str) -> Option<usize> {
-        let host = |address: &'_ str| address.rsplit_once(':').map_or(address, |(host, _)| host).to_owned();
         let wanted = host(address);
         let here: BTreeSet<usize> =
             self.index.iter().filter(|(name, _)| host(name) == wanted).map(|(_, place)| *place).collect();

@@ -55,6 +55,16 @@ const PROCESSES: [&str; 7] = ["(etcd)", "(consul)", "(vault)", "(nomad)", "(rqli
 /// A program ends after these messages, although their level is lower.
 const GIVES_UP: [&str; 3] = ["Error starting agent", "failed to verify flags", "error verifying flags"];
 
+/// Whether a program writes this line only when its start fails.
+pub(crate) fn ends_start(line: &str) -> bool {
+    line.starts_with("==> ") || GIVES_UP.iter().any(|words| line.contains(words))
+}
+
+/// Whether Go's runtime, or a logger at its highest level, ends the program with this line.
+pub(crate) fn is_panic(line: &str) -> bool {
+    ["panic", "fatal error"].iter().any(|word| line.contains(word))
+}
+
 /// The functions that read a database first.
 const OPENS_DATABASE: [&str; 4] = [
     "github.com/boltdb/bolt.Open(",
@@ -107,7 +117,9 @@ impl Facts {
             facts.facts.extend(killed.then_some(Fact::Says(Meaning::NoMemory)));
         }
         let entry = catalogue::entry(line);
-        if (line.form, line.level, entry) == (Form::Bare, Some(Level::Error), None) {
+        // Vault also reports its seal when all is well.
+        let says_little = entry.is_none_or(|entry| entry.meaning == Meaning::Sealed);
+        if (line.form, line.level) == (Form::Bare, Some(Level::Error)) && says_little {
             facts.add(Fact::Complains);
         }
         let is_unknown =

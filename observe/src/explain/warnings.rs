@@ -115,7 +115,9 @@ fn code(meaning: Meaning) -> Option<Code> {
         Meaning::NameResolution => Code::NameResolution,
         Meaning::WrongAddress => Code::WrongAddress,
         Meaning::BadTimeouts => Code::Timeouts,
-        Meaning::BadSetting | Meaning::PortTaken | Meaning::Locked | Meaning::NoPermission => Code::CannotStart,
+        Meaning::BadSetting | Meaning::PortTaken | Meaning::Locked | Meaning::NoPermission | Meaning::NoProgram => {
+            Code::CannotStart
+        }
         Meaning::NoMemory | Meaning::NoDescriptors | Meaning::NoThreads | Meaning::NoPorts => Code::OutOfResources,
         Meaning::Sealed => Code::Sealed,
         Meaning::Harmless

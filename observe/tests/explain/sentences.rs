@@ -1,6 +1,6 @@
 //! Beyond its code, an answer tells the right story.
 
-use raftarium_observe::{Code, Effect};
+use raftarium_observe::{Certainty, Code, Effect, Level};
 
 use crate::cases::{File, recorded, report, with_seed};
 
@@ -99,8 +99,10 @@ fn an_unknown_line_after_an_arrow_is_listed_as_an_error() {
     let change = |(name, bytes): &(String, Vec<u8>)| {
         (name.clone(), String::from_utf8_lossy(bytes).replace("Couldn't parse PEM", "some unknown words").into_bytes())
     };
-    let text = report(&Vec::from_iter(with_seed(31024).files.iter().map(change))).text();
-    assert!(text.contains("some unknown words") && text.contains("ERROR 2 times"), "{text}");
+    let report = report(&Vec::from_iter(with_seed(31024).files.iter().map(change)));
+    let group = report.warnings.iter().find(|group| group.text.contains("some unknown words"));
+    assert_eq!(group.map(|group| (group.level, group.count)), Some((Level::Error, 2)));
+    assert!(report.cause.text.contains("can't start: “==> some unknown words”"), "{}", report.text());
 }
 
 #[test]
@@ -112,11 +114,56 @@ fn the_answer_names_the_servers_with_the_fault() {
         (40111, "node1 and node3 ran and asked for votes"),
         (40019, "Connections of nomad02 fail"),
         (42077, "as a voter, and it didn't answer"),
+        (40118, "etcd01, etcd02 and etcd04 ran and asked for votes"),
+        (44024, "cp-a, cp-b and cp-d ran and asked for votes"),
+        (42063, "Packets between etcd02 and the leader"),
+        (46053, "Packets between infra1 and the leader"),
+        (44059, "infra0 and infra1 didn't run, so the others had no majority"),
+        (44100, "can't run the program on prod-vault-d700 and prod-vault-cc42"),
+        (44120, "New connections worked before the old ones timed out"),
+        (44121, "started at the new address 172.17.0.1"),
+        (45123, "alder can't start: “error parsing Seal configuration"),
     ];
     for (seed, words) in cases {
         let text = &with_seed(seed).report().cause.text;
         assert!(text.contains(words), "{seed}: {text}");
     }
+}
+
+#[test]
+fn an_unknown_error_between_running_servers_is_quoted() {
+    let rename = |(name, bytes): &File| {
+        let text = String::from_utf8_lossy(bytes).replace("connect: connection refused", "connect: protocol error");
+        (name.clone(), text.into_bytes())
+    };
+    let cause = report(&Vec::from_iter(with_seed(45102).files.iter().map(rename))).cause;
+    assert!(cause.code == Code::NotInLog && cause.text.contains("protocol error"), "{}", cause.text);
+}
+
+#[test]
+fn an_unknown_line_of_a_stopped_server_leaves_the_cause_unproved() {
+    let with = |line: &str| {
+        let rename = |(name, bytes): &File| {
+            let old = "vault: 1: exec: /var/lib/vault.new: Exec format error";
+            (name.clone(), String::from_utf8_lossy(bytes).replace(old, line).into_bytes())
+        };
+        let cause = report(&Vec::from_iter(with_seed(44100).files.iter().map(rename))).cause;
+        (cause.code, cause.certainty)
+    };
+    assert_eq!(with(""), (Code::NoMajority, Certainty::Proved));
+    assert_eq!(with("the volume is detached"), (Code::NoMajority, Certainty::Likely));
+    assert_eq!(with("mounting the volume failed"), (Code::CannotStart, Certainty::Likely));
+}
+
+#[test]
+fn servers_without_a_common_version_of_tls_are_told_so() {
+    let mut all = recorded().iter().filter(|case| case.name.starts_with("nomad") && case.kind() == "sidecar-added");
+    let rename = |(name, bytes): &File| {
+        let error = "remote error: tls: protocol version not supported";
+        (name.clone(), String::from_utf8_lossy(bytes).replace("read: connection reset by peer", error).into_bytes())
+    };
+    let report = report(&Vec::from_iter(all.next().expect("a case").files.iter().map(rename)));
+    assert!(report.cause.code == Code::Certificate && report.remedy.contains("cipher suites"), "{}", report.text());
 }
 
 #[test]

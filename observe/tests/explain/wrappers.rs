@@ -144,6 +144,8 @@ fn rare_meetings_of_a_recording_and_a_form_keep_the_answer() {
         (9407, "a terminal that wraps", 2027),
         // A crash comes long after the line before it.
         (25129, "Datadog's CSV", 546),
+        // A stack trace is in the lines of context.
+        (44054, "grep -rn -C", 583),
     ];
     let check = |(recording, name, seed)| {
         let (case, form) = (cases::with_seed(recording), FORMS.iter().find(|form| form.name == name).expect(name));

@@ -165,6 +165,7 @@ fn named(name: &str) -> Option<Meaning> {
         "no_descriptors" => Meaning::NoDescriptors,
         "no_ports" => Meaning::NoPorts,
         "no_threads" => Meaning::NoThreads,
+        "no_program" => Meaning::NoProgram,
         "sealed" => Meaning::Sealed,
         "clock" => Meaning::Clock,
         "forced" => Meaning::Forced,

@@ -10,6 +10,8 @@ use crate::moment::{Moment, SECOND};
 
 /// An attempt to connect ends within this time.
 const DIAL: i64 = 11 * SECOND;
+/// HashiCorp's servers wait this long for an answer.
+const REQUEST: i64 = 10 * SECOND;
 /// A leader's log that ends this long before the others wasn't just copied earlier.
 const LEADER_MUTE: i64 = 10 * SECOND;
 
@@ -87,6 +89,15 @@ impl<'a> Absence<'a> {
         let lines =
             last.zip(self.own.first()).map(|(last, own)| case.server(self.server).between(last - DIAL, own.at.0));
         lines.is_some_and(|lines| lines.iter().any(|line| line.fact == Fact::Starts))
+    }
+
+    /// Whether the first heartbeat times out long after its return. A server that wakes up answers on its old connections, too.
+    pub(super) fn has_dead_connection(&self) -> bool {
+        let is_late = |line: &Record| {
+            self.to.zip(self.own.first()).is_some_and(|(to, own)| line.at.0 - to.min(own.at).0 > LASTING)
+        };
+        let mut timeouts = self.fails(|why| why == Failure::Silent).map(|said| said.1);
+        timeouts.find(|line| line.text.contains("failed to heartbeat")).is_some_and(is_late)
     }
 
     /// Whether the host of a mute server still accepts connections.
@@ -213,7 +224,14 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
                     .find(|line| matches!(line.fact, Fact::Stops | Fact::Starts))
                     .is_some_and(|line| line.fact == Fact::Stops)
         };
-        *other != server && is_about_me && !is_unfit && !is_over() && !closes()
+        // A request from before the last election says nothing about the time after it.
+        let is_stale = || {
+            matches!(record.fact, Fact::Unreachable { why: Failure::Silent, .. })
+                && case.cluster.system != System::Etcd
+                && !case.trouble.is_outage()
+                && case.cluster.history.before(record.at).is_some_and(|led| record.until.0 - led.from.0 < REQUEST)
+        };
+        *other != server && is_about_me && !is_unfit && !is_over() && !closes() && !is_stale()
     };
     // Lines about a timeout come long after the silence began.
     let end = case.core.1.0 + if case.trouble.is_outage() { 12 * SECOND } else { 0 };
@@ -344,6 +362,9 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
         && let Some((wakes, last)) = naps::find(case, server, Moment(since))
     {
         (absence.away, absence.own, absence.to) = (Away::Slept, vec![wakes], Some(last));
+    }
+    if absence.away == Away::Slept && !leader_slept && absence.has_dead_connection() {
+        absence.away = Away::Awake;
     }
     Some(absence)
 }

@@ -176,7 +176,11 @@ fn moved<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
                 && record.until > after.at
                 && matches!(&record.fact, Fact::Unreachable { peer, .. } if case.named(peer) == Some(me))
         });
-        let lasts = case.trouble.is_outage() && case.core.1.0 - after.at.0 > 2 * case.cluster.notice().1;
+        let asks = |line: &Record| matches!(line.fact, Fact::Role { role: Role::Candidate, .. });
+        let is_in_vain =
+            case.trouble.to.is_none() && server.between(after.at.0, case.core.1.0 - SECOND).iter().any(asks);
+        let lasts =
+            case.trouble.is_outage() && (is_in_vain || case.core.1.0 - after.at.0 > 2 * case.cluster.notice().1);
         if !is_registered && (fails.is_some() || lasts) {
             let text = format!("{} started at the new address {new}, and the others still call {old}.", server.label);
             found.push((me, text, [*after, *before].into_iter().chain(fails.map(|said| said.1))));

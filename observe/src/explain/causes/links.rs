@@ -9,14 +9,14 @@ use super::rejections::rejected;
 use super::{Candidate, Case, Proof};
 use crate::explain::catalogue::Meaning;
 use crate::explain::fact::{Fact, Failure};
-use crate::explain::fault::Fault;
+use crate::explain::fault::{Fault, Manner};
 use crate::explain::incident::Mark;
 use crate::explain::record::Record;
 use crate::explain::systems::System;
 use crate::moment::SECOND;
 
 pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
-    [rejected(case).or_else(|| blocked(case)), certificate(case), name(case), other_cluster(case)]
+    [rejected(case).or_else(|| blocked(case)), certificate(case), name(case), proxy(case), other_cluster(case)]
         .into_iter()
         .flatten()
         .collect()
@@ -204,6 +204,32 @@ fn name<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         .flat_map(|absence| absence.own.clone())
         .collect();
     Some(candidate.against(down).check("the names of the servers on each server (getent hosts)"))
+}
+
+/// A proxy answers the requests of one server to another.
+fn proxy<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let found = case.find(|fact| {
+        case.cluster.system == System::Etcd && matches!(fact, Fact::Unreachable { why: Failure::Proxy, .. })
+    });
+    // A proxy also answers for a server that doesn't run.
+    let runs = |(_, line): &Said<'_>| {
+        let is_down = |peer| {
+            case.absent.iter().any(|one| one.server == peer && one.is_down() && one.to.is_none_or(|to| to > line.until))
+        };
+        peer(case, line).is_some_and(|peer| case.server(peer).has_log && !is_down(peer))
+    };
+    found.first()?;
+    let proof = if found.iter().any(runs) { Proof::Shown } else { Proof::Hinted };
+    let candidate = between(case, &found, BTreeSet::new(), "proxy answers", |names| {
+        let text = format!(
+            "Connections of {names} get an error of HTTP that etcd never sends. So a proxy answers them, and doesn't pass them on."
+        );
+        Candidate::new(Fault::Blocked, proof, text, found.iter().map(|said| said.1))
+    });
+    Some(Candidate {
+        manner: Some(Manner::Proxied),
+        ..candidate.check("the variables HTTP_PROXY and NO_PROXY of each server")
+    })
 }
 
 /// Servers belong to different clusters.

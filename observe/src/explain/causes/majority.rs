@@ -12,7 +12,9 @@ use crate::explain::fact::{Fact, Failure, Role};
 use crate::explain::fault::{Fault, Manner};
 use crate::explain::incident::Effect;
 use crate::explain::record::Record;
+use crate::explain::servers::Server;
 use crate::explain::states::START;
+use crate::explain::systems::{ends_start, is_panic};
 use crate::explain::words::message;
 use crate::moment::{Moment, SECOND};
 
@@ -59,14 +61,20 @@ pub(super) fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     if let Some((server, error)) = lost.iter().find_map(|absence| Some((absence.server, unknown_error(case, absence)?)))
     {
         let (name, line) = (case.label(server), message(&error.text));
-        if !candidate.text.contains(&line) {
-            candidate.text += &format!(" {name} wrote: “{line}”");
+        if is_at_start(case.server(server), error) {
+            candidate.text = format!("{name} can't start: “{line}”");
+            (candidate.fault, candidate.proof) = (Fault::FailsToStart, proof.min(Proof::Implied));
+        } else {
+            candidate.fault = Fault::Unknown;
+            if !candidate.text.contains(&line) {
+                candidate.text += &format!(" {name} wrote: “{line}”");
+            }
         }
         candidate.text += " Raftarium doesn't know this error, so read it first.";
         candidate.lines.retain(|known| known.place != error.place);
         candidate.lines.insert(0, error);
         let check = format!("the lines around this error in the log of {name}");
-        return Some(Candidate { fault: Fault::Unknown, ..candidate.check(check) });
+        return Some(candidate.check(check));
     }
     if proof < Proof::Shown {
         candidate.checks = case.missing_logs();
@@ -82,9 +90,20 @@ fn unknown_error<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<&'a Recor
     // A signal comes from outside.
     let is_error = |line: &&Record| matches!(line.fact, Fact::Crashes | Fact::Complains) && !line.text.contains("SIG");
     let is_known = lines.iter().any(|line| {
+        // Vault seals at each stop.
         matches!(line.fact, Fact::Says(_) | Fact::NotHere(_) | Fact::Setting { key: "opens-database", .. })
+            && line.fact != Fact::Says(Meaning::Sealed)
     });
     lines.iter().find(is_error).filter(|_| absence.is_down() && !is_known)
+}
+
+/// Whether this error ended a start before Raft ran. A panic says too little, because damaged data also causes one.
+fn is_at_start(server: &Server, error: &Record) -> bool {
+    let earlier = server.between(i64::MIN, error.at.0).iter().rev().filter(|line| line.place != error.place);
+    let mut facts = earlier.map(|line| &line.fact);
+    let last = facts
+        .find(|fact| matches!(fact, Fact::Starts | Fact::Stops | Fact::Sealed | Fact::Version(_) | Fact::Role { .. }));
+    !is_panic(&error.text) && (ends_start(&error.text) || last.is_some_and(|fact| !matches!(fact, Fact::Role { .. })))
 }
 
 /// Returns the cause if a single server has lost its majority to a new voter, which never answered.
@@ -124,9 +143,10 @@ fn proof<'a>(case: &Case<'a>, lost: &[&Absence<'a>], from: Moment, to: Option<Mo
     // So it has if all of them are back, and ask for votes in vain.
     let all_back =
         lost.iter().map(|absence| absence.to).collect::<Option<Vec<_>>>().and_then(|all| all.into_iter().max());
+    let wait = if case.trouble.to.is_some() { 10 * SECOND } else { SECOND };
     let is_in_vain = all_back.filter(|_| case.trouble.effect == Effect::NoLeader).is_some_and(|back| {
         lost.iter().all(|absence| {
-            let mut lines = case.server(absence.server).between(back.0, end.0 - 10 * SECOND).iter();
+            let mut lines = case.server(absence.server).between(back.0, end.0 - wait).iter();
             lines.any(|line| matches!(line.fact, Fact::Role { role: Role::Candidate, .. }))
         })
     });
@@ -180,7 +200,8 @@ fn proof<'a>(case: &Case<'a>, lost: &[&Absence<'a>], from: Moment, to: Option<Mo
             };
             absence.away == Away::Stopped && absence.own.first().is_some_and(is_last)
         });
-    if is_undated || is_early || is_in_vain || is_unseen || is_double || is_doubtful || is_starting {
+    let is_cure = is_late && to.is_some_and(|to| to.0 - from.0 < 10 * SECOND);
+    if is_cure || is_undated || is_early || is_in_vain || is_unseen || is_double || is_doubtful || is_starting {
         Proof::Hinted
     } else if lost.iter().all(|absence| absence.is_shown()) && is_seen && !is_late {
         Proof::Shown
@@ -215,6 +236,7 @@ fn sentence<'a>(case: &Case<'a>, lost: &[&Absence<'a>], from: Moment) -> String 
         lines.any(|said| matches!(&said.1.fact, Fact::Dropped(id) if case.named(id) == Some(absence.server)))
     };
     let dropped = servers(&Vec::from_iter(lost.iter().copied().filter(is_dropped)));
+    let logs = case.cluster.servers.all.iter().filter(|server| server.has_log && !server.is_unknown).count();
     let mut text = match voters {
         _ if !dropped.is_empty() && case.trouble.is_outage() => {
             let (left, gone) = (case.voters(), case.names(&dropped));
@@ -223,6 +245,8 @@ fn sentence<'a>(case: &Case<'a>, lost: &[&Absence<'a>], from: Moment) -> String 
                 "{count} of {all} servers {verb}: {names}. The cluster had removed {gone}. A leader needs {needed} of the other {left}."
             )
         }
+        // The cluster has removed one of them, under an id that no line explains.
+        _ if count >= voters && count < logs => format!("{names} {verb}, so the others had no majority."),
         1 => format!("{names}, the only server, {verb}."),
         _ => format!("{count} of {voters} servers {verb}: {names}. A leader needs {} of {voters}.", voters / 2 + 1),
     };
@@ -251,6 +275,12 @@ pub(super) fn also_down<'a>(case: &Case<'a>, first: &Candidate<'a>) -> Option<Ca
     // No line shows a hung start, but the stops before it are certain, and explain the outage, too.
     if first.fault == Fault::Locked && first.proof < Proof::Shown && first.servers.len() >= case.too_many() {
         return too_few(case);
+    }
+    // These faults come with a restart, which alone stops writes for a while.
+    if matches!(first.fault, Fault::FailsToStart | Fault::NotListening) || first.manner == Some(Manner::Closed) {
+        let down = Vec::from_iter(case.absent.iter().filter(|absence| absence.is_down()));
+        let text = format!("While {} didn't run, the cluster had no majority.", case.names(&servers(&down)));
+        return (down.len() >= case.too_many()).then(|| about(case, &down, Fault::Down, Proof::Implied, text));
     }
     // A forced server tells the others that they are removed, and they end.
     let removed = case.find(|fact| first.fault == Fault::Forced && *fact == Fact::Says(Meaning::Removed));

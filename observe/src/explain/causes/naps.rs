@@ -48,15 +48,18 @@ pub(super) fn find<'a>(case: &Case<'a>, server: usize, since: Moment) -> Option<
             let is_near = |limit: i64| [record.at, record.until].iter().any(|at| (at.0 - own.at.0).abs() < limit);
             let is_other_timeout =
                 ![server, leader].contains(&other) && is_timeout(&record.fact) && is_timeout(&own.fact);
-            is_near(AT_ONCE) && is_contact((other, record))
+            is_near(AT_ONCE + if is_coarse(own) { SECOND } else { 0 }) && is_contact((other, record))
                 || is_other_timeout && is_near(TOGETHER) && case.cluster.system != System::Etcd
         })
     };
-    // Whole seconds are too coarse.
-    let own: Vec<&Record> =
-        case.during().filter(complains).map(|said| said.1).filter(|own| own.at.0 % SECOND != 0).take(20).collect();
-    let last = own.iter().map(|own| own.until).max()?;
-    own.iter().all(has_woken).then_some((own[0], last))
+    let own: Vec<&Record> = case.during().filter(complains).map(|said| said.1).take(20).collect();
+    // Whole seconds can rule a stall out, and are too coarse to show one.
+    let exact = || own.iter().copied().filter(|own| !is_coarse(own));
+    exact().next().zip(exact().map(|own| own.until).max()).filter(|_| own.iter().all(has_woken))
+}
+
+fn is_coarse(line: &Record) -> bool {
+    line.at.0 % SECOND == 0
 }
 
 /// Returns the refusals of a follower whose lease for its old leader outlasts any timeout. etcd counts the lease in
@@ -87,4 +90,12 @@ pub(super) fn is_with_all(case: &Case<'_>, leader: usize, step: &Record) -> bool
         BTreeSet::from_iter(case.during().filter(|said| said.0 != leader && is_near(said.1)).map(|said| said.0));
     let logs = case.cluster.servers.all.iter().filter(|server| server.has_log).count();
     case.cluster.system != System::Etcd && witnesses.len() >= logs.max(3) - 1
+}
+
+/// Whether two absent followers first miss their leader at the same moment.
+pub(super) fn wake_together(case: &Case<'_>) -> bool {
+    let first = case.absent.iter().filter_map(|absence| absence.own.first());
+    let mut times = Vec::from_iter(first.filter(|line| matches!(line.fact, Fact::Lost { .. })).map(|line| line.at.0));
+    times.sort_unstable();
+    case.cluster.system != System::Etcd && times.windows(2).any(|pair| pair[1] - pair[0] < TOGETHER / 5)
 }

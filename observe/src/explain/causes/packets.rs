@@ -7,7 +7,7 @@ use super::case::Said;
 use super::links::between;
 use super::{Candidate, Case, Proof, naps};
 use crate::explain::fact::{Denial, Fact, Failure};
-use crate::explain::fault::Fault;
+use crate::explain::fault::{Fault, Manner};
 use crate::explain::record::Record;
 use crate::moment::{Moment, SECOND};
 
@@ -49,7 +49,9 @@ pub(super) fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         record.fact == Fact::NoQuorum
             && (case.begins_with(me, record) || naps::is_heard(case, me, record) || naps::is_with_all(case, me, record))
     };
-    if proof == Proof::Implied && case.during().any(|said| may_wake(said) || has_unknown_error(said.1)) {
+    let is_doubtful =
+        naps::wake_together(case) || case.during().any(|said| may_wake(said) || has_unknown_error(said.1));
+    if proof == Proof::Implied && is_doubtful {
         proof = Proof::Hinted;
     }
     let is_unconnected =
@@ -97,7 +99,16 @@ pub(super) fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         .find(|fact| matches!(fact, Fact::Late(time) | Fact::SlowDisk(time) if *time >= case.cluster.notice().0 / 2));
     let against = stalls.into_iter().filter(|said| proof < Proof::Shown || candidate.servers.contains(&said.0));
     let against: Vec<&Record> = against.map(|said| said.1).collect();
-    Some(Candidate { checks, measured, ..candidate.against(against) })
+    let is_forgotten = case.absent.iter().any(|absence| absence.away == Away::Awake && absence.has_dead_connection());
+    if is_forgotten {
+        candidate.text += " New connections worked before the old ones timed out.";
+    }
+    Some(Candidate {
+        checks,
+        measured,
+        manner: is_forgotten.then_some(Manner::Forgotten),
+        ..candidate.against(against)
+    })
 }
 
 /// Whether a connection fails at once, with another error than those of routes and firewalls.

@@ -60,18 +60,21 @@ fn rejection<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<Rejection<'a>
 
 /// Returns the first refused connection to an absent server, and the time of the last one.
 fn refusals<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<(&'a Record, Moment)> {
-    let lines = || absence.fails(|why| why == Failure::Refused).map(|said| said.1);
-    lines().min_by_key(|line| line.at).zip(lines().map(|line| line.until).max()).or_else(|| reset(case, absence))
+    let refused = absence.fails(|why| why == Failure::Refused).map(|(_, line)| (line, line.until));
+    let all = Vec::from_iter(refused.chain(reset(case, absence)));
+    all.iter().map(|one| one.0).min_by_key(|line| line.at).zip(all.iter().map(|one| one.1).max())
 }
 
-/// Returns the reset with which an absence begins, and the time of the next connection. etcd logs no refusal in between.
+/// Returns the reset with which an absence begins, and the time of the next connection. etcd may log no refusal in between.
 fn reset<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<(&'a Record, Moment)> {
     // A later reset only shows that the other end has given up after a timeout.
-    let latest = (absence.from.0 + SECOND / 10).min(case.trouble.times(case.cluster).0.0 + SECOND);
+    let latest = absence.from.min(case.trouble.times(case.cluster).0).0 + 2 * SECOND;
     let is_it = |peer: &str| case.named(peer) == Some(absence.server);
     let (me, reset) =
         case.during().find(|(_, line)| matches!(&line.fact, Fact::Reset(peer) if is_it(peer)) && line.at.0 < latest)?;
     let mut later = case.server(me).between(reset.at.0 + SECOND, i64::MAX).iter();
     let back = later.find(|line| matches!(&line.fact, Fact::Reachable(peer) if is_it(peer)));
-    Some((reset, back.map_or(case.cluster.span.1, |line| line.at)))
+    // A connection in the other direction counts as a return, too.
+    let back = back.filter(|_| !case.trouble.is_outage()).map(|line| line.at);
+    Some((reset, back.or(case.trouble.to).unwrap_or(case.cluster.span.1)))
 }

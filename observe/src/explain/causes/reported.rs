@@ -15,7 +15,7 @@ use crate::explain::words::message;
 use crate::moment::SECOND;
 
 /// A meaning with its fault, its label in a picture, and its sentence. `{}` stands for the servers, `{line}` for the message.
-const REPORTED: [(Meaning, Fault, &str, &str); 19] = [
+const REPORTED: [(Meaning, Fault, &str, &str); 20] = [
     (Meaning::DiskFull, Fault::DiskFull, "disk full", "The disk of {} is full, so Raft can't write its log."),
     (Meaning::DiskError, Fault::DiskError, "disk error", "The disk of {} fails, or refuses writes: “{line}”"),
     (
@@ -65,6 +65,7 @@ const REPORTED: [(Meaning, Fault, &str, &str); 19] = [
     (Meaning::PortTaken, Fault::PortTaken, "port taken", "Another program has a port that {} needs: “{line}”"),
     (Meaning::Locked, Fault::Locked, "folder locked", "Another process holds the data folder of {}: “{line}”"),
     (Meaning::NoPermission, Fault::NoPermission, "no permission", "The program on {} lacks a permission: “{line}”"),
+    (Meaning::NoProgram, Fault::NoProgram, "program broken", "The system can't run the program on {}: “{line}”"),
     (Meaning::NoMemory, Fault::NoMemory, "out of memory", "No memory was left for the program on {}."),
     (
         Meaning::NoDescriptors,
@@ -153,7 +154,9 @@ fn reported<'a>(
         same_run.any(|record| matches!(record.fact, Fact::Healthy | Fact::Role { role: Role::Leader, .. }))
     };
     let may_stop = |said: &Said<'_>| *meaning == Meaning::Sealed && case.may_have_stopped(said.0);
-    let proof = match (ends && !found.iter().all(may_stop) || is_grave, found.iter().all(works)) {
+    // A sealed minority doesn't explain an outage.
+    let is_part = *meaning == Meaning::Sealed && case.trouble.is_outage() && servers.len() < case.too_many();
+    let proof = match (ends && !is_part && !found.iter().all(may_stop) || is_grave, found.iter().all(works)) {
         (true, _) => Proof::Shown,
         (false, false) => Proof::Implied,
         (false, true) => Proof::Hinted,

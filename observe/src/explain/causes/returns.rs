@@ -89,12 +89,16 @@ pub(super) fn bad_link<'a>(case: &Case<'a>, election: &Candidate<'a>) -> Option<
         Fact::Unreachable { peer, why } => why.is_silent() && case.named(peer) == Some(by),
         _ => false,
     });
-    let missed = missed.or_else(|| unanswered(case, election)).or_else(|| overtaken(case, by, newer))?;
     let asks = before(by).find(|line| matches!(line.fact, Fact::Lost { .. }) && line.at > led.from)?;
     // A server that wakes up from a stall is heard at once.
     let is_heard =
         |line: &&Record| line.at >= asks.at && line.fact.sender().and_then(|name| case.named(name)) == Some(by);
     let heard = before(led.leader).find(is_heard).unwrap_or(newer);
+    // It ran through a whole election that the leader didn't hear of.
+    let is_unheard = |line: &&Record| {
+        (asks.at..heard.at).contains(&line.at) && matches!(line.fact, Fact::Role { role: Role::Candidate, .. })
+    };
+    let missed = missed.or_else(|| unanswered(case, election)).or_else(|| before(by).filter(is_unheard).nth(1))?;
     // Some lines have only whole seconds.
     let least = SECOND / 4 + if asks.at.0 % SECOND == 0 { SECOND } else { 0 };
     let is_unwell = |line: &Record| matches!(line.fact, Fact::Starts | Fact::Late(_) | Fact::SlowDisk(_));
@@ -111,16 +115,6 @@ pub(super) fn bad_link<'a>(case: &Case<'a>, election: &Candidate<'a>) -> Option<
         checks: packets::CHECKS.map(str::to_owned).into(),
         ..Candidate::new(Fault::Blocked, Proof::Implied, text, [missed, asks]).on([by]).measuring(newer.at.0 - from.0)
     })
-}
-
-/// Returns the request for votes whose term reached the leader only after two further elections.
-fn overtaken<'a>(case: &Case<'a>, by: usize, newer: &Record) -> Option<&'a Record> {
-    let Fact::NewerTerm { term: Some(term), .. } = newer.fact else { return None };
-    let asks = |wanted: u64| {
-        let mut lines = case.server(by).between(newer.at.0 - NEAR, newer.at.0).iter();
-        lines.find(|line| matches!(line.fact, Fact::Asked { term, .. } if term == wanted))
-    };
-    asks(term.saturating_add(2)).and(asks(term))
 }
 
 /// Returns the line with which the server of this election asks for votes again, because the leader's refusal hasn't arrived.
@@ -144,14 +138,6 @@ fn unanswered<'a>(case: &Case<'a>, election: &Candidate<'_>) -> Option<&'a Recor
 /// Whether the server that forced this election still has its fault afterwards.
 pub(super) fn lasts(case: &Case<'_>, election: &Candidate<'_>) -> bool {
     repeats(case, election) || unanswered(case, election).is_some()
-}
-
-/// Whether the outage outlasts this election, and its later lines show lost packets.
-pub(super) fn is_outlasted(case: &Case<'_>, election: &Candidate<'_>, other: &Candidate<'_>) -> bool {
-    let (from, to) = case.trouble.times(case.cluster);
-    let settled = from.0 + 2 * case.cluster.notice().1;
-    (&election.fault, &other.fault, other.proof) == (&Fault::Disruptive, &Fault::Blocked, Proof::Shown)
-        && other.lines.iter().any(|line| (settled..to.0).contains(&line.at.0))
 }
 
 /// Whether the server of this election troubles another leader, too.

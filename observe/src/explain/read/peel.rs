@@ -135,7 +135,9 @@ fn wrapped(mut line: Line<'_>, envelope: Envelope) -> Line<'_> {
 /// Whether this is a line of a stack trace without an envelope. The log of a crash loop consists mostly of such lines.
 fn is_plain_frame(text: &str) -> bool {
     let is_name = |byte: &u8| byte.is_ascii_alphanumeric() || b"./_-@".contains(byte);
-    let after_name = |text: &str| text.bytes().find(|byte| !is_name(byte));
+    // grep writes `a.log-12-` before a line of context.
+    let ends_name = |pair: &&[u8]| !is_name(&pair[0]) || pair[0] == b'-' && pair[1].is_ascii_digit();
+    let after_name = |text: &str| text.as_bytes().windows(2).find(ends_name).map(|pair| pair[0]);
     match text.strip_prefix('\t') {
         Some(place) => after_name(place) == Some(b':') && ordinary::is_frame(place),
         None => after_name(text) == Some(b'(') && ordinary::is_frame(text),

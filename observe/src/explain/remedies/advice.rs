@@ -90,6 +90,23 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
             plan.say("Copy the data folder to another disk. Then repair or replace the disk, and keep the data.");
             start(plan);
         }
+        Fault::Blocked if cluster.manner == Some(Manner::Proxied) => {
+            let text = "Look for HTTP_PROXY and HTTPS_PROXY in the environment of each server. Add all members to NO_PROXY, and restart the servers.";
+            plan.run(&[], text, [sh("grep -iz _proxy /proc/PID/environ", &[])]);
+            plan.say(
+                "If these variables aren't set, look for a load balancer or a service mesh in front of Raft's port.",
+            );
+        }
+        Fault::Blocked if cluster.manner == Some(Manner::Closed) => {
+            plan.say(
+                "Look for a sidecar, a proxy or a firewall in front of Raft's port, and exclude this port from it.",
+            );
+            plan.say("If there is none, compare the TLS settings of all servers.");
+        }
+        Fault::Blocked if cluster.manner == Some(Manner::Forgotten) => {
+            plan.say("Look for a firewall, a NAT or a load balancer between the servers that restarted, or has dropped its connections.");
+            plan.say("If there is none, the link was probably down for a moment.");
+        }
         Fault::Blocked => {
             let port =
                 cluster.members.iter().find_map(|member| member.address.as_ref()?.rsplit_once(':')?.1.parse().ok());
@@ -147,6 +164,26 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
                 &["namei -l {}"],
             );
             start(plan);
+        }
+        Fault::NoProgram => {
+            let text = format!(
+                "On {who}, check that the program's file exists, is executable, and fits the processor. Otherwise install it again. Keep the data folder."
+            );
+            plan.run(&affected, text, [sh("ls -l PROGRAM", &[]), sh("file PROGRAM", &[])]);
+            start(plan);
+        }
+        Fault::FailsToStart => {
+            let text = format!(
+                "On {who}, correct the file, setting or service that the error names. Copy the data folder before you change anything in it."
+            );
+            plan.run(&affected, text, []);
+            start(plan);
+        }
+        Fault::NotListening => {
+            let text =
+                format!("On {who}, compare the address at which Raft listens with the one in the list of members.");
+            plan.run(&affected, text, [sh("ss -ltnp", &[])]);
+            plan.say("If they differ, correct the address to listen at, and restart the server. Otherwise, look for a firewall rule that rejects connections.");
         }
         Fault::BadSetting => {
             plan.run(

@@ -9,7 +9,7 @@ use crate::explain::incident::Settings;
 use crate::explain::systems::System;
 use crate::moment::SECOND;
 
-const FAULTS: [Fault; 38] = {
+const FAULTS: [Fault; 41] = {
     use Fault::*;
     [
         SlowDisk(3 * SECOND),
@@ -46,6 +46,9 @@ const FAULTS: [Fault; 38] = {
         NoMemory,
         NoDescriptors,
         NoThreads,
+        NoProgram,
+        FailsToStart,
+        NotListening,
         NoPorts,
         SlowDatabase,
         Planned,

@@ -1,0 +1,82 @@
+//! Servers that run again after a restart, ask for votes, and don't reach each other.
+
+use std::collections::BTreeSet;
+
+use super::case::Said;
+use super::packets::CHECKS;
+use super::{Candidate, Case, Proof};
+use crate::explain::fact::{Fact, Failure, Role};
+use crate::explain::fault::{Fault, Manner};
+use crate::explain::incident::Effect;
+use crate::explain::record::Record;
+use crate::explain::states::State;
+use crate::explain::words::message;
+use crate::moment::{Moment, SECOND};
+
+/// A failed connection to a server that ran at that time.
+struct Miss<'a> {
+    said: Said<'a>,
+    peer: usize,
+    why: Failure,
+    /// The line that shows that the peer ran.
+    asks: &'a Record,
+}
+
+/// Returns one candidate for each kind of error that keeps a majority apart.
+pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
+    let miss = |said: Said<'a>| {
+        let Fact::Unreachable { peer, why } = &said.1.fact else { return None };
+        let peer = case.named(peer).filter(|peer| *peer != said.0 && case.trouble.effect == Effect::NoLeader)?;
+        let asks = [said.1.at, said.1.until].into_iter().find_map(|at| asks_in_run(case, peer, at))?;
+        Some(Miss { said, peer, why: *why, asks })
+    };
+    let mut all = Vec::from_iter(case.during().filter_map(miss));
+    all.sort_by_key(|miss| miss.why);
+    all.chunk_by(|one, two| one.why == two.why).filter_map(|misses| candidate(case, misses)).collect()
+}
+
+/// Returns a request for votes from the run of a server that began in this outage, and is well under way at this time.
+fn asks_in_run<'a>(case: &Case<'a>, server: usize, at: Moment) -> Option<&'a Record> {
+    let spans = &case.cluster.history.spans[server];
+    let down = || spans.iter().filter(|span| span.state == State::Down);
+    let start =
+        down().rfind(|span| span.from <= at).filter(|span| span.to >= case.core.0 && span.to.0 + SECOND < at.0)?.to;
+    let end =
+        down().find(|span| span.from > at).map(|span| span.from).or(case.server(server).span.map(|span| span.1))?;
+    let mut lines = case.server(server).between(start.0, end.0).iter();
+    let is_whole = at.0 + SECOND < end.0 || end.0 + SECOND > case.cluster.span.1.0;
+    lines.find(|line| is_whole && matches!(line.fact, Fact::Role { role: Role::Candidate, .. }))
+}
+
+fn candidate<'a>(case: &Case<'a>, misses: &[Miss<'a>]) -> Option<Candidate<'a>> {
+    let servers = BTreeSet::from_iter(misses.iter().map(|miss| miss.peer));
+    if servers.len() < case.too_many() {
+        return None;
+    }
+    let (first, ran) = (&misses[0], format!("After their start, {} ran and asked for votes.", case.names(&servers)));
+    let (fault, proof, rest) = match first.why {
+        Failure::Refused | Failure::FromLoopback => (
+            Fault::NotListening,
+            Proof::Implied,
+            "But nobody reached Raft's port there. So they listen at another address than the others call, or a firewall rejects the connections.".to_owned(),
+        ),
+        Failure::Broken => (
+            Fault::Blocked,
+            Proof::Implied,
+            "But each connection to them was closed at once. So a proxy, a service mesh or a firewall ends them.".to_owned(),
+        ),
+        Failure::Other => (
+            Fault::Unknown,
+            Proof::Shown,
+            format!("But connections to them failed: “{}” Raftarium doesn't know this error, so read it first.", message(&first.said.1.text)),
+        ),
+        // A changed address leaves the same lines.
+        why if why.is_silent() => (Fault::Blocked, Proof::Hinted, "But packets to them were lost on the way.".to_owned()),
+        _ => return None,
+    };
+    let found = Vec::from_iter(misses.iter().map(|miss| miss.said));
+    let lines = misses.iter().flat_map(|miss| [miss.said.1, miss.asks]);
+    let mut candidate = Candidate::new(fault, proof, format!("{ran} {rest}"), lines).on(servers).check(CHECKS[0]);
+    candidate.manner = (first.why == Failure::Broken).then_some(Manner::Closed);
+    Some(candidate.marking(&found, |_| "reaches nobody".to_owned()))
+}
