@@ -44,6 +44,7 @@ const REPAIRS = [
   [/check that TLS is on|switch TLS on/, /^tls-switched-off/],
   [/the key belongs to the certificate/, /^(certificate-(other-key|binary)|key-(truncated|encrypted))/],
   [/install a certificate that has/, /^certificate-wrong-name/],
+  [/a NAT replaces/, /^peers-masqueraded/],
   [/certificates of the same authority/, /^(certificate-other-authority|authority-emptied)/],
   [/unless it has both key usages/, /^certificate-(server|client)-only/],
   [/^Install the same release/, /^older-release/],
@@ -64,6 +65,8 @@ let described = read(description);
 const servers = structuredClone(described.servers);
 /** The output of all commands so far. */
 let printed = "";
+/** The server whose data differ, once the hashes have shown it. */
+let odd = "";
 
 /**
  * @param {string} what
@@ -142,9 +145,12 @@ function fill(line, name) {
   /** @type {Record<string, string | undefined>} */
   const values = {
     CERT_FILE: "/var/lib/pki/peer.crt",
+    CLIENT_URL: Object.entries(servers).find(([other]) => other !== odd)?.[1].client_url,
+    DATA_DIR: "/var/lib/etcd",
     INITIAL_CLUSTER: last(/ETCD_INITIAL_CLUSTER="(.*)"/g),
     KEY_FILE: "/var/lib/pki/peer.key",
     MEMBER_ID: last(new RegExp(`^(\\w+), \\w+, ${name}, `, "gm")),
+    NAME: odd,
     OLD_IP: new URL(named(name).client_url).hostname,
     OLD_LISTEN_URL: named(name).peer_url.replace(/\/\/[^:]+/, "//0.0.0.0"),
     OLD_PEER_URL: named(name).peer_url,
@@ -177,6 +183,15 @@ async function repair(/** @type {string} */ text) {
   const faults = expected.faults.filter(({ kind, to }) => to === null && fits(kind));
   for (const { kind } of faults) await heal(kind);
   return faults.length > 0;
+}
+
+/** Returns the server whose hash no other one has. */
+function findOdd() {
+  const hashes = [...printed.matchAll(/^(http\S+), (\d+)/gm)];
+  const url = hashes.find(([, , hash]) => hashes.filter((other) => other[2] === hash).length === 1)?.[1];
+  const found = Object.entries(servers).find(([name, { client_url }]) => url === client_url || url?.includes(name));
+  if (!found) throw new Error("no hash differs");
+  return found[0];
 }
 
 async function carryOut(/** @type {Step} */ step) {
@@ -222,6 +237,7 @@ for (const cause of causes) {
       for (const server of Object.values(servers)) start(server, []);
       break;
     }
-    await carryOut(step);
+    if (step.text.startsWith("Choose the server whose hash differs")) odd = findOdd();
+    await carryOut(odd ? { ...step, text: step.text.replaceAll("ODD_SERVER", odd), server: odd } : step);
   }
 }

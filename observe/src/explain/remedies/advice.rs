@@ -127,6 +127,9 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
             if cluster.manner.is_none() {
                 plan.say(timeouts::PING);
             }
+            if is_etcd && !cluster.serves && cluster.manner.is_none() {
+                plan.say("Restart all servers, one at a time. Skip this if they have a leader again: etcd can wait for minutes on a dead connection.");
+            }
         }
         Fault::NameResolution | Fault::Misnamed => {
             let hosts = affected.iter().filter_map(|member| Word::new(member.address.as_ref()?.rsplit_once(':')?.0));
@@ -333,6 +336,9 @@ fn certificate(plan: &mut Plan<'_>, failure: Failure) {
         Failure::OtherName => {
             let text = format!("On {who}, install a certificate that has the server's own name and address in it.");
             plan.run(&affected, text, [show()]);
+            if plan.cluster.system == System::Etcd {
+                plan.say("If the address in the error belongs to no member, a NAT replaces the senders' addresses. Exclude Raft's traffic from it.");
+            }
         }
         Failure::KeyUsage => {
             let text = "Check the certificate of each server, and replace it unless it has both key usages, serverAuth and clientAuth. Each server is also a client of the others.";
