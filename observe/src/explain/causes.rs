@@ -280,7 +280,7 @@ impl<'a> Candidate<'a> {
     fn depth(&self) -> i32 {
         match self.fault {
             Fault::Unknown | Fault::Passed | Fault::Planned => 0,
-            // Something has answered in the servers' place.
+            // A firewall or a proxy has answered in the servers' place.
             Fault::Blocked if matches!(self.manner, Some(Manner::Rejected | Manner::Closed | Manner::Proxied)) => 2,
             Fault::Down | Fault::Blocked | Fault::Stalled(_) | Fault::Disruptive => 1,
             Fault::Sealed | Fault::TooManySealed | Fault::Latency(_) | Fault::NameResolution => 2,

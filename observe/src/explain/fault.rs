@@ -15,6 +15,8 @@ pub(crate) enum Fault {
     /// Committed writes wait for the database. Raft's timeouts play no part.
     SlowDatabase,
     DiskFull,
+    /// Vault can't write its audit log, and refuses each request.
+    AuditFull,
     DiskError,
     Quota,
     /// The leader stood still for this long.
@@ -80,7 +82,7 @@ impl Fault {
     pub(crate) fn code(&self) -> Code {
         match self {
             Self::SlowDisk(_) | Self::SlowDatabase => Code::SlowDisk,
-            Self::DiskFull => Code::DiskFull,
+            Self::DiskFull | Self::AuditFull => Code::DiskFull,
             Self::DiskError => Code::DiskError,
             Self::Quota => Code::Quota,
             Self::Stalled(_) => Code::LeaderStalled,
@@ -173,7 +175,7 @@ pub(crate) enum Manner {
     Rejected,
     /// A proxy answered in their place.
     Proxied,
-    /// Something closed each new connection to them.
+    /// Each new connection to them was closed at once.
     Closed,
     /// Their open connections died, and new ones worked.
     Forgotten,

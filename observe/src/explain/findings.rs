@@ -152,8 +152,7 @@ fn lasts_to_the_end(cluster: &Cluster, trouble: &Trouble, cause: &Candidate<'_>)
     // A needless election is an event.
     !matches!(cause.fault.code(), Code::NoFault | Code::NotInLog | Code::DisruptiveMember)
         // A slow disk or a starved program also looks like lost packets.
-        && (cause.fault != Fault::Blocked || cause.proof == Proof::Shown)
-        && (cause.manner != Some(Manner::Rejected) || cause.servers.iter().any(ends_alone))
+        && (cause.fault != Fault::Blocked || cause.proof == Proof::Shown && cause.servers.iter().any(ends_alone))
         && (trouble.to.is_none() || repeats || cause.servers.iter().any(stays_down))
 }
 
@@ -190,6 +189,9 @@ fn widened(cluster: &Cluster, trouble: Trouble, verdict: &Verdict<'_>, all: &[Tr
             to: end_of_quota(cluster, since.map(|since| since.best)),
             ..trouble
         },
+        (Fault::AuditFull, _) if !trouble.is_outage() => {
+            Trouble { effect: Effect::NoWrites, start: since, to: cause.lasts.and_then(|(_, to)| end(to)), ..trouble }
+        }
         // These faults leave a server in the cluster, where it answers heartbeats and stores nothing.
         (Fault::SlowDisk(_) | Fault::DiskFull | Fault::DiskError, Some((_, to)))
             if trouble.is_outage() && trouble.to.is_some_and(|known| known.0 + 3 * SECOND < to.0) =>
@@ -387,7 +389,8 @@ impl Writer<'_> {
             _ => None,
         };
         if let Some(flaw) = flaw {
-            let elections = if cluster.history.gaps.is_empty() { "There is no election in these logs." } else { "" };
+            let is_quiet = cluster.history.gaps.is_empty() && cluster.history.leaders.len() < 2;
+            let elections = if is_quiet { "There is no election in these logs." } else { "" };
             answer.text = [elections, &answer.text, &flaw]
                 .iter()
                 .filter(|part| !part.is_empty())

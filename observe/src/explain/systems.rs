@@ -60,6 +60,16 @@ pub(crate) fn ends_start(line: &str) -> bool {
     line.starts_with("==> ") || GIVES_UP.iter().any(|words| line.contains(words))
 }
 
+/// Whether this error of Vault is about its audit log.
+pub(crate) fn is_about_audit(line: &str) -> bool {
+    line.contains("audit")
+}
+
+/// Whether systemd reports the end of a program in this line. It also does so after a planned stop.
+pub(crate) fn is_from_systemd(line: &str) -> bool {
+    line.contains(".service: ")
+}
+
 /// Whether Go's runtime, or a logger at its highest level, ends the program with this line.
 pub(crate) fn is_panic(line: &str) -> bool {
     ["panic", "fatal error"].iter().any(|word| line.contains(word))
@@ -99,7 +109,7 @@ impl Facts {
             facts.setting("reads-free-pages", "");
         }
         let lacks_level = (line.form, line.level) == (Form::Bare, None);
-        if lacks_level && ordinary::is_frame(&line.written) {
+        if lacks_level && ordinary::is_in_crash(&line.written) {
             return facts;
         }
         match line.style {
@@ -119,7 +129,10 @@ impl Facts {
         let entry = catalogue::entry(line);
         // Vault also reports its seal when all is well.
         let says_little = entry.is_none_or(|entry| entry.meaning == Meaning::Sealed);
-        if (line.form, line.level) == (Form::Bare, Some(Level::Error)) && says_little {
+        if (line.form, line.level) == (Form::Bare, Some(Level::Error))
+            && says_little
+            && !facts.facts.contains(&Fact::Killed)
+        {
             facts.add(Fact::Complains);
         }
         let is_unknown =

@@ -19,6 +19,7 @@ fn an_error_without_a_level_is_listed_and_rules_out_that_nothing_is_wrong() {
         "runtime/cgo: pthread_create failed: Resource temporarily unavailable",
         "SIGILL: illegal instruction",
         "Aborted",
+        "exited with code 137",
         "Out of memory",
         "SIGSEGV: segmentation violation",
         "Segmentation fault (core dumped)",
@@ -87,12 +88,22 @@ fn stacks_prompts_and_notices_of_other_tools_are_no_faults() {
         "rip    0x474621",
         "root@a:~# journalctl -u etcd",
         "[root@a ~]# cat etcd.log",
+        "ops@mac ~ % kubectl logs etcd-a",
+        "➜  ~ docker compose up",
+        "[+] Running 3/3",
         "-- Journal begins at Wed 2026-12-30 01:00:00 UTC. --",
         "Stopping etcd.service - etcd - highly-available key value store...",
         "etcd.service: Deactivated successfully.",
     ] {
         assert!(with(line).cause.text.starts_with("Nothing is wrong"), "{line}");
     }
+}
+
+#[test]
+fn a_kill_after_a_rolling_restart_leaves_the_majority() {
+    let report = with("Out of memory: Killed process 102 (etcd)");
+    assert_eq!(report.cause.code, Code::OutOfResources);
+    assert!(!report.text().contains("no majority"), "{}", report.text());
 }
 
 #[test]

@@ -122,6 +122,7 @@ fn the_answer_names_the_servers_with_the_fault() {
         (44100, "can't run the program on prod-vault-d700 and prod-vault-cc42"),
         (44120, "New connections worked before the old ones timed out"),
         (44121, "started at the new address 172.17.0.1"),
+        (46106, "because a certificate is for another name or address"),
         (45123, "alder can't start: “error parsing Seal configuration"),
     ];
     for (seed, words) in cases {
@@ -152,6 +153,8 @@ fn an_unknown_line_of_a_stopped_server_leaves_the_cause_unproved() {
     };
     assert_eq!(with(""), (Code::NoMajority, Certainty::Proved));
     assert_eq!(with("the volume is detached"), (Code::NoMajority, Certainty::Likely));
+    assert_ne!(with("vault.service: Failed with result 'exit-code'.").0, Code::CannotStart);
+    assert_ne!(with("Killed").0, Code::CannotStart);
     assert_eq!(with("mounting the volume failed"), (Code::CannotStart, Certainty::Likely));
 }
 
@@ -164,6 +167,23 @@ fn servers_without_a_common_version_of_tls_are_told_so() {
     };
     let report = report(&Vec::from_iter(all.next().expect("a case").files.iter().map(rename)));
     assert!(report.cause.code == Code::Certificate && report.remedy.contains("cipher suites"), "{}", report.text());
+}
+
+#[test]
+fn failing_new_connections_rule_out_forgotten_ones() {
+    let report = with_seed(46114).report();
+    assert!(
+        !report.cause.text.contains("New connections worked") && report.remedy.contains("route"),
+        "{}",
+        report.text()
+    );
+}
+
+#[test]
+fn a_full_audit_log_is_an_outage_and_spares_raft() {
+    let report = recorded().iter().find(|case| case.kind() == "audit-disk-full").expect("a case").report();
+    assert!(report.cause.text.contains("audit log") && !report.remedy.contains("Raft"), "{}", report.text());
+    assert_eq!(report.main_incident().map(|main| main.effect), Some(Effect::NoWrites));
 }
 
 #[test]

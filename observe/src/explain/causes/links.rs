@@ -116,6 +116,8 @@ fn certificate<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let why = found.iter().filter_map(|said| failure(&said.1.fact)).min()?;
     let is_peer = |(me, record): &Said<'_>| match &record.fact {
         Fact::Unreachable { .. } => true,
+        // etcd compares a certificate with its sender's address only at Raft's port.
+        Fact::Refuses { why: Failure::OtherName, .. } if case.cluster.system == System::Etcd => true,
         Fact::Refuses { from, .. } => case.cluster.servers.at_host(from).is_some_and(|peer| peer != *me),
         _ => false,
     };

@@ -14,7 +14,7 @@ use crate::explain::incident::Effect;
 use crate::explain::record::Record;
 use crate::explain::servers::Server;
 use crate::explain::states::START;
-use crate::explain::systems::{ends_start, is_panic};
+use crate::explain::systems::{ends_start, is_from_systemd, is_panic};
 use crate::explain::words::message;
 use crate::moment::{Moment, SECOND};
 
@@ -103,7 +103,9 @@ fn is_at_start(server: &Server, error: &Record) -> bool {
     let mut facts = earlier.map(|line| &line.fact);
     let last = facts
         .find(|fact| matches!(fact, Fact::Starts | Fact::Stops | Fact::Sealed | Fact::Version(_) | Fact::Role { .. }));
-    !is_panic(&error.text) && (ends_start(&error.text) || last.is_some_and(|fact| !matches!(fact, Fact::Role { .. })))
+    !is_panic(&error.text)
+        && !is_from_systemd(&error.text)
+        && (ends_start(&error.text) || last.is_some_and(|fact| !matches!(fact, Fact::Role { .. })))
 }
 
 /// Returns the cause if a single server has lost its majority to a new voter, which never answered.
@@ -290,7 +292,13 @@ pub(super) fn also_down<'a>(case: &Case<'a>, first: &Candidate<'a>) -> Option<Ca
         let is_open = case.trouble.is_outage() && case.trouble.to.is_none() && absence.to.is_none();
         absence.away == Away::Silent && is_open && case.server(absence.server).has_log && !first.is_on_links()
     };
-    let is_away = |absence: &&Absence<'a>| (absence.is_down() || has_ended(absence)) && !is_explained(absence.server);
+    // Without an outage, a trouble can span many restarts.
+    let was_back = |absence: &Absence<'a>| {
+        !case.trouble.is_outage() && absence.to.zip(first.lasts).is_some_and(|(back, (since, _))| back < since)
+    };
+    let is_away = |absence: &&Absence<'a>| {
+        (absence.is_down() || has_ended(absence)) && !is_explained(absence.server) && !was_back(absence)
+    };
     let down: Vec<&Absence<'a>> = case.absent.iter().filter(is_away).collect();
     let is_alone = first.servers.len() >= case.too_many() || first.fault.code() == Code::NoMajority;
     if first.depth() == 0 || down.is_empty() || is_alone || first.servers.len() + down.len() < case.too_many() {

@@ -99,7 +99,8 @@ pub(super) fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         .find(|fact| matches!(fact, Fact::Late(time) | Fact::SlowDisk(time) if *time >= case.cluster.notice().0 / 2));
     let against = stalls.into_iter().filter(|said| proof < Proof::Shown || candidate.servers.contains(&said.0));
     let against: Vec<&Record> = against.map(|said| said.1).collect();
-    let is_forgotten = case.absent.iter().any(|absence| absence.away == Away::Awake && absence.has_dead_connection());
+    let is_forgotten = !case.around().any(|said| is_unconnected(&said))
+        && case.absent.iter().any(|absence| absence.away == Away::Awake && absence.has_dead_connection());
     if is_forgotten {
         candidate.text += " New connections worked before the old ones timed out.";
     }

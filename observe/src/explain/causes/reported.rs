@@ -9,7 +9,7 @@ use crate::explain::catalogue::Meaning;
 use crate::explain::fact::{Fact, Role};
 use crate::explain::fault::Fault;
 use crate::explain::record::Record;
-use crate::explain::systems::System;
+use crate::explain::systems::{System, is_about_audit};
 use crate::explain::twins::is_misdirected;
 use crate::explain::words::message;
 use crate::moment::SECOND;
@@ -174,6 +174,16 @@ fn reported<'a>(
         let candidate = Candidate::new(Fault::Unknown, Proof::Shown, text, [first]).on(servers);
         return Some(Candidate { checks: case.missing_logs(), ..candidate });
     }
+    let (fault, text) = match fault {
+        Fault::DiskFull if found.iter().all(|said| is_about_audit(&said.1.text)) => {
+            let (names, line) = (case.names(&servers), message(&first.text));
+            (
+                &Fault::AuditFull,
+                format!("The disk with the audit log of {names} is full, so Vault refuses requests: “{line}”"),
+            )
+        }
+        _ => (fault, text),
+    };
     let candidate = Candidate::new(fault.clone(), proof, text, found.iter().map(|said| said.1)).on(servers);
     Some(Candidate { hits_all: *fault == Fault::Quota, ..candidate.marking(&found, |_| (*label).to_owned()) })
 }

@@ -103,7 +103,7 @@ fn sealed<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
             && absence.own.first().is_some_and(|line| case.cluster.span.1.0 - line.at.0 < 2 * SECOND)
             && logs > sealed.len()
     };
-    // The outage goes on long after a short restart.
+    // A short restart doesn't explain a much longer outage.
     let end = case.trouble.times(case.cluster).1;
     let is_early = |absence: &&Absence<'a>| {
         case.trouble.is_outage() && absence.to.is_some_and(|to| end.0 - to.0 > (to.0 - absence.from.0).max(10 * SECOND))

@@ -68,7 +68,8 @@ impl Entries {
                 continues
             });
             for Entry { line, .. } in entries.iter_mut().filter(|entry| entry.line.level.is_none()) {
-                line.level = levels::complains(&line.written).then_some(Level::Error);
+                let is_error = !ordinary::is_in_crash(&line.written) && levels::complains(&line.written);
+                line.level = is_error.then_some(Level::Error);
             }
             mark_parts(entries);
             postpone_errors(entries);

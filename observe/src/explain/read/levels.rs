@@ -19,7 +19,7 @@ pub(super) const NOTICES: [&str; 11] = [
     "Newer",
 ];
 /// The words of an error, in small letters.
-const COMPLAINTS: [&str; 24] = [
+const COMPLAINTS: [&str; 25] = [
     "error",
     "fatal",
     "failed",
@@ -44,6 +44,7 @@ const COMPLAINTS: [&str; 24] = [
     "core dumped",
     "segmentation fault",
     "main process exited",
+    "exited with code 137",
 ];
 
 /// Returns the level of a panic, or of an error or warning that a program prints without its logger.

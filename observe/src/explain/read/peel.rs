@@ -61,7 +61,7 @@ impl Peeler {
         take: &mut dyn FnMut(Peeled<'a>),
     ) {
         let text = text.trim_start_matches('\u{feff}').trim_end();
-        let Some((start, found)) = (depth < DEPTH && !is_plain_frame(text)).then(|| forms::find(text)).flatten() else {
+        let Some((start, found)) = (depth < DEPTH && !is_plain_trace(text)).then(|| forms::find(text)).flatten() else {
             return take(Peeled::Bare(text.into(), outer.clone()));
         };
         let before = &text[..start];
@@ -105,7 +105,7 @@ impl Peeler {
 
     fn bare<'a>(&self, text: &'a str, outer: &Envelope) -> (Line<'a>, Option<Level>) {
         let learnt = self.shapes.iter().filter_map(|shape| like(text, shape)).max().unwrap_or(0);
-        if learnt == 0 && is_plain_frame(text) {
+        if learnt == 0 && is_plain_trace(text) {
             return (wrapped(forms::bare(text, outer.style), outer.clone()), outer.level);
         }
         let mut start = learnt.max(envelope::length(text));
@@ -133,14 +133,14 @@ fn wrapped(mut line: Line<'_>, envelope: Envelope) -> Line<'_> {
 }
 
 /// Whether this is a line of a stack trace without an envelope. The log of a crash loop consists mostly of such lines.
-fn is_plain_frame(text: &str) -> bool {
+fn is_plain_trace(text: &str) -> bool {
     let is_name = |byte: &u8| byte.is_ascii_alphanumeric() || b"./_-@".contains(byte);
     // grep writes `a.log-12-` before a line of context.
     let ends_name = |pair: &&[u8]| !is_name(&pair[0]) || pair[0] == b'-' && pair[1].is_ascii_digit();
     let after_name = |text: &str| text.as_bytes().windows(2).find(ends_name).map(|pair| pair[0]);
     match text.strip_prefix('\t') {
         Some(place) => after_name(place) == Some(b':') && ordinary::is_frame(place),
-        None => after_name(text) == Some(b'(') && ordinary::is_frame(text),
+        None => ordinary::is_dump(text) || after_name(text) == Some(b'(') && ordinary::is_frame(text),
     }
 }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::line::{Form, Line};
+use super::ordinary;
 use crate::explain::scan::split;
 use crate::explain::systems::System;
 
@@ -34,6 +35,9 @@ const SIGNS: [(&str, System); 18] = [
 
 /// Returns the program that a line shows.
 pub(super) fn of(line: &Line<'_>) -> Option<System> {
+    if line.form == Form::Bare && ordinary::is_dump(&line.written) {
+        return None;
+    }
     if line.form == Form::Bare {
         return SIGNS.iter().find(|(sign, _)| split(&line.written, sign).is_some()).map(|(_, system)| *system);
     }

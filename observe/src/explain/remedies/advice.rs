@@ -77,6 +77,15 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
             start(plan);
             plan.say("Give Raft's data its own volume, and watch its free space.");
         }
+        Fault::AuditFull => {
+            let text = format!(
+                "On {who}, free some space on the disk with the audit log. Move old parts of that log away, and send Vault SIGHUP."
+            );
+            plan.run(&affected, text, [sh("df -h AUDIT_DIR", &[])]);
+            plan.say(
+                "Rotate the audit log, and add a second audit device. Vault answers as long as one of them works.",
+            );
+        }
         Fault::DiskError => {
             plan.say("If the error is \"file too large\", raise the limit of file sizes (LimitFSIZE in systemd), and start the server. You are done then.");
             plan.run(

@@ -9,7 +9,7 @@ use crate::explain::incident::Settings;
 use crate::explain::systems::System;
 use crate::moment::SECOND;
 
-const FAULTS: [Fault; 41] = {
+const FAULTS: [Fault; 42] = {
     use Fault::*;
     [
         SlowDisk(3 * SECOND),
@@ -47,6 +47,7 @@ const FAULTS: [Fault; 41] = {
         NoDescriptors,
         NoThreads,
         NoProgram,
+        AuditFull,
         FailsToStart,
         NotListening,
         NoPorts,
