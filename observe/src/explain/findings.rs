@@ -108,6 +108,11 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
             writer.all_clear(harmless, disturbs, &warnings, doubts)
         }
     };
+    // "There is nothing to do" would contradict an answer that can't tell.
+    let harmless = main.map(|main| &mut incidents[main].causes[0]).filter(|cause| cause.code == Code::NoFault);
+    if let Some(cause) = harmless.filter(|_| answer.code != Code::NoFault) {
+        (cause.certainty, cause.steps) = (Certainty::Likely, Vec::new());
+    }
     Findings { incidents, warnings, answer, main }
 }
 

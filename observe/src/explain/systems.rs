@@ -62,7 +62,7 @@ pub(crate) fn ends_start(line: &str) -> bool {
 
 /// Whether this error of Vault is about its audit log.
 pub(crate) fn is_about_audit(line: &str) -> bool {
-    line.contains("audit")
+    line.contains("failed to audit ")
 }
 
 /// Whether systemd reports the end of a program in this line. It also does so after a planned stop.

@@ -21,6 +21,8 @@ fn an_error_without_a_level_is_listed_and_rules_out_that_nothing_is_wrong() {
         "Aborted",
         "exited with code 137",
         "Out of memory",
+        "server.go:42 failed to bind",
+        "os.Open(db): permission denied (13)",
         "SIGSEGV: segmentation violation",
         "Segmentation fault (core dumped)",
         "exec /usr/local/bin/etcd: exec format error",
@@ -58,6 +60,8 @@ fn an_unknown_line_is_listed_and_rules_out_that_nothing_is_wrong() {
         assert_eq!(group.map(|group| (group.level, group.explained)), Some((Level::Unknown, false)), "{line}");
         assert_eq!(report.cause.code, Code::NotInLog, "{line}");
         assert!(report.text().contains("UNKNOWN once on"), "{}", report.text());
+        let stop = &report.main_incident().expect("the restart").causes[0];
+        assert!(stop.certainty != Certainty::Proved && stop.steps.is_empty(), "{line}");
     }
 }
 

@@ -180,6 +180,22 @@ fn failing_new_connections_rule_out_forgotten_ones() {
 }
 
 #[test]
+fn a_folder_called_audit_is_no_audit_log() {
+    let mut all = recorded().iter().filter(|case| case.name.starts_with("etcd") && case.kind() == "disk-full");
+    let rename = |(name, bytes): &File| {
+        (name.clone(), String::from_utf8_lossy(bytes).replace("/var/lib/", "/audit/").into_bytes())
+    };
+    let cause = report(&Vec::from_iter(all.next().expect("a case").files.iter().map(rename))).cause;
+    assert!(cause.code == Code::DiskFull && !cause.text.contains("Vault"), "{}", cause.text);
+}
+
+#[test]
+fn the_picture_marks_the_whole_time_in_which_a_running_server_is_not_reached() {
+    let marks = &with_seed(45113).report().main_incident().expect("an outage").causes[0].marks;
+    assert!(marks.len() == 5 && marks.iter().all(|mark| mark.to.0 - mark.from.0 > 9_000_000), "{marks:?}");
+}
+
+#[test]
 fn a_full_audit_log_is_an_outage_and_spares_raft() {
     let report = recorded().iter().find(|case| case.kind() == "audit-disk-full").expect("a case").report();
     assert!(report.cause.text.contains("audit log") && !report.remedy.contains("Raft"), "{}", report.text());

@@ -119,6 +119,9 @@ fn rare_meetings_of_a_recording_and_a_form_keep_the_answer() {
         // A frequent line is exactly as wide as the screen.
         (2023, "a terminal that wraps", 17327),
         (2038, "a terminal that wraps", 5444),
+        // So is a call in a stack trace.
+        (7014, "a terminal that wraps", 2792),
+        (28011, "a terminal that wraps", 1823),
         // A fatal line follows such a line.
         (2087, "a terminal that wraps", 20438),
         // A rotated file has only a warning that any program could write.

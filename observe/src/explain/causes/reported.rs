@@ -154,8 +154,9 @@ fn reported<'a>(
         same_run.any(|record| matches!(record.fact, Fact::Healthy | Fact::Role { role: Role::Leader, .. }))
     };
     let may_stop = |said: &Said<'_>| *meaning == Meaning::Sealed && case.may_have_stopped(said.0);
-    // A sealed minority doesn't explain an outage.
-    let is_part = *meaning == Meaning::Sealed && case.trouble.is_outage() && servers.len() < case.too_many();
+    // If other servers run, the outage needs a missing majority, too.
+    let logs = case.cluster.servers.all.iter().filter(|server| server.has_log).count();
+    let is_part = *meaning == Meaning::Sealed && case.trouble.is_outage() && servers.len() < logs;
     let proof = match (ends && !is_part && !found.iter().all(may_stop) || is_grave, found.iter().all(works)) {
         (true, _) => Proof::Shown,
         (false, false) => Proof::Implied,

@@ -7,7 +7,7 @@ use super::packets::CHECKS;
 use super::{Candidate, Case, Proof};
 use crate::explain::fact::{Fact, Failure, Role};
 use crate::explain::fault::{Fault, Manner};
-use crate::explain::incident::Effect;
+use crate::explain::incident::{Effect, Mark};
 use crate::explain::record::Record;
 use crate::explain::states::State;
 use crate::explain::words::message;
@@ -74,9 +74,13 @@ fn candidate<'a>(case: &Case<'a>, misses: &[Miss<'a>]) -> Option<Candidate<'a>> 
         why if why.is_silent() => (Fault::Blocked, Proof::Hinted, "But packets to them were lost on the way.".to_owned()),
         _ => return None,
     };
-    let found = Vec::from_iter(misses.iter().map(|miss| miss.said));
+    let mark = |&server: &usize| {
+        let own = || misses.iter().filter(|miss| miss.peer == server);
+        let from = own().map(|miss| miss.asks.at.min(miss.said.1.at)).min()?;
+        Some(Mark { server, from, to: own().map(|miss| miss.said.1.until).max()?, label: "not reached".to_owned() })
+    };
+    let marks = servers.iter().filter_map(mark).collect();
     let lines = misses.iter().flat_map(|miss| [miss.said.1, miss.asks]);
-    let mut candidate = Candidate::new(fault, proof, format!("{ran} {rest}"), lines).on(servers).check(CHECKS[0]);
-    candidate.manner = (first.why == Failure::Broken).then_some(Manner::Closed);
-    Some(candidate.marking(&found, |_| "reaches nobody".to_owned()))
+    let candidate = Candidate::new(fault, proof, format!("{ran} {rest}"), lines).on(servers).check(CHECKS[0]);
+    Some(Candidate { marks, manner: (first.why == Failure::Broken).then_some(Manner::Closed), ..candidate })
 }

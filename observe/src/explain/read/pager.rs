@@ -77,7 +77,7 @@ fn columns(line: &[u8]) -> usize {
     })
 }
 
-/// Whether a row begins a line: with a program's form, with a time, or like the first row.
+/// Whether a row begins a line: with a program's form, with a time, like the first row, or as a place in a stack.
 fn begins(row: &Row, first: &Row) -> bool {
     let (text, first) = (String::from_utf8_lossy(&row.bytes), String::from_utf8_lossy(&first.bytes));
     let start: String = first.trim_start().chars().take(16).collect();
@@ -89,4 +89,5 @@ fn begins(row: &Row, first: &Row) -> bool {
         || forms::find(&text).is_some()
         || super::levels::grave(&text) == Some(Level::Fatal)
         || text.starts_with("==> ")
+        || text.starts_with([' ', '\t']) && super::ordinary::is_frame(text.trim())
 }
