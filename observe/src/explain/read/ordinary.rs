@@ -3,8 +3,7 @@
 use super::levels::NOTICES;
 
 /// The starts of further lines in a crash of Go.
-const IN_CRASH: [&str; 11] = [
-    "goroutine ",
+const IN_CRASH: [&str; 10] = [
     "created by ",
     "runtime stack:",
     "runtime: g ",
@@ -17,19 +16,20 @@ const IN_CRASH: [&str; 11] = [
     "-----",
 ];
 /// The starts of the lines that etcd prints after a wrong flag.
-const USAGE: [&str; 9] = [
+const USAGE: [&str; 10] = [
     "Usage:",
     "etcd [flags]",
     "etcd -",
     "etcd gateway",
     "etcd grpc-proxy",
     "Start an etcd server",
-    "Show the ",
+    "Show the version of etcd",
+    "Show the help information",
     "Run the stateless ",
     "Path to the server configuration file",
 ];
-/// The starts of the notices of journalctl, systemd, Docker Compose, Grafana, `script` and `nohup`.
-const TOOLS: [&str; 21] = [
+/// The starts of the notices of journalctl, Docker Compose, Grafana, `script` and `nohup`.
+const TOOLS: [&str; 15] = [
     "-- Logs begin at ",
     "-- Journal begins at ",
     "-- Boot ",
@@ -42,16 +42,12 @@ const TOOLS: [&str; 21] = [
     "Common labels: ",
     "Line limit: ",
     "Total bytes processed: ",
-    "Starting ",
-    "Started ",
-    "Stopping ",
-    "Stopped ",
-    "Reloading ",
-    "Reloaded ",
     "Script started on ",
     "Script done on ",
     "nohup: ignoring input",
 ];
+/// systemd writes these before the description of a unit, and ends the line with a full stop.
+const JOBS: [&str; 6] = ["Starting ", "Started ", "Stopping ", "Stopped ", "Reloading ", "Reloaded "];
 /// systemd writes these after the name of a unit that has ended as planned.
 const UNITS: [&str; 3] = ["Deactivated successfully.", "Succeeded.", "Consumed "];
 
@@ -61,6 +57,7 @@ pub(crate) fn is_ordinary(text: &str) -> bool {
         || starts(text, &["[signal SIG", "unexpected fault address "])
         || starts(text, &USAGE)
         || starts(text, &TOOLS)
+        || starts(text, &JOBS) && text.ends_with('.')
         || text.strip_prefix("==> ").is_some_and(|rest| starts(rest, &NOTICES))
         || text.split_once(".service: ").is_some_and(|(_, rest)| starts(rest, &UNITS))
         || is_prompt(text)
@@ -69,7 +66,8 @@ pub(crate) fn is_ordinary(text: &str) -> bool {
 
 /// Whether this is one of the lines with which Go shows its stacks and registers.
 pub(crate) fn is_in_crash(text: &str) -> bool {
-    is_dump(text) || starts(text, &IN_CRASH) || is_frame(text)
+    let is_header = text.strip_prefix("goroutine ").is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()));
+    is_header || is_dump(text) || starts(text, &IN_CRASH) || is_frame(text)
 }
 
 fn starts(text: &str, all: &[&str]) -> bool {
@@ -102,7 +100,7 @@ pub(super) fn is_dump(text: &str) -> bool {
 fn is_prompt(text: &str) -> bool {
     let names_user = text.split(' ').next().is_some_and(|word| word.contains('@'));
     let ends_prompt = |word: &str| word.ends_with(['$', '#']) || word == "%";
-    starts(text, &["$ ", "# ", "% ", "➜ ", "❯ ", "PS "]) || names_user && text.split(' ').take(3).any(ends_prompt)
+    starts(text, &["$ ", "% ", "➜ ", "❯ ", "PS "]) || names_user && text.split(' ').take(3).any(ends_prompt)
 }
 
 /// Whether this has the form of a row in a banner: `Cluster Address: https://a:8201`.

@@ -290,7 +290,7 @@ fn damage(cluster: &mut Cluster, victims: &[usize], file: &str) -> Result<Inject
     Ok(Injected::default().with("file", file))
 }
 
-/// Lets Vault's audit log fill a small disk of its own. Vault refuses each request that it can't audit.
+/// Puts Vault's audit log on a small disk, which soon is full. Vault refuses each request that it can't audit.
 pub(crate) fn fill_audit_disk(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     let mount = |cluster: &Cluster, server: usize, options: &str| {
         let script = format!("mkdir -p /var/lib/audit; mount -t tmpfs -o {options} audit /var/lib/audit");
