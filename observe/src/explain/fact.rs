@@ -358,6 +358,10 @@ impl Fact {
         }
     }
 
+    pub(crate) fn asks_for_votes(&self) -> bool {
+        matches!(self, Self::Role { role: Role::Candidate, .. })
+    }
+
     /// Returns the server from which a message arrived.
     pub(crate) fn sender(&self) -> Option<&Name> {
         match self {

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::explain::fact::{Fact, Failure, Name};
 use crate::explain::read::Log;
 use crate::explain::record::Record;
+use crate::explain::systems::Phrase;
 use crate::explain::twins;
 use crate::explain::warnings::Warnings;
 use crate::moment::{Moment, SECOND};
@@ -189,8 +190,7 @@ impl Servers {
                     _ => None,
                 }));
                 let is_peer = |record: &Record| {
-                    record.text.contains("ote granted")
-                        && matches!(&record.fact, Fact::Is(name) if asked.contains(name))
+                    record.has(Phrase::Vote) && matches!(&record.fact, Fact::Is(name) if asked.contains(name))
                 };
                 writer.records.all.retain(|record| !is_peer(record));
                 let own: Vec<Name> = writer

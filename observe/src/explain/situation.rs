@@ -8,6 +8,7 @@ use crate::explain::fault::{Fault, Health, Member, Situation};
 use crate::explain::record::Record;
 use crate::explain::servers::{Server, is_id};
 use crate::explain::states::State;
+use crate::explain::systems::Phrase;
 use crate::moment::{Moment, SECOND};
 
 /// Returns the situation for a cause. `serves` tells whether the cluster takes writes again.
@@ -60,7 +61,7 @@ pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situ
         let before = forced.and_then(|record| cluster.voters(Moment(record.at.0 - SECOND)));
         settings.voters = before.max(settings.voters).filter(|voters| *voters > 1);
     }
-    let is_alarm = |record: &&Record| record.fact == Fact::Says(Meaning::Diverged) && record.text.contains("alarm");
+    let is_alarm = |record: &&Record| record.fact == Fact::Says(Meaning::Diverged) && record.has(Phrase::Alarm);
     Situation {
         system: cluster.system,
         version: cluster.version(),

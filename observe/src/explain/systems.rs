@@ -2,8 +2,12 @@
 
 mod etcd;
 mod hashicorp;
+mod phrases;
 
 use std::fmt;
+
+use phrases::GIVES_UP;
+pub(crate) use phrases::Phrase;
 
 use crate::explain::catalogue::{self, Meaning};
 use crate::explain::fact::Fact;
@@ -51,29 +55,6 @@ impl fmt::Display for System {
 
 /// The names of their processes, as the kernel writes them.
 const PROCESSES: [&str; 7] = ["(etcd)", "(consul)", "(vault)", "(nomad)", "(rqlited)", "(k3s", "(k0s"];
-
-/// A program ends after these messages, although their level is lower.
-const GIVES_UP: [&str; 3] = ["Error starting agent", "failed to verify flags", "error verifying flags"];
-
-/// Whether a program writes this line only when its start fails.
-pub(crate) fn ends_start(line: &str) -> bool {
-    line.starts_with("==> ") || GIVES_UP.iter().any(|words| line.contains(words))
-}
-
-/// Whether this error of Vault is about its audit log.
-pub(crate) fn is_about_audit(line: &str) -> bool {
-    line.contains("failed to audit ")
-}
-
-/// Whether systemd reports the end of a program in this line. It also does so after a planned stop.
-pub(crate) fn is_from_systemd(line: &str) -> bool {
-    line.contains(".service: ")
-}
-
-/// Whether Go's runtime, or a logger at its highest level, ends the program with this line.
-pub(crate) fn is_panic(line: &str) -> bool {
-    ["panic", "fatal error"].iter().any(|word| line.contains(word))
-}
 
 /// The functions that read a database first.
 const OPENS_DATABASE: [&str; 4] = [
@@ -135,8 +116,7 @@ impl Facts {
         {
             facts.add(Fact::Complains);
         }
-        let is_unknown =
-            lacks_level && entry.is_none() && facts.facts.is_empty() && !ordinary::is_ordinary(&line.written);
+        let is_unknown = lacks_level && entry.is_none() && facts.facts.is_empty() && !ordinary::is_ordinary(line);
         facts.warning = (is_unknown || line.level >= Some(Level::Warning)).then(|| Key::of(line, entry));
         match entry.map(|entry| entry.meaning) {
             None | Some(Meaning::Harmless | Meaning::Transient | Meaning::Effect) => {}

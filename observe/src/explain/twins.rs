@@ -4,6 +4,7 @@ use crate::explain::catalogue::Meaning;
 use crate::explain::fact::{Fact, Name};
 use crate::explain::read::{Log, Writer};
 use crate::explain::record::Record;
+use crate::explain::systems::Phrase;
 use crate::moment::Moment;
 
 /// The time in which a server had one ID. Its lines can be in several rotated files.
@@ -17,7 +18,7 @@ struct Life {
 
 /// Whether a server got a message for another member.
 pub(crate) fn is_misdirected(record: &Record) -> bool {
-    record.fact == Fact::Says(Meaning::WrongAddress) && record.text.contains("mismatch")
+    record.fact == Fact::Says(Meaning::WrongAddress) && record.has(Phrase::Mismatch)
 }
 
 fn life(writer: &Writer, logs: &[Log]) -> Option<Life> {

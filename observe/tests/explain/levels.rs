@@ -54,6 +54,8 @@ fn an_unknown_line_is_listed_and_rules_out_that_nothing_is_wrong() {
         "disk is read-only",
         "# disk is read-only",
         "Stopping because the disk is read-only",
+        "Stopping because of the disk.",
+        "Started without a disk.",
         "Show the disk is gone",
         "Warning: the volume is detached",
         "level=error msg=full",
@@ -105,6 +107,43 @@ fn stacks_prompts_and_notices_of_other_tools_are_no_faults() {
     ] {
         assert!(with(line).cause.text.starts_with("Nothing is wrong"), "{line}");
     }
+}
+
+#[test]
+fn a_notice_without_a_unit_needs_the_tag_of_systemd() {
+    let is_listed = |tag: &str| {
+        let line = |tag: &str, text: &str| format!("Dec 30 22:47:00 a {tag}: {text}\n");
+        let mut files = with_seed(1200).files.clone();
+        let journal =
+            String::from_iter(String::from_utf8_lossy(&files[0].1).lines().map(|text| line("etcd[80]", text)));
+        files[0].1 = (line(tag, "Starting the key-value store...") + &journal).into_bytes();
+        report(&files).warnings.iter().any(|group| group.level == Level::Unknown)
+    };
+    assert_eq!(["systemd[1]", "systemd", "etcd[80]", "systemd-fsck[9]"].map(is_listed), [false, false, true, true]);
+}
+
+#[test]
+fn a_line_in_the_form_of_a_field_or_a_banner_is_listed_wherever_it_is() {
+    let (name, bytes) = &with_seed(1200).files[0];
+    let log = String::from_utf8_lossy(bytes);
+    let last = format!("{}\n", log.lines().last().expect("a line"));
+    for line in ["disk=gone", "Disk: gone", "* the disk is gone"] {
+        // The reader takes 20,000 lines, or 4 MB, at once.
+        for before in [String::new(), log.to_string() + &"---\n".repeat(20_000 - log.lines().count()), last.clone()] {
+            let report = report(&[(name.clone(), format!("{before}{line}\n{log}").into_bytes())]);
+            assert!(report.warnings.iter().any(|group| group.example.text == line), "{line}, {}", before.len());
+        }
+    }
+}
+
+#[test]
+fn a_message_of_several_lines_can_span_two_batches() {
+    let (name, bytes) = &with_seed(40103).files[0];
+    let log = String::from_utf8_lossy(bytes);
+    let line = log.lines().find(|line| line.contains("[INFO]")).expect("a line");
+    let report =
+        report(&[(name.clone(), (format!("{line}\n").repeat(20_000) + "  config=\n  | a\n" + &log).into_bytes())]);
+    assert!(report.warnings.iter().all(|group| group.level != Level::Unknown), "{}", report.text());
 }
 
 #[test]

@@ -4,7 +4,7 @@ use super::case::{Case, Said};
 use super::{downtime, naps};
 use crate::explain::fact::{Fact, Failure, Role};
 use crate::explain::record::Record;
-use crate::explain::systems::System;
+use crate::explain::systems::{Phrase, System};
 use crate::explain::troubles::LASTING;
 use crate::moment::{Moment, SECOND};
 
@@ -65,7 +65,7 @@ impl<'a> Absence<'a> {
     /// Whether its own log says why it was away. A start alone doesn't say that Vault stayed sealed.
     pub(super) fn is_shown(&self) -> bool {
         match self.away {
-            Away::Sealed => self.own.iter().any(|line| line.text.contains("sealed")),
+            Away::Sealed => self.own.iter().any(|line| line.has(Phrase::Seal)),
             away => matches!(away, Away::Stopped | Away::Vanished),
         }
     }
@@ -97,7 +97,7 @@ impl<'a> Absence<'a> {
             self.to.zip(self.own.first()).is_some_and(|(to, own)| line.at.0 - to.min(own.at).0 > LASTING)
         };
         let mut timeouts = self.fails(|why| why == Failure::Silent).map(|said| said.1);
-        timeouts.find(|line| line.text.contains("failed to heartbeat")).is_some_and(is_late)
+        timeouts.find(|line| line.has(Phrase::Heartbeat)).is_some_and(is_late)
     }
 
     /// Whether the host of a mute server still accepts connections.
@@ -105,7 +105,7 @@ impl<'a> Absence<'a> {
         // The streams of etcd are old connections, which also time out if the machine is off.
         let accepts = self
             .fails(|why| why == Failure::Silent)
-            .any(|said| !said.1.text.contains("stream") || said.1.until.0 - self.from.0 > DIAL)
+            .any(|said| !said.1.has(Phrase::Stream) || said.1.until.0 - self.from.0 > DIAL)
             && self.fails(|why| matches!(why, Failure::NoConnect | Failure::NoHost)).next().is_none();
         self.is_mute(case) && accepts
     }
@@ -122,7 +122,7 @@ impl<'a> Absence<'a> {
         });
         let (why, end) = failures.find(|(why, line)| match why {
             // etcd 3.4 also reports a lost connection after its own timeout.
-            Failure::Broken => ["EOF", "reset"].iter().any(|word| line.text.contains(word)),
+            Failure::Broken => line.has(Phrase::ClosedByPeer),
             _ => matches!(why, Failure::Refused | Failure::NoConnect | Failure::NoHost),
         })?;
         let is_late = end.at.0 - case.trouble.to?.0 > LASTING && end.at <= to;
@@ -335,6 +335,10 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
         (_, Some(wakes)) if wakes.at.0 - first.0 < soon / 2 || wakes.fact == Fact::Unsealed => return None,
         // New connections to it time out although it is at work.
         (_, Some(wakes)) if unconnected.is_some_and(|at| at.0 > wakes.at.0 + DIAL) => (Away::Awake, vec![wakes]),
+        // A stalled program still accepts connections.
+        (_, Some(wakes)) if refused.is_some_and(|at| at.0 > wakes.at.0 + DIAL) && restarts.is_none() => {
+            (Away::Awake, vec![wakes])
+        }
         // A running follower can be this quiet, because its timeout begins with the leader's last heartbeat.
         (_, Some(wakes))
             if !is_leader
@@ -371,8 +375,7 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
 
 /// Returns the time in which a server looked for a leader in vain, while the others had one.
 fn alone<'a>(case: &Case<'a>, server: usize) -> Option<Absence<'a>> {
-    let asks =
-        |(me, record): &Said<'a>| *me == server && matches!(record.fact, Fact::Role { role: Role::Candidate, .. });
+    let asks = |(me, record): &Said<'a>| *me == server && record.fact.asks_for_votes();
     let has_leader = |record: &&Record| {
         let led = case.cluster.history.before(record.at);
         led.is_some_and(|led| {
@@ -413,7 +416,7 @@ fn back(case: &Case<'_>, server: usize, first: Moment, missed: &[Said<'_>]) -> O
     let is_back = |(me, record): &(usize, &Record)| match &record.fact {
         Fact::Reachable(peer) => case.named(peer) == Some(server) || *me == server,
         // Until its own timeout, a follower still names the dead leader when it refuses a vote.
-        Fact::Follows { .. } if *me != server && record.text.contains("have a leader") => false,
+        Fact::Follows { .. } if *me != server && record.has(Phrase::HasLeader) => false,
         Fact::Got { peer, .. } | Fact::Follows { leader: peer, .. } if case.named(peer) == Some(server) => true,
         Fact::Follows { .. } | Fact::Role { role: Role::Leader, .. } => *me == server,
         _ => false,

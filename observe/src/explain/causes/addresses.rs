@@ -8,7 +8,7 @@ use crate::explain::fault::Fault;
 use crate::explain::incident::Mark;
 use crate::explain::record::Record;
 use crate::explain::servers::{is_any, is_local};
-use crate::explain::systems::System;
+use crate::explain::systems::{Phrase, System};
 use crate::explain::words::list;
 use crate::moment::{Moment, SECOND};
 
@@ -176,7 +176,7 @@ fn moved<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
                 && record.until > after.at
                 && matches!(&record.fact, Fact::Unreachable { peer, .. } if case.named(peer) == Some(me))
         });
-        let asks = |line: &Record| matches!(line.fact, Fact::Role { role: Role::Candidate, .. });
+        let asks = |line: &Record| line.fact.asks_for_votes();
         let is_in_vain =
             case.trouble.to.is_none() && server.between(after.at.0, case.core.1.0 - SECOND).iter().any(asks);
         let lasts =
@@ -222,7 +222,7 @@ fn misled<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 fn follows_itself<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     case.during().find_map(|(me, record)| {
         let Fact::Follows { leader, .. } = &record.fact else { return None };
-        if case.named(leader) != Some(me) || !record.text.contains("have a leader") {
+        if case.named(leader) != Some(me) || !record.has(Phrase::HasLeader) {
             return None;
         }
         let earlier = case.server(me).between(i64::MIN, record.at.0 - 1).iter();

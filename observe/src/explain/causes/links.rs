@@ -12,7 +12,7 @@ use crate::explain::fact::{Fact, Failure};
 use crate::explain::fault::{Fault, Manner};
 use crate::explain::incident::Mark;
 use crate::explain::record::Record;
-use crate::explain::systems::System;
+use crate::explain::systems::{Phrase, System};
 use crate::moment::SECOND;
 
 pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
@@ -61,9 +61,7 @@ fn owners(case: &Case<'_>, found: &[Said<'_>]) -> BTreeSet<usize> {
         Fact::Unreachable { why, .. } | Fact::Refuses { why, .. } => why.is_flaw().then_some(why),
         _ => None,
     };
-    let is_plain = |said: &&Said<'_>| {
-        ["not configured for TLS", "no certificates configured"].iter().any(|words| said.1.text.contains(words))
-    };
+    let is_plain = |said: &&Said<'_>| said.1.has(Phrase::NoTls);
     if found.iter().any(|said| is_plain(&said)) {
         return found.iter().filter(is_plain).map(|said| said.0).collect();
     }
@@ -74,7 +72,7 @@ fn owners(case: &Case<'_>, found: &[Said<'_>]) -> BTreeSet<usize> {
     }
     let named = refusals.iter().filter_map(|&(me, record)| peer(case, record).filter(|peer| *peer != me));
     // The owner hears of the refusal, even if the other end knows it only by an IP address.
-    let told = found.iter().filter(|said| said.1.text.contains("remote error: tls")).map(|said| said.0);
+    let told = found.iter().filter(|said| said.1.has(Phrase::RefusedByPeer)).map(|said| said.0);
     named.chain(told).collect()
 }
 

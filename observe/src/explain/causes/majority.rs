@@ -8,13 +8,13 @@ use super::stops::{about, launch, servers, together};
 use super::{Candidate, Case, Proof};
 use crate::explain::answer::Code;
 use crate::explain::catalogue::Meaning;
-use crate::explain::fact::{Fact, Failure, Role};
+use crate::explain::fact::{Fact, Failure};
 use crate::explain::fault::{Fault, Manner};
 use crate::explain::incident::Effect;
 use crate::explain::record::Record;
 use crate::explain::servers::Server;
 use crate::explain::states::START;
-use crate::explain::systems::{ends_start, is_from_systemd, is_panic};
+use crate::explain::systems::Phrase;
 use crate::explain::words::message;
 use crate::moment::{Moment, SECOND};
 
@@ -88,7 +88,7 @@ fn unknown_error<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<&'a Recor
     let end = absence.to.map_or(i64::MAX, |to| to.0);
     let lines = case.server(absence.server).between(absence.from.0 - SECOND, end);
     // A signal comes from outside.
-    let is_error = |line: &&Record| matches!(line.fact, Fact::Crashes | Fact::Complains) && !line.text.contains("SIG");
+    let is_error = |line: &&Record| matches!(line.fact, Fact::Crashes | Fact::Complains) && !line.has(Phrase::Signal);
     let is_known = lines.iter().any(|line| {
         // Vault seals at each stop.
         matches!(line.fact, Fact::Says(_) | Fact::NotHere(_) | Fact::Setting { key: "opens-database", .. })
@@ -103,9 +103,9 @@ fn is_at_start(server: &Server, error: &Record) -> bool {
     let mut facts = earlier.map(|line| &line.fact);
     let last = facts
         .find(|fact| matches!(fact, Fact::Starts | Fact::Stops | Fact::Sealed | Fact::Version(_) | Fact::Role { .. }));
-    !is_panic(&error.text)
-        && !is_from_systemd(&error.text)
-        && (ends_start(&error.text) || last.is_some_and(|fact| !matches!(fact, Fact::Role { .. })))
+    !error.has(Phrase::Panic)
+        && !error.has(Phrase::Unit)
+        && (error.has(Phrase::FailedStart) || last.is_some_and(|fact| !matches!(fact, Fact::Role { .. })))
 }
 
 /// Returns the cause if a single server has lost its majority to a new voter, which never answered.
@@ -149,7 +149,7 @@ fn proof<'a>(case: &Case<'a>, lost: &[&Absence<'a>], from: Moment, to: Option<Mo
     let is_in_vain = all_back.filter(|_| case.trouble.effect == Effect::NoLeader).is_some_and(|back| {
         lost.iter().all(|absence| {
             let mut lines = case.server(absence.server).between(back.0, end.0 - wait).iter();
-            lines.any(|line| matches!(line.fact, Fact::Role { role: Role::Candidate, .. }))
+            lines.any(|line| line.fact.asks_for_votes())
         })
     });
     // Without a line about a missing leader, the others may be only a part of the cluster.
@@ -167,7 +167,7 @@ fn proof<'a>(case: &Case<'a>, lost: &[&Absence<'a>], from: Moment, to: Option<Mo
         && (to.is_some() && case.trouble.to.is_some() || to.is_none() && end.0 - from.0 > 10 * SECOND);
     // If more logs go on than servers are left, some of them belong to the missed servers under other names.
     let asks = |said: &Said<'a>| {
-        matches!(said.1.fact, Fact::Role { role: Role::Candidate, .. })
+        said.1.fact.asks_for_votes()
             && said.1.at > from
             && to.is_none_or(|to| said.1.at < to)
             && lost.iter().all(|absence| absence.server != said.0)
@@ -191,7 +191,7 @@ fn proof<'a>(case: &Case<'a>, lost: &[&Absence<'a>], from: Moment, to: Option<Mo
     let is_late = lost.iter().all(|absence| {
         let since = case.trouble.start.map_or(i64::MAX, |start| start.latest.0).min(absence.from.0);
         let mut lines = case.server(absence.server).between(since, absence.from.0).iter();
-        let asks = lines.find(|line| matches!(line.fact, Fact::Role { role: Role::Candidate, .. }));
+        let asks = lines.find(|line| line.fact.asks_for_votes());
         absence.away == Away::Stopped && asks.is_some() && absence.from.0 - since > 10 * SECOND
     });
     // A stop without a time, at the end of a log, can have come after the outage.

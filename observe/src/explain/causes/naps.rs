@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use super::case::{Case, Said};
 use crate::explain::fact::{Denial, Fact, Failure, Role};
 use crate::explain::record::Record;
-use crate::explain::systems::System;
+use crate::explain::systems::{Phrase, System};
 use crate::moment::{Moment, SECOND};
 
 /// A server that wakes up reaches the others within this time.
@@ -77,7 +77,7 @@ fn overlong_lease<'a>(case: &Case<'a>, server: usize, leader: usize) -> Option<(
 /// Whether a majority gets the leader's refusals at the moment at which it steps down for lack of one.
 pub(super) fn is_heard(case: &Case<'_>, leader: usize, step: &Record) -> bool {
     let hears = |(me, line): &Said<'_>| {
-        *me != leader && (0..AT_ONCE / 2).contains(&(line.at.0 - step.at.0)) && line.text.contains("not the leader")
+        *me != leader && (0..AT_ONCE / 2).contains(&(line.at.0 - step.at.0)) && line.has(Phrase::NotLeader)
     };
     let witnesses: BTreeSet<usize> = case.during().filter(hears).map(|said| said.0).collect();
     step.fact == Fact::NoQuorum && witnesses.len() >= (case.voters() / 2).max(2)

@@ -9,6 +9,7 @@ use super::{Candidate, Case, Proof, naps};
 use crate::explain::fact::{Denial, Fact, Failure};
 use crate::explain::fault::{Fault, Manner};
 use crate::explain::record::Record;
+use crate::explain::systems::Phrase;
 use crate::moment::{Moment, SECOND};
 
 /// The checks that confirm lost packets.
@@ -114,10 +115,9 @@ pub(super) fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 
 /// Whether a connection fails at once, with another error than those of routes and firewalls.
 fn has_unknown_error(line: &Record) -> bool {
-    let is_rule = ["permission denied", "not permitted", "invalid argument", "cancel"]
-        .iter()
-        .any(|words| line.text.contains(words));
-    matches!(line.fact, Fact::Unreachable { why: Failure::Other, .. }) && line.text.contains("dial tcp") && !is_rule
+    matches!(line.fact, Fact::Unreachable { why: Failure::Other, .. })
+        && line.has(Phrase::Dial)
+        && !line.has(Phrase::Rule)
 }
 
 /// Returns how well one absence shows lost packets. `silent` are the requests to its server that timed out.
@@ -191,11 +191,7 @@ fn proof_of(case: &Case<'_>, absence: &Absence<'_>, silent: &[Said<'_>]) -> Opti
 /// machines that are off.
 fn is_new_and_alone(case: &Case<'_>) -> bool {
     let unreached = case.absent.iter().filter(|absence| absence.fails(Failure::is_silent).next().is_some());
-    // etcd ends its start by publishing its name.
-    let is_starting = |(_, line): Said<'_>| {
-        line.fact == Fact::Starts
-            || ["publish error", "failed to publish"].iter().any(|words| line.text.contains(words))
-    };
+    let is_starting = |(_, line): Said<'_>| line.fact == Fact::Starts || line.has(Phrase::Publish);
     unreached.count() > 1 && case.led.is_none() && case.around().any(is_starting)
 }
 
@@ -207,7 +203,7 @@ fn is_back_at_once(case: &Case<'_>, absence: &Absence<'_>, silent: &[Said<'_>]) 
 
 /// Whether only entries to this server time out, and it never misses its leader.
 fn only_entries_wait(absence: &Absence<'_>) -> bool {
-    absence.missed.iter().all(|said| said.1.text.contains("appendEntries"))
+    absence.missed.iter().all(|said| said.1.has(Phrase::Entries))
         && absence.own.iter().all(|line| matches!(line.fact, Fact::WriteFails(_)))
 }
 

@@ -1,4 +1,4 @@
-//! Servers that ask for votes while their port refuses connections. A program that has ended refuses them, too, but writes nothing.
+//! Servers that write lines while their port refuses connections. A program that has ended refuses them, too, but writes nothing.
 
 use std::collections::BTreeSet;
 
@@ -9,6 +9,7 @@ use crate::explain::fact::{Fact, Failure, Role};
 use crate::explain::fault::{Fault, Manner};
 use crate::explain::incident::Mark;
 use crate::explain::record::Record;
+use crate::explain::troubles::LASTING;
 use crate::moment::{Moment, SECOND};
 
 /// The evidence about one server.
@@ -24,8 +25,9 @@ pub(super) fn rejected<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let all = Vec::from_iter(awake.filter_map(|absence| rejection(case, absence)));
     let measured = all.iter().map(|one| one.mark.to.0 - one.mark.from.0).min()?;
     let servers = BTreeSet::from_iter(all.iter().map(|one| one.mark.server));
+    let asked = if all.iter().all(|one| one.lines[1].fact.asks_for_votes()) { " and asked for votes" } else { "" };
     let text = format!(
-        "{} ran and asked for votes, but connections to Raft's port there were refused. So a firewall or a proxy rejected them.",
+        "{} ran{asked}, but connections to Raft's port there were refused. So a firewall or a proxy rejected them.",
         case.names(&servers)
     );
     let proof = if all.iter().all(|one| one.had_leader) { Proof::Shown } else { Proof::Implied };
@@ -46,16 +48,18 @@ fn rejection<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<Rejection<'a>
     if server.span.is_none_or(|(begins, _)| begins.0 >= since) || own(since, last.0 + SECOND).any(restarts) {
         return None;
     }
-    let asks =
-        own(first.at.0, last.0 - SECOND).find(|line| matches!(line.fact, Fact::Role { role: Role::Candidate, .. }))?;
-    let had_leader = own(i64::MIN, asks.at.0).rev().take_while(|line| !restarts(line)).any(|line| {
+    // A follower whose own connections still work keeps its leader, and only its clients wait.
+    let waits = |line: &&Record| matches!(line.fact, Fact::WriteFails(_)) && line.until.0 - first.at.0 > LASTING;
+    let during = own(first.at.0, last.0 - SECOND);
+    let runs = during.clone().find(|line| line.fact.asks_for_votes()).or_else(|| during.clone().find(waits))?;
+    let had_leader = own(i64::MIN, runs.at.0).rev().take_while(|line| !restarts(line)).any(|line| {
         matches!(
             line.fact,
             Fact::Follows { .. } | Fact::Lost { leader: Some(_) } | Fact::Role { role: Role::Leader, .. }
         )
     });
     let mark = Mark { server: absence.server, from: first.at, to: last, label: "port rejected".to_owned() };
-    Some(Rejection { mark, lines: [first, asks], had_leader })
+    Some(Rejection { mark, lines: [first, runs], had_leader })
 }
 
 /// Returns the first refused connection to an absent server, and the time of the last one.

@@ -9,7 +9,7 @@ use crate::explain::catalogue::Meaning;
 use crate::explain::fact::{Fact, Role};
 use crate::explain::fault::Fault;
 use crate::explain::record::Record;
-use crate::explain::systems::{System, is_about_audit};
+use crate::explain::systems::{Phrase, System};
 use crate::explain::twins::is_misdirected;
 use crate::explain::words::message;
 use crate::moment::SECOND;
@@ -176,7 +176,7 @@ fn reported<'a>(
         return Some(Candidate { checks: case.missing_logs(), ..candidate });
     }
     let (fault, text) = match fault {
-        Fault::DiskFull if found.iter().all(|said| is_about_audit(&said.1.text)) => {
+        Fault::DiskFull if found.iter().all(|said| said.1.has(Phrase::Audit)) => {
             let (names, line) = (case.names(&servers), message(&first.text));
             (
                 &Fault::AuditFull,
@@ -196,7 +196,7 @@ fn unreadable<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         later.find(|line| matches!(line.fact, Fact::Setting { key, .. } if key == wanted))
     };
     let stack = |crash: Said<'a>| {
-        let is_outside = ["fatal error: fault", "out of range"].iter().any(|words| crash.1.text.contains(words));
+        let is_outside = crash.1.has(Phrase::OutOfBounds);
         let frame = below(crash, "opens-database").filter(|_| is_outside)?;
         Some((crash, below(crash, "reads-free-pages").unwrap_or(frame)))
     };

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::case::Said;
 use super::packets::CHECKS;
 use super::{Candidate, Case, Proof};
-use crate::explain::fact::{Fact, Failure, Role};
+use crate::explain::fact::{Fact, Failure};
 use crate::explain::fault::{Fault, Manner};
 use crate::explain::incident::{Effect, Mark};
 use crate::explain::record::Record;
@@ -45,7 +45,7 @@ fn asks_in_run<'a>(case: &Case<'a>, server: usize, at: Moment) -> Option<&'a Rec
         down().find(|span| span.from > at).map(|span| span.from).or(case.server(server).span.map(|span| span.1))?;
     let mut lines = case.server(server).between(start.0, end.0).iter();
     let is_whole = at.0 + SECOND < end.0 || end.0 + SECOND > case.cluster.span.1.0;
-    lines.find(|line| is_whole && matches!(line.fact, Fact::Role { role: Role::Candidate, .. }))
+    lines.find(|line| is_whole && line.fact.asks_for_votes())
 }
 
 fn candidate<'a>(case: &Case<'a>, misses: &[Miss<'a>]) -> Option<Candidate<'a>> {

@@ -32,7 +32,7 @@ fn disruptive<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let askers = Vec::from_iter(recent.filter_map(|said| case.named(said.1.fact.sender()?)));
     let has_asked = |server: &usize| {
         let mut lines = case.server(*server).between(case.led.map_or(i64::MIN, |led| led.from.0), newer.at.0).iter();
-        askers.contains(server) || lines.any(|line| matches!(line.fact, Fact::Role { role: Role::Candidate, .. }))
+        askers.contains(server) || lines.any(|line| line.fact.asks_for_votes())
     };
     let by = case.named(peer).filter(has_asked).or(askers.first().copied()).or(case.named(peer));
     let is_guess = by != case.named(peer) && askers.iter().any(|asker| Some(*asker) != by);
@@ -95,9 +95,7 @@ pub(super) fn bad_link<'a>(case: &Case<'a>, election: &Candidate<'a>) -> Option<
         |line: &&Record| line.at >= asks.at && line.fact.sender().and_then(|name| case.named(name)) == Some(by);
     let heard = before(led.leader).find(is_heard).unwrap_or(newer);
     // It ran through a whole election that the leader didn't hear of.
-    let is_unheard = |line: &&Record| {
-        (asks.at..heard.at).contains(&line.at) && matches!(line.fact, Fact::Role { role: Role::Candidate, .. })
-    };
+    let is_unheard = |line: &&Record| (asks.at..heard.at).contains(&line.at) && line.fact.asks_for_votes();
     let missed = missed.or_else(|| unanswered(case, election)).or_else(|| before(by).filter(is_unheard).nth(1))?;
     // Some lines have only whole seconds.
     let least = SECOND / 4 + if asks.at.0 % SECOND == 0 { SECOND } else { 0 };
@@ -130,7 +128,7 @@ fn unanswered<'a>(case: &Case<'a>, election: &Candidate<'_>) -> Option<&'a Recor
         line.fact.sender().is_some_and(|peer| case.named(peer) != Some(by)) || matches!(line.fact, Fact::Follows { .. })
     };
     let later = case.server(by).between(refusal.at.0 - SECOND, refusal.at.0 + NEAR).iter();
-    let asks = |line: &&Record| line.at > refusal.at && matches!(line.fact, Fact::Role { role: Role::Candidate, .. });
+    let asks = |line: &&Record| line.at > refusal.at && line.fact.asks_for_votes();
     // The first request can cross the answer.
     later.take_while(|line| !is_contact(line)).filter(asks).nth(1)
 }

@@ -11,7 +11,7 @@ use crate::explain::fact::{Fact, Failure, Role};
 use crate::explain::fault::Fault;
 use crate::explain::incident::{Effect, Mark};
 use crate::explain::record::Record;
-use crate::explain::systems::System;
+use crate::explain::systems::{Phrase, System};
 use crate::explain::words::length;
 use crate::moment::{Moment, SECOND};
 
@@ -83,7 +83,7 @@ fn slow_database<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 /// Whether the old leader asked for votes in this outage before it fell silent. Then its silence didn't begin the outage.
 fn ran_in_between(case: &Case<'_>, absence: &Absence<'_>) -> bool {
     let mut lines = case.server(absence.server).between(case.trouble.times(case.cluster).0.0, absence.from.0).iter();
-    lines.any(|line| matches!(line.fact, Fact::Role { role: Role::Candidate, .. }))
+    lines.any(|line| line.fact.asks_for_votes())
 }
 
 /// The leader's program stood still.
@@ -170,7 +170,7 @@ fn stalled<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 
 /// Whether nothing but a stall explains the silence of this leader.
 fn has_only_slept(case: &Case<'_>, absence: &Absence<'_>) -> bool {
-    let is_rejected = absence.fails(|why| why == Failure::Other).any(|said| said.1.text.contains("connect: "));
+    let is_rejected = absence.fails(|why| why == Failure::Other).any(|said| said.1.has(Phrase::Connect));
     // A new start begins in the old term.
     let is_other = |line: &&Record| match line.fact {
         Fact::Role { role: Role::Follower, term: Some(term) } => case.led.is_some_and(|led| led.term == Some(term)),

@@ -11,7 +11,7 @@ use crate::explain::fault::{Fault, Manner};
 use crate::explain::incident::Mark;
 use crate::explain::record::Record;
 use crate::explain::states::START;
-use crate::explain::systems::System;
+use crate::explain::systems::{Phrase, System};
 use crate::explain::words::{length, message};
 use crate::moment::{Moment, SECOND};
 
@@ -166,7 +166,7 @@ fn planned<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         // The next leader writes about the handover, too.
         (Some((server, line)), true) => {
             let before = case.cluster.history.before(Moment(line.at.0 - 1)).map(|led| led.leader);
-            let giver = if line.text.contains("received") {
+            let giver = if line.has(Phrase::GetsLeadership) {
                 before.filter(|old| old != server)
             } else {
                 before.or(Some(*server))
@@ -298,9 +298,7 @@ fn last_refusal<'a>(case: &Case<'a>, absence: &Absence<'a>, opened: i64) -> Opti
 /// Returns the first of a long row of requests for votes that didn't fail. So the server's port was open before its Raft ran.
 fn unrefused<'a>(case: &Case<'a>, absence: &Absence<'a>, opened: i64) -> Option<Said<'a>> {
     let is_meanwhile = |line: &Record| absence.from < line.at && line.at.0 < opened;
-    let mut asks = case
-        .during()
-        .filter(|said| is_meanwhile(said.1) && matches!(said.1.fact, Fact::Role { role: Role::Candidate, .. }));
+    let mut asks = case.during().filter(|said| is_meanwhile(said.1) && said.1.fact.asks_for_votes());
     let (witness, first) = asks.next().filter(|_| case.is_member(absence.server))?;
     let lasts = asks.any(|said| said.0 == witness && said.1.at.0 - first.at.0 > 2 * START);
     let fails = |(_, line): Said<'a>| {

@@ -9,11 +9,14 @@ use super::levels;
 use super::line::{Form, Level, Line, Style};
 use super::names;
 use super::ordinary;
-use super::peel::{Peeler, printable};
+use super::peel::{Peeled, Peeler, printable};
 use super::rows::{LONGEST, Row};
 use super::spread;
 use crate::explain::systems::VAULT_STARTS;
 use crate::moment::{Moment, SECOND, Stamp};
+
+/// The number of sources whose unfinished texts are remembered.
+const TAILS: usize = 256;
 
 /// A line with its place in the file.
 #[derive(Debug, Default)]
@@ -41,6 +44,15 @@ pub(super) struct Entries {
     /// The number of steps forwards in time minus those backwards. Exports begin with the newest line.
     forwards: i64,
     has_logged: bool,
+    /// How the last batch ended for each source.
+    tails: BTreeMap<Option<String>, Tail>,
+}
+
+/// The kinds of text that the next line of a source can continue.
+#[derive(Clone, Copy, Debug)]
+struct Tail {
+    in_banner: bool,
+    in_message: bool,
 }
 
 /// Returns the text of a row without colours.
@@ -71,13 +83,13 @@ impl Entries {
                 let is_error = !ordinary::is_in_crash(&line.written) && levels::complains(&line.written);
                 line.level = is_error.then_some(Level::Error);
             }
-            mark_parts(entries);
+            self.mark_parts(entries);
             postpone_errors(entries);
         }
         sources
     }
 
-    fn peel<'a>(&mut self, rows: &[Row], texts: &'a [Cow<'_, str>]) -> Vec<Entry<'a>> {
+    fn peel<'a, 'b>(&mut self, rows: &'b [Row], texts: &'a [Cow<'_, str>]) -> Vec<Entry<'a>> {
         let (pairs, none) = (Vec::from_iter(rows.iter().zip(texts)), Envelope::default());
         let mut parts = spread::in_parts(&pairs, |pairs| {
             let (mut peeled, mut new) = (Vec::with_capacity(pairs.len()), Vec::new());
@@ -89,11 +101,13 @@ impl Entries {
         });
         for (peeled, new) in &mut parts {
             self.peeler.learn(std::mem::take(new));
-            self.has_logged |= peeled.iter().any(|(_, line)| matches!(line, super::peel::Peeled::Line(_)));
+            self.has_logged |= peeled.iter().any(|(_, line)| matches!(line, Peeled::Line(_)));
         }
         let mut entries: Vec<Entry<'a>> = Vec::with_capacity(rows.len());
-        for (row, peeled) in parts.into_iter().flat_map(|(peeled, _)| peeled) {
-            let (mut line, level) = self.peeler.finish(peeled);
+        let finish = |(peeled, _): (Vec<(&'b Row, Peeled<'a>)>, _)| {
+            Vec::from_iter(peeled.into_iter().map(|(row, peeled)| (row, self.peeler.finish(peeled))))
+        };
+        for (row, (mut line, level)) in spread::each(parts, finish).into_iter().flatten() {
             if let Some(file) = line.written.strip_prefix("==> ").and_then(|text| text.strip_suffix(" <==")) {
                 self.heading = names::server(file);
                 continue;
@@ -118,6 +132,24 @@ impl Entries {
             }
         }
         entries
+    }
+
+    fn mark_parts(&mut self, entries: &mut [Entry<'_>]) {
+        let source = entries[0].line.source.as_deref().map(str::to_owned);
+        // A rotated file can begin in the middle of a text.
+        let first = &entries[0].line.written;
+        let at_start = Tail { in_banner: ordinary::is_known_row(first), in_message: ordinary::is_in_value(first) };
+        let mut tail = self.tails.remove(&source).unwrap_or(at_start);
+        for Entry { line, is_part, .. } in entries {
+            let (text, is_bare) = (&*line.written, line.form == Form::Bare);
+            let is_rest = tail.in_message && is_bare && (text.starts_with("* ") || ordinary::is_sequel(text));
+            tail.in_banner = text.starts_with("==> ") || tail.in_banner && (is_bare || text.contains("WARNING: "));
+            tail.in_message = is_rest || line.style == Style::HashiCorp && !is_bare;
+            *is_part = line.level.is_none() && (is_rest || tail.in_banner && ordinary::is_row(text));
+        }
+        if self.tails.len() < TAILS {
+            self.tails.insert(source, tail);
+        }
     }
 
     fn order(&mut self, entries: &mut [Entry<'_>]) {
@@ -200,18 +232,6 @@ fn append(first: &mut Line<'_>, next: &Line<'_>) {
         text.to_mut().push_str(&next.written);
     }
     first.is_cut |= next.is_cut;
-}
-
-fn mark_parts(entries: &mut [Entry<'_>]) {
-    // A file can begin in the middle of a banner or a message.
-    let (mut is_first, mut in_banner) = (true, true);
-    for Entry { line, is_part, .. } in entries {
-        let text = &*line.written;
-        is_first &= line.form == Form::Bare;
-        in_banner = text.starts_with("==> ") || in_banner && (line.form == Form::Bare || text.contains("WARNING: "));
-        let is_rest = || text.starts_with("* ") || ordinary::is_sequel(text);
-        *is_part = line.level.is_none() && (in_banner && ordinary::is_row(text) || is_first && is_rest());
-    }
 }
 
 /// Vault holds its first lines back. If its start fails, it prints the error, and only then these lines.

@@ -44,6 +44,8 @@ pub(super) struct Envelope {
     pub(super) level: Option<Level>,
     /// The style of the program that syslog names.
     pub(super) style: Style,
+    /// Whether syslog names systemd as the writer.
+    pub(super) is_from_systemd: bool,
     /// Whether the end of the line is missing.
     pub(super) is_cut: bool,
 }
@@ -85,6 +87,7 @@ impl Envelope {
                 if HASHICORP.iter().any(|name| word.starts_with(name)) {
                     envelope.style = Style::HashiCorp;
                 }
+                envelope.is_from_systemd = word.split(['[', ':']).next() == Some("systemd");
             } else {
                 let word = word.trim_matches(':');
                 let word = word.strip_prefix('[').map_or(word, |word| word.trim_end_matches(']'));
@@ -96,6 +99,7 @@ impl Envelope {
         let file = || names::server(file).filter(|name| is_name(name));
         let labels = labels.envelope();
         envelope.source = labels.source.or(own.filter(|name| name != "localhost")).or_else(file);
+        envelope.is_from_systemd |= labels.is_from_systemd;
         Self { stamp: envelope.stamp.or(labels.stamp), ..envelope }
     }
 
@@ -106,6 +110,7 @@ impl Envelope {
             stamp: outer.stamp.or(self.stamp),
             level: self.level.or(outer.level),
             style: if self.style == Style::Other { outer.style } else { self.style },
+            is_from_systemd: self.is_from_systemd || outer.is_from_systemd,
             is_cut: self.is_cut || outer.is_cut,
         }
     }
@@ -235,6 +240,7 @@ pub(super) struct Labels {
     time: Option<(usize, Stamp)>,
     level: Option<Level>,
     style: Style,
+    is_from_systemd: bool,
 }
 
 impl Labels {
@@ -268,6 +274,8 @@ impl Labels {
             self.level = value.parse().ok().and_then(|priority: usize| levels.get(priority).copied());
         } else if key == "SYSLOG_IDENTIFIER" && HASHICORP.iter().any(|name| value.starts_with(name)) {
             self.style = Style::HashiCorp;
+        } else if ["syslog_identifier", "identifier", "ident", "appname"].iter().any(is) {
+            self.is_from_systemd = value == "systemd";
         } else if key == "labels" && value.starts_with('{') {
             // Grafana's tables have all labels in one cell.
             let pairs = value.trim_matches(['{', '}']).split(',').filter_map(|pair| pair.split_once([':', '=']));
@@ -290,6 +298,7 @@ impl Labels {
             stamp: self.time.map(|(_, stamp)| stamp),
             level: self.level,
             style: self.style,
+            is_from_systemd: self.is_from_systemd,
             is_cut: false,
         }
     }

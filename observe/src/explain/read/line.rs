@@ -76,6 +76,8 @@ pub(crate) struct Line<'a> {
     pub(crate) fields: Fields<'a>,
     /// The whole line, as the program wrote it.
     pub(crate) written: Cow<'a, str>,
+    /// Whether the envelope names systemd as the writer.
+    pub(crate) is_from_systemd: bool,
     /// Whether its end is missing.
     pub(crate) is_cut: bool,
 }
@@ -130,6 +132,7 @@ impl<'a> Line<'a> {
             form: self.form,
             level: self.level,
             fields: self.fields.into_owned(),
+            is_from_systemd: self.is_from_systemd,
             is_cut: self.is_cut,
         }
     }

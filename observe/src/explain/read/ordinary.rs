@@ -1,6 +1,7 @@
 //! Knows the lines without a level that need no reader: stack traces, banners, and the notices of other tools.
 
 use super::levels::NOTICES;
+use super::line::{Level, Line};
 
 /// The starts of further lines in a crash of Go.
 const IN_CRASH: [&str; 10] = [
@@ -46,22 +47,58 @@ const TOOLS: [&str; 15] = [
     "Script done on ",
     "nohup: ignoring input",
 ];
+/// The starts of the rows in the banners of Consul, Vault and Nomad.
+const ROWS: [&str; 24] = [
+    "Administrative Namespace:",
+    "Advertise Addrs:",
+    "Api Address:",
+    "Bind Addrs:",
+    "Cgo:",
+    "Client:",
+    "Client Addr:",
+    "Cluster Addr:",
+    "Cluster Address:",
+    "Datacenter:",
+    "Encrypt:",
+    "Environment Variables:",
+    "Go Version:",
+    "Listener 1:",
+    "Log Level:",
+    "Mlock:",
+    "Node ID:",
+    "Node Id:",
+    "Node name:",
+    "Recovery Mode:",
+    "Region:",
+    "Server:",
+    "Storage:",
+    "Version:",
+];
 /// systemd writes these before the description of a unit, and ends the line with a full stop.
 const JOBS: [&str; 6] = ["Starting ", "Started ", "Stopping ", "Stopped ", "Reloading ", "Reloaded "];
 /// systemd writes these after the name of a unit that has ended as planned.
 const UNITS: [&str; 3] = ["Deactivated successfully.", "Succeeded.", "Consumed "];
 
 /// Whether a line without a level says nothing about a fault, or only continues a line that does.
-pub(crate) fn is_ordinary(text: &str) -> bool {
+pub(crate) fn is_ordinary(line: &Line<'_>) -> bool {
+    let text = &*line.written;
     is_in_crash(text)
         || starts(text, &["[signal SIG", "unexpected fault address "])
         || starts(text, &USAGE)
         || starts(text, &TOOLS)
-        || starts(text, &JOBS) && text.ends_with('.')
+        || is_job(line)
         || text.strip_prefix("==> ").is_some_and(|rest| starts(rest, &NOTICES))
         || text.split_once(".service: ").is_some_and(|(_, rest)| starts(rest, &UNITS))
         || is_prompt(text)
         || !text.contains(char::is_alphanumeric)
+}
+
+/// Whether systemd reports a start or a stop. Any program can write such a sentence, so it needs systemd's tag or a unit.
+fn is_job(line: &Line<'_>) -> bool {
+    let names_unit =
+        |rest: &str| rest.split(' ').next().is_some_and(|unit| unit.trim_end_matches('.').ends_with(".service"));
+    let rest = JOBS.iter().find_map(|start| line.written.strip_prefix(start));
+    rest.is_some_and(|rest| rest.ends_with('.') && (line.is_from_systemd || names_unit(rest)))
 }
 
 /// Whether this is one of the lines with which Go shows its stacks and registers.
@@ -106,7 +143,18 @@ fn is_prompt(text: &str) -> bool {
 /// Whether this has the form of a row in a banner: `Cluster Address: https://a:8201`.
 pub(super) fn is_row(text: &str) -> bool {
     let is_key = |key: &str| key.len() <= 30 && key.chars().all(|c| c.is_ascii_alphanumeric() || " -/".contains(c));
-    text.starts_with(|c: char| c.is_ascii_uppercase()) && text.split_once(':').is_some_and(|(key, _)| is_key(key))
+    text.starts_with(|c: char| c.is_ascii_uppercase())
+        && text.split_once(':').is_some_and(|(key, _)| is_key(key) && Level::read(key).is_none())
+}
+
+/// Whether a file that begins with this line begins in the middle of a banner.
+pub(super) fn is_known_row(text: &str) -> bool {
+    starts(text, &ROWS)
+}
+
+/// Whether a file that begins with this line begins in the middle of a value of hclog.
+pub(super) fn is_in_value(text: &str) -> bool {
+    text.starts_with('|') || text.ends_with('=') && is_sequel(text)
 }
 
 /// Whether this has the form of a further line of hclog: `error=`, and then `| text` for each line of the value.

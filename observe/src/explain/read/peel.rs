@@ -128,6 +128,7 @@ impl Peeler {
 fn wrapped(mut line: Line<'_>, envelope: Envelope) -> Line<'_> {
     line.source = line.source.or(envelope.source.map(Cow::Owned));
     line.outer = envelope.stamp.or(line.outer);
+    line.is_from_systemd |= envelope.is_from_systemd;
     line.is_cut |= envelope.is_cut;
     line
 }
