@@ -33,6 +33,10 @@ impl Api {
         self.request("POST", path, &body.to_string())
     }
 
+    pub(crate) fn delete(&self, path: &str) -> Result<Value> {
+        self.request("DELETE", path, "")
+    }
+
     fn request(&self, method: &str, path: &str, body: &str) -> Result<Value> {
         let Self { address, token, timeout } = self;
         let mut stream = TcpStream::connect_timeout(address, *timeout)?;

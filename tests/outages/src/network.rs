@@ -12,6 +12,8 @@ use tun_tap::{Iface, Mode};
 
 use crate::shell::sh;
 
+const TCP: u8 = 6;
+
 /// The quality of one direction between two servers.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Link {
@@ -22,13 +24,15 @@ pub(crate) struct Link {
     pub(crate) blocked_port: Option<u16>,
     /// Packets with more bytes are lost.
     pub(crate) mtu: Option<usize>,
+    /// The share of TCP packets whose data arrives changed, from 0 to 1.
+    pub(crate) corruption: f64,
 }
 
 impl Link {
-    pub(crate) const CUT: Self = Self { delay: Duration::ZERO, loss: 1.0, blocked_port: None, mtu: None };
+    pub(crate) const CUT: Self =
+        Self { delay: Duration::ZERO, loss: 1.0, blocked_port: None, mtu: None, corruption: 0.0 };
 
     fn blocks(self, packet: &[u8]) -> bool {
-        const TCP: u8 = 6;
         let header = usize::from(packet[0] & 0xf) * 4;
         let (Some(port), Some(ports)) = (self.blocked_port, packet.get(header..header + 4)) else { return false };
         packet[9] == TCP && [&ports[..2], &ports[2..]].contains(&port.to_be_bytes().as_slice())
@@ -91,10 +95,13 @@ impl Network {
         let mut random = fastrand::Rng::with_seed(seed + from as u64);
         let mut buffer = [0; 2048];
         while let Ok(length) = devices[from].recv(&mut buffer) {
-            let packet = &buffer[..length];
+            let packet = &mut buffer[..length];
             let Some((to, link)) = self.route(from, packet) else { continue };
             if random.f64() < link.loss || link.blocks(packet) || link.mtu.is_some_and(|mtu| length > mtu) {
                 continue;
+            }
+            if link.corruption > 0.0 && random.f64() < link.corruption {
+                corrupt(packet);
             }
             if link.delay.is_zero() {
                 _ = devices[to].send(packet);
@@ -110,6 +117,16 @@ impl Network {
         let routes = self.routes();
         let to = routes.addresses.iter().position(|address| address.octets() == target)?;
         Some((to, routes.links[from][to]))
+    }
+}
+
+/// Swaps the last two 16-bit words of a TCP packet's data. The checksum is a sum of such words, so it still fits.
+fn corrupt(packet: &mut [u8]) {
+    let header = usize::from(packet[0] & 0xf) * 4;
+    let Some(offset) = packet.get(header + 12).filter(|_| packet[9] == TCP) else { return };
+    let start = header + usize::from(offset >> 4) * 4;
+    if let Some(words) = packet.get_mut(start..).and_then(<[u8]>::last_chunk_mut::<4>) {
+        words.rotate_left(2);
     }
 }
 

@@ -260,3 +260,11 @@ pub(crate) fn deny_memory_lock(cluster: &mut Cluster, victims: &[usize]) -> Resu
     let injected = reconfigure(cluster, victims, &json!({"disable_mlock": false}))?;
     await_exit(cluster, victims).map(|()| injected)
 }
+
+/// Restarts the victims on a file system that can't lock files, as NFS without its lock service is.
+pub(crate) fn refuse_locks(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let strace = "strace -D -f -qq -o /dev/null -e trace=flock -e inject=flock:error=ENOLCK";
+    restart(cluster, victims, |cluster, victim| wrap(cluster, victim, strace))?;
+    await_exit(cluster, victims)?;
+    Ok(Injected::healed_by(|cluster, victims| restart(cluster, victims, unwrap)))
+}

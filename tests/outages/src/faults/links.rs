@@ -124,3 +124,11 @@ pub(crate) fn drop_large_packets(cluster: &mut Cluster, _: &[usize]) -> Result<I
     super::disk::write_ballast(cluster, 1)?;
     Ok(injected.with("mtu", mtu))
 }
+
+/// Changes the data of the victims' packets behind a valid checksum, as a faulty network card does. Only TLS notices.
+pub(crate) fn corrupt(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let corruption = cluster.between(0.4, 0.8);
+    let link = Link { corruption, ..Link::default() };
+    let is_hit = |from: &usize, to: &usize| victims.contains(from) || victims.contains(to);
+    Ok(change(cluster, link, is_hit).with("corruption", corruption))
+}

@@ -10,7 +10,7 @@ use anyhow::{Context, Result};
 use rustix::process::Signal;
 use serde_json::{Value, json};
 
-use super::{Injected, await_exit, disk, host};
+use super::{Injected, await_exit, disk, host, process};
 use crate::certificates::{self, Certificate};
 use crate::cluster::Cluster;
 use crate::plan::pick;
@@ -63,6 +63,13 @@ pub(crate) fn switch_off_tls(cluster: &mut Cluster, victims: &[usize]) -> Result
         }),
     };
     reconfigure(cluster, victims, &changes)
+}
+
+/// Restarts etcd with a hardening guide's ciphers. They all need RSA keys, and the certificates have elliptic ones.
+pub(crate) fn restrict_ciphers(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let ciphers = "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384";
+    // TLS 1.3 ignores the list.
+    reconfigure(cluster, victims, &json!({"cipher-suites": ciphers, "tls-max-version": "TLS1.2"}))
 }
 
 /// Restarts the victims without their certificate, as after a secret that wasn't mounted.
@@ -140,6 +147,42 @@ pub(crate) fn add_absent_member(cluster: &mut Cluster, _: &[usize]) -> Result<In
     let url = format!("{}://{}:2380", config::peer_scheme(cluster), cluster.plan.unused_address());
     retry(10.0, || cluster.api(0).post("/v3/cluster/member/add", &json!({"peerURLs": [url]})))?;
     Ok(Injected::default().with("url", url))
+}
+
+/// Switches off the first victim, and removes the healthy second one, as an operator does who mixes them up.
+pub(crate) fn remove_wrong_member(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let (dead, healthy) = (victims[0], victims[1]);
+    let leader = cluster.leader_among(&cluster.all())?;
+    let injected = process::switch_off(cluster, &[dead])?;
+    // etcd refuses the removal once it has noticed the loss, which takes five seconds.
+    cluster.pass(1.5)?;
+    cluster.note("remove", healthy);
+    // HashiCorp's Raft counts the new voters at once, so it can't confirm the removal.
+    let answer = request_removal(cluster, leader, healthy).err().map(|error| error.to_string());
+    let write = || cluster.system().write(&cluster.api(leader), "health", "1");
+    retry(10.0, || write().err().context("the leader still takes writes"))?;
+    let heal = move |cluster: &mut Cluster, _: &[usize]| injected.heal.map_or(Ok(()), |heal| heal(cluster, &[dead]));
+    Ok(Injected::healed_by(heal).with("removed", cluster.plan.names[healthy].clone()).with("error", answer))
+}
+
+fn request_removal(cluster: &Cluster, leader: usize, member: usize) -> Result<Value> {
+    let (api, name) = (cluster.api(leader), &cluster.plan.names[member]);
+    let by_id = |file: &str| {
+        let id = fs::read_to_string(format!("{}/{file}", cluster.servers[member].machine.data))?;
+        api.delete(&format!("/v1/operator/raft/peer?id={}", id.trim()))
+    };
+    match cluster.system() {
+        System::Etcd => api.post("/v3/cluster/member/remove", &json!({"ID": etcd::member_id(&cluster.api(member))?})),
+        System::Vault => api.post("/v1/sys/storage/raft/remove-peer", &json!({"server_id": name})),
+        System::Consul => by_id("node-id"),
+        System::Nomad => by_id("server/node-id"),
+    }
+}
+
+/// Restarts Consul as a client agent, as after a rollout of the clients' settings to all machines.
+pub(crate) fn start_as_client(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    // A client would otherwise announce that it leaves, when the repair stops it.
+    reconfigure(cluster, victims, &json!({"server": false, "bootstrap_expect": 0, "leave_on_terminate": false}))
 }
 
 /// Restarts the victims after a change of the names.

@@ -60,6 +60,8 @@ pub(crate) enum Need {
     HashChecks,
     Spare,
     OlderRelease,
+    /// etcd can limit the version of TLS, which it does since 3.5.8.
+    TlsVersions,
     /// The fault shows only after its end, so it always ends before the logs do.
     Healing,
 }
@@ -119,7 +121,9 @@ impl Scenario {
     }
 
     pub(crate) fn applies_to(&self, program: &Program, all: &[Program]) -> bool {
-        self.has_system(program.system) && (!self.needs(Need::OlderRelease) || program.older(all).is_some())
+        self.has_system(program.system)
+            && (!self.needs(Need::OlderRelease) || program.older(all).is_some())
+            && (!self.needs(Need::TlsVersions) || program.version >= [3, 5, 8])
     }
 
     fn has_system(&self, system: System) -> bool {

@@ -193,6 +193,11 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("key-unreadable", "cannot_start", Outage, Majority, host::close_key).only(WITH_CERTIFICATES).needs(&[Need::Tls]).also(&["certificate"]),
         kind("memory-lock-denied", "cannot_start", Outage, Majority, host::deny_memory_lock).only(&[Vault]).sizes(ANY_SIZE),
         kind("folder-deleted-while-running", "data_lost", Outage, Majority, disk::delete_while_running).only(&[Etcd]).needs(&[Need::Snapshots]),
+        kind("packets-corrupted", "network", Outage, Majority, links::corrupt).sizes(SEVERAL).needs(&[Need::Tls]),
+        kind("ciphers-unusable", "certificate", Outage, Majority, setup::restrict_ciphers).only(&[Etcd]).sizes(SEVERAL).needs(&[Need::Tls, Need::TlsVersions]),
+        kind("locks-unsupported", "cannot_start", Outage, Majority, host::refuse_locks).sizes(ANY_SIZE),
+        kind("wrong-member-removed", "no_majority", Outage, Followers, setup::remove_wrong_member).sizes(&[3]),
+        kind("started-as-clients", "no_majority", Outage, Majority, setup::start_as_client).only(&[Consul]),
     ]
 }
 
