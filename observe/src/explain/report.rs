@@ -198,7 +198,7 @@ pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
     let cluster = Cluster::new(servers, system);
     let findings::Findings { incidents, warnings, answer, main } = findings::find(&cluster, &names, &doubts);
     let gaps = troubles::gaps(&cluster).map(|(start, to)| Outage { from: start.map(|start| start.best), to });
-    let headline = overall(&incidents, main);
+    let headline = overall(&cluster, &incidents, main);
     Ok(Report {
         system: cluster.version().map_or_else(|| system.to_string(), |version| format!("{system} {version}")),
         headline,

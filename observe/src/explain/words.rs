@@ -1,8 +1,10 @@
 //! The small parts of sentences: lengths, lists, headlines, and the messages of lines.
 
 use crate::explain::cluster::Cluster;
+use crate::explain::fact::Fact;
 use crate::explain::incident::{Effect, Incident};
 use crate::explain::read::line::{Line, quoted};
+use crate::explain::record::Record;
 use crate::explain::states::{Span, State};
 use crate::explain::troubles::Trouble;
 use crate::moment::SECOND;
@@ -87,9 +89,11 @@ pub(crate) fn headline(cluster: &Cluster, trouble: &Trouble) -> String {
 }
 
 /// Returns the headline of a report. The `main` outage needn't be the longest, because it can have caused the others.
-pub(crate) fn overall(incidents: &[Incident], main: Option<usize>) -> String {
+pub(crate) fn overall(cluster: &Cluster, incidents: &[Incident], main: Option<usize>) -> String {
     let is_outage = |incident: &&Incident| incident.effect != Effect::SomeServers;
     let outages = incidents.iter().filter(is_outage).count();
+    let logs = Vec::from_iter(cluster.servers.all.iter().filter(|server| server.has_log));
+    let lacks_leader = |line: &Record| line.fact == Fact::NoLeader && line.until.0 - line.at.0 > 10 * SECOND;
     match main.map(|main| &incidents[main]).filter(is_outage) {
         Some(main) if outages > 1 => {
             let longest = incidents.iter().filter(is_outage).filter_map(|one| Some(one.to?.0 - one.from?.0)).max();
@@ -100,6 +104,9 @@ pub(crate) fn overall(incidents: &[Incident], main: Option<usize>) -> String {
         Some(main) => main.headline.clone(),
         None if outages > 0 => {
             format!("These logs show {}, and this fault", count(outages as u64, "outage", "outages"))
+        }
+        None if !logs.is_empty() && logs.iter().all(|server| server.records.iter().any(lacks_leader)) => {
+            "Requests found no leader, and these logs show no election".to_owned()
         }
         None => "These logs show no time without a leader".to_owned(),
     }

@@ -11,7 +11,7 @@ use crate::moment::{Moment, SECOND};
 /// An attempt to connect ends within this time.
 const DIAL: i64 = 11 * SECOND;
 /// HashiCorp's servers wait this long for an answer.
-const REQUEST: i64 = 10 * SECOND;
+pub(super) const REQUEST: i64 = 10 * SECOND;
 /// A leader's log that ends this long before the others wasn't just copied earlier.
 const LEADER_MUTE: i64 = 10 * SECOND;
 
@@ -165,6 +165,8 @@ pub(super) fn find<'a>(case: &Case<'a>) -> Vec<Absence<'a>> {
         .around()
         .filter(|(_, record)| matches!(record.fact, Fact::Late(time) if time >= case.cluster.notice().0 / 2));
     unfit.extend(stalls.map(|(me, record)| (me, record.since(), Moment(record.until.0 + SECOND / 2))));
+    let removed = case.removed_followers().into_iter();
+    unfit.extend(removed.map(|(me, record)| (me, Moment(record.at.0 - SECOND), case.cluster.span.1)));
     if !unfit.is_empty() {
         found = all.filter_map(|server| of(case, server, &unfit)).collect();
     }

@@ -181,7 +181,15 @@ fn moved<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
             case.trouble.to.is_none() && server.between(after.at.0, case.core.1.0 - SECOND).iter().any(asks);
         let lasts =
             case.trouble.is_outage() && (is_in_vain || case.core.1.0 - after.at.0 > 2 * case.cluster.notice().1);
-        if !is_registered && (fails.is_some() || lasts) {
+        // A leader can register such an address, and then calls itself.
+        let is_shared = !is_local(new) && !is_any(new) && case.during().any(|(other, line)| {
+            other != me
+                && matches!(&line.fact, Fact::Setting { key: own, value } if Some(*own) == key && plain(value) == *new)
+        });
+        if is_shared {
+            let text = format!("{} started at the new address {new}, which another server has, too.", server.label);
+            found.push((me, text, [*after, *before].into_iter().chain(None)));
+        } else if !is_registered && (fails.is_some() || lasts) {
             let text = format!("{} started at the new address {new}, and the others still call {old}.", server.label);
             found.push((me, text, [*after, *before].into_iter().chain(fails.map(|said| said.1))));
         }

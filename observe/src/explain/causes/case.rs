@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::absence::{self, Absence};
 use super::{Candidate, Proof};
+use crate::explain::catalogue::Meaning;
 use crate::explain::cluster::Cluster;
 use crate::explain::fact::Fact;
 use crate::explain::fault::Fault;
@@ -190,6 +191,14 @@ impl<'a> Case<'a> {
             .filter(|_| self.find(|fact| *fact == Fact::Forced).is_empty())
     }
 
+    /// Returns the lines in which followers learn of their removal during an outage.
+    pub(super) fn removed_followers(&self) -> Vec<Said<'a>> {
+        let mut found = self.find(|fact| *fact == Fact::Says(Meaning::Removed));
+        let is_forced = !self.find(|fact| *fact == Fact::Forced).is_empty();
+        found.retain(|said| self.trouble.is_outage() && !is_forced && self.leader().is_some_and(|led| led != said.0));
+        found
+    }
+
     /// Returns the time in which these faults, and the servers that were away, left no majority.
     pub(super) fn without_majority(&self, causes: &[Candidate<'_>]) -> Option<(Moment, Moment)> {
         let faults = causes
@@ -217,11 +226,16 @@ impl<'a> Case<'a> {
         }
         let mut lost = candidate.servers.clone();
         lost.extend(self.absent.iter().filter(|absence| absence.is_out()).map(|absence| absence.server));
+        // A removed server is no voter.
+        for (server, _) in self.removed_followers() {
+            lost.remove(&server);
+        }
+        let is_voter = candidate.servers.iter().any(|server| lost.contains(server));
         // Without a majority, the loss of the leader doesn't explain why nobody follows.
         let (from, to) = self.trouble.times(self.cluster);
         let is_election = to.0 - from.0 < 5 * self.cluster.notice().1;
         let hits_leader = self.leader().is_some_and(|leader| candidate.servers.contains(&leader));
-        !candidate.servers.is_empty() && lost.len() >= self.too_many() || hits_leader && is_election
+        is_voter && lost.len() >= self.too_many() || hits_leader && is_election
     }
 
     /// Whether the candidate is enough, or the logs show too little of the cluster to say that it isn't.

@@ -236,6 +236,17 @@ fn proxy<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 fn other_cluster<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let found = case.find(|fact| matches!(fact, Fact::OtherCluster(_) | Fact::Says(Meaning::OtherCluster)));
     found.first()?;
+    // A new key comes with a start.
+    let follows_start = |&(me, line): &Said<'a>| {
+        case.server(me).between(line.at.0 - 10 * SECOND, line.at.0).iter().any(|line| line.fact == Fact::Starts)
+    };
+    let is_shown = case.cluster.system == System::Etcd || found.iter().any(follows_start);
+    let (proof, doubt) = match found.iter().map(|said| u64::from(said.1.count)).sum() {
+        _ if is_shown => (Proof::Shown, ""),
+        // With a wrong key, each packet fails.
+        10.. => (Proof::Implied, ""),
+        _ => (Proof::Hinted, " Damaged packets leave the same lines."),
+    };
     let candidate = between(case, &found, BTreeSet::new(), "other cluster", |names| {
         let text = if case.cluster.system == System::Etcd {
             format!(
@@ -243,10 +254,10 @@ fn other_cluster<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
             )
         } else {
             format!(
-                "{names} and the others refuse each other as parts of different clusters. Usually their gossip keys differ."
+                "{names} and the others refuse each other as parts of different clusters. Usually their gossip keys differ.{doubt}"
             )
         };
-        Candidate::new(Fault::OtherCluster, Proof::Shown, text, found.iter().map(|said| said.1))
+        Candidate::new(Fault::OtherCluster, proof, text, found.iter().map(|said| said.1))
     });
     Some(candidate.check("the cluster ID and the list of members on each server"))
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::absence::{Absence, Away};
+use super::absence::{Absence, Away, REQUEST};
 use super::case::Said;
 use super::stops::{about, launch, servers, together};
 use super::{Candidate, Case, Proof};
@@ -14,13 +14,15 @@ use crate::explain::incident::Effect;
 use crate::explain::record::Record;
 use crate::explain::servers::Server;
 use crate::explain::states::START;
-use crate::explain::systems::Phrase;
+use crate::explain::systems::{Phrase, System};
+use crate::explain::troubles::LASTING;
 use crate::explain::words::message;
 use crate::moment::{Moment, SECOND};
 
 /// Returns the cause if the absent servers alone leave no majority.
 pub(super) fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
-    let mut out = together(case);
+    let (mut out, removed) = (together(case), case.removed_followers());
+    out.retain(|absence| removed.iter().all(|said| said.0 != absence.server));
     out.retain(|absence| {
         case.removal(absence.server).is_none() && (case.trouble.is_outage() || case.is_member(absence.server))
     });
@@ -57,6 +59,13 @@ pub(super) fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let fault = if sealed == lost.len() { Fault::TooManySealed } else { Fault::Down };
     let proof = proof(case, &lost, from, to);
     let mut candidate = about(case, &lost, fault, proof, sentence(case, &lost, from));
+    if let Some(&(server, line)) = removed.first() {
+        candidate.text += &format!(
+            " Somebody had removed {} from the cluster, so it has no vote until it joins again.",
+            case.label(server)
+        );
+        candidate.lines.push(line);
+    }
     // Then the missing majority is only a symptom, and another start would fail again.
     if let Some((server, error)) = lost.iter().find_map(|absence| Some((absence.server, unknown_error(case, absence)?)))
     {
@@ -76,11 +85,27 @@ pub(super) fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         let check = format!("the lines around this error in the log of {name}");
         return Some(candidate.check(check));
     }
+    let clients = Vec::from_iter(lost.iter().filter_map(|absence| Some((absence.server, as_client(case, absence)?))));
+    if clients.len() >= case.too_many() {
+        let names = case.names(&clients.iter().map(|said| said.0).collect());
+        candidate.text =
+            format!("Consul ran as a client on {names}. A client doesn't vote, so the servers had no majority.");
+        candidate.lines.extend(clients.iter().map(|said| said.1));
+        return Some(Candidate { manner: Some(Manner::AsClient), ..candidate });
+    }
     if proof < Proof::Shown {
         candidate.checks = case.missing_logs();
     }
     // A server that can't start tells nothing about the others.
     (case.voters().max(lost.len()) > 1 || case.knows_voters() || case.trouble.is_outage()).then_some(candidate)
+}
+
+/// Returns the line that shows that an absent server of Consul ran as a client.
+fn as_client<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<&'a Record> {
+    let is_client = |line: &&Record| matches!(line.fact, Fact::Setting { key: "client", .. });
+    let mut lines =
+        case.server(absence.server).between(i64::MIN, absence.to.map_or(i64::MAX, |to| to.0 - SECOND)).iter();
+    lines.rfind(|line| is_client(line) || matches!(line.fact, Fact::Role { .. })).filter(is_client)
 }
 
 /// Returns the error with which an absent server ended or failed to start, if no line gives it a meaning.
@@ -97,13 +122,13 @@ fn unknown_error<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<&'a Recor
     lines.iter().find(is_error).filter(|_| absence.is_down() && !is_known)
 }
 
-/// Whether this error ended a start before Raft ran. A panic says too little, because damaged data also causes one.
+/// Whether this error ended a start before Raft ran. Most panics say too little, because damaged data also causes one.
 fn is_at_start(server: &Server, error: &Record) -> bool {
     let earlier = server.between(i64::MIN, error.at.0).iter().rev().filter(|line| line.place != error.place);
     let mut facts = earlier.map(|line| &line.fact);
     let last = facts
         .find(|fact| matches!(fact, Fact::Starts | Fact::Stops | Fact::Sealed | Fact::Version(_) | Fact::Role { .. }));
-    !error.has(Phrase::Panic)
+    (!error.has(Phrase::Panic) || error.has(Phrase::OpensDatabase))
         && !error.has(Phrase::Unit)
         && (error.has(Phrase::FailedStart) || last.is_some_and(|fact| !matches!(fact, Fact::Role { .. })))
 }
@@ -202,8 +227,22 @@ fn proof<'a>(case: &Case<'a>, lost: &[&Absence<'a>], from: Moment, to: Option<Mo
             };
             absence.away == Away::Stopped && absence.own.first().is_some_and(is_last)
         });
+    // Dead connections look like stalled followers, until their requests time out.
+    let is_too_soon = case.cluster.system != System::Etcd
+        && case.trouble.to.is_none_or(|end| end.0 - from.0 < LASTING)
+        && lost.iter().all(|absence| absence.away == Away::Slept && case.leader() != Some(absence.server))
+        && case.cluster.span.1.0 - from.0 < REQUEST;
     let is_cure = is_late && to.is_some_and(|to| to.0 - from.0 < 10 * SECOND);
-    if is_cure || is_undated || is_early || is_in_vain || is_unseen || is_double || is_doubtful || is_starting {
+    if is_cure
+        || is_too_soon
+        || is_undated
+        || is_early
+        || is_in_vain
+        || is_unseen
+        || is_double
+        || is_doubtful
+        || is_starting
+    {
         Proof::Hinted
     } else if lost.iter().all(|absence| absence.is_shown()) && is_seen && !is_late {
         Proof::Shown

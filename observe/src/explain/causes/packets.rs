@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::absence::{Absence, Away};
 use super::case::Said;
 use super::links::between;
+use super::stops::together;
 use super::{Candidate, Case, Proof, naps};
 use crate::explain::fact::{Denial, Fact, Failure};
 use crate::explain::fault::{Fault, Manner};
@@ -144,6 +145,8 @@ fn proof_of(case: &Case<'_>, absence: &Absence<'_>, silent: &[Said<'_>]) -> Opti
         && !(0..case.cluster.servers.all.len()).any(|server| case.cluster.ends_alone(server));
     Some(match absence.away {
         Away::Awake if is_bystander && case.trouble.is_outage() => return None,
+        // Without a majority, every running server misses its leader.
+        Away::Awake if silent.is_empty() && lacks_majority(case) => Proof::Hinted,
         // A program that ends closes its connections, and its log can begin with the next start.
         Away::Awake if silent.is_empty() && begins_later => Proof::Hinted,
         Away::Awake if leader_slept && absence.missed.is_empty() => Proof::Hinted,
@@ -185,6 +188,11 @@ fn proof_of(case: &Case<'_>, absence: &Absence<'_>, silent: &[Said<'_>]) -> Opti
         Away::Silent if !silent.is_empty() || is_leader => Proof::Hinted,
         _ => return None,
     })
+}
+
+/// Whether the servers that didn't run are enough for the outage.
+fn lacks_majority(case: &Case<'_>) -> bool {
+    case.trouble.is_outage() && together(case).iter().filter(|absence| absence.is_down()).count() >= case.too_many()
 }
 
 /// Whether a server has reached none of several others since its start. A new cluster has closed ports more often than

@@ -44,6 +44,10 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
         Fault::BadTimeouts => timeouts::align(plan),
         Fault::Disruptive => timeouts::disruption(plan),
         Fault::Down if cluster.manner == Some(Manner::NeverJoined) => recovery::undo_addition(plan),
+        Fault::Down if cluster.manner == Some(Manner::AsClient) => {
+            plan.say(format!("On {who}, restore the settings of a server, and check that they have server = true."));
+            plan.say(format!("Restart {who} with the same data folder and address as before."));
+        }
         Fault::Down => down(plan),
         Fault::Certificate(failure) => certificate(plan, failure),
         Fault::SlowDisk(write) => {

@@ -22,6 +22,9 @@ pub(super) fn read(line: &Line<'_>, facts: &mut Facts) {
             rest = part;
         }
     }
+    if line.module == "agent.client.serf.lan" && line.text.starts_with("serf: EventMemberJoin") {
+        facts.setting("client", "");
+    }
     let _known = role(line, &text, facts)
         || votes(line, &text, facts)
         || replication(line, &text, facts)

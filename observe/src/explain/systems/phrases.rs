@@ -31,6 +31,8 @@ pub(crate) enum Phrase {
     NoTls,
     /// A server refuses a request, because it doesn't lead.
     NotLeader,
+    /// etcd can't open its database.
+    OpensDatabase,
     /// Go reads beyond the memory that it has.
     OutOfBounds,
     /// Go's runtime, or a logger at its highest level, ends the program.
@@ -72,6 +74,7 @@ impl Phrase {
             Self::Mismatch => &["mismatch"],
             Self::NoTls => &["not configured for TLS", "no certificates configured"],
             Self::NotLeader => &["not the leader"],
+            Self::OpensDatabase => &["failed to open database", "cannot open database"],
             Self::OutOfBounds => &["fatal error: fault", "out of range"],
             Self::Panic => &["panic", "fatal error"],
             Self::Publish => &["publish error", "failed to publish"],
