@@ -18,7 +18,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 const REPAIRS = [
   [/^Give Raft's data a fast disk/, /^slow-disk|^database-slow/],
   [/look for pauses of the virtual machine/, /frozen|starved/],
-  [/resume its machine or process/, /frozen|(majority|follower|all)-switched-off/],
+  [/resume its machine or process/, /frozen|(majority|follower|all)-switched-off|^wrong-member-removed/],
   [/free some space/, /disks?-full/],
   [/the volume has no inodes left/, /^(inodes-exhausted|disk-quota)/],
   [/raise the limit of file sizes/, /^file-size-limited/],
@@ -47,13 +47,16 @@ const REPAIRS = [
   [/a NAT replaces/, /^peers-masqueraded/],
   [/certificates of the same authority/, /^(certificate-other-authority|authority-emptied)/],
   [/unless it has both key usages/, /^certificate-(server|client)-only/],
+  [/^Compare the versions of TLS/, /^ciphers-unusable/],
+  [/faulty network card/, /^packets-corrupted/],
+  [/setting or service that the error names/, /^locks-unsupported/],
   [/^Install the same release/, /^older-release/],
   [/find the program that has the port/, /port-taken/],
   [/correct the setting that the error names/, /^(setting-invalid|timeouts-contradict|certificate-missing)/],
 ];
 /** Steps that change nothing here. */
 const REMARK =
-  /^(Another fault|Find |Look for |Check |Choose |Then run three|There is nothing|The cluster takes writes|If no majority|If there is none|If these variables|If you forced|If \S+ can run at|Next time|If a server should run but|If the alarm returns|Only a majority|In Kubernetes|Give Raft's data its own|Give the server its own|Set --initial-advertise-peer-urls|On .*, look for other programs)/;
+  /^(Another fault|Before a removed|Find |Look for |Check |Choose |Then run three|There is nothing|The cluster takes writes|If no majority|If there is none|If these variables|If you forced|If \S+ can run at|Next time|If a server should run but|If the alarm returns|Only a majority|In Kubernetes|Give Raft's data its own|Give the server its own|Set --initial-advertise-peer-urls|On .*, look for other programs)/;
 const PROCESS = /^(Stop|Start|Restart) (.+?)(?: with (--.+?))?(?:, one at a time)?\.(?: |$)/;
 
 const [recording = "", description = ""] = process.argv.slice(2);

@@ -113,7 +113,7 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
         || best.fault == Fault::Disruptive && second.as_ref().is_some_and(|second| second.fault == Fault::Blocked);
     all.retain(|other| link.is_none() || other.fault != Fault::Blocked || other.servers != best.servers);
     let second = second.or(link);
-    let least = if best.fault == Fault::Unknown { i32::MIN } else { score(case, &best) - CLOSE };
+    let least = if best.fault.code() == Code::NotInLog { i32::MIN } else { score(case, &best) - CLOSE };
     let rival = all.into_iter().find(|other| {
         let is_fault = !matches!(other.fault, Fault::Planned | Fault::Passed | Fault::Unknown);
         is_fault && other.fault.code() != best.fault.code() && other.against.is_empty() && score(case, other) >= least
@@ -280,8 +280,15 @@ impl<'a> Candidate<'a> {
     fn depth(&self) -> i32 {
         match self.fault {
             Fault::Unknown | Fault::Passed | Fault::Planned => 0,
-            // A firewall or a proxy has answered in the servers' place.
-            Fault::Blocked if matches!(self.manner, Some(Manner::Rejected | Manner::Closed | Manner::Proxied)) => 2,
+            // A firewall or a proxy has answered in the servers' place, or has changed their packets.
+            Fault::Blocked
+                if matches!(
+                    self.manner,
+                    Some(Manner::Rejected | Manner::Closed | Manner::Proxied | Manner::Damaged)
+                ) =>
+            {
+                2
+            }
             Fault::Down | Fault::Blocked | Fault::Stalled(_) | Fault::Disruptive => 1,
             Fault::Sealed | Fault::TooManySealed | Fault::Latency(_) | Fault::NameResolution => 2,
             // Any more exact fault explains these.

@@ -179,6 +179,8 @@ pub(crate) enum Manner {
     Proxied,
     /// Each new connection to them was closed at once.
     Closed,
+    /// Their packets were changed on the way.
+    Damaged,
     /// Their open connections died, and new ones worked.
     Forgotten,
 }

@@ -121,6 +121,8 @@ fn the_answer_names_the_servers_with_the_fault() {
         (53101, "can't start: “failed to open database: no locks available”"),
         (53112, "Consul ran as a client on prod-consul-54b2 and prod-consul-adb0"),
         (53064, "the new address 172.17.0.1:4647, which another server has, too"),
+        (54002, "were damaged on the way"),
+        (54106, "Somebody had removed node1"),
         (44024, "cp-a, cp-b and cp-d ran and asked for votes"),
         (42063, "Packets between etcd02 and the leader"),
         (46053, "Packets between infra1 and the leader"),

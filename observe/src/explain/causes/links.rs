@@ -16,10 +16,17 @@ use crate::explain::systems::{Phrase, System};
 use crate::moment::SECOND;
 
 pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
-    [rejected(case).or_else(|| blocked(case)), certificate(case), name(case), proxy(case), other_cluster(case)]
-        .into_iter()
-        .flatten()
-        .collect()
+    [
+        rejected(case).or_else(|| blocked(case)),
+        certificate(case),
+        name(case),
+        proxy(case),
+        damage(case),
+        other_cluster(case),
+    ]
+    .into_iter()
+    .flatten()
+    .collect()
 }
 
 /// Returns few servers that have an end of each broken link: the one server that is cut off, and not its many peers.
@@ -233,6 +240,18 @@ fn proxy<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 }
 
 /// Servers belong to different clusters.
+/// TLS finds damage that the weak checksum of TCP has missed.
+fn damage<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let mut found = case.find(|fact| matches!(fact, Fact::Unreachable { .. }));
+    found.retain(|said| said.1.has(Phrase::BadChecksum));
+    found.first()?;
+    let candidate = between(case, &found, BTreeSet::new(), "packets damaged", |names| {
+        let text = format!("Packets to or from {names} were damaged on the way, so TLS ended the connections.");
+        Candidate::new(Fault::Blocked, Proof::Implied, text, found.iter().map(|said| said.1))
+    });
+    Some(Candidate { manner: Some(Manner::Damaged), ..candidate.check("the errors of the network cards (ip -s link)") })
+}
+
 fn other_cluster<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let found = case.find(|fact| matches!(fact, Fact::OtherCluster(_) | Fact::Says(Meaning::OtherCluster)));
     found.first()?;

@@ -57,7 +57,10 @@ pub(super) fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         return None;
     }
     let fault = if sealed == lost.len() { Fault::TooManySealed } else { Fault::Down };
-    let proof = proof(case, &lost, from, to);
+    // A leader that steps down right after a removal shows that the remaining voters don't answer.
+    let is_deserted =
+        !removed.is_empty() && case.has_lost_quorum() && lost.iter().all(|absence| absence.away == Away::Silent);
+    let proof = proof(case, &lost, from, to).max(if is_deserted { Proof::Implied } else { Proof::Hinted });
     let mut candidate = about(case, &lost, fault, proof, sentence(case, &lost, from));
     if let Some(&(server, line)) = removed.first() {
         candidate.text += &format!(

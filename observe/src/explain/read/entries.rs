@@ -89,7 +89,7 @@ impl Entries {
         sources
     }
 
-    fn peel<'a, 'b>(&mut self, rows: &'b [Row], texts: &'a [Cow<'_, str>]) -> Vec<Entry<'a>> {
+    fn peel<'a>(&mut self, rows: &[Row], texts: &'a [Cow<'_, str>]) -> Vec<Entry<'a>> {
         let (pairs, none) = (Vec::from_iter(rows.iter().zip(texts)), Envelope::default());
         let mut parts = spread::in_parts(&pairs, |pairs| {
             let (mut peeled, mut new) = (Vec::with_capacity(pairs.len()), Vec::new());
@@ -104,10 +104,8 @@ impl Entries {
             self.has_logged |= peeled.iter().any(|(_, line)| matches!(line, Peeled::Line(_)));
         }
         let mut entries: Vec<Entry<'a>> = Vec::with_capacity(rows.len());
-        let finish = |(peeled, _): (Vec<(&'b Row, Peeled<'a>)>, _)| {
-            Vec::from_iter(peeled.into_iter().map(|(row, peeled)| (row, self.peeler.finish(peeled))))
-        };
-        for (row, (mut line, level)) in spread::each(parts, finish).into_iter().flatten() {
+        for (row, peeled) in parts.into_iter().flat_map(|(peeled, _)| peeled) {
+            let (mut line, level) = self.peeler.finish(peeled);
             if let Some(file) = line.written.strip_prefix("==> ").and_then(|text| text.strip_suffix(" <==")) {
                 self.heading = names::server(file);
                 continue;

@@ -1,7 +1,5 @@
 //! Spreads the work on a large batch of lines over several cores.
 
-use std::sync::Mutex;
-
 /// A part has at least this many items. Fewer aren't worth a thread.
 const PART_MIN: usize = 2_000;
 /// The rest of the work is done in order, so more threads would only wait.
@@ -13,25 +11,16 @@ pub(super) fn in_parts<'a, T: Sync, R: Send>(items: &'a [T], work: impl Fn(&'a [
         return vec![work(items)];
     }
     let cores = std::thread::available_parallelism().map_or(1, usize::from).min(THREADS_MAX);
-    each(items.chunks(items.len().div_ceil(cores).max(PART_MIN)).collect(), work)
-}
-
-/// Returns the results of `work` for these parts, in their order. Each further part gets a thread.
-pub(super) fn each<T: Send, R: Send>(parts: Vec<T>, work: impl Fn(T) -> R + Sync) -> Vec<R> {
-    // A part stays here if its thread can't start.
-    let parts = Vec::from_iter(parts.into_iter().map(|part| Mutex::new(Some(part))));
-    let run = |part: &Mutex<Option<T>>| part.lock().ok()?.take().map(&work);
-    if cfg!(target_family = "wasm") || parts.len() < 2 {
-        return parts.iter().filter_map(run).collect();
-    }
+    let (first, rest) = items.split_at(items.len().div_ceil(cores).max(PART_MIN));
     std::thread::scope(|scope| {
-        let start = |part| (part, std::thread::Builder::new().spawn_scoped(scope, move || run(part)));
-        let others: Vec<_> = parts[1..].iter().map(start).collect();
+        let work = &work;
+        let start = |part| (part, std::thread::Builder::new().spawn_scoped(scope, move || work(part)));
+        let others: Vec<_> = rest.chunks(first.len()).map(start).collect();
         let finished = others.into_iter().map(|(part, thread)| match thread {
             Ok(thread) => thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)),
-            Err(_) => run(part),
+            Err(_) => work(part),
         });
-        std::iter::once(run(&parts[0])).chain(finished).flatten().collect()
+        std::iter::once(work(first)).chain(finished).collect()
     })
 }
 

@@ -120,6 +120,10 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
             plan.say("Look for a firewall, a NAT or a load balancer between the servers that restarted, or has dropped its connections.");
             plan.say("If there is none, the link was probably down for a moment.");
         }
+        Fault::Blocked if cluster.manner == Some(Manner::Damaged) => {
+            let text = "Look for a faulty network card, cable or switch between the servers, and replace it. The offload of checksums can be faulty, too.";
+            plan.run(&[], text, [sh("ip -s link", &[])]);
+        }
         Fault::Blocked => {
             let port =
                 cluster.members.iter().find_map(|member| member.address.as_ref()?.rsplit_once(':')?.1.parse().ok());

@@ -66,7 +66,7 @@ pub(super) fn recover(plan: &mut Plan<'_>) {
                 plan.say("Check that no server ran with --force-new-cluster, which removes all others. If one did, stop here, and run raftarium explain with its log.");
             }
             if !has_majority {
-                return plan.say("Before a removed server can join again, the others need a leader.");
+                return plan.say("Before a removed server can join again, the others need a leader. Then run raftarium explain again.");
             }
         }
         Fault::EmptyMajority if cluster.left(&bad) > 0 => {

@@ -9,6 +9,8 @@ pub(crate) enum Phrase {
     Alarm,
     /// The error of Vault is about its audit log.
     Audit,
+    /// The checksum of TLS is wrong.
+    BadChecksum,
     /// The other end has closed the connection, and no timeout has.
     ClosedByPeer,
     /// The kernel gave the error while it connected.
@@ -63,6 +65,7 @@ impl Phrase {
         match self {
             Self::Alarm => &["alarm"],
             Self::Audit => &["failed to audit "],
+            Self::BadChecksum => &["tls: bad record MAC"],
             Self::ClosedByPeer => &["EOF", "reset"],
             Self::Connect => &["connect: "],
             Self::Dial => &["dial tcp"],
