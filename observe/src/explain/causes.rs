@@ -94,7 +94,7 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
         let is_new = other.fault.code() != best.fault.code() && other.against.is_empty();
         is_fault
             && is_new
-            && holds(other)
+            && (holds(other) || other.fault == Fault::Removed)
             && (!other.servers.is_subset(&best.servers)
                 || other.depth() > best.depth()
                 || other.fault == Fault::Disruptive)

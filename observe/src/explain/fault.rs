@@ -171,6 +171,8 @@ pub(crate) enum Manner {
     EndedAgain,
     /// They were added to a single server, and never answered.
     NeverJoined,
+    /// They were followers, and their leader went on.
+    BesideLeader,
     /// They ran as clients of Consul.
     AsClient,
     /// They ran, and their port refused connections.

@@ -403,8 +403,15 @@ impl Writer<'_> {
                 .collect::<Vec<_>>()
                 .join(" ");
             (answer.code, answer.certainty, answer.steps) = (Code::NotInLog, Certainty::Unknown, Vec::new());
-            answer.collect_next =
-                vec!["a write to the cluster, and the logs of all servers from the time of the trouble".to_owned()];
+            answer.collect_next = vec!["whether the cluster takes a write now".to_owned()];
+            if !missing.is_empty() || cluster.voters(cluster.span.1).is_none() {
+                answer.collect_next.push("the logs of all servers from the time of the trouble".to_owned());
+            }
+            if cluster.system != System::Etcd {
+                let disks =
+                    "the latency of the disks, first of all the leader's (iostat -x): a slow one leaves no line";
+                answer.collect_next.push(disks.to_owned());
+            }
             return answer;
         }
         let is_whole = missing.is_empty() && cluster.voters(cluster.span.1).is_some();

@@ -5,6 +5,7 @@ use crate::explain::fact::Fact;
 use crate::explain::incident::{Effect, Incident};
 use crate::explain::read::line::{Line, quoted};
 use crate::explain::record::Record;
+use crate::explain::servers::Server;
 use crate::explain::states::{Span, State};
 use crate::explain::troubles::Trouble;
 use crate::moment::SECOND;
@@ -93,6 +94,10 @@ pub(crate) fn overall(cluster: &Cluster, incidents: &[Incident], main: Option<us
     let is_outage = |incident: &&Incident| incident.effect != Effect::SomeServers;
     let outages = incidents.iter().filter(is_outage).count();
     let logs = Vec::from_iter(cluster.servers.all.iter().filter(|server| server.has_log));
+    let has_crashed = |server: &Server| {
+        let last = server.records.iter().rfind(|line| matches!(line.fact, Fact::Crashes | Fact::Role { .. }));
+        last.is_some_and(|line| line.fact == Fact::Crashes)
+    };
     let lacks_leader = |line: &Record| line.fact == Fact::NoLeader && line.until.0 - line.at.0 > 10 * SECOND;
     match main.map(|main| &incidents[main]).filter(is_outage) {
         Some(main) if outages > 1 => {
@@ -104,6 +109,12 @@ pub(crate) fn overall(cluster: &Cluster, incidents: &[Incident], main: Option<us
         Some(main) => main.headline.clone(),
         None if outages > 0 => {
             format!("These logs show {}, and this fault", count(outages as u64, "outage", "outages"))
+        }
+        None if !logs.is_empty()
+            && cluster.history.leaders.is_empty()
+            && logs.iter().all(|server| has_crashed(server)) =>
+        {
+            "These logs show no running server".to_owned()
         }
         None if !logs.is_empty() && logs.iter().all(|server| server.records.iter().any(lacks_leader)) => {
             "Requests found no leader, and these logs show no election".to_owned()

@@ -23,6 +23,21 @@ fn a_server_that_did_not_restart_has_not_lost_its_folder() {
 }
 
 #[test]
+fn servers_whose_handshakes_fail_do_run() {
+    let report = only(53123, "192.168.31.60.log");
+    let rival = report.main_incident().and_then(|outage| outage.rival.as_ref());
+    assert_eq!((report.cause.code, rival.map(|rival| rival.code)), (Code::NotInLog, Some(Code::Certificate)));
+}
+
+#[test]
+fn the_last_lines_of_a_server_that_cannot_start_deny_no_outage() {
+    let (name, bytes) = with_seed(2058).files.iter().find(|(name, _)| name == "cedar.log").expect("the log");
+    let lines = Vec::from_iter(bytes.split_inclusive(|byte| *byte == b'\n'));
+    let report = report(&[(name.clone(), lines[lines.len() - 2..].concat())]);
+    assert_eq!(report.headline, "These logs show no running server");
+}
+
+#[test]
 fn a_loss_soon_after_the_first_start_is_named() {
     let report = only(18108, "host2-consul.log");
     assert!(report.cause.text.contains("missed node3"), "{}", report.text());

@@ -27,6 +27,20 @@ fn reports(case: &Case) -> impl Iterator<Item = Report> {
 }
 
 #[test]
+fn a_server_that_was_removed_in_an_outage_joins_again() {
+    let steps = text(with_seed(53102).report());
+    assert!(steps.contains("On vault-2, join the cluster"), "{steps}");
+}
+
+#[test]
+fn a_slow_follower_needs_no_longer_timeout() {
+    for seed in [1118, 1218] {
+        let steps = text(with_seed(seed).report());
+        assert!(steps.contains("a fast disk") && !steps.contains("--election-timeout"), "{steps}");
+    }
+}
+
+#[test]
 fn a_forced_server_never_replaces_the_majority() {
     for case in of_kind("forced-cluster") {
         let victim = case.expected["faults"][0]["victims"][0].as_str();

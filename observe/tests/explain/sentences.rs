@@ -123,6 +123,8 @@ fn the_answer_names_the_servers_with_the_fault() {
         (53064, "the new address 172.17.0.1:4647, which another server has, too"),
         (54002, "were damaged on the way"),
         (54106, "Somebody had removed node1"),
+        (1118, "3 writes to the disk of prod-etcd-1da1 were slow"),
+        (1136, "Packets to or from node3, node2 and node1"),
         (44024, "cp-a, cp-b and cp-d ran and asked for votes"),
         (42063, "Packets between etcd02 and the leader"),
         (46053, "Packets between infra1 and the leader"),

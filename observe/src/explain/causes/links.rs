@@ -31,6 +31,14 @@ pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
 
 /// Returns few servers that have an end of each broken link: the one server that is cut off, and not its many peers.
 fn culprits(case: &Case<'_>, mut links: BTreeSet<(usize, usize)>) -> BTreeSet<usize> {
+    let all: BTreeSet<usize> = links.iter().flat_map(|&(one, two)| [one, two]).collect();
+    let pairs = BTreeSet::from_iter(
+        links.iter().filter(|(one, two)| one != two).map(|&(one, two)| (one.min(two), one.max(two))),
+    );
+    // If each link fails, nothing tells which servers are to blame.
+    if all.len() > 2 && pairs.len() == all.len() * (all.len() - 1) / 2 {
+        return all;
+    }
     let mut found = BTreeSet::new();
     loop {
         let ends: BTreeSet<usize> = links.iter().flat_map(|&(one, two)| [one, two]).collect();

@@ -235,8 +235,17 @@ fn proof<'a>(case: &Case<'a>, lost: &[&Absence<'a>], from: Moment, to: Option<Mo
         && case.trouble.to.is_none_or(|end| end.0 - from.0 < LASTING)
         && lost.iter().all(|absence| absence.away == Away::Slept && case.leader() != Some(absence.server))
         && case.cluster.span.1.0 - from.0 < REQUEST;
+    // Only running programs take part in a handshake of TLS.
+    let refused =
+        lost.iter().flat_map(|absence| absence.fails(|why| why == Failure::Refused)).map(|said| said.1.until).max();
+    let shakes = |(_, line): Said<'a>| {
+        matches!(line.fact, Fact::Refuses { why, .. } | Fact::Unreachable { why, .. } if why.is_certificate())
+            && refused.is_some_and(|last| line.at > last && line.until.0 - last.0 > LASTING)
+    };
+    let is_back = lost.iter().all(|absence| absence.away == Away::Refuses) && case.during().any(shakes);
     let is_cure = is_late && to.is_some_and(|to| to.0 - from.0 < 10 * SECOND);
-    if is_cure
+    if is_back
+        || is_cure
         || is_too_soon
         || is_undated
         || is_early

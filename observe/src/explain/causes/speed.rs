@@ -8,7 +8,7 @@ use super::naps::TOGETHER;
 use super::{Candidate, Case, Proof};
 use crate::explain::catalogue::Meaning;
 use crate::explain::fact::{Fact, Failure, Role};
-use crate::explain::fault::Fault;
+use crate::explain::fault::{Fault, Manner};
 use crate::explain::incident::{Effect, Mark};
 use crate::explain::record::Record;
 use crate::explain::systems::{Phrase, System};
@@ -45,7 +45,11 @@ fn slow_disk<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         (true, false) => " A server answers the leader, and votes, only after its write.",
         (false, _) => "",
     };
-    let text = format!("One write to the disk of {names} took {time}.{effect}");
+    let timed = found.iter().filter(|said| said.1.fact.duration().is_some());
+    let text = match timed.map(|said| u64::from(said.1.count)).sum::<u64>() {
+        count @ 2.. => format!("{count} writes to the disk of {names} were slow. The longest took {time}.{effect}"),
+        _ => format!("One write to the disk of {names} took {time}.{effect}"),
+    };
     // A frozen program also measures a long write, but only one, and its timers are late by the same time.
     let proof = if took.is_some() { Proof::Shown } else { Proof::Implied };
     let lines = found.iter().map(|said| said.1);
@@ -55,7 +59,8 @@ fn slow_disk<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     };
     let candidate =
         candidate.marking(&found, label).check(format!("the latency of the disk of {names} at that time (iostat -x)"));
-    Some(Candidate { measured: took, ..candidate })
+    let manner = (!case.trouble.is_outage() && !has_leader).then_some(Manner::BesideLeader);
+    Some(Candidate { measured: took, manner, ..candidate })
 }
 
 /// Committed writes wait for the database, while Raft's log is quick.

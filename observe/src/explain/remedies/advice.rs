@@ -57,7 +57,9 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
             if is_etcd {
                 plan.say(format!("{text} The 99th percentile of wal_fsync_duration_seconds should stay below 10 ms."));
                 // HashiCorp's heartbeats don't wait for the disk.
-                timeouts::outlast(plan, write);
+                if cluster.manner != Some(Manner::BesideLeader) {
+                    timeouts::outlast(plan, write);
+                }
             } else {
                 plan.say(text);
             }
