@@ -149,6 +149,14 @@ fn rare_meetings_of_a_recording_and_a_form_keep_the_answer() {
         (25129, "Datadog's CSV", 546),
         // A stack trace is in the lines of context.
         (44054, "grep -rn -C", 583),
+        // The longest lines differ only in names.
+        (46106, "stern", 1495),
+        // All servers get the same address.
+        (44121, "cat, or kubectl logs -l", 250),
+        // A file begins in the middle of a banner.
+        (9134, "rotated logs of pods", 4737),
+        // Only one line of a file is wrapped.
+        (2054, "a terminal that wraps", 548),
     ];
     let check = |(recording, name, seed)| {
         let (case, form) = (cases::with_seed(recording), FORMS.iter().find(|form| form.name == name).expect(name));

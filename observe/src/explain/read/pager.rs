@@ -32,16 +32,18 @@ pub(super) fn repair(rows: &mut Vec<Row>) {
     let joins: Vec<bool> = rows.windows(2).zip(&fulls).map(goes_on).collect();
     let joined = joins.iter().filter(|joins| **joins).count();
     let full = || rows.iter().zip(&fulls).filter(|(_, is_full)| **is_full).map(|(row, _)| row);
-    // Repetitions of one message have the same length without any pager.
-    let letters = |row: &Row| row.bytes.iter().copied().filter(|c| matches!(c, b'g'..=b'z')).collect::<Vec<u8>>();
-    let messages: BTreeSet<Vec<u8>> = full().map(letters).collect();
+    // Repetitions of one message have the same length without any pager, also with other names in it.
+    let signs = |row: &Row| row.bytes.iter().copied().filter(|c| !c.is_ascii_alphanumeric()).collect::<Vec<u8>>();
+    let messages: BTreeSet<Vec<u8>> = full().map(signs).collect();
     let wrapped: BTreeSet<Vec<u8>> =
-        rows.iter().zip(&joins).filter(|(_, joins)| **joins).map(|(row, _)| letters(row)).collect();
+        rows.iter().zip(&joins).filter(|(_, joins)| **joins).map(|(row, _)| signs(row)).collect();
     let count = |row: &Row, sign: u8| memchr::memchr_iter(sign, &row.bytes).count();
     // The next row closes a quotation of this one.
     let closes = |(pair, joins): &(&[Row], &bool)| **joins && pair.iter().all(|row| count(row, b'"') % 2 == 1);
     let closed = rows.windows(2).zip(&joins).filter(closes).count();
-    if joined >= 2 && joined * 2 + closed > full().count() || wrapped.len() >= 3 && wrapped.len() * 2 > messages.len() {
+    if joined + closed >= 2 && joined * 2 + closed > full().count()
+        || wrapped.len() >= 3 && wrapped.len() * 2 > messages.len()
+    {
         let mut joins = joins.into_iter();
         rows.dedup_by(|next, row| {
             let joins = joins.next() == Some(true) && row.bytes.len() < super::rows::LONGEST / 2;

@@ -104,6 +104,7 @@ impl Source {
             }
         }
         self.is_mixed |= self.name.is_none() && parts.len() > 1 && shares_an_id(&authors, read);
+        self.is_mixed |= self.name.is_none() && take_one_address(&authors, &parts, &spans);
         self.id = read.iter().rev().find_map(|(_, id)| id.clone()).or(self.id.take());
         self.last = entries.last().and_then(|entry| entry.at).or(self.last);
         if self.is_mixed {
@@ -149,6 +150,18 @@ fn shares_an_id(authors: &[Author], read: &[(Facts, Option<Name>)]) -> bool {
     authors.iter().zip(read).any(|(author, (facts, _))| {
         let name = facts.facts.iter().find(|fact| matches!(fact, Fact::Is(_)) && facts.system == Some(System::Etcd));
         matches!(author, Author::Named(_)) && name.is_some_and(|name| *names.entry(author).or_insert(name) != name)
+    })
+}
+
+/// Whether two parts from the same time begin with different ids, and end with the same one.
+fn take_one_address(authors: &[Author], parts: &[Range<usize>], spans: &[Option<(Moment, Moment)>]) -> bool {
+    let mut seen = BTreeMap::new();
+    parts.iter().zip(spans).any(|(part, span)| {
+        let ([first @ Author::Named(_), .., last], Some((from, to))) = (&authors[part.clone()], *span) else {
+            return false;
+        };
+        let (other, since, until) = *seen.entry(last).or_insert((first, from, to));
+        other != first && from.0 + JUMP < until.0 && since.0 + JUMP < to.0
     })
 }
 
