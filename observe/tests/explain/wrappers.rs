@@ -153,6 +153,9 @@ fn rare_meetings_of_a_recording_and_a_form_keep_the_answer() {
         (46106, "stern", 1495),
         // All servers get the same address.
         (44121, "cat, or kubectl logs -l", 250),
+        (44121, "rotated logs of pods", 351),
+        (44103, "rotated logs of pods", 5400),
+        (44103, "cat, or kubectl logs -l", 5401),
         // A file begins in the middle of a banner.
         (9134, "rotated logs of pods", 4737),
         // Only one line of a file is wrapped.

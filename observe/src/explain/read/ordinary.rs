@@ -154,8 +154,8 @@ pub(super) fn is_known_row(text: &str) -> bool {
 
 /// Whether a file that begins with this line begins in the middle of a value of hclog.
 pub(super) fn is_in_value(text: &str) -> bool {
-    // Nomad follows the error of a failed join with its pause.
-    starts(text, &["|", "retry="]) || text.ends_with('=') && is_sequel(text)
+    // The report of a failed join has a line for each server, and one for the next try.
+    starts(text, &["|", "* Failed to join ", "retry="]) || text.ends_with('=') && is_sequel(text)
 }
 
 /// Whether this has the form of a further line of hclog: `error=`, and then `| text` for each line of the value.

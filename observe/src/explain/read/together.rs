@@ -118,7 +118,7 @@ fn share_ids(logs: &mut [Log]) {
             }
         }
     }
-    let mut family = 0;
+    let (mut family, shared) = (0, shared_addresses(families.values()));
     for (name, writers) in &mut families {
         writers.sort_by_key(|writer| age(writer.span));
         let follows =
@@ -135,11 +135,30 @@ fn share_ids(logs: &mut [Log]) {
         family += 1;
         for writer in writers {
             if writer.id.is_some() && writer.id != id {
-                (id, family) = (writer.id.clone(), family + 1);
+                let is_same = [&id, &writer.id].into_iter().flatten().any(|id| shared.contains(id));
+                (id, family) = (writer.id.clone(), family + usize::from(!is_same));
             }
             (writer.id, writer.family) = (id.clone(), Some(family));
         }
     }
+}
+
+/// Returns the addresses that servers in different families have at the same time. They say nothing about a server.
+fn shared_addresses<'a, 'b: 'a>(families: impl Iterator<Item = &'a Vec<&'b mut Writer>>) -> BTreeSet<Name> {
+    let (mut owners, mut shared) = (BTreeMap::new(), BTreeSet::new());
+    for (family, writers) in families.enumerate() {
+        for (id, (from, to)) in writers.iter().filter_map(|writer| writer.id.as_ref().zip(writer.span)) {
+            let earlier: &mut Vec<(usize, Moment, Moment)> = owners.entry(id).or_default();
+            let overlaps = |&(other, since, until): &(usize, Moment, Moment)| {
+                other != family && from.0 + JUMP < until.0 && since.0 + JUMP < to.0
+            };
+            if id.contains(':') && earlier.iter().any(overlaps) {
+                shared.insert(id.clone());
+            }
+            earlier.push((family, from, to));
+        }
+    }
+    shared
 }
 
 /// Names a server after its folder, if the name of its file doesn't tell it from others.

@@ -153,15 +153,16 @@ fn shares_an_id(authors: &[Author], read: &[(Facts, Option<Name>)]) -> bool {
     })
 }
 
-/// Whether two parts from the same time begin with different ids, and end with the same one.
+/// Whether two parts from the same time begin with different addresses, and later have the same one.
 fn take_one_address(authors: &[Author], parts: &[Range<usize>], spans: &[Option<(Moment, Moment)>]) -> bool {
     let mut seen = BTreeMap::new();
     parts.iter().zip(spans).any(|(part, span)| {
-        let ([first @ Author::Named(_), .., last], Some((from, to))) = (&authors[part.clone()], *span) else {
-            return false;
-        };
-        let (other, since, until) = *seen.entry(last).or_insert((first, from, to));
-        other != first && from.0 + JUMP < until.0 && since.0 + JUMP < to.0
+        let ([first, rest @ ..], Some((from, to))) = (&authors[part.clone()], *span) else { return false };
+        let mut later = rest.iter().filter(|author| *author != first && matches!(author, Author::Named(_)));
+        later.any(|author| {
+            let (other, since, until) = *seen.entry(author).or_insert((first, from, to));
+            other != first && from.0 + JUMP < until.0 && since.0 + JUMP < to.0
+        })
     })
 }
 
