@@ -51,7 +51,7 @@ test("an example is one click away from the lab", async () => {
   assert.equal(new URL(page.url()).hash, "#your-cluster");
   await page.getByRole("button", { name: "Show an example" }).click();
   await heading(page).filter({ hasText: /^No leader for/ }).waitFor();
-  await page.getByText(/One write to the disk of node-c took 3\.0 s/).waitFor();
+  await page.getByText(/4 writes to the disk of node-c were slow\. The longest took 3\.0 s/).waitFor();
   assert.deepEqual(problems, []);
   await page.close();
 });
@@ -78,7 +78,7 @@ test("chosen files are explained, also compressed ones, and no byte leaves the c
   page.on("request", (request) => asked.push(request.url()));
   const [one, two, three] = await logs("slow-disk");
   await field(page).setInputFiles([one, two, { ...three, name: "c.log.gz", buffer: gzipSync(three.buffer) }]);
-  await page.getByText(/One write to the disk of node-c took 3\.0 s/).waitFor();
+  await page.getByText(/4 writes to the disk of node-c were slow\. The longest took 3\.0 s/).waitFor();
   assert.deepEqual(asked.filter((url) => !url.startsWith("blob:")), []);
   assert.deepEqual(problems, []);
   await page.close();
@@ -133,11 +133,11 @@ test("people can hide the names of their servers, and see what they copy", async
   const { page } = await visit.open("#your-cluster");
   await page.getByRole("button", { name: "Show an example" }).click();
   await page.getByLabel("Hide names").check();
-  await page.getByText(/the disk of server-3 took/).waitFor();
+  await page.getByText(/the disk of server-3 were slow/).waitFor();
   // This includes tooltips and folded parts.
   assert.doesNotMatch(await page.getByRole("main").innerHTML(), /node-[abc]|127\.0\.0\.1/);
   await page.getByLabel("Hide names").uncheck();
-  await page.getByText(/the disk of node-c took/).waitFor();
+  await page.getByText(/the disk of node-c were slow/).waitFor();
   await page.close();
 });
 
