@@ -90,7 +90,7 @@ impl Facts {
             facts.setting("reads-free-pages", "");
         }
         let lacks_level = (line.form, line.level) == (Form::Bare, None);
-        if lacks_level && ordinary::is_in_crash(&line.written) {
+        if lacks_level && line.is_in_crash {
             return facts;
         }
         match line.style {

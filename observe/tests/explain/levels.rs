@@ -137,6 +137,16 @@ fn a_line_in_the_form_of_a_field_or_a_banner_is_listed_wherever_it_is() {
 }
 
 #[test]
+fn only_known_rows_of_a_banner_are_left_out() {
+    let is_listed = |row: &str| {
+        let mut files = with_seed(40103).files.clone();
+        files[0].1 = String::from_utf8_lossy(&files[0].1).replace("Log Level:", &format!("{row}\nLog Level:")).into();
+        report(&files).warnings.iter().any(|group| group.example.text == row)
+    };
+    assert_eq!(["Disk: gone", "AWS KMS Region: eu-west-1", "ACL Enabled: false"].map(is_listed), [true, false, false]);
+}
+
+#[test]
 fn a_message_of_several_lines_can_span_two_batches() {
     let (name, bytes) = &with_seed(40103).files[0];
     let log = String::from_utf8_lossy(bytes);

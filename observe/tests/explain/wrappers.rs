@@ -196,7 +196,9 @@ fn no_recording_gets_another_answer_in_a_wrapper() {
     for case in &cases {
         let plain = Answer::of(report(&case.1));
         assert_eq!(plain.doubts, [""; 0], "{}", case.0);
-        mistakes.extend(forms.by_ref().take(count).filter_map(|(form, seed)| mistake(case, &plain, form, seed)));
+        let found = forms.by_ref().take(count).filter_map(|(form, seed)| mistake(case, &plain, form, seed));
+        // All forms take half an hour, so `--nocapture` shows each mistake at once.
+        mistakes.extend(found.inspect(|mistake| eprintln!("{mistake}")));
     }
     assert!(mistakes.is_empty(), "{}", mistakes.join("\n"));
 }

@@ -80,7 +80,7 @@ impl Entries {
                 continues
             });
             for Entry { line, .. } in entries.iter_mut().filter(|entry| entry.line.level.is_none()) {
-                let is_error = !ordinary::is_in_crash(&line.written) && levels::complains(&line.written);
+                let is_error = !line.is_in_crash && levels::complains(&line.written);
                 line.level = is_error.then_some(Level::Error);
             }
             self.mark_parts(entries);
@@ -136,7 +136,7 @@ impl Entries {
         let source = entries[0].line.source.as_deref().map(str::to_owned);
         // A rotated file can begin in the middle of a text.
         let first = &entries[0].line.written;
-        let at_start = Tail { in_banner: ordinary::is_known_row(first), in_message: ordinary::is_in_value(first) };
+        let at_start = Tail { in_banner: ordinary::is_row(first), in_message: ordinary::is_in_value(first) };
         let mut tail = self.tails.remove(&source).unwrap_or(at_start);
         for Entry { line, is_part, .. } in entries {
             let (text, is_bare) = (&*line.written, line.form == Form::Bare);
@@ -194,6 +194,9 @@ fn by_source(entries: Vec<Entry<'_>>) -> Vec<Vec<Entry<'_>>> {
 
 /// Drops words that only look like names: a remark before one line, or an id that is new on each line.
 fn forget_false_sources(entries: &mut [Entry<'_>]) {
+    if entries.iter().all(|entry| entry.line.source.is_none()) {
+        return;
+    }
     let mut counts: BTreeMap<Option<&str>, usize> = BTreeMap::new();
     entries.iter().for_each(|entry| *counts.entry(entry.line.source.as_deref()).or_default() += 1);
     let is_plain = counts.get(&None).is_some_and(|count| count * 2 > entries.len());

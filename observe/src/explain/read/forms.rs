@@ -6,6 +6,7 @@ use super::envelope::Envelope;
 use super::json::{self, Object};
 use super::levels::grave;
 use super::line::{Form, Level, Line, Style, quoted};
+use super::ordinary;
 use crate::explain::scan::split;
 use crate::moment::{NO_YEAR, on_day, stamp};
 
@@ -215,6 +216,8 @@ pub(super) fn bare(text: &str, style: Style) -> Line<'_> {
     }
     if levelled(text, &mut line) {
         line.form = Form::Logged;
+    } else if ordinary::is_in_crash(text) {
+        line.is_in_crash = true;
     } else if style == Style::HashiCorp {
         // With syslog, the programs of HashiCorp write neither time nor level.
         line.style = style;
@@ -223,6 +226,12 @@ pub(super) fn bare(text: &str, style: Style) -> Line<'_> {
         old_etcd(text, &mut line);
     }
     line
+}
+
+/// Returns a text that is known to be from a stack trace.
+pub(super) fn trace(text: &str) -> Line<'_> {
+    let text = text.trim();
+    Line { text: text.into(), written: text.into(), is_in_crash: true, ..Line::default() }
 }
 
 /// Until 2.2, etcd wrote no level.

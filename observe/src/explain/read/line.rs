@@ -78,6 +78,8 @@ pub(crate) struct Line<'a> {
     pub(crate) written: Cow<'a, str>,
     /// Whether the envelope names systemd as the writer.
     pub(crate) is_from_systemd: bool,
+    /// Whether it is one of the lines with which Go shows its stacks and registers.
+    pub(crate) is_in_crash: bool,
     /// Whether its end is missing.
     pub(crate) is_cut: bool,
 }
@@ -133,6 +135,7 @@ impl<'a> Line<'a> {
             level: self.level,
             fields: self.fields.into_owned(),
             is_from_systemd: self.is_from_systemd,
+            is_in_crash: self.is_in_crash,
             is_cut: self.is_cut,
         }
     }

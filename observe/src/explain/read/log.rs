@@ -7,7 +7,7 @@ use super::entries::{self, Entries, Entry};
 use super::line::Form;
 use super::program::{self, Votes};
 use super::quote::{SHOWN, quote};
-use super::rows::{Batch, Rows};
+use super::rows::{Batch, Row, Rows};
 use super::spread;
 use super::writers::{self, Author, JUMP, Source};
 use crate::encoding::Encoding;
@@ -122,7 +122,7 @@ impl Log {
             while !rest.is_empty() {
                 rest = self.rows.read(rest, &mut self.batch);
                 if self.batch.is_full() {
-                    self.read_batch();
+                    self.batch = Batch::after(self.read_batch());
                 }
             }
         }
@@ -176,9 +176,10 @@ impl Log {
         self.writers.iter().map(count).sum()
     }
 
-    fn read_batch(&mut self) {
+    /// Returns the rows that it has read.
+    fn read_batch(&mut self) -> Vec<Row> {
         let mut rows = std::mem::take(&mut self.batch).rows;
-        let Some(last) = rows.last().map(|row| row.number) else { return };
+        let Some(last) = rows.last().map(|row| row.number) else { return rows };
         super::pager::repair(&mut rows);
         let texts = spread::map(&rows, entries::text);
         let sources = self.entries.read(&rows, &texts);
@@ -193,6 +194,7 @@ impl Log {
         if self.records() > RECORDS {
             self.forget();
         }
+        rows
     }
 
     /// Reads the lines of one source. `named` is the number of lines in the batch that have any source.
@@ -246,11 +248,10 @@ impl Log {
         );
         self.reading.logged += u64::from(line.form == Form::Logged);
         // A cut or wrapped line of JSON that nothing could be saved of.
-        let is_piece = line.form == Form::Bare && (line.written.contains("\":\"") && line.written.contains("\",\""));
-        self.reading.pieces += u64::from(
-            is_piece && !line.written.contains("{\"")
-                || line.form == Form::Bare && line.written.contains("{\"level\":"),
-        );
+        if line.form == Form::Bare && line.written.contains('"') {
+            let has = |text: &str| line.written.contains(text);
+            self.reading.pieces += u64::from(has("\":\"") && has("\",\"") && !has("{\"") || has("{\"level\":"));
+        }
         if let Some(system) = facts.system {
             self.votes.add(system);
         } else if self.odd.len() < ODD && line.written.matches('\u{fffd}').count() * 10 < line.written.len() {

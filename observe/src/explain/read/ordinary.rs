@@ -1,7 +1,7 @@
 //! Knows the lines without a level that need no reader: stack traces, banners, and the notices of other tools.
 
 use super::levels::NOTICES;
-use super::line::{Level, Line};
+use super::line::Line;
 
 /// The starts of further lines in a crash of Go.
 const IN_CRASH: [&str; 10] = [
@@ -47,33 +47,15 @@ const TOOLS: [&str; 15] = [
     "Script done on ",
     "nohup: ignoring input",
 ];
-/// The starts of the rows in the banners of Consul, Vault and Nomad.
-const ROWS: [&str; 24] = [
-    "Administrative Namespace:",
-    "Advertise Addrs:",
-    "Api Address:",
-    "Bind Addrs:",
-    "Cgo:",
-    "Client:",
-    "Client Addr:",
-    "Cluster Addr:",
-    "Cluster Address:",
-    "Datacenter:",
-    "Encrypt:",
-    "Environment Variables:",
-    "Go Version:",
-    "Listener 1:",
-    "Log Level:",
-    "Mlock:",
-    "Node ID:",
-    "Node Id:",
-    "Node name:",
-    "Recovery Mode:",
-    "Region:",
-    "Server:",
-    "Storage:",
-    "Version:",
-];
+/// The names of the rows in the banners of Consul, Vault and Nomad.
+const ROWS: &str = "ACL Default Policy,ACL Enabled,Administrative Namespace,Advertise Addrs,Api Address,Atlas,\
+    Auto-Encrypt-TLS,Backend,Bind Addrs,Build Date,Cgo,Client,Client Addr,Cluster Addr,Cluster Address,Datacenter,Encrypt,\
+    Environment Variables,Go Version,Gossip Encryption,Gossip encrypt,gRPC TLS,HA Storage,HTTPS TLS,Internal RPC TLS,\
+    Log Level,Mlock,Node ID,Node Id,Node name,Recovery Mode,Redirect Address,Region,Reporting Enabled,Revision,Seal Type,\
+    Server,Storage,Version,Version Sha";
+/// The starts of the names of Vault's rows about its listeners and its seal.
+const VAULT_ROWS: [&str; 8] =
+    ["Listener ", "AEAD ", "AliCloud KMS ", "AWS KMS ", "Azure ", "GCP KMS ", "OCI KMS ", "Transit "];
 /// systemd writes these before the description of a unit, and ends the line with a full stop.
 const JOBS: [&str; 6] = ["Starting ", "Started ", "Stopping ", "Stopped ", "Reloading ", "Reloaded "];
 /// systemd writes these after the name of a unit that has ended as planned.
@@ -82,7 +64,7 @@ const UNITS: [&str; 3] = ["Deactivated successfully.", "Succeeded.", "Consumed "
 /// Whether a line without a level says nothing about a fault, or only continues a line that does.
 pub(crate) fn is_ordinary(line: &Line<'_>) -> bool {
     let text = &*line.written;
-    is_in_crash(text)
+    line.is_in_crash
         || starts(text, &["[signal SIG", "unexpected fault address "])
         || starts(text, &USAGE)
         || starts(text, &TOOLS)
@@ -102,7 +84,7 @@ fn is_job(line: &Line<'_>) -> bool {
 }
 
 /// Whether this is one of the lines with which Go shows its stacks and registers.
-pub(crate) fn is_in_crash(text: &str) -> bool {
+pub(super) fn is_in_crash(text: &str) -> bool {
     let is_header = text.strip_prefix("goroutine ").is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()));
     is_header || is_dump(text) || starts(text, &IN_CRASH) || is_frame(text)
 }
@@ -126,11 +108,16 @@ pub(super) fn is_frame(text: &str) -> bool {
 
 /// Whether this shows a register or some memory: `rip    0x474621`, or `00007ffc3a4d0230: 00000000 …`.
 pub(super) fn is_dump(text: &str) -> bool {
-    let is_hex = |word: &str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_hexdigit());
-    text.split_once(' ').is_some_and(|(first, rest)| match first.trim_start_matches("0x").strip_suffix(':') {
-        Some(address) => address.len() == 16 && is_hex(address),
-        None => first.len() <= 6 && rest.trim_start().strip_prefix("0x").is_some_and(is_hex),
-    })
+    let (bytes, is_hex) = (text.as_bytes(), |word: &[u8]| !word.is_empty() && word.iter().all(u8::is_ascii_hexdigit));
+    let address = bytes.strip_prefix(b"0x").unwrap_or(bytes);
+    if address.get(16..18) == Some(b": ") {
+        return is_hex(&address[..16]);
+    }
+    // Go writes the names of registers in small letters.
+    let name = bytes.iter().take(7).take_while(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit()).count();
+    (1..7).contains(&name)
+        && bytes.get(name) == Some(&b' ')
+        && bytes[name..].trim_ascii_start().strip_prefix(b"0x").is_some_and(is_hex)
 }
 
 /// Whether this is the command that was copied with its output: `$ …`, `root@a:~# …`, `[root@a ~]# …` or `ops@a ~ % …`.
@@ -140,16 +127,11 @@ fn is_prompt(text: &str) -> bool {
     starts(text, &["$ ", "% ", "➜ ", "❯ ", "PS "]) || names_user && text.split(' ').take(3).any(ends_prompt)
 }
 
-/// Whether this has the form of a row in a banner: `Cluster Address: https://a:8201`.
+/// Whether this is a known row of a banner: `Cluster Address: https://a:8201`.
 pub(super) fn is_row(text: &str) -> bool {
-    let is_key = |key: &str| key.len() <= 30 && key.chars().all(|c| c.is_ascii_alphanumeric() || " -/".contains(c));
-    text.starts_with(|c: char| c.is_ascii_uppercase())
-        && text.split_once(':').is_some_and(|(key, _)| is_key(key) && Level::read(key).is_none())
-}
-
-/// Whether a file that begins with this line begins in the middle of a banner.
-pub(super) fn is_known_row(text: &str) -> bool {
-    starts(text, &ROWS)
+    let is_name =
+        |name: &str| name.len() <= 30 && (ROWS.split(',').any(|row| row == name) || starts(name, &VAULT_ROWS));
+    text.split_once(':').is_some_and(|(name, _)| is_name(name))
 }
 
 /// Whether a file that begins with this line begins in the middle of a value of hclog.

@@ -19,6 +19,8 @@ pub(super) enum Peeled<'a> {
     Line(Line<'a>),
     /// It has no known form, so its envelope can only be told from that of other lines.
     Bare(Cow<'a, str>, Envelope),
+    /// It looks like a line of a stack trace without an envelope of its own.
+    Trace(Cow<'a, str>, Envelope),
 }
 
 /// Remembers the envelopes of a file.
@@ -61,7 +63,10 @@ impl Peeler {
         take: &mut dyn FnMut(Peeled<'a>),
     ) {
         let text = text.trim_start_matches('\u{feff}').trim_end();
-        let Some((start, found)) = (depth < DEPTH && !is_plain_trace(text)).then(|| forms::find(text)).flatten() else {
+        if is_plain_trace(text) {
+            return take(Peeled::Trace(text.into(), outer.clone()));
+        }
+        let Some((start, found)) = (depth < DEPTH).then(|| forms::find(text)).flatten() else {
             return take(Peeled::Bare(text.into(), outer.clone()));
         };
         let before = &text[..start];
@@ -86,6 +91,7 @@ impl Peeler {
                 take(match peeled {
                     Peeled::Line(line) => Peeled::Line(line.into_owned()),
                     Peeled::Bare(text, envelope) => Peeled::Bare(text.into_owned().into(), envelope),
+                    Peeled::Trace(text, envelope) => Peeled::Trace(text.into_owned().into(), envelope),
                 });
             });
         }
@@ -93,20 +99,25 @@ impl Peeler {
 
     /// Returns the line, and the level in the envelope of a bare one. Call it after all envelopes are known.
     pub(super) fn finish<'a>(&self, peeled: Peeled<'a>) -> (Line<'a>, Option<Level>) {
-        match peeled {
-            Peeled::Line(line) => (line, None),
-            Peeled::Bare(Cow::Borrowed(text), outer) => self.bare(text, &outer),
-            Peeled::Bare(Cow::Owned(text), outer) => {
-                let (line, level) = self.bare(&text, &outer);
+        let (text, outer, is_trace) = match peeled {
+            Peeled::Line(line) => return (line, None),
+            Peeled::Bare(text, outer) => (text, outer, false),
+            Peeled::Trace(text, outer) => (text, outer, true),
+        };
+        match text {
+            Cow::Borrowed(text) => self.bare(text, outer, is_trace),
+            Cow::Owned(text) => {
+                let (line, level) = self.bare(&text, outer, is_trace);
                 (line.into_owned(), level)
             }
         }
     }
 
-    fn bare<'a>(&self, text: &'a str, outer: &Envelope) -> (Line<'a>, Option<Level>) {
+    fn bare<'a>(&self, text: &'a str, outer: Envelope, is_trace: bool) -> (Line<'a>, Option<Level>) {
         let learnt = self.shapes.iter().filter_map(|shape| like(text, shape)).max().unwrap_or(0);
-        if learnt == 0 && is_plain_trace(text) {
-            return (wrapped(forms::bare(text, outer.style), outer.clone()), outer.level);
+        if learnt == 0 && is_trace {
+            let level = outer.level;
+            return (wrapped(forms::trace(text), outer), level);
         }
         let mut start = learnt.max(envelope::length(text));
         if start == 0 && grave(text.trim_start()).is_none() {
@@ -116,7 +127,7 @@ impl Peeler {
             let is_panic = is_label && grave(&text[word..]) == Some(Level::Fatal);
             start = if is_panic || text[word..].starts_with("exited with code ") { word } else { 0 };
         }
-        let envelope = Envelope::read(&text[..start]).inside(outer);
+        let envelope = Envelope::read(&text[..start]).inside(&outer);
         let level = envelope.level;
         if let Some(value) = quoted(&text[start..]).filter(|_| text[..start].ends_with('=')) {
             return (wrapped(forms::bare(&printable(&value), envelope.style).into_owned(), envelope), level);

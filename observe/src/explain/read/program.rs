@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use super::line::{Form, Line};
-use super::ordinary;
 use crate::explain::scan::split;
 use crate::explain::systems::System;
 
@@ -11,35 +10,38 @@ use crate::explain::systems::System;
 const ETCD: &str = "etcdserver etcdmain embed rafthttp raft wal snap mvcc backend v3rpc membership etcdhttp osutil \
                     fileutil netutil traceutil v3compactor compactor lease etcd-client pkg schema";
 
-/// Words in banners, in errors at the start, and in stack traces.
-const SIGNS: [(&str, System); 18] = [
+/// The paths of the programs' sources, as in stack traces.
+const PATHS: [(&str, System); 8] = [
     ("go.etcd.io/etcd", System::Etcd),
     ("coreos/etcd", System::Etcd),
     ("go.etcd.io/raft", System::Etcd),
+    ("github.com/hashicorp/consul/", System::Consul),
+    ("github.com/hashicorp/vault/", System::Vault),
+    ("github.com/hashicorp/nomad/", System::Nomad),
+    ("github.com/rqlite/", System::Rqlite),
+    ("github.com/hashicorp/raft", System::HashiCorp),
+];
+/// Words in banners and in errors at the start.
+const WORDS: [(&str, System); 10] = [
     ("Was the raft log corrupted", System::Etcd),
     ("See 'etcd --help'", System::Etcd),
-    ("github.com/hashicorp/consul/", System::Consul),
     ("Consul agent", System::Consul),
-    ("github.com/hashicorp/vault/", System::Vault),
     ("==> Vault ", System::Vault),
     ("Error initializing storage of type", System::Vault),
     ("Error initializing core", System::Vault),
     ("Error initializing listener of type", System::Vault),
-    ("github.com/hashicorp/nomad/", System::Nomad),
     ("Nomad is not secure", System::Nomad),
     ("Nomad agent", System::Nomad),
-    ("github.com/rqlite/", System::Rqlite),
-    ("github.com/hashicorp/raft", System::HashiCorp),
     ("==> Error starting agent", System::HashiCorp),
 ];
 
 /// Returns the program that a line shows.
 pub(super) fn of(line: &Line<'_>) -> Option<System> {
-    if line.form == Form::Bare && ordinary::is_dump(&line.written) {
-        return None;
-    }
     if line.form == Form::Bare {
-        return SIGNS.iter().find(|(sign, _)| split(&line.written, sign).is_some()).map(|(_, system)| *system);
+        let paths = if line.written.contains('/') { &PATHS[..] } else { &[] };
+        let words = if line.is_in_crash { &[] } else { &WORDS[..] };
+        let found = paths.iter().chain(words).filter(|(sign, _)| split(&line.written, sign).is_some());
+        return found.map(|(_, system)| *system).min();
     }
     let package = line.module.split(['/', '@']).next().unwrap_or_default();
     // k3s writes about its etcd in its own lines.

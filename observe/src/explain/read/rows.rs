@@ -6,6 +6,8 @@ use super::table::Table;
 
 /// Longer lines are cut.
 pub(super) const LONGEST: usize = 64 * 1024;
+/// The size of the largest buffer that is used again.
+const SPARE: usize = 512;
 /// The header of a table is among so many first lines.
 const HEADER: u32 = 8;
 
@@ -27,9 +29,18 @@ pub(super) struct Batch {
     bytes: usize,
     /// Whether the last row is a piece of a long line.
     is_open: bool,
+    /// Empty buffers for the next rows. Allocating one for each row takes longer than reading a stack trace.
+    spare: Vec<Vec<u8>>,
 }
 
 impl Batch {
+    /// Returns an empty batch that uses the small buffers of these rows again.
+    pub(super) fn after(rows: Vec<Row>) -> Self {
+        let mut spare = Vec::from_iter(rows.into_iter().map(|row| row.bytes).filter(|bytes| bytes.capacity() <= SPARE));
+        spare.iter_mut().for_each(Vec::clear);
+        Self { spare, ..Self::default() }
+    }
+
     /// Whether it is time to read the rows. Their order and their writers are judged within one batch.
     pub(super) fn is_full(&self) -> bool {
         let is_large = |factor: usize| self.bytes >= factor * (4 << 20) || self.rows.len() >= factor * 20_000;
@@ -56,7 +67,7 @@ impl Batch {
         let rest = match tag {
             Some((_, start)) if self.is_open => &line[start..],
             _ => {
-                self.rows.push(Row { number, envelope, ..Row::default() });
+                self.rows.push(Row { number, bytes: self.spare.pop().unwrap_or_default(), envelope, is_cut: false });
                 line
             }
         };

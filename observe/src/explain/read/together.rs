@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::log::{Log, Writer};
 use super::names;
-use super::writers::JUMP;
+use super::writers::{JUMP, overlap};
 use crate::explain::fact::Name;
 use crate::moment::{Moment, SECOND};
 
@@ -147,15 +147,13 @@ fn share_ids(logs: &mut [Log]) {
 fn shared_addresses<'a, 'b: 'a>(families: impl Iterator<Item = &'a Vec<&'b mut Writer>>) -> BTreeSet<Name> {
     let (mut owners, mut shared) = (BTreeMap::new(), BTreeSet::new());
     for (family, writers) in families.enumerate() {
-        for (id, (from, to)) in writers.iter().filter_map(|writer| writer.id.as_ref().zip(writer.span)) {
-            let earlier: &mut Vec<(usize, Moment, Moment)> = owners.entry(id).or_default();
-            let overlaps = |&(other, since, until): &(usize, Moment, Moment)| {
-                other != family && from.0 + JUMP < until.0 && since.0 + JUMP < to.0
-            };
+        for (id, span) in writers.iter().filter_map(|writer| writer.id.as_ref().zip(writer.span)) {
+            let earlier: &mut Vec<_> = owners.entry(id).or_default();
+            let overlaps = |&(other, time): &(usize, _)| other != family && overlap(span, time, JUMP);
             if id.contains(':') && earlier.iter().any(overlaps) {
                 shared.insert(id.clone());
             }
-            earlier.push((family, from, to));
+            earlier.push((family, span));
         }
     }
     shared

@@ -13,6 +13,11 @@ use crate::moment::{Moment, SECOND};
 /// If the time goes back further, another file begins.
 pub(super) const JUMP: i64 = 2 * SECOND;
 
+/// Whether two spans have more than `slack` in common.
+pub(super) fn overlap(one: (Moment, Moment), two: (Moment, Moment), slack: i64) -> bool {
+    one.0.0 + slack < two.1.0 && two.0.0 + slack < one.1.0
+}
+
 /// The writer of a line.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Author {
@@ -85,7 +90,7 @@ impl Source {
                 let slack = if entries[part.start].opens { JUMP / 2 } else { JUMP };
                 let overlaps = |other: usize| {
                     let both = spans[index].zip(spans.get(other).copied().flatten());
-                    both.is_some_and(|(one, two)| one.0.0 + slack < two.1.0 && two.0.0 + slack < one.1.0)
+                    both.is_some_and(|(one, two)| overlap(one, two, slack))
                 };
                 let is_first = index == 0 && only == Some(Author::Only);
                 let is_same =
@@ -157,11 +162,11 @@ fn shares_an_id(authors: &[Author], read: &[(Facts, Option<Name>)]) -> bool {
 fn take_one_address(authors: &[Author], parts: &[Range<usize>], spans: &[Option<(Moment, Moment)>]) -> bool {
     let mut seen = BTreeMap::new();
     parts.iter().zip(spans).any(|(part, span)| {
-        let ([first, rest @ ..], Some((from, to))) = (&authors[part.clone()], *span) else { return false };
+        let ([first, rest @ ..], Some(span)) = (&authors[part.clone()], *span) else { return false };
         let mut later = rest.iter().filter(|author| *author != first && matches!(author, Author::Named(_)));
         later.any(|author| {
-            let (other, since, until) = *seen.entry(author).or_insert((first, from, to));
-            other != first && from.0 + JUMP < until.0 && since.0 + JUMP < to.0
+            let (other, earlier) = *seen.entry(author).or_insert((first, span));
+            other != first && overlap(span, earlier, JUMP)
         })
     })
 }
