@@ -165,7 +165,7 @@ pub(super) fn find<'a>(case: &Case<'a>) -> Vec<Absence<'a>> {
         .around()
         .filter(|(_, record)| matches!(record.fact, Fact::Late(time) if time >= case.cluster.notice().0 / 2));
     unfit.extend(stalls.map(|(me, record)| (me, record.since(), Moment(record.until.0 + SECOND / 2))));
-    let removed = case.removed_followers().into_iter();
+    let removed = case.removed.iter().copied();
     unfit.extend(removed.map(|(me, record)| (me, Moment(record.at.0 - SECOND), case.cluster.span.1)));
     if !unfit.is_empty() {
         found = all.filter_map(|server| of(case, server, &unfit)).collect();

@@ -7,6 +7,7 @@ use crate::explain::fact::{Fact, Failure, Name, Role};
 use crate::explain::fault::Fault;
 use crate::explain::incident::Mark;
 use crate::explain::record::Record;
+use crate::explain::scan::{number, split};
 use crate::explain::servers::{is_any, is_local};
 use crate::explain::systems::{Phrase, System};
 use crate::explain::words::list;
@@ -181,11 +182,20 @@ fn moved<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
             case.trouble.to.is_none() && server.between(after.at.0, case.core.1.0 - SECOND).iter().any(asks);
         let lasts =
             case.trouble.is_outage() && (is_in_vain || case.core.1.0 - after.at.0 > 2 * case.cluster.notice().1);
-        // A leader can register such an address, and then calls itself.
-        let is_shared = !is_local(new) && !is_any(new) && case.during().any(|(other, line)| {
-            other != me
-                && matches!(&line.fact, Fact::Setting { key: own, value } if Some(*own) == key && plain(value) == *new)
-        });
+        let takes = |line: &Record, address: &str| matches!(&line.fact, Fact::Setting { key: own, value } if Some(*own) == key && plain(value) == address);
+        // Serf names only the host, and one machine can have several servers.
+        let port = |server: usize| {
+            let own = format!("Node at {new}:");
+            case.server(server).records.iter().find_map(|line| number(split(&line.text, &own)?.1))
+        };
+        let is_neighbour = |other: usize| {
+            case.server(other).records.iter().any(|line| takes(line, old))
+                || port(me).zip(port(other)).is_some_and(|(one, two)| one != two)
+        };
+        // A leader can register a shared address, and then calls itself.
+        let is_shared = !is_local(new)
+            && !is_any(new)
+            && case.during().any(|(other, line)| other != me && takes(line, new) && !is_neighbour(other));
         if is_shared {
             let text = format!("{} started at the new address {new}, which another server has, too.", server.label);
             found.push((me, text, [*after, *before].into_iter().chain(None)));

@@ -28,6 +28,8 @@ pub(crate) struct Case<'a> {
     pub(super) led: Option<Leadership>,
     /// The servers that the others missed.
     pub(super) absent: Vec<Absence<'a>>,
+    /// The followers that say during an outage that they were removed.
+    pub(super) removed: Vec<Said<'a>>,
     records: Vec<Said<'a>>,
     voters: Option<usize>,
 }
@@ -55,9 +57,11 @@ impl<'a> Case<'a> {
                 cluster.history.before(to).filter(|_| !trouble.is_outage())
             }),
             absent: Vec::new(),
+            removed: Vec::new(),
             records,
             voters: cluster.voters(if trouble.is_outage() { Moment(from.0 + SECOND).min(to) } else { to }),
         };
+        case.removed = case.removed_followers();
         case.absent = absence::find(&case);
         case
     }
@@ -192,7 +196,7 @@ impl<'a> Case<'a> {
     }
 
     /// Returns the lines in which followers learn of their removal during an outage.
-    pub(super) fn removed_followers(&self) -> Vec<Said<'a>> {
+    fn removed_followers(&self) -> Vec<Said<'a>> {
         let mut found = self.find(|fact| *fact == Fact::Says(Meaning::Removed));
         let is_forced = !self.find(|fact| *fact == Fact::Forced).is_empty();
         found.retain(|said| self.trouble.is_outage() && !is_forced && self.leader().is_some_and(|led| led != said.0));
@@ -227,8 +231,8 @@ impl<'a> Case<'a> {
         let mut lost = candidate.servers.clone();
         lost.extend(self.absent.iter().filter(|absence| absence.is_out()).map(|absence| absence.server));
         // A removed server is no voter.
-        for (server, _) in self.removed_followers() {
-            lost.remove(&server);
+        for (server, _) in &self.removed {
+            lost.remove(server);
         }
         let is_voter = candidate.servers.iter().any(|server| lost.contains(server));
         // Without a majority, the loss of the leader doesn't explain why nobody follows.

@@ -21,7 +21,7 @@ use crate::moment::{Moment, SECOND};
 
 /// Returns the cause if the absent servers alone leave no majority.
 pub(super) fn too_few<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
-    let (mut out, removed) = (together(case), case.removed_followers());
+    let (mut out, removed) = (together(case), &case.removed);
     out.retain(|absence| removed.iter().all(|said| said.0 != absence.server));
     out.retain(|absence| {
         case.removal(absence.server).is_none() && (case.trouble.is_outage() || case.is_member(absence.server))
