@@ -25,5 +25,6 @@ mod systems;
 mod text;
 mod troubles;
 mod twins;
+mod unknowns;
 pub(crate) mod warnings;
 mod words;

@@ -262,6 +262,11 @@ impl<'a> Candidate<'a> {
             && self.lines.iter().filter(stops).count() >= self.servers.len().max(1)
     }
 
+    /// Whether it only says that servers were away, silent or slow. Any fault on them looks like that.
+    pub(crate) fn is_symptom(&self) -> bool {
+        self.depth() == 1 && self.fault != Fault::Disruptive
+    }
+
     pub(crate) fn is_on_links(&self) -> bool {
         matches!(
             self.fault,

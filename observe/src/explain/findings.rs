@@ -22,7 +22,7 @@ use crate::explain::systems::System;
 use crate::explain::troubles::{self, Start, Trouble};
 use crate::explain::warnings::{self, Explained, Warning};
 use crate::explain::words::{count, headline, list};
-use crate::explain::{gravity, remedies, situation};
+use crate::explain::{gravity, remedies, situation, unknowns};
 use crate::moment::{Moment, SECOND};
 
 /// The incidents and the warnings of a cluster.
@@ -84,7 +84,7 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
     news.sort_by_key(|(trouble, _)| trouble.start.map(|start| start.best));
     let mut incidents: Vec<Incident> =
         news.iter().map(|(trouble, verdict)| writer.incident(trouble, verdict)).collect();
-    incidents.iter_mut().for_each(|incident| doubt_symptoms(cluster, incident, &warnings));
+    incidents.iter_mut().for_each(|incident| unknowns::doubt_symptoms(cluster, incident, &warnings));
     let stops: Vec<bool> = news.iter().map(|(_, verdict)| verdict.causes[0].0.is_stop()).collect();
     let main = gravity::gravest(cluster, &incidents, &stops);
     if let Some(main) = main {
@@ -100,6 +100,9 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
         if let Some(open) = open.map(|open| incidents[open].causes[0].clone()) {
             put_first(&mut incidents[main], open);
         }
+        if news[main].1.causes[0].0.is_symptom() {
+            unknowns::put_before_symptom(cluster, &mut incidents[main], &warnings);
+        }
     }
     let answer = match main.map(|place| &incidents[place].causes[0]) {
         Some(cause) if cause.code != Code::NoFault => cause.clone(),
@@ -114,25 +117,6 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
         (cause.certainty, cause.steps) = (Certainty::Likely, Vec::new());
     }
     Findings { incidents, warnings, answer, main }
-}
-
-/// An unexplained error or an unknown line of a missing server can be the reason for its absence.
-fn doubt_symptoms(cluster: &Cluster, incident: &mut Incident, warnings: &[Warning]) {
-    let (from, to) = (incident.earliest.unwrap_or(cluster.span.0), incident.to.unwrap_or(cluster.span.1));
-    let is_suspect = |group: &&Warning| {
-        let is_near =
-            group.first.zip(group.last).is_none_or(|(first, last)| first <= to && from.0 - last.0 < 2 * SECOND);
-        !group.explained && group.level != Level::Warning && is_near
-    };
-    for cause in incident.causes.iter_mut().filter(|cause| cause.code == Code::NoMajority) {
-        let is_own = |name: &String| cause.servers.iter().any(|server| cluster.servers.all[*server].label == *name);
-        if cause.certainty == Certainty::Proved
-            && warnings.iter().filter(is_suspect).any(|group| group.servers.iter().any(is_own))
-        {
-            cause.certainty = Certainty::Likely;
-            cause.collect_next.push("the unexplained errors of these servers, which can be the reason".to_owned());
-        }
-    }
 }
 
 /// Whether a known fault is still at work when the logs end.
@@ -265,7 +249,7 @@ fn is_alarming(group: &Warning) -> bool {
     let is_rare = group.meaning == Some(Meaning::Slow) && group.count < 10 && took.is_some_and(|took| took < SECOND);
     let is_grave = match group.meaning {
         Some(meaning) => !matches!(meaning, Meaning::Harmless | Meaning::Transient | Meaning::Clock),
-        None => levels::complains(&group.text),
+        None => group.count > 1 || levels::complains(&group.text),
     };
     group.level > Level::Warning || group.level == Level::Warning && is_grave && !is_late && !is_rare
 }

@@ -142,6 +142,22 @@ fn the_answer_names_the_servers_with_the_fault() {
 }
 
 #[test]
+fn servers_on_one_machine_share_no_address() {
+    let hosts = [66, 59, 52, 45, 38].map(|host| format!("10.31.160.{host}"));
+    for began_apart in [false, true] {
+        let give_ports = |(place, (name, bytes)): (usize, &File)| {
+            let mut text = String::from_utf8_lossy(bytes).replace("172.17.0.1:8300", &format!("172.17.0.1:83{place}0"));
+            for (place, host) in hosts.iter().enumerate().filter(|_| !began_apart) {
+                text = text.replace(&format!("{host}:8300"), &format!("{host}:83{place}0")).replace(host, &hosts[0]);
+            }
+            (name.clone(), text.into_bytes())
+        };
+        let cause = report(&Vec::from_iter(with_seed(44121).files.iter().enumerate().map(give_ports))).cause;
+        assert!(!cause.text.contains("which another server has"), "{began_apart}: {}", cause.text);
+    }
+}
+
+#[test]
 fn an_unknown_error_between_running_servers_is_quoted() {
     let rename = |(name, bytes): &File| {
         let text = String::from_utf8_lossy(bytes).replace("connect: connection refused", "connect: protocol error");
@@ -149,6 +165,37 @@ fn an_unknown_error_between_running_servers_is_quoted() {
     };
     let cause = report(&Vec::from_iter(with_seed(45102).files.iter().map(rename))).cause;
     assert!(cause.code == Code::NotInLog && cause.text.contains("protocol error"), "{}", cause.text);
+}
+
+#[test]
+fn an_unknown_message_comes_before_the_symptom_of_its_writer() {
+    let cases = [
+        (3020, &["no space left on device"][..], Code::Network),
+        (5103, &["input/output error"], Code::NoMajority),
+        (12018, &["TLS connection attempted"], Code::NoMajority),
+        (42103, &["cannot assign requested address"], Code::NoMajority),
+        (9204, &["freelist page"], Code::NoMajority),
+    ];
+    for (seed, known, symptom) in cases {
+        let rename = |(name, bytes): &File| {
+            let text = String::from_utf8_lossy(bytes).into_owned();
+            (name.clone(), known.iter().fold(text, |text, words| text.replace(words, "other words")).into_bytes())
+        };
+        let report = report(&Vec::from_iter(with_seed(seed).files.iter().map(rename)));
+        let causes = &report.main_incident().expect("an outage").causes;
+        assert_eq!((report.cause.code, causes[1].code), (Code::NotInLog, symptom), "{seed}: {}", report.text());
+        assert!(report.cause.text.contains("other words") && causes[1].certainty == Certainty::Likely, "{seed}");
+    }
+}
+
+#[test]
+fn a_repeated_unknown_warning_rules_out_that_nothing_is_wrong() {
+    let rename = |(name, bytes): &File| {
+        let text = String::from_utf8_lossy(bytes).replace("alarm", "bell").replace("NOSPACE", "ONE");
+        (name.clone(), text.lines().filter(|line| !line.contains("space")).collect::<Vec<_>>().join("\n").into_bytes())
+    };
+    let report = report(&Vec::from_iter(with_seed(1122).files.iter().map(rename)));
+    assert_eq!(report.cause.code, Code::NotInLog, "{}", report.text());
 }
 
 #[test]
