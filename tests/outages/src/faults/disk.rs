@@ -306,3 +306,13 @@ pub(crate) fn fill_audit_disk(cluster: &mut Cluster, victims: &[usize]) -> Resul
     let heal = move |cluster: &mut Cluster, victims: &[usize]| mount(cluster, victims[0], "remount,size=100m");
     Ok(Injected::healed_by(heal).with("kilobytes", kilobytes))
 }
+
+/// Empties the database of running victims, as somebody does who takes it for a log file. Its mapped pages vanish.
+pub(crate) fn truncate_while_running(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let file = cluster.system().database();
+    for &victim in victims {
+        fs::File::options().write(true).open(format!("{}/{file}", cluster.servers[victim].machine.data))?.set_len(0)?;
+    }
+    await_exit(cluster, victims)?;
+    Ok(Injected::default().with("file", file))
+}

@@ -268,3 +268,19 @@ pub(crate) fn refuse_locks(cluster: &mut Cluster, victims: &[usize]) -> Result<I
     await_exit(cluster, victims)?;
     Ok(Injected::healed_by(|cluster, victims| restart(cluster, victims, unwrap)))
 }
+
+/// Restarts the victims on machines whose ARP table is full, as in a large flat network. Each `connect` fails.
+pub(crate) fn fill_neighbour_table(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    // The real table's limit holds for all namespaces, and so for the recording machine.
+    let strace = "strace -D -f -qq --seccomp-bpf -o /dev/null -e trace=connect -e inject=connect:error=ENOBUFS";
+    restart(cluster, victims, |cluster, victim| wrap(cluster, victim, strace))?;
+    Ok(Injected::healed_by(|cluster, victims| restart(cluster, victims, unwrap)))
+}
+
+/// Restarts the victims with a limit like `ulimit -v`. The program fits, but the mapping of its database doesn't.
+pub(crate) fn limit_address_space(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let gigabytes = cluster.plan.random.u64(6..9);
+    restart(cluster, victims, |cluster, victim| wrap(cluster, victim, &format!("prlimit --as={}", gigabytes << 30)))?;
+    await_exit(cluster, victims)?;
+    Ok(Injected::healed_by(|cluster, victims| restart(cluster, victims, unwrap)).with("gigabytes", gigabytes))
+}

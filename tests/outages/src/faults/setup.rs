@@ -390,3 +390,45 @@ fn listen(cluster: &mut Cluster, victims: &[usize], port: u16) -> Result<Injecte
     };
     Ok(Injected::healed_by(heal).with("port", port))
 }
+
+/// Returns the path of the file in which Consul or Nomad keeps its ID.
+fn id_file(cluster: &Cluster, server: usize) -> String {
+    let file = if cluster.system() == System::Nomad { "server/node-id" } else { "node-id" };
+    format!("{}/{file}", cluster.servers[server].machine.data)
+}
+
+/// Restarts the victims without their IDs, as after a restore of only the Raft data. They make up IDs that don't vote.
+pub(crate) fn lose_id(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    if cluster.system() == System::Vault {
+        return reconfigure(cluster, victims, &json!({"storage": {"raft": {"node_id": ""}}}));
+    }
+    let rename = |cluster: &mut Cluster, victims: &[usize], from: &str, to: &str| {
+        restart(cluster, victims, |cluster, victim| {
+            let file = id_file(cluster, victim);
+            Ok(fs::rename(format!("{file}{from}"), format!("{file}{to}"))?)
+        })
+    };
+    rename(cluster, victims, "", ".old")?;
+    Ok(Injected::healed_by(move |cluster, victims| rename(cluster, victims, ".old", "")))
+}
+
+/// Restarts the victims with a `peers.json` that lists all servers, but with the clients' port in place of Raft's.
+pub(crate) fn recover_with_wrong_port(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let recover = |cluster: &mut Cluster, victims: &[usize], port: u16| {
+        let peer = |server: usize| {
+            let id = match cluster.system() {
+                System::Vault => cluster.plan.names[server].clone(),
+                _ => fs::read_to_string(id_file(cluster, server))?,
+            };
+            Ok(json!({"id": id.trim(), "address": format!("{}:{port}", cluster.host(server))}))
+        };
+        let peers = cluster.all().into_iter().map(peer).collect::<Result<Value>>()?.to_string();
+        restart(cluster, victims, |cluster, victim| {
+            let data = &cluster.servers[victim].machine.data;
+            Ok(fs::write(format!("{data}/{}/peers.json", cluster.system().raft_folder()), &peers)?)
+        })
+    };
+    let (wrong, right) = (cluster.system().client_port(), cluster.system().peer_port());
+    recover(cluster, victims, wrong)?;
+    Ok(Injected::healed_by(move |cluster, victims| recover(cluster, victims, right)).with("port", wrong))
+}

@@ -198,6 +198,11 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("locks-unsupported", "cannot_start", Outage, Majority, host::refuse_locks).sizes(ANY_SIZE),
         kind("wrong-member-removed", "no_majority", Outage, Followers, setup::remove_wrong_member).sizes(&[3]),
         kind("started-as-clients", "no_majority", Outage, Majority, setup::start_as_client).only(&[Consul]),
+        kind("neighbour-table-full", "out_of_resources", Outage, All, host::fill_neighbour_table).sizes(SEVERAL).also(&["network"]),
+        kind("address-space-limited", "out_of_resources", Outage, Majority, host::limit_address_space).only(&[Etcd, Vault]).sizes(ANY_SIZE).also(&["cannot_start"]),
+        kind("database-emptied-while-running", "data_lost", Outage, Majority, disk::truncate_while_running).sizes(ANY_SIZE),
+        kind("ids-lost", "data_lost", Outage, All, setup::lose_id).only(&[Consul, Vault, Nomad]).also(&["wrong_address", "other_cluster"]),
+        kind("recovered-with-wrong-port", "wrong_address", Outage, All, setup::recover_with_wrong_port).only(&[Vault, Nomad]).also(&["forced_cluster"]),
     ]
 }
 
