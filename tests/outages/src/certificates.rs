@@ -24,6 +24,8 @@ pub(crate) enum Certificate {
     ClientOnly,
     /// The private key belongs to another certificate, as after half a rotation.
     OtherKey,
+    /// An old authority signed with SHA-1, which Go refuses since 1.18.
+    WeakSignature,
 }
 
 /// Writes `ca.crt`, `peer.crt` and `peer.key` into the server's folder `/var/lib/pki`.
@@ -44,13 +46,14 @@ pub(crate) fn issue(cluster: &Cluster, server: usize, certificate: Certificate) 
         let (domain, address) = (cluster.plan.settings.domain.unwrap_or("internal"), cluster.network.address(server));
         format!("DNS:{name}.{domain},IP:{address},DNS:server.dc1.consul,DNS:server.global.nomad")
     };
+    let digest = if certificate == Certificate::WeakSignature { "sha1" } else { "sha256" };
     let next_key = if certificate == Certificate::OtherKey { "-keyout peer.key" } else { "-keyout unused.key" };
     sh(&format!(
         "cd {}/pki; openssl x509 -in {trusted}.crt -key {trusted}.key -days {trusted_days} -out ca.crt
          printf 'subjectAltName={names}\\nextendedKeyUsage={usages}\\n' > extensions
          openssl req {NEW_KEY} -subj /CN={name} -keyout peer.key -out peer.csr
          openssl x509 -req -in peer.csr -CA {signer}.crt -CAkey {signer}.key -CAcreateserial -days {days} \
-           -extfile extensions -out peer.crt
+           -{digest} -extfile extensions -out peer.crt
          openssl req {NEW_KEY} -subj /CN={name} {next_key} -out /dev/null",
         cluster.servers[server].machine.folder
     ))

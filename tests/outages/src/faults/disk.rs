@@ -316,3 +316,16 @@ pub(crate) fn truncate_while_running(cluster: &mut Cluster, victims: &[usize]) -
     await_exit(cluster, victims)?;
     Ok(Injected::default().with("file", file))
 }
+
+/// Deletes the victims' snapshots, as somebody does who takes them for backups. The log no longer has its start.
+pub(crate) fn delete_snapshots(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let folder = |cluster: &Cluster, victim: usize| {
+        format!("{}/{}/snapshots", cluster.servers[victim].machine.data, cluster.system().raft_folder())
+    };
+    for &victim in victims {
+        retry(20.0, || sh(&format!("ls {}/*[0-9]/state.bin", folder(cluster, victim))))?;
+    }
+    super::setup::restart(cluster, victims, |cluster, victim| sh(&format!("rm -r {}/*", folder(cluster, victim))))?;
+    await_exit(cluster, victims)?;
+    Ok(Injected::default())
+}

@@ -1,7 +1,7 @@
 //! Filters or diverts the packets of a server, with `nft` in its network namespace.
 
-use std::io::Read;
-use std::net::TcpListener;
+use std::io::{self, Read, Write};
+use std::net::{Shutdown, SocketAddr, TcpListener, TcpStream};
 use std::thread;
 
 use anyhow::Result;
@@ -81,5 +81,71 @@ pub(crate) fn masquerade(cluster: &mut Cluster, victims: &[usize]) -> Result<Inj
     apply(cluster, &cluster.all(), &format!("{chain}; add rule ip gateway arrivals {rule}"))?;
     super::setup::restart(cluster, victims, |_, _| Ok(()))?;
     let heal = |cluster: &mut Cluster, _: &[usize]| apply(cluster, &cluster.all(), "delete table ip gateway");
+    Ok(Injected::healed_by(heal).with("source", gateway.to_string()))
+}
+
+/// Restarts the victims behind a load balancer that begins each Raft connection with a header of the PROXY protocol.
+pub(crate) fn add_proxy_header(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let port = cluster.system().peer_port();
+    let mut script =
+        "add table ip balancer; add chain ip balancer departures { type nat hook output priority -100; }".to_owned();
+    for server in cluster.all() {
+        let target = SocketAddr::from((cluster.network.address(server), port));
+        let proxy = TcpListener::bind((cluster.plan.client_address(), 0))?;
+        let rule = format!("oif eth0 ip daddr {} tcp dport {port} dnat to {}", target.ip(), proxy.local_addr()?);
+        script = format!("{script}; add rule ip balancer departures {rule}");
+        thread::spawn(move || {
+            for stream in proxy.incoming().flatten() {
+                thread::spawn(move || relay_with_header(&stream, target));
+            }
+        });
+    }
+    super::setup::restart(cluster, victims, |cluster, victim| apply(cluster, &[victim], &script))?;
+    Ok(Injected::healed_by(|cluster, victims| apply(cluster, victims, "delete table ip balancer")))
+}
+
+fn relay_with_header(near: &TcpStream, target: SocketAddr) -> io::Result<()> {
+    let (source, mut far) = (near.peer_addr()?, TcpStream::connect(target)?);
+    let header = format!("PROXY TCP4 {} {} {} {}\r\n", source.ip(), target.ip(), source.port(), target.port());
+    far.write_all(header.as_bytes())?;
+    let copy = |mut from: &TcpStream, mut to: &TcpStream| {
+        _ = io::copy(&mut from, &mut to);
+        _ = to.shutdown(Shutdown::Both);
+    };
+    thread::scope(|scope| {
+        scope.spawn(|| copy(near, &far));
+        copy(&far, near);
+    });
+    Ok(())
+}
+
+/// Lets the victims' peers share a gateway's address with many agents, which use up `rpc_max_conns_per_client`.
+pub(crate) fn exhaust_connections(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    const DEFAULT_LIMIT: usize = 100;
+    let (port, gateway) = (cluster.system().peer_port(), cluster.plan.client_address());
+    // The first byte chooses ordinary RPC. Without it, the server soon closes the connection.
+    let protocol = u8::from(cluster.system() == System::Nomad);
+    let mut agents = Vec::new();
+    for &victim in victims {
+        for _ in 0..DEFAULT_LIMIT {
+            let mut agent = TcpStream::connect((cluster.network.address(victim), port))?;
+            agent.write_all(&[protocol])?;
+            agents.push(agent);
+        }
+    }
+    // The network has no gateway, so the receivers translate the source. Older connections get a reset.
+    let peers = format!("iif eth0 ip saddr != {gateway} tcp dport {port}");
+    let script = format!(
+        "add table ip gateway
+         add chain ip gateway arrivals {{ type nat hook input priority 100; }}
+         add rule ip gateway arrivals {peers} snat to {gateway}
+         add chain ip gateway leftovers {{ type filter hook input priority 200; }}
+         add rule ip gateway leftovers {peers} reject with tcp reset"
+    );
+    apply(cluster, victims, &script)?;
+    let heal = move |cluster: &mut Cluster, victims: &[usize]| {
+        drop(agents);
+        apply(cluster, victims, "delete table ip gateway")
+    };
     Ok(Injected::healed_by(heal).with("source", gateway.to_string()))
 }

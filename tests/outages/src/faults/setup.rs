@@ -432,3 +432,23 @@ pub(crate) fn recover_with_wrong_port(cluster: &mut Cluster, victims: &[usize]) 
     recover(cluster, victims, wrong)?;
     Ok(Injected::healed_by(move |cluster, victims| recover(cluster, victims, right)).with("port", wrong))
 }
+
+/// Restarts the victims with a `peers.json` that has a comma too many, or the format of Raft's protocol 2.
+pub(crate) fn recover_with_bad_file(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let flaw = pick(&mut cluster.plan.random, &["comma", "old format"]);
+    let peer = |server: usize| {
+        let address = format!("{}:{}", cluster.host(server), cluster.system().peer_port());
+        let id = fs::read_to_string(id_file(cluster, server))?;
+        Ok(if flaw == "comma" { json!({"id": id.trim(), "address": address}) } else { json!(address) }.to_string())
+    };
+    let peers = cluster.all().into_iter().map(peer).collect::<Result<Vec<_>>>()?.join(",");
+    let text = format!("[{peers}{}]\n", if flaw == "comma" { "," } else { "" });
+    let file = |cluster: &Cluster, victim: usize| {
+        format!("{}/{}/peers.json", cluster.servers[victim].machine.data, cluster.system().raft_folder())
+    };
+    restart(cluster, victims, |cluster, victim| Ok(fs::write(file(cluster, victim), &text)?))?;
+    let heal = move |cluster: &mut Cluster, victims: &[usize]| {
+        restart(cluster, victims, |cluster, victim| Ok(fs::remove_file(file(cluster, victim))?))
+    };
+    Ok(Injected::healed_by(heal).with("flaw", flaw))
+}

@@ -54,7 +54,7 @@ pub(crate) enum Need {
     PreVote,
     NoPreVote,
     Quota,
-    /// etcd takes snapshots early. Without one, it rebuilds a lost database from its log.
+    /// etcd, Consul and Nomad take snapshots early. Without one, etcd rebuilds a lost database from its log.
     Snapshots,
     /// etcd compares the hashes of its members' databases every few seconds.
     HashChecks,

@@ -7,7 +7,7 @@ use super::Victims::{
 };
 use super::{Effect, Kind, Need, Order, Victims};
 use crate::certificates::Certificate::{
-    ClientOnly, Expired, ExpiredAuthority, OtherAuthority, OtherKey, ServerOnly, WrongName,
+    ClientOnly, Expired, ExpiredAuthority, OtherAuthority, OtherKey, ServerOnly, WeakSignature, WrongName,
 };
 use crate::faults::{Inject, disk, firewall, host, links, planned, process, setup};
 use crate::systems::System::{self, Consul, Etcd, Nomad, Vault};
@@ -203,6 +203,11 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("database-emptied-while-running", "data_lost", Outage, Majority, disk::truncate_while_running).sizes(ANY_SIZE),
         kind("ids-lost", "data_lost", Outage, All, setup::lose_id).only(&[Consul, Vault, Nomad]).also(&["wrong_address", "other_cluster"]),
         kind("recovered-with-wrong-port", "wrong_address", Outage, All, setup::recover_with_wrong_port).only(&[Vault, Nomad]).also(&["forced_cluster"]),
+        kind("proxy-header-added", "network", Outage, All, firewall::add_proxy_header).only(&[Etcd, Consul, Nomad]).sizes(SEVERAL).also(&["wrong_address"]),
+        kind("connection-limit-reached", "out_of_resources", Outage, All, firewall::exhaust_connections).only(&[Consul, Nomad]).needs(&[Need::PlainAddresses]).also(&["network"]),
+        kind("snapshots-deleted", "data_lost", Outage, Majority, disk::delete_snapshots).only(&[Consul, Nomad]).sizes(ANY_SIZE).needs(&[Need::Snapshots]),
+        kind("peers-file-malformed", "cannot_start", Outage, All, setup::recover_with_bad_file).only(&[Consul, Nomad]),
+        kind("certificate-weak-signature", "certificate", Outage, All, |c, v| setup::certificate(c, v, WeakSignature)).only(&[Etcd, Nomad]).needs(&[Need::Tls]),
     ]
 }
 

@@ -102,7 +102,14 @@ fn consul(cluster: &Cluster, server: usize) -> Value {
         });
         merge(&mut settings, &tls);
     }
+    merge(&mut settings, &early_snapshots(cluster));
     settings
+}
+
+/// Returns the settings with which Consul and Nomad soon take a snapshot and shorten their log, if the fault needs it.
+fn early_snapshots(cluster: &Cluster) -> Value {
+    let settings = json!({"raft_snapshot_threshold": 10, "raft_snapshot_interval": "5s", "raft_trailing_logs": 20});
+    if cluster.plan.scenario.needs(Need::Snapshots) { settings } else { Value::Null }
 }
 
 fn vault(cluster: &Cluster, server: usize) -> Value {
@@ -145,6 +152,7 @@ fn nomad(cluster: &Cluster, server: usize) -> Value {
         "log_level": plan.settings.log_level,
         "log_json": plan.settings.json_logs,
     });
+    merge(&mut settings["server"], &early_snapshots(cluster));
     if plan.names.len() > 1 {
         settings["server"]["server_join"] = json!({"retry_join": others(cluster, server), "retry_interval": "2s"});
     }
