@@ -58,6 +58,10 @@ pub(crate) enum Meaning {
     NoThreads,
     /// The server gets no local port for a new connection.
     NoPorts,
+    /// The kernel has no room for a connection or a packet.
+    NoBuffers,
+    /// One address has as many connections as the settings allow.
+    ConnectionLimit,
     /// Vault is sealed, or can't unseal.
     Sealed,
     /// The clocks of the servers differ.

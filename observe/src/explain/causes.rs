@@ -278,6 +278,8 @@ impl<'a> Candidate<'a> {
                 | Fault::LocalAddress
                 | Fault::NotListening
                 | Fault::NoPorts
+                | Fault::NoBuffers
+                | Fault::ConnectionLimit
         )
     }
 

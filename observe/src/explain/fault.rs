@@ -71,6 +71,9 @@ pub(crate) enum Fault {
     NoDescriptors,
     NoThreads,
     NoPorts,
+    NoBuffers,
+    /// The servers refuse further connections from an address.
+    ConnectionLimit,
     /// A first start, a planned stop, or a handover.
     Planned,
     /// Servers started, or a minority was away and came back.
@@ -104,7 +107,12 @@ impl Fault {
             | Self::NoProgram
             | Self::BadSetting
             | Self::FailsToStart => Code::CannotStart,
-            Self::NoMemory | Self::NoDescriptors | Self::NoThreads | Self::NoPorts => Code::OutOfResources,
+            Self::NoMemory
+            | Self::NoDescriptors
+            | Self::NoThreads
+            | Self::NoPorts
+            | Self::NoBuffers
+            | Self::ConnectionLimit => Code::OutOfResources,
             Self::Planned | Self::Passed => Code::NoFault,
             Self::Removed | Self::Unknown => Code::NotInLog,
         }
@@ -175,6 +183,10 @@ pub(crate) enum Manner {
     BesideLeader,
     /// They ran as clients of Consul.
     AsClient,
+    /// They started with another ID than the one at which they are registered.
+    OtherId,
+    /// A peers.json has registered them at a wrong port.
+    Recovered,
     /// They ran, and their port refused connections.
     Rejected,
     /// A proxy answered in their place.

@@ -118,7 +118,12 @@ fn code(meaning: Meaning) -> Option<Code> {
         Meaning::BadSetting | Meaning::PortTaken | Meaning::Locked | Meaning::NoPermission | Meaning::NoProgram => {
             Code::CannotStart
         }
-        Meaning::NoMemory | Meaning::NoDescriptors | Meaning::NoThreads | Meaning::NoPorts => Code::OutOfResources,
+        Meaning::NoMemory
+        | Meaning::NoDescriptors
+        | Meaning::NoThreads
+        | Meaning::NoPorts
+        | Meaning::NoBuffers
+        | Meaning::ConnectionLimit => Code::OutOfResources,
         Meaning::Sealed => Code::Sealed,
         Meaning::Harmless
         | Meaning::Transient

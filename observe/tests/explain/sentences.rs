@@ -121,6 +121,14 @@ fn the_answer_names_the_servers_with_the_fault() {
         (53101, "can't start: “failed to open database: no locks available”"),
         (53112, "Consul ran as a client on prod-consul-54b2 and prod-consul-adb0"),
         (53064, "the new address 172.17.0.1:4647, which another server has, too"),
+        (56105, "under another ID"),
+        (56112, "has no room for connections"),
+        (56116, "A peers.json has registered vault-0 at 172.27.115.33:8200"),
+        (56050, "The program of cp-a ended"),
+        (58022, "node3, the leader, stood still for 4.6 s"),
+        (58028, "Another program has a port"),
+        (58100, "failed to parse peers.json"),
+        (58125, "limit of connections"),
         (54002, "were damaged on the way"),
         (54106, "Somebody had removed node1"),
         (1118, "3 writes to the disk of prod-etcd-1da1 were slow"),
@@ -139,6 +147,12 @@ fn the_answer_names_the_servers_with_the_fault() {
         let text = &with_seed(seed).report().cause.text;
         assert!(text.contains(words), "{seed}: {text}");
     }
+}
+
+#[test]
+fn a_leader_that_already_misses_a_follower_can_stall() {
+    let causes = &with_seed(55088).report().main_incident().expect("an outage").causes;
+    assert_eq!(Vec::from_iter(causes.iter().map(|cause| cause.code)), [Code::DataLost, Code::LeaderStalled]);
 }
 
 #[test]

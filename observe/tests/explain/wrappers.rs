@@ -158,6 +158,8 @@ fn rare_meetings_of_a_recording_and_a_form_keep_the_answer() {
         (44103, "cat, or kubectl logs -l", 5401),
         // A file begins in the middle of a banner.
         (9134, "rotated logs of pods", 4737),
+        // A rotation separates two errors of one millisecond, and the server gets another address.
+        (2076, PODS, 504),
         // Only one line of a file is wrapped.
         (2054, "a terminal that wraps", 548),
     ];

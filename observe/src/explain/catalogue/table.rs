@@ -163,6 +163,8 @@ fn named(name: &str) -> Option<Meaning> {
         "no_permission" => Meaning::NoPermission,
         "no_memory" => Meaning::NoMemory,
         "no_descriptors" => Meaning::NoDescriptors,
+        "no_buffers" => Meaning::NoBuffers,
+        "connection_limit" => Meaning::ConnectionLimit,
         "no_ports" => Meaning::NoPorts,
         "no_threads" => Meaning::NoThreads,
         "no_program" => Meaning::NoProgram,

@@ -305,6 +305,13 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
     // A leader that runs steps down soon after it has lost its majority.
     let deserted = case.cluster.history.deserted.iter().find(|(from, to)| is_leader && *from <= first && first < *to);
     let goes_on = deserted.and_then(|(_, to)| me.between(to.0 - SECOND, to.0 + SECOND).first());
+    // Lines about a server that was away already repeat before and after a stall, and count as one record.
+    let is_about_third = |act: &Record| match &act.fact {
+        Fact::Unreachable { peer, .. } | Fact::NoContact { peer, .. } => {
+            case.named(peer).is_some_and(|peer| absence.missed.iter().all(|said| said.0 != peer))
+        }
+        _ => false,
+    };
     (absence.away, absence.own) = match (stalls.or(goes_on).or(overslept.filter(|_| is_leader)), wakes) {
         (Some(late), _) => (Away::Slept, vec![late]),
         _ if closed.is_some_and(|closed| ends.0 < closed.0 + SECOND / 10) => (Away::Vanished, Vec::new()),
@@ -318,9 +325,11 @@ fn of<'a>(case: &Case<'a>, server: usize, unfit: &[(usize, Moment, Moment)]) -> 
             if is_leader
                 && me.between(wakes.at.0, wakes.at.0 + SECOND / 20).iter().any(|line| line.fact == Fact::NoQuorum)
                 && case.cluster.system != System::Etcd
-                && acts
-                    .iter()
-                    .all(|act| act.at > first || act.until < first && matches!(act.fact, Fact::NoContact { .. })) =>
+                && acts.iter().all(|act| {
+                    act.at > first
+                        || act.until < first && matches!(act.fact, Fact::NoContact { .. })
+                        || wakes.at.0 - first.0 > late && is_about_third(act)
+                }) =>
         {
             (Away::Slept, vec![wakes])
         }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::{Candidate, Case, Proof};
 use crate::explain::fact::{Fact, Failure, Name, Role};
-use crate::explain::fault::Fault;
+use crate::explain::fault::{Fault, Manner};
 use crate::explain::incident::Mark;
 use crate::explain::record::Record;
 use crate::explain::scan::{number, split};
@@ -18,6 +18,8 @@ pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
     if case.trouble.is_outage() || (0..case.cluster.servers.all.len()).any(|server| case.cluster.ends_alone(server)) {
         all.extend([
             outsider(case),
+            other_id(case),
+            recovered_wrongly(case),
             asks_itself(case),
             calls_itself_any(case),
             old_addresses(case),
@@ -66,6 +68,57 @@ fn outsider<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         );
         Some(Candidate::new(Fault::Moved, Proof::Implied, text, [record]).on([me]))
     })
+}
+
+/// A server starts, reads a list in which it is a voter, and doesn't find its ID there.
+fn other_id<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let list = |(me, line): (usize, &'a Record)| {
+        let mut earlier = case.server(me).between(i64::MIN, line.at.0).iter().rev();
+        // A leader can have sent it another list.
+        let last = earlier.find(|other| matches!(other.fact, Fact::Voters(_) | Fact::Follows { .. } | Fact::Starts))?;
+        let is_voter = matches!(&last.fact, Fact::Voters(all) if all.iter().any(|one| case.named(one) == Some(me)));
+        (is_voter && line.at.0 - last.at.0 < 2 * case.cluster.notice().1).then_some((me, [line, last]))
+    };
+    let found = Vec::from_iter(case.during().filter(|said| said.1.has(Phrase::NoVoter)).filter_map(list));
+    let servers = BTreeSet::from_iter(found.iter().map(|found| found.0));
+    let text = format!(
+        "The list of members has {} under another ID, so the ID has changed. A server with a new ID can't become the leader.",
+        case.names(&servers)
+    );
+    let candidate = Candidate::new(Fault::Moved, Proof::Implied, text, found.iter().flat_map(|found| found.1));
+    (!found.is_empty()).then(|| Candidate { manner: Some(Manner::OtherId), ..candidate.on(servers) })
+}
+
+/// Returns the members to which a peers.json gives another port on the same host, with the new and the old line.
+pub(super) fn recovered_ports<'a>(case: &Case<'a>) -> Vec<(usize, [&'a Record; 2])> {
+    let member = |line: &'a Record| match &line.fact {
+        Fact::Member { id, address } => Some((id, address.rsplit_once(':')?, line)),
+        _ => None,
+    };
+    let mut found = Vec::new();
+    for (me, forced) in case.find(|fact| *fact == Fact::Forced) {
+        let server = case.server(me);
+        for (id, (host, port), new) in server.between(forced.at.0, forced.at.0 + SECOND).iter().filter_map(member) {
+            let mut earlier = server.between(i64::MIN, forced.at.0 - 1).iter().rev().filter_map(member);
+            let old = earlier.find(|old| old.0 == id).filter(|old| old.1.0 == host && old.1.1 != port);
+            found.extend(case.named(id).zip(old.map(|old| [new, old.2])));
+        }
+    }
+    found
+}
+
+/// A peers.json has wrong ports, such as those for clients.
+fn recovered_wrongly<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let found = recovered_ports(case);
+    let &(server, lines) = found.first()?;
+    let [Fact::Member { address: new, .. }, Fact::Member { address: old, .. }] = lines.map(|line| &line.fact) else {
+        return None;
+    };
+    let text = format!("A peers.json has registered {} at {new}. Its address for Raft was {old}.", case.label(server));
+    let lasts = case.trouble.to.is_none_or(|to| to.0 - lines[0].at.0 > 2 * case.cluster.notice().1);
+    let candidate = Candidate::new(Fault::Moved, Proof::Implied, text, found.iter().flat_map(|found| found.1));
+    let candidate = Candidate { manner: Some(Manner::Recovered), ..candidate };
+    lasts.then(|| candidate.on(found.iter().map(|found| found.0)).on_all())
 }
 
 /// A server has an address that others reach, and calls another member at one that means "myself".

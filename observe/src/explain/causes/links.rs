@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::absence::Away;
+use super::addresses::recovered_ports;
 use super::case::Said;
 use super::packets::blocked;
 use super::rejections::rejected;
@@ -26,7 +27,19 @@ pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
     ]
     .into_iter()
     .flatten()
+    .map(|candidate| doubt_strangers(case, candidate))
     .collect()
+}
+
+/// If something else listens at the registered port of a server, its answers say nothing about the links of the cluster.
+fn doubt_strangers<'a>(case: &Case<'a>, mut candidate: Candidate<'a>) -> Candidate<'a> {
+    let mut taken = case.find(|fact| *fact == Fact::Says(Meaning::PortTaken));
+    taken.extend(recovered_ports(case).into_iter().map(|(server, [new, _])| (server, new)));
+    let is_stranger = |line: &&Record| taken.iter().any(|said| peer(case, line) == Some(said.0));
+    if candidate.lines.iter().any(is_stranger) {
+        candidate.against.extend(taken.first().map(|said| said.1));
+    }
+    candidate
 }
 
 /// Returns few servers that have an end of each broken link: the one server that is cut off, and not its many peers.

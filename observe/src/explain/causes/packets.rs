@@ -99,7 +99,11 @@ pub(super) fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let checks = if has_logs { CHECKS.map(str::to_owned).into() } else { case.missing_logs() };
     let stalls = case
         .find(|fact| matches!(fact, Fact::Late(time) | Fact::SlowDisk(time) if *time >= case.cluster.notice().0 / 2));
-    let against = stalls.into_iter().filter(|said| proof < Proof::Shown || candidate.servers.contains(&said.0));
+    // After a pause of several servers, their connections time out as they wake up.
+    let first = found.iter().map(|said| said.1.at).min();
+    let wakes = |stall: &Record| first.is_some_and(|first| (first.0 - stall.at.0).abs() < SECOND / 4);
+    let against =
+        stalls.into_iter().filter(|said| proof < Proof::Shown || candidate.servers.contains(&said.0) || wakes(said.1));
     let against: Vec<&Record> = against.map(|said| said.1).collect();
     let is_forgotten = !case.around().any(|said| is_unconnected(&said))
         && case.absent.iter().any(|absence| absence.away == Away::Awake && absence.has_dead_connection());

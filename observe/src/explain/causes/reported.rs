@@ -15,7 +15,7 @@ use crate::explain::words::message;
 use crate::moment::SECOND;
 
 /// A meaning with its fault, its label in a picture, and its sentence. `{}` stands for the servers, `{line}` for the message.
-const REPORTED: [(Meaning, Fault, &str, &str); 20] = [
+const REPORTED: [(Meaning, Fault, &str, &str); 22] = [
     (Meaning::DiskFull, Fault::DiskFull, "disk full", "The disk of {} is full, so Raft can't write its log."),
     (Meaning::DiskError, Fault::DiskError, "disk error", "The disk of {} fails, or refuses writes: “{line}”"),
     (
@@ -85,6 +85,18 @@ const REPORTED: [(Meaning, Fault, &str, &str); 20] = [
         "no free port",
         "The program on {} gets no local port for a new connection: “{line}”",
     ),
+    (
+        Meaning::NoBuffers,
+        Fault::NoBuffers,
+        "no buffers",
+        "The kernel of {} has no room for connections, most often because its table of neighbours is full: “{line}”",
+    ),
+    (
+        Meaning::ConnectionLimit,
+        Fault::ConnectionLimit,
+        "connection limit",
+        "One address has reached its limit of connections on {}, and Raft's connections count, too: “{line}”",
+    ),
     (Meaning::Sealed, Fault::Sealed, "sealed", "Vault is sealed on {}: “{line}”"),
 ];
 
@@ -100,17 +112,21 @@ pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
         .collect()
 }
 
+/// Returns the lines with this fact. A server that ended long ago is still away for the same reason.
+fn lasting<'a>(case: &Case<'a>, fact: &Fact) -> Vec<Said<'a>> {
+    let mut found = case.find(|said| said == fact);
+    for absence in case.absent.iter().filter(|absence| absence.is_out()) {
+        let lines = case.server(absence.server).between(absence.from.0 - 10 * SECOND, case.core.0.0);
+        found.extend(lines.iter().filter(|record| record.fact == *fact).map(|record| (absence.server, record)));
+    }
+    found
+}
+
 fn reported<'a>(
     case: &Case<'a>,
     (meaning, fault, label, text): &(Meaning, Fault, &str, &str),
 ) -> Option<Candidate<'a>> {
-    let fact = Fact::Says(*meaning);
-    let mut found = case.find(|said| *said == fact);
-    // A server that ended long ago is still away for the same reason.
-    for absence in case.absent.iter().filter(|absence| absence.is_out()) {
-        let lines = case.server(absence.server).between(absence.from.0 - 10 * SECOND, case.core.0.0);
-        found.extend(lines.iter().filter(|record| record.fact == fact).map(|record| (absence.server, record)));
-    }
+    let mut found = lasting(case, &Fact::Says(*meaning));
     // A removed leader can end before it says so.
     if *meaning == Meaning::Removed && case.trouble.is_outage() {
         found.extend(case.leader().and_then(|leader| Some((leader, case.removal(leader)?))));
@@ -137,7 +153,7 @@ fn reported<'a>(
     let text = before.replace("{}", &case.names(&servers)) + &line + after;
     // Some faults matter only if the server ends because of them.
     let ends = case.absent.iter().any(|absence| servers.contains(&absence.server) && absence.is_down())
-        && *fault != Fault::NoPorts;
+        && !matches!(fault, Fault::NoPorts | Fault::NoBuffers | Fault::ConnectionLimit);
     let is_grave = matches!(
         fault,
         Fault::DiskFull
@@ -147,6 +163,7 @@ fn reported<'a>(
             | Fault::NoMemory
             | Fault::NoDescriptors
             | Fault::NoThreads
+            | Fault::NoBuffers
     );
     let works = |said: &Said<'_>| {
         let later = case.server(said.0).between(said.1.until.0 + 1, said.1.until.0 + 5 * SECOND).iter();
@@ -200,8 +217,7 @@ fn unreadable<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         let frame = below(crash, "opens-database").filter(|_| is_outside)?;
         Some((crash, below(crash, "reads-free-pages").unwrap_or(frame)))
     };
-    let (found, frames): (Vec<Said<'a>>, Vec<_>) =
-        case.find(|fact| *fact == Fact::Crashes).into_iter().filter_map(stack).unzip();
+    let (found, frames): (Vec<Said<'a>>, Vec<_>) = lasting(case, &Fact::Crashes).into_iter().filter_map(stack).unzip();
     found.first()?;
     let servers: BTreeSet<usize> = found.iter().map(|said| said.0).collect();
     // The length of this list comes from the file. An error of the disk would raise SIGBUS.
@@ -319,7 +335,12 @@ fn cut_short<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 
 /// Somebody forced a server to form a new cluster.
 fn forced<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
-    let found = case.find(|fact| *fact == Fact::Forced);
+    let mut found = case.find(|fact| *fact == Fact::Forced);
+    // A server announces the recovery before it reads peers.json.
+    let fails = |(me, line): &Said<'a>| {
+        case.server(*me).between(line.at.0, line.at.0 + SECOND).iter().any(|later| later.has(Phrase::FailedRecovery))
+    };
+    found.retain(|said| !fails(said));
     let &(server, first) = found.first()?;
     // After the loss of the majority, this is the remedy.
     let others = case
@@ -332,7 +353,11 @@ fn forced<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         .collect();
     let is_recovery =
         case.trouble.is_outage() && case.trouble.start.is_some_and(|start| start.latest.0 < first.at.0 - 10 * SECOND);
+    // The manuals put the same peers.json on all servers.
+    let forced = BTreeSet::from_iter(found.iter().map(|said| said.0));
+    let is_common = case.cluster.system != System::Etcd && forced.len() >= case.voters().max(2);
     let proof = match (harmed.is_empty(), is_recovery) {
+        _ if is_common => Proof::Hinted,
         (false, _) => Proof::Shown,
         (true, false) => Proof::Implied,
         (true, true) => Proof::Hinted,

@@ -374,6 +374,16 @@ fn passed<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         let check = "whether large packets pass between the servers, and not only heartbeats (ping -M do -s 1472)";
         return Some(about(case, &absent, Fault::Unknown, Proof::Implied, text).check(check));
     }
+    // The autopilot also removes a server that has died.
+    let has_died =
+        |absence: &&Absence<'a>| absence.to.is_none() && matches!(absence.away, Away::Vanished | Away::Crashed);
+    if absent.iter().all(has_died) {
+        let text = format!(
+            "{leader} stayed the leader. The program of {names} ended, and these logs don't show why. The cluster has \
+             removed {names}, so check that it still has enough voters."
+        );
+        return Some(about(case, &absent, Fault::Unknown, Proof::Implied, text).check(SUPERVISOR));
+    }
     let text = match longest {
         Some(time) => format!(
             "{leader} stayed the leader. It missed {names} for about {}, and these logs don't show why.",

@@ -37,6 +37,17 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
         Fault::Moved if cluster.serves && affected.is_empty() => {
             plan.say("The cluster takes writes again. Check that each server listens at its registered address.");
         }
+        Fault::Moved if cluster.manner == Some(Manner::Recovered) => {
+            plan.say("Repeat the recovery with a peers.json that has the port of Raft, and not the one for clients.");
+        }
+        Fault::Moved if cluster.manner == Some(Manner::OtherId) => {
+            plan.say(format!(
+                "Give {who} the old ID again. The line \"initial configuration\" has it beside the server's address. \
+                 It belongs into the setting node_id, or into the file node-id in the data folder."
+            ));
+            plan.say(format!("Restart {who} with the same data folder and address as before."));
+            plan.unseal(&affected);
+        }
         Fault::LocalAddress | Fault::Moved if is_etcd => etcd::address(plan),
         Fault::LocalAddress | Fault::Moved => hashicorp::address(plan),
         Fault::Quota if is_etcd => etcd::quota(plan),
@@ -230,6 +241,19 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
             let text = format!("On {who}, find the program that uses up the local ports, or widen their range.");
             let range = "sysctl net.ipv4.ip_local_port_range net.ipv4.ip_local_reserved_ports";
             plan.run(&affected, text, [sh("ss -s", &[]), sh(range, &[])]);
+        }
+        Fault::NoBuffers => {
+            let text = format!(
+                "On {who}, read the kernel's messages. After \"neighbor table overflow\", raise gc_thresh3. After \
+                 \"out of memory\", raise tcp_mem."
+            );
+            let limits = "sysctl net.ipv4.neigh.default.gc_thresh3 net.ipv4.tcp_mem";
+            plan.run(&affected, text, [sh("journalctl -k", &[]), sh(limits, &[])]);
+        }
+        Fault::ConnectionLimit => {
+            plan.say("Find out who uses the address in this line. Behind a NAT or a proxy, many machines share one.");
+            plan.say(format!("On {who}, raise rpc_max_conns_per_client in the block limits of the settings."));
+            plan.say(format!("Restart {who}. Take one server at a time."));
         }
         Fault::NoDescriptors => {
             let text = format!("On {who}, raise the limit of open files (LimitNOFILE=65536 in systemd).");

@@ -9,7 +9,7 @@ use crate::explain::incident::Settings;
 use crate::explain::systems::System;
 use crate::moment::SECOND;
 
-const FAULTS: [Fault; 42] = {
+const FAULTS: [Fault; 44] = {
     use Fault::*;
     [
         SlowDisk(3 * SECOND),
@@ -51,6 +51,8 @@ const FAULTS: [Fault; 42] = {
         FailsToStart,
         NotListening,
         NoPorts,
+        NoBuffers,
+        ConnectionLimit,
         SlowDatabase,
         Planned,
         Unknown,

@@ -19,6 +19,8 @@ pub(crate) enum Phrase {
     Dial,
     /// A request with entries fails.
     Entries,
+    /// The recovery from peers.json fails.
+    FailedRecovery,
     /// A program writes this only when its start fails.
     FailedStart,
     /// Leadership arrives from another server.
@@ -33,6 +35,8 @@ pub(crate) enum Phrase {
     NoTls,
     /// A server refuses a request, because it doesn't lead.
     NotLeader,
+    /// A server finds no vote for itself in its list of members.
+    NoVoter,
     /// etcd can't open its database.
     OpensDatabase,
     /// Go reads beyond the memory that it has.
@@ -70,6 +74,7 @@ impl Phrase {
             Self::Connect => &["connect: "],
             Self::Dial => &["dial tcp"],
             Self::Entries => &["appendEntries"],
+            Self::FailedRecovery => &["recovery failed"],
             Self::FailedStart => &GIVES_UP,
             Self::GetsLeadership => &["received"],
             Self::HasLeader => &["have a leader"],
@@ -77,6 +82,7 @@ impl Phrase {
             Self::Mismatch => &["mismatch"],
             Self::NoTls => &["not configured for TLS", "no certificates configured"],
             Self::NotLeader => &["not the leader"],
+            Self::NoVoter => &["stable configuration"],
             Self::OpensDatabase => &["failed to open database", "cannot open database"],
             Self::OutOfBounds => &["fatal error: fault", "out of range"],
             Self::Panic => &["panic", "fatal error"],

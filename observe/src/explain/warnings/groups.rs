@@ -208,6 +208,11 @@ pub(super) fn once(bursts: &[Burst]) -> Vec<&Burst> {
         let logs: BTreeSet<u32> = together.iter().map(|burst| burst.log).collect();
         let fullest = logs.into_iter().rev().max_by_key(|log| of(*log).map(|burst| burst.count).sum::<u64>());
         kept.extend(fullest.into_iter().flat_map(of));
+        // Two lines of one millisecond can lie on both sides of a rotation.
+        if together.iter().all(|burst| burst.count == 1 && burst.span == together[0].span) {
+            let mut known = BTreeSet::from_iter(fullest.into_iter().flat_map(of).map(|burst| &burst.line));
+            kept.extend(together.iter().filter(|burst| known.insert(&burst.line)));
+        }
         rest = later;
     }
     kept
