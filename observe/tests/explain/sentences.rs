@@ -129,6 +129,7 @@ fn the_answer_names_the_servers_with_the_fault() {
         (58028, "Another program has a port"),
         (58100, "failed to parse peers.json"),
         (58125, "limit of connections"),
+        (60090, "has already been bootstrapped"),
         (54002, "were damaged on the way"),
         (54106, "Somebody had removed node1"),
         (1118, "3 writes to the disk of prod-etcd-1da1 were slow"),

@@ -117,7 +117,11 @@ fn lasting<'a>(case: &Case<'a>, fact: &Fact) -> Vec<Said<'a>> {
     let mut found = case.find(|said| said == fact);
     for absence in case.absent.iter().filter(|absence| absence.is_out()) {
         let lines = case.server(absence.server).between(absence.from.0 - 10 * SECOND, case.core.0.0);
-        found.extend(lines.iter().filter(|record| record.fact == *fact).map(|record| (absence.server, record)));
+        // The others can have a new leader before its next start fails.
+        let end = absence.own.iter().filter(|line| line.fact == Fact::Crashes && line.at > case.core.1);
+        let last = end.flat_map(|end| case.server(absence.server).between(end.at.0 - SECOND, end.at.0));
+        let lines = lines.iter().chain(last).filter(|record| record.fact == *fact);
+        found.extend(lines.map(|record| (absence.server, record)));
     }
     found
 }
