@@ -15,7 +15,7 @@ const OLD: i64 = 60 * SECOND;
 const PAUSE: i64 = 15 * SECOND;
 /// A fault can first show this long after a restart.
 const LATE: i64 = 5 * SECOND;
-/// The errors of a request whose other end, or whose own program, has gone.
+/// A request ends with one of these errors if a program has stopped.
 const ENDED: [&str; 4] = ["context canceled", "session shutdown", "transport is closing", "<nil>"];
 
 /// An unexplained error or an unknown line of a missing server can be the reason for its absence.
@@ -65,7 +65,12 @@ pub(crate) fn put_before_symptom(cluster: &Cluster, incident: &mut Incident, war
         collect_next: vec![format!("this message in the manual and the bug reports of {}", cluster.system)],
     };
     symptom.certainty = Certainty::Likely;
-    incident.causes.insert(0, unknown);
+    // An incident has at most two causes.
+    if let [symptom, _] = &mut incident.causes[..] {
+        symptom.text += &format!(" {}", unknown.text);
+    } else {
+        incident.causes.insert(0, unknown);
+    }
 }
 
 /// Returns the servers with this fault that wrote these lines.

@@ -89,7 +89,7 @@ const REPORTED: [(Meaning, Fault, &str, &str); 22] = [
         Meaning::NoBuffers,
         Fault::NoBuffers,
         "no buffers",
-        "The kernel of {} has no room for connections, most often because its table of neighbours is full: “{line}”",
+        "The kernel of {} has no buffers for connections, most often because its table of neighbours is full: “{line}”",
     ),
     (
         Meaning::ConnectionLimit,

@@ -19,7 +19,7 @@ pub(super) enum Peeled<'a> {
     Line(Line<'a>),
     /// It has no known form, so its envelope can only be told from that of other lines.
     Bare(Cow<'a, str>, Envelope),
-    /// It looks like a line of a stack trace without an envelope of its own.
+    /// The text is from a stack trace, and begins without an envelope.
     Trace(Cow<'a, str>, Envelope),
 }
 

@@ -37,13 +37,11 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
         Fault::Moved if cluster.serves && affected.is_empty() => {
             plan.say("The cluster takes writes again. Check that each server listens at its registered address.");
         }
-        Fault::Moved if cluster.manner == Some(Manner::Recovered) => {
-            plan.say("Repeat the recovery with a peers.json that has the port of Raft, and not the one for clients.");
-        }
+        Fault::Moved if cluster.manner == Some(Manner::Recovered) => hashicorp::recover_again(plan),
         Fault::Moved if cluster.manner == Some(Manner::OtherId) => {
             plan.say(format!(
                 "Give {who} the old ID again. The line \"initial configuration\" has it beside the server's address. \
-                 It belongs into the setting node_id, or into the file node-id in the data folder."
+                 Put it into the setting node_id, or into the file node-id in the data folder."
             ));
             plan.say(format!("Restart {who} with the same data folder and address as before."));
             plan.unseal(&affected);

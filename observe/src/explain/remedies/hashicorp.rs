@@ -160,6 +160,17 @@ pub(super) fn address(plan: &mut Plan<'_>) {
     }
 }
 
+/// Adds the steps after a peers.json with wrong ports.
+pub(super) fn recover_again(plan: &mut Plan<'_>) {
+    let cluster = plan.cluster;
+    if cluster.serves {
+        let text = "The cluster takes writes again. Check that the list of members has the ports of Raft.";
+        return plan.run(&[], text, HashiCorp.list(cluster, None));
+    }
+    plan.say("Repeat the recovery. Each address needs the port of Raft, and not the one for clients.");
+    peers(plan, &cluster.intact(&[]));
+}
+
 /// Replaces the list of members on these servers, and starts them.
 fn peers(plan: &mut Plan<'_>, members: &[&Member]) {
     let cluster = plan.cluster;
