@@ -397,7 +397,7 @@ fn certificate(plan: &mut Plan<'_>, failure: Failure) {
             );
             let keys = ["openssl x509 -noout -pubkey -in CERT_FILE", "openssl pkey -pubout -in KEY_FILE"];
             plan.run(&affected, text, keys.map(|command| sh(command, &[])));
-            let text = "Give all servers certificates of the same authority, and let them trust it. Each certificate needs the key usages serverAuth and clientAuth.";
+            let text = "Give all servers certificates of the same authority, and let them trust it. Each certificate needs the key usages serverAuth and clientAuth, and a signature with SHA-256 or stronger.";
             plan.run(&[], text, [show()]);
         }
     }
