@@ -58,7 +58,7 @@ pub(crate) enum Meaning {
     NoThreads,
     /// The server gets no local port for a new connection.
     NoPorts,
-    /// The kernel has no buffer for a connection or a packet.
+    /// The kernel has no buffer for a new connection.
     NoBuffers,
     /// One address has as many connections as the settings allow.
     ConnectionLimit,

@@ -27,16 +27,7 @@ pub(crate) fn gravest(cluster: &Cluster, incidents: &[Incident], stops: &[bool])
             }),
             // If the servers return from a restart with a fault, that fault needs the operator.
             Code::NoMajority if stops[*place] && length(cluster, incident) < RESTART => {
-                // A longer outage without a known cause can be such a fault.
-                let is_unknown = |later: &Incident| {
-                    later.causes[0].code == Code::NotInLog
-                        && later.effect >= incident.effect
-                        && length(cluster, later) > length(cluster, incident)
-                        && is_soon(incident, later, RESTART)
-                };
-                incidents
-                    .iter()
-                    .any(|later| is_unknown(later) || is_proved_fault(later) && follows(incident, later, RESTART))
+                incidents.iter().any(|later| is_proved_fault(later) && follows(incident, later, RESTART))
             }
             _ => false,
         }
@@ -94,10 +85,6 @@ fn length(cluster: &Cluster, incident: &Incident) -> i64 {
 
 /// Whether `later` hits a server of `first`, and begins at most `pause` after its end.
 fn follows(first: &Incident, later: &Incident, pause: i64) -> bool {
-    is_soon(first, later, pause)
-        && first.causes[0].servers.iter().any(|server| later.causes[0].servers.contains(server))
-}
-
-fn is_soon(first: &Incident, later: &Incident, pause: i64) -> bool {
-    first.to.zip(later.from).is_some_and(|(to, from)| first.from <= Some(from) && from.0 - to.0 < pause)
+    let is_soon = first.to.zip(later.from).is_some_and(|(to, from)| first.from <= Some(from) && from.0 - to.0 < pause);
+    is_soon && first.causes[0].servers.iter().any(|server| later.causes[0].servers.contains(server))
 }

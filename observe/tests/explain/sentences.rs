@@ -2,7 +2,7 @@
 
 use raftarium_observe::{Certainty, Code, Effect, Level};
 
-use crate::cases::{File, recorded, report, with_seed};
+use crate::cases::{Case, File, recorded, report, with_seed};
 
 #[test]
 fn the_first_sentences_leave_out_no_part_of_the_fault() {
@@ -154,6 +154,30 @@ fn the_answer_names_the_servers_with_the_fault() {
 fn a_leader_that_already_misses_a_follower_can_stall() {
     let causes = &with_seed(55088).report().main_incident().expect("an outage").causes;
     assert_eq!(Vec::from_iter(causes.iter().map(|cause| cause.code)), [Code::DataLost, Code::LeaderStalled]);
+}
+
+#[test]
+fn complaints_about_clients_and_gossip_hide_no_other_fault() {
+    let lines = [
+        "[ERROR] agent.server.rpc: rejecting RPC conn from because rpc_max_conns_per_client exceeded: conn=from=10.9.9.9:53923",
+        "[ERROR] agent.server.memberlist.lan: memberlist: Failed to send ping: write udp [::]:8301->10.9.9.9:8301: sendto: no buffer space available",
+    ];
+    let is_text = |case: &&Case| case.files.iter().all(|file| !String::from_utf8_lossy(&file.1).contains("@level"));
+    let kinds = ["leader-killed", "leader-frozen", "leader-isolated", "majority-killed"];
+    let all = recorded().iter().filter(|case| case.name.starts_with("consul") && kinds.contains(&case.kind()));
+    let all = Vec::from_iter(all.filter(is_text));
+    assert!(all.len() > 1);
+    for (case, line) in all.iter().flat_map(|case| lines.map(|line| (case, line))) {
+        let add = |(name, bytes): &File| {
+            let after = |old: &str| match old.split_once(" [").filter(|(time, _)| time.ends_with('Z')) {
+                Some((time, _)) => format!("{old}\n{time} {line}\n"),
+                None => format!("{old}\n"),
+            };
+            (name.clone(), String::from_iter(String::from_utf8_lossy(bytes).lines().map(after)).into_bytes())
+        };
+        let cause = report(&Vec::from_iter(case.files.iter().map(add))).cause;
+        assert_ne!(cause.code, Code::OutOfResources, "{}: {}", case.name, cause.text);
+    }
 }
 
 #[test]

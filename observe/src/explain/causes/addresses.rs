@@ -235,7 +235,10 @@ fn moved<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
             case.trouble.to.is_none() && server.between(after.at.0, case.core.1.0 - SECOND).iter().any(asks);
         let lasts =
             case.trouble.is_outage() && (is_in_vain || case.core.1.0 - after.at.0 > 2 * case.cluster.notice().1);
-        let takes = |line: &Record, address: &str| matches!(&line.fact, Fact::Setting { key: own, value } if Some(*own) == key && plain(value) == address);
+        let takes = |line: &Record, address: &str| match &line.fact {
+            Fact::Setting { key: own, value } => Some(*own) == key && plain(value) == address,
+            _ => false,
+        };
         // Serf names only the host, and one machine can have several servers.
         let port = |server: usize| {
             let own = format!("Node at {new}:");

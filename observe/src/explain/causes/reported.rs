@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use super::absence::Absence;
 use super::addresses::registered_locally;
 use super::case::Said;
 use super::{Candidate, Case, Proof};
 use crate::explain::catalogue::Meaning;
-use crate::explain::fact::{Fact, Role};
+use crate::explain::fact::{Fact, Failure, Role};
 use crate::explain::fault::Fault;
 use crate::explain::record::Record;
 use crate::explain::systems::{Phrase, System};
@@ -179,6 +180,7 @@ fn reported<'a>(
     let logs = case.cluster.servers.all.iter().filter(|server| server.has_log).count();
     let is_part = *meaning == Meaning::Sealed && case.trouble.is_outage() && servers.len() < logs;
     let proof = match (ends && !is_part && !found.iter().all(may_stop) || is_grave, found.iter().all(works)) {
+        _ if *fault == Fault::ConnectionLimit && !only_resets(case) => Proof::Hinted,
         (true, _) => Proof::Shown,
         (false, false) => Proof::Implied,
         (false, true) => Proof::Hinted,
@@ -208,6 +210,16 @@ fn reported<'a>(
     };
     let candidate = Candidate::new(fault.clone(), proof, text, found.iter().map(|said| said.1)).on(servers);
     Some(Candidate { hits_all: *fault == Fault::Quota, ..candidate.marking(&found, |_| (*label).to_owned()) })
+}
+
+/// Whether running servers close the connections of their peers, and none time out. Clients alone can reach a limit, too.
+fn only_resets(case: &Case<'_>) -> bool {
+    let fails = |wanted: fn(Failure) -> bool| case.absent.iter().any(|absence| absence.fails(wanted).next().is_some());
+    // Without its log, a server that closes connections seems stopped.
+    let has_stopped = |absence: &Absence<'_>| absence.is_down() && case.server(absence.server).has_log;
+    fails(|why| why == Failure::Broken)
+        && !fails(|why| why.is_silent() || why == Failure::Refused)
+        && !case.absent.iter().any(has_stopped)
 }
 
 /// BoltDB trusts the positions in its file, so damage can make it read beyond the end.
