@@ -317,7 +317,7 @@ pub(crate) fn truncate_while_running(cluster: &mut Cluster, victims: &[usize]) -
     Ok(Injected::default().with("file", file))
 }
 
-/// Deletes the victims' snapshots, as somebody does who takes them for backups. The log no longer has its start.
+/// Deletes the victims' snapshots, as somebody does who takes them for backups. Only they have the oldest entries.
 pub(crate) fn delete_snapshots(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     let folder = |cluster: &Cluster, victim: usize| {
         format!("{}/{}/snapshots", cluster.servers[victim].machine.data, cluster.system().raft_folder())
