@@ -26,12 +26,18 @@ pub(crate) enum Certificate {
     OtherKey,
     /// An old authority signed with SHA-1, which Go refuses since 1.18.
     WeakSignature,
+    /// An intermediate authority signed, and the server's file lacks that authority's certificate.
+    IncompleteChain,
 }
 
 /// Writes `ca.crt`, `peer.crt` and `peer.key` into the server's folder `/var/lib/pki`.
 pub(crate) fn issue(cluster: &Cluster, server: usize, certificate: Certificate) -> Result<()> {
-    let trusted = authority("cluster-ca")?;
-    let signer = if certificate == Certificate::OtherAuthority { authority("staging-ca")? } else { trusted.clone() };
+    let trusted = authority("cluster-ca", None)?;
+    let signer = match certificate {
+        Certificate::OtherAuthority => authority("staging-ca", None)?,
+        Certificate::IncompleteChain => authority("issuing-ca", Some(&trusted))?,
+        _ => trusted.clone(),
+    };
     let days = if certificate == Certificate::Expired { 0 } else { 365 };
     let trusted_days = if certificate == Certificate::ExpiredAuthority { 0 } else { 365 };
     let usages = match certificate {
@@ -60,10 +66,14 @@ pub(crate) fn issue(cluster: &Cluster, server: usize, certificate: Certificate) 
 }
 
 /// Returns the path of an authority's files without their ending. Creates the files at the first call.
-fn authority(name: &str) -> Result<String> {
+/// An authority without a `parent` signs its own certificate.
+fn authority(name: &str, parent: Option<&str>) -> Result<String> {
     let path = format!("{ROOT}/{name}");
     if !Path::new(&format!("{path}.crt")).exists() {
-        sh(&format!("openssl req -x509 {NEW_KEY} -subj /CN={name} -days 365 -keyout {path}.key -out {path}.crt"))?;
+        let signer = parent.map(|parent| format!("-CA {parent}.crt -CAkey {parent}.key")).unwrap_or_default();
+        sh(&format!(
+            "openssl req -x509 {NEW_KEY} {signer} -subj /CN={name} -days 365 -keyout {path}.key -out {path}.crt"
+        ))?;
     }
     Ok(path)
 }

@@ -47,6 +47,11 @@ pub(crate) fn slow_database(cluster: &mut Cluster, victims: &[usize]) -> Result<
 
 fn delay(cluster: &mut Cluster, victims: &[usize], calls: &str) -> Result<Injected> {
     let seconds = cluster.between(2.2, 6.0);
+    delay_by(cluster, victims, calls, seconds)
+}
+
+/// Delays each of these system calls of the victims.
+pub(super) fn delay_by(cluster: &Cluster, victims: &[usize], calls: &str, seconds: f64) -> Result<Injected> {
     let mut tracers = trace(cluster, victims, calls, &format!("delay_enter={}", (seconds * 1e6) as u64))?;
     let heal = move |_: &mut Cluster, _: &[usize]| {
         tracers.iter().for_each(|tracer| signal(Pid::from_child(tracer), Signal::TERM));

@@ -269,6 +269,15 @@ pub(crate) fn refuse_locks(cluster: &mut Cluster, victims: &[usize]) -> Result<I
     Ok(Injected::healed_by(|cluster, victims| restart(cluster, victims, unwrap)))
 }
 
+/// Restarts the victims on a file system that can't map their database into memory, as with some FUSE volumes.
+pub(crate) fn refuse_mappings(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
+    let file = format!("/var/lib/{}/{}", cluster.system(), cluster.system().database());
+    let strace = format!("strace -D -f -qq -o /dev/null -P {file} -e trace=mmap -e inject=mmap:error=ENODEV");
+    restart(cluster, victims, |cluster, victim| wrap(cluster, victim, &strace))?;
+    await_exit(cluster, victims)?;
+    Ok(Injected::healed_by(|cluster, victims| restart(cluster, victims, unwrap)))
+}
+
 /// Restarts the victims on machines whose ARP table is full, as in a large flat network. Each `connect` fails.
 pub(crate) fn fill_neighbour_table(cluster: &mut Cluster, victims: &[usize]) -> Result<Injected> {
     // The real table's limit holds for all namespaces, and so for the recording machine.

@@ -4,6 +4,7 @@ pub(crate) mod disk;
 pub(crate) mod firewall;
 pub(crate) mod host;
 pub(crate) mod links;
+pub(crate) mod maintenance;
 pub(crate) mod planned;
 pub(crate) mod process;
 pub(crate) mod setup;

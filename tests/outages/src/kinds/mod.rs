@@ -58,6 +58,8 @@ pub(crate) enum Need {
     Snapshots,
     /// etcd compares the hashes of its members' databases every few seconds.
     HashChecks,
+    /// Consul and Nomad leave the cluster when they get `SIGINT`.
+    GracefulLeave,
     Spare,
     OlderRelease,
     /// etcd can limit the version of TLS, which it does since 3.5.8.

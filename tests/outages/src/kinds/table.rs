@@ -7,9 +7,10 @@ use super::Victims::{
 };
 use super::{Effect, Kind, Need, Order, Victims};
 use crate::certificates::Certificate::{
-    ClientOnly, Expired, ExpiredAuthority, OtherAuthority, OtherKey, ServerOnly, WeakSignature, WrongName,
+    ClientOnly, Expired, ExpiredAuthority, IncompleteChain, OtherAuthority, OtherKey, ServerOnly, WeakSignature,
+    WrongName,
 };
-use crate::faults::{Inject, disk, firewall, host, links, planned, process, setup};
+use crate::faults::{Inject, disk, firewall, host, links, maintenance, planned, process, setup};
 use crate::systems::System::{self, Consul, Etcd, Nomad, Vault};
 
 const ANY_SIZE: &[usize] = &[1, 2, 3, 5];
@@ -208,6 +209,11 @@ pub(super) fn kinds() -> Vec<Kind> {
         kind("snapshots-deleted", "data_lost", Outage, Majority, disk::delete_snapshots).only(&[Consul, Nomad]).sizes(ANY_SIZE).needs(&[Need::Snapshots]),
         kind("peers-file-malformed", "cannot_start", Outage, All, setup::recover_with_bad_file).only(&[Consul, Nomad]),
         kind("certificate-weak-signature", "certificate", Outage, All, |c, v| setup::certificate(c, v, WeakSignature)).only(&[Etcd, Nomad]).needs(&[Need::Tls]),
+        kind("defragmented-at-once", "slow_disk", Outage, All, maintenance::defragment_at_once).only(&[Etcd]).sizes(&[1, 3]).also(&["leader_stalled"]),
+        kind("foreign-snapshot-restored", "sealed", Outage, All, maintenance::restore_foreign_snapshot).only(&[Vault]).sizes(&[1, 3]).also(&["data_lost"]),
+        kind("left-before-shutdown", "no_majority", Outage, Followers, maintenance::leave_before_shutdown).only(&[Consul, Nomad]).sizes(&[3]).needs(&[Need::GracefulLeave]),
+        kind("mappings-unsupported", "cannot_start", Outage, Majority, host::refuse_mappings).sizes(ANY_SIZE),
+        kind("certificate-chain-incomplete", "certificate", Outage, All, |c, v| setup::certificate(c, v, IncompleteChain)).only(WITH_CERTIFICATES).needs(&[Need::Tls]),
     ]
 }
 

@@ -102,6 +102,9 @@ fn consul(cluster: &Cluster, server: usize) -> Value {
         });
         merge(&mut settings, &tls);
     }
+    if plan.scenario.needs(Need::GracefulLeave) {
+        merge(&mut settings, &json!({"skip_leave_on_interrupt": false, "performance": {"leave_drain_time": "1s"}}));
+    }
     merge(&mut settings, &early_snapshots(cluster));
     settings
 }
@@ -152,6 +155,9 @@ fn nomad(cluster: &Cluster, server: usize) -> Value {
         "log_level": plan.settings.log_level,
         "log_json": plan.settings.json_logs,
     });
+    if plan.scenario.needs(Need::GracefulLeave) {
+        settings["leave_on_interrupt"] = true.into();
+    }
     merge(&mut settings["server"], &early_snapshots(cluster));
     if plan.names.len() > 1 {
         settings["server"]["server_join"] = json!({"retry_join": others(cluster, server), "retry_interval": "2s"});
