@@ -78,14 +78,11 @@ test("Tab reaches everything once, in reading order", async (t) => {
 });
 
 test("a screen reader announces votes, leaders and answers, but not the time, and can be silenced", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=42");
+  const { page, person, problems } = await meet(visit, t, "#seed=42&at=0");
+  assert.deepEqual([await person.isPlaying(), await person.now()], [false, 0], "nothing happens before the test listens");
   const said = page.getByRole("status", { name: "Announcements" });
   assert.equal(await said.getAttribute("aria-live"), "polite");
-  const heard = [];
-  const listen = async (words) => {
-    heard.push(await said.textContent());
-    return heard.some((all) => words.test(all));
-  };
+  const listen = await person.listen();
   await person.play("1/10×");
   await eventually("the start of the election is announced", () => listen(/S\d has not heard from a leader in time, and starts an election for term \d/));
   await eventually("votes are announced", () => listen(/S\d.* votes? for S\d in term \d/));

@@ -95,6 +95,19 @@ export class Person {
     }
   }
 
+  /**
+   * Starts to listen like a screen reader, which misses no announcement, however soon the next one replaces it.
+   * Returns a function that tells whether one of them has matched a pattern.
+   */
+  async listen() {
+    const heard = await this.page.getByRole("status", { name: "Announcements" }).evaluateHandle((region) => {
+      const all = [];
+      new MutationObserver(() => all.push(region.textContent)).observe(region, { childList: true, characterData: true, subtree: true });
+      return all;
+    });
+    return async (words) => (await heard.jsonValue()).some((text) => words.test(text));
+  }
+
   // Time
 
   /** Returns the displayed moment, in milliseconds. */

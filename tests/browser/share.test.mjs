@@ -18,7 +18,6 @@ before(async () => {
 after(() => visit?.close());
 
 const hash = (page) => page.evaluate(() => location.hash);
-const told = (page) => page.getByRole("status", { name: "Announcements" });
 
 /** Creates a run in which S2 crashes at 500 ms, and shows it at 700 ms. */
 async function crashed(t) {
@@ -48,8 +47,9 @@ const reported = ({ person }, says) => eventually(`the page shows ${says}`, asyn
 
 test("a copied link opens the same run at the same time", async (t) => {
   const { page, person, problems } = await crashed(t);
+  const heard = await person.listen();
   await person.pick("Share", "Copy a link to this moment");
-  await eventually("the page confirms the copy", async () => (await told(page).textContent()).includes("Link copied."));
+  await eventually("the page confirms the copy", () => heard(/Link copied\./));
   const link = await page.evaluate(() => navigator.clipboard.readText());
   assert.ok(link.startsWith(`${visit.url}#run=1.`) && link.endsWith("&at=700"), link);
   const other = await meet(visit, t, link.slice(visit.url.length));

@@ -17,9 +17,7 @@ const ALL = ["S1", "S2", "S3", "S4", "S5"];
 test("an isolated leader loses its new entry, and the client learns it", async (t) => {
   const { person, problems } = await meet(visit, t, "#seed=42");
 
-  // A leader is elected within three simulated seconds.
-  await person.playUntil("there is a leader", () => person.leader());
-  assert.ok((await person.now()) <= 3_000, "a leader within 3 s");
+  // A leader is elected within a simulated second.
   await person.reach(1_000);
   const old = await person.leader();
   assert.equal(old.role, "leader");
