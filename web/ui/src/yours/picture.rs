@@ -65,10 +65,11 @@ impl<'a> Picture<'a> {
             |class: Classes, words: &'static str| html! { <li><span class="lane"><i {class} /></span>{ words }</li> };
         let stretches = || self.report.servers.iter().flat_map(|lane| &lane.stretches);
         let roles = ROLES.into_iter().filter(|(state, ..)| stretches().any(|one| one.state == *state));
+        let is_open = self.chosen.is_some_and(|incident| incident.causes[0].code == Code::NotInLog);
         html! {
             <ul class="signs">
                 if self.report.incidents.iter().flat_map(marks).next().is_some() {
-                    { sign(classes!("fault"), "cause") }
+                    { sign(classes!("fault"), if is_open { "sign of trouble" } else { "cause" }) }
                 }
                 if self.report.incidents.iter().any(|incident| uncertain(incident).is_some()) {
                     { sign(classes!("maybe"), "began in this time") }
