@@ -86,7 +86,9 @@ const CLOSE: i32 = 20;
 pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
     let mut all: Vec<Candidate<'a>> = SOURCES.iter().flat_map(|source| source(case)).collect();
     explain_symptoms(&mut all);
-    all.sort_by_cached_key(|candidate| (-score(case, candidate), candidate.fault.code(), candidate.servers.clone()));
+    all.sort_by_cached_key(|candidate| {
+        (-score(case, candidate), candidate.fault.code(), case.tie_breaker(&candidate.servers))
+    });
     let holds = |candidate: &Candidate<'_>| candidate.proof > Proof::Hinted && case.can_be_caused_by(candidate);
     let best = all.iter().position(holds).map_or_else(|| case.unknown(), |place| all.remove(place));
     let is_apart = |other: &Candidate<'_>| {
@@ -137,11 +139,9 @@ pub(crate) fn judge<'a>(case: &Case<'a>) -> Verdict<'a> {
         }
         _ => Certainty::Likely,
     };
-    // "Too few servers run" is only the symptom of a fault on one of them. So is a needless election after a bad link.
+    // A needless election after a bad link is only its symptom.
     let mut causes: Vec<Candidate<'a>> = [best].into_iter().chain(second).collect();
-    if has_bad_link
-        || matches!(&causes[..], [best, second] if best.fault.code() == Code::NoMajority && second.depth() > best.depth() && second.fault.code() != Code::NotInLog)
-    {
+    if has_bad_link || matches!(&causes[..], [best, second] if second.goes_before(best)) {
         causes.reverse();
     }
     let without_majority = case.without_majority(&causes);
@@ -265,6 +265,15 @@ impl<'a> Candidate<'a> {
     /// Whether it only says that servers were away, silent or slow. Any fault on them looks like that.
     pub(crate) fn is_symptom(&self) -> bool {
         self.depth() == 1 && self.fault != Fault::Disruptive
+    }
+
+    /// Whether this second fault comes first in the answer. "Too few servers run" is only the symptom of a fault on one of
+    /// them. And a fault that a line names is surer than a symptom that none shows.
+    fn goes_before(&self, best: &Self) -> bool {
+        let is_surer = self.proof == Proof::Shown && best.proof < Proof::Shown && best.is_symptom();
+        (best.fault.code() == Code::NoMajority || is_surer)
+            && self.depth() > best.depth()
+            && self.fault.code() != Code::NotInLog
     }
 
     pub(crate) fn is_on_links(&self) -> bool {

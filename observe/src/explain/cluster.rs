@@ -7,7 +7,7 @@ use crate::explain::fact::Fact;
 use crate::explain::incident::Settings;
 use crate::explain::leadership::History;
 use crate::explain::record::Record;
-use crate::explain::servers::Servers;
+use crate::explain::servers::{Server, Servers};
 use crate::explain::states::State;
 use crate::explain::systems::System;
 use crate::moment::{Moment, SECOND};
@@ -96,6 +96,21 @@ impl Cluster {
             }
             _ => None,
         }
+    }
+
+    /// Returns the server that wrote the last list of voters, if this was at its start, and the list before was longer.
+    pub(crate) fn starts_with_fewer_voters(&self) -> Option<&Server> {
+        let mut lists = self.membership.iter().rev().filter_map(|line| match &line.fact {
+            Fact::Voters(voters) => Some((line, voters.len())),
+            _ => None,
+        });
+        let (last, now) = lists.next()?;
+        // Consul and Nomad don't log their first list.
+        let logs = self.servers.all.iter().filter(|server| server.has_log && !server.is_unknown).count();
+        let before = lists.next().map_or(logs, |(_, voters)| voters);
+        let server = self.servers.all.get(usize::from(last.server))?;
+        let starts = server.between(last.at.0 - SECOND, last.at.0).iter().any(|line| line.fact == Fact::Starts);
+        (starts && now < before).then_some(server)
     }
 
     /// Whether a server has asked all others for votes, so that the logs name every voter.

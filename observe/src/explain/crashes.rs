@@ -3,6 +3,7 @@
 use crate::explain::fact::Fact;
 use crate::explain::record::Record;
 use crate::explain::servers::{Server, Servers};
+use crate::explain::systems::Phrase;
 use crate::moment::{Moment, SECOND};
 
 /// A time in which another server missed this one.
@@ -55,6 +56,7 @@ fn move_crashes(server: &mut Server, misses: &[Miss]) {
     for lines in server.records.chunk_by_mut(|one, two| (one.at, one.has_time) == (two.at, two.has_time)) {
         is_starting = lines.iter().fold(is_starting, |is_starting, record| match record.fact {
             Fact::Starts => true,
+            Fact::Crashes if record.has(Phrase::FailedStart) => true,
             Fact::Version(_) if !record.has_time => true,
             Fact::Role { .. } => false,
             _ => is_starting,

@@ -185,6 +185,12 @@ pub(crate) enum Manner {
     AsClient,
     /// They started with another ID than the one at which they are registered.
     OtherId,
+    /// Their hosts lack the address at which they should listen.
+    Unbound,
+    /// They defragmented their databases.
+    Defragmented,
+    /// They sealed themselves, because their key doesn't decrypt their data.
+    OtherKey,
     /// A peers.json has registered them at a wrong port.
     Recovered,
     /// They ran, and their port refused connections.

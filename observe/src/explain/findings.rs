@@ -84,9 +84,11 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String]) -> Fi
     news.sort_by_key(|(trouble, _)| trouble.start.map(|start| start.best));
     let mut incidents: Vec<Incident> =
         news.iter().map(|(trouble, verdict)| writer.incident(trouble, verdict)).collect();
-    incidents.iter_mut().for_each(|incident| unknowns::doubt_symptoms(cluster, incident, &warnings));
     let stops: Vec<bool> = news.iter().map(|(_, verdict)| verdict.causes[0].0.is_stop()).collect();
     let main = gravity::gravest(cluster, &incidents, &stops);
+    for (incident, (_, verdict)) in incidents.iter_mut().zip(&news) {
+        unknowns::doubt(cluster, incident, verdict, &warnings);
+    }
     if let Some(main) = main {
         // Slow packets also look like lost ones.
         let is_other = |code: Code| {
@@ -159,7 +161,9 @@ fn put_first(main: &mut Incident, open: Diagnosis) {
 fn widened(cluster: &Cluster, trouble: Trouble, verdict: &Verdict<'_>, all: &[Trouble]) -> Trouble {
     let (cause, _) = &verdict.causes[0];
     let since = cause.lines.iter().map(|record| record.since()).min().map(Start::exactly);
-    let end = |to: Moment| (cluster.span.1.0 - to.0 > 5 * SECOND).then_some(to);
+    // The end of a defragmentation has a line, and a healthy server writes none after it.
+    let is_over = cause.manner == Some(Manner::Defragmented);
+    let end = |to: Moment| (is_over || cluster.span.1.0 - to.0 > 5 * SECOND).then_some(to);
     let is_known = |from: Moment, to: Moment| {
         all.iter().any(|other| other.is_outage() && other.times(cluster).0 <= to && from <= other.times(cluster).1)
     };
@@ -178,6 +182,10 @@ fn widened(cluster: &Cluster, trouble: Trouble, verdict: &Verdict<'_>, all: &[Tr
             to: end_of_quota(cluster, since.map(|since| since.best)),
             ..trouble
         },
+        _ if is_over && trouble.effect == Effect::NoWrites => {
+            let last = cause.lasts.map(|(_, to)| to).filter(|to| cluster.span.1.0 - to.0 < troubles::LASTING);
+            Trouble { to: trouble.to.or(last), ..trouble }
+        }
         (Fault::AuditFull, _) if !trouble.is_outage() => {
             Trouble { effect: Effect::NoWrites, start: since, to: cause.lasts.and_then(|(_, to)| end(to)), ..trouble }
         }
@@ -375,11 +383,17 @@ impl Writer<'_> {
                 "The cluster had a leader, and no line up to {} shows a fault. But slow writes would leave no line.",
                 cluster.span.1.clock()
             )),
-            _ => None,
+            _ => cluster.starts_with_fewer_voters().map(|server| {
+                format!("{} started with fewer voters than the cluster had, and no line shows why.", server.label)
+            }),
         };
         if let Some(flaw) = flaw {
             let is_quiet = cluster.history.gaps.is_empty() && cluster.history.leaders.len() < 2;
-            let elections = if is_quiet { "There is no election in these logs." } else { "" };
+            let elections = match cluster.history.leaders.first() {
+                _ if !is_quiet => "",
+                Some(first) if !first.open => "There is no election in these logs after the first one.",
+                _ => "There is no election in these logs.",
+            };
             answer.text = [elections, &answer.text, &flaw]
                 .iter()
                 .filter(|part| !part.is_empty())

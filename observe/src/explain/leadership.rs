@@ -53,7 +53,7 @@ pub(crate) struct History {
 impl History {
     pub(crate) fn new(servers: &Servers) -> Self {
         let spans = states::of(servers);
-        let mut leaders = leaders(&spans);
+        let mut leaders = leaders(&spans, servers);
         // Lines without a writer show no further leader.
         if leaders.iter().any(|led| !servers.all[led.leader].is_unknown) {
             leaders.retain(|led| !servers.all[led.leader].is_unknown);
@@ -61,7 +61,12 @@ impl History {
         cut(&mut leaders, &spans, servers);
         let gaps = gaps(&leaders, &spans, servers);
         let history = Self { spans, leaders, gaps, deserted: Vec::new() };
-        Self { deserted: history.desertions().collect(), ..history }
+        // Requests can also find no leader on a follower that has one.
+        let is_missed = |(from, to): &(Moment, Moment)| {
+            let mut lines = servers.all.iter().flat_map(|server| server.between(from.0, to.0));
+            lines.any(|line| matches!(line.fact, Fact::Lost { .. }) || line.fact.asks_for_votes())
+        };
+        Self { deserted: history.desertions().filter(is_missed).collect(), ..history }
     }
 
     /// Returns the last leadership that had begun by this time.
@@ -93,7 +98,7 @@ impl History {
     }
 }
 
-fn leaders(spans: &[Vec<Span>]) -> Vec<Leadership> {
+fn leaders(spans: &[Vec<Span>], servers: &Servers) -> Vec<Leadership> {
     let mut leaders: Vec<Leadership> = Vec::new();
     for (me, spans) in spans.iter().enumerate() {
         for (index, span) in spans.iter().enumerate() {
@@ -109,13 +114,16 @@ fn leaders(spans: &[Vec<Span>]) -> Vec<Leadership> {
             }
         }
     }
+    // HashiCorp's followers name their leader without its term, and that leader writes nothing when they return.
+    let has_terms = servers.records().any(|line| matches!(line.fact, Fact::Follows { term: Some(_), .. }));
     // Followers know leaders whose logs are missing, or end early.
     let (mut known, own) = (BTreeMap::new(), leaders.len());
     for (index, span) in spans.iter().flat_map(|spans| spans.iter().enumerate()) {
         let State::Follows(leader) = span.state else { continue };
         let same = |led: &Leadership| {
             // The log of a new leader can end before all followers have named it.
-            let news = if led.ended || spans[led.leader].is_empty() { led.to } else { Moment(led.from.0 + SECOND) };
+            let news = if has_terms { Moment(led.from.0 + SECOND) } else { Moment(led.to.0 + 2 * NOTICE) };
+            let news = if led.ended || spans[led.leader].is_empty() { led.to } else { news };
             let overlaps = (led.open || led.from <= span.to) && span.from <= led.to.max(news);
             led.leader == leader && (led.term.is_some() && led.term == span.term || overlaps)
         };
@@ -275,13 +283,16 @@ fn gaps(leaders: &[Leadership], spans: &[Vec<Span>], servers: &Servers) -> Vec<G
     let mut before = *first;
     for led in &leaders[1..] {
         // A server that was down missed nothing if it finds the same leader again.
-        let is_alone = |span: &Span| span.from < led.from && span.to > end && span.to > span.from;
+        let is_alone = |spans: &Vec<Span>| {
+            let earlier = spans[..spans.partition_point(|span| span.from < led.from)].iter().rev();
+            earlier.take_while(|span| span.to > end).any(|span| span.state == State::Without && span.to > span.from)
+        };
         // A follower can also find its leader just after the end of the leader's log.
         let goes_on = !spans[led.leader].is_empty() && led.from.0 - end.0 < HANDOVER;
         // A log that begins in the middle can lack the name under which the others know this leader.
         let may_be_same = led.open && servers.all[led.leader].names.is_empty() && !servers.all[before.leader].has_log;
         let is_other = before.leader != led.leader && !may_be_same;
-        let missed = is_other || before.ended || !goes_on && alone().any(is_alone);
+        let missed = is_other || before.ended || !goes_on && spans.iter().any(is_alone);
         before = *led;
         if !missed {
             end = end.max(led.to);

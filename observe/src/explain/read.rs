@@ -31,8 +31,11 @@ mod writers;
 pub use files::{BadFile, Files};
 pub use log::Log;
 pub(crate) use log::Writer;
+pub(crate) use program::keep_one_program;
 use serde::ser::SerializeStruct;
 pub(crate) use together::settle;
+
+use crate::explain::systems::System;
 
 /// How well a file was understood. As JSON, it also has the field `doubt`.
 #[derive(Clone, Debug, Default)]
@@ -66,6 +69,8 @@ pub struct Reading {
     is_too_long: bool,
     /// A skipped member that may be a log, in a format that only another program unpacks.
     packed: Option<String>,
+    /// The program of a log that was left out, because the others are those of another program.
+    foreign: Option<System>,
 }
 
 impl Reading {
@@ -75,6 +80,10 @@ impl Reading {
         let lines = |count: u64| if count == 1 { "1 line".to_owned() } else { format!("{count} lines") };
         Some(if let Some(packed) = &self.packed {
             format!("{packed} is compressed in another way, and was skipped. Unpack it, if it is a log.")
+        } else if let Some(system) = self.foreign {
+            format!(
+                "{file} was left out, because it is a log of {system}. Explain the logs of each program separately."
+            )
         } else if self.understood == 0 && self.pieces == 0 {
             return None;
         } else if self.cut > u64::from(self.ends_early) {

@@ -39,7 +39,11 @@ pub struct Step {
 impl Step {
     /// Changes each text that can contain a name.
     pub(crate) fn hide(&mut self, hide: &dyn Fn(&mut String)) {
+        let commands = self.commands.clone();
         self.commands.iter_mut().chain(&mut self.server).chain(&mut self.loses).chain([&mut self.text]).for_each(hide);
+        if self.commands != commands {
+            self.text += " Names and IDs are hidden here, so take the commands from the full answer.";
+        }
     }
 
     fn warning(&self) -> Option<String> {

@@ -178,6 +178,7 @@ impl Serialize for Moment {
 /// [`UnknownLogs`] if no line says anything about Raft.
 pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
     crate::explain::read::settle(&mut logs);
+    crate::explain::read::keep_one_program(&mut logs);
     // A short file may show only the library.
     let Some(system) =
         logs.iter().filter_map(|log| log.system).max_by_key(|&system| (system != System::HashiCorp, system))

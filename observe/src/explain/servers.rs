@@ -291,6 +291,7 @@ impl Servers {
                 }
             }
         }
+        servers.place_by_banner(mentioned.iter().chain(aliases.parents.values()), aliases);
         for name in mentioned.into_iter().filter(|name| is_name(name)) {
             let mut root = aliases.root(&name);
             // `rqlite-2.internal:4002` is the address of `rqlite-2`.
@@ -330,6 +331,19 @@ impl Servers {
             }
         }
         servers
+    }
+
+    /// Gives these addresses to the servers of Consul in which Raft never ran. Only their banners have their hosts.
+    fn place_by_banner<'n>(&mut self, addresses: impl Iterator<Item = &'n Name>, aliases: &Aliases) {
+        let hosts = Vec::from_iter(self.all.iter().map(|server| server.setting("cluster-host")));
+        for address in addresses.filter(|address| !is_local(address)) {
+            let mut here = (0..hosts.len()).filter(|place| hosts[*place] == Some(host(address)));
+            if let (Some(place), None) = (here.next(), here.next())
+                && self.all[place].names.iter().all(|name| !name.contains(':'))
+            {
+                self.index.entry(aliases.root(address)).or_insert(place);
+            }
+        }
     }
 
     /// Returns the records of all servers.

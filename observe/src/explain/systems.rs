@@ -156,6 +156,7 @@ fn banner(text: &str, facts: &mut Facts) {
             );
         }
         "Node name" => facts.add(Fact::Is(value.into())),
+        "Cluster Addr" => facts.setting("cluster-host", value.split(' ').next().unwrap_or_default()),
         "Cluster Address" | "Advertise Addrs" => {
             let address = value
                 .split_once("RPC: ")

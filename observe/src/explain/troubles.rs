@@ -100,6 +100,8 @@ fn start(cluster: &Cluster, gap: &Gap, stalls: &BTreeSet<(usize, Moment)>) -> Op
     let breaks = near
         .clone()
         .any(|record| matches!(record.fact, Fact::Unreachable { why, .. } if !why.is_silent()) && record.at == from);
+    // HashiCorp's followers call their leader only to ask for its vote, when they have long missed it.
+    let breaks = breaks && (cluster.system == System::Etcd || noticed.is_none_or(|noticed| from < noticed));
     // The leader steps down only after it has missed the others for a while.
     if let Some(step) = own.iter().find(|record| record.fact == Fact::NoQuorum) {
         let lease = if cluster.system == System::Etcd { late } else { cluster.timeout() / 2 };

@@ -58,7 +58,7 @@ fn part(case: &Case, random: &mut Random) -> (String, Vec<File>) {
 }
 
 /// Returns the proved cause that the recording doesn't have, if there is one.
-fn wrongly_proved(case: &Case, report: &Report) -> Option<Code> {
+pub(crate) fn wrongly_proved(case: &Case, report: &Report) -> Option<Code> {
     let causes = report.incidents.iter().flat_map(|incident| &incident.causes);
     let mut proved = causes.filter(|cause| cause.certainty == Certainty::Proved).map(|cause| cause.code);
     // Many faults begin with a planned stop, and take so many servers away that no majority is left.
@@ -183,7 +183,10 @@ fn less_input_gives_the_same_cause_or_less_certainty_with_more_seeds() {
 #[ignore = "slow"]
 fn the_order_of_the_files_changes_no_cause_and_no_gap() {
     let answer = |report: &Report| {
-        (report.cause.code, report.cause.certainty, Vec::from_iter(report.gaps.iter().map(|gap| (gap.from, gap.to))))
+        let blamed = report.main_incident().into_iter().flat_map(|incident| &incident.causes[0].servers);
+        let blamed = BTreeSet::from_iter(blamed.map(|server| report.servers[*server].name.clone()));
+        let gaps = Vec::from_iter(report.gaps.iter().map(|gap| (gap.from, gap.to)));
+        (report.cause.code, report.cause.certainty, blamed, gaps)
     };
     let differs = |case: &Case| {
         let (usual, other) =

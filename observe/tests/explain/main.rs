@@ -6,6 +6,7 @@ mod laws;
 mod levels;
 mod parts;
 mod remedies;
+mod reworded;
 mod sentences;
 mod times;
 mod wrappers;

@@ -21,6 +21,16 @@ fn the_first_sentences_leave_out_no_part_of_the_fault() {
         (28079, "", "cedar and birch probably stood still, too"),
         (28050, "", "probably stood still, too"),
         (28050, "", "No stable leader"),
+        (15014, "", "short breaks of their links"),
+        (71084, "", "between elm and"),
+        (71055, "", "busy or cut off"),
+        (72032, "", "--listen-peer-urls has only a loopback address"),
+        (72100, "", "consul01, the last voter"),
+        (72101, "", "prod-nomad-df38, the last voter"),
+        (72104, "", "another cluster's snapshot"),
+        (72105, "", "s. A defragmentation blocked"),
+        (72117, "", "s. A defragmentation blocked"),
+        (2000, "", "no election in these logs after the first one"),
     ];
     for (seed, file, words) in cases {
         let report = report(&Vec::from_iter(with_seed(seed).files.iter().filter(|one| one.0.contains(file)).cloned()));
@@ -329,4 +339,41 @@ fn a_missing_address_for_ipv6_is_no_lack_of_ports() {
     };
     let cause = report(&Vec::from_iter(with_seed(42118).files.iter().map(local))).cause;
     assert_ne!(cause.code, Code::OutOfResources, "{}", cause.text);
+}
+
+#[test]
+fn the_logs_of_another_program_are_named_and_left_out() {
+    let (etcd, consul) = (with_seed(1221), with_seed(2000));
+    let others = consul.files.iter().map(|(name, bytes)| (format!("consul-{name}"), bytes.clone()));
+    let both = report(&Vec::from_iter(others.chain(etcd.files.clone())));
+    assert_eq!((&both.system, &both.cause.text), (&etcd.report().system, &etcd.report().cause.text));
+    assert_eq!((both.servers.len(), both.cause.certainty), (etcd.files.len(), Certainty::Likely));
+    let doubts = both.files.iter().filter_map(|file| file.doubt());
+    assert_eq!(doubts.filter(|doubt| doubt.contains("a log of Consul")).count(), consul.files.len());
+}
+
+#[test]
+fn a_consul_that_never_starts_raft_is_known_by_its_banner() {
+    let tail = |(name, bytes): &File| {
+        let lines = Vec::from_iter(bytes.split_inclusive(|byte| *byte == b'\n'));
+        (name.clone(), lines[lines.len() - 30..].concat())
+    };
+    let report = report(&Vec::from_iter(with_seed(72059).files.iter().map(tail)));
+    assert_eq!(report.servers.len(), 3, "{}", report.text());
+}
+
+#[test]
+fn the_first_step_fits_the_reason() {
+    for (seed, words) in [(72050, "Give the host of"), (72104, "If somebody has restored"), (72105, "Defragment one")] {
+        let remedy = &with_seed(seed).report().remedy;
+        assert!(remedy.starts_with(words), "{seed}: {remedy}");
+    }
+}
+
+#[test]
+fn a_command_with_hidden_names_says_so() {
+    let report = with_seed(72059).report().clone().without_names();
+    let mut steps = report.main_incident().expect("an outage").causes[0].steps.iter();
+    let step = steps.find(|step| step.commands.concat().contains("non_voter")).expect("a peers.json");
+    assert!(step.text.contains("from the full answer"), "{}", step.text);
 }

@@ -162,6 +162,10 @@ fn rare_meetings_of_a_recording_and_a_form_keep_the_answer() {
         (2076, PODS, 504),
         // Only one line of a file is wrapped.
         (2054, "a terminal that wraps", 548),
+        // The longest line ends with `<nil>`.
+        (58104, PODS, 24678),
+        // The error of a start has no time.
+        (72044, "aws logs get-query-results", 698),
     ];
     let check = |(recording, name, seed)| {
         let (case, form) = (cases::with_seed(recording), FORMS.iter().find(|form| form.name == name).expect(name));

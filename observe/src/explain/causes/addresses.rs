@@ -205,7 +205,7 @@ pub(super) fn registered_locally<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 
 /// Servers start with another address than before, and the others still have the old one.
 fn moved<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
-    let plain = |url: &Name| url.rsplit("://").next().unwrap_or_default().to_owned();
+    let plain = |url: &Name| url.rsplit('/').find(|part| !part.is_empty()).unwrap_or_default().to_owned();
     let mut found = Vec::new();
     for (me, server) in case.cluster.servers.all.iter().enumerate() {
         let starts = server.between(i64::MIN, case.core.1.0).iter().filter_map(|record| match &record.fact {

@@ -6,7 +6,7 @@ use super::absence::{self, Absence};
 use super::{Candidate, Proof};
 use crate::explain::catalogue::Meaning;
 use crate::explain::cluster::Cluster;
-use crate::explain::fact::Fact;
+use crate::explain::fact::{Fact, Name};
 use crate::explain::fault::Fault;
 use crate::explain::leadership::Leadership;
 use crate::explain::record::Record;
@@ -116,6 +116,11 @@ impl<'a> Case<'a> {
     /// Returns the label of a server, or the text itself.
     pub(super) fn name(&self, name: &str) -> String {
         self.named(name).map_or(name, |place| self.label(place)).to_owned()
+    }
+
+    /// Returns a key that decides between equal candidates. The places of servers would depend on the order of the files.
+    pub(super) fn tie_breaker<'s>(&self, servers: impl IntoIterator<Item = &'s usize>) -> BTreeSet<Option<&'a Name>> {
+        servers.into_iter().map(|server| self.server(*server).names.iter().min()).collect()
     }
 
     /// Returns `a, b and c`.
@@ -266,9 +271,12 @@ impl<'a> Case<'a> {
                 self.names(&logs().collect())
             ),
             (Some(old), Some(new)) if old != new => {
+                let ran = self.during().any(|(me, line)| me == old && line.fact.asks_for_votes())
+                    && down.iter().all(|absence| absence.server != old);
+                let states = if ran { "busy or cut off" } else { "busy, dead or cut off" };
                 let (old, new) = (self.label(old), self.label(new));
                 format!(
-                    "The others heard nothing from {old}, and {new} took over. Whether {old} was busy, dead or cut off isn't in these logs."
+                    "The others heard nothing from {old}, and {new} took over. Whether {old} was {states} isn't in these logs."
                 )
             }
             (Some(old), None)

@@ -17,6 +17,8 @@ use crate::explain::systems::{Phrase, System};
 use crate::moment::SECOND;
 
 pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
+    let mut taken = case.find(|fact| *fact == Fact::Says(Meaning::PortTaken));
+    taken.extend(recovered_ports(case).into_iter().map(|(server, [new, _])| (server, new)));
     [
         rejected(case).or_else(|| blocked(case)),
         certificate(case),
@@ -27,14 +29,12 @@ pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
     ]
     .into_iter()
     .flatten()
-    .map(|candidate| doubt_strangers(case, candidate))
+    .map(|candidate| doubt_strangers(case, &taken, candidate))
     .collect()
 }
 
 /// If something else listens at the registered port of a server, its answers say nothing about the links of the cluster.
-fn doubt_strangers<'a>(case: &Case<'a>, mut candidate: Candidate<'a>) -> Candidate<'a> {
-    let mut taken = case.find(|fact| *fact == Fact::Says(Meaning::PortTaken));
-    taken.extend(recovered_ports(case).into_iter().map(|(server, [new, _])| (server, new)));
+fn doubt_strangers<'a>(case: &Case<'a>, taken: &[Said<'a>], mut candidate: Candidate<'a>) -> Candidate<'a> {
     let is_stranger = |line: &&Record| taken.iter().any(|said| peer(case, line) == Some(said.0));
     if candidate.lines.iter().any(is_stranger) {
         candidate.against.extend(taken.first().map(|said| said.1));
@@ -61,8 +61,9 @@ fn culprits(case: &Case<'_>, mut links: BTreeSet<(usize, usize)>) -> BTreeSet<us
                 peers.collect::<BTreeSet<_>>().len(),
                 links.iter().filter(|(_, two)| two == end).count(),
                 case.cluster.ends_alone(*end),
-                // Without an outage, the leader still has its majority.
-                !case.trouble.is_outage() && case.leader() != Some(*end),
+                // A leader that keeps its majority reaches the others.
+                (case.leader() == Some(*end)) == case.has_lost_quorum(),
+                case.tie_breaker([end]),
             )
         };
         let Some(worst) = ends.into_iter().max_by_key(rank) else { return found };

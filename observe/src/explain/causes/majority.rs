@@ -162,6 +162,26 @@ pub(super) fn never_joined<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     Some(Candidate { manner: Some(Manner::NeverJoined), checks: case.missing_logs(), ..candidate })
 }
 
+/// Returns the cause if a leader has removed all other voters, and somebody has stopped it.
+pub(super) fn last_voter<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
+    let led = case.led.filter(|_| case.trouble.is_outage())?;
+    let absence = case.absent.iter().find(|absence| absence.server == led.leader && absence.away == Away::Stopped)?;
+    let mut leading = case.server(led.leader).between(led.from.0, absence.from.0).iter();
+    let list = leading.clone().rfind(|line| matches!(line.fact, Fact::Voters(_)))?;
+    let Fact::Voters(voters) = &list.fact else { return None };
+    let is_alone = matches!(&voters[..], [only] if case.named(only) == Some(led.leader));
+    if !is_alone || !leading.any(|line| matches!(line.fact, Fact::Dropped(_))) {
+        return None;
+    }
+    let text = format!(
+        "Somebody stopped {}, the last voter. The other servers had left the cluster or were removed, so they can't elect a leader, even if they run.",
+        case.label(led.leader)
+    );
+    let mut candidate = about(case, &[absence], Fault::Down, Proof::Shown, text).on_all();
+    candidate.lines.insert(0, list);
+    Some(candidate)
+}
+
 /// Returns how well the lines show that these servers, all away between `from` and `to`, caused the trouble.
 fn proof<'a>(case: &Case<'a>, lost: &[&Absence<'a>], from: Moment, to: Option<Moment>) -> Proof {
     // If the outage goes on long after their return, it has another cause.
@@ -311,6 +331,11 @@ fn sentence<'a>(case: &Case<'a>, lost: &[&Absence<'a>], from: Moment) -> String 
     }
     if lost.iter().all(|absence| absence.away == Away::Refuses) {
         text += " A firewall that rejects connections would leave the same lines.";
+    }
+    let (start, end) = case.trouble.times(case.cluster);
+    let comes_and_goes = case.cluster.history.leaders.iter().any(|led| start < led.from && led.to < end);
+    if comes_and_goes && lost.iter().all(|absence| absence.away == Away::Slept) {
+        text += " Short stalls of these servers and short breaks of their links leave the same lines.";
     }
     let looping = servers(&Vec::from_iter(lost.iter().copied().filter(|absence| absence.restarts > 0)));
     if !looping.is_empty() {

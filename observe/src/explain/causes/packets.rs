@@ -65,6 +65,15 @@ pub(super) fn blocked<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         // The servers can have got new addresses before these logs.
         proof = proof.min(Proof::Implied);
     }
+    // An unknown error, or the timeout of something else than a connection, can be the reason for the silence.
+    let is_unknown = |(_, line): Said<'_>| match line.fact {
+        Fact::Unreachable { why: Failure::Other, .. } => line.has(Phrase::Stream) && !line.has(Phrase::Rule),
+        Fact::Unreachable { why: Failure::Silent, .. } => line.has(Phrase::IoTimeout) && !line.has(Phrase::Tcp),
+        _ => false,
+    };
+    if case.during().any(is_unknown) {
+        proof = proof.min(Proof::Implied);
+    }
     let has_logs = !own.is_empty();
     let lines: Vec<&Record> = found.iter().map(|said| said.1).take(4).chain(own).collect();
     let mut candidate = between(case, &found, links, "cut off", |names| {

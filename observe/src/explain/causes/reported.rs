@@ -8,7 +8,7 @@ use super::case::Said;
 use super::{Candidate, Case, Proof};
 use crate::explain::catalogue::Meaning;
 use crate::explain::fact::{Fact, Failure, Role};
-use crate::explain::fault::Fault;
+use crate::explain::fault::{Fault, Manner};
 use crate::explain::record::Record;
 use crate::explain::systems::{Phrase, System};
 use crate::explain::twins::is_misdirected;
@@ -209,7 +209,8 @@ fn reported<'a>(
         _ => (fault, text),
     };
     let candidate = Candidate::new(fault.clone(), proof, text, found.iter().map(|said| said.1)).on(servers);
-    Some(Candidate { hits_all: *fault == Fault::Quota, ..candidate.marking(&found, |_| (*label).to_owned()) })
+    let manner = (*fault == Fault::Moved && first.has(Phrase::Bind)).then_some(Manner::Unbound);
+    Some(Candidate { hits_all: *fault == Fault::Quota, manner, ..candidate.marking(&found, |_| (*label).to_owned()) })
 }
 
 /// Whether running servers close the connections of their peers, and none time out. Clients alone can reach a limit, too.
@@ -279,10 +280,8 @@ fn emptied<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         lines.any(|record| matches!(&record.fact, Fact::Removed(name) if case.named(name) == Some(server)))
     };
     let later = |record: &Record| record.at >= case.core.0 && record.at.0 <= case.core.1.0 + 5 * SECOND;
-    let found: Vec<Said<'a>> = case
-        .around()
-        .filter(|said| said.1.fact == Fact::Empty && later(said.1) && before(*said).is_some() && !was_removed(*said))
-        .collect();
+    let starts = case.around().filter(|said| said.1.fact == Fact::Empty && later(said.1) && !was_removed(*said));
+    let (found, earlier): (Vec<Said<'a>>, Vec<_>) = starts.filter_map(|said| Some((said, before(said)?))).unzip();
     let servers: BTreeSet<usize> = found.iter().map(|said| said.0).collect();
     let &(_, first) = found.first()?;
     let names = case.names(&servers);
@@ -290,7 +289,7 @@ fn emptied<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let elected = case.around().find(|(me, record)| {
         servers.contains(me) && record.at >= first.at && matches!(record.fact, Fact::Role { role: Role::Leader, .. })
     });
-    let lines = found.iter().flat_map(|said| [Some(said.1), before(*said)]).flatten();
+    let lines = found.iter().zip(earlier).flat_map(|(said, earlier)| [said.1, earlier]);
     let candidate = match elected.filter(|_| servers.len() > case.voters() / 2) {
         Some((_, elected)) => {
             let text = format!(

@@ -9,6 +9,7 @@ use crate::explain::fact::{Fact, Failure};
 use crate::explain::fault::{Fault, Manner};
 use crate::explain::incident::{Effect, Mark};
 use crate::explain::record::Record;
+use crate::explain::servers::{is_any, is_local};
 use crate::explain::states::State;
 use crate::explain::words::message;
 use crate::moment::{Moment, SECOND};
@@ -48,13 +49,34 @@ fn asks_in_run<'a>(case: &Case<'a>, server: usize, at: Moment) -> Option<&'a Rec
     lines.find(|line| is_whole && line.fact.asks_for_votes())
 }
 
+/// Returns the line in which a missed server of etcd listens only on loopback, unless it also advertises such an address.
+fn listens_locally<'a>(case: &Case<'a>, miss: &Miss<'a>) -> Option<&'a Record> {
+    let last = |wanted: &str| {
+        case.server(miss.peer).between(i64::MIN, miss.asks.at.0).iter().rev().find_map(|line| match &line.fact {
+            Fact::Setting { key, value } if *key == wanted => {
+                let mut addresses = value.split(',').filter_map(|url| url.rsplit('/').next());
+                Some((line, addresses.all(|address| is_local(address) && !is_any(address))))
+            }
+            _ => None,
+        })
+    };
+    let ((line, listens), (_, advertises)) = (last("listen-peer-urls")?, last("initial-advertise-peer-urls")?);
+    (listens && !advertises).then_some(line)
+}
+
 fn candidate<'a>(case: &Case<'a>, misses: &[Miss<'a>]) -> Option<Candidate<'a>> {
     let servers = BTreeSet::from_iter(misses.iter().map(|miss| miss.peer));
     if servers.len() < case.too_many() {
         return None;
     }
     let (first, ran) = (&misses[0], format!("After their start, {} ran and asked for votes.", case.names(&servers)));
+    let local = Vec::from_iter(misses.iter().filter_map(|miss| listens_locally(case, miss)));
     let (fault, proof, rest) = match first.why {
+        Failure::Refused if local.len() == misses.len() => (
+            Fault::NotListening,
+            Proof::Implied,
+            "But their --listen-peer-urls has only a loopback address, which no other machine reaches.".to_owned(),
+        ),
         Failure::Refused | Failure::FromLoopback => (
             Fault::NotListening,
             Proof::Implied,
@@ -80,7 +102,7 @@ fn candidate<'a>(case: &Case<'a>, misses: &[Miss<'a>]) -> Option<Candidate<'a>> 
         Some(Mark { server, from, to: own().map(|miss| miss.said.1.until).max()?, label: "not reached".to_owned() })
     };
     let marks = servers.iter().filter_map(mark).collect();
-    let lines = misses.iter().flat_map(|miss| [miss.said.1, miss.asks]);
+    let lines = local.into_iter().take(1).chain(misses.iter().flat_map(|miss| [miss.said.1, miss.asks]));
     let candidate = Candidate::new(fault, proof, format!("{ran} {rest}"), lines).on(servers).check(CHECKS[0]);
     Some(Candidate { marks, manner: (first.why == Failure::Broken).then_some(Manner::Closed), ..candidate })
 }

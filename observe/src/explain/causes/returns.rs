@@ -7,7 +7,7 @@ use crate::explain::fact::{Denial, Fact, Role};
 use crate::explain::fault::Fault;
 use crate::explain::incident::Mark;
 use crate::explain::record::Record;
-use crate::explain::systems::System;
+use crate::explain::systems::{Phrase, System};
 use crate::moment::SECOND;
 
 /// Elections within this time can have the same reason.
@@ -51,7 +51,9 @@ fn disruptive<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let restarts = restarts.filter(|said| said.0 == leader || is_alone);
     let gave_up = case.during().filter(|said| said.1.fact == Fact::NoQuorum && said.1.at <= newer.at);
     let unwell = stalls.into_iter().chain(gave_up).filter(|said| said.0 == leader).chain(restarts);
-    let against: Vec<&Record> = elected.chain(unwell).map(|said| said.1).collect();
+    // Times in whole seconds can hide that the election came first.
+    let has_won = Some(newer).filter(|line| line.has(Phrase::FromLeader));
+    let against: Vec<&Record> = elected.chain(unwell).map(|said| said.1).chain(has_won).collect();
     let follows_at_once = case.trouble.to.is_none_or(|to| to <= newer.at);
     let has_pre_vote = case.cluster.pre_vote() == Some(true);
     let is_unseen = denied.is_empty() && by.is_none_or(|by| !case.server(by).has_log);

@@ -75,6 +75,20 @@ fn slow_database<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         "One committed write waited {} for the database of {names}. A slow disk is the usual reason, and a defragmentation or a very large read another.",
         length(took)
     );
+    let defragments = |(me, line): &Said<'a>| {
+        let mut near = case.server(*me).between(line.at.0 - SECOND, line.at.0 + SECOND).iter();
+        near.find(|line| matches!(line.fact, Fact::Setting { key: "defragmented", .. }))
+    };
+    if let Some(ends) = found.iter().map(defragments).collect::<Option<Vec<_>>>() {
+        let text = format!(
+            "A defragmentation blocked the database of {names} for {}. A server answers no request meanwhile.",
+            length(took)
+        );
+        let lines = found.iter().map(|said| said.1).chain(ends);
+        let candidate = Candidate::new(Fault::SlowDatabase, Proof::Shown, text, lines).on(slow);
+        let candidate = candidate.marking(&found, |_| "defragmentation".to_owned());
+        return Some(Candidate { manner: Some(Manner::Defragmented), ..candidate });
+    }
     let stalls = case.find(|fact| matches!(fact, Fact::Late(time) if *time >= took / 2));
     let candidate = Candidate::new(Fault::SlowDatabase, Proof::Implied, text, found.iter().map(|said| said.1));
     let candidate = candidate.on(slow).against(stalls.into_iter().map(|said| said.1));
@@ -271,7 +285,8 @@ fn latency<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let probed = longest(case, |fact| matches!(fact, Fact::Trip(_)));
     let probed = probed.iter().filter_map(|&(me, record)| Some((record.fact.duration()?, vec![record], vec![me])));
     let fits = |(trip, ..): &(i64, _, _)| (timeout / 2..10 * SECOND).contains(trip);
-    let (trip, lines, ends) = both.chain(probed).filter(fits).max_by_key(|(trip, ..)| *trip)?;
+    let (trip, lines, ends) =
+        both.chain(probed).filter(fits).max_by_key(|(trip, _, ends)| (*trip, case.tie_breaker(ends)))?;
     let text = format!(
         "A message to another server and its answer take {}, but a server waits only {} for its leader or for votes.",
         length(trip),

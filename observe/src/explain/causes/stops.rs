@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::absence::{Absence, Away};
 use super::case::Said;
-use super::majority::{never_joined, too_few};
+use super::majority::{last_voter, never_joined, too_few};
 use super::{Candidate, Case, Proof};
 use crate::explain::fact::{Fact, Failure, Role};
 use crate::explain::fault::{Fault, Manner};
@@ -24,6 +24,7 @@ const SUPERVISOR: &str = "the log of the program that starts and stops it: kubel
 pub(super) fn candidates<'a>(case: &Case<'a>) -> Vec<Candidate<'a>> {
     let planned = planned(case);
     let too_few = never_joined(case)
+        .or_else(|| last_voter(case))
         .or_else(|| too_few(case))
         .filter(|_| case.voters() > 1 || planned.as_ref().is_none_or(|planned| planned.fault != Fault::Unknown));
     let mut all: Vec<Candidate<'a>> =
@@ -125,7 +126,12 @@ fn sealed<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         },
         text,
     );
-    let candidate = candidate.check("vault status on each server");
+    let mut candidate = candidate.check("vault status on each server");
+    if let Some((_, line)) = case.find(|fact| matches!(fact, Fact::Setting { key: "other-key", .. })).first() {
+        candidate.text += " Its key doesn't decrypt its data, as after the restore of another cluster's snapshot.";
+        candidate.lines.insert(0, line);
+        candidate.manner = Some(Manner::OtherKey);
+    }
     Some(if sealed.len() == logs && case.trouble.is_outage() { candidate.on_all() } else { candidate })
 }
 

@@ -54,7 +54,7 @@ pub(super) fn repair(rows: &mut Vec<Row>) {
         });
         return;
     }
-    let is_marked = full().all(|row| row.bytes.ends_with(b">"));
+    let is_marked = full().all(|row| row.bytes.ends_with(b">")) && !full().all(ends_in_brackets);
     let is_open = |row: &Row| count(row, b'"') % 2 == 1 || count(row, b'(') > count(row, b')');
     let is_whole = |row: &Row| {
         let is_object = memchr::memmem::find(&row.bytes, b"{\"").is_some() && count(row, b'{') == count(row, b'}');
@@ -65,6 +65,11 @@ pub(super) fn repair(rows: &mut Vec<Row>) {
             row.is_cut = true;
         }
     }
+}
+
+/// Whether a row ends with a whole value such as Go's `<nil>`, and not with the mark of a pager.
+fn ends_in_brackets(row: &Row) -> bool {
+    ["<nil>", "<none>", "<unknown>", "<unknown address>"].iter().any(|value| row.bytes.ends_with(value.as_bytes()))
 }
 
 /// Returns the number of columns that a line takes.

@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::line::{Form, Line};
+use super::log::Log;
+use crate::explain::fact::Fact;
 use crate::explain::scan::split;
 use crate::explain::systems::System;
 
@@ -56,6 +58,24 @@ pub(super) fn of(line: &Line<'_>) -> Option<System> {
 pub(super) fn is_in_trace(line: &Line<'_>) -> bool {
     let text = line.written.trim_start_matches("created by ");
     text.split(' ').next().is_some_and(|word| word.contains('/') && word.contains('.'))
+}
+
+/// Empties the logs of all clusters but that of the program with the most lines. One machine often runs several.
+pub(crate) fn keep_one_program(logs: &mut [Log]) {
+    let mut lines = BTreeMap::<System, u64>::new();
+    for log in logs.iter() {
+        let mut records = log.writers.iter().flat_map(|writer| &writer.records.all);
+        let runs_raft = records.any(|record| matches!(record.fact, Fact::Role { .. }));
+        if let Some(system) = log.system.filter(|system| runs_raft && *system != System::HashiCorp) {
+            *lines.entry(system).or_default() += log.reading.understood;
+        }
+    }
+    let kept = lines.iter().max_by_key(|(_, count)| **count).map(|(system, _)| *system);
+    for log in logs.iter_mut().filter(|log| log.system != kept && log.system.is_some_and(|it| lines.contains_key(&it)))
+    {
+        log.reading.foreign = std::mem::replace(&mut log.system, kept);
+        log.writers.clear();
+    }
 }
 
 /// The number of lines that show each program.

@@ -73,6 +73,9 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
                 plan.say(text);
             }
         }
+        Fault::SlowDatabase if cluster.manner == Some(Manner::Defragmented) => {
+            plan.say("Defragment one server at a time, at a quiet hour, and let the clients use the others meanwhile.");
+        }
         Fault::SlowDatabase => {
             let text = format!(
                 "On {who}, look for other programs that use the disk, a defragmentation, and very large reads."
@@ -164,6 +167,10 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
             let text = format!("Repair the name server or its entries, so that every server finds {who}.");
             plan.run(&[], text, hosts.map(|host| sh("getent hosts {}", &[&host])));
             plan.say("In Kubernetes, the headless service needs publishNotReadyAddresses: true.");
+        }
+        Fault::Sealed if cluster.manner == Some(Manner::OtherKey) && !cluster.serves => {
+            plan.say("If somebody has restored a snapshot, get the unseal keys of the cluster that wrote it. Use them in the next step.");
+            plan.unseal(&affected);
         }
         Fault::Sealed | Fault::TooManySealed => {
             let sealed = waiting(plan);
@@ -397,7 +404,7 @@ fn certificate(plan: &mut Plan<'_>, failure: Failure) {
             );
             let keys = ["openssl x509 -noout -pubkey -in CERT_FILE", "openssl pkey -pubout -in KEY_FILE"];
             plan.run(&affected, text, keys.map(|command| sh(command, &[])));
-            let text = "Give all servers certificates of the same authority, and let them trust it. Each certificate needs the key usages serverAuth and clientAuth, and a signature with SHA-256 or stronger.";
+            let text = "Give all servers certificates of the same authority, and let them trust it. Each certificate needs the key usages serverAuth and clientAuth, and a signature with SHA-256 or stronger. Append any intermediate certificates to its file.";
             plan.run(&[], text, [show()]);
         }
     }

@@ -6,7 +6,7 @@ use super::cluster::{Cluster, name, names};
 use super::plan::Plan;
 use super::recovery::{self, Program, SINCE_SNAPSHOT};
 use super::shell::{Command, Word, sh};
-use crate::explain::fault::{Fault, Health, Member};
+use crate::explain::fault::{Fault, Health, Manner, Member};
 use crate::explain::systems::System;
 
 pub(super) struct HashiCorp;
@@ -136,6 +136,14 @@ pub(super) fn address(plan: &mut Plan<'_>) {
         System::Etcd | System::HashiCorp => "the advertised address",
     };
     let undo = match cluster.fault {
+        _ if cluster.manner == Some(Manner::Unbound) => {
+            let text = format!(
+                "Give the host of {} the address in the error again, and start the server. You are done then. Go on only if that address is gone for good.",
+                names(&moved)
+            );
+            plan.run(&moved, text, [sh("ip address", &[])]);
+            " The address to listen at must be one that the host has, too."
+        }
         Fault::Moved => " If you can, use the registered address again, restart, and you are done.",
         _ => "",
     };

@@ -56,7 +56,7 @@ pub(super) fn recover(plan: &mut Plan<'_>) {
     // These faults need a second server, so one server alone isn't the whole cluster.
     let is_partial = matches!(cluster.fault, Fault::OtherCluster | Fault::Forced) && cluster.size() == 1;
     if bad.is_empty() || is_partial {
-        return plan.say("Change no data folder yet. Run raftarium explain with the logs of all servers.");
+        return plan.say("Change no data folder yet. Run raftarium explain with the whole logs of all servers.");
     }
     let real = if intact.is_empty() { "the other servers".to_owned() } else { names(&intact) };
     match cluster.fault {
@@ -103,7 +103,7 @@ pub(super) fn require_majority(plan: &mut Plan<'_>, others: &[&Member]) {
         _ => "more than half of the listed voters".to_owned(),
     };
     let text = format!(
-        "Check that the cluster has a leader, which needs {needed}. If it has none, stop here, and run raftarium explain with the logs of all servers."
+        "Check that the cluster has a leader, which needs {needed}. If it has none, stop here, and run raftarium explain with the whole logs of all servers."
     );
     plan.run(via.as_slice(), text, program.health(cluster, via).into_iter().chain(program.list(cluster, via)));
 }
@@ -185,7 +185,7 @@ pub(super) fn rebuild(plan: &mut Plan<'_>, bad: &[&Member]) {
     let others = cluster.those(|member| !has(&[kept], member));
     if cluster.settings.voters.is_none() {
         let text = format!(
-            "Count the voters, in the settings or with a server that runs. Go on only if the cluster has no voter except {}. Otherwise, run raftarium explain with the logs of all servers.",
+            "Count the voters, in the settings or with a server that runs. Go on only if the cluster has no voter except {}. Otherwise, run raftarium explain with the whole logs of all servers.",
             names(&cluster.those(|_| true))
         );
         plan.run(&[], text, program.list(cluster, intact.first().copied()));

@@ -305,6 +305,12 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         facts.facts.extend(field("took").and_then(|took| duration(&took)).map(Fact::SlowDisk));
         return true;
     }
+    if text.starts_with("finished defragmenting") {
+        let took = field("took").and_then(|took| duration(&took));
+        facts.facts.extend(took.filter(|took| *took >= LASTING).map(Fact::SlowApply));
+        facts.setting("defragmented", "");
+        return true;
+    }
     if let Some(took) = slow_write(line, text) {
         facts.add(Fact::SlowApply(took));
         return true;

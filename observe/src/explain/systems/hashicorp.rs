@@ -272,6 +272,10 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         facts.facts.extend([Fact::Starts, Fact::Sealed]);
         return true;
     }
+    if text.starts_with("failed to perform key upgrades, sealing") && line.says("decryption failed") {
+        facts.setting("other-key", "");
+        return true;
+    }
     // Only in JSON does this line have a time.
     if text.starts_with("starting Nomad agent") {
         facts.system = Some(System::Nomad);

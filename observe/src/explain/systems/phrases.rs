@@ -11,6 +11,8 @@ pub(crate) enum Phrase {
     Audit,
     /// The checksum of TLS is wrong.
     BadChecksum,
+    /// The kernel gave the error for the address to listen at.
+    Bind,
     /// The other end has closed the connection, and no timeout has.
     ClosedByPeer,
     /// The kernel gave the error while it connected.
@@ -23,12 +25,16 @@ pub(crate) enum Phrase {
     FailedRecovery,
     /// A program writes this only when its start fails.
     FailedStart,
+    /// etcd gets a message that only a leader sends.
+    FromLeader,
     /// Leadership arrives from another server.
     GetsLeadership,
     /// A server refuses a vote, and names its leader.
     HasLeader,
     /// A heartbeat fails.
     Heartbeat,
+    /// Any operation on the network has timed out.
+    IoTimeout,
     /// Two IDs differ.
     Mismatch,
     /// The server isn't set up for TLS.
@@ -55,6 +61,8 @@ pub(crate) enum Phrase {
     Signal,
     /// One of etcd's lasting connections fails.
     Stream,
+    /// The error is that of a connection.
+    Tcp,
     /// systemd reports the end of a program. It also does so after a planned stop.
     Unit,
     /// A candidate counts a vote.
@@ -70,15 +78,18 @@ impl Phrase {
             Self::Alarm => &["alarm"],
             Self::Audit => &["failed to audit "],
             Self::BadChecksum => &["tls: bad record MAC"],
+            Self::Bind => &["bind: "],
             Self::ClosedByPeer => &["EOF", "reset"],
             Self::Connect => &["connect: "],
             Self::Dial => &["dial tcp"],
             Self::Entries => &["appendEntries"],
             Self::FailedRecovery => &["recovery failed"],
             Self::FailedStart => &GIVES_UP,
+            Self::FromLeader => &["a MsgApp message", "a MsgHeartbeat message", "a MsgSnap message"],
             Self::GetsLeadership => &["received"],
             Self::HasLeader => &["have a leader"],
             Self::Heartbeat => &["failed to heartbeat"],
+            Self::IoTimeout => &["i/o timeout"],
             Self::Mismatch => &["mismatch"],
             Self::NoTls => &["not configured for TLS", "no certificates configured"],
             Self::NotLeader => &["not the leader"],
@@ -92,6 +103,7 @@ impl Phrase {
             Self::Seal => &["sealed"],
             Self::Signal => &["SIG"],
             Self::Stream => &["stream"],
+            Self::Tcp => &["tcp "],
             Self::Unit => &[".service: "],
             Self::Vote => &["Vote granted", "vote granted"],
         }

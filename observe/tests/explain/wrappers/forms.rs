@@ -61,8 +61,9 @@ pub(crate) struct Recording(Vec<Vec<Line>>);
 impl Recording {
     pub(crate) fn new(files: &[File]) -> Self {
         // A collector knows the time of a crash. Another time than the estimate from the plain files would be new information.
-        let is_crash =
-            |text: &str| ["out of memory", "SIGQUIT: ", "SIGABRT: "].iter().any(|words| text.contains(words));
+        let is_crash = |text: &str| {
+            ["out of memory", "SIGQUIT: ", "SIGABRT: ", "fatal error: fault"].iter().any(|words| text.contains(words))
+        };
         let has_crash = files.iter().any(|(_, bytes)| is_crash(&String::from_utf8_lossy(bytes)));
         let events = if has_crash { super::report(files).events } else { Vec::new() };
         let read = |(name, bytes): &File| {
