@@ -257,7 +257,7 @@ impl Servers {
             into.records.extend(server.records.into_iter().map(|record| Record { server: place as u16, ..record }));
             // The threads of a program write their lines slightly out of order.
             let follows =
-                into.span.zip(server.span).is_some_and(|(one, two)| one != two && one.1.0 <= two.0.0 + SECOND / 10);
+                into.span.zip(server.span).is_some_and(|(one, two)| one != two && one.1.0 <= two.0.0 + SECOND);
             if follows && is_kin(into) {
                 into.warnings.append(server.warnings);
             } else {

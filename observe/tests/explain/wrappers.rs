@@ -164,6 +164,10 @@ fn rare_meetings_of_a_recording_and_a_form_keep_the_answer() {
         (2054, "a terminal that wraps", 548),
         // The longest line ends with `<nil>`.
         (58104, PODS, 24678),
+        // A start begins with a line about the host.
+        (27091, PODS, 8103),
+        // After a pause, the times of the lines are far out of order.
+        (31019, PODS, 26820),
         // The error of a start has no time.
         (72044, "aws logs get-query-results", 698),
     ];

@@ -315,7 +315,13 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         facts.add(Fact::SlowApply(took));
         return true;
     }
-    if text == "configuring peer listeners" || text == "Running: " || text == "server has been already initialized" {
+    let starts = [
+        "Running: ",
+        "failed to detect default host",
+        "server has been already initialized",
+        "configuring peer listeners",
+    ];
+    if starts.contains(&text) {
         facts.add(Fact::Starts);
         return true;
     }
