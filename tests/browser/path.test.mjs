@@ -18,11 +18,16 @@ test("a lesson leads to a task on a running cluster, and from there to the next 
   await person.button("Try it in the lab").click();
   const task = page.getByRole("region", { name: "Task" });
   await task.getByText("Click the leader, and crash it.").waitFor();
+  await page.reload();
+  await task.getByText("Click the leader, and crash it.").waitFor();
   assert.ok(await person.isPlaying());
   await person.select("S1");
   await person.inspector.getByRole("button", { name: /^Crash/ }).first().click();
   await person.play();
   await task.getByText("✓ Done.").waitFor();
+  await page.reload();
+  await task.getByText("✓ Done.").waitFor();
+  assert.equal((await person.see("S1")).role, "crashed");
   await task.getByRole("button", { name: "Next: attack 3" }).click();
   await page.getByRole("heading", { name: "Is this the same log?" }).waitFor();
   assert.deepEqual(problems, []);
@@ -124,4 +129,24 @@ test("a message shows its fields, the rule that decides, and the way of its repl
   await card.getByText(/matchIndex of S\d goes from 1 to 2/).waitFor();
   await person.button("What does S1 do with the reply?").waitFor({ state: "detached" });
   assert.deepEqual(problems, []);
+});
+
+test("the keyboard continues at the text when the buttons of an attack change", async (t) => {
+  const { page, person } = await meet(visit, t, "", { wishes: { first: true } });
+  await page.keyboard.press("1");
+  await person.button("Switch the rule on, same attack").press("Enter");
+  await page.locator("#beat-text:focus").waitFor();
+});
+
+test("a log that ends before the visible entries names its end", async (t) => {
+  const { person } = await meet(visit, t);
+  await person.shortcut("3", "c");
+  const end = person.logGrid.getByRole("rowheader", { name: /ends at index/ });
+  assert.equal(await end.count(), 0);
+  await person.play();
+  for (let value = 1; value <= 9; value++) {
+    await person.ask({ key: "x", value: `${value}` });
+    await eventually("the write is committed", async () => (await person.request(`put x=${value}`))?.outcome.startsWith("committed"));
+  }
+  assert.equal(await end.textContent(), "S3 crashed ends at index 1");
 });

@@ -38,7 +38,13 @@ test("an exercise from the form reaches the students, and their answers reach th
   await person.pick("Share", "Make an exercise…");
   await page.getByRole("checkbox", { name: "Answer 2 is right" }).check();
   await person.button("Open the exercise").click();
-  const link = await eventually("the address has the exercise", () => page.evaluate(() => location.hash.startsWith("#own=") && location.hash));
+  await eventually("the address has the exercise", () => page.evaluate(() => location.hash.startsWith("#own=")));
+  // The teacher tries it first.
+  await person.button("No").click();
+  await person.lesson.getByText("The right answer: Yes").waitFor();
+  await person.pick("Share", "Copy a link for students");
+  await person.lesson.getByText("Link copied.").waitFor();
+  const link = new URL(await page.evaluate(() => navigator.clipboard.readText())).hash;
 
   const results = [];
   for (const [name, answer] of [["Student 1", "No"], ["Student 2", "Yes"], ["Student 3", "No"]]) {

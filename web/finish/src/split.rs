@@ -117,6 +117,7 @@ const LATER: &[&str] = &[
     "raftarium_ui::facts::diagram",
     "raftarium_ui::facts::forms",
     "raftarium_ui::facts::results",
+    "raftarium_ui::facts::slip::Slip>::indexes",
     "raftarium_ui::facts::troubles",
     "raftarium_ui::learn",
     "raftarium_ui::logs::machines",

@@ -28,7 +28,7 @@ use crate::actions::{Palette, Repeats, VerbMenu};
 use crate::app::announcer::Announcer;
 use crate::app::help::Help;
 use crate::app::light::Light;
-use crate::app::remember::{last_visit, use_remember};
+use crate::app::remember::{kept_task, last_visit, use_remember};
 use crate::app::rules::{Checked, Rules};
 use crate::app::saving::Saving;
 use crate::app::shared_run::{SavedEvents, Warning};
@@ -293,7 +293,10 @@ fn Unseen(props: &UnseenProps) -> Html {
 /// and shows an error. Without an address, a first visit begins with a question, and the course continues at its last beat.
 fn first_state() -> State {
     let by_link = location::text().len() > 1;
-    let mut state = first_run();
+    let (task, link) = kept_task().unzip();
+    let mut state = first_run(&link.unwrap_or_else(location::text));
+    state.task = task;
+    state.playing |= task.is_some() && state.yours.is_none() && !prefers_reduced_motion();
     state.voice = wishes::voice();
     state.ease = wishes::ease();
     match wishes::progress() {
@@ -319,10 +322,10 @@ fn first_state() -> State {
     state
 }
 
-fn first_run() -> State {
+fn first_run(link: &str) -> State {
     let playing = !prefers_reduced_motion();
     let default = || State::new(Address::default().setup(), playing);
-    match address::parse(&location::text()) {
+    match address::parse(link) {
         Ok(Asked::Lesson(wanted)) => {
             // The run is paused until the lesson is loaded.
             let mut state = State::new(Address::default().setup(), false);

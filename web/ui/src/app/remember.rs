@@ -7,10 +7,12 @@ use yew::prelude::*;
 use crate::app::wishes;
 use crate::browser::{location, on_event, storage, window};
 use crate::facts::progress::Progress;
+use crate::facts::tasks::Task;
 use crate::state::{Offer, Settings, State, latest};
 
 const SETTINGS: &str = "raftarium-settings";
 const LAST: &str = "raftarium-last-run";
+const TASK: &str = "raftarium-task";
 
 /// Applies the saved settings to `state`. Also offers the last run, unless the address contains a run.
 pub(crate) fn last_visit(mut state: State) -> State {
@@ -46,8 +48,20 @@ pub(crate) fn use_remember(settings: Settings, progress: &Option<Rc<Progress>>) 
     });
 }
 
+/// Returns the task that this tab had at this address before a reload, and the link to its moment.
+pub(crate) fn kept_task() -> Option<(Task, String)> {
+    let text = storage::of_tab(TASK)?;
+    let mut lines = text.split('\n');
+    let (task, link) = (Task::read(lines.next()?)?, lines.next()?);
+    (lines.next()? == location::text()).then(|| (task, link.to_owned()))
+}
+
 fn keep(_: Event) {
-    if let Some(link) = latest().link_to_keep() {
+    let state = latest();
+    // The address of a playing run lacks its moment, and perhaps its last command.
+    let text = |task: Task| Some([task.to_text(), state.link(Some(state.now)).ok()?, location::text()].join("\n"));
+    storage::set_for_tab(TASK, &state.task.and_then(text).unwrap_or_default());
+    if let Some(link) = state.link_to_keep() {
         storage::set(LAST, Some(&link));
     }
 }

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use raftarium_sim::core::{LogIndex, Role};
-use raftarium_sim::levels::{Receipt, entry_at, fork, receipts, telling_indexes};
-use raftarium_sim::{EntryView, ServerView, View};
+use raftarium_sim::levels::{Receipt, entry_at, fork, receipts};
+use raftarium_sim::{EntryView, Op, ServerView, View};
 use yew::prelude::*;
 
 use crate::facts::names;
@@ -39,7 +39,7 @@ pub(crate) fn Evidence(Props { view, slip, side, columns }: &Props) -> Html {
                 <div><p class="verdict">{ &slip.verdict }</p></div>
             </div>
             if let Some(columns) = columns {
-                { logs(view, columns) }
+                { logs(view, columns, slip) }
             }
         </section>
     }
@@ -47,8 +47,8 @@ pub(crate) fn Evidence(Props { view, slip, side, columns }: &Props) -> Html {
 
 /// Returns the telling entries of all logs. The first row has the writes that the clients know to be confirmed.
 #[inline(never)]
-fn logs(view: &View, columns: &View) -> Html {
-    let (indexes, receipts, fork) = (telling_indexes(columns, COLUMNS), receipts(view), fork(view));
+fn logs(view: &View, columns: &View, slip: &Slip) -> Html {
+    let (indexes, receipts, fork) = (slip.indexes(columns, COLUMNS), receipts(view), fork(view));
     let row = |name: Html, cell: &dyn Fn(LogIndex) -> Html| {
         let cells = (0..COLUMNS).map(|at| {
             let index = indexes.get(at);
@@ -80,6 +80,7 @@ fn logs(view: &View, columns: &View) -> Html {
     };
     let lost = || receipts.iter().filter(|receipt| receipt.is_lost);
     let legend = match (lost().next(), lost().any(|lost| view.servers.iter().any(|server| has(server, lost)))) {
+        (None, _) if view.servers.iter().any(has_retry) => "Dashed: not committed yet, so the client retries.",
         (None, _) => "Dashed: not committed yet.",
         (Some(_), true) => "Red: a leader lacks it, and will erase it.",
         (Some(_), false) => "Red: confirmed, and erased.",
@@ -90,6 +91,12 @@ fn logs(view: &View, columns: &View) -> Html {
             <tbody>{ row("Receipts".into(), &told) }{ for view.servers.iter().map(server) }</tbody>
         </table>
     }
+}
+
+/// Whether a log ends with two copies of a write that isn't committed.
+fn has_retry(server: &ServerView) -> bool {
+    let mut open = server.log.iter().rev().take_while(|entry| !entry.committed).map(|entry| entry.op.as_ref());
+    open.next().is_some_and(|last| matches!(last, Some(Op::Put { .. })) && open.next() == Some(last))
 }
 
 /// Whether most servers have applied another entry in the place of this applied one.

@@ -10,6 +10,7 @@ use yew::prelude::*;
 use crate::attack::ending;
 use crate::attack::outcome::{after, again, doomed, onwards, outcome, shown};
 use crate::attack::picker::picker;
+use crate::common::focus::recover;
 use crate::common::words::coloured;
 use crate::facts::slip::situation;
 use crate::state::attack::{Attack, By, Ploy, Stage};
@@ -40,6 +41,12 @@ pub(crate) fn AttackPanel(props: &Props) -> Html {
     let dispatch = use_dispatch();
     let (tool, side) = (use_state_eq(|| None::<Tool>), use_state_eq(Vec::<NodeId>::new));
     let Props { attack, notice, .. } = props;
+    // Each stage has other buttons. The keyboard then continues at the text.
+    use_effect_with((std::mem::discriminant(&attack.stage), props.over, attack.welcomes), |&(.., welcomes)| {
+        if !welcomes {
+            recover("beat-text");
+        }
+    });
     let (text, buttons) = match &attack.stage {
         Stage::Open if attack.by == By::You => (task(attack, &props.view), tools(&dispatch, props, &tool)),
         Stage::Open => (shown(attack), html! { { play(&dispatch, props) } }),

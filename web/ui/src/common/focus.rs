@@ -24,6 +24,13 @@ pub(crate) fn move_to(id: &str) {
     focus(id);
 }
 
+/// Gives the focus to the element with this id, if no element has it.
+pub(crate) fn recover(id: &str) {
+    if document().active_element().is_none_or(|element| element.tag_name() == "BODY") {
+        focus(id);
+    }
+}
+
 /// Records how the focus moves, until the listeners are dropped.
 pub(crate) fn watch_focus() -> [EventListener; 2] {
     let tabbed = |event: Event| {

@@ -12,6 +12,7 @@ use yew::prelude::*;
 use crate::browser::{clipboard, document, element, files, folders, location, on_event, window};
 use crate::state::address::{Parsed, parse_file};
 use crate::state::attack::OpenedLevel;
+use crate::state::learning::{Learning, Taught};
 use crate::state::teaching::Teaching;
 use crate::state::{About, Action, Dialog, Dispatch, Opened, Shelf, State, latest, on, recorded};
 use crate::widgets::drop::drop_item;
@@ -40,10 +41,14 @@ pub(crate) fn share(dispatch: &Dispatch) -> Html {
         Callback::from(move |_: MouseEvent| with_link(&dispatch, act))
     };
     let is_lab = latest().learning.is_none();
+    let is_own = matches!(latest().learning.as_deref(), Some(Learning::Lesson(Taught { own: Some(_), .. })));
     // Lessons have their own keys.
     let save_key = is_lab.then_some("s");
     html! {
         <>
+            if is_own {
+                { drop_item(PANEL, "Copy a link for students", None, on_link(copy_start)) }
+            }
             { drop_item(PANEL, "Copy a link to this moment", None, on_link(copy_link)) }
             { drop_item(PANEL, "Present", None, on_link(present)) }
             { drop_item(PANEL, "Embed in slides", None, on_link(embed)) }
@@ -87,6 +92,11 @@ fn copy(dispatch: &Dispatch, text: &str, done: &'static str, missed: &'static st
 
 fn copy_link(dispatch: &Dispatch, link: &str) {
     copy(dispatch, &format!("{}{link}", location::page()), "Link copied.", MISSED);
+}
+
+/// Copies the link to the first beat of a lesson. A later one would give the answer away.
+fn copy_start(dispatch: &Dispatch, link: &str) {
+    copy_link(dispatch, link.split('&').next().unwrap_or(link));
 }
 
 /// Copies the link to the displayed attack. Its page has a picture for previews, and leads here.

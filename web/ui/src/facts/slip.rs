@@ -1,6 +1,6 @@
 //! The promise that an attack is about, and the sentences about its state.
 
-use raftarium_sim::core::Role;
+use raftarium_sim::core::{LogIndex, Role};
 use raftarium_sim::levels::{self, Receipt, Torn};
 use raftarium_sim::{Op, Request, RequestStatus, Rule, ServerView, View};
 
@@ -99,6 +99,21 @@ impl Promise {
             Some(request) => format!("{facts} {} was never confirmed.", request.op),
             None => facts,
         }
+    }
+}
+
+impl Slip {
+    /// Returns up to `most` indexes for the logs below this receipt. The write on a torn receipt is among them.
+    #[inline(never)]
+    pub(crate) fn indexes(&self, view: &View, most: usize) -> Vec<LogIndex> {
+        let mut indexes = levels::telling_indexes(view, most);
+        let own = levels::receipts(view).into_iter().find(|receipt| self.is_torn && receipt.write == self.promise);
+        if let Some(own) = own.map(|receipt| receipt.entry.index).filter(|own| !indexes.contains(own)) {
+            // Another receipt can arrive after the damage, and takes the place of this one.
+            let place = indexes.iter().position(|index| *index > own).unwrap_or(indexes.len() - 1);
+            indexes[place] = own;
+        }
+        indexes
     }
 }
 

@@ -109,6 +109,19 @@ impl Task {
         Self { number, step: 0, term: Term(0), requests: 0 }.begun(view)
     }
 
+    /// Returns the text to store.
+    pub(crate) fn to_text(self) -> String {
+        format!("{} {} {} {}", self.number, self.step, self.term.0, self.requests)
+    }
+
+    /// Reads the stored text.
+    pub(crate) fn read(text: &str) -> Option<Self> {
+        let mut words = text.split(' ');
+        let mut next = || words.next()?.parse::<u32>().ok();
+        let number = next().filter(|number| (*number as usize) < TASKS.len())?;
+        Some(Self { number, step: next()? as usize, term: Term(next()?.into()), requests: next()? as usize })
+    }
+
     fn begun(self, view: &View) -> Self {
         Self { term: leader(view).map_or(self.term, |leader| leader.term), requests: view.requests.len(), ..self }
     }

@@ -14,13 +14,13 @@ use raftarium_sim::gallery::{Lesson, LessonKind, Question};
 use raftarium_sim::story::commas;
 use yew::prelude::*;
 
-use crate::browser::{document, focus};
+use crate::common::focus::recover;
 use crate::common::header::{Place, places};
 use crate::common::share::share;
 use crate::common::words::coloured;
 use crate::facts::progress::{EXAM, LESSONS};
 use crate::learn::reports::Reports;
-use crate::state::learning::{Learning, Taught, Turn};
+use crate::state::learning::{Learning, Note, Taught, Turn};
 use crate::state::teaching::Teaching;
 use crate::state::{About, Action, Dispatch, Notice, Shelf, latest, on, use_dispatch};
 use crate::widgets::drop::drop_down;
@@ -129,9 +129,8 @@ pub(crate) fn BeatPanel(props: &BeatProps) -> Html {
     let dispatch = use_dispatch();
     // A pressed answer disappears. The keyboard then continues at the text.
     use_effect_with(Rc::clone(&props.learning), |learning| {
-        let lost = || document().active_element().is_none_or(|element| element.tag_name() == "BODY");
-        if matches!(**learning, Learning::Lesson(_)) && lost() {
-            focus(TEXT);
+        if matches!(**learning, Learning::Lesson(_)) {
+            recover(TEXT);
         }
     });
     let (text, buttons) = match &*props.learning {
@@ -166,12 +165,18 @@ fn text(taught: &Taught, view: &View) -> Html {
             if taught.lesson.kind == LessonKind::Scenario && taught.begins() {
                 <p class="source">{ &taught.lesson.source }</p>
             }
+            if taught.note == Some(Note::Rewound) {
+                <p class="source">{ "Rewound to the moment before your answer." }</p>
+            }
             <p key={beat.says.clone()}>
                 if let Some(verdict) = verdict {
                     <strong>{ verdict }</strong>
                 }
                 { coloured(&beat.says, view) }
             </p>
+            if let Some(Note::Solution(answer)) = &taught.note {
+                <p class="question">{ "The right answer: " }{ answer }</p>
+            }
             if let Some(question) = beat.question.as_ref().filter(|question| !question.is_slider()) {
                 <p class="question">{ &question.text }</p>
             }

@@ -134,6 +134,7 @@ pub(crate) fn Log(props: &Props) -> Html {
         let scrolled = scrolled.clone();
         Callback::from(move |_: MouseEvent| scrolled.set(Scrolled { follows: true, ..*scrolled }))
     };
+    let hidden = LogIndex((left.unwrap_or_else(|| metrics.newest(frame.width, last).ceil()) / metrics.column) as u64);
     let marked = grid.rows.iter().any(|row| row.progress.is_some());
     let selected = match props.selection {
         Selection::Entry(entry) => Some(entry),
@@ -143,7 +144,7 @@ pub(crate) fn Log(props: &Props) -> Html {
         <section class={classes!("panel", "log", side.class())} aria-labelledby={side.id("log-title")}>
             <h2 class={(side == Side::Only).then_some("unseen")} id={side.id("log-title")}>{ side.title("Log") }</h2>
             <div class="scroll" ref={node} tabindex="0" role="region" aria-label={side.name("Log entries")} {onscroll} {onclick} {onkeydown}>
-                <Rows {grid} {selected} {reachable} />
+                <Rows {grid} {selected} {reachable} {hidden} />
             </div>
             <div class="below">
                 { legend(marked) }

@@ -18,6 +18,8 @@ pub(crate) struct Props {
     pub(crate) selected: Option<Entry>,
     /// The only cell in the tab order.
     pub(crate) reachable: Option<Entry>,
+    /// The last index that has scrolled out of sight, to the left.
+    pub(crate) hidden: LogIndex,
 }
 
 /// The visible part of the table. Empty space replaces the other rows.
@@ -49,7 +51,7 @@ pub(crate) fn Rows(props: &Props) -> Html {
     html! {
         <div class={classes!("table", density)} {style}>
             <div class="names">
-                { for rows.iter().enumerate().map(|(at, row)| name(side_of, row, (window.rows.start + at) as f64 * row_height)) }
+                { for rows.iter().enumerate().map(|(at, row)| name(side_of, row, (window.rows.start + at) as f64 * row_height, props.hidden)) }
             </div>
             <div
                 role="table"
@@ -111,13 +113,16 @@ fn header(row: &Row) -> String {
 
 /// The name of a server, at a distance from the top. All names stay visible together while the logs scroll sideways. If
 /// each row kept its own name visible, the browser would need a layer for each.
-fn name(side: Side, row: &Row, top: f64) -> Html {
+fn name(side: Side, row: &Row, top: f64, hidden: LogIndex) -> Html {
     let progress = row.progress.map(|(matched, next)| format!("match {matched}, next {next}"));
     html! {
         <div key={row.id.0} class="whose" role="rowheader" aria-colindex="1" id={side.id(&header(row))} title={progress.clone()} style={format!("top:{}px", px(top))}>
             <span class="name">{ row.id.to_string() }</span>
             if row.role != "follower" {
                 { " " }<span class="role">{ row.role }</span>
+            }
+            if (LogIndex(1)..=hidden).contains(&row.end) {
+                { " " }<span class="behind">{ format!("ends at index {}", row.end) }</span>
             }
             if let Some(progress) = progress {
                 <span class="unseen">{ progress }</span>

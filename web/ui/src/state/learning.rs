@@ -47,10 +47,20 @@ pub(crate) struct Taught {
     answer: Option<(usize, usize)>,
     /// Whether the last answer was right, until the next beat.
     pub(crate) verdict: Option<bool>,
+    pub(crate) note: Option<Note>,
     /// The first answer to each question.
     pub(crate) given: Vec<Given>,
     /// The servers that the student has marked: first one group, then the other.
     marks: Vec<NodeId>,
+}
+
+/// A remark about the way to a beat.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Note {
+    /// The text of the right answer. The explanation in a teacher's exercise need not name it.
+    Solution(String),
+    /// The run of an answer is undone.
+    Rewound,
 }
 
 /// The decisions of a student.
@@ -147,7 +157,7 @@ impl Taught {
 
     fn at(&self, beat: usize) -> Self {
         let beat = beat.min(self.len().saturating_sub(1));
-        Self { beat, answer: None, verdict: None, marks: Vec::new(), ..self.clone() }
+        Self { beat, answer: None, verdict: None, note: None, marks: Vec::new(), ..self.clone() }
     }
 
     /// Returns the next beat. `None` at the end, or if a question needs an answer first.
@@ -155,10 +165,13 @@ impl Taught {
         if self.ends() || self.question().is_some() {
             return None;
         }
-        let (path, _) = self.here()?;
+        let (path, beat) = self.here()?;
         Some(match self.answer {
             Some((answer, at)) if at + 1 < path.beats.len() => {
-                Self { answer: Some((answer, at + 1)), verdict: None, ..self.clone() }
+                Self { answer: Some((answer, at + 1)), verdict: None, note: None, ..self.clone() }
+            }
+            Some(_) if self.path.beats.get(self.beat + 1).is_some_and(|next| next.from < beat.until) => {
+                Self { note: Some(Note::Rewound), ..self.at(self.beat + 1) }
             }
             Some(_) | None => self.at(self.beat + 1),
         })
@@ -167,7 +180,9 @@ impl Taught {
     /// Returns the previous beat. From an answer, this is its question.
     fn back(&self) -> Self {
         match self.answer {
-            Some((answer, at)) if at > 0 => Self { answer: Some((answer, at - 1)), verdict: None, ..self.clone() },
+            Some((answer, at)) if at > 0 => {
+                Self { answer: Some((answer, at - 1)), verdict: None, note: None, ..self.clone() }
+            }
             Some(_) => self.at(self.beat),
             None => self.at(self.beat.saturating_sub(1)),
         }
@@ -187,7 +202,9 @@ impl Taught {
         if verdict.is_some() && given.iter().all(|given| given.question != question) {
             given.push(Given { question, answer: choice.text.clone(), is_right: choice.right });
         }
-        Some(Self { verdict, given, ..next })
+        let right = if choice.right { Some(choice) } else { self.question()?.choices.iter().find(|it| it.right) };
+        let note = right.filter(|_| self.own.is_some() && verdict.is_some()).map(|it| Note::Solution(it.text.clone()));
+        Some(Self { verdict, note, given, ..next })
     }
 
     /// Marks a server for the current group, or takes its mark back.
@@ -229,8 +246,19 @@ impl State {
         let beat = at.map_or(beat, |at| path.beats.iter().rposition(|beat| beat.since <= at).unwrap_or(0));
         let (lesson, path) = (Rc::new(lesson), Rc::new(path));
         let given = own.as_deref().and_then(super::teaching::kept_answers).unwrap_or_default();
-        let taught =
-            Taught { lesson, place, next_title, own, path, beat: 0, answer: None, verdict: None, given, marks: vec![] };
+        let taught = Taught {
+            lesson,
+            place,
+            next_title,
+            own,
+            path,
+            beat: 0,
+            answer: None,
+            verdict: None,
+            note: None,
+            given,
+            marks: vec![],
+        };
         self.show_beat(taught.at(beat), true);
         if let Some(at) = at {
             self.playing = false;
@@ -562,6 +590,8 @@ mod tests {
         assert!(broken.now == end && !broken.view.violations.is_empty());
         let next = after(broken, [Turn::Next]);
         assert_eq!((taught(&next).beat, next.now, next.view.hash), (3, now, hash));
+        assert_eq!(taught(&next).note, Some(Note::Rewound));
+        assert_eq!(taught(&after(Rc::clone(&next), [Turn::Back])).note, None);
         assert_eq!(taught(&after(next, [Turn::Back])).beat, 2);
     }
 

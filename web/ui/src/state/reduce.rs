@@ -382,6 +382,8 @@ impl State {
             .records_from(from(before))
             .iter()
             .take_while(|record| record.id < happened)
+            // An attack tells its damage in its own words.
+            .filter(|record| self.attack().is_none() || !matches!(record.what, TraceEvent::Violated(_)))
             .filter_map(|record| {
                 let weight = weight(record, &self.digest.marks).filter(|weight| self.voice.says(*weight))?;
                 Some(Sentence { weight, text: sentence_in(record, records, &self.setup) })

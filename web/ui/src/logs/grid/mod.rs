@@ -30,6 +30,8 @@ pub(crate) struct Row {
     /// The snapshot at the start of the log, if it is in the window.
     pub(crate) snapshot: Option<Snapshot>,
     pub(crate) cells: Vec<Cell>,
+    /// The last index of the log.
+    pub(crate) end: LogIndex,
     /// The leader's `matchIndex` and `nextIndex` for this server.
     pub(crate) progress: Option<(LogIndex, LogIndex)>,
 }
@@ -133,7 +135,8 @@ fn row(server: &ServerView, window: &Window, progress: Option<(LogIndex, LogInde
             gone: gone.iter().rev().find_map(|gone| gone.at(server.id, at)),
         }
     });
-    Row { id: server.id, role: names::role(server), snapshot, cells: cells.collect(), progress }
+    let end = server.log.last().map_or(base, |entry| entry.id).index;
+    Row { id: server.id, role: names::role(server), snapshot, cells: cells.collect(), end, progress }
 }
 
 /// Returns the entry at an index. A log has no gaps, so its position is known.

@@ -3,7 +3,7 @@
 use std::fs;
 
 use raftarium_sim::core::{Role, random};
-use raftarium_sim::levels::{entry_at, telling_indexes};
+use raftarium_sim::levels::{entry_at, receipts, telling_indexes};
 use raftarium_sim::{Answer, RequestStatus, ServerView};
 
 use super::*;
@@ -142,6 +142,11 @@ fn play(mut state: Rc<State>, moves: Vec<(u64, Move)>) -> bool {
     }
     let Stage::Torn(found) = attack(&state).stage else { return false };
     check(&found.says, &state);
+    if let Some(lost) = receipts(&state.view).iter().find(|receipt| found.lost.as_ref() == Some(&receipt.write)) {
+        let shown = attack(&state).slip(&state.view, state.now).indexes(&state.view, 4);
+        assert!(shown.contains(&lost.entry.index), "the logs hide {}: {:?}", lost.write, state.link(None));
+    }
+    assert!(state.news.told.iter().all(|told| !told.text.contains("is broken")), "{:?}", state.news.told);
     let again = after(state, [Action::Attack(Ploy::RuleOn), Action::Attack(Ploy::Skip)]);
     let (attack, without) = (attack(&again), &again.other.as_ref().expect("two clusters").state.view);
     assert!(torn(&again.view).is_none() && again.view.violations.is_empty(), "{:?}", again.link(None));
