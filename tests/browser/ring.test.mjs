@@ -77,3 +77,13 @@ test("a large picture follows the size of its window, and all its layers stay to
   });
   assert.deepEqual([layers, problems], [3, []]);
 });
+
+test("the links of a large cluster follow the selection while it plays", async (t) => {
+  const { person, problems } = await meet(visit, t, "#seed=42&servers=51&at=600");
+  await person.play("1/100×");
+  await person.select("S3");
+  await person.select("S2");
+  await person.link("S2", "S4").waitFor({ state: "attached" });
+  assert.equal(await person.link("S3", "S4").count(), 0);
+  assert.deepEqual(problems, []);
+});

@@ -7,6 +7,7 @@ pub(crate) mod fetch;
 pub(crate) mod files;
 pub(crate) mod folders;
 pub(crate) mod frames;
+pub(crate) mod later;
 pub(crate) mod location;
 pub(crate) mod picture;
 pub(crate) mod random;

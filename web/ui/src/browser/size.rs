@@ -8,11 +8,9 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement, ResizeObserver};
 use yew::prelude::*;
 
+use crate::browser::later::ANSWERED;
 use crate::browser::shape::forget;
 use crate::widgets::geometry::Size;
-
-/// The milliseconds after which a new size counts as settled.
-const SETTLED: u32 = 100;
 
 /// Returns the size of the element in `node`. Measures it before the first paint, and after every change.
 #[hook]
@@ -30,7 +28,7 @@ pub(crate) fn use_settled_size(node: NodeRef, is_costly: bool) -> Option<Size> {
         let hear = move |size| {
             let set = set.clone();
             let apply = move || set.set(Some(size));
-            if waits.replace(is_costly) { timer.set(Some(Timeout::new(SETTLED, apply))) } else { apply() }
+            if waits.replace(is_costly) { timer.set(Some(Timeout::new(ANSWERED, apply))) } else { apply() }
         };
         let observer = node.cast::<Element>().map(|element| Observer::start(element, hear));
         move || drop(observer)

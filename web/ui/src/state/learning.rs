@@ -302,12 +302,15 @@ impl State {
             Turn::Next => taught.question().filter(|question| question.choices.len() == 1).map(|_| 0),
             _ => None,
         };
-        if let Some(next) = answer.and_then(|answer| taught.answered(answer)) {
+        if let Some(mut next) = answer.and_then(|answer| taught.answered(answer)) {
             if let (Some(name), Some(first)) = (taught.course(), next.given.first()) {
                 Rc::make_mut(&mut self.progress).answered(name, first.is_right, &first.answer);
             }
             if let Some(own) = &next.own {
                 super::teaching::keep_answers(own, &next.given);
+            }
+            if turn == Turn::Reveal && next.note.is_some() {
+                next.verdict = None;
             }
             let is_same_run = next.answer.is_none() && taught.answer.is_none() && next.beat > taught.beat;
             return if is_same_run { self.go_on_to(next) } else { self.show_beat(next, true) };
