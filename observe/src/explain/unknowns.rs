@@ -33,7 +33,7 @@ pub(crate) fn doubt(cluster: &Cluster, incident: &mut Incident, verdict: &Verdic
             // Even a known error of a missing server can be the reason for its absence.
             let may_end = cause.code == Code::NoMajority && is_own && !group.explained && group.level != Level::Warning;
             let counts = match group.level {
-                // A server with a proved fault of its own can panic in many ways.
+                // A proved fault can make its server panic in many ways.
                 Level::Fatal => !is_own || candidate.is_symptom() || candidate.is_on_links(),
                 // Servers pass on the errors of others.
                 Level::Error => !cause.lines.iter().any(|line| line.text.contains(error(group))),
