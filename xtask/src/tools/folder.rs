@@ -13,7 +13,14 @@ use crate::say;
 /// Older unfinished installations were interrupted. No installation takes this long.
 const UNFINISHED_AGE_MAX: Duration = Duration::from_secs(6 * 60 * 60);
 
+/// The start of the name of a folder in which an installation is under way.
+const UNFINISHED: &str = ".raftarium-unfinished-";
+/// The first line of our `env.sh`.
+const ENV_HEADER: &str = "# Source this file to use the tools of `cargo xtask` in your shell.\n";
+
 /// The tools' folder of a user. Each tool has a folder in it, named with its version.
+///
+/// The user may keep other files there, so xtask removes and replaces only files that it recognises as its own.
 #[derive(Debug, Clone)]
 pub(super) struct Folder {
     root: PathBuf,
@@ -49,7 +56,7 @@ impl Folder {
     /// Installs `tool`. `fill` writes to a temporary folder, which gets its final name on success. So an interrupted
     /// installation never looks complete, and parallel installations do not disturb each other.
     pub(super) fn install(&self, tool: &str, fill: impl FnOnce(&Path) -> Result<()>) -> Result<PathBuf> {
-        let unfinished = self.root.join(format!(".{tool}-{}", process::id()));
+        let unfinished = self.root.join(format!("{UNFINISHED}{tool}-{}", process::id()));
         let finished = self.root.join(tool);
         fs::create_dir_all(&unfinished).map_err(Error::file(format!("creating {}", unfinished.display())))?;
         let outcome = fill(&unfinished).and_then(|()| {
@@ -72,7 +79,7 @@ impl Folder {
             return;
         };
         for entry in entries.flatten() {
-            let is_unfinished = entry.file_name().to_string_lossy().starts_with('.');
+            let is_unfinished = entry.file_name().to_string_lossy().starts_with(UNFINISHED);
             let age = entry.metadata().and_then(|data| data.modified());
             let age = age.ok().and_then(|time| time.elapsed().ok());
             if is_unfinished && age.is_some_and(|age| age > UNFINISHED_AGE_MAX) {
@@ -84,7 +91,12 @@ impl Folder {
     /// Writes `env.sh`, which puts the tools on the PATH of a user's shell, for example for `trunk serve`.
     pub(super) fn write_env(&self, path: &[PathBuf]) -> Result<()> {
         let file = self.root.join("env.sh");
-        let mut text = String::from("# Source this file to use the tools of `cargo xtask` in your shell.\n");
+        if fs::read(&file).is_ok_and(|text| !text.starts_with(ENV_HEADER.as_bytes())) {
+            say::note(format_args!("{} is not from xtask, so it stays as it is", file.display()));
+            return Ok(());
+        }
+
+        let mut text = String::from(ENV_HEADER);
         for folder in path {
             // Writing to a string cannot fail.
             let _ = writeln!(text, "export PATH='{}':\"$PATH\"", folder.display());
@@ -121,6 +133,38 @@ mod tests {
         ] {
             assert_eq!(with(set), expected.map(PathBuf::from));
         }
+    }
+
+    #[test]
+    #[cfg(unix)]
+    fn only_our_own_old_leftovers_are_removed() {
+        let root = tempfile::tempdir().unwrap();
+        let (old, running) = (format!("{UNFINISHED}trunk-1"), format!("{UNFINISHED}trunk-2"));
+        let long_ago = std::time::SystemTime::now() - 2 * UNFINISHED_AGE_MAX;
+        for name in [".git", ".ssh", ".trunk-0.21.14-7", &old] {
+            fs::create_dir(root.path().join(name)).unwrap();
+            fs::File::open(root.path().join(name)).unwrap().set_modified(long_ago).unwrap();
+        }
+        fs::create_dir(root.path().join(&running)).unwrap();
+
+        Folder { root: root.path().to_owned() }.sweep();
+
+        let mut left: Vec<_> = fs::read_dir(&root).unwrap().map(|entry| entry.unwrap().file_name()).collect();
+        left.sort();
+        assert_eq!(left, [".git", &running, ".ssh", ".trunk-0.21.14-7"]);
+    }
+
+    #[test]
+    fn only_our_own_env_file_is_replaced() {
+        let root = tempfile::tempdir().unwrap();
+        let (folder, file) = (Folder { root: root.path().to_owned() }, root.path().join("env.sh"));
+        folder.write_env(&["old".into()]).unwrap();
+        folder.write_env(&["new".into()]).unwrap();
+        assert!(fs::read_to_string(&file).unwrap().contains("'new'"));
+
+        fs::write(&file, "export SECRET=1").unwrap();
+        folder.write_env(&[]).unwrap();
+        assert_eq!(fs::read_to_string(&file).unwrap(), "export SECRET=1");
     }
 
     #[test]
