@@ -79,7 +79,7 @@ pub(crate) fn run(options: &Options) -> Result<()> {
 
 /// Adds the arguments of a release build to `cargo`, and runs it.
 fn build(cargo: &mut Command, arguments: &[&str]) -> Result<()> {
-    cargo.args(["build", "--quiet", "--release", "--locked"]).args(arguments);
+    cargo.args(["build", "--quiet", "--profile", "bench", "--locked"]).args(arguments);
     process::run(cargo.arg("--target-dir").arg(workspace::build_folder()))
 }
 
