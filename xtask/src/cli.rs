@@ -89,6 +89,9 @@ pub(crate) struct TestOptions {
     /// Run the other checks instead: many seeds, chaos, all environments, all screens
     #[arg(long)]
     pub(crate) slow: bool,
+    /// Leave out the tests that `cargo test` runs
+    #[arg(long)]
+    pub(crate) after_cargo_test: bool,
     /// Run only these steps
     #[arg(long, value_name = "STEP[,STEP]", value_delimiter = ',', hide_possible_values = true)]
     pub(crate) only: Vec<Step>,

@@ -50,7 +50,7 @@ pub(crate) fn run(options: &TestOptions) -> Result<()> {
     let tools = Tools::open()?;
     fs::create_dir_all(workspace::scratch().join("logs")).map_err(Error::file("creating target/logs"))?;
     let outcomes: Vec<_> = thread::scope(|scope| {
-        let threads = lanes.map(|lane| scope.spawn(|| run_lane(lane, tools.clone(), echo)));
+        let threads = lanes.map(|lane| scope.spawn(|| run_lane(lane, options, tools.clone(), echo)));
         threads.into_iter().flat_map(|thread| thread.join().expect("steps don't panic")).collect()
     });
     say::heading(format_args!("summary, {}", say::duration(start.elapsed())));
@@ -87,23 +87,23 @@ fn plan(options: &TestOptions) -> Vec<(Step, Part)> {
     Step::value_variants().iter().filter_map(choose).collect()
 }
 
-fn run_lane(lane: Vec<&(Step, Part)>, mut tools: Tools, echo: Echo) -> Vec<Outcome> {
+fn run_lane(lane: Vec<&(Step, Part)>, options: &TestOptions, mut tools: Tools, echo: Echo) -> Vec<Outcome> {
     let mut outcomes: Vec<Outcome> = Vec::new();
     for &(step, part) in lane {
         // Such a step would test the page of an earlier build.
         if !outcomes.iter().any(|earlier| earlier.failure.is_some() && step.needs() == Some(earlier.step)) {
-            outcomes.push(run_step(step, part, &mut tools, echo));
+            outcomes.push(run_step(step, part, options, &mut tools, echo));
         }
     }
     outcomes
 }
 
-fn run_step(step: Step, part: Part, tools: &mut Tools, echo: Echo) -> Outcome {
+fn run_step(step: Step, part: Part, options: &TestOptions, tools: &mut Tools, echo: Echo) -> Outcome {
     let path = format!("target/logs/{step}{}.log", if part == Part::Slow { "-slow" } else { "" });
     say::note(format_args!("{step} begins: {} ({path})", step.title()));
     let start = Instant::now();
     let file = File::create(&path).map_err(Error::file(format!("creating {path}")));
-    let failure = file.and_then(|file| log::during(file, echo, || step.run(part, tools))).err();
+    let failure = file.and_then(|file| log::during(file, echo, || step.run(part, options, tools))).err();
     let time = start.elapsed();
     let output = fs::read_to_string(&path).unwrap_or_default();
     match &failure {

@@ -59,16 +59,24 @@ fn has_library(target: &str) -> bool {
     added.inspect_err(|_| skip(&format!("the service crate for {target}, because rustup could not install it"))).is_ok()
 }
 
-pub(super) fn native(part: Part) -> Result<()> {
+/// Runs plain `cargo test`, as the README tells.
+pub(super) fn test_published_crates() -> Result<()> {
+    process::run(&mut cargo("test --no-fail-fast"))
+}
+
+/// Tests the packages that `cargo test` leaves out.
+pub(super) fn test_other_packages() -> Result<()> {
+    let published = ["-core", "-crdt", "-flight", "", "-observe", "-ops", "-secure", "-sim", "-cli"];
+    let excluded = published.map(|name| format!("--exclude=raftarium{name}"));
+    process::run(cargo("test --no-fail-fast --workspace").args(excluded))
+}
+
+/// Runs the tests with `#[ignore = "slow"]`, and those with certificates.
+pub(super) fn slow_tests() -> Result<()> {
     let test = |which: &str| cargo(&format!("test --no-fail-fast {which}"));
-    match part {
-        Part::Default => process::run(&mut test("--workspace")),
-        Part::Slow => {
-            let slow = [SLOW_TESTS, SLOW_WORLDS].map(|which| test(&format!("--workspace {which}")));
-            let certificates = [test(CERTIFICATES), test(&format!("{CERTIFICATES} --lib net::tls"))];
-            process::run_all(slow.into_iter().chain(certificates))
-        }
-    }
+    let slow = [SLOW_TESTS, SLOW_WORLDS].map(|which| test(&format!("--workspace {which}")));
+    let certificates = [test(CERTIFICATES), test(&format!("{CERTIFICATES} --lib net::tls"))];
+    process::run_all(slow.into_iter().chain(certificates))
 }
 
 /// Runs as many seeds as time allows, from a range that was checked before. Findings go to `target/found`.

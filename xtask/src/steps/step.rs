@@ -6,7 +6,7 @@ use clap::ValueEnum;
 use clap::builder::PossibleValue;
 
 use super::{javascript, rust};
-use crate::cli::BuildOptions;
+use crate::cli::{BuildOptions, TestOptions};
 use crate::error::Result;
 use crate::tools::Tools;
 use crate::{site, weight};
@@ -89,11 +89,15 @@ impl Step {
     }
 
     /// Installs the tools of this step, and runs it.
-    pub(super) fn run(self, part: Part, tools: &mut Tools) -> Result<()> {
+    pub(super) fn run(self, part: Part, options: &TestOptions, tools: &mut Tools) -> Result<()> {
         match self {
             Self::Fmt => rust::format(),
             Self::Clippy => rust::lint(part, tools),
-            Self::Native => rust::native(part),
+            Self::Native => match part {
+                Part::Default if options.after_cargo_test => rust::test_other_packages(),
+                Part::Default => rust::test_published_crates().and(rust::test_other_packages()),
+                Part::Slow => rust::slow_tests(),
+            },
             Self::NoStd => rust::no_std(tools),
             Self::Doc => rust::documentation(),
             Self::Msrv => rust::oldest(tools),
