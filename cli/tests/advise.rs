@@ -1,13 +1,12 @@
 //! The advice for operators, as people and scripts ask for it.
 
-mod program;
-
 use std::fs;
 use std::process::Command;
 
-use program::{Ended, here, raftarium_with};
 use raftarium_kit::Folder;
 use serde_json::{Value, json};
+
+use crate::program::{Ended, here, raftarium_with};
 
 /// Runs `raftarium advise` with these options and this input.
 fn run(options: &str, input: &[u8]) -> Ended {

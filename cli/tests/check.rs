@@ -1,10 +1,9 @@
 //! `check` as a teaching assistant uses it.
 
-mod program;
-
-use program::{here, raftarium};
 use raftarium_kit::Folder;
 use serde_json::Value;
+
+use crate::program::{here, raftarium};
 
 const CLEAN: &str = "../observe/tests/recordings/clean/two-leaders-in-turn.jsonl";
 const BROKEN: &str = "../observe/tests/recordings/broken/forgotten-one-vote-per-term.jsonl";

@@ -1,15 +1,14 @@
 //! Tests the built program as people and scripts call it.
 
-mod program;
-
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use program::{Ended, raftarium, sample};
 use raftarium_kit::Folder;
 use serde_json::Value;
+
+use crate::program::{Ended, raftarium, sample};
 
 fn fuzz(folder: &Path, arguments: &[&str]) -> (Option<i32>, Vec<Value>) {
     let output = raftarium(folder, &[&["fuzz", "--json"], arguments].concat());

@@ -1,12 +1,11 @@
 //! Files as people, editors and other systems save them, and the standard input.
 
-mod program;
-
 use std::fs;
 use std::io::Write as _;
 
-use program::{raftarium, raftarium_with, sample};
 use raftarium_kit::Folder;
+
+use crate::program::{raftarium, raftarium_with, sample};
 
 /// Returns a text in every form in which programs save it.
 fn forms(text: &str) -> Vec<(&'static str, Vec<u8>)> {

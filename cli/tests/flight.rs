@@ -1,7 +1,4 @@
 //! Three real processes record themselves, and two of them are killed. The replay must agree with their own logs.
-#![cfg(unix)]
-
-mod program;
 
 use std::collections::BTreeMap;
 use std::fs::{self, OpenOptions};
@@ -15,6 +12,8 @@ use raftarium_kit::{Folder, LIMIT, Process, free_address, until, until_ok, wait_
 use raftarium_sim::core::{Event, NodeId};
 use raftarium_sim::{Timeline, TraceEvent, Violation};
 use serde::{Deserialize, Serialize};
+
+use crate::program;
 
 /// Names the folder of the server that a process of this test runs.
 const SERVER: &str = "RAFTARIUM_TEST_SERVER";
@@ -164,7 +163,7 @@ fn id(server: usize) -> NodeId {
 fn run(folder: &Path, server: usize) -> Process {
     let log = OpenOptions::new().create(true).append(true).open(folder.join(format!("{}.log", server + 1)));
     let mut command = Command::new(env::current_exe().expect("this test"));
-    command.args(["--exact", "a_server", "--nocapture"]).env(SERVER, folder.join((server + 1).to_string()));
+    command.args(["--exact", "flight::a_server", "--nocapture"]).env(SERVER, folder.join((server + 1).to_string()));
     Process::spawn(command.stdout(Stdio::null()).stderr(log.expect("a log")))
 }
 

@@ -1,13 +1,12 @@
 //! `join`: results are never lost or mixed.
 
-mod program;
-
 use std::fs;
 use std::path::Path;
 
-use program::raftarium;
 use raftarium_kit::Folder;
 use serde_json::{Value, json};
+
+use crate::program::raftarium;
 
 /// Returns the times of elections without their settings, as raftarium 0.1.0 saved them.
 fn elections(us: u64) -> String {

@@ -1,11 +1,10 @@
 //! The output: help, tables, and results that nobody can read.
 
-mod program;
-
 use std::fs;
 
-use program::{command, here, raftarium, sample};
 use raftarium_kit::Folder;
+
+use crate::program::{command, here, raftarium, sample};
 
 #[test]
 fn the_overview_fits_one_screen() {

@@ -1,9 +1,8 @@
 //! Tests the tools for operators: rehearsals, measurements, and the causes of an outage.
 
-mod program;
-
-use program::{Ended, here};
 use serde_json::Value;
+
+use crate::program::{self, Ended, here};
 
 /// A scenario that ends without a majority: S1 is the last of two voters.
 const AUTOPILOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/scenarios/35-autopilot.json");

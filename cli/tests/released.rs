@@ -1,14 +1,13 @@
 //! The command lines of release `d300d15e` keep their flags, exit codes, JSON fields and files.
 
-mod program;
-
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use program::{here, raftarium, raftarium_with, sample};
 use raftarium_kit::Folder;
 use serde_json::Value;
+
+use crate::program::{here, raftarium, raftarium_with, sample};
 
 const SAMPLES: &str = "tests/released/d300d15e/raftarium";
 

@@ -1,10 +1,9 @@
 //! The program says when it plays a stored run differently.
 
-mod program;
-
-use program::{here, raftarium, sample};
 use raftarium_kit::Folder;
 use serde_json::Value;
+
+use crate::program::{here, raftarium, sample};
 
 const DIFFERENT: &str = "This version plays the run differently.";
 const CHANGED_FILE: &str = "../tests/released/links/changed-replay.json";

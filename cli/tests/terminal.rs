@@ -1,7 +1,4 @@
 //! The program in a terminal: colours, Ctrl-C, and the Tab key.
-#![cfg(unix)]
-
-mod program;
 
 use std::fs::File;
 use std::io::Read as _;
@@ -9,10 +6,11 @@ use std::process::{Command, Stdio};
 use std::sync::{Arc, Mutex};
 use std::thread::{self, JoinHandle};
 
-use program::{Ended, command, here, raftarium};
 use raftarium_kit::{Folder, Process, wait_for};
 use rustix::fs::{Mode, OFlags};
 use rustix::pty::{self, OpenptFlags};
+
+use crate::program::{Ended, command, here, raftarium};
 
 /// The screen of a pseudo-terminal.
 struct Screen {

@@ -1,5 +1,4 @@
 //! Calls the built program as people and scripts do.
-#![allow(dead_code, reason = "each test file uses a part of this")]
 
 use std::io::Write as _;
 use std::path::Path;
