@@ -1,0 +1,72 @@
+// The links of all Markdown files work, and each published package has its README and licences.
+
+import assert from "node:assert/strict";
+import { existsSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { test } from "node:test";
+
+import ignore from "ignore";
+
+import { brokenLinks } from "../npm/markdown.mjs";
+import { read, repository } from "./scripts.mjs";
+
+const skipped = ignore({ ignorecase: false }).add(".git/").add(read(".gitignore"));
+
+/** Returns the files in `folder`, which is empty or ends with a slash. */
+function findFiles(folder) {
+  // Cargo marks its build folders, wherever they are.
+  if (existsSync(path.join(repository, folder, "CACHEDIR.TAG"))) return [];
+  return readdirSync(path.join(repository, folder), { withFileTypes: true }).flatMap((entry) => {
+    const name = folder + entry.name + (entry.isDirectory() ? "/" : "");
+    if (skipped.ignores(name)) return [];
+    return entry.isDirectory() ? findFiles(name) : [name];
+  });
+}
+
+const files = findFiles("");
+const crates = files
+  .filter((file) => file.endsWith("/Cargo.toml") && /^\[package\]/m.test(read(file)) && !/^publish = false/m.test(read(file)))
+  .map((file) => path.posix.dirname(file));
+
+test("the relative links and anchors of all Markdown files resolve", () => {
+  const pages = files.filter((file) => file.endsWith(".md"));
+  assert.ok(pages.includes("README.md"));
+  const broken = (page) => brokenLinks(path.join(repository, page), repository).map((link) => `${page}: ${link}`);
+  assert.deepEqual(pages.flatMap(broken), []);
+});
+
+for (const name of [...crates, "web/js"]) {
+  test(`${name} has copies of the licences, and a README that links to nothing outside it`, () => {
+    const folder = path.join(repository, name);
+    assert.deepEqual(brokenLinks(path.join(folder, "README.md"), folder), []);
+    for (const licence of ["LICENSE-APACHE", "LICENSE-MIT"]) {
+      // On Windows, Git checks a symbolic link out as a text file with the path.
+      assert.ok(lstatSync(path.join(folder, licence)).isFile(), `${licence} is a symbolic link`);
+      assert.equal(read(`${name}/${licence}`), read(licence));
+    }
+  });
+}
+
+test("missing files, missing headings and links out of the folder are found, also with CRLF", (t) => {
+  const outer = mkdtempSync(path.join(tmpdir(), "raftarium-links-"));
+  t.after(() => rmSync(outer, { recursive: true }));
+  const root = path.join(outer, "package");
+  const page = path.join(root, "page.md");
+  const lines = [
+    "# The `page`: a test",
+    "## Twice",
+    "## Twice",
+    "[a](#the-page-a-test) [b](page.md#twice-1) [c](https://raft.github.io/) `[d](in-code.md)`",
+    "```sh",
+    "# comment [e](in-block.md)",
+    "```",
+    '[`f`](gone.md) [g](#comment) [h](../outside.md) <img src="gone.png">',
+    "[i]: page.md#twice-2",
+  ];
+  mkdirSync(root);
+  writeFileSync(path.join(outer, "outside.md"), "");
+  writeFileSync(page, lines.join("\r\n"));
+
+  assert.deepEqual(brokenLinks(page, root), ["gone.md", "#comment", "../outside.md", "gone.png", "page.md#twice-2"]);
+});
