@@ -21,7 +21,7 @@ const target = path.resolve(process.env.CARGO_TARGET_DIR ?? path.join(checkout, 
 const sources = path.join(import.meta.dirname, "src");
 
 /** The folder of each crate, with the features that get a part of their own. A crate follows those that it uses. @type {[string, string[]][]} */
-const CRATES = [["core", ["lab", "serde"]], ["crdt", []], ["ops", []], ["secure", []], ["flight", []], ["sim", []], ["observe", []], ["host", []]];
+const CRATES = [["core", ["lab", "serde"]], ["crdt", []], ["ops", []], ["secure", []], ["flight", []], ["sim", []], ["observe", []], ["host", ["testing"]]];
 const packageOf = (/** @type {string} */ folder) => (folder === "host" ? "raftarium" : `raftarium-${folder}`);
 const crateOf = (/** @type {string} */ folder) => packageOf(folder).replace("-", "_");
 
@@ -76,5 +76,5 @@ for (const [name, features] of CRATES) {
     text += `#[cfg(feature = "all")]\nmod features {\n    use super::*;\n\n${numbered(added)}\n}\n`;
   }
   // A crate without new items gets no file.
-  if (/^(fn|const|use \S+ as) /m.test(text)) writeFileSync(path.join(sources, release, `${name}.rs`), text);
+  if (/^(fn|const|async|use \S+ as) /m.test(text)) writeFileSync(path.join(sources, release, `${name}.rs`), text);
 }

@@ -166,12 +166,13 @@ export class Writer {
     }
     const letters = inputs.map((/** @type {string} */ _, /** @type {number} */ place) => `a${place}`);
     const list = inputs.map((/** @type {string} */ type, /** @type {number} */ place) => `a${place}: ${type}`).join(", ");
-    // The compiler cannot infer a type that the signature does not mention.
+    // The compiler cannot infer a type that the signature does not mention, or only as in `T::Item`.
     const types = generics.params.filter((/** @type {Json} */ param) => param.kind.type && !param.kind.type.is_synthetic);
-    const isInferred = types.every((/** @type {Json} */ param) => new RegExp(`\\b${param.name}\\b`).test(`${list} ${output}`));
+    const isInferred = types.every((/** @type {Json} */ param) => new RegExp(`\\b${param.name}\\b(?!::)`).test(`${list} ${output}`));
     const callee = isInferred ? name : `${name}::${this.#given({ params: types })}`;
-    const start = header.is_const ? "const fn" : "fn";
-    return `${start} _${this.#generics([outer, generics], lifetimes)}(${list}) -> ${output} ${this.#where([outer, generics])}{ ${callee}(${letters.join(", ")}) }`;
+    const start = `${header.is_const ? "const " : ""}${header.is_async ? "async " : ""}fn`;
+    const call = `${callee}(${letters.join(", ")})${header.is_async ? ".await" : ""}`;
+    return `${start} _${this.#generics([outer, generics], lifetimes)}(${list}) -> ${output} ${this.#where([outer, generics])}{ ${call} }`;
   }
 
   /** Checks the implemented traits, with one function for all that have the same conditions. @param {Json[]} impls */
@@ -194,7 +195,7 @@ export class Writer {
     return [...groups].map(([key, traits]) => key.replace("\0", traits.sort().join(" + ")));
   }
 
-  /** Calls the methods of a trait, and implements it. @param {Json} item @param {string} name */
+  /** Calls the methods of a trait, reads its constants, and implements it. @param {Json} item @param {string} name */
   #trait(item, name) {
     const { items, bounds } = item.inner.trait;
     const members = items.map((/** @type {number} */ id) => this.#crate.index[id]);
@@ -202,6 +203,9 @@ export class Writer {
     const own = { params: [{ name: "It", kind: { type: { bounds: [], text: name } } }], where_predicates: [] };
     const methods = members.filter((/** @type {Json} */ one) => one.inner.function);
     const calls = methods.map((/** @type {Json} */ one) => this.#function(one, `It::${one.name}`, own, false));
+    const constants = members.filter((/** @type {Json} */ one) => one.inner.assoc_const).map((/** @type {Json} */ one) => {
+      return `fn _<It: ${name}>() -> ${this.type(one.inner.assoc_const.type)} { It::${one.name} }`;
+    });
     this.#self = "Own";
     const needed = methods.filter((/** @type {Json} */ one) => !one.inner.function.has_body).map((/** @type {Json} */ one) => {
       const { sig, generics } = one.inner.function;
@@ -213,7 +217,7 @@ export class Writer {
     const types = members.filter((/** @type {Json} */ one) => one.inner.assoc_type);
     const structs = types.map((/** @type {Json} */ one) => `${derive(one.inner.assoc_type.bounds)}struct Own${one.name}; `).join("");
     const body = [...types.map((/** @type {Json} */ one) => `type ${one.name} = Own${one.name};`), ...needed].join(" ").replaceAll("Own::", "Self::");
-    return [...calls, `const _: () = { ${structs}${derive(bounds)}struct Own; impl ${name} for Own { ${body} } };`];
+    return [...calls, ...constants, `const _: () = { ${structs}${derive(bounds)}struct Own; impl ${name} for Own { ${body} } };`];
   }
 
   /** @param {Json} generics Returns the parameters as arguments: `<'a, T>`. */

@@ -36,6 +36,18 @@ mod d300d15e {
     mod sim;
 }
 
+/// The items that the third release has added. The name of a module can't begin with a digit.
+#[cfg(feature = "all")]
+#[path = "202da6da"]
+#[rustfmt::skip]
+mod release_202da6da {
+    mod host;
+    mod observe;
+    mod ops;
+    mod secure;
+    mod sim;
+}
+
 /// Names the type of a value.
 const fn typed<T>(it: T) -> T {
     it
