@@ -1,26 +1,32 @@
-//! The command lines of release `d300d15e` keep their flags, exit codes, JSON fields and files.
+//! The command lines of the releases keep their flags, exit codes, JSON fields and files.
 
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use raftarium_kit::Folder;
+use raftarium_kit::{Folder, copy};
 use serde_json::Value;
 
 use crate::program::{here, raftarium, raftarium_with, sample};
 
-const SAMPLES: &str = "tests/released/d300d15e/raftarium";
+/// The folders of the samples, from the oldest release on. A call can use the inputs of all of them.
+const SAMPLES: [&str; 2] = ["tests/released/d300d15e/raftarium", "tests/released/202da6da/raftarium"];
 
 /// The fields that name a kind of result, or repeat an option. Other fields keep only their type, because a later
 /// version may correct a result or its wording.
 const SAME_VALUE: &str = "type verdict shard shards seeds seeds_from seeds_to profile mistake runs crashes latency write \
-                          processor bandwidth value election_timeout_min_us election_timeout_max_us";
+                          processor bandwidth value election_timeout_min_us election_timeout_max_us likeness";
 /// The names in this object are sentences.
 const PROSE: &str = "met";
 
+/// Returns the text that all releases have in the file `name`.
+fn of_all_releases(name: &str) -> String {
+    SAMPLES.map(|folder| sample(&format!("{folder}/{name}"))).concat()
+}
+
 #[test]
 fn all_flags_are_accepted() {
-    for line in sample(&format!("{SAMPLES}/flags.txt")).lines() {
+    for line in of_all_releases("flags.txt").lines() {
         // With `--help` at the end, the program reads all arguments, but does no work.
         let output = raftarium(here(), &line.split(' ').skip(1).chain(["--help"]).collect::<Vec<_>>());
         assert!(output.code == Some(0) && !output.stdout.is_empty(), "{line}: {}", output.stderr);
@@ -29,7 +35,7 @@ fn all_flags_are_accepted() {
 
 #[test]
 fn command_lines_keep_their_exit_codes_fields_and_files() {
-    let transcript = sample(&format!("{SAMPLES}/results.txt"));
+    let transcript = of_all_releases("results.txt");
     let calls: Vec<&str> = transcript.split("$ raftarium").skip(1).collect();
     assert!(!calls.is_empty());
     let problem = |call: &&str| repeat(call).err().map(|error| format!("raftarium{}: {error}", first_line(call)));
@@ -44,9 +50,8 @@ fn first_line(call: &str) -> &str {
 /// Repeats one call of the transcript, and returns the first difference.
 fn repeat(call: &str) -> Result<(), String> {
     let folder = Folder::new("released");
-    for file in fs::read_dir(here().join("..").join(SAMPLES).join("inputs")).expect("the inputs") {
-        let file = file.expect("an input");
-        fs::copy(file.path(), folder.join(file.file_name())).expect("our folder");
+    for release in SAMPLES {
+        copy(&here().join("..").join(release).join("inputs"), &folder);
     }
     let inputs = files(&folder, "");
     let (line, stdin) = match first_line(call).split_once(" < ") {

@@ -42,6 +42,11 @@ fn links_of_d300d15e_keep_their_leaders_entries_and_answers() {
     assert_outcomes_stay("d300d15e");
 }
 
+#[test]
+fn links_of_202da6da_keep_their_leaders_entries_and_answers() {
+    assert_outcomes_stay("202da6da");
+}
+
 fn opened(name: &str) -> (Stored, Comparison) {
     let text = text(name);
     let stored = if name.ends_with(".json") { Stored::from_json(&text) } else { Stored::from_link(text.trim()) };
@@ -55,6 +60,9 @@ fn old_failures_and_traces_tell_whether_they_have_changed() {
     for (name, likeness, words) in [
         ("replay.json", Likeness::Same, "plays the run as it was saved"),
         ("trace.json", Likeness::Same, "plays the run as it was saved, up to 0.130 s"),
+        ("202da6da/run.json", Likeness::Same, "plays the run as it was saved"),
+        ("202da6da/replay.json", Likeness::Same, "plays the run as it was saved"),
+        ("202da6da/trace.json", Likeness::Same, "plays the run as it was saved"),
         ("links/changed-replay.json", Likeness::Different, "do not have the saved hash"),
         ("links/changed-trace.json", Likeness::Different, "The trace has an event at"),
         ("links/changed-link.txt", Likeness::Different, "It was saved as a failure, and now breaks no rule."),

@@ -38,8 +38,13 @@ fn released_files_open_whole_and_play() {
         ("d300d15e/scenario.json", scenario),
         ("d300d15e/lesson.json", scenario),
         ("d300d15e/exercise.json", scenario),
+        ("202da6da/run.json", run),
+        ("202da6da/replay.json", run),
+        ("202da6da/scenario.json", scenario),
+        ("202da6da/lesson.json", scenario),
     ] {
-        let mut then: Value = from_str(&text(name)).expect(name);
+        // A scenario keeps the text of `tell` as that of `say`.
+        let mut then: Value = from_str(&text(name).replace("\"tell\":", "\"say\":")).expect(name);
         // Only people read this part of a replay file.
         then.as_object_mut().expect(name).remove("found");
         assert_whole(name, &then, &from_str(&write(&text(name))).expect(name));
@@ -50,7 +55,8 @@ fn released_files_open_whole_and_play() {
 
 #[test]
 fn released_links_open_the_same_runs() {
-    let links = ["links.json", "d300d15e/links.json"].map(|name| from_str::<Vec<Link>>(&text(name)).expect(name));
+    let links = ["links.json", "d300d15e/links.json", "202da6da/links.json"]
+        .map(|name| from_str::<Vec<Link>>(&text(name)).expect(name));
     for Link { link, opens } in links.into_iter().flatten() {
         let shared = Shared::from_link(&link).unwrap_or_else(|error| panic!("{link}: {error}"));
         assert_whole(&link, &opens, &from_str(&shared.to_json()).expect("just written"));
@@ -59,7 +65,7 @@ fn released_links_open_the_same_runs() {
 
 #[test]
 fn released_traces_open_with_all_their_events() {
-    for name in ["trace.json", "d300d15e/trace.json"] {
+    for name in ["trace.json", "d300d15e/trace.json", "202da6da/trace.json"] {
         let text = text(name);
         let then: Value = from_str(&text).expect("JSON");
         let records: Vec<Record> = serde_json::from_value(then["records"].clone()).expect("all events are known");
