@@ -1,5 +1,5 @@
 // @ts-check
-// Addresses of the second release still open, and the page and the package still read the data that it has saved in a browser.
+// Addresses of the later releases still open, and the page and the package still read the data that they have saved in a browser.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -10,13 +10,14 @@ import { serveDist, startVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
 
 const repository = path.resolve(import.meta.dirname, "../..");
-const sample = (/** @type {string} */ name) => JSON.parse(readFileSync(path.join(repository, "tests/released", name), "utf8"));
+const text = (/** @type {string} */ name) => readFileSync(path.join(repository, "tests/released", name), "utf8").trim();
+const sample = (/** @type {string} */ name) => JSON.parse(text(name));
 const hash = (/** @type {import("playwright-core").Page} */ page) => page.evaluate(() => location.hash);
 
 /** @type {Awaited<ReturnType<typeof startVisit>>} */
 let visit;
 before(async () => {
-  visit = await startVisit();
+  visit = await startVisit({ permissions: ["clipboard-read", "clipboard-write"] });
 });
 after(() => visit?.close());
 
@@ -34,12 +35,17 @@ test("the new addresses open", async (t) => {
     ["#attack=6&moves=200-crash-1_600-restart-5", page.getByText("Somebody made this cluster lie, in 2 moves.")],
     ["#scenario=08-figure-8&beat=2", person.lesson],
     ["#your-cluster", person.button("Show an example")],
+    [text("exercise-link.txt"), person.lesson.getByText("Kann der Client noch schreiben?")],
+    [text("result-link.txt"), page.getByRole("row", { name: "6. A lost vote 1 of 1 Nobody can win" })],
   ];
   for (const [address, part] of addresses) {
     await page.evaluate((/** @type {string} */ to) => (location.hash = to), address);
     await part.waitFor();
     assert.equal((await person.alert.allInnerTexts()).join(""), "", address);
   }
+
+  await page.goto(`${visit.url}build/${text("build-link.txt")}`);
+  await page.getByRole("textbox", { name: "Program" }).getByText("onTimeout").first().waitFor();
   // Posts with a link to an attack show this picture.
   assert.ok((await fetch(`${visit.url}attacks/preview.png`)).ok);
   assert.deepEqual(problems, []);
@@ -79,6 +85,50 @@ test("the state that the second release has saved is there, whole", async (t) =>
   assert.deepEqual(now, { ...now, ...saved, "raftarium-course": course });
   assert.deepEqual(problems, []);
 });
+
+test("the progress that the third release has saved is there, whole", async (t) => {
+  /** @type {Record<string, string>} */
+  const saved = sample("202da6da/page.json");
+  const { page, person, problems } = await meet(visit, t, "");
+  await page.evaluate((/** @type {typeof saved} */ all) => Object.entries(all).forEach(([key, value]) => localStorage.setItem(key, value)), saved);
+  await page.goto(visit.url);
+  await page.getByText("Attack 5 of 10").first().waitFor();
+
+  // Another place makes the page write all of the progress again, with the text of the answer.
+  await page.evaluate(() => (location.hash = "#lesson=1"));
+  await person.lesson.waitFor();
+  const stored = () => page.evaluate(() => localStorage.getItem("raftarium-course"));
+  await eventually("the page has saved the place", async () => (await stored())?.startsWith("@"));
+  assert.equal(await stored(), saved["raftarium-course"].replace(">5", "@01-one-server-is-not-enough/0"));
+  assert.deepEqual(problems, []);
+});
+
+/** The keys in the session storage, each with a check that the page has read its value. @type {Record<string, (person: import("./person.mjs").Person) => Promise<void>>} */
+const OF_TAB = {
+  async "raftarium-task"(person) {
+    await person.page.getByRole("region", { name: "Task" }).getByText("Click the leader, and crash it.").waitFor();
+    await eventually("the write of the first step is there", async () => (await person.committedOn("mine=1")).length > 0);
+  },
+  async "raftarium-answers"(person) {
+    await person.button("Send your result").click();
+    await person.field("Your name").fill("Student 1");
+    await person.button("Copy a link for your teacher").click();
+    await person.page.getByText("The link is copied.").waitFor();
+    await person.page.evaluate(async () => (location.hash = new URL(await navigator.clipboard.readText()).hash));
+    await person.page.getByRole("row", { name: "Kann der Client noch schreiben? 1 of 1 Nein" }).waitFor();
+  },
+};
+
+for (const { address, key, value } of sample("202da6da/tabs.json")) {
+  test(`a tab continues with the released value of ${key}`, async (t) => {
+    // The page overwrites the task when it closes, so the value comes with the next load.
+    const { page, person, problems } = await meet(visit, t, "?view=embed");
+    await page.addInitScript((item) => sessionStorage.setItem(item.key, item.value), { key, value });
+    await page.goto(visit.url + address);
+    await OF_TAB[key](person);
+    assert.deepEqual(problems, []);
+  });
+}
 
 test("records that the released package has saved in IndexedDB are there, whole", async (t) => {
   const host = await serveDist(repository);
