@@ -123,7 +123,7 @@ for (const { address, key, value } of sample("202da6da/tabs.json")) {
   test(`a tab continues with the released value of ${key}`, async (t) => {
     // The page overwrites the task when it closes, so the value comes with the next load.
     const { page, person, problems } = await meet(visit, t, "?view=embed");
-    await page.addInitScript((item) => sessionStorage.setItem(item.key, item.value), { key, value });
+    await page.addInitScript((/** @type {{ key: string, value: string }} */ item) => sessionStorage.setItem(item.key, item.value), { key, value });
     await page.goto(visit.url + address);
     await OF_TAB[key](person);
     assert.deepEqual(problems, []);

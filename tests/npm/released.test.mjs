@@ -40,12 +40,14 @@ function assertWhole(now, then, at = "run") {
 for (const [file, links] of /** @type {const} */ ([
   ["run-in-javascript.json", "links.json"],
   ["d300d15e/run-in-javascript.json", "d300d15e/links.json"],
+  ["202da6da/run-in-javascript.json", "202da6da/links.json"],
 ])) {
   test(`${file} opens from JSON and from its link`, () => {
     const run = JSON.parse(text(file));
     const [{ link }] = JSON.parse(text(links));
     for (const sim of [Simulation.fromJSON(run), Simulation.fromURL(link)]) {
       assertWhole(sim.toJSON(), run);
+      if (run.check) assert.equal(sim.compareWithSaved()?.likeness, "same");
       sim.seek(15_000);
       sim.free();
     }
@@ -54,7 +56,7 @@ for (const [file, links] of /** @type {const} */ ([
 
 test("released scenarios play", () => {
   // The package leaves out the questions of lessons.
-  for (const file of ["scenario.json", "d300d15e/scenario.json"]) {
+  for (const file of ["scenario.json", "d300d15e/scenario.json", "202da6da/scenario.json"]) {
     const sim = Simulation.fromScenario(text(file));
     assert.equal(sim.outcome?.failure, null, file);
     sim.free();
@@ -66,9 +68,18 @@ test("released scenarios play", () => {
 /** @param {string[]} stored */
 const decode = (stored) => stored.map((record) => new Uint8Array(Buffer.from(record, "base64")));
 
-for (const file of ["node.json", "d300d15e/node.json", "node-with-cluster.json"]) {
+for (const file of ["node.json", "d300d15e/node.json", "node-with-cluster.json", "202da6da/node.json"]) {
   test(`the records in ${file} open whole`, (t) =>
     assertClusterOpens(t, JSON.parse(text(file)), (_, stored) => ({ load: async () => decode(stored), save: async () => {} })));
+}
+
+for (const file of ["node-with-cluster.json", "202da6da/node.json"]) {
+  test(`the records in ${file} keep the ID of their cluster`, async () => {
+    const storage = { load: async () => decode(JSON.parse(text(file)).servers[1]), save: async () => {} };
+    const machine = { apply: () => {}, snapshot: () => new Uint8Array(), restore: () => {} };
+    const starting = RaftNode.start({ id: 1, voters: [], cluster: "other", storage, send: () => {}, ...machine });
+    await assert.rejects(starting.then((node) => node.close()), { code: "foreign-storage", allowed: "sample" });
+  });
 }
 
 test("released files of raftarium/node open whole", async (t) => {
@@ -134,7 +145,8 @@ test("<raft-cluster> still reads all released attributes", async () => {
   // Only the style sheet reads some attributes.
   const styled = readFileSync(path.join(installed, "element/style.js"), "utf8").matchAll(/:host\(\[([\w-]+)\]/g);
   const known = new Set([...Reflect.get(RaftCluster, "observedAttributes"), ...[...styled].map(([, name]) => name)]);
-  for (const [file, count] of /** @type {const} */ ([["types/element.d.ts", 8], ["d300d15e/types/element.d.ts", 9]])) {
+  const counts = { "types/element.d.ts": 8, "d300d15e/types/element.d.ts": 9, "202da6da/types/element.d.ts": 9 };
+  for (const [file, count] of Object.entries(counts)) {
     const [, attributes = ""] = text(file).match(/interface RaftClusterAttributes \{(.*?)\n\}/s) ?? [];
     const names = [...attributes.matchAll(/^ {2}"?([\w-]+)"?\?:/gm)].map(([, name]) => name);
     assert.equal(names.length, count);
@@ -142,18 +154,20 @@ test("<raft-cluster> still reads all released attributes", async () => {
   }
 });
 
-test("each released entry still has its exports", async () => {
-  const require = createRequire(import.meta.url);
-  /** @type {Record<"import" | "require", Record<string, string[]>> & { files: string[] }} */
-  const released = JSON.parse(text("d300d15e/exports.json"));
-  for (const way of /** @type {const} */ (["import", "require"])) {
-    for (const [entry, names] of Object.entries(released[way])) {
-      const module = way === "import" ? await import(entry) : require(entry);
-      assert.deepEqual(names.filter((name) => module[name] === undefined), [], `${way} ${entry}`);
+for (const sample of ["d300d15e/exports.json", "202da6da/exports.json"]) {
+  test(`each entry in ${sample} still has its exports`, async () => {
+    const require = createRequire(import.meta.url);
+    /** @type {Record<"import" | "require", Record<string, string[]>> & { files: string[] }} */
+    const released = JSON.parse(text(sample));
+    for (const way of /** @type {const} */ (["import", "require"])) {
+      for (const [entry, names] of Object.entries(released[way])) {
+        const module = way === "import" ? await import(entry) : require(entry);
+        assert.deepEqual(names.filter((name) => module[name] === undefined), [], `${way} ${entry}`);
+      }
     }
-  }
-  for (const file of released.files) assert.ok(readFileSync(require.resolve(file)).length > 0, file);
-});
+    for (const file of released.files) assert.ok(readFileSync(require.resolve(file)).length > 0, file);
+  });
+}
 
 /**
  * Returns the differences from the types of a release, and the errors in its programs.
@@ -177,10 +191,13 @@ test("programs that use the types of the first release still compile", () => {
   assert.deepEqual(found.filter((difference) => !corrected.test(difference)), []);
 });
 
-test("programs that use the types of the second release still compile", () => {
-  const entries = ["inline", "element", "explain", "node", "node/files", "node/indexeddb", "node/websocket"];
-  assert.deepEqual(breaks("d300d15e/types", entries, ["program.ts", "required.cts"]), []);
-});
+const ENTRIES = ["inline", "element", "explain", "node", "node/files", "node/indexeddb", "node/websocket"];
+
+for (const [release, entries] of Object.entries({ d300d15e: ENTRIES, "202da6da": [...ENTRIES, "check", "testing"] })) {
+  test(`programs that use the types of ${release} still compile`, () => {
+    assert.deepEqual(breaks(`${release}/types`, entries, ["program.ts", "required.cts"]), []);
+  });
+}
 
 test("the steps that begin a beat of the element are still the same", () => {
   for (const [file, numbers] of Object.entries(JSON.parse(text("d300d15e/beats.json")))) {

@@ -95,8 +95,10 @@ fn line_of(scenes: &[&Scene], names: &[String]) -> Value {
 
 #[test]
 fn released_messages_break_the_same_rule() {
-    let mut then: Value = from_str(&text("d300d15e/messages/receivers.json")).expect("JSON");
-    remove(&mut then, &["file", "notes"]);
-    remove(&mut then["broken"][0], &["story", "harm"]);
-    assert_whole("check", &then, &report("check", "d300d15e/messages/receivers.jsonl"));
+    for name in ["d300d15e/messages/receivers", "202da6da/messages/exact"] {
+        let mut then: Value = from_str(&text(&format!("{name}.json"))).expect("JSON");
+        remove(&mut then, &["file", "notes", "unchecked"]);
+        remove(&mut then["broken"][0], &["story", "harm", "calls"]);
+        assert_whole(name, &then, &report("check", &format!("{name}.jsonl")));
+    }
 }
