@@ -4,11 +4,13 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::RangeInclusive;
 
+use serde::{Deserialize, Serialize};
+
 /// The time in microseconds for which a thread may hold a line back, unless the recording knows better.
 pub(super) const LATE: i64 = 50_000;
 
 /// A server, by its place in [`Test::names`].
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Server(pub u8);
 
 impl Server {
@@ -56,7 +58,7 @@ impl Voters {
 }
 
 /// An entry of a log. Of two logs, the one with the greater last entry is more up to date (§5.4.1).
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct EntryId {
     /// The term.
     pub term: u64,
@@ -71,7 +73,7 @@ impl fmt::Display for EntryId {
 }
 
 /// The role of a server.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Role {
     /// It follows a leader, or waits for one.
     #[default]
@@ -85,7 +87,7 @@ pub enum Role {
 }
 
 /// The kinds of requests.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Kind {
     /// RequestVote.
     #[default]
@@ -118,7 +120,7 @@ impl Kind {
 }
 
 /// A request or a reply.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Message {
     /// The kind of the request.
     pub kind: Kind,
@@ -321,7 +323,7 @@ pub struct Test {
 }
 
 /// The lines of a test that have an event, but were not understood.
-#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Unread {
     /// The first of these lines, counted from 1.

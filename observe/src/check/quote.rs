@@ -38,6 +38,15 @@ impl Test {
         self.events.iter().find(|event| event.line == line).map(|event| fields(event, message)).unwrap_or_default()
     }
 
+    /// Passes the line and the [fields](Self::fields) of each request and reply to `see`.
+    pub fn all_fields(&self, mut see: impl FnMut(usize, Message, Vec<(&'static str, String)>)) {
+        for event in &self.events {
+            for message in event.request().into_iter().chain(event.reply()) {
+                see(event.line, message, fields(event, message));
+            }
+        }
+    }
+
     fn route(&self, message: Message) -> String {
         format!("{} → {} {}", self.name(message.from), self.name(message.to), message.kind.call())
     }

@@ -2,12 +2,14 @@
 
 use std::time::Duration;
 
+use serde::{Deserialize, Serialize};
+
 use super::event::{Act, EntryId, Event, Kind, Message, Role, Server, Test};
 use super::finding::Finding;
 use super::history::History;
 
 /// The state of a server, as far as the recording tells it.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Picture {
     /// The role.
@@ -29,7 +31,7 @@ pub struct Picture {
 }
 
 /// The action of a server.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Happening {
     /// The server starts.
     Starts,
@@ -42,7 +44,7 @@ pub enum Happening {
 }
 
 /// A step of a server. A line with a request and its reply has three of them.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Scene {
     /// The line of the recording.

@@ -1,6 +1,6 @@
 //! One outage with its causes, as the report gives it.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::explain::answer::{Certainty, Code};
 use crate::explain::remedies::Step;
@@ -8,7 +8,7 @@ use crate::explain::report::Quote;
 use crate::moment::Moment;
 
 /// A time in which the cluster was in trouble.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Incident {
     /// The harm for clients.
@@ -30,7 +30,7 @@ pub struct Incident {
 }
 
 /// The harm of an incident.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Effect {
@@ -45,7 +45,7 @@ pub enum Effect {
 }
 
 /// A cause with its lines and its remedy.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Diagnosis {
     /// The kind of cause.
@@ -71,7 +71,7 @@ pub struct Diagnosis {
 }
 
 /// A cause that came second.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Rival {
     /// The kind of cause.
@@ -83,7 +83,7 @@ pub struct Rival {
 }
 
 /// A fault on the lane of a server.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Mark {
     /// The place of the server in [`Report::servers`](crate::Report::servers).
@@ -97,7 +97,7 @@ pub struct Mark {
 }
 
 /// The settings that the logs show.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Settings {
     /// The number of servers that vote.

@@ -17,13 +17,13 @@ mod timeouts;
 
 use std::fmt::Write as _;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::explain::fault::{Fault, Situation};
 use crate::explain::text::wrapped;
 
 /// A step of a remedy.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Step {
     /// The step in one or two sentences.

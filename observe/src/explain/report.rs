@@ -1,6 +1,6 @@
 //! The report for people and programs.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::explain::answer::{Certainty, Code};
 use crate::explain::cluster::Cluster;
@@ -15,7 +15,7 @@ use crate::explain::systems::System;
 use crate::explain::warnings::Warning;
 use crate::explain::words::overall;
 use crate::explain::{clocks, findings, remedies, troubles};
-use crate::moment::Moment;
+use crate::moment::{Moment, stamp};
 
 /// The answer to "Why did my cluster have no leader?".
 ///
@@ -63,7 +63,7 @@ pub struct Report {
 }
 
 /// A cause.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Why {
     /// The kind of cause.
@@ -75,7 +75,7 @@ pub struct Why {
 }
 
 /// A time without a leader.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Outage {
     /// When the leader was lost. `None` if it was before these logs.
@@ -85,7 +85,7 @@ pub struct Outage {
 }
 
 /// A line of a log.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Quote {
     /// The name of the file.
@@ -99,7 +99,7 @@ pub struct Quote {
 }
 
 /// A line about a server.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Event {
     /// The place of the server in [`Report::servers`].
@@ -109,7 +109,7 @@ pub struct Event {
 }
 
 /// The history of one server.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Lane {
     /// The name of the server.
@@ -126,7 +126,7 @@ pub struct Lane {
 }
 
 /// A time in which a server's role stays the same.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Stretch {
     /// The start.
@@ -140,7 +140,7 @@ pub struct Stretch {
 }
 
 /// What a server does.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Doing {
     /// The log doesn't say it.
@@ -168,6 +168,16 @@ pub struct UnknownLogs {
 impl Serialize for Moment {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_str(self)
+    }
+}
+
+impl<'de> Deserialize<'de> for Moment {
+    fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let text = String::deserialize(deserializer)?;
+        match stamp(&text) {
+            Some((stamp, "")) => Ok(stamp.at),
+            _ => Err(serde::de::Error::custom(format_args!("`{text}` is no time"))),
+        }
     }
 }
 

@@ -9,7 +9,7 @@ mod words;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use self::groups::Burst;
 pub(crate) use self::groups::{Key, Warnings};
@@ -26,7 +26,7 @@ use crate::moment::Moment;
 const REST: &str = "various lines, with too many different texts to list them";
 
 /// Warnings, errors or panics with the same text.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Warning {
     /// Their level.
