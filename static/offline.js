@@ -1,7 +1,12 @@
 // Stores the page in the browser for offline use, and offers new versions. The user decides when to reload.
+// `web/finish` inserts the version, the folder of the whole page, and the event that tells that this place has started.
 if ("serviceWorker" in navigator) {
-  const tell = (registration) => {
-    if (document.getElementById("update") || !registration.waiting) return;
+  const VERSION = "VERSION";
+  const ROOT = new URL("ROOT", location.href).href;
+  const STARTED = "STARTED";
+
+  const tell = () => {
+    if (document.getElementById("update")) return;
     const notice = document.createElement("div");
     notice.id = "update";
     notice.setAttribute("role", "status");
@@ -10,33 +15,20 @@ if ("serviceWorker" in navigator) {
       Object.assign(made, { type: "button", className, textContent: text, onclick: then });
       return made;
     };
-    const take = () => {
-      // The version is not waiting any more if another window has taken it.
-      if (!registration.waiting) return location.reload();
-      navigator.serviceWorker.addEventListener("controllerchange", () => location.reload(), { once: true });
-      registration.waiting.postMessage("take over");
-    };
     notice.append(
       "A new version of Raftarium is available.",
-      button("Reload", "button primary", take),
+      button("Reload", "button primary", () => location.reload()),
       button("Later", "button", () => notice.remove()),
     );
     document.body.append(notice);
   };
+  navigator.serviceWorker.addEventListener("message", ({ data }) => data?.scope === ROOT && data.version !== VERSION && tell());
+
   const keep = async () => {
     try {
       // A parent folder on the same host may have its own service worker.
       const known = await navigator.serviceWorker.getRegistration();
-      const isOurs = known?.scope === new URL("./", location.href).href;
-      const registration = isOurs ? known : await navigator.serviceWorker.register("worker.js", { updateViaCache: "none" });
-      const watch = () =>
-        registration.installing?.addEventListener("statechange", () => {
-          // Without a controller, this is the first version and not an update.
-          if (registration.waiting && navigator.serviceWorker.controller) tell(registration);
-        });
-      registration.addEventListener("updatefound", watch);
-      watch();
-      if (navigator.serviceWorker.controller) tell(registration);
+      const registration = known?.scope === ROOT ? known : await navigator.serviceWorker.register(`${ROOT}worker.js`, { updateViaCache: "none" });
       navigator.serviceWorker.controller?.postMessage("started");
       // The check fails without a connection.
       const look = () => registration.update().catch(() => {});
@@ -46,5 +38,5 @@ if ("serviceWorker" in navigator) {
       // Without a service worker, the page still works online.
     }
   };
-  addEventListener("TrunkApplicationStarted", () => setTimeout(keep, 1_000));
+  addEventListener(STARTED, () => setTimeout(keep, 1_000));
 }

@@ -17,7 +17,8 @@ after(() => visit?.close());
 
 test("the header leads to Build and back, and the editor loads only there", async (t) => {
   const requests = [];
-  const note = (request) => requests.push(request.url());
+  // The service worker stores all files in the background.
+  const note = (request) => request.serviceWorker() || requests.push(request.url());
   visit.context.on("request", note);
   const { page, person, problems } = await meet(visit, t);
   await page.evaluate(() => navigator.serviceWorker.ready);

@@ -14,7 +14,6 @@ import { PLANTED, plant } from "../npm/planted.mjs";
 import { build } from "./builder.mjs";
 import { shot, startVisit } from "./harness.mjs";
 import { violations } from "./looks.mjs";
-import { meet } from "./person.mjs";
 
 const { unzipSync } = createRequire(new URL("../../web/build/", import.meta.url))("fflate");
 const released = (name) => readFileSync(new URL(`../released/${name}`, import.meta.url), "utf8");
@@ -169,15 +168,4 @@ test("a stored link and stored work open", async (t) => {
   await button("1. Elections").click();
   await button("Bring back my code").click();
   assert.equal(await saved(), JSON.parse(progress).own[1]);
-});
-
-test("Build works without a connection after its first use", async (t) => {
-  const { page } = await meet(visit, t);
-  await page.waitForFunction(() => navigator.serviceWorker.controller);
-  const { page: builder, run } = await build(visit, t, { code: solutionOf(1) });
-  await run();
-  await visit.context.setOffline(true);
-  t.after(() => visit.context.setOffline(false));
-  await builder.reload();
-  assert.match(await run(), /Step 1 passes/);
 });

@@ -12,7 +12,7 @@ import { chromium } from "playwright-core";
 import { painted } from "./picture.mjs";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
-const dist = process.env.RAFTARIUM_DIST ?? path.join(root, "dist");
+export const dist = process.env.RAFTARIUM_DIST ?? path.join(root, "dist");
 const screenshots = process.env.RAFTARIUM_SCREENSHOTS ?? path.join(root, "target", "screenshots");
 export const executablePath = process.env.RAFTARIUM_CHROME ?? "/usr/bin/chromium";
 /** Chromium without its window needs a quarter less processor time, but it cannot install apps. */
@@ -78,6 +78,17 @@ export async function serveDist(folder = dist, { compressed = false } = {}) {
   };
 }
 
+/** Returns a free port of this machine. @returns {Promise<number>} */
+export function freePort() {
+  return new Promise((resolve) => {
+    const server = createServer();
+    server.listen(0, "127.0.0.1", () => {
+      const { port } = server.address();
+      server.close(() => resolve(port));
+    });
+  });
+}
+
 /** Returns the file for a URL's path, or `undefined` if the path is outside of the served folder. */
 function fileFor(folder, pathname) {
   if (!pathname.startsWith(SUB_PATH)) return undefined;
@@ -119,6 +130,7 @@ export async function startVisit({ viewport = { width: 1280, height: 800 }, fold
   return {
     url: host.url,
     context,
+    stopHost: host.close,
     /**
      * Opens `url + suffix` and waits until Trunk reports that the program runs. `problems` collects all errors.
      *

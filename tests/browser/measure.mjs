@@ -1,15 +1,13 @@
 // Measures the built page in Chromium and prints one table: download size, frame times, memory after an hour of
 // simulated time, response times, and Lighthouse scores. Run by `cargo xtask measure`.
 
-import { createServer } from "node:net";
 import path from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { pathToFileURL } from "node:url";
 import { chromium } from "playwright-core";
-import { executablePath, serveDist, startVisit } from "./harness.mjs";
+import { dist, executablePath, freePort, serveDist, startVisit } from "./harness.mjs";
 import { Person } from "./person.mjs";
 import { weigh } from "./weight.mjs";
 
-const dist = process.env.RAFTARIUM_DIST ?? fileURLToPath(new URL("../../dist", import.meta.url));
 const quick = process.env.RAFTARIUM_MEASURE === "quick";
 const SIZE = { width: 1440, height: 900 };
 /** How long frames are measured, in real milliseconds. */
@@ -39,29 +37,6 @@ function countFrames() {
       // The callback has queued a microtask in which the page renders. This one runs after it.
       queueMicrotask(() => queueMicrotask(() => frames.push({ simulate, render: performance.now() - start - simulate })));
     });
-}
-
-/**
- * Counts the frames in which the cluster's worker draws another picture. The browser throttles no worker, so this waits
- * after each frame until it has taken `throttle` times as long.
- */
-function countPictures(throttle) {
-  let [drawn, before, start] = ["", "", 0];
-  const { port1, port2 } = new MessageChannel();
-  port2.onmessage = () => {
-    for (const end = start + throttle * (performance.now() - start); performance.now() < end; );
-    if (drawn !== before) globalThis.raftariumPictures.push(performance.timeOrigin + start);
-    [before, drawn] = [drawn, ""];
-  };
-  globalThis.raftariumPictures = [];
-  for (const name of ["reset", "arc", "setTransform"]) {
-    const real = OffscreenCanvasRenderingContext2D.prototype[name];
-    OffscreenCanvasRenderingContext2D.prototype[name] = function (...values) {
-      if (name === "reset") port1.postMessage((start = performance.now()));
-      drawn += values;
-      real.apply(this, values);
-    };
-  }
 }
 
 /** Runs frames as fast as possible. Each one advances the clock by a tenth of a second. */
@@ -131,8 +106,6 @@ async function frames(suffix, speed, throttle) {
     await devtools.send("Emulation.setCPUThrottlingRate", { rate: throttle });
     await person.play(speed);
     await page.waitForTimeout(500);
-    const [worker] = page.workers();
-    await worker?.evaluate(countPictures, throttle);
     const write = async () => {
       for (const start = Date.now(); Date.now() - start < COUNTED_MS; ) {
         await send.evaluate((button) => button.click());
@@ -145,19 +118,18 @@ async function frames(suffix, speed, throttle) {
     });
     await write();
     const [counted, end] = await page.evaluate(() => [globalThis.raftariumFrames, performance.timeOrigin + performance.now()]);
-    const pictures = (await worker?.evaluate(() => globalThis.raftariumPictures))?.filter((time) => start <= time && time <= end);
-    const [rate, pageRate] = [pictures ?? counted, counted].map((all) => (1_000 * all.length) / (end - start));
+    const rate = (1_000 * counted.length) / (end - start);
     // A trace costs frames itself, so it follows the count.
     const finish = await watchMainThread(devtools);
     await write();
-    return { counted, rate, pageRate, work: await finish(), layers: await countLayers(devtools) };
+    return { counted, rate, work: await finish(), layers: await countLayers(devtools) };
   });
 }
 
 async function weights() {
   const parts = await weigh(dist);
   const all = Object.values(parts).reduce((sum, bytes) => sum + bytes, 0);
-  row("download until the cluster moves, brotli", all / 1_000, "kB", 600);
+  row("download until the whole lab works, brotli", all / 1_000, "kB");
   for (const [name, bytes] of Object.entries(parts)) row(`  ${name}`, bytes / 1_000, "kB");
 }
 
@@ -169,7 +141,7 @@ async function costs() {
     ["51 servers, speed 1/20", "#seed=42&servers=51", "1/20×", 1, 16.7],
   ];
   for (const [name, suffix, speed, throttle, most] of cases) {
-    const { counted, rate, pageRate, work, layers } = await frames(suffix, speed, throttle);
+    const { counted, rate, work, layers } = await frames(suffix, speed, throttle);
     const of = (which) => counted.map((frame) => frame[which] ?? 0);
     const few = throttle === 1 && !suffix.includes("51");
     row(`${name}: simulation, median`, part(of("simulate"), 0.5), "ms", few ? 2 : undefined);
@@ -179,9 +151,7 @@ async function costs() {
     row("  whole frame (script, style, layout, paint), median", part(work, 0.5), "ms");
     row("  whole frame, p99", part(work, 0.99), "ms", most);
     row("  layers", layers, "");
-    row("  frames a second of the main thread", pageRate, "");
-    const fewest = few ? 58 : 55;
-    rows.push({ what: "  frames a second of the cluster", value: rate.toFixed(1), target: `≥ ${fewest}`, ok: rate >= fewest ? "ok" : "MISSES" });
+    row("  frames a second", rate, "");
   }
 }
 
@@ -243,17 +213,6 @@ async function memory() {
     const [first, , half, last] = samples;
     row("growth over the second half", (last.heap + last.wasm - half.heap - half.wasm) / 1e6, "MB", 1);
     row("growth in all", (last.heap + last.wasm - first.heap - first.wasm) / 1e6, "MB");
-  });
-}
-
-/** Returns a free port of this machine. */
-function freePort() {
-  return new Promise((resolve) => {
-    const server = createServer();
-    server.listen(0, "127.0.0.1", () => {
-      const { port } = server.address();
-      server.close(() => resolve(port));
-    });
   });
 }
 

@@ -4,12 +4,11 @@ import assert from "node:assert/strict";
 import { cp, mkdtemp, readFile, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { fileURLToPath } from "node:url";
 import { after, before, test } from "node:test";
-import { startVisit, watchProblems } from "./harness.mjs";
+import { dist, startVisit, watchProblems } from "./harness.mjs";
+import { eventually } from "./person.mjs";
+import { takenOver } from "./service_worker.mjs";
 import { isLater } from "./weight.mjs";
-
-const dist = process.env.RAFTARIUM_DIST ?? fileURLToPath(new URL("../../dist", import.meta.url));
 
 let visit;
 /** A browser without service workers, in which each page loads like the first one. */
@@ -76,36 +75,7 @@ test("an automated browser sees the start screen like anybody, and all files com
   await page.close();
 });
 
-/** Opens the page as a new visitor, while the second part of the program is held back until `release` is called. */
-async function halfHeld(suffix) {
-  const page = await fresh.context.newPage();
-  await page.addInitScript(() => localStorage.clear());
-  let release;
-  const released = new Promise((resolve) => (release = resolve));
-  await page.route(/-rest-.*\.wasm$/, async (route) => {
-    await released;
-    await route.continue();
-  });
-  await page.goto(fresh.url + suffix);
-  return { page, release };
-}
-
-test("the cluster moves before the second part of the program has arrived", async () => {
-  // The first attack, in which clients write, and a run in the lab. A leader is elected at 234 ms.
-  for (const [suffix, time] of [["", 100_000], ["#seed=42&servers=5", 400_000]]) {
-    const { page, release } = await halfHeld(suffix);
-    const now = () => page.locator("main").getAttribute("data-now").then(Number);
-    const later = (than) =>
-      page.waitForFunction((than) => Number(document.querySelector("main")?.dataset.now) > than, than);
-    await later((await now()) + time);
-    const before = await now();
-    release();
-    await later(before);
-    await page.close();
-  }
-});
-
-test("the cluster moves with only the files that count as the first download", async () => {
+test("the cluster moves, and the lab works, with only the files that count as the first download", async () => {
   for (const suffix of ["", "#seed=42&servers=5"]) {
     const page = await fresh.context.newPage();
     await page.addInitScript(() => localStorage.clear());
@@ -114,38 +84,12 @@ test("the cluster moves with only the files that count as the first download", a
     await page.goto(fresh.url + suffix);
     const first = await page.locator("main[data-now]").getAttribute("data-now");
     await page.waitForFunction((than) => Number(document.querySelector("main")?.dataset.now) > than, Number(first) + 100_000);
+    if (suffix) {
+      await page.getByRole("button", { name: "Help" }).click();
+      await page.getByRole("dialog").waitFor();
+    }
     await page.close();
   }
-});
-
-test("an action that needs the second part waits for it", async () => {
-  const { page, release } = await halfHeld("#seed=42&servers=5");
-  await page.getByRole("button", { name: "Pause", exact: true }).first().click();
-  const help = page.getByRole("button", { name: "Help" }).click();
-  release();
-  await help;
-  await page.getByRole("dialog").waitFor();
-  await page.close();
-});
-
-test("people can try again if the second part does not arrive", async () => {
-  const page = await fresh.context.newPage();
-  let lost = true;
-  await page.route(/-rest-.*\.wasm$/, (route) => (lost ? route.abort() : route.continue()));
-  const asked = [];
-  page.on("dialog", async (dialog) => {
-    asked.push(dialog.message());
-    // The third attempt succeeds.
-    lost = asked.length < 2;
-    await dialog.accept();
-  });
-  await page.goto(fresh.url + "#seed=42&servers=5");
-  await page.getByRole("button", { name: "Pause", exact: true }).first().waitFor();
-  await page.getByRole("button", { name: "Help" }).click();
-  await page.getByRole("dialog").waitFor();
-  assert.equal(asked.length, 2);
-  assert.match(asked[0], /^A part of this page has not arrived/);
-  await page.close();
 });
 
 test("the cluster is visible before its program has loaded", async () => {
@@ -195,9 +139,7 @@ test("after one visit, the whole page works offline", async () => {
     const online = ["worker.js", "index.html", "preview.png"];
     const missing = (await readdir(folder, { recursive: true, withFileTypes: true }))
       .filter((entry) => entry.isFile() && !online.includes(entry.name))
-      .map((entry) => path.relative(folder, path.join(entry.parentPath, entry.name)))
-      // `build_course.test.mjs` shows that "Build" is stored at its first use.
-      .filter((file) => !file.startsWith("build/"));
+      .map((entry) => path.relative(folder, path.join(entry.parentPath, entry.name)).replaceAll(path.sep, "/"));
     const known = new Set(await addresses(page));
     assert.deepEqual(missing.filter((file) => !known.has(visit.url + file)), [], "every file is stored");
     assert.ok(known.has(visit.url), "the page is stored");
@@ -212,21 +154,18 @@ test("a new version waits until the user reloads", async () => {
   // The run is paused, because a browser looks for new workers only when it is idle.
   const { page } = await visit.open("", { media: { reducedMotion: "reduce" } });
   await kept(page);
-  const index = path.join(folder, "index.html");
-  const worker = path.join(folder, "worker.js");
-  const marked = (await readFile(index, "utf8")).replace("<title>Raftarium</title>", "<title>Raftarium, newer</title>");
-  await writeFile(index, marked);
-  const written = await readFile(worker, "utf8");
-  await writeFile(worker, written.replace(/const VERSION = ".*?"/, 'const VERSION = "newer"'));
+  for (const file of ["index.html", "worker.js"].map((name) => path.join(folder, name))) {
+    const written = await readFile(file, "utf8");
+    await writeFile(file, written.replace(/const VERSION = ".*?"/, 'const VERSION = "newer"').replace("<title>Raftarium", "$&, newer"));
+  }
 
-  await page.reload();
-  await page.waitForFunction(() => globalThis.raftariumStarted === true);
-  assert.equal(await page.title(), "Raftarium", "the old version is still shown");
+  await takenOver(page);
   await page.getByRole("status").filter({ hasText: "A new version of Raftarium is available." }).waitFor();
+  assert.equal(await page.title(), "Raftarium", "the old version is still shown");
   await Promise.all([page.waitForNavigation(), page.getByRole("button", { name: "Reload", exact: true }).click()]);
   await page.waitForFunction(() => document.title === "Raftarium, newer");
   // The old version is deleted.
-  await page.waitForFunction(async () => (await caches.keys()).length === 1);
+  await eventually("one version is left", () => page.evaluate(async () => (await caches.keys()).length === 1));
   await page.close();
 });
 

@@ -102,21 +102,20 @@ test("in a healthy run, nothing went wrong", async (t) => {
 });
 
 test("a measurement can be cancelled while its worker still loads", async (t) => {
-  // The service worker would answer from its cache.
-  const first = await startVisit({ serviceWorkers: "block" });
-  t.after(() => first.close());
-  const { page, person, problems } = await meet(first, t, "#servers=3");
+  const { page, person, problems } = await meet(visit, t, "#servers=3");
   const panel = await operate(person);
-  const program = /raftarium-rest-.*\.wasm$/;
-  // The first request of the worker gets no answer.
-  await page.route(program, () => {}, { times: 1 });
-  const asked = page.waitForRequest(program);
+  // The first worker never gets its task.
+  await page.evaluate(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = () => (Worker.prototype.postMessage = postMessage);
+  });
+  const started = page.waitForEvent("worker");
   await panel.getByRole("button", { name: "Writes" }).click();
-  await asked;
-  const ended = page.waitForEvent("requestfailed");
+  const worker = await started;
+  const ended = new Promise((resolve) => worker.once("close", resolve));
   await panel.getByRole("button", { name: "Cancel" }).click();
-  assert.equal((await ended).failure().errorText, "net::ERR_ABORTED");
+  await ended;
   await panel.getByRole("button", { name: "Writes" }).click();
   await panel.getByRole("img", { name: "Throughput and latency" }).waitFor();
-  assert.deepEqual(problems.filter((problem) => !problem.includes("blocked by Playwright")), []);
+  assert.deepEqual(problems, []);
 });

@@ -31,7 +31,7 @@ export function drawnIn(root) {
 
 /** Returns a line for each canvas in `root`, with its pixels. Runs in the page. */
 export function pixelsIn(root) {
-  return [...root.querySelectorAll("canvas:not([hidden])")].map((canvas) => canvas.toDataURL());
+  return [...root.querySelectorAll("canvas")].map((canvas) => canvas.toDataURL());
 }
 
 /** Waits until the page has drawn the last change. */

@@ -67,7 +67,7 @@ test("only the visible part of a long log is drawn, but the keys reach all of it
 test("a large picture follows the size of its window, and all its layers stay together", async (t) => {
   const { page, problems } = await meet(visit, t, `#seed=42&servers=${MOST}&at=600`);
   const heights = () =>
-    page.locator(".stage, .stage > svg, .stage > canvas:not([hidden])").evaluateAll((all) => all.map((one) => Math.floor(one.getBoundingClientRect().height)));
+    page.locator(".stage, .stage > svg, .stage > canvas").evaluateAll((all) => all.map((one) => Math.floor(one.getBoundingClientRect().height)));
   await page.locator(".mesh").waitFor();
   const [first] = await heights();
   await page.setViewportSize({ width: 1440, height: 760 });

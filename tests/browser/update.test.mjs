@@ -3,10 +3,13 @@
 
 import assert from "node:assert/strict";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
 import { startVisit } from "./harness.mjs";
+import { eventually } from "./person.mjs";
+import { takenOver } from "./service_worker.mjs";
 
 const read = (file) => readFile(new URL(file, import.meta.url), "utf8");
 const current = { worker: await read("../../static/worker.js"), offline: await read("../../static/offline.js") };
@@ -28,7 +31,8 @@ afterEach(async () => {
 /** Puts a version on the host. */
 async function publish(version, { worker, offline } = current) {
   const start = 'addEventListener("load", () => dispatchEvent(new Event("TrunkApplicationStarted")))';
-  const page = `<!doctype html><title>${version}</title><script>${offline}</script><script>${start}</script>`;
+  const register = offline.replace('"VERSION"', `"${version}"`).replace('"ROOT"', '"./"').replace('"STARTED"', '"TrunkApplicationStarted"');
+  const page = `<!doctype html><title>${version}</title><script>${register}</script><script>${start}</script>`;
   const files = worker.replace('"VERSION"', `"${version}"`).replace('"FILES"', '"./", "lessons/index.json"');
   await writeFile(path.join(folder, "index.html"), page);
   await writeFile(path.join(folder, "lessons/index.json"), JSON.stringify(version));
@@ -60,10 +64,10 @@ async function take(page) {
 
 /** Waits until the browser stores only `version`. */
 const storesOnly = (page, version) =>
-  page.waitForFunction(async (version) => {
-    const names = await caches.keys();
+  eventually(`only ${version} is stored`, async () => {
+    const names = await page.evaluate(() => caches.keys());
     return names.length === 1 && names[0].includes(version);
-  }, version);
+  });
 
 test("each window keeps the files of its version until it reloads", async () => {
   await publish("one");
@@ -71,27 +75,48 @@ test("each window keeps the files of its version until it reloads", async () => 
   const [second, third] = [await open(), await open()];
   await publish("two");
   await second.reload();
-  await take(second);
   assert.deepEqual(await seen(second), ["two", "two"]);
   for (const page of [first, third]) assert.deepEqual(await seen(page), ["one", "one"]);
 
-  // Another window has taken the update, and the button still works.
+  // The other windows are offered the update.
   await take(third);
   assert.deepEqual(await seen(third), ["two", "two"]);
   assert.deepEqual(await seen(first), ["one", "one"]);
 
   await publish("three");
   await third.reload();
-  await take(third);
+  await update(second).waitFor();
+  assert.equal(await update(third).count(), 0);
   const versions = async () => [await seen(first), await seen(second), await seen(third)];
   assert.deepEqual(await versions(), [["one", "one"], ["two", "two"], ["three", "three"]]);
 
   await first.close();
+  await takenOver(third);
   await second.reload();
   await storesOnly(second, "three");
-  await visit.context.setOffline(true);
+  await visit.stopHost();
   await second.reload();
   assert.deepEqual(await seen(second), ["three", "three"]);
+});
+
+test("the stored version opens if the host hangs, or has lost the page", async () => {
+  await publish("one");
+  const page = await install();
+  await rm(path.join(folder, "index.html"));
+  await page.reload();
+  assert.deepEqual(await seen(page), ["one", "one"]);
+
+  await visit.stopHost();
+  const silent = createServer((socket) => sockets.push(socket));
+  const sockets = [];
+  await new Promise((resolve) => silent.listen(Number(new URL(visit.url).port), "127.0.0.1", resolve));
+  try {
+    await page.reload();
+    assert.deepEqual([await seen(page), sockets.length > 0], [["one", "one"], true]);
+  } finally {
+    sockets.forEach((socket) => socket.destroy());
+    silent.close();
+  }
 });
 
 test("windows of the first release get the same treatment", async () => {

@@ -15,8 +15,8 @@ const PARTS = {
   ".woff2": "fonts",
 };
 
-/** Whether a file loads after the cluster moves, for offline use or at a person's request. */
-export const isLater = (name) => /(^|\/)(build|lessons|scenarios|mistakes|attacks|outages|icons)\/|(^|\/)(worker\.js|museum\.md|LICENSE\.txt)$|-(rest|logs)-.*\.wasm$/.test(name);
+/** Whether the lab works without this file. It loads for offline use, or at a person's request. The name has forward slashes. */
+export const isLater = (name) => /(^|\/)(build|readers|lessons|scenarios|mistakes|attacks|outages|icons)\/|(^|\/)(worker\.js|museum\.md|LICENSE\.txt)$/.test(name);
 
 export function brotli(bytes) {
   const { BROTLI_PARAM_QUALITY, BROTLI_PARAM_LGWIN, BROTLI_PARAM_SIZE_HINT, BROTLI_MAX_QUALITY } = constants;
@@ -33,7 +33,7 @@ export async function weigh(folder) {
   const files = (await readdir(folder, { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
   for (const entry of files) {
     const file = path.join(entry.parentPath ?? entry.path, entry.name);
-    if (isLater(path.relative(folder, file))) continue;
+    if (isLater(path.relative(folder, file).replaceAll(path.sep, "/"))) continue;
     const bytes = await readFile(file);
     const size = brotli(bytes);
     const part = PARTS[path.extname(file)] ?? "other";

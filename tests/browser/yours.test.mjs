@@ -75,11 +75,12 @@ test("chosen files are explained, also compressed ones, and no byte leaves the c
   const { page, problems } = await visit.open("#your-cluster");
   /** @type {string[]} */
   const asked = [];
-  page.on("request", (request) => asked.push(request.url()));
+  page.on("request", (request) => asked.push(`${request.method()} ${request.url()}`));
   const [one, two, three] = await logs("slow-disk");
   await field(page).setInputFiles([one, two, { ...three, name: "c.log.gz", buffer: gzipSync(three.buffer) }]);
   await page.getByText(/4 writes to the disk of node-c were slow\. The longest took 3\.0 s/).waitFor();
-  assert.deepEqual(asked.filter((url) => !url.startsWith("blob:")), []);
+  // The page fetches only the files of the reader, whose names are fixed.
+  assert.deepEqual(asked.filter((line) => !/^GET [^?]*\/readers\/[0-9a-f]{16}\/(reader\.js|raftarium-explain-js(\.js|_bg\.wasm))$/.test(line)), []);
   assert.deepEqual(problems, []);
   await page.close();
 });

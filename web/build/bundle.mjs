@@ -59,4 +59,3 @@ const script = await bundle("main.js", { define: { FILES: JSON.stringify({ worke
 writeFileSync(path.join(outdir, "index.html"), read("index.html").replace("build.css", style).replace("main.js", script));
 const licences = [...used].sort().map((folder) => `${folder.replace("node_modules/", "")}\n\n${read(`${folder}/LICENSE`)}`);
 writeFileSync(path.join(outdir, "LICENSES.txt"), licences.join("\n\n"));
-for (const file of [glue, wasm]) rmSync(file);

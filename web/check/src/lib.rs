@@ -1,8 +1,9 @@
-//! Checks recorded runs in JavaScript: for `raftarium/check`, for `raftarium/testing`, and for "Build" on the page.
+//! Checks recorded runs in JavaScript: for `raftarium/check`, for `raftarium/testing`, and for the page.
 
 mod figure2;
 
 use raftarium_observe::check::{Names, Reader, Report, Test};
+use raftarium_readers::{WorkerFile, encode, recording};
 use serde_json::{Value, json};
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -18,6 +19,12 @@ pub fn check(bytes: Vec<u8>, fields: Vec<String>) -> String {
 #[wasm_bindgen]
 pub fn describe(message: &[u8]) -> Option<String> {
     figure2::fields(&postcard::from_bytes(message).ok()?)
+}
+
+/// Reads a recording in the worker of the page, and returns the result for one `test` as bytes for the page.
+#[wasm_bindgen(js_name = readRecording)]
+pub fn read_recording(file: &WorkerFile, test: Option<usize>) -> Vec<u8> {
+    encode(&recording::read(file, test))
 }
 
 fn checked(bytes: Vec<u8>, fields: &[String]) -> Result<Value, Value> {

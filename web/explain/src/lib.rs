@@ -1,8 +1,9 @@
-//! The npm package explains why a real cluster had no leader. `web/js/explain.js` wraps this crate.
+//! Explains why a real cluster had no leader: for `raftarium/explain`, and for "Your cluster" on the page.
 
 use std::io::Cursor;
 
 use raftarium_observe::{Files, Log, explain as answer};
+use raftarium_readers::{WorkerFile, encode, logs};
 use serde_json::{Value, json};
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -13,6 +14,12 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen]
 pub fn explain(names: Vec<String>, bytes: &[u8], lengths: &[u32], hide_names: bool) -> String {
     report(names, bytes, lengths, hide_names).to_string()
+}
+
+/// Reads logs in the worker of the page, and returns the result as bytes for the page.
+#[wasm_bindgen(js_name = readLogs)]
+pub fn read_logs(files: Vec<WorkerFile>) -> Vec<u8> {
+    encode(&logs::read(&files))
 }
 
 fn report(names: Vec<String>, mut bytes: &[u8], lengths: &[u32], hide_names: bool) -> Value {

@@ -56,5 +56,4 @@ pub fn start() {
     if let Some(page) = browser::document().document_element() {
         let _ = page.remove_attribute("data-waits");
     }
-    browser::rest::follow();
 }

@@ -1,6 +1,4 @@
 //! Compares a stored run with the run that this version plays.
-//!
-//! The functions are never inlined, so that the page can load them after its first part.
 
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -77,7 +75,6 @@ pub(crate) fn check_of(run: &Run, until: Instant) -> Result<RunCheck, RunError> 
 }
 
 /// Compares a run with its check. Replay files of earlier versions have only the hash of their trace.
-#[inline(never)]
 pub(crate) fn with_found(shared: &Shared, found: &Found, limit: Instant) -> Result<Comparison, RunError> {
     if let Some(check) = found.check() {
         let until = check.until();
@@ -109,7 +106,6 @@ pub(crate) fn with_found(shared: &Shared, found: &Found, limit: Instant) -> Resu
 }
 
 /// Judges the link to a trial, which has no check. The fuzzer of earlier versions printed such links only for failures.
-#[inline(never)]
 pub(crate) fn with_failure(shared: &Shared, until: Instant, limit: Instant) -> Result<Comparison, RunError> {
     const OLD: &str = "An earlier version saved it without a check";
     if until > limit {
@@ -134,7 +130,6 @@ pub(crate) fn with_failure(shared: &Shared, until: Instant, limit: Instant) -> R
 }
 
 /// Compares a run with its saved trace. This version may record more events, if the check stays the same.
-#[inline(never)]
 pub(crate) fn with_trace(run: &Run, saved: &Saved, limit: Instant) -> Result<Comparison, RunError> {
     let until = saved.check.until();
     if until > limit {

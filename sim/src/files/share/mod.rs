@@ -89,8 +89,6 @@ impl Shared {
     /// # Errors
     ///
     /// If the link is invalid. The error has the first invalid part and the allowed values.
-    // The page loads this function before the others in this module, and finds it by its name.
-    #[inline(never)]
     pub fn from_link(text: &str) -> Result<Self, ShareError> {
         if text.len() > LINK_MAX {
             return Err(ShareError::TooLong { given: text.len(), max: LINK_MAX });
@@ -145,8 +143,7 @@ impl Shared {
     }
 }
 
-/// Returns the part `run=…` of a link. A separate function can load later.
-#[inline(never)]
+/// Returns the part `run=…` of a link.
 pub(crate) fn packed(shared: &Shared, found: Option<&Found>) -> Result<String, ShareError> {
     let text = file::without_moment(shared, found);
     if text.len() > TEXT_MAX {

@@ -10,7 +10,6 @@ pub(crate) mod rules;
 pub(crate) mod saving;
 pub(crate) mod shared_run;
 pub(crate) mod top_bar;
-pub(crate) mod turns;
 pub(crate) mod wishes;
 
 use std::rc::Rc;
@@ -33,7 +32,6 @@ use crate::app::rules::{Checked, Rules};
 use crate::app::saving::Saving;
 use crate::app::shared_run::{SavedEvents, Warning};
 use crate::app::top_bar::TopBar;
-use crate::app::turns::use_turns;
 use crate::attack::{AttackPanel, attack_bar, clusters};
 use crate::browser::black_box;
 use crate::browser::frames::Frames;
@@ -41,7 +39,6 @@ use crate::browser::shape::use_shape;
 use crate::browser::{document, location, on_event, prefers_reduced_motion, window};
 use crate::clients::Clients;
 use crate::cluster::Cluster;
-use crate::cluster::canvas::Ahead;
 use crate::common::share::use_drop;
 use crate::compare::{ChooseForm, halves, versus};
 use crate::facts::numbering::Numbering;
@@ -68,8 +65,9 @@ use crate::time::space_time::SpaceTime;
 use crate::time::{are_beside, time_bar};
 use crate::yours::YourCluster;
 use crate::yours::finding::finding;
+use crate::yours::recording::ReadingRecording;
 
-/// Owns the state. On a slow device, most frames render only the components that read the time.
+/// Owns the state.
 #[component]
 pub(crate) fn App() -> Html {
     let state = use_reducer_eq(|| {
@@ -80,10 +78,9 @@ pub(crate) fn App() -> Html {
     let dispatcher = state.dispatcher();
     let dispatch: Dispatch = use_callback((), move |action, ()| dispatcher.dispatch(action));
     use_frames(state.playing, &dispatch);
-    let shown = use_memo(state.page_version, |_| State::clone(&state));
     html! {
         <ContextProvider<Dispatch> context={dispatch}><ContextProvider<Instant> context={state.now}>
-            <ContextProvider<Ahead> context={Ahead::of(&state)}><Page state={shown} /></ContextProvider<Ahead>>
+            <Page state={Rc::new(State::clone(&state))} />
         </ContextProvider<Instant>></ContextProvider<Dispatch>>
     }
 }
@@ -97,13 +94,13 @@ struct PageProps {
 #[component]
 fn Page(PageProps { state }: &PageProps) -> Html {
     let dispatch = use_dispatch();
-    let ([logs, asked, told, charted], clock) = use_turns(state);
-    let gone = use_memo(Rc::clone(&logs), |logs| logs.overwritten());
+    let panels = use_memo(state.panel_version, |_| State::clone(state));
+    let gone = use_memo(state.panel_version, |_| panels.overwritten());
     let mistaken = use_memo(Rc::clone(&state.view), |_| state.mistaken());
-    let losses = use_memo(Rc::clone(&told.view), |_| told.view.status().losses().to_string());
+    let losses = use_memo(Rc::clone(&panels.view), |_| panels.view.status().losses().to_string());
     let shape = use_shape();
     let messages = are_beside(state);
-    let low = if shape.is_wide() { !shape.high } else { logs.space_time_open };
+    let low = if shape.is_wide() { !shape.high } else { panels.space_time_open };
 
     html! {
         <>
@@ -150,39 +147,39 @@ fn Page(PageProps { state }: &PageProps) -> Html {
                         cargo={state.learning.as_ref().map(|_| state.cargo()).unwrap_or_default()}
                     />
                     if state.table == Table::Tickets {
-                        <Tickets view={Rc::clone(&logs.view)} clients={state.setup.clients} />
+                        <Tickets view={Rc::clone(&panels.view)} clients={state.setup.clients} />
                     } else if state.table == Table::Machines && state.learning.is_none() {
-                        <Machines view={Rc::clone(&logs.view)} {low} />
+                        <Machines view={Rc::clone(&panels.view)} {low} />
                     } else if state.has_logs() {
-                        <Log view={Rc::clone(&logs.view)} selection={logs.selection} {gone} low={low && state.learning.is_none()} roomy={state.learning.is_some()} />
+                        <Log view={Rc::clone(&panels.view)} selection={panels.selection} {gone} low={low && state.learning.is_none()} roomy={state.learning.is_some()} />
                     }
                 }
                 if let (Some(foreign), None) = (&state.foreign, &state.learning) {
                     { finding(&dispatch, foreign) }
                 } else if state.learning.is_none() {
-                    { clients(&asked.shown()) }
+                    { clients(&panels.shown()) }
                 } else if state.has_data() {
-                    { data(&logs.view) }
+                    { data(&panels.view) }
                 }
                 if messages {
                     <section class="panel messages" aria-labelledby="messages-title">
                         <h2 id="messages-title">{ "Messages over time" }</h2>
-                        <SpaceTime state={State::clone(&charted)} />
+                        <SpaceTime state={State::clone(&panels)} />
                     </section>
                 }
                 if state.other.is_none() && state.learning.is_none() && state.foreign.is_none() {
-                    <Rules rules={Checked::all(&told.view)} losses={String::clone(&losses)} run={told.run_version} />
+                    <Rules rules={Checked::all(&panels.view)} losses={String::clone(&losses)} run={panels.run_version} />
                 }
                 if state.learning.is_some() {
                     // A lesson has no other panels.
                 } else if state.has_open(Panel::Compare) {
                     <ChooseForm setup={Rc::clone(&state.setup)} />
                 } else if state.has_open(Panel::Operate) {
-                    <Operate status={told.view.status()} operating={Rc::clone(&state.operating)} />
+                    <Operate status={panels.view.status()} operating={Rc::clone(&state.operating)} />
                 } else if state.has_open(Panel::Events) {
-                    <Events count={told.shown().record_count()} run={told.run_version} servers={told.shown().view.servers.len()} numbering={Numbering::of(&told.shown().view)} why={told.why.clone()} />
+                    <Events count={panels.shown().record_count()} run={panels.run_version} servers={panels.shown().view.servers.len()} numbering={Numbering::of(&panels.shown().view)} why={panels.why.clone()} />
                 } else if state.inspects() {
-                    { inspector(&told.shown()) }
+                    { inspector(&panels.shown()) }
                 }
             </main>
             if let Some(attack) = state.attack() {
@@ -190,11 +187,14 @@ fn Page(PageProps { state }: &PageProps) -> Html {
             } else if let Some(learning) = &state.learning {
                 <BeatPanel learning={Rc::clone(learning)} notice={state.notice.clone()} view={Rc::clone(&state.view)} />
             } else {
-                <ContextProvider<Instant> context={clock.now}>{ time_bar(&clock, &told) }</ContextProvider<Instant>>
+                { time_bar(state, &panels) }
             }
             }
             <Unseen run_version={state.run_version} moment={Some(state.now).filter(|now| !state.playing && *now > Instant::ZERO && state.learning.is_none())} wanted={state.wanted.clone()} settings={state.settings()} progress={progress(state)} news={Rc::clone(&state.news)} />
             <Light pointed={state.pointed} learning={state.learning.clone()} views={pointed_views(state)} />
+            if let Some(request) = state.reading.clone() {
+                <ReadingRecording {request} />
+            }
             if let Some(menu) = state.menu {
                 <VerbMenu key={menu.subject.mark()} {menu} />
             }

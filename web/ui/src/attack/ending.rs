@@ -21,7 +21,6 @@ fn score(progress: &Progress) -> String {
 }
 
 /// Returns a receipt for each attack. The last one never tears.
-#[inline(never)]
 pub(super) fn tally(progress: &Progress) -> Html {
     let slip = |title: String, verdict: String, is_torn: bool| {
         html! {
@@ -41,7 +40,6 @@ pub(super) fn tally(progress: &Progress) -> Html {
     }
 }
 
-#[inline(never)]
 pub(super) fn text() -> Html {
     html! {
         <>
@@ -52,7 +50,6 @@ pub(super) fn text() -> Html {
     }
 }
 
-#[inline(never)]
 pub(super) fn buttons(dispatch: &Dispatch) -> Html {
     let progress = &latest().progress;
     let open = moves(progress).find(|(_, moves)| moves.is_none()).map(|(number, _)| number);

@@ -46,7 +46,6 @@ pub(crate) fn Evidence(Props { view, slip, side, columns }: &Props) -> Html {
 }
 
 /// Returns the telling entries of all logs. The first row has the writes that the clients know to be confirmed.
-#[inline(never)]
 fn logs(view: &View, columns: &View, slip: &Slip) -> Html {
     let (indexes, receipts, fork) = (slip.indexes(columns, COLUMNS), receipts(view), fork(view));
     let row = |name: Html, cell: &dyn Fn(LogIndex) -> Html| {

@@ -11,7 +11,6 @@ use crate::state::attack::{Attack, By, Ploy};
 use crate::state::{Action, Dispatch, Shelf, Wanted, latest, on};
 use crate::widgets::count;
 
-#[inline(never)]
 pub(super) fn shown(attack: &Attack) -> Html {
     let moves = count(attack.moves.0.len() as u64, "move", "moves");
     let text = match attack.by {
@@ -22,7 +21,6 @@ pub(super) fn shown(attack: &Attack) -> Html {
 }
 
 /// Announces the loss of a write.
-#[inline(never)]
 pub(super) fn doomed(torn: &Torn, view: &View) -> Html {
     html! {
         <>
@@ -32,7 +30,6 @@ pub(super) fn doomed(torn: &Torn, view: &View) -> Html {
     }
 }
 
-#[inline(never)]
 pub(super) fn outcome(attack: &Attack, torn: &Torn, view: &View) -> Html {
     let moves = count(attack.moves.0.len() as u64, "move", "moves");
     let title = match attack.by {
@@ -60,7 +57,6 @@ pub(super) fn outcome(attack: &Attack, torn: &Torn, view: &View) -> Html {
 }
 
 /// Returns the buttons after a successful attack.
-#[inline(never)]
 pub(super) fn after(dispatch: &Dispatch, attack: &Attack) -> Html {
     let rule_on = on(dispatch, Action::Attack(Ploy::RuleOn));
     let is_challenge = attack.by == By::Link;
@@ -86,7 +82,6 @@ fn share(dispatch: &Dispatch, attack: &Attack) -> Html {
     html! { <button key="share" type="button" class="button" title="Copy a link that shows this attack" {onclick}>{ "Challenge a friend" }</button> }
 }
 
-#[inline(never)]
 pub(super) fn again(props: &Props, torn: &Torn) -> Html {
     let Some(off) = &props.attack.level.off else { return Html::default() };
     if !props.over {
@@ -118,7 +113,6 @@ pub(super) fn again(props: &Props, torn: &Torn) -> Html {
 }
 
 /// Returns the ways on from the end of a level. The path leads to its lesson, and from there to the next attack.
-#[inline(never)]
 pub(super) fn onwards(dispatch: &Dispatch, props: &Props) -> Html {
     let attack = &props.attack;
     if !props.over {

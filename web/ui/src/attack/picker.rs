@@ -9,7 +9,6 @@ use crate::state::attack::Ploy;
 use crate::state::{Action, Dispatch};
 
 /// Returns the servers to choose from, for people who don't draw or click in the picture.
-#[inline(never)]
 pub(super) fn picker(
     dispatch: &Dispatch,
     props: &Props,

@@ -58,6 +58,17 @@ pub(crate) fn read_bytes(files: Vec<File>, hear: impl Fn(Result<Vec<(String, Vec
     });
 }
 
+/// Returns the first bytes of a file, or none if it can't be read.
+pub(crate) async fn start_of(file: &File, length: u32) -> Vec<u8> {
+    let Ok(start) = file.slice_with_f64_and_f64(0.0, length.into()) else { return Vec::new() };
+    JsFuture::from(start.array_buffer()).await.map(|buffer| Uint8Array::new(&buffer).to_vec()).unwrap_or_default()
+}
+
+/// Returns a file in memory.
+pub(crate) fn of_text(name: &str, text: &str) -> File {
+    File::new_with_str_sequence(&Array::of1(&text.into()), name).expect("any text can be a file")
+}
+
 /// Reads a file, and calls `hear` with its text or an error message.
 pub(crate) fn read(file: &File, hear: impl Fn(Result<String, String>) + 'static) {
     let name = file.name();

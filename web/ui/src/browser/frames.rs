@@ -1,6 +1,6 @@
 //! The animation loop, which runs only while something moves.
 
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
 use gloo_render::{AnimationFrame, request_animation_frame};
@@ -9,18 +9,9 @@ use crate::widgets::trig::within;
 
 /// The maximum length of a frame, in microseconds. After the browser has suspended the page, time continues where it
 /// stopped.
-pub(crate) const LONGEST: f64 = 100_000.0;
+const LONGEST: f64 = 100_000.0;
 
 type Next = RefCell<Option<AnimationFrame>>;
-
-thread_local! {
-    static TIME: Cell<Option<f64>> = const { Cell::new(None) };
-}
-
-/// Returns the time of the running loop's last frame, in milliseconds on the clock of the page.
-pub(crate) fn time() -> Option<f64> {
-    TIME.get()
-}
 
 /// A running loop, which stops on drop.
 pub(crate) struct Frames {
@@ -36,17 +27,10 @@ impl Frames {
     }
 }
 
-impl Drop for Frames {
-    fn drop(&mut self) {
-        TIME.set(None);
-    }
-}
-
 fn request(next: &Weak<Next>, each: Rc<dyn Fn(u64)>, before: Option<f64>) {
     let Some(place) = next.upgrade() else { return };
     let again = next.clone();
     let frame = request_animation_frame(move |ms| {
-        TIME.set(Some(ms));
         if let Some(before) = before {
             let elapsed: f64 = (ms - before) * 1_000.0;
             each(within(elapsed, 0.0, LONGEST) as u64);

@@ -1,17 +1,16 @@
 //! Access to the browser.
 
 pub(crate) mod black_box;
+pub(crate) mod canvas;
 pub(crate) mod clipboard;
-pub(crate) mod easel;
 pub(crate) mod fetch;
 pub(crate) mod files;
 pub(crate) mod folders;
 pub(crate) mod frames;
-pub(crate) mod later;
 pub(crate) mod location;
 pub(crate) mod picture;
 pub(crate) mod random;
-pub(crate) mod rest;
+pub(crate) mod reader;
 pub(crate) mod shape;
 pub(crate) mod size;
 pub(crate) mod storage;

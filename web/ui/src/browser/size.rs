@@ -1,36 +1,20 @@
 //! The size of an element.
 
-use std::cell::Cell;
-
-use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement, ResizeObserver};
 use yew::prelude::*;
 
-use crate::browser::later::ANSWERED;
 use crate::browser::shape::forget;
 use crate::widgets::geometry::Size;
 
 /// Returns the size of the element in `node`. Measures it before the first paint, and after every change.
 #[hook]
 pub(crate) fn use_size(node: NodeRef) -> Option<Size> {
-    use_settled_size(node, false)
-}
-
-/// Like [`use_size`]. If a new drawing `is_costly`, a change waits until the page has answered the input that caused it.
-#[hook]
-pub(crate) fn use_settled_size(node: NodeRef, is_costly: bool) -> Option<Size> {
     let size = use_state_eq(|| None::<Size>);
     let set = size.setter();
-    use_effect_with((node, is_costly), move |(node, _)| {
-        let (waits, timer) = (Cell::new(false), Cell::new(None));
-        let hear = move |size| {
-            let set = set.clone();
-            let apply = move || set.set(Some(size));
-            if waits.replace(is_costly) { timer.set(Some(Timeout::new(ANSWERED, apply))) } else { apply() }
-        };
-        let observer = node.cast::<Element>().map(|element| Observer::start(element, hear));
+    use_effect_with(node, move |node| {
+        let observer = node.cast::<Element>().map(|element| Observer::start(element, move |size| set.set(Some(size))));
         move || drop(observer)
     });
     *size

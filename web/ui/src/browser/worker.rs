@@ -9,13 +9,12 @@ use serde::Serialize;
 use wasm_bindgen::prelude::*;
 use web_sys::{Blob, BlobPropertyBag, DedicatedWorkerGlobalScope, HtmlLinkElement, MessageEvent, Url, Worker};
 
-use crate::browser::{document, rest};
+use crate::browser::document;
 
 /// Loads the program and leaves the task where it finds it. An empty message reports a failure.
 const SCRIPT: &str = "onmessage = async ({ data }) => {
   try {
     self.task = data.task;
-    self.raftariumParts = data.parts;
     const { default: start } = await import(data.script);
     await start({ module_or_path: data.program });
   } catch {
@@ -30,8 +29,6 @@ struct Message<'a> {
     script: String,
     #[serde(with = "serde_wasm_bindgen::preserve")]
     program: JsValue,
-    #[serde(with = "serde_wasm_bindgen::preserve")]
-    parts: JsValue,
 }
 
 /// A running calculation. It ends on drop.
@@ -62,7 +59,7 @@ impl Calculation {
         // Trunk gives the script a new name with each version, and lists it in the page.
         let script = document().query_selector("link[rel=modulepreload]")?.ok_or(JsValue::NULL)?;
         let script = script.unchecked_into::<HtmlLinkElement>().href();
-        let message = Message { task, script, program: wasm_bindgen::module(), parts: rest::addresses() };
+        let message = Message { task, script, program: wasm_bindgen::module() };
         worker.post_message(&serde_wasm_bindgen::to_value(&message)?)?;
         Ok(Self { worker, _hear: hear })
     }

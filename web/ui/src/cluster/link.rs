@@ -5,13 +5,12 @@ use std::rc::Rc;
 use raftarium_sim::core::NodeId;
 use yew::prelude::*;
 
-use crate::browser::later::use_later;
 use crate::cluster::carries::{Oddity, Odds, Way};
 use crate::cluster::ring::Ring;
 use crate::common::focus;
 use crate::facts::names::{self, LinkState};
 use crate::facts::reach::Reach;
-use crate::state::{Action, Selection, latest, use_dispatch, use_side};
+use crate::state::{Action, Selection, use_dispatch, use_side};
 use crate::widgets::geometry::{Point, between_rims, px, xy};
 
 #[derive(Properties, PartialEq)]
@@ -32,7 +31,6 @@ pub(crate) struct Props {
 pub(crate) fn Links(props: &Props) -> Html {
     let dispatch = use_dispatch();
     let side = use_side();
-    let of = use_later(props.of, props.ring.many && props.of.is_some() && latest().playing).or(props.of);
     let current = use_state_eq(|| 0_usize);
     let servers: Vec<(NodeId, Point)> =
         (props.ring.numbering.0.0..).map(NodeId).zip(props.ring.servers.iter().copied()).collect();
@@ -43,7 +41,7 @@ pub(crate) fn Links(props: &Props) -> Html {
         .filter(|((a, _), (b, _))| {
             // Cut links are always visible, unless a line marks the cut.
             let cut = || !props.parted && LinkState::in_reach(&props.reach, *a, *b) != LinkState::Connected;
-            of.is_none_or(|of| of == *a || of == *b) || cut()
+            props.of.is_none_or(|of| of == *a || of == *b) || cut()
         })
         .collect();
     let ids: Rc<[String]> = pairs.iter().map(|((a, _), (b, _))| side.id(&format!("link-{}-{}", a.0, b.0))).collect();

@@ -1,5 +1,6 @@
 //! The picture of the cluster: servers, clients, links and messages.
 
+pub(crate) mod brush;
 pub(crate) mod canvas;
 pub(crate) mod carries;
 pub(crate) mod client;
@@ -18,7 +19,6 @@ pub(crate) mod paint;
 pub(crate) mod partition;
 pub(crate) mod ring;
 pub(crate) mod server;
-pub(crate) mod sketch;
 pub(crate) mod wait;
 
 use std::rc::Rc;
@@ -27,7 +27,7 @@ use raftarium_sim::core::NodeId;
 use raftarium_sim::{Command, Setup, View, levels};
 use yew::prelude::*;
 
-use crate::browser::size::use_settled_size;
+use crate::browser::size::use_size;
 use crate::cluster::canvas::Canvas;
 use crate::cluster::carries::Odds;
 use crate::cluster::client::clients;
@@ -38,7 +38,7 @@ use crate::cluster::link::Links;
 use crate::cluster::mesh::Mesh;
 use crate::cluster::messages::Messages;
 use crate::cluster::partition::{CutLine, Group, borders, cut_line};
-use crate::cluster::ring::{FEW, Ring};
+use crate::cluster::ring::Ring;
 use crate::cluster::server::Servers;
 use crate::facts::names;
 use crate::facts::numbering::Numbering;
@@ -86,7 +86,7 @@ pub(crate) fn Cluster(props: &Props) -> Html {
     let dispatch = use_dispatch();
     let side = use_side();
     let node = use_node_ref();
-    let size = use_settled_size(node.clone(), props.view.servers.len() > FEW).unwrap_or(OPENING);
+    let size = use_size(node.clone()).unwrap_or(OPENING);
     let drawn = use_state_eq(|| None::<Drawn>);
     let servers = props.view.servers.len();
     let shape = (size, servers, Numbering::of(&props.view), props.setup.clients, props.ease);
@@ -125,8 +125,6 @@ pub(crate) fn Cluster(props: &Props) -> Html {
             }
         }
         let view_box = format!("0 0 {} {}", px(ring.size.width), px(ring.size.height));
-        // Until its new size has settled, a large picture keeps the old one.
-        let fixed = if ring.many { format!(";{}", ring.size.style()) } else { String::new() };
         let canvas = html! { <Canvas ring={Rc::clone(ring)} view={Rc::clone(view)} {selection} {longest} cargo={Rc::clone(&props.cargo)} /> };
         let links = html! { <Links ring={Rc::clone(ring)} reach={Rc::clone(reach)} odds={Rc::clone(&odds)} {selection} {parted} {of} /> };
         html! {
@@ -141,7 +139,7 @@ pub(crate) fn Cluster(props: &Props) -> Html {
                 <svg
                     class={classes!("ring", ring.tight.then_some("tight"), ring.crowded.then_some("crowded"), ring.many.then_some("many"))}
                     viewBox={view_box}
-                    style={format!("--scale:{};--label:{}{fixed}", px_hundredths(ring.type_scale()), px_hundredths(ring.label_scale()))}
+                    style={format!("--scale:{};--label:{}", px_hundredths(ring.type_scale()), px_hundredths(ring.label_scale()))}
                     role="group"
                     aria-label={side.name("Servers and links")}
                     {onpointerdown}

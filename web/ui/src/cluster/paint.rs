@@ -1,4 +1,4 @@
-//! Sketches the moving parts of the cluster. The shape shows the kind of a message, and the colour its term.
+//! Draws the moving parts of the cluster. The shape shows the kind of a message, and the colour its term.
 
 use std::f64::consts::{FRAC_PI_2, PI};
 use std::time::Duration;
@@ -8,10 +8,10 @@ use raftarium_sim::{PacketId, PacketKind, ServerView, View};
 use web_sys::HtmlCanvasElement;
 
 use crate::browser::window;
+use crate::cluster::brush::{Brush, CLEAR, Pose};
 use crate::cluster::mark::{Mark, marks};
 use crate::cluster::packet::{Shape, glyph, is_routine};
 use crate::cluster::ring::Ring;
-use crate::cluster::sketch::{CLEAR, Pose, Sketch};
 use crate::cluster::wait::{WHOLE, lease, wait};
 use crate::state::Selection;
 use crate::widgets::geometry::{Point, px};
@@ -89,8 +89,6 @@ pub(crate) struct Picture<'a> {
     pub(crate) ring: &'a Ring,
     pub(crate) view: &'a View,
     pub(crate) now: Instant,
-    /// The simulated microseconds in a millisecond of real time.
-    pub(crate) speed: f64,
     pub(crate) selection: Selection,
     /// The longest possible lease.
     pub(crate) longest: Duration,
@@ -98,18 +96,11 @@ pub(crate) struct Picture<'a> {
     pub(crate) cargo: &'a [(PacketId, String)],
 }
 
-impl Picture<'_> {
-    /// Returns the rate of a motion that ends at this moment. Without an end, nothing moves.
-    fn rate(&self, end: Option<Instant>) -> f64 {
-        end.map_or(0.0, |end| self.speed / end.as_micros().saturating_sub(self.now.as_micros()).max(1) as f64)
-    }
-}
-
 /// Draws all countdowns, disk writes and messages.
-pub(crate) fn paint(sketch: &mut Sketch, palette: &Palette, picture: &Picture<'_>) {
+pub(crate) fn paint(brush: &Brush, palette: &Palette, picture: &Picture<'_>) {
     let Picture { ring, view, now, selection, .. } = picture;
     for (server, &place) in view.servers.iter().zip(&ring.servers) {
-        countdowns(sketch, palette, picture, server, place);
+        countdowns(brush, palette, picture, server, place);
     }
     // Heartbeats of an idle cluster are less important than everything else.
     let idle = view.servers.iter().all(|server| server.log.last().is_none_or(|last| last.committed));
@@ -118,20 +109,19 @@ pub(crate) fn paint(sketch: &mut Sketch, palette: &Palette, picture: &Picture<'_
         let (Mark { packet, flight }, (from, goal)) = (mark, mark.flight.way);
         if ring.still {
             let line = format!("M0 0L{} {}", px(goal.x - from.x), px(goal.y - from.y));
-            sketch.shape(&Pose { opacity: 0.4, ..Pose::at(from) }, &line, CLEAR, palette.term(packet.what.term), 1.5);
+            brush.shape(&Pose { opacity: 0.4, ..Pose::at(from) }, &line, CLEAR, palette.term(packet.what.term), 1.5);
         }
         let opacity = flight.strength * if idle && is_routine(packet.what.kind) { 0.4 } else { 1.0 };
-        let rate = picture.rate(packet.held.or(packet.lost).is_none().then_some(packet.arrives));
-        let mut pose = Pose { goal, rate, scale: size, opacity, ..Pose::at(flight.place) };
+        let mut pose = Pose { scale: size, opacity, ..Pose::at(flight.place) };
         match picture.cargo.iter().find(|(id, _)| *id == packet.id && !flight.lost && !ring.crowded) {
             Some((_, write)) => {
                 pose.scale *= if ring.tight { 1.0 } else { 1.25 };
-                labelled(sketch, palette, &pose, &mark, write);
+                labelled(brush, palette, &pose, &mark, write);
             }
-            None => message(sketch, palette, &pose, &mark),
+            None => message(brush, palette, &pose, &mark),
         }
         if matches!(selection, Selection::Packet(chosen) if chosen.id == packet.id) {
-            sketch.shape(&pose, "M14 0A14 14 0 0 0-14 0A14 14 0 0 0 14 0", CLEAR, palette.accent(), 2.0);
+            brush.shape(&pose, "M14 0A14 14 0 0 0-14 0A14 14 0 0 0 14 0", CLEAR, palette.accent(), 2.0);
         }
     }
 }
@@ -146,12 +136,12 @@ const fn size(ring: &Ring) -> f64 {
 }
 
 /// Draws the arcs around a server, which start at the top and shrink, and its unfinished disk writes.
-fn countdowns(sketch: &mut Sketch, palette: &Palette, picture: &Picture<'_>, server: &ServerView, place: Point) {
+fn countdowns(brush: &Brush, palette: &Palette, picture: &Picture<'_>, server: &ServerView, place: Point) {
     let Picture { ring, now, longest, .. } = picture;
     let (colour, size) = (palette.term(Some(server.term)), size(ring));
-    let mut arc = |radius: f64, left: u64, end: Option<Instant>, colour: &str, width: f64| {
-        let pose = Pose { turn: -FRAC_PI_2, rate: picture.rate(end), ..Pose::at(place) };
-        sketch.arc(&pose, radius, 2.0 * PI * ring.steady(left) as f64 / WHOLE as f64, colour, width * size);
+    let arc = |radius: f64, left: u64, colour: &str, width: f64| {
+        let pose = Pose { turn: -FRAC_PI_2, ..Pose::at(place) };
+        brush.arc(&pose, radius, 2.0 * PI * ring.steady(left) as f64 / WHOLE as f64, colour, width * size);
     };
     if let Some(wait) = wait(server, *now) {
         let (colour, width) = match wait.timer {
@@ -160,35 +150,35 @@ fn countdowns(sketch: &mut Sketch, palette: &Palette, picture: &Picture<'_>, ser
             Timer::CheckQuorum => (colour, 1.8),
             Timer::Read | Timer::Transfer | Timer::Forward => (palette.ink(), 1.8),
         };
-        arc(ring.radius + ring.arc(), wait.left, server.deadline.map(|deadline| deadline.at), colour, width);
+        arc(ring.radius + ring.arc(), wait.left, colour, width);
     }
     if let Some(left) = lease(server, *now, *longest) {
         // In a large cluster, the servers cover the inside of this canvas.
         let radius = if ring.many { ring.radius + ring.arc() + 3.0 } else { ring.radius - 5.5 };
-        arc(radius, left, server.lease, palette.ink(), 2.0);
+        arc(radius, left, palette.ink(), 2.0);
     }
     if server.writes > 0 {
         const DRUM: &str = "M-6 -4.5V4.5C-6 7.5 6 7.5 6 4.5V-4.5C6 -7.5 -6 -7.5 -6 -4.5C-6 -1.5 6 -1.5 6 -4.5";
         let pose =
             &Pose { scale: size, ..Pose::at(Point::new(place.x - ring.radius * 0.78, place.y + ring.radius * 0.78)) };
-        sketch.shape(pose, DRUM, palette.panel(), colour, 1.5);
+        brush.shape(pose, DRUM, palette.panel(), colour, 1.5);
         if server.writes > 1 {
-            sketch.text(pose, &server.writes.to_string(), palette.ink(), 1.8);
+            brush.text(pose, &server.writes.to_string(), palette.ink(), 1.8);
         }
     }
 }
 
 /// Draws a message with its write.
-fn labelled(sketch: &mut Sketch, palette: &Palette, pose: &Pose, mark: &Mark<'_>, write: &str) {
+fn labelled(brush: &Brush, palette: &Palette, pose: &Pose, mark: &Mark<'_>, write: &str) {
     const SHORT: &str = "M-12 -8H12Q16 -8 16 -4V4Q16 8 12 8H-12Q-16 8 -16 4V-4Q-16 -8 -12 -8Z";
     const LONG: &str = "M-20 -8H20Q24 -8 24 -4V4Q24 8 20 8H-20Q-24 8 -24 4V-4Q-24 -8 -20 -8Z";
     let outline = if write.len() > 4 { LONG } else { SHORT };
-    sketch.shape(pose, outline, palette.panel(), palette.term(mark.packet.what.term), 2.0);
-    sketch.text(pose, write, palette.ink(), 0.5);
+    brush.shape(pose, outline, palette.panel(), palette.term(mark.packet.what.term), 2.0);
+    brush.text(pose, write, palette.ink(), 0.5);
 }
 
 /// Draws a message.
-fn message(sketch: &mut Sketch, palette: &Palette, pose: &Pose, mark: &Mark<'_>) {
+fn message(brush: &Brush, palette: &Palette, pose: &Pose, mark: &Mark<'_>) {
     let Mark { packet, flight } = mark;
     let glyph = glyph(packet.what.kind);
     let colour = palette.term(packet.what.term);
@@ -197,17 +187,17 @@ fn message(sketch: &mut Sketch, palette: &Palette, pose: &Pose, mark: &Mark<'_>)
     let turn = if turned { angle(flight.heading.x, flight.heading.y) + FRAC_PI_2 } else { 0.0 };
     let turned = &Pose { turn, ..*pose };
     if glyph.hollow || glyph.shape == Shape::DottedDiamond {
-        sketch.shape(turned, glyph.shape.path(), palette.panel(), colour, 2.5);
+        brush.shape(turned, glyph.shape.path(), palette.panel(), colour, 2.5);
     } else {
-        sketch.shape(turned, glyph.shape.path(), colour, palette.panel(), 1.5);
+        brush.shape(turned, glyph.shape.path(), colour, palette.panel(), 1.5);
     }
     if let PacketKind::Append { entries: entries @ 2.. } = packet.what.kind {
-        sketch.text(pose, &entries.to_string(), palette.panel(), 0.5);
+        brush.text(pose, &entries.to_string(), palette.panel(), 0.5);
     }
     if glyph.crossed {
-        sketch.shape(pose, "M-3 -3L3 3M3 -3L-3 3", CLEAR, colour, 1.8);
+        brush.shape(pose, "M-3 -3L3 3M3 -3L-3 3", CLEAR, colour, 1.8);
     }
     if flight.lost {
-        sketch.shape(pose, "M-7 -7L7 7M7 -7L-7 7", CLEAR, palette.bad(), 3.0);
+        brush.shape(pose, "M-7 -7L7 7M7 -7L-7 7", CLEAR, palette.bad(), 3.0);
     }
 }

@@ -1,17 +1,21 @@
 //! Shares runs as links and files, and opens files.
 
+use std::rc::Rc;
+
 use js_sys::Array;
 use raftarium_observe::check::Recording;
 use raftarium_sim::core::Instant;
 use raftarium_sim::gallery::LessonKind;
 use raftarium_sim::levels::Moves;
 use raftarium_sim::{World, chart};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::browser::{clipboard, document, element, files, folders, location, on_event, window};
 use crate::state::address::{Parsed, parse_file};
 use crate::state::attack::OpenedLevel;
+use crate::state::foreign::Request;
 use crate::state::learning::{Learning, Taught};
 use crate::state::teaching::Teaching;
 use crate::state::{About, Action, Dialog, Dispatch, Opened, Shelf, State, latest, on, recorded};
@@ -134,7 +138,7 @@ pub(crate) fn embed(dispatch: &Dispatch, link: &str) {
     let frame = format!(
         "<iframe src=\"{address}\" title=\"Raftarium\" width=\"960\" height=\"540\" style=\"border:0\"></iframe>"
     );
-    let missed = "The frame could not be copied. The browser allows this only over HTTPS.";
+    let missed = "The frame could not be copied. Allow this page to use the clipboard.";
     copy(dispatch, &frame, "Frame copied. Paste it into the HTML of your slides.", missed);
 }
 
@@ -199,15 +203,14 @@ fn take_lines(dispatch: &Dispatch, file: File) {
         return dispatch.emit(Action::ShowYours(Some(vec![file])));
     }
     let dispatch = dispatch.clone();
-    files::read_bytes(vec![file.clone()], move |read| {
+    spawn_local(async move {
+        let start = files::start_of(&file, 1 << 16).await;
         // Without its zeros, UTF-16 is readable enough.
-        let start = |bytes: &[u8]| {
-            bytes.iter().take(1 << 16).filter(|byte| **byte != 0).copied().map(char::from).collect::<String>()
-        };
-        dispatch.emit(match read.map(|mut all| all.pop()) {
-            Ok(Some((name, bytes))) if Recording::is_one(&start(&bytes)) => Action::OpenForeign(name, bytes),
-            Ok(_) => Action::ShowYours(Some(vec![file.clone()])),
-            Err(error) => Action::Complain(About::Address, error),
+        let start: String = start.into_iter().filter(|byte| *byte != 0).map(char::from).collect();
+        dispatch.emit(if Recording::is_one(&start) {
+            Action::ReadRecording(Some(Request { file: Rc::new(file), test: None }))
+        } else {
+            Action::ShowYours(Some(vec![file]))
         });
     });
 }

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use raftarium_observe::check::{self, Finding, Happening, Kind, Message, Picture, Scene, Server, Test};
+use raftarium_observe::check::{self, Happening, Kind, Message, Picture, Scene, Server};
+use raftarium_readers::recording::{Broken, Checked, Source};
 use raftarium_sim::core::{
     ElectionReason, EntryId, Event, HardState, Instant, LogIndex, Membership, NodeId, Role, StepDownReason, Term,
 };
@@ -27,7 +28,7 @@ pub(crate) struct Writer {
     /// The time at which the server of each line acts.
     pub(crate) times: BTreeMap<usize, Instant>,
     /// The line and the message of each packet.
-    pub(crate) sources: Vec<(usize, Message)>,
+    pub(crate) sources: Vec<Source>,
     ids: Vec<NodeId>,
     numbering: Numbering,
     line: usize,
@@ -66,8 +67,9 @@ fn glimpse(message: Message) -> Glimpse {
 }
 
 impl Writer {
-    /// Writes the script of a test. `ids` has the number of each of its servers on the page.
-    pub(crate) fn of(test: &Test, ids: Vec<NodeId>, finding: Option<&Finding>) -> Self {
+    /// Writes the script of the described test.
+    pub(crate) fn of(test: &Checked) -> Self {
+        let (ids, finding) = (Vec::from_iter(test.ids.iter().copied().map(NodeId)), test.broken.as_ref());
         let commands =
             test.commands.iter().map(|(id, text)| ((LogIndex(id.index), Term(id.term)), short(text))).collect();
         let script = Script { servers: vec![Vec::new(); ids.len()], commands, ..Script::default() };
@@ -81,9 +83,7 @@ impl Writer {
             writer.script.servers[states]
                 .push((start, Seen { role: Some(Role::Follower), membership: all.clone(), ..Seen::default() }));
         }
-        let mut scenes = Vec::new();
-        test.scenes(|scene| scenes.push(scene));
-        for line in scenes.chunk_by(|one, other| one.line == other.line) {
+        for line in test.scenes.chunk_by(|one, other| one.line == other.line) {
             let mut broken = finding.filter(|finding| finding.line == line[0].line);
             let actor = broken.map(|finding| finding.server).filter(|it| line.iter().any(|scene| scene.server == *it));
             writer.line = line[0].line;
@@ -116,9 +116,9 @@ impl Writer {
         id
     }
 
-    fn violate(&mut self, finding: &Finding) {
+    fn violate(&mut self, finding: &Broken) {
         let (server, after, story) = (self.id(finding.server), RecordId(self.next().0 - 1), finding.story.clone());
-        let what = match Rule::ALL.into_iter().find(|rule| rule.name() == finding.rule.name()) {
+        let what = match Rule::ALL.into_iter().find(|rule| rule.name() == finding.rule) {
             Some(rule) => TraceEvent::Violated(Violation { rule, at: self.now, after, servers: vec![server], story }),
             None => TraceEvent::Noted { server, what: story },
         };
@@ -129,7 +129,7 @@ impl Writer {
         let (from, to) = (Address::Server(self.id(message.from)), Address::Server(self.id(message.to)));
         let (place, what) = (self.script.packets.len(), glimpse(message));
         let id = PacketId(place as u64);
-        self.sources.push((self.line, message));
+        self.sources.push(Source { line: self.line, message });
         self.script.packets.push(PacketView {
             id,
             from,

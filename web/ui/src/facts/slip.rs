@@ -104,7 +104,6 @@ impl Promise {
 
 impl Slip {
     /// Returns up to `most` indexes for the logs below this receipt. The write on a torn receipt is among them.
-    #[inline(never)]
     pub(crate) fn indexes(&self, view: &View, most: usize) -> Vec<LogIndex> {
         let mut indexes = levels::telling_indexes(view, most);
         let own = levels::receipts(view).into_iter().find(|receipt| self.is_torn && receipt.write == self.promise);

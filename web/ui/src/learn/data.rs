@@ -7,8 +7,7 @@ use yew::prelude::*;
 
 use crate::clients::request::heard;
 
-/// Shows the data and the answers below the logs. A separate function can load later.
-#[inline(never)]
+/// Shows the data and the answers below the logs.
 pub(crate) fn data(view: &View) -> Html {
     let mut last: Vec<&Request> = Vec::new();
     for request in &view.requests {

@@ -190,8 +190,7 @@ fn text(taught: &Taught, view: &View) -> Html {
     }
 }
 
-/// Describes the two groups that the student marks: `First group: S1, S3`. A separate function can load later.
-#[inline(never)]
+/// Describes the two groups that the student marks: `First group: S1, S3`.
 fn marks([one, two]: [&[NodeId]; 2], size: usize, servers: usize) -> String {
     let shared: Vec<NodeId> = one.iter().copied().filter(|server| two.contains(server)).collect();
     let or_none = |group: &[NodeId]| if group.is_empty() { "–".to_owned() } else { commas(group) };
@@ -206,8 +205,7 @@ fn marks([one, two]: [&[NodeId]; 2], size: usize, servers: usize) -> String {
 }
 
 /// The answers to a question, or the servers to mark. They are never in the place of “Next”, so that a second click there
-/// has no effect. A separate function can load later.
-#[inline(never)]
+/// has no effect.
 fn answers(dispatch: &Dispatch, taught: &Taught, question: &Question) -> Html {
     let answer = |number: usize, text: String, server: Option<NodeId>, pressed: Option<bool>| {
         let (pick, pressed) = (server.map(|server| server.to_string()), pressed.map(|pressed| pressed.to_string()));

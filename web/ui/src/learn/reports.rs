@@ -10,8 +10,7 @@ pub(super) struct Props {
     pub(super) mistake: &'static str,
 }
 
-/// Returns the title and the address of each report of a mistake. A derived reader would add its messages to the first
-/// download.
+/// Returns the title and the address of each report of a mistake.
 fn links(catalogue: &str, mistake: &str) -> Option<Vec<(String, String)>> {
     let entries: Value = serde_json::from_str(catalogue).ok()?;
     let text = |object: &Value, key: &str| object.get(key)?.as_str().map(str::to_owned);

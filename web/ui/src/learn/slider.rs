@@ -7,8 +7,7 @@ use yew::prelude::*;
 use crate::state::learning::Turn;
 use crate::state::{Action, Dispatch};
 
-/// Returns the slider at the answer `chosen`. Its first position is the beat itself. A separate function can load later.
-#[inline(never)]
+/// Returns the slider at the answer `chosen`. Its first position is the beat itself.
 pub(super) fn slider(dispatch: &Dispatch, question: &Question, chosen: Option<usize>) -> Html {
     let dispatch = dispatch.clone();
     let oninput = Callback::from(move |event: InputEvent| {

@@ -8,7 +8,6 @@ use crate::state::{Action, Dispatch, Shelf, Wanted, on};
 use crate::widgets::icon::{Picture, icon};
 
 /// Returns a line with the current step. After the last one, it leads on along the path.
-#[inline(never)]
 pub(crate) fn task_bar(dispatch: &Dispatch, task: Task) -> Html {
     let (step, steps) = task.position();
     let place = match (task.is_done(), steps) {

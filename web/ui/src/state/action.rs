@@ -1,5 +1,8 @@
 //! The actions that change the page.
 
+use std::rc::Rc;
+
+use raftarium_readers::recording::Checked;
 use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::swarm::Chaos;
 use raftarium_sim::why::{Cause, Question};
@@ -10,6 +13,7 @@ use crate::facts::forms::{Fault, Field, Form};
 use crate::facts::jump::Jump;
 use crate::state::address::Address;
 use crate::state::attack::{OpenedLevel, Ploy};
+use crate::state::foreign::Request;
 use crate::state::learning::Turn;
 use crate::state::news::Voice;
 use crate::state::operating::Order;
@@ -99,10 +103,14 @@ pub(crate) enum Action {
     Open(Box<Stored>, Vec<Scheduled>),
     /// Opens the recordings of real servers: the names and the contents of the files.
     OpenRecordings(Vec<(String, Vec<u8>)>),
-    /// Opens the recording of another Raft: the name and the content of the file.
-    OpenForeign(String, Vec<u8>),
-    /// Shows one of its tests, counted from 0.
-    ShowTest(usize),
+    /// Starts to read the recording of another Raft, or cancels that.
+    ReadRecording(Option<Request>),
+    /// Opens a test of such a recording.
+    OpenForeign {
+        name: String,
+        file: Rc<File>,
+        checked: Box<Checked>,
+    },
     /// Fetches a lesson that comes with the page, and opens it.
     Want(Wanted),
     /// The lesson could not be fetched, for this reason.
@@ -198,7 +206,8 @@ impl Action {
                 | Self::Begin(_)
                 | Self::Open(..)
                 | Self::OpenRecordings(_)
-                | Self::OpenForeign(..)
+                | Self::ReadRecording(_)
+                | Self::OpenForeign { .. }
                 | Self::SetVoice(_)
                 | Self::SetEase(_)
                 | Self::Tell(_)

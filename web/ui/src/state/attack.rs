@@ -12,7 +12,11 @@ use crate::facts::progress::{EXAM, LESSONS};
 use crate::facts::slip::{Promise, Slip, has};
 use crate::state::address::Address;
 use crate::state::learning::Learning;
-use crate::state::{About, Action, Selection, Shelf, State, Wanted, first_level};
+use crate::state::{About, Action, Selection, Shelf, State, Wanted};
+
+/// The name of the level with which a first visit begins. The program contains its file, so that visitors wait for nothing else.
+const FIRST_LEVEL: &str = "01-make-it-lie";
+const FIRST_LEVEL_FILE: &str = include_str!("../../../../static/attacks/01-make-it-lie.json");
 
 /// The simulated time per second. A message then takes a quarter of a second, and an election several seconds.
 const PER_SECOND: Duration = Duration::from_millis(40);
@@ -149,7 +153,7 @@ impl Attack {
     }
 
     pub(crate) fn is_first_level(&self) -> bool {
-        self.name.as_deref() == Some(first_level::NAME)
+        self.name.as_deref() == Some(FIRST_LEVEL)
     }
 
     /// Returns the slip of the cluster in which the rule is off.
@@ -234,7 +238,7 @@ impl State {
             .attack()
             .is_some_and(|shown| shown.next_title.is_none() && shown.level.run == level.run && moves.0.is_empty())
         {
-            return self.edit_attack(|attack| (attack.level, attack.next_title) = (Rc::new(level), next));
+            return self.edit_attack(|attack| attack.next_title = next);
         }
         if name.is_some() {
             Rc::make_mut(&mut self.progress).attacks(level.number);
@@ -248,11 +252,10 @@ impl State {
         });
     }
 
-    /// Welcomes a first visitor with the first level. Its file follows with the first action, because its reader is in the
-    /// second part of the program.
+    /// Welcomes a first visitor with the first level.
     pub(crate) fn welcome(&mut self) {
-        let name = Some(first_level::NAME.to_owned());
-        self.begin_attack(Attack { name, welcomes: true, ..Attack::new(first_level::first_level()) });
+        let level = Level::read(FIRST_LEVEL_FILE).expect("tests read each level");
+        self.begin_attack(Attack { name: Some(FIRST_LEVEL.to_owned()), welcomes: true, ..Attack::new(level) });
     }
 
     /// Shows the lab to a first visitor, with a cluster in which all rules are on.
@@ -334,8 +337,9 @@ impl State {
             promise: Attack::new(Level::clone(&attack.level)).promise,
             ..attack.clone()
         };
-        if attack.welcomes && attack.level.hints.is_empty() {
-            self.wanted = Some(Rc::new(Wanted::new(Shelf::Attacks, first_level::NAME)));
+        // The list of the levels has the title of the next one.
+        if attack.welcomes && attack.next_title.is_none() {
+            self.wanted = Some(Rc::new(Wanted::new(Shelf::Attacks, FIRST_LEVEL)));
         }
         match ploy {
             Ploy::Strike(what) => self.strike(&attack, what),

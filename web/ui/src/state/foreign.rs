@@ -1,125 +1,91 @@
 //! Recorded runs of other implementations of Raft, with their first impossible step.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use raftarium_observe::check::{Finding, Message, Names, Recording, Test};
-use raftarium_sim::core::{Instant, NodeId};
+use raftarium_readers::recording::{Broken, Checked, Source, Summary};
+use raftarium_sim::core::Instant;
 use raftarium_sim::{PacketId, Timeline};
+use web_sys::File;
 
 use crate::facts::script::Writer;
 use crate::state::{About, State};
 
-/// The largest number of messages in a test that the page shows.
-const MESSAGES_MAX: usize = 200_000;
+/// A recording to read.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Request {
+    pub(crate) file: Rc<File>,
+    /// The place of the wanted test. `None` leaves the choice to the reader.
+    pub(crate) test: Option<usize>,
+}
+
+/// A line that leads to the first impossible step.
+pub(crate) struct Call {
+    pub(crate) line: usize,
+    pub(crate) at: Instant,
+    /// The line in words.
+    pub(crate) text: String,
+}
 
 /// The displayed test of a recording.
 pub(crate) struct Foreign {
-    /// All tests, each with the name of its broken rule.
-    pub(crate) tests: Rc<[(Test, Option<&'static str>)]>,
+    /// The page keeps only one test, and reads the file again for another one.
+    pub(crate) file: Rc<File>,
+    pub(crate) tests: Vec<Summary>,
     pub(crate) shown: usize,
-    /// The first impossible step, and its time.
-    pub(crate) broken: Option<(Finding, Instant)>,
-    /// The lines that lead to this step, each with its time and its fields.
-    pub(crate) calls: Vec<((usize, Instant), String)>,
+    /// The first impossible step.
+    pub(crate) broken: Option<Broken>,
+    pub(crate) calls: Vec<Call>,
     /// The number of lines that only look wrong.
     pub(crate) doubts: usize,
     /// The servers that have another name in the file: `S1 is alpha`.
     pub(crate) renamed: Vec<String>,
     /// The line and the message of each packet.
-    sources: Vec<(usize, Message)>,
+    sources: Vec<Source>,
+    fields: BTreeMap<Source, String>,
 }
 
 impl Foreign {
-    /// Returns the line of a packet, and its fields.
-    pub(crate) fn fields(&self, packet: PacketId) -> Option<(usize, Vec<(&'static str, String)>)> {
-        let &(line, message) = self.sources.get(usize::try_from(packet.0).ok()?)?;
-        Some((line, self.tests[self.shown].0.fields(line, message)))
+    /// Returns the line of a packet, and the names and values of its fields.
+    pub(crate) fn fields(&self, packet: PacketId) -> Option<(usize, impl Iterator<Item = (&str, &str)>)> {
+        let source = self.sources.get(usize::try_from(packet.0).ok()?)?;
+        Some((source.line, self.fields.get(source)?.lines().filter_map(|field| field.split_once(": "))))
     }
 }
 
-// Separate functions can load later.
 impl State {
-    /// Opens the first test of a recording that breaks a rule, or otherwise its first test with messages.
-    #[inline(never)]
-    pub(super) fn open_foreign(&mut self, name: &str, bytes: Vec<u8>) {
-        let text = raftarium_observe::decode(bytes).map_err(|_| "the file is not in UTF-8".to_owned());
-        let recording = match text
-            .and_then(|text| Recording::read_all(&text, Names::default()).map_err(|error| error.to_string()))
-        {
-            Ok(recording) => recording,
+    /// Opens the test that a reader has described, just before its first impossible step.
+    pub(super) fn open_foreign(&mut self, name: &str, file: Rc<File>, checked: Checked) {
+        self.reading = None;
+        let Writer { script, times, sources, .. } = Writer::of(&checked);
+        let mut fresh = match Timeline::of_script(script) {
+            Ok(timeline) => Self::at_end(timeline, &mut |_| ()),
             Err(error) => return self.complain(About::Address, format!("{name} cannot be shown: {error}.")),
         };
-        let judged = |test: Test| {
-            let rule = test.check().broken.map(|finding| finding.rule.name());
-            (test, rule)
-        };
-        let tests: Rc<[_]> = recording.tests.into_iter().map(judged).collect();
-        let first = tests.iter().position(|(_, rule)| rule.is_some());
-        let first = first.or_else(|| tests.iter().position(|(test, _)| test.unread().is_some() && test.messages() > 0));
-        let shown = first.or_else(|| tests.iter().position(|(test, _)| test.messages() > 0)).unwrap_or(0);
-        match self.try_test(tests, shown) {
-            Ok(()) => {
-                self.complain(About::Success, format!("Opened the recording in {name}. {}", recording.notes.join(" ")))
-            }
-            Err(error) => self.complain(About::Address, format!("{name} cannot be shown: {error}.")),
-        }
-    }
 
-    /// Shows another test of the same recording.
-    #[inline(never)]
-    pub(super) fn show_test(&mut self, shown: usize) {
-        let Some(tests) = self.foreign.as_ref().map(|foreign| Rc::clone(&foreign.tests)) else { return };
-        if let Err(error) = self.try_test(tests, shown) {
-            self.complain(About::Command, format!("Test {} cannot be shown: {error}.", shown + 1));
-        }
-    }
-
-    fn try_test(&mut self, tests: Rc<[(Test, Option<&'static str>)]>, shown: usize) -> Result<(), String> {
-        let mut test = tests.get(shown).map(|(test, _)| test.clone()).unwrap_or_default();
-        if let (Some(unread), 0) = (test.unread(), test.messages()) {
-            return Err(format!("line {}: {}", unread.line, unread.reason));
-        }
-        if test.names.is_empty() {
-            return Err("it has no messages".to_owned());
-        }
-        if test.messages() > MESSAGES_MAX {
-            return Err(format!(
-                "the test has {} messages, but the page shows at most {MESSAGES_MAX}",
-                test.messages()
-            ));
-        }
-        let first = u64::from(!test.names.iter().any(|name| name == "S0"));
-        let mut order: Vec<_> =
-            test.names.iter().enumerate().map(|(place, name)| (name.len(), name.clone(), place)).collect();
-        order.sort_unstable();
-        let (mut ids, mut renamed) = (vec![NodeId(1); order.len()], Vec::new());
-        for ((_, name, place), id) in order.into_iter().zip((first..).map(NodeId)) {
-            (ids[place], test.names[place]) = (id, id.to_string());
-            renamed.extend((!name.eq_ignore_ascii_case(&id.to_string())).then(|| format!("{id} is {name}")));
-        }
-        let verdict = test.check();
-        let Writer { script, times, sources, .. } = Writer::of(&test, ids, verdict.broken.as_ref());
-        let timed = |line: usize| Some((line, *times.get(&line)?));
-        let lines = verdict.broken.iter().flat_map(|finding| [Some(finding.line), finding.cause, finding.contradicts]);
-        let mut calls: Vec<_> = lines.flatten().filter_map(|line| Some((timed(line)?, test.quote(line)?))).collect();
-        calls.sort_unstable();
-        calls.dedup();
-        let broken = verdict.broken.and_then(|finding| timed(finding.line).map(|(_, at)| (finding, at)));
-        let mut fresh = Self::at_end(Timeline::of_script(script).map_err(|error| error.to_string())?, &mut |_| ());
-        if let Some((_, at)) = &broken {
+        let Checked { tests, notes, shown, renamed, broken, calls, doubts, fields, .. } = checked;
+        if let Some(at) = broken.as_ref().and_then(|broken| times.get(&broken.line)) {
             fresh.go(|timeline| timeline.seek(Instant::from_micros(at.as_micros() - 1)));
         }
-        let doubts = verdict.doubts.len();
-        fresh.foreign = Some(Rc::new(Foreign { tests, shown, broken, calls, doubts, renamed, sources }));
+        let calls =
+            calls.into_iter().filter_map(|(line, text)| Some(Call { line, at: *times.get(&line)?, text })).collect();
+
+        let is_new = !self.foreign.as_ref().is_some_and(|before| Rc::ptr_eq(&before.file, &file));
+        fresh.foreign = Some(Rc::new(Foreign { file, tests, shown, broken, calls, doubts, renamed, sources, fields }));
         self.learning = None;
         self.replace_by(fresh);
-        Ok(())
+        if is_new {
+            self.complain(About::Success, format!("Opened the recording in {name}. {}", notes.join(" ")));
+        }
     }
 }
 
 #[cfg(test)]
 mod tests {
+    use raftarium_readers::{Text, recording};
+    use raftarium_sim::core::NodeId;
     use raftarium_sim::why::{Asks, Question, Thing};
+    use wasm_bindgen::{JsCast, JsValue};
 
     use super::*;
     use crate::fixture::{after, start};
@@ -127,9 +93,13 @@ mod tests {
 
     #[test]
     fn a_recording_opens_just_before_its_broken_step() {
-        let file = include_bytes!("../../../../observe/tests/recordings/broken/forgotten-one-vote-per-term.jsonl");
-        let before = after(start(), [Action::OpenForeign("run.jsonl".to_owned(), file.to_vec())]);
-        let (finding, at) = before.foreign.as_ref().and_then(|it| it.broken.clone()).expect("a finding");
+        let bytes = include_bytes!("../../../../observe/tests/recordings/broken/forgotten-one-vote-per-term.jsonl");
+        let checked = Box::new(recording::read(&Text { name: "run.jsonl", bytes }, None).expect("a recording"));
+        let file = Rc::new(JsValue::NULL.unchecked_into());
+        let before = after(start(), [Action::OpenForeign { name: "run.jsonl".to_owned(), file, checked }]);
+        let foreign = before.foreign.clone().expect("the recording is open");
+        let finding = foreign.broken.as_ref().expect("a finding");
+        let at = foreign.calls.iter().find(|call| call.line == finding.line).expect("its line").at;
         assert!(finding.story.starts_with("S2 voted for S1 in term 2"), "{}", finding.story);
         assert_eq!(Vec::from_iter(before.view.servers.iter().map(|server| server.id.0)), [0, 1, 2]);
         let second =

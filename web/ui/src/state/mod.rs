@@ -7,7 +7,6 @@ pub(crate) mod attack;
 pub(crate) mod branches;
 pub(crate) mod compare;
 pub(crate) mod doing;
-pub(crate) mod first_level;
 pub(crate) mod foreign;
 pub(crate) mod hooks;
 pub(crate) mod kept;
@@ -18,7 +17,6 @@ pub(crate) mod lit;
 pub(crate) mod news;
 pub(crate) mod open;
 pub(crate) mod operating;
-pub(crate) mod pace;
 pub(crate) mod pointed;
 pub(crate) mod recorded;
 pub(crate) mod reduce;
@@ -65,7 +63,6 @@ pub(crate) use hooks::{Dispatch, latest, on, set_latest, use_dispatch, use_side}
 pub(crate) use kept::{Offer, Settings};
 pub(crate) use lesson::{Opened, Shelf, Wanted};
 pub(crate) use operating::Operating;
-pub(crate) use pace::{PANELS, Pace};
 pub(crate) use pointed::Pointed;
 pub(crate) use schedule::Scheduled;
 pub(crate) use selection::{Entry, Selection};
@@ -93,8 +90,8 @@ pub(crate) struct State {
     pub(crate) now: Instant,
     pub(crate) end: Instant,
     pub(crate) playing: bool,
-    /// The turns of the panels in successive animation frames. `None` after any other action.
-    pub(crate) frame: Option<Pace>,
+    /// The real time for which the run has played since the panels last followed it.
+    panels_age: Duration,
     pub(crate) speed: Speed,
     pub(crate) selection: Selection,
     /// The object under the pointer or with the focus.
@@ -111,6 +108,8 @@ pub(crate) struct State {
     pub(crate) yours: Option<Rc<Vec<File>>>,
     /// The findings, if the run is the recording of another Raft.
     pub(crate) foreign: Option<Rc<foreign::Foreign>>,
+    /// The recording that a worker is reading.
+    pub(crate) reading: Option<foreign::Request>,
     /// The link or the file from which the run was opened, if it has saved results.
     pub(crate) reopened: Option<Rc<reopened::Reopened>>,
     /// Whether the page warns that this version plays the run differently.
@@ -162,8 +161,8 @@ pub(crate) struct State {
     pub(crate) side: Side,
     /// Increases with every action.
     version: u64,
-    /// The version of the last action that changed more than the time.
-    pub(crate) page_version: u64,
+    /// The version that the panels show. Only the cluster and the time bar follow each frame.
+    pub(crate) panel_version: u64,
     /// Increases with every change of the run, and therefore of its link.
     pub(crate) run_version: u64,
 }
@@ -269,7 +268,7 @@ impl State {
             kept: Rc::default(),
             end,
             playing,
-            frame: None,
+            panels_age: Duration::ZERO,
             speed: Speed::default(),
             selection: Selection::Nothing,
             pointed: Pointed::Nothing,
@@ -302,6 +301,7 @@ impl State {
             undone: false,
             yours: None,
             foreign: None,
+            reading: None,
             reopened: None,
             warns: false,
             chaos: None,
@@ -309,7 +309,7 @@ impl State {
             other: None,
             side: Side::Only,
             version: 0,
-            page_version: 0,
+            panel_version: 0,
             run_version: 0,
         }
     }

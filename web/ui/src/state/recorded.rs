@@ -27,8 +27,7 @@ impl State {
         fresh
     }
 
-    /// Opens the recordings of real servers, at their end. A separate function can load later.
-    #[inline(never)]
+    /// Opens the recordings of real servers, at their end.
     pub(crate) fn open_recordings(&mut self, files: Vec<(String, Vec<u8>)>) {
         let replay = match Timeline::of_recordings(files.into_iter().map(|(name, bytes)| (name, bytes.into()))) {
             Ok(replay) => replay,

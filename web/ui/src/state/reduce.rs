@@ -13,13 +13,16 @@ use crate::state::learning::Learning;
 use crate::state::news::{Sentence, Weight, weight};
 use crate::state::teaching::Teaching;
 use crate::state::{
-    About, Action, Dialog, News, Notice, Pace, Panel, Selection, Shelf, State, last_run, recorded, set_latest,
+    About, Action, Dialog, News, Notice, Panel, Selection, Shelf, State, last_run, recorded, set_latest,
 };
 use raftarium_sim::story::sentence_in;
 
 /// The longest simulated time in which a jump looks for the next mark, and its steps.
 const JUMP_MAX: Duration = Duration::from_secs(10);
 const JUMP_STEP: Duration = Duration::from_millis(100);
+/// Panels follow an action at once, and playback at this interval of real time. Nobody reads faster, and a shorter one
+/// would cost frames.
+const PANEL_INTERVAL: Duration = Duration::from_millis(100);
 
 impl Reducible for State {
     type Action = Action;
@@ -37,15 +40,12 @@ impl Reducible for State {
                 Action::Select(Selection::Server(server)) => state.answer_with(server),
                 _ => return self,
             }
-            state.page_version = state.version;
+            state.update_panels();
             set_latest(&state);
             return Rc::new(state);
         }
         let mut state = Self::clone(&self);
         state.version += 1;
-        // After these, the cluster, the rules and the side panel answer at once. The others follow in the next frames.
-        let is_quick = matches!(action, Action::Do(_) | Action::DoAll(_) | Action::ShowEvents(_) | Action::PlayOrPause);
-        state.frame = is_quick.then(|| Pace::default().selected());
         let is_frame = matches!(action, Action::Frame(_));
         match action {
             action if action.needs_simulation() && state.with_world(World::is_recorded) => {
@@ -63,7 +63,7 @@ impl Reducible for State {
                 if !Rc::ptr_eq(&self.view, &state.view) || !state.playing {
                     state.judge_attack();
                 }
-                state.frame = state.playing.then(|| self.frame.unwrap_or_default().after(real));
+                state.panels_age += Duration::from_micros(real);
             }
 
             Action::Pause => state.playing = false,
@@ -98,20 +98,13 @@ impl Reducible for State {
                 if selection == Selection::Nothing || selection != state.selection {
                     state.why = None;
                 }
-                state.frame = self.frame.filter(|_| selection.server().is_some()).map(Pace::selected);
                 state.selection = selection;
                 state.sheet = None;
                 // The inspector takes the place of the panel.
                 state.panel = state.panel.filter(|panel| selection == Selection::Nothing && *panel != Panel::Compare);
             }
-            Action::Ask { client, server, op, retries } => {
-                state.frame = self.frame.map(Pace::asked);
-                state.ask(client, server, op, retries);
-            }
-            Action::Point(pointed) => {
-                state.frame = self.frame.map(Pace::unchanged);
-                state.pointed = pointed;
-            }
+            Action::Ask { client, server, op, retries } => state.ask(client, server, op, retries),
+            Action::Point(pointed) => state.pointed = pointed,
             Action::Do(command) => _ = state.dispatch_all(vec![command]),
             Action::DoAll(commands) => _ = state.dispatch_all(commands),
             Action::Why(question) => state.ask_why(question, None),
@@ -169,8 +162,8 @@ impl Reducible for State {
                 state.wanted = None;
                 state.open_run(*stored, schedule, state.playing);
             }
-            Action::OpenForeign(name, bytes) => state.open_foreign(&name, bytes),
-            Action::ShowTest(shown) => state.show_test(shown),
+            Action::ReadRecording(request) => state.reading = request,
+            Action::OpenForeign { name, file, checked } => state.open_foreign(&name, file, *checked),
             Action::OpenRecordings(files) => state.open_recordings(files),
             Action::Want(wanted) => state.wanted = Some(Rc::new(wanted)),
             Action::CannotFetch(why) => {
@@ -226,22 +219,23 @@ impl Reducible for State {
             Action::AddResults(text) => state.add_results(&text),
             Action::CloseTask => state.task = None,
         }
-        state.frame = state.frame.filter(|_| state.playing);
         state.task = state.task.map(|task| task.after(&state.view));
-        let is_calm = is_frame
-            && state.frame.is_some_and(|pace| pace.panel().is_none() && !pace.moves_clock())
-            && Rc::ptr_eq(&self.view, &state.view)
-            && state.learning.is_none()
-            && state.other.is_none();
-        state.page_version = if is_calm { self.page_version } else { state.version };
+        if !is_frame || !state.playing || state.panels_age >= PANEL_INTERVAL {
+            state.update_panels();
+        }
         set_latest(&state);
         Rc::new(state)
     }
 }
 
 impl State {
+    fn update_panels(&mut self) {
+        self.panel_version = self.version;
+        self.panels_age = Duration::ZERO;
+    }
+
     /// Returns the simulated time that passes in a frame of `real` microseconds.
-    pub(crate) fn step(&self, real: u64) -> Duration {
+    fn step(&self, real: u64) -> Duration {
         let simulated = self.simulated(real);
         self.next_stop().map_or(simulated, |stop| simulated.min(stop.since(self.now)))
     }
@@ -428,19 +422,26 @@ mod tests {
     }
 
     #[test]
-    fn a_slow_device_renders_the_page_only_if_more_than_the_time_changes() {
-        let (mut state, mut calm) = (after(start(), [at(1_000), Action::Pause, Action::PlayOrPause]), 0);
-        for _ in 0..200 {
-            let next = after(Rc::clone(&state), [Action::Frame(50_000)]);
-            if next.page_version == state.page_version {
-                assert!(next.now > state.now && next.view == state.view);
-                assert_eq!(next.frame.map(|pace| pace.panel()), Some(None));
-                calm += 1;
+    fn panels_follow_playback_ten_times_a_second() {
+        for frame in [10_000, 20_000, 50_000, 100_000] {
+            let (mut state, mut updates) = (after(start(), [Action::PlayOrPause]), 0);
+            for _ in 0..1_000_000 / frame {
+                state = after(state, [Action::Frame(frame)]);
+                updates += u32::from(state.panel_version == state.version);
             }
-            assert_ne!(after(Rc::clone(&next), [Action::Pause]).page_version, next.page_version);
-            state = next;
+            assert_eq!(updates, 10, "frames of {frame} µs");
         }
-        assert!((20..=150).contains(&calm), "{calm}");
+    }
+
+    #[test]
+    fn panels_follow_an_action_at_once() {
+        let playing = || after(start(), [at(1_000), Action::Pause, Action::PlayOrPause, Action::Frame(10_000)]);
+        assert_ne!(playing().panel_version, playing().version);
+
+        for action in [crash(NodeId(1)), Action::Select(Selection::Server(NodeId(2))), Action::Faster, Action::Pause] {
+            let state = after(playing(), [action.clone()]);
+            assert_eq!(state.panel_version, state.version, "{action:?}");
+        }
     }
 
     /// Someone may press a key several times before the page draws again.

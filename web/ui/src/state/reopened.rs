@@ -29,7 +29,6 @@ impl State {
     ///
     /// If a command of the run is invalid.
     pub(crate) fn reopen(stored: Stored, schedule: Vec<Scheduled>, playing: bool) -> Result<Self, RunError> {
-        // A plain address needs only the first part of the program.
         if !stored.has_results() {
             return Ok(Self { schedule: Rc::new(schedule), ..Self::open(stored.shared, playing)? });
         }

@@ -35,21 +35,18 @@ pub(crate) struct Exercise {
 }
 
 /// Keeps the answers to the lesson with this text for a reload.
-#[inline(never)]
 pub(super) fn keep_answers(lesson: &str, answers: &[Given]) {
     let sent = Sent { name: String::new(), answers: answers.to_vec() };
     storage::set_for_tab(ANSWERS, &[&sent.to_json(), "\n", lesson].concat());
 }
 
 /// Returns the kept answers to the lesson with this text.
-#[inline(never)]
 pub(super) fn kept_answers(lesson: &str) -> Option<Vec<Given>> {
     Some(Sent::read(storage::of_tab(ANSWERS)?.strip_suffix(lesson)?)?.answers)
 }
 
 impl State {
     /// Returns the file of a lesson that asks a question at this moment, and then plays the rest of the run.
-    #[inline(never)]
     pub(crate) fn exercise(&self, exercise: &Exercise) -> Result<String, String> {
         let right = exercise.answers.iter().filter(|(_, is_right)| *is_right).count();
         if right == 0 || right == exercise.answers.len() {

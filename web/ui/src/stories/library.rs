@@ -176,7 +176,6 @@ pub(crate) fn use_wanted(wanted: &Option<Rc<Wanted>>, dispatch: &Dispatch) {
     });
 }
 
-#[inline(never)]
 fn open_own(text: Rc<str>, beat: usize) -> Action {
     match address::parse_file(&text) {
         Ok(Parsed::Lesson(lesson)) => Action::OpenLesson(Box::new(Opened {

@@ -28,12 +28,12 @@ pub(crate) fn are_beside(state: &State) -> bool {
 }
 
 /// Shows the current time, and the controls to change it. `calm` may be a few frames old.
-pub(crate) fn time_bar(state: &State, calm: &State) -> Html {
+pub(crate) fn time_bar(state: &State, panels: &State) -> Html {
     html! {
         <section class="panel time" id="time" aria-label="Time">
-            <Controls ..controls::Props::of(calm) />
+            <Controls ..controls::Props::of(panels) />
             if state.space_time_open && !are_beside(state) {
-                <SpaceTime state={state.clone()} />
+                <SpaceTime state={panels.clone()} />
             }
             <Slider parting={state.other.as_ref().and_then(|other| other.parting()).map(|parting| parting.at)} now={state.now} end={state.end} playing={state.playing} chronicle={Rc::clone(&state.digest.chronicle)} branches={Rc::clone(&state.branches)} />
         </section>

@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use raftarium_observe::{Certainty, Effect, Incident, Report};
+use raftarium_observe::{Certainty, Effect, Incident};
+use raftarium_readers::logs::Report;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -23,19 +24,19 @@ const DOUBTS: usize = 2;
 #[derive(Clone)]
 pub(super) struct Answer {
     report: Rc<Report>,
-    /// The same report without names, if the person wants it.
-    hidden: Option<Rc<Report>>,
+    without_names: Rc<Report>,
+    hides_names: bool,
     /// The place of the chosen incident.
     chosen: usize,
 }
 
 impl Answer {
-    pub(super) fn new(report: Report) -> Self {
-        Self { chosen: gravest(&report), report: Rc::new(report), hidden: None }
+    pub(super) fn new(report: Rc<Report>, without_names: Rc<Report>) -> Self {
+        Self { chosen: report.gravest, report, without_names, hides_names: false }
     }
 
     fn shown(&self) -> &Rc<Report> {
-        self.hidden.as_ref().unwrap_or(&self.report)
+        if self.hides_names { &self.without_names } else { &self.report }
     }
 }
 
@@ -43,12 +44,6 @@ impl PartialEq for Answer {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(self.shown(), other.shown()) && self.chosen == other.chosen
     }
-}
-
-/// Returns the place of the incident that the report's own fields describe.
-pub(super) fn gravest(report: &Report) -> usize {
-    let main = report.main_incident();
-    report.incidents.iter().position(|it| main.is_some_and(|main| std::ptr::eq(main, it))).unwrap_or(0)
 }
 
 #[derive(Properties, PartialEq)]
@@ -68,21 +63,21 @@ pub(super) fn Answered(props: &Props) -> Html {
     let lab = use_memo(answer.clone(), |_| incident.and_then(|incident| replay(report, incident)).map(Rc::new));
     let lab = &*lab;
     let headline = match incident {
-        Some(incident) if chosen != gravest(report) => title(incident),
+        Some(incident) if chosen != report.gravest => title(incident),
         Some(incident) => &incident.headline,
         None => &report.headline,
     };
     let onhide = {
         let answer = answer.clone();
-        onchange.reform(move |event: Event| {
-            let hides = event.target_unchecked_into::<HtmlInputElement>().checked();
-            Answer { hidden: hides.then(|| Rc::new(Report::clone(&answer.report).without_names())), ..answer.clone() }
+        onchange.reform(move |event: Event| Answer {
+            hides_names: event.target_unchecked_into::<HtmlInputElement>().checked(),
+            ..answer.clone()
         })
     };
     let mut causes: Vec<(Certainty, &str, &[String])> =
         incident.iter().flat_map(|it| &it.causes).map(|it| (it.certainty, &*it.text, &*it.collect_next)).collect();
     // The report's own cause also judges the whole logs, such as an unexplained error beside a harmless handover.
-    if chosen == gravest(report) {
+    if chosen == report.gravest {
         causes.splice(..causes.len().min(1), [(report.cause.certainty, &*report.cause.text, &*report.collect_next)]);
     }
     let next: Vec<&str> = causes.iter().flat_map(|cause| cause.2).map(String::as_str).collect();
@@ -107,7 +102,7 @@ pub(super) fn Answered(props: &Props) -> Html {
                         <button type="button" class="button primary" title={lab.says.clone()} onclick={play(&dispatch, Rc::clone(lab))}>{ "Play this in the lab" }</button>
                     }
                     <button type="button" class="button" onclick={copy_all(&dispatch, report)}>{ "Copy as text" }</button>
-                    <label><input type="checkbox" checked={answer.hidden.is_some()} onchange={onhide} />{ " Hide names" }</label>
+                    <label><input type="checkbox" checked={answer.hides_names} onchange={onhide} />{ " Hide names" }</label>
                     <button type="button" class="button" onclick={again}>{ "Other logs" }</button>
                 </div>
             </section>
@@ -185,7 +180,7 @@ fn cause(certainty: Certainty, text: &str) -> Html {
 
 /// Returns the reasons why files could hide or distort something.
 fn doubts(report: &Report) -> Html {
-    let doubts: Vec<String> = report.files.iter().filter_map(|file| file.doubt()).collect();
+    let doubts = &report.doubts;
     let all = doubts.iter().map(|doubt| html! { <p class="aside doubt">{ doubt }</p> });
     if doubts.len() <= DOUBTS {
         return all.collect();
@@ -196,7 +191,7 @@ fn doubts(report: &Report) -> Html {
 
 fn copy_all(dispatch: &Dispatch, report: &Rc<Report>) -> Callback<MouseEvent> {
     let (dispatch, report) = (dispatch.clone(), Rc::clone(report));
-    Callback::from(move |_| copy(&dispatch, &report.text(), "The answer was copied as text."))
+    Callback::from(move |_| copy(&dispatch, &report.text, "The answer was copied as text."))
 }
 
 /// Copies a text, and tells the person the result.

@@ -1,6 +1,7 @@
 //! The parts below the picture: the remedy, the lines for and against each cause, and the other warnings.
 
-use raftarium_observe::{Certainty, Code, Incident, Level, Quote, Report, Step, Warning};
+use raftarium_observe::{Certainty, Code, Incident, Level, Quote, Step, Warning};
+use raftarium_readers::logs::Report;
 use yew::prelude::*;
 
 use crate::state::Dispatch;
@@ -91,7 +92,7 @@ pub(super) fn quotes(report: &Report, lines: &[&Quote]) -> Html {
         let name = event.and_then(|event| report.servers.get(event.server)).map(|lane| lane.name.clone());
         html! {
             <tr title={line.text.clone()}>
-                <td>{ name }</td><td>{ format!("{}:{}", line.file, line.line) }</td><td>{ line.at.clock() }</td><td>{ report.said(line) }</td>
+                <td>{ name }</td><td>{ format!("{}:{}", line.file, line.line) }</td><td>{ line.at.clock() }</td><td>{ report.short_form(&line.text) }</td>
             </tr>
         }
     };
@@ -126,9 +127,7 @@ pub(super) fn warnings(report: &Report) -> Html {
 }
 
 fn warning(report: &Report, warning: &Warning) -> Html {
-    let Warning { example, first, last, .. } = warning;
-    let mut message = example.clone();
-    message.text.clone_from(&warning.message);
+    let Warning { example, message, first, last, .. } = warning;
     let (class, level) = match warning.level {
         Level::Fatal => ("level fatal", "Fatal"),
         Level::Error => ("level", "Error"),
@@ -145,7 +144,7 @@ fn warning(report: &Report, warning: &Warning) -> Html {
     html! {
         <li>
             <span {class}>{ level }</span>
-            <code title={example.text.clone()}>{ report.said(&message) }</code>
+            <code title={example.text.clone()}>{ report.short_form(message) }</code>
             <small>{ facts.collect::<Vec<_>>().join(" · ") }</small>
         </li>
     }

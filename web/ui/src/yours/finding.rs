@@ -1,43 +1,45 @@
 //! The first impossible step in the recording of another Raft.
 
+use std::rc::Rc;
+
 use raftarium_sim::core::Mistake;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::state::foreign::Foreign;
+use crate::state::foreign::{Call, Foreign, Request};
 use crate::state::{Action, Dispatch, on};
 use crate::widgets::count;
 
-/// Returns the panel that stands in the place of the clients. A separate function can load later.
-#[inline(never)]
+/// Returns the panel that stands in the place of the clients.
 pub(crate) fn finding(dispatch: &Dispatch, foreign: &Foreign) -> Html {
-    let tests = foreign.tests.iter().enumerate().map(|(place, (test, rule))| {
-        let name = test.title().map_or_else(|| format!("Test {}", place + 1), |name| format!("{name:.60}"));
-        let answer = rule.unwrap_or(if test.unread().is_some() { "can't tell" } else { "nothing found" });
+    let tests = foreign.tests.iter().enumerate().map(|(place, test)| {
+        let name = test.title.as_ref().map_or_else(|| format!("Test {}", place + 1), |name| format!("{name:.60}"));
+        let answer =
+            test.broken.as_deref().unwrap_or(if test.unread.is_some() { "can't tell" } else { "nothing found" });
         html! { <option selected={place == foreign.shown}>{ format!("{name}: {answer}") }</option> }
     });
-    let onchange = dispatch.reform(|event: Event| {
-        Action::ShowTest(
-            usize::try_from(event.target_unchecked_into::<HtmlSelectElement>().selected_index()).unwrap_or(0),
-        )
+    let file = Rc::clone(&foreign.file);
+    let onchange = dispatch.reform(move |event: Event| {
+        let test = usize::try_from(event.target_unchecked_into::<HtmlSelectElement>().selected_index()).ok();
+        Action::ReadRecording(Some(Request { file: Rc::clone(&file), test }))
     });
-    let lines = foreign.calls.iter().map(|((line, at), call)| {
+    let lines = foreign.calls.iter().map(|Call { line, at, text }| {
         html! {
             <li>
                 <button type="button" class="button" onclick={on(dispatch, Action::PauseAt(*at))}>{ format!("Go to line {line}") }</button>
-                <code>{ call }</code>
+                <code>{ text }</code>
             </li>
         }
     });
     let mistake = foreign
         .broken
         .as_ref()
-        .and_then(|(finding, _)| Mistake::ALL.iter().position(|it| Some(it.name()) == finding.mistake));
+        .and_then(|finding| Mistake::ALL.iter().position(|it| Some(it.name()) == finding.mistake.as_deref()));
     html! {
         <section class="panel clients finding of-check" aria-label="Result of the check">
-            if let Some((finding, _)) = &foreign.broken {
-                <p><strong class="broken">{ format!("✗ Line {}: {} is broken. ", finding.line, finding.rule.name()) }</strong>{ format!("{} {}", finding.story, finding.harm) }</p>
-            } else if let Some(unread) = foreign.tests[foreign.shown].0.unread() {
+            if let Some(finding) = &foreign.broken {
+                <p><strong class="broken">{ format!("✗ Line {}: {} is broken. ", finding.line, finding.rule) }</strong>{ format!("{} {}", finding.story, finding.harm) }</p>
+            } else if let Some(unread) = &foreign.tests[foreign.shown].unread {
                 <p><strong>{ "Can't tell. " }</strong>{ format!("Line {}: {}. In a terminal, raftarium check --field gives the meaning of a field.", unread.line, unread.reason) }</p>
             } else {
                 <p><strong>{ "✓ Nothing found. " }</strong>{ "The recording shows no broken rule in this test." }</p>

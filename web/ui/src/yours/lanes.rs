@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use raftarium_observe::{Moment, Report};
+use raftarium_observe::Moment;
+use raftarium_readers::logs::Report;
 use web_sys::{Element, KeyboardEvent, PointerEvent, WheelEvent};
 use yew::prelude::*;
 

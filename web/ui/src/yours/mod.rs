@@ -5,7 +5,7 @@ mod details;
 pub(crate) mod finding;
 mod lanes;
 mod picture;
-mod reading;
+pub(crate) mod recording;
 mod replay;
 mod window;
 
@@ -13,14 +13,15 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use std::time::Duration;
 
-use raftarium_observe::{Log, explain};
-use wasm_bindgen_futures::spawn_local;
+use raftarium_readers::logs::Explained;
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::browser::{document, element, fetch, focus, folders};
+use crate::browser::reader::{Task, use_reader};
+use crate::browser::{document, element, fetch, files, focus, folders};
 use crate::common::header::{Place, places};
 use crate::state::{About, Action, Notice, use_dispatch};
+use crate::widgets::progress::progress;
 use crate::yours::answer::{Answer, Answered};
 
 /// The logs of an example, next to the page.
@@ -39,8 +40,7 @@ pub(crate) struct Props {
 #[derive(Clone)]
 enum Phase {
     Start,
-    /// The part that is done, from 0 to 1.
-    Reading(f64),
+    Reading(Vec<File>),
     /// The logs are of an unknown system, with their first lines.
     Unknown(Vec<String>),
     Answer(Answer),
@@ -69,30 +69,19 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
             focus("yours");
         }
     });
-    let show = {
-        let phase = phase.setter();
-        Callback::from(move |logs: Vec<Log>| {
-            phase.set(match explain(logs) {
-                Ok(report) => Phase::Answer(Answer::new(report)),
-                Err(unknown) => Phase::Unknown(unknown.lines),
-            });
-        })
-    };
-    let open = {
-        let (phase, show, dispatch) = (phase.setter(), show.clone(), dispatch.clone());
-        Callback::from(move |files: Vec<File>| {
-            let (phase, show, dispatch) = (phase.clone(), show.clone(), dispatch.clone());
-            phase.set(Phase::Reading(0.0));
-            spawn_local(async move {
-                let told = phase.clone();
-                match reading::read(&files, move |part| told.set(Phase::Reading(part))).await {
-                    Ok(logs) => show.emit(logs),
-                    Err(words) => {
-                        phase.set(Phase::Start);
-                        dispatch.emit(Action::Complain(About::Address, words));
-                    }
-                }
-            });
+
+    let open = phase.setter().to_callback().reform(Phase::Reading);
+    let finished = {
+        let (phase, dispatch) = (phase.setter(), dispatch.clone());
+        Callback::from(move |result| match result {
+            Ok(Explained::Known { report, without_names }) => {
+                phase.set(Phase::Answer(Answer::new(report.into(), without_names.into())));
+            }
+            Ok(Explained::Unknown(lines)) => phase.set(Phase::Unknown(lines)),
+            Err(failure) => {
+                phase.set(Phase::Start);
+                dispatch.emit(Action::Complain(About::Address, failure));
+            }
         })
     };
     {
@@ -118,10 +107,8 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
             </header>
             <main class="yours" id="yours" tabindex="-1">
                 { match &*phase {
-                    Phase::Start => start(&open, &show),
-                    Phase::Reading(part) => html! {
-                        <section><h2>{ "Reading your logs" }</h2><progress max="1" value={part.to_string()} aria-label="Part of the logs" /></section>
-                    },
+                    Phase::Start => start(&open),
+                    Phase::Reading(files) => html! { <ReadingLogs files={files.clone()} {finished} cancel={again} /> },
                     Phase::Unknown(lines) => html! {
                         <>
                             <section role="alert">
@@ -131,7 +118,7 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
                                     <pre class="odd">{ lines.join("\n") }</pre>
                                 }
                             </section>
-                            { start(&open, &show) }
+                            { start(&open) }
                         </>
                     },
                     Phase::Answer(given) => html! { <Answered answer={given.clone()} {onchange} {again} /> },
@@ -141,6 +128,25 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
                 }
             </main>
         </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ReadingProps {
+    files: Vec<File>,
+    finished: Callback<Result<Explained, String>>,
+    cancel: Callback<MouseEvent>,
+}
+
+/// Reads the logs for as long as it is shown.
+#[component]
+fn ReadingLogs(props: &ReadingProps) -> Html {
+    let part = use_reader(Task::logs(&props.files), props.finished.clone());
+    html! {
+        <section>
+            <h2>{ "Reading your logs" }</h2>
+            { progress("Part of the logs", part, props.cancel.clone()) }
+        </section>
     }
 }
 
@@ -155,7 +161,7 @@ fn length(time: Duration) -> String {
 }
 
 /// Asks for logs.
-fn start(open: &Callback<Vec<File>>, show: &Callback<Vec<Log>>) -> Html {
+fn start(open: &Callback<Vec<File>>) -> Html {
     let choose = |field: &'static str| {
         Callback::from(move |_: MouseEvent| {
             if let Some(input) = element(field) {
@@ -173,18 +179,16 @@ fn start(open: &Callback<Vec<File>>, show: &Callback<Vec<Log>>) -> Html {
         })
     };
     let example = {
-        let show = show.clone();
-        Callback::from(move |_: MouseEvent| fetch_example(show.clone()))
+        let open = open.clone();
+        Callback::from(move |_: MouseEvent| fetch_example(Vec::new(), open.clone()))
     };
     let oninput = {
-        let show = show.clone();
+        let open = open.clone();
         Callback::from(move |event: InputEvent| {
             let text = event.target_unchecked_into::<web_sys::HtmlTextAreaElement>().value();
             // One typed letter is no log.
             if text.contains('\n') || text.len() > 80 {
-                let mut log = Log::new("pasted text");
-                log.read(text.as_bytes());
-                show.emit(vec![log]);
+                open.emit(vec![files::of_text("pasted text", &text)]);
             }
         })
     };
@@ -207,18 +211,11 @@ fn start(open: &Callback<Vec<File>>, show: &Callback<Vec<Log>>) -> Html {
     }
 }
 
-/// Fetches the logs of the example one after the other.
-fn fetch_example(show: Callback<Vec<Log>>) {
-    fn next(mut logs: Vec<Log>, show: Callback<Vec<Log>>) {
-        let Some(name) = EXAMPLE.get(logs.len()) else { return show.emit(logs) };
-        let rest = RefCell::new(Some((std::mem::take(&mut logs), show)));
-        fetch::text(&format!("outages/{name}"), move |text| {
-            let Some((mut logs, show)) = rest.borrow_mut().take() else { return };
-            let mut log = Log::new(*name);
-            log.read(text.unwrap_or_default().as_bytes());
-            logs.push(log);
-            next(logs, show);
-        });
-    }
-    next(Vec::new(), show);
+/// Fetches the logs of the example that follow the `fetched` ones, and opens all of them.
+fn fetch_example(fetched: Vec<File>, open: Callback<Vec<File>>) {
+    let Some(name) = EXAMPLE.get(fetched.len()) else { return open.emit(fetched) };
+    fetch::text(&format!("outages/{name}"), move |text| {
+        let file = files::of_text(name, &text.unwrap_or_default());
+        fetch_example([&fetched[..], &[file]].concat(), open.clone());
+    });
 }

@@ -1,6 +1,7 @@
 //! Draws the roles of the servers, the incidents and their causes.
 
-use raftarium_observe::{Code, Doing, Effect, Incident, Lane, Mark, Moment, Outage, Report, Stretch};
+use raftarium_observe::{Code, Doing, Effect, Incident, Lane, Mark, Moment, Outage, Stretch};
+use raftarium_readers::logs::Report;
 use raftarium_sim::core::Term;
 use yew::prelude::*;
 

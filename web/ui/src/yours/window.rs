@@ -1,6 +1,7 @@
 //! The part of the time that the picture shows.
 
-use raftarium_observe::{Incident, Mark, Moment, Report};
+use raftarium_observe::{Incident, Mark, Moment};
+use raftarium_readers::logs::Report;
 
 /// The shortest time that fills the picture, in microseconds.
 const CLOSEST: f64 = 10_000.0;

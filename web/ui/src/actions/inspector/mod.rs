@@ -79,6 +79,6 @@ pub(crate) fn variable(name: &'static str, in_paper: &'static str, value: String
 }
 
 /// A row in a list of facts.
-pub(crate) fn fact(name: &'static str, value: impl Into<Html>) -> Html {
+pub(crate) fn fact(name: &str, value: impl Into<Html>) -> Html {
     html! { <><dt>{ name }</dt><dd>{ value.into() }</dd></> }
 }

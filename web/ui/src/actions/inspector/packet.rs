@@ -34,7 +34,7 @@ pub(crate) fn packet_facts(dispatch: &Dispatch, state: &State, selected: PacketV
             <FigureCard key={packet.id.0} {packet} is_in_flight={now.is_some()} of={(latest().run_version, latest().side)} />
             <dl class="facts">
                 if let Some((line, fields)) = recorded {
-                    { for fields.into_iter().map(|(name, value)| fact(name, value)) }
+                    { for fields.map(|(name, value)| fact(name, value)) }
                     { fact("Line", line.to_string()) }
                 } else if let Some(term) = packet.what.term {
                     { fact("Term", term.to_string()) }

@@ -1,11 +1,10 @@
 //! The canvas of the space-time diagram.
 
 use raftarium_sim::{Address, PacketId};
-use wasm_bindgen::JsCast;
-use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
+use web_sys::HtmlCanvasElement;
 use yew::prelude::*;
 
-use crate::browser::shape::shape;
+use crate::browser::canvas::fit;
 use crate::browser::{theme, window};
 use crate::cluster::paint::Palette;
 use crate::state::State;
@@ -78,21 +77,4 @@ pub(crate) fn Canvas(props: &Props) -> Html {
 fn ink(canvas: &HtmlCanvasElement) -> String {
     let style = window().get_computed_style(canvas).ok().flatten();
     style.and_then(|style| style.get_property_value("color").ok()).unwrap_or_default()
-}
-
-/// Clears `canvas` and returns its context. Lengths are in pixels of the page, and the resolution matches the screen.
-fn fit(canvas: &HtmlCanvasElement, size: Size) -> Option<CanvasRenderingContext2d> {
-    let sharp = shape().sharp;
-    let (width, height) = ((size.width * sharp) as u32, (size.height * sharp) as u32);
-    let context = canvas.get_context("2d").ok()??.dyn_into::<CanvasRenderingContext2d>().ok()?;
-    if (canvas.width(), canvas.height()) == (width, height) {
-        context.clear_rect(0.0, 0.0, size.width, size.height);
-    } else {
-        // A new size also clears the canvas.
-        canvas.set_width(width);
-        canvas.set_height(height);
-        context.scale(sharp, sharp).ok()?;
-        context.set_line_cap("round");
-    }
-    Some(context)
 }

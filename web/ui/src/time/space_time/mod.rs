@@ -13,7 +13,7 @@ use raftarium_sim::{Address, PacketId};
 use yew::prelude::*;
 
 use crate::browser::shape::shape;
-use crate::browser::size::use_settled_size;
+use crate::browser::size::use_size;
 use crate::common::pointing::SPEAKS_FOR_ITSELF;
 use crate::facts::diagram::{Scene, line_words, summary};
 use crate::facts::numbering::Numbering;
@@ -30,9 +30,6 @@ const REACH: f64 = 7.0;
 const ZOOM: f64 = 0.7;
 /// The distance of one step to the side, as a part of the visible stretch.
 const PAN: f64 = 0.15;
-
-/// With up to this many servers, the diagram is quick to draw.
-const QUICK: usize = 9;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -79,7 +76,7 @@ pub(crate) fn SpaceTime(props: &Props) -> Html {
         Room::Usual
     };
     let height = Chart::height(servers, clients, room);
-    let width = use_settled_size(node.clone(), servers > QUICK).map_or(0.0, |size| size.width / unit);
+    let width = use_size(node.clone()).map_or(0.0, |size| size.width / unit);
     let numbering = Numbering::of(&state.view);
     let chart = Chart { size: Size { width, height }, stretch: stretch.at(state.now), numbering, servers, clients };
     let (from, to) = chart.stretch.bounds();

@@ -37,8 +37,7 @@ pub(crate) struct Colours<'a> {
     pub(crate) ink: &'a str,
 }
 
-/// Draws the visible stretch of time. A separate function can load later.
-#[inline(never)]
+/// Draws the visible stretch of time.
 pub(crate) fn paint(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &Picture<'_>) {
     let chart = &picture.chart;
     axis(context, colours, chart);

@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use raftarium_observe::{Code, Diagnosis, Doing, Effect, Incident, Moment, Report, Settings};
+use raftarium_observe::{Code, Diagnosis, Doing, Effect, Incident, Moment, Settings};
+use raftarium_readers::logs::Report;
 
 /// An incident, as far as the logs show it. Servers are places in `names`.
 #[derive(Clone, Debug)]

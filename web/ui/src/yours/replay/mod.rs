@@ -8,7 +8,8 @@ mod tests;
 
 use std::time::Duration;
 
-use raftarium_observe::{Code, Effect, Incident, Report};
+use raftarium_observe::{Code, Effect, Incident};
+use raftarium_readers::logs::Report;
 use raftarium_sim::core::{Event, Instant, Settings};
 use raftarium_sim::{Answer, ClientId, Command, Difference, Driver, Op, Pace, Run, Shared, Timed, TraceEvent};
 

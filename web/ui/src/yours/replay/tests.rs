@@ -167,8 +167,8 @@ fn the_example_plays_its_write_of_three_seconds_on_its_leader() {
         log.read(&std::fs::read(format!("{}/../../static/outages/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap());
         log
     });
-    let report = explain(logs.into()).unwrap();
-    let replay = replay(&report, &report.incidents[crate::yours::answer::gravest(&report)]).unwrap();
+    let report = Report::from(explain(logs.into()).unwrap());
+    let replay = replay(&report, &report.incidents[report.gravest]).unwrap();
     assert_eq!(replay.says, "A write to the disk of S3 takes 3.0 s.");
     assert_eq!(replay.run.run.commands[0].command, Command::TimeOut { server: NodeId(3) });
     assert_notes(&replay, "S3 is node-c");

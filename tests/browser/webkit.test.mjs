@@ -1,0 +1,64 @@
+// The four places and the view for projectors in WebKit, the engine of Safari.
+
+import assert from "node:assert/strict";
+import { after, before, describe, test } from "node:test";
+import { serveDist } from "./harness.mjs";
+import { eventually } from "./person.mjs";
+import { lacksWebKit, startWebKit } from "./webkit.mjs";
+
+// CI must have WebKit.
+describe("in WebKit", { skip: !process.env.CI && lacksWebKit }, () => {
+  let host;
+  let browser;
+  before(async () => {
+    assert.equal(lacksWebKit, false);
+    [host, browser] = await Promise.all([serveDist(), startWebKit()]);
+    await browser.resize(1280, 800);
+  });
+  after(() => Promise.all([browser?.close(), host?.close()]));
+
+  test("Learn: the first attack runs, and leads to the first lesson", async () => {
+    await browser.open(host.url);
+    await eventually("the clock runs", () => browser.evaluate(() => Number(document.querySelector("main")?.dataset.now) > 100_000));
+    await browser.click("I'd rather read");
+    await browser.shows("One server is not enough");
+  });
+
+  test("Lab: the cluster elects a leader, and commits a write", async () => {
+    await browser.open(`${host.url}#seed=42`);
+    const named = (pattern) => [...document.querySelectorAll("[aria-label]")].some((one) => new RegExp(pattern).test(one.ariaLabel));
+    await eventually("there is a leader", () => browser.evaluate(named, "^S\\d, leader"));
+    await browser.click("Send");
+    await eventually("the write is committed", () => browser.evaluate(named, "^S\\d index \\d, x=1, term \\d, committed"));
+    const isPainted = (canvas = document.querySelector(".cluster canvas")) =>
+      canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height).data.some(Boolean);
+    assert.ok(await browser.evaluate(isPainted));
+  });
+
+  test("Build: the tests of the first step run", async () => {
+    await browser.open(`${host.url}build/`);
+    await browser.shows("Call an election");
+    await browser.click("Run the tests");
+    await browser.shows("S1 has never timed out");
+  });
+
+  test("Your cluster: a worker explains the example", async () => {
+    await browser.open(`${host.url}#your-cluster`);
+    await browser.click("Show an example");
+    await browser.shows("4 writes to the disk of node-c were slow.");
+  });
+
+  test("Present: the logs grow with the window, and all of them stay on the screen", async () => {
+    await browser.open(`${host.url}?view=present#scenario=8&beat=3`);
+    await eventually("the logs are there", () => browser.evaluate(() => document.querySelector(".panel.log .cell") !== null));
+    for (const [width, height] of [[1920, 1080], [1440, 900], [1280, 720]]) {
+      await browser.resize(width, height);
+      const look = () => {
+        const logs = document.querySelector(".panel.log");
+        const expected = 1.88 * Math.min(innerWidth / 1920, innerHeight / 1080);
+        return Math.abs(Number(getComputedStyle(logs).zoom) - expected) < 0.01 && document.documentElement.scrollHeight <= innerHeight;
+      };
+      await eventually(`the zoom fits ${width}×${height}`, () => browser.evaluate(look));
+    }
+  });
+});

@@ -1,0 +1,40 @@
+//! Lists the files of the page, and tells their versions apart.
+
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::path::Path;
+use std::{fs, io};
+
+/// Returns the addresses of all files in `folder`, in order. They have forward slashes on all systems.
+pub(crate) fn files(folder: &Path) -> io::Result<Vec<String>> {
+    let mut found = Vec::new();
+    for entry in fs::read_dir(folder)? {
+        let entry = entry?;
+        let name = entry.file_name().to_string_lossy().into_owned();
+        if entry.file_type()?.is_dir() {
+            found.extend(files(&entry.path())?.iter().map(|file| format!("{name}/{file}")));
+        } else {
+            found.push(name);
+        }
+    }
+
+    found.sort();
+    Ok(found)
+}
+
+/// Returns a word that changes with the names and the contents of these files in `folder`.
+pub(crate) fn fingerprint(folder: &Path, files: &[impl AsRef<str>]) -> io::Result<String> {
+    let mut hasher = DefaultHasher::new();
+    for file in files.iter().map(AsRef::as_ref) {
+        (file, fs::read(folder.join(file))?).hash(&mut hasher);
+    }
+    Ok(format!("{:016x}", hasher.finish()))
+}
+
+/// Replaces the first `old` in the file at `path`.
+pub(crate) fn replace_in(path: &Path, old: &str, new: &str) -> io::Result<()> {
+    let text = fs::read_to_string(path)?;
+    if !text.contains(old) {
+        return Err(io::Error::other(format!("{} lacks `{old}`", path.display())));
+    }
+    fs::write(path, text.replacen(old, new, 1))
+}

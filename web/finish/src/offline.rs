@@ -1,0 +1,93 @@
+//! Writes the service worker, and the scripts that register it.
+
+use std::path::Path;
+use std::{fs, io};
+
+use crate::files::{files, fingerprint, replace_in};
+
+/// The service worker, with the placeholders `VERSION` and `FILES`.
+const WORKER: &str = include_str!("../../../static/worker.js");
+/// The service worker that removes a stored release.
+const RETIRE: &str = include_str!("../../../static/retire.js");
+/// The script that registers the worker, with the placeholders `VERSION`, `ROOT` and `STARTED`.
+const REGISTER: &str = include_str!("../../../static/offline.js");
+/// A part of the script that `trunk serve` adds, so that the page reloads after each change.
+const RELOADS: &str = "trunk/ws";
+
+/// A page that a visitor can open first.
+struct Entrance {
+    file: &'static str,
+    /// The folder of the whole page, seen from this file.
+    root: &'static str,
+    /// The event after which more downloads delay nothing.
+    started: &'static str,
+}
+
+const ENTRANCES: [Entrance; 2] = [
+    Entrance { file: "index.html", root: "./", started: "TrunkApplicationStarted" },
+    Entrance { file: "build/index.html", root: "../", started: "load" },
+];
+
+/// Makes the page in `folder` work offline, unless `trunk serve` has built it.
+pub(crate) fn add_service_worker(folder: &Path) -> io::Result<()> {
+    if fs::read_to_string(folder.join("index.html"))?.contains(RELOADS) {
+        return fs::write(folder.join("worker.js"), RETIRE);
+    }
+
+    // Only other programs show the pictures of links.
+    let mut files = files(folder)?;
+    files.retain(|file| !file.ends_with("preview.png"));
+    let version = fingerprint(folder, &files)?;
+
+    for Entrance { file, root, started } in ENTRANCES {
+        let script = fill(&fill(&fill(REGISTER, "VERSION", &version), "ROOT", root), "STARTED", started);
+        replace_in(&folder.join(file), "</head>", &format!("<script>\n{script}</script>\n</head>"))?;
+    }
+
+    // Hosts serve `index.html` at the address of its folder.
+    let addresses: Vec<_> = files.iter().map(|file| format!("./{}", file.trim_end_matches("index.html"))).collect();
+    let worker = fill(WORKER, "VERSION", &version).replacen("[\"FILES\"]", &serde_json::to_string(&addresses)?, 1);
+    fs::write(folder.join("worker.js"), worker)
+}
+
+/// Replaces the string literal `"placeholder"` in a script.
+fn fill(script: &str, placeholder: &str, value: &str) -> String {
+    script.replacen(&format!("\"{placeholder}\""), &format!("\"{value}\""), 1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the page, "Build" and the service worker, after a build whose page has this `body`.
+    fn finished(body: &str) -> [String; 3] {
+        let folder = tempfile::tempdir().expect("a new folder");
+        fs::create_dir(folder.path().join("build")).expect("a new folder");
+        for file in ["index.html", "build/index.html", "build/a.js"] {
+            fs::write(folder.path().join(file), format!("<head></head>{body}")).expect("a new file");
+        }
+
+        add_service_worker(folder.path()).expect("written");
+        ["index.html", "build/index.html", "worker.js"]
+            .map(|file| fs::read_to_string(folder.path().join(file)).unwrap())
+    }
+
+    fn version(script: &str) -> &str {
+        script.split("const VERSION = \"").nth(1).and_then(|rest| rest.split('"').next()).expect("a version")
+    }
+
+    #[test]
+    fn the_worker_lists_all_files_and_has_the_version_of_the_pages() {
+        let [page, build, worker] = finished("one");
+        assert!(worker.contains(r#"const FILES = ["./build/a.js","./build/","./"];"#), "{worker}");
+        assert_eq!([version(&page), version(&build)], [version(&worker); 2]);
+        assert_ne!(version(&finished("two")[2]), version(&worker));
+    }
+
+    #[test]
+    fn a_served_page_stores_nothing_and_removes_a_stored_release() {
+        let [page, build, worker] = finished(RELOADS);
+        assert!(!page.contains("serviceWorker") && !build.contains("serviceWorker"));
+        assert_eq!(worker, RETIRE);
+    }
+}

@@ -1,0 +1,81 @@
+//! Draws paths, arcs and small texts on the cluster's canvas.
+
+use web_sys::{CanvasRenderingContext2d, Path2d};
+
+use crate::widgets::geometry::Point;
+
+/// The colour of parts that aren't drawn.
+pub(crate) const CLEAR: &str = "transparent";
+
+/// The place and the look of a figure.
+#[derive(Clone, Copy)]
+pub(crate) struct Pose {
+    pub(crate) place: Point,
+    pub(crate) scale: f64,
+    /// The rotation in radians, clockwise.
+    pub(crate) turn: f64,
+    pub(crate) opacity: f64,
+}
+
+impl Pose {
+    pub(crate) const fn at(place: Point) -> Self {
+        Self { place, scale: 1.0, turn: 0.0, opacity: 1.0 }
+    }
+}
+
+/// Draws figures. The canvas refuses only invalid numbers, and such a figure is then missing in one frame.
+pub(crate) struct Brush {
+    context: CanvasRenderingContext2d,
+}
+
+impl Brush {
+    pub(crate) fn new(context: CanvasRenderingContext2d) -> Self {
+        context.set_font("700 10px system-ui, sans-serif");
+        context.set_text_align("center");
+        context.set_text_baseline("middle");
+        Self { context }
+    }
+
+    /// Draws a path in the syntax of SVG.
+    pub(crate) fn shape(&self, pose: &Pose, path: &str, fill: &str, edge: &str, width: f64) {
+        let Ok(path) = Path2d::new_with_path_string(path) else { return };
+        self.posed(pose, |context| {
+            context.set_fill_style_str(fill);
+            context.set_stroke_style_str(edge);
+            context.set_line_width(width);
+            context.fill_with_path_2d(&path);
+            context.stroke_with_path(&path);
+        });
+    }
+
+    /// Draws an arc, which begins on the right.
+    pub(crate) fn arc(&self, pose: &Pose, radius: f64, angle: f64, colour: &str, width: f64) {
+        self.posed(pose, |context| {
+            context.set_stroke_style_str(colour);
+            context.set_line_width(width);
+            context.begin_path();
+            let _ = context.arc(0.0, 0.0, radius, 0.0, angle);
+            context.stroke();
+        });
+    }
+
+    /// Draws a small text in the middle, moved down by `y`.
+    pub(crate) fn text(&self, pose: &Pose, text: &str, colour: &str, y: f64) {
+        self.posed(pose, |context| {
+            context.set_fill_style_str(colour);
+            let _ = context.fill_text(text, 0.0, y);
+        });
+    }
+
+    fn posed(&self, pose: &Pose, draw: impl FnOnce(&CanvasRenderingContext2d)) {
+        let context = &self.context;
+        context.save();
+        let _ = context.translate(pose.place.x, pose.place.y);
+        let _ = context.scale(pose.scale, pose.scale);
+        let _ = context.rotate(pose.turn);
+        context.set_global_alpha(pose.opacity);
+
+        draw(context);
+        context.restore();
+    }
+}

@@ -1,0 +1,43 @@
+//! The notice that a worker reads the recording of another Raft.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::browser::reader::{Task, use_reader};
+use crate::state::foreign::Request;
+use crate::state::{About, Action, on, use_dispatch};
+use crate::widgets::progress::progress;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) request: Request,
+}
+
+/// Reads the recording, and opens it. The lab stays usable meanwhile.
+#[component]
+pub(crate) fn ReadingRecording(Props { request }: &Props) -> Html {
+    let dispatch = use_dispatch();
+    let finished = {
+        let (dispatch, file) = (dispatch.clone(), Rc::clone(&request.file));
+        Callback::from(move |result| match result {
+            Ok(checked) => dispatch.emit(Action::OpenForeign {
+                name: file.name(),
+                file: Rc::clone(&file),
+                checked: Box::new(checked),
+            }),
+            Err(failure) => {
+                dispatch.emit(Action::ReadRecording(None));
+                dispatch.emit(Action::Complain(About::Address, failure));
+            }
+        })
+    };
+    let part = use_reader(Task::recording(&request.file, request.test), finished);
+
+    html! {
+        <div class="corner" role="status">
+            { format!("Reading {}", request.file.name()) }
+            { progress("Part of the recording", part, on(&dispatch, Action::ReadRecording(None))) }
+        </div>
+    }
+}
