@@ -100,6 +100,7 @@ fn the_list_on_the_page_matches_the_files() {
 #[test]
 fn the_example_in_the_readme_plays() {
     let page = fs::read_to_string(folder().join("README.md")).expect("the page about the format");
+    let page = page.replace("\r\n", "\n");
     let (_, example) = page.split_once("```json\n").expect("an example");
     let (example, _) = example.split_once("```").expect("its end");
     let played = read("README.md", example).play().unwrap_or_else(|failure| panic!("README.md: {failure}"));

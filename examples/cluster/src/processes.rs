@@ -31,8 +31,8 @@ pub struct Cluster {
     running: BTreeMap<u64, Process>,
     /// The number of entries after which a server takes a snapshot.
     pub snapshot_after: u32,
-    /// The shell command that runs before each process, for example `ulimit -n 60`.
-    pub prepare: &'static str,
+    /// The shell command that runs before each process, for example `ulimit -n 60`. It needs `sh`.
+    pub prepare: Option<&'static str>,
     /// The id of the cluster.
     pub number: u64,
     /// Removes `dir` after the servers have ended.
@@ -51,7 +51,7 @@ impl Cluster {
             detours: BTreeMap::new(),
             running: BTreeMap::new(),
             snapshot_after,
-            prepare: ":",
+            prepare: None,
             number: 0,
             _folder: folder,
         };
@@ -76,8 +76,12 @@ impl Cluster {
     /// Returns a command of the program. Another `--servers` option replaces the one in it.
     #[must_use]
     pub fn command(&self, words: &[&str]) -> Command {
-        let mut command = Command::new("sh");
-        command.args(["-c", &format!("{}; exec \"$0\" \"$@\"", self.prepare)]).arg(&self.program);
+        let mut command = Command::new(&self.program);
+        if let Some(prepare) = self.prepare {
+            command = Command::new("sh");
+            command.args(["-c", &format!("{prepare}; exec \"$0\" \"$@\"")]).arg(&self.program);
+        }
+
         command.args(words).arg("--dir").arg(&self.dir).args(["--servers", &self.list(&[1, 2, 3, 4])]);
         command.args(["--snapshot-after", &self.snapshot_after.to_string()]);
         command.args(["--cluster", &self.number.to_string()]);
@@ -148,9 +152,9 @@ impl Cluster {
     }
 
     /// Starts a server whose files cannot grow beyond 32 KiB. It must exit with an error, and not be killed by a
-    /// signal.
+    /// signal. This needs `sh`.
     pub fn serve_with_full_disk(&mut self, id: u64) {
-        let prepare = std::mem::replace(&mut self.prepare, "trap '' XFSZ; ulimit -f 64");
+        let prepare = self.prepare.replace("trap '' XFSZ; ulimit -f 64");
         let output = output_at_end(self.serve(id));
         self.prepare = prepare;
         assert_eq!(output.status.code(), Some(1), "S{id}, with a full disk: {output:?}");

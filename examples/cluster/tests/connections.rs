@@ -85,10 +85,14 @@ fn addresses(cluster: &Cluster) -> [SocketAddr; 3] {
 
 #[test]
 fn silent_connections_keep_out_neither_clients_nor_peers() {
+    if !raftarium_kit::has_shell("servers with few open files") {
+        return;
+    }
+
     // One file more or less decides which call is the first one to fail.
     for prepare in ["ulimit -n 60", "ulimit -n 61"] {
         let mut cluster = cluster("silent", 1_000);
-        cluster.prepare = prepare;
+        cluster.prepare = Some(prepare);
         cluster.start_all();
         assert_eq!(cluster.say(&["incr", "n"]), "1");
         let silent = |server| (0..100).map(move |_| until("the system accepts a connection", || connect(&server)));

@@ -14,6 +14,10 @@ use crate::{Stop, cluster};
 #[test]
 #[ignore = "slow"]
 fn clients_notice_only_delays_during_chaos() {
+    if !raftarium_kit::has_shell("the chaos run of `cluster`") {
+        return;
+    }
+
     let status = Process::spawn(Command::new(env!("CARGO_BIN_EXE_cluster")).args(["chaos", "20"])).wait();
     assert!(status.success(), "the violations are above");
 }
@@ -114,6 +118,10 @@ fn acknowledged_commands_survive_crashes_and_are_applied_once_8() {
 
 #[test]
 fn a_server_stops_when_its_disk_is_full_and_can_restart_later() {
+    if !raftarium_kit::has_shell("a server with a full disk") {
+        return;
+    }
+
     let mut cluster = cluster("full", 1_000);
     cluster.start_all();
     assert_eq!(cluster.say(&["put", "long", &"v".repeat(40_000)]), "ok");

@@ -60,6 +60,9 @@ fn an_acquire_waits_for_a_release_or_an_expiry_and_a_stop_answers_it() {
     assert_eq!(ask(&format!("PUT /locks/a?token={second}&ttl_ms=300")).0, 200);
     assert!(token(response(waiting)) > second && ask("GET /locks").1.contains("three"));
 
+    if !raftarium_kit::on_unix("the answer of a server that gets SIGTERM") {
+        return;
+    }
     let waiting = wait("four");
     server.signal("TERM");
     assert_eq!(response(waiting).0, 409);

@@ -24,7 +24,6 @@ mod relay;
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 use std::sync::atomic::Ordering;
 use std::thread;
 use std::time::Duration;
@@ -66,6 +65,10 @@ fn cluster(name: &str, backup: Option<&str>) -> Cluster {
 #[test]
 #[ignore = "slow"]
 fn no_lock_is_lost() {
+    if !raftarium_kit::on_unix("the chaos run of `locks`") {
+        return;
+    }
+
     let (seconds, seed) = (setting("RAFTARIUM_SECONDS", 20), setting("RAFTARIUM_SEED", 1));
     let command = "cargo test -p raftarium-locks no_lock -- --ignored";
     println!("to repeat this: RAFTARIUM_SEED={seed} RAFTARIUM_SECONDS={seconds} {command}");
@@ -111,10 +114,7 @@ fn the_check_notices_servers_that_forget_their_last_commands() {
     clients.meet(&cluster);
     clients.work(1, 100);
     let copy = |folder: &Path| folder.with_extension("old");
-    cluster.restart_with(|folder| {
-        let status = Command::new("cp").arg("-r").arg(folder).arg(copy(folder)).status();
-        assert!(status.expect("every system can copy").success());
-    });
+    cluster.restart_with(|folder| raftarium_kit::copy(folder, &copy(folder)));
     clients.work(2, 100);
     assert_eq!(clients.violations(), [""; 0]);
     cluster.restart_with(|folder| {
@@ -152,9 +152,14 @@ fn a_backup_has_all_locks() {
 }
 
 #[test]
-#[cfg(target_os = "linux")]
 fn a_server_under_nohup_ignores_sighup() {
-    use raftarium_kit::{Folder, Process, free_address, output, wait_for};
+    use std::process::Command;
+
+    use raftarium_kit::{Folder, Process, free_address, output, skip, wait_for};
+
+    if !cfg!(target_os = "linux") {
+        return skip("a server under nohup", "only Linux shows ignored signals in /proc");
+    }
 
     let (program, folder) = (env!("CARGO_BIN_EXE_locks"), Folder::new("nohup"));
     let run = |words: &[&str]| output(Command::new(program).args(words).current_dir(&folder));

@@ -3,18 +3,22 @@
 //! A function that cannot do its job panics, and so fails the test. Every wait ends at [`LIMIT`].
 
 mod folder;
+mod parts;
 mod ports;
 mod process;
 mod random;
+mod system;
 mod wait;
 mod work;
 
 use std::io::{self, Write as _};
 
 pub use folder::{Folder, copy};
+pub use parts::Part;
 pub use ports::free_address;
 pub use process::{Process, output};
 pub use random::{Random, seeds};
+pub use system::{has_shell, on_unix};
 pub use wait::{LIMIT, until, until_ok, wait_for};
 pub use work::processor_time;
 

@@ -16,9 +16,12 @@ static OWN: Mutex<(Vec<UdpSocket>, Vec<u16>)> = Mutex::new((Vec::new(), Vec::new
 /// Returns a free TCP address on 127.0.0.1, which belongs to the caller until the program ends.
 ///
 /// No other call returns it, even in another test program. The system does not assign its port to outgoing connections
-/// or to listeners on port 0.
+/// or to listeners on port 0. Servers need many open files, so this function also raises their limit.
 #[must_use]
 pub fn free_address() -> SocketAddr {
+    #[cfg(unix)]
+    crate::system::allow_many_files();
+
     let (reservations, ports) = &mut *OWN.lock().expect("an earlier call found a port");
     loop {
         let Some(port) = ports.pop() else {
@@ -29,8 +32,11 @@ pub fn free_address() -> SocketAddr {
         };
         let address = SocketAddr::from((Ipv4Addr::LOCALHOST, port));
         if TcpListener::bind(address).is_ok() {
-            // A child that another thread is starting holds a copy of that listener for a moment.
-            wait_for("the probe of a port is closed", || TcpStream::connect(address).is_err());
+            // After a fork, the child of another thread holds a copy of that listener for a moment. Windows doesn't
+            // fork, and needs seconds to refuse a connection.
+            if cfg!(unix) {
+                wait_for("the probe of a port is closed", || TcpStream::connect(address).is_err());
+            }
             return address;
         }
     }

@@ -5,6 +5,7 @@ use std::process::{Child, ChildStderr, ChildStdin, ChildStdout, Command, ExitSta
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
+use crate::system::send_signal;
 use crate::wait::{LIMIT, poll, until};
 
 /// Runs a program without input until it ends, and returns its output.
@@ -13,13 +14,15 @@ pub fn output(command: &mut Command) -> Output {
     Process::spawn(command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped())).output()
 }
 
-/// A child process that is killed on drop. On Unix, it also ends if the test program is killed.
+/// A child process that is killed on drop. On Unix with `sh`, it also ends if the test program is killed.
 #[derive(Debug)]
 pub struct Process {
     name: String,
     child: Child,
     /// A shell that kills the child when the shell's input closes, which happens when this program dies.
     watchdog: Option<Child>,
+    /// After its end, the id of the child may belong to another process.
+    has_ended: bool,
 }
 
 impl Process {
@@ -28,14 +31,14 @@ impl Process {
     pub fn spawn(command: &mut Command) -> Self {
         let name = format!("{command:?}");
         let child = command.spawn().unwrap_or_else(|error| panic!("{name} does not start: {error}"));
-        let mut process = Self { name, child, watchdog: None };
+        let mut process = Self { name, child, watchdog: None, has_ended: false };
         if cfg!(unix) {
             let mut shell = Command::new("sh");
             // Ctrl-C reaches the whole process group, and the child may survive it.
             let script = "trap '' INT TERM HUP; read -r line; kill -s KILL \"$0\"";
             shell.args(["-c", script, &process.id().to_string()]);
             shell.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null());
-            process.watchdog = Some(shell.spawn().expect("every Unix has a shell"));
+            process.watchdog = shell.spawn().ok();
         }
         process
     }
@@ -61,20 +64,22 @@ impl Process {
         BufReader::new(self.child.stderr.take().expect("the error output is piped"))
     }
 
-    /// Sends a signal, for example `INT` or `STOP`. The process must not have been waited for.
+    /// Sends the signal `INT`, `TERM`, `HUP`, `STOP` or `CONT`. The process must not have been waited for.
+    ///
+    /// Other systems have no signals, so ask [`on_unix`](crate::on_unix) first.
     #[track_caller]
     pub fn signal(&self, signal: &str) {
-        // The id of a process that was waited for may already belong to another one.
-        assert!(self.watchdog.is_some(), "{} cannot get the signal {signal}", self.name);
-        let status = Command::new("sh").args(["-c", "kill -s \"$0\" \"$1\"", signal, &self.id().to_string()]).status();
-        assert!(status.expect("every Unix has a shell").success(), "{} did not get the signal {signal}", self.name);
+        assert!(!self.has_ended, "{} cannot get the signal {signal}", self.name);
+        if let Err(error) = send_signal(&self.child, signal) {
+            panic!("{} did not get the signal {signal}: {error}", self.name);
+        }
     }
 
     /// Returns the exit status, or `None` if the process still runs.
     pub fn status(&mut self) -> Option<ExitStatus> {
         let status = self.child.try_wait().expect("it is our child");
         if status.is_some() {
-            self.end_watchdog();
+            self.note_end();
         }
         status
     }
@@ -82,7 +87,7 @@ impl Process {
     /// Kills the process without warning (SIGKILL), and waits until it is gone. An ended process keeps its status.
     pub fn kill(&mut self) {
         let _ = self.child.kill();
-        self.end_watchdog();
+        self.note_end();
         let _ = self.child.wait();
     }
 
@@ -118,7 +123,8 @@ impl Process {
         if has_ended { Ok(output) } else { Err(output) }
     }
 
-    fn end_watchdog(&mut self) {
+    fn note_end(&mut self) {
+        self.has_ended = true;
         if let Some(mut watchdog) = self.watchdog.take() {
             let _ = watchdog.kill();
             let _ = watchdog.wait();

@@ -1,5 +1,4 @@
 //! The promises of the kit. Some tests start this program again, as a second test program.
-#![cfg(unix)]
 
 use std::collections::BTreeSet;
 use std::io::{self, BufRead as _, Read};
@@ -8,7 +7,7 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 use std::{env, thread};
 
-use raftarium_kit::{Folder, Process, Random, free_address, output, skip};
+use raftarium_kit::{Folder, Part, Process, Random, free_address, has_shell, output, skip};
 
 const SECOND: &str = "RAFTARIUM_TEST_SECOND";
 
@@ -34,6 +33,10 @@ fn wait_until_closed(mut pipe: impl Read + Send + 'static) {
 
 #[test]
 fn a_child_ends_when_it_is_dropped() {
+    if !has_shell("the end of a dropped child") {
+        return;
+    }
+
     let mut child = Process::spawn(sleeper().stderr(Stdio::piped()));
     let pipe = child.stderr();
     assert_eq!(child.status(), None);
@@ -43,6 +46,10 @@ fn a_child_ends_when_it_is_dropped() {
 
 #[test]
 fn a_child_ends_when_its_test_program_is_killed() {
+    if !has_shell("the end of a child with its test program") {
+        return;
+    }
+
     let Some(mut command) = second_program("a_child_ends_when_its_test_program_is_killed") else {
         let mut child = Process::spawn(&mut sleeper());
         skip("the rest", "the child has started");
@@ -58,6 +65,10 @@ fn a_child_ends_when_its_test_program_is_killed() {
 
 #[test]
 fn long_output_is_read_whole_and_a_hanging_child_is_killed() {
+    if !has_shell("the output of a child") {
+        return;
+    }
+
     let long =
         output(Command::new("sh").args(["-c", "head -c 300000 /dev/zero; head -c 200000 /dev/zero >&2; exit 3"]));
     assert_eq!((long.status.code(), long.stdout.len(), long.stderr.len()), (Some(3), 300_000, 200_000));
@@ -92,6 +103,14 @@ fn only_a_failing_test_keeps_its_folder() {
     });
     assert!(failure.is_err());
     assert_eq!(parent.read_dir().expect("a folder").count(), 1);
+}
+
+#[test]
+fn the_two_parts_of_a_test_have_each_case_once() {
+    let parts = [Part::Quick, Part::Rest];
+    assert_eq!(parts.map(|part| part.range(5..20, 3)), [5..8, 8..20]);
+    assert_eq!(parts.map(|part| part.range(5..7, 3)), [5..7, 7..7]);
+    assert_eq!(parts.map(|part| Vec::from_iter(part.sample(0..7, 3))), [vec![0, 3, 6], vec![1, 2, 4, 5]]);
 }
 
 /// Tests rely on the numbers of particular seeds.

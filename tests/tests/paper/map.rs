@@ -41,6 +41,8 @@ fn tests_in(file: &Path) -> BTreeSet<String> {
             let signature = lines.find(|line| !line.starts_with("#[")).expect("a test has a name");
             let name = signature.strip_prefix("fn ").and_then(|rest| rest.split('(').next());
             found.insert(name.expect("a function").to_owned());
+        } else if let Some(name) = line.strip_prefix("test_in_two_parts!(") {
+            found.insert(name.trim_end_matches(");").to_owned());
         }
     }
     found

@@ -1,0 +1,77 @@
+//! Long tests in two parts. `cargo test` runs the quick part, and the slow tests run the rest, so no case runs twice.
+
+use std::env;
+use std::ops::Range;
+
+use crate::seeds;
+
+/// One of the two parts of a long test.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Part {
+    /// The cases of `cargo test`.
+    Quick,
+    /// All other cases.
+    Rest,
+}
+
+impl Part {
+    /// Returns this part of a range. The quick part has the first `quick` numbers.
+    #[must_use]
+    pub fn range(self, all: Range<u64>, quick: u64) -> Range<u64> {
+        let middle = all.end.min(all.start + quick);
+        match self {
+            Self::Quick => all.start..middle,
+            Self::Rest => middle..all.end,
+        }
+    }
+
+    /// Like [`range`](Self::range), unless the environment variable names seeds, such as `0..1000`. The quick part then
+    /// runs all of these, so a command that replays a seed needs no `--ignored`.
+    #[must_use]
+    pub fn seeds(self, variable: &str, default: Range<u64>, quick: u64) -> Range<u64> {
+        if env::var_os(variable).is_none() {
+            return self.range(default, quick);
+        }
+        self.all_or_none(seeds(variable, default))
+    }
+
+    /// Like [`seeds`](Self::seeds) for `0..default`, with a variable that names the number of cases.
+    #[must_use]
+    pub fn count(self, variable: &str, default: u64, quick: u64) -> Range<u64> {
+        let Ok(text) = env::var(variable) else { return self.range(0..default, quick) };
+        let count = text.parse().unwrap_or_else(|_| panic!("{variable} is `{text}`, but must be a number"));
+        self.all_or_none(0..count)
+    }
+
+    /// Returns this part of some items. The quick part has the first item, and then one in every `step` items.
+    pub fn sample<I: IntoIterator>(self, items: I, step: usize) -> impl Iterator<Item = I::Item> {
+        let is_own = move |place: usize| place.is_multiple_of(step) == (self == Self::Quick);
+        items.into_iter().enumerate().filter_map(move |(place, item)| is_own(place).then_some(item))
+    }
+
+    const fn all_or_none(self, all: Range<u64>) -> Range<u64> {
+        match self {
+            Self::Quick => all,
+            Self::Rest => all.end..all.end,
+        }
+    }
+}
+
+/// Turns a function that takes a [`Part`] into two tests: `NAME::quick`, and the slow test `NAME::rest`.
+#[macro_export]
+macro_rules! test_in_two_parts {
+    ($name:ident) => {
+        mod $name {
+            #[test]
+            fn quick() {
+                super::$name($crate::Part::Quick);
+            }
+
+            #[test]
+            #[ignore = "slow"]
+            fn rest() {
+                super::$name($crate::Part::Rest);
+            }
+        }
+    };
+}
