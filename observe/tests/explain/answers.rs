@@ -3,7 +3,7 @@
 use std::env;
 use std::path::Path;
 
-use raftarium_kit::{Random, skip};
+use raftarium_kit::{Part, Random, skip, test_in_two_parts};
 use raftarium_observe::{Certainty, Code, Effect, Log, Moment, Report, explain};
 use serde_json::Value;
 
@@ -75,8 +75,7 @@ fn outages_in_another_folder_get_the_right_answer() {
     }
 }
 
-#[test]
-fn recorded_outages_get_their_cause() {
+fn recorded_outages_get_their_cause(part: Part) {
     let wrong = |case: &Case| {
         let report = case.report();
         let named = || report.incidents.iter().flat_map(|incident| &incident.causes).map(|cause| cause.code);
@@ -90,9 +89,10 @@ fn recorded_outages_get_their_cause() {
         let is_right = case.is_labelled(report.cause.code) || is_named || is_open && is_honest;
         (!is_right).then(|| format!("{}: {:?}. {}", case.name, report.cause.code, report.cause.text))
     };
-    let failures: Vec<String> = cases::recorded().iter().filter_map(wrong).collect();
+    let failures: Vec<String> = cases::sweep(part).filter_map(wrong).collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
+test_in_two_parts!(recorded_outages_get_their_cause);
 
 #[test]
 fn the_length_of_an_outage_is_near_the_time_without_writes() {
@@ -273,9 +273,8 @@ fn a_hidden_report_names_no_server_file_or_address() {
     }
 }
 
-#[test]
-fn no_recording_keeps_a_name_or_an_address_when_they_are_hidden() {
-    for case in cases::recorded() {
+fn no_recording_keeps_a_name_or_an_address_when_they_are_hidden(part: Part) {
+    for case in cases::sweep(part) {
         let hidden = case.report().clone().without_names();
         let all = hidden.text() + &serde_json::to_string(&hidden).expect("JSON");
         let words: Vec<&str> = all.split(|c: char| !c.is_alphanumeric() && c != '-').collect();
@@ -285,6 +284,7 @@ fn no_recording_keeps_a_name_or_an_address_when_they_are_hidden() {
         }
     }
 }
+test_in_two_parts!(no_recording_keeps_a_name_or_an_address_when_they_are_hidden);
 
 #[test]
 fn the_order_and_the_number_of_files_do_not_matter() {
@@ -386,7 +386,8 @@ fn a_stop_soon_after_the_first_start_is_shown_with_its_own_lines() {
 #[test]
 fn quiet_logs_of_etcd_say_what_they_would_not_show() {
     let is_quiet = |case: &&Case| case.report().cause.code == Code::NoFault && case.report().incidents.is_empty();
-    let text = cases::recorded().iter().find(is_quiet).expect("a healthy etcd").report().cause.text.clone();
+    let mut of_etcd = cases::recorded().iter().filter(|case| case.name.starts_with("etcd"));
+    let text = of_etcd.find(is_quiet).expect("a healthy etcd").report().cause.text.clone();
     assert!(text.contains("couldn't connect"), "{text}");
 }
 

@@ -7,10 +7,13 @@ use std::io::{Cursor, Read};
 use std::path::Path;
 use std::sync::{LazyLock, OnceLock};
 
+use raftarium_kit::Part;
 use raftarium_observe::{BadFile, Code, Files, Log, Report, explain};
 use serde_json::Value;
 
-const OUTAGES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/outages");
+use crate::archives::ARCHIVES;
+
+pub(crate) const OUTAGES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/outages");
 
 /// The name and the bytes of a file.
 pub(crate) type File = (String, Vec<u8>);
@@ -71,12 +74,22 @@ fn unpack(archive: impl Read) -> Vec<Case> {
 /// Returns the recordings of `cargo xtask outages`: the packed ones, and those in `RAFTARIUM_NEW_OUTAGES`.
 pub(crate) fn recorded() -> &'static [Case] {
     static CASES: LazyLock<Vec<Case>> = LazyLock::new(|| {
-        let packed = fs::read(Path::new(OUTAGES).join("recorded.tar.xz")).expect("the archive");
-        let mut cases = unpack(lzma_rust2::XzReader::new(packed.as_slice(), false));
+        let mut cases = Vec::new();
+        for archive in ARCHIVES {
+            let packed = fs::read(Path::new(OUTAGES).join(archive.name)).expect(archive.name);
+            cases.extend(unpack(lzma_rust2::XzReader::new(packed.as_slice(), false)));
+        }
         cases.extend(env::var_os("RAFTARIUM_NEW_OUTAGES").into_iter().flat_map(in_folder));
         cases
     });
     &CASES
+}
+
+/// Returns the recordings for one part of a test that checks them all.
+pub(crate) fn sweep(part: Part) -> impl Iterator<Item = &'static Case> {
+    /// The names begin with the system, so the quick part has several recordings of each.
+    const STEP: usize = 16;
+    part.sample(recorded(), STEP)
 }
 
 /// Returns a recording of swapped names. It has only the logs.

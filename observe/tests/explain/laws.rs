@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::env;
 
-use raftarium_kit::Random;
+use raftarium_kit::{Part, Random, test_in_two_parts};
 use raftarium_observe::{Certainty, Code, Effect, Incident, Moment, Report, explain};
 
 use crate::cases::{self, Case, File, logs, seconds};
@@ -34,7 +34,7 @@ fn clock(line: &[u8]) -> Option<u64> {
 }
 
 /// Returns some of the logs, or a shorter time of all of them, with words for this choice.
-fn part(case: &Case, random: &mut Random) -> (String, Vec<File>) {
+fn less_of(case: &Case, random: &mut Random) -> (String, Vec<File>) {
     if case.files.len() > 1 && random.index(2) == 0 {
         let mut files = case.files.clone();
         for _ in 0..=random.index(files.len() - 1) {
@@ -69,25 +69,24 @@ pub(crate) fn wrongly_proved(case: &Case, report: &Report) -> Option<Code> {
     proved.find(|code| !is_true(code)).or((is_all_clear && case.shows_outage(report)).then_some(Code::NoFault))
 }
 
-#[test]
-fn the_headline_denies_no_outage() {
-    for case in cases::recorded() {
+fn the_headline_denies_no_outage(part: Part) {
+    for case in cases::sweep(part) {
         let has_outage = case.report().incidents.iter().any(|incident| incident.effect != Effect::SomeServers);
         assert_eq!(case.report().headline.contains("no time without a leader"), !has_outage, "{}", case.name);
     }
 }
+test_in_two_parts!(the_headline_denies_no_outage);
 
-#[test]
-fn nothing_wrong_is_called_proved() {
+fn nothing_wrong_is_called_proved(part: Part) {
     let wrong = |case: &Case| Some(format!("{}: {:?}", case.name, wrongly_proved(case, case.report())?));
-    let failures: Vec<String> = cases::recorded().iter().filter_map(wrong).collect();
+    let failures: Vec<String> = cases::sweep(part).filter_map(wrong).collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
+test_in_two_parts!(nothing_wrong_is_called_proved);
 
-#[test]
-fn no_long_outage_is_invented() {
+fn no_long_outage_is_invented(part: Part) {
     let mut failures = Vec::new();
-    for case in cases::recorded() {
+    for case in cases::sweep(part) {
         let end = seconds(case.expected["end"].as_str().expect("a time"));
         let time = |at: Option<Moment>| at.map_or(end, |at| seconds(&at.to_string()));
         let stops_writes = |incident: &&Incident| matches!(incident.effect, Effect::NoLeader | Effect::NoWrites);
@@ -102,10 +101,10 @@ fn no_long_outage_is_invented() {
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
+test_in_two_parts!(no_long_outage_is_invented);
 
-#[test]
-fn no_sentence_miscounts_servers_or_starts() {
-    for case in cases::recorded().iter().filter(|case| !case.kind().ends_with("-removed")) {
+fn no_sentence_miscounts_servers_or_starts(part: Part) {
+    for case in cases::sweep(part).filter(|case| !case.kind().ends_with("-removed")) {
         let size = &case.expected["servers"];
         for cause in case.report().incidents.iter().flat_map(|incident| &incident.causes) {
             let says = |words: &str| cause.text.contains(words);
@@ -116,14 +115,15 @@ fn no_sentence_miscounts_servers_or_starts() {
         }
     }
 }
+test_in_two_parts!(no_sentence_miscounts_servers_or_starts);
 
-#[test]
-fn each_log_keeps_its_own_server() {
-    for case in cases::recorded() {
+fn each_log_keeps_its_own_server(part: Part) {
+    for case in cases::sweep(part) {
         let servers = case.report().servers.iter().filter(|server| server.has_log);
         assert_eq!(servers.count(), case.files.len(), "{}", case.name);
     }
 }
+test_in_two_parts!(each_log_keeps_its_own_server);
 
 fn check_parts(seeds: std::ops::Range<u64>) {
     check(cases::recorded().iter().flat_map(|case| seeds.clone().map(move |seed| (case, seed))));
@@ -134,7 +134,7 @@ fn check(parts: impl Iterator<Item = (&'static Case, u64)>) {
     for (case, seed) in parts {
         let whole = case.report();
         let (words, files) =
-            part(case, &mut Random::new(case.expected["seed"].as_u64().expect("a seed") * 1000 + seed));
+            less_of(case, &mut Random::new(case.expected["seed"].as_u64().expect("a seed") * 1000 + seed));
         let Ok(less) = explain(logs(&files).expect("readable files")) else { continue };
         let (code, certainty) = (less.cause.code, less.cause.certainty);
         let mut causes = whole.incidents.iter().flat_map(|incident| &incident.causes).map(|cause| cause.code);
@@ -154,10 +154,10 @@ fn check(parts: impl Iterator<Item = (&'static Case, u64)>) {
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
-#[test]
-fn less_input_gives_the_same_cause_or_less_certainty() {
-    check_parts(0..1);
+fn less_input_gives_the_same_cause_or_less_certainty(part: Part) {
+    check(cases::sweep(part).map(|case| (case, 0)));
 }
+test_in_two_parts!(less_input_gives_the_same_cause_or_less_certainty);
 
 #[test]
 fn parts_that_resemble_another_fault_are_less_certain() {
@@ -201,7 +201,7 @@ fn the_order_of_the_files_changes_no_cause_and_no_gap() {
 fn no_part_of_the_swapped_names_shows_another_fault() {
     let case = cases::names_swapped();
     for seed in 0..30 {
-        let (words, files) = part(&case, &mut Random::new(seed));
+        let (words, files) = less_of(&case, &mut Random::new(seed));
         let Ok(less) = explain(logs(&files).expect("readable files")) else { continue };
         let mut causes = less.incidents.iter().flat_map(|incident| &incident.causes);
         // A server was restarted on purpose.
@@ -211,12 +211,12 @@ fn no_part_of_the_swapped_names_shows_another_fault() {
     }
 }
 
-#[test]
-fn no_cause_quotes_a_line_twice() {
-    for case in cases::recorded() {
+fn no_cause_quotes_a_line_twice(part: Part) {
+    for case in cases::sweep(part) {
         for cause in case.report().incidents.iter().flat_map(|incident| &incident.causes) {
             let places = BTreeSet::from_iter(cause.lines.iter().map(|quote| (&quote.file, quote.line)));
             assert_eq!(places.len(), cause.lines.len(), "{}: {}", case.name, cause.text);
         }
     }
 }
+test_in_two_parts!(no_cause_quotes_a_line_twice);

@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 use std::slice;
 
+use raftarium_kit::{Part, test_in_two_parts};
 use raftarium_observe::{Code, Report, Step};
 
-use crate::cases::{Case, recorded, report, with_seed};
+use crate::cases::{Case, recorded, report, sweep, with_seed};
 
 fn of_kind(kind: &str) -> impl Iterator<Item = &'static Case> {
     let cases: Vec<_> = recorded().iter().filter(|case| case.kind() == kind).collect();
@@ -122,13 +123,13 @@ fn a_fault_that_is_still_open_comes_first_in_the_remedy() {
     }
 }
 
-#[test]
-fn no_healed_fault_is_called_open() {
-    for case in recorded().iter().filter(|case| case.report().remedy.starts_with("Another fault")) {
+fn no_healed_fault_is_called_open(part: Part) {
+    for case in sweep(part).filter(|case| case.report().remedy.starts_with("Another fault")) {
         let faults = case.expected["faults"].as_array().expect("a list");
         assert!(faults.iter().any(|fault| fault["to"].is_null()), "{}: {}", case.name, case.report().remedy);
     }
 }
+test_in_two_parts!(no_healed_fault_is_called_open);
 
 #[test]
 fn a_forced_server_is_stopped_only_after_the_question_whether_it_should_stay() {
@@ -205,9 +206,8 @@ fn an_original_that_panics_because_of_its_copy_keeps_its_data() {
     );
 }
 
-#[test]
-fn etcd_is_never_told_to_listen_at_a_name_or_to_advertise_a_loopback_address() {
-    for case in recorded() {
+fn etcd_is_never_told_to_listen_at_a_name_or_to_advertise_a_loopback_address(part: Part) {
+    for case in sweep(part) {
         for word in text(case.report()).split_whitespace() {
             let host = |flag: &str| Some(word.strip_prefix(flag)?.split_once("//")?.1.rsplit_once(':')?.0);
             let is_name = host("--listen-peer-urls=").is_some_and(|host| host.contains(char::is_lowercase));
@@ -217,6 +217,7 @@ fn etcd_is_never_told_to_listen_at_a_name_or_to_advertise_a_loopback_address() {
     }
     assert!(with_seed(26034).report().remedy.contains("--listen-peer-urls=http://0.0.0.0:2380"));
 }
+test_in_two_parts!(etcd_is_never_told_to_listen_at_a_name_or_to_advertise_a_loopback_address);
 
 #[test]
 fn a_loopback_address_that_was_corrected_is_no_cause() {

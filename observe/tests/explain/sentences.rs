@@ -1,8 +1,9 @@
 //! Beyond its code, an answer tells the right story.
 
+use raftarium_kit::{Part, test_in_two_parts};
 use raftarium_observe::{Certainty, Code, Effect, Level};
 
-use crate::cases::{Case, File, recorded, report, with_seed};
+use crate::cases::{Case, File, recorded, report, sweep, with_seed};
 
 #[test]
 fn the_first_sentences_leave_out_no_part_of_the_fault() {
@@ -39,14 +40,14 @@ fn the_first_sentences_leave_out_no_part_of_the_fault() {
     }
 }
 
-#[test]
-fn only_victims_are_said_to_have_stood_still() {
-    for case in recorded().iter().filter(|case| case.report().cause.text.contains("stood still, too")) {
+fn only_victims_are_said_to_have_stood_still(part: Part) {
+    for case in sweep(part).filter(|case| case.report().cause.text.contains("stood still, too")) {
         let faults = case.expected["faults"].as_array().expect("a list").iter();
         let victims = faults.flat_map(|fault| fault["victims"].as_array().expect("a list"));
         assert!(victims.count() > 1, "{}: {}", case.name, case.report().cause.text);
     }
 }
+test_in_two_parts!(only_victims_are_said_to_have_stood_still);
 
 #[test]
 fn one_absence_is_one_incident() {

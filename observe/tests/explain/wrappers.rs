@@ -9,7 +9,7 @@ use std::fs;
 use std::path::Path;
 
 use forms::{FORMS, Form, Keeps};
-use raftarium_kit::Random;
+use raftarium_kit::{Part, Random, test_in_two_parts};
 use raftarium_observe::{Certainty, Code, Files, Log, Report, explain};
 
 use crate::cases::{self, File, logs, report};
@@ -90,8 +90,7 @@ fn no_form_changes_the_answer() {
     assert!(mistakes.is_empty(), "{}", mistakes.join("\n"));
 }
 
-#[test]
-fn rare_meetings_of_a_recording_and_a_form_keep_the_answer() {
+fn rare_meetings_of_a_recording_and_a_form_keep_the_answer(part: Part) {
     const PODS: &str = "rotated logs of pods";
     let pairs = [
         // A bar begins the further lines of a message, and also ends the name in Docker Compose.
@@ -175,9 +174,10 @@ fn rare_meetings_of_a_recording_and_a_form_keep_the_answer() {
         let (case, form) = (cases::with_seed(recording), FORMS.iter().find(|form| form.name == name).expect(name));
         mistake(&(case.name.clone(), case.files.clone()), &Answer::of(report(&case.files)), form, seed)
     };
-    let mistakes: Vec<String> = pairs.into_iter().filter_map(check).collect();
+    let mistakes: Vec<String> = part.sample(pairs, 8).filter_map(check).collect();
     assert!(mistakes.is_empty(), "{}", mistakes.join("\n"));
 }
+test_in_two_parts!(rare_meetings_of_a_recording_and_a_form_keep_the_answer);
 
 #[test]
 fn a_merged_file_keeps_its_doubts_under_a_numbered_name() {
@@ -235,11 +235,10 @@ fn the_size_of_the_pieces_does_not_matter() {
     }
 }
 
-#[test]
-fn damaged_forms_are_read_without_a_panic() {
+fn damaged_forms_are_read_without_a_panic(part: Part) {
     let signs = ["\"", "{", "}", "[", "]", "\n", "\\", ",", ":", " ", "\t", "é", "\u{1b}", "99999999999999999999"];
     let samples = samples(&mut Random::new(3));
-    for seed in 0..std::env::var("RAFTARIUM_DAMAGED_LOGS").map_or(1000, |count| count.parse().expect("a number")) {
+    for seed in part.count("RAFTARIUM_DAMAGED_LOGS", 1_000, 100) {
         let mut random = Random::new(seed);
         let (name, mut bytes) = random.choose(&samples);
         for _ in 0..=random.index(12) {
@@ -254,3 +253,4 @@ fn damaged_forms_are_read_without_a_panic() {
         }
     }
 }
+test_in_two_parts!(damaged_forms_are_read_without_a_panic);

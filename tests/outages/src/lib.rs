@@ -62,9 +62,9 @@ struct Options {
     /// List the kinds of faults
     #[arg(long)]
     list: bool,
-    /// Record nothing, and pack a selection of the recordings for the tests
-    #[arg(long, value_name = "FILE", num_args = 0..=1, default_missing_value = "observe/tests/outages/recorded.tar.xz")]
-    pack: Option<PathBuf>,
+    /// Record nothing, and pack a selection of the recordings into a new archive [default: one beside those of the tests]
+    #[arg(long, value_name = "FILE")]
+    pack: Option<Option<PathBuf>>,
     /// Record one case with these programs. The batch sets this option inside the new namespaces
     #[arg(long, hide = true)]
     inside: Option<String>,
@@ -82,7 +82,7 @@ pub fn run() -> anyhow::Result<()> {
         return Ok(());
     }
     match (&options.pack, &options.inside) {
-        (Some(archive), _) => pack::write(&options.out, archive),
+        (Some(archive), _) => pack::write(&options.out, &archive.clone().unwrap_or_else(pack::next_archive)),
         (None, Some(programs)) => batch::run_inside(&options, programs),
         (None, None) => batch::run(&options),
     }

@@ -1,4 +1,6 @@
 //! Packs a selection of recordings into one archive. The same recordings give the same bytes.
+//!
+//! An archive never changes, because the history of the repository would keep each version of it whole.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -8,7 +10,10 @@ use anyhow::{Context, Result, ensure};
 use lzma_rust2::{XzOptions, XzWriter};
 use serde_json::Value;
 
-const MAX_BYTES: usize = 3_000_000;
+/// The folder in which the tests of `explain` read the archives.
+const ARCHIVES: &str = "observe/tests/outages";
+/// Every clone downloads every archive. This size holds about 60 recordings.
+const MAX_BYTES: usize = 300_000;
 
 struct Recording {
     folder: PathBuf,
@@ -16,7 +21,15 @@ struct Recording {
     bytes: usize,
 }
 
+/// Returns the first free name for an archive of the tests: `recorded-2.tar.xz`, `recorded-3.tar.xz`, and so on.
+pub(crate) fn next_archive() -> PathBuf {
+    let mut names = (2..u32::MAX).map(|number| Path::new(ARCHIVES).join(format!("recorded-{number}.tar.xz")));
+    names.find(|name| !name.exists()).expect("a number is free")
+}
+
 pub(crate) fn write(recordings: &Path, archive: &Path) -> Result<()> {
+    ensure!(!archive.exists(), "{} exists, and an archive never changes. Choose a new name", archive.display());
+
     let (mut folders, total) = select(recordings, usize::MAX)?;
     let mut bytes = compress(&folders)?;
     // Recordings are smaller together than the sum that `select` counts.
@@ -24,7 +37,11 @@ pub(crate) fn write(recordings: &Path, archive: &Path) -> Result<()> {
         folders = select(recordings, MAX_BYTES)?.0;
         bytes = compress(&folders)?;
     }
-    ensure!(bytes.len() <= MAX_BYTES, "the archive would have {} bytes, more than {MAX_BYTES}", bytes.len());
+    ensure!(
+        bytes.len() <= MAX_BYTES,
+        "the archive would have {} bytes, more than {MAX_BYTES}. Pack fewer kinds",
+        bytes.len()
+    );
     fs::write(archive, &bytes).with_context(|| format!("writing {}", archive.display()))?;
     println!("packed {} of {total} recordings into {} ({} bytes)", folders.len(), archive.display(), bytes.len());
     Ok(())
@@ -108,6 +125,16 @@ mod tests {
         let root = recordings();
         assert_eq!(select(root.path(), 0).unwrap(), (vec![root.path().join("short"), root.path().join("v")], 3));
         assert_eq!(select(root.path(), MAX_BYTES).unwrap().0.len(), 3);
+    }
+
+    #[test]
+    fn an_archive_is_never_replaced() {
+        let root = recordings();
+        let archive = root.path().join("old.tar.xz");
+        fs::write(&archive, "old").unwrap();
+
+        assert!(write(root.path(), &archive).unwrap_err().to_string().contains("never changes"));
+        assert_eq!(fs::read(&archive).unwrap(), b"old");
     }
 
     #[test]

@@ -1,0 +1,51 @@
+//! The archives of recordings. None of them ever changes, because the history would keep each version of it whole.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+
+use crate::cases::{OUTAGES, recorded};
+
+/// A file in `tests/outages`, with its size and its CRC-32.
+#[derive(Debug, PartialEq)]
+pub(crate) struct Archive<'a> {
+    pub(crate) name: &'a str,
+    bytes: usize,
+    checksum: u32,
+}
+
+/// All archives, the oldest first. Add rows, but change none.
+pub(crate) const ARCHIVES: &[Archive] =
+    &[Archive { name: "recorded.tar.xz", bytes: 2_441_044, checksum: 1_929_699_018 }];
+
+fn on_disk(name: &str) -> Archive<'_> {
+    let packed = fs::read(Path::new(OUTAGES).join(name)).expect(name);
+    let mut checksum = flate2::Crc::new();
+    checksum.update(&packed);
+    Archive { name, bytes: packed.len(), checksum: checksum.sum() }
+}
+
+#[test]
+fn no_archive_changes() {
+    let remedy = "Restore this archive from git. Put new recordings into a new one with `cargo xtask outages --pack`";
+    for archive in ARCHIVES {
+        assert_eq!(&on_disk(archive.name), archive, "{remedy}");
+    }
+}
+
+#[test]
+fn the_tests_read_every_archive() {
+    for file in fs::read_dir(OUTAGES).expect("a folder") {
+        let name = file.expect("readable").file_name().display().to_string();
+        let is_listed = ARCHIVES.iter().any(|archive| archive.name == name);
+        assert!(is_listed || !name.ends_with(".tar.xz"), "Add this row to `ARCHIVES`: {:?}", on_disk(&name));
+    }
+}
+
+#[test]
+fn no_recording_is_packed_twice() {
+    let mut names = BTreeSet::new();
+    for case in recorded() {
+        assert!(names.insert(&case.name), "{} is in an older archive already", case.name);
+    }
+}
