@@ -84,6 +84,10 @@ mod tests {
 
     #[test]
     fn a_shell_sees_the_same_text() {
+        if !raftarium_kit::has_shell("quoted text in a shell") {
+            return;
+        }
+
         for text in ["infra1", "", "it's", "$(echo x)", "`id`; ls", "a\\b \"c\" !x *", "http://10.0.0.1:2380", "-n"] {
             let command = format!("printf '%s' {}", quote(text));
             let output = std::process::Command::new("sh").args(["-c", &command]).output().expect("a shell");

@@ -3,7 +3,7 @@
 use std::fs;
 use std::process::Command;
 
-use raftarium_kit::Folder;
+use raftarium_kit::{Folder, has_shell};
 use serde_json::{Value, json};
 
 use crate::program::{Ended, here, raftarium_with};
@@ -212,9 +212,11 @@ fn plans_are_commands_that_a_shell_accepts() {
         let script = run(&options, input.as_bytes()).stdout;
         assert!(script.lines().any(|line| line.trim() == command), "{options}: {script}");
         assert!(!script.contains('\u{1b}') && !script.lines().any(|line| line.starts_with("rm ")), "{script}");
-        // The shell reads the script without running it.
-        let check = Command::new("sh").args(["-n", "-c", &script]).output().expect("a shell");
-        assert!(check.status.success(), "{}{script}", String::from_utf8_lossy(&check.stderr));
+        if has_shell("the syntax of plans") {
+            // The shell reads the script without running it.
+            let check = Command::new("sh").args(["-n", "-c", &script]).output().expect("a shell");
+            assert!(check.status.success(), "{}{script}", String::from_utf8_lossy(&check.stderr));
+        }
     }
     // etcd allows one learner at a time.
     let steps = report("--replace infra1=a,infra2=b", ETCD)["steps"].clone();
@@ -230,13 +232,17 @@ fn with_functions(plan: &str, program: &str, outputs: &[(&str, &str)], commands:
     let stub = format!("#!/bin/sh\ncase \"$*\" in\n{cases}*) echo \"$*\" ;;\nesac\n");
     fs::write(folder.join(program), stub).expect("our folder");
     let functions = plan.split("\n# 1. ").next().expect("a start");
-    let script = format!("chmod +x {program}; PATH=$PWD:$PATH\n{functions}\n{commands}");
+    let script = format!("chmod +x {program}; PATH=\"$PWD:$PATH\"\n{functions}\n{commands}");
     let output = Command::new("sh").current_dir(&folder).args(["-c", &script]).output().expect("a shell");
     String::from_utf8(output.stdout).expect("text")
 }
 
 #[test]
 fn the_functions_of_a_plan_read_the_tables_of_each_system() {
+    if !has_shell("the shell functions of plans") {
+        return;
+    }
+
     // etcd 3.6 has more columns than 3.4.
     let old = "http://10.0.0.1:2379, a1, 3.4.23, 20 kB, true, false, 2, 900, 900, \n\
                http://10.0.0.2:2379, b2, 3.4.23, 20 kB, false, true, 2, 500, 500, ";
@@ -265,6 +271,10 @@ fn the_functions_of_a_plan_read_the_tables_of_each_system() {
 
 #[test]
 fn a_plan_ends_with_one_of_three_answers_about_the_data() {
+    if !has_shell("the shell functions of plans") {
+        return;
+    }
+
     let plan = run("--restart infra1 --for etcd", ETCD.as_bytes()).stdout;
     assert!(plan.ends_with("\ncompare\n"), "{plan}");
     let unknown = "Cannot tell whether all data is the same, because of";
@@ -352,6 +362,10 @@ fn a_member_replaces_itself_and_no_address_is_taken_twice() {
 
 #[test]
 fn the_check_before_a_step_counts_healthy_members() {
+    if !has_shell("the shell functions of plans") {
+        return;
+    }
+
     let plan = run("--restart infra1 --for etcd", ETCD.as_bytes()).stdout;
     let row = |id: &str, leads: bool, rest: &str| {
         format!("http://{id}:2379, {id}, 3.5.30, 20 kB, {leads}, false, 2, {rest}\n")

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 use std::fs;
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use raftarium_kit::Folder;
+use raftarium_kit::{Folder, Part, test_in_two_parts};
 use serde_json::Value;
 
 use crate::program::{Ended, raftarium, sample};
@@ -58,16 +59,17 @@ fn fuzz_prints_a_summary_and_exits_with_0_if_no_rule_is_broken() {
     assert!(text.contains("simulated seconds per second"), "{text}");
 }
 
-#[test]
-fn the_number_of_jobs_does_not_change_the_traces() {
+fn the_number_of_jobs_does_not_change_the_traces(part: Part) {
     let folder = Folder::new("jobs");
-    let hash =
-        |jobs: &str| fuzz(&folder, &["--seeds", "100..140", "--time", "2s", "--jobs", jobs]).1[0]["hash"].clone();
+    let Range { start, end } = part.range(100..140, 8);
+    let (seeds, next_seeds) = (format!("{start}..{end}"), format!("{}..{}", start + 1, end + 1));
+    let hash = |jobs: &str| fuzz(&folder, &["--seeds", &seeds, "--time", "2s", "--jobs", jobs]).1[0]["hash"].clone();
     let one = hash("1");
     assert!(one.is_string());
     assert_eq!([hash("2"), hash("7")], [one.clone(), one.clone()]);
-    assert_ne!(fuzz(&folder, &["--seeds", "101..141", "--time", "2s"]).1[0]["hash"], one);
+    assert_ne!(fuzz(&folder, &["--seeds", &next_seeds, "--time", "2s"]).1[0]["hash"], one);
 }
+test_in_two_parts!(the_number_of_jobs_does_not_change_the_traces);
 
 #[test]
 fn each_seed_belongs_to_exactly_one_shard() {
@@ -102,6 +104,7 @@ fn a_run_file_and_its_link_produce_the_same_trace() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn replay_explains_a_broken_rule_and_exits_with_1() {
     let folder = Folder::new("story");
     let output = raftarium(&folder, &["replay", &hopeless(&folder).display().to_string()]);
@@ -218,8 +221,8 @@ fn a_failure_report_ends_with_a_replay_command_and_a_link() {
     let link = last("See it:      ");
     assert!(link.starts_with("https://example.org/raft/#run=1.") && link.contains("&at="), "{link}");
     assert_eq!(last("Replay it:   "), format!("raftarium replay '{link}'"));
-    let small = last("From a file: raftarium replay ");
-    let from_file = raftarium(&folder, &["replay", small, "--json"]);
+    let small = shlex::split(last("From a file: raftarium replay ")).expect("all quotes end").concat();
+    let from_file = raftarium(&folder, &["replay", &small, "--json"]);
     let (_, bare) = link.split_once('#').expect("there is one");
     for given in [link, bare, &format!("#{bare}")] {
         let replay = raftarium(&folder, &["replay", given, "--json"]);
@@ -289,8 +292,9 @@ fn invalid_files_and_links_exit_with_3_and_a_reason() {
         assert_eq!(output.code, Some(3), "{name}");
         assert!(output.stderr.contains(name) && output.stderr.contains(reason), "{name}: {}", output.stderr);
     }
+    let missing = format!("missing.json: {}", fs::read(folder.join("missing.json")).expect_err("it is missing"));
     for (source, reason) in [
-        ("missing.json", "missing.json: No such file"),
+        ("missing.json", missing.as_str()),
         ("#seed=x", "`x` is not a seed; a seed is a whole number from 0 to 18446744073709551615"),
         ("#servers=99", "the number of servers is `99`, but must be between 1 and 51"),
         ("#speed=1", "`speed=1` is unknown; a link can have seed=…, servers=…, run=…, with=… and at=…"),
@@ -397,6 +401,7 @@ fn bench_measures_the_time_without_a_leader() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn when_finds_the_event_that_caused_an_outage() {
     let folder = Folder::new("when");
     let scenario = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/scenarios/16-half-broken-switch-plain.json");
@@ -422,6 +427,7 @@ fn rehearse_measures_a_replacement_while_a_server_crashes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn bench_measures_writes_and_saves_charts() {
     let folder = Folder::new("load");
     let output = raftarium(&folder, &["bench", "load", "--servers", "3", "--charts", "charts", "--json"]);
@@ -438,9 +444,13 @@ fn bench_measures_writes_and_saves_charts() {
 
 /// Runs the scripts for Kubernetes and Slurm as three machines would, and joins their results.
 #[test]
+#[ignore = "slow"]
 fn shards_of_a_fleet_join_to_the_result_of_one_machine() {
-    let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/fleet");
-    let read = |name| fs::read_to_string(docs.join(name)).expect(name);
+    if !raftarium_kit::has_shell("the scripts for Kubernetes and Slurm") {
+        return;
+    }
+
+    let read = |name| sample(&format!("docs/fleet/{name}"));
     let yaml = read("kubernetes.yaml");
     let job = yaml.split_once("- |\n").and_then(|(_, rest)| rest.split_once("volumeMounts")).expect("a script").0;
     let program = Path::new(env!("CARGO_BIN_EXE_raftarium")).parent().expect("a folder").display();

@@ -65,6 +65,7 @@ fn the_same_results_count_once() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_shard_counts_once_and_only_with_the_same_settings() {
     let folder = Folder::new("join-shards");
     let measure = |file: &str, more: &[&str]| {

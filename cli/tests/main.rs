@@ -14,3 +14,15 @@ mod released;
 mod stored;
 #[cfg(unix)]
 mod terminal;
+
+#[test]
+#[cfg(not(unix))]
+fn tests_for_unix() {
+    raftarium_kit::skip("terminals, signals, and links and sockets in a folder of logs", "this system is not Unix");
+}
+
+#[test]
+#[cfg(not(target_os = "linux"))]
+fn tests_for_linux() {
+    raftarium_kit::skip("results that a full disk loses", "only Linux has /dev/full");
+}

@@ -4,7 +4,7 @@ use std::fs;
 
 use raftarium_kit::Folder;
 
-use crate::program::{command, here, raftarium, sample};
+use crate::program::{here, raftarium, sample};
 
 #[test]
 fn the_overview_fits_one_screen() {
@@ -96,6 +96,8 @@ fn an_unwritable_folder_ends_a_command_at_once() {
 #[cfg(target_os = "linux")]
 #[test]
 fn lost_results_are_an_error() {
+    use crate::program::command;
+
     let folder = Folder::new("full-disk");
     fs::write(folder.join("load.json"), sample("tests/released/results/simulated.json")).expect("our folder");
     let full = || fs::OpenOptions::new().write(true).open("/dev/full").expect("Linux has it");

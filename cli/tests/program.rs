@@ -69,7 +69,7 @@ pub(crate) fn here() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
-/// Reads a file of this repository.
+/// Reads a file of this repository. Its lines end with LF, even if the checkout has CRLF.
 pub(crate) fn sample(path: &str) -> String {
-    fs::read_to_string(here().join("..").join(path)).expect(path)
+    fs::read_to_string(here().join("..").join(path)).expect(path).replace("\r\n", "\n")
 }

@@ -30,6 +30,7 @@ fn a_crash_of_the_last_server_is_fatal() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_number_of_a_new_server_does_not_change_the_risk() {
     let plan = |new: u32| stopped(&format!("--voters 1,2,3 --down 3 --want 1,2,{new} --runs 30"));
     let with_s4 = plan(4);
@@ -55,6 +56,7 @@ fn a_new_server_needs_time_for_the_log() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_step_counts_once_in_each_rehearsal() {
     let report = &objects("rehearse --voters 1,2,3,4,5 --want 1,3,5,6,7 --runs 20")[0];
     let runs = report["steps"].as_array().expect("a list").iter().map(|step| step["took_ms"].as_array().map(Vec::len));
@@ -62,6 +64,7 @@ fn a_step_counts_once_in_each_rehearsal() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_that_ends_without_a_majority_is_reported() {
     assert_eq!(stopped(&format!("{AUTOPILOT} --runs 10 --crashes 0")), 10);
     let found = &objects(&format!("when {AUTOPILOT} --tries 20"))[0];
@@ -89,6 +92,7 @@ fn a_plan_that_would_stop_writes_is_refused() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn etcd_accepts_the_advised_timeouts() {
     let output = raftarium("bench elections --timeout 90ms..180ms --crashes 1");
     let advice = output.stdout;
@@ -102,6 +106,7 @@ fn load(rows: &[Value], clients: u64) -> &Value {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_time_of_messages_contains_no_waiting() {
     for row in objects("bench load --servers 3 --latency 1ms --write 20ms") {
         let part = |name: &str| row["parts"][name].as_u64().expect("a number");

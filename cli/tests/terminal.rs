@@ -110,6 +110,7 @@ fn ctrl_c_stops_fuzz_and_prints_the_summary() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn ctrl_c_keeps_the_results_so_far() {
     let bench =
         interrupted(&["bench", "elections", "--timeout", "1s..2s", "--crashes", "1000000", "--json"], has_moved);

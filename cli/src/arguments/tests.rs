@@ -63,7 +63,10 @@ fn the_manual_is_up_to_date() {
         fs::write(path, &manual).expect("the manual is writable");
     }
     let stored = fs::read_to_string(path).expect("the manual exists");
-    assert!(stored == manual, "docs/cli.md is out of date. Run this test with RAFTARIUM_WRITE_CLI=1");
+    assert!(
+        stored.replace("\r\n", "\n") == manual,
+        "docs/cli.md is out of date. Run this test with RAFTARIUM_WRITE_CLI=1"
+    );
 }
 
 #[test]
