@@ -201,6 +201,7 @@ fn compaction_keeps_the_configured_number_of_entries_in_memory() {
 
 /// S3 gets a snapshot of 400 chunks. During the round trip of each chunk, clients write another entry.
 #[test]
+#[ignore = "slow"]
 fn a_follower_installs_a_large_snapshot_while_clients_write_7() {
     let mut cluster = compacting(20, 10);
     cluster.partition(&[&[1, 2]]);
@@ -314,6 +315,7 @@ fn a_snapshot_that_does_not_come_is_requested_again_less_and_less_often() {
 
 /// S3 receives a snapshot, one chunk per round trip. Clients write 1 KiB in the same time.
 #[test]
+#[ignore = "slow"]
 fn a_follower_that_is_too_slow_does_not_let_the_log_grow_without_limit() {
     let mut cluster = compacting(10, 0);
     cluster.partition(&[&[1, 2]]);

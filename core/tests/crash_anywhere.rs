@@ -5,6 +5,7 @@
 use crate::harness::{Cluster, id};
 use raftarium_core::Change::{AddVoter, Remove};
 use raftarium_core::{Event, Message, Node, ProgressState, Role, Settings, Transition};
+use raftarium_kit::{Part, test_in_two_parts};
 
 /// The servers that crash at a boundary.
 #[derive(Clone, Copy, Debug)]
@@ -28,21 +29,21 @@ enum Pace {
     HostLate,
 }
 
-#[test]
-fn servers_recover_from_a_crash_at_any_boundary() {
-    for pace in [Pace::DiskLate, Pace::DiskAtOnce, Pace::HostLate] {
-        for crash in [Crash::One, Crash::OneForLong, Crash::All] {
-            let mut boundaries = [0; 4];
-            let end = Story::tell(pace, |cluster, number| {
-                let position = usize::try_from(number - 1).expect("small");
-                boundaries[position] += 1;
-                recovers_from(cluster.clone(), number, crash);
-            });
-            assert!(boundaries.iter().all(|&count| count > 60), "{boundaries:?}");
-            all_of_it_happened(&end);
-        }
+fn servers_recover_from_a_crash_at_any_boundary(part: Part) {
+    let paces = [Pace::DiskLate, Pace::DiskAtOnce, Pace::HostLate];
+    let cases = paces.map(|pace| [Crash::One, Crash::OneForLong, Crash::All].map(|crash| (pace, crash))).concat();
+    for &(pace, crash) in part.sample(&cases, cases.len()) {
+        let mut boundaries = [0; 4];
+        let end = Story::tell(pace, |cluster, number| {
+            let position = usize::try_from(number - 1).expect("small");
+            boundaries[position] += 1;
+            recovers_from(cluster.clone(), number, crash);
+        });
+        assert!(boundaries.iter().all(|&count| count > 60), "{boundaries:?}");
+        all_of_it_happened(&end);
     }
 }
+test_in_two_parts!(servers_recover_from_a_crash_at_any_boundary);
 
 fn recovers_from(mut cluster: Cluster, number: u64, crash: Crash) {
     match crash {

@@ -7,7 +7,7 @@ use core::num::NonZeroU64;
 use std::panic::catch_unwind;
 
 use raftarium_core::{Change, Message, Node, NodeId, ReadMode, Role, Settings, Transition, random};
-use raftarium_kit::Random;
+use raftarium_kit::{Part, Random, test_in_two_parts};
 
 use crate::harness::Cluster;
 
@@ -169,8 +169,7 @@ fn assert_resumes(node: &Node) {
     assert_eq!((resumed.checkpoint(), resumed.status()), (node.checkpoint(), node.status()));
 }
 
-#[test]
-fn servers_agree_after_any_schedule() {
+fn servers_agree_after_any_schedule(part: Part) {
     let fails = |&seed: &u64| {
         let run = || {
             let mut schedule = Schedule::new(seed);
@@ -186,6 +185,7 @@ fn servers_agree_after_any_schedule() {
         }
         failed
     };
-    let failed: Vec<_> = raftarium_kit::seeds("RAFTARIUM_SCHEDULES", 0..300).filter(fails).take(8).collect();
+    let failed: Vec<_> = part.seeds("RAFTARIUM_SCHEDULES", 0..300, 30).filter(fails).take(8).collect();
     assert_eq!(failed, [0; 0], "the seeds that failed, at most 8");
 }
+test_in_two_parts!(servers_agree_after_any_schedule);

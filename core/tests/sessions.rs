@@ -9,6 +9,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use raftarium_core::sessions::{Request, SessionError, SessionId, SessionLimits};
 use raftarium_core::{LogIndex, ProposalId};
+use raftarium_kit::{Part, test_in_two_parts};
 
 fn limits(sessions_max: u32, answers_max: u32, idle_max: Option<Duration>) -> SessionLimits {
     let number = |number| NonZeroU32::new(number).expect("not zero");
@@ -186,15 +187,19 @@ fn invalid_sessions_in_a_snapshot_are_refused() {
 proptest! {
     #![proptest_config(crate::random::config(1_000))]
 
-    /// Compares sessions with a model that keeps every request and searches them for each answer.
-    #[test]
-    fn sessions_match_the_model(limits in crate::model::sessions::limits(), steps in vec(crate::model::sessions::step(), 1..120)) {
-        crate::model::sessions::run(limits, &steps);
-    }
-
     /// Any bytes: they either decode to a request with exactly this encoding, or are refused.
     #[test]
     fn each_request_has_exactly_one_encoding(bytes in crate::model::sessions::any_bytes()) {
         crate::model::sessions::decodes(bytes);
     }
 }
+
+/// Compares sessions with a model that keeps every request and searches them for each answer.
+fn sessions_match_the_model(part: Part) {
+    use crate::model::sessions::{limits, run, step};
+
+    proptest!(crate::random::config_of(part, 1_000), |(limits in limits(), steps in vec(step(), 1..120))| {
+        run(limits, &steps);
+    });
+}
+test_in_two_parts!(sessions_match_the_model);

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use crdts::{CmRDT, CvRDT};
 use raftarium_crdt::{Acknowledgement, Counter, Id, Join, Map, Message, Replica, Set, Stock};
-use raftarium_kit::Random;
+use raftarium_kit::{Part, Random, test_in_two_parts};
 
 const REPLICAS: u64 = 4;
 const TICKETS: u64 = 12;
@@ -149,15 +149,14 @@ fn play(seed: u64) {
     assert!(quiet, "seed {seed}: nothing is left to send");
 }
 
-#[test]
-fn all_replicas_become_equal_and_never_oversell() {
-    raftarium_kit::seeds("RAFTARIUM_SCHEDULES", 0..3_000).for_each(play);
+fn all_replicas_become_equal_and_never_oversell(part: Part) {
+    part.seeds("RAFTARIUM_SCHEDULES", 0..3_000, 200).for_each(play);
 }
+test_in_two_parts!(all_replicas_become_equal_and_never_oversell);
 
 /// Two replicas apply the same operations to our set and to that of another crate, and merge at random.
-#[test]
-fn the_set_agrees_with_another_implementation() {
-    for seed in 0..2_000 {
+fn the_set_agrees_with_another_implementation(part: Part) {
+    for seed in part.range(0..2_000, 200) {
         let mut dice = Random::new(seed);
         let mut ours = [Set::default(), Set::default(), Set::default()];
         let mut theirs = [crdts::Orswot::new(), crdts::Orswot::new(), crdts::Orswot::new()];
@@ -187,3 +186,4 @@ fn the_set_agrees_with_another_implementation() {
         }
     }
 }
+test_in_two_parts!(the_set_agrees_with_another_implementation);

@@ -9,7 +9,7 @@ use raftarium_core::{
     AppendReply, AppendRequest, Body, Boot, Config, DurableState, Entry, EntryId, HardState, Header, Instant, LogIndex,
     Membership, Message, Node, NodeId, Output, Payload, SnapshotChunk, Term,
 };
-use raftarium_kit::{Random, seeds};
+use raftarium_kit::{Part, Random, test_in_two_parts};
 
 use crate::encoding::{self, Encoding};
 use crate::machine::tests::Pairs;
@@ -118,8 +118,8 @@ fn run(mut node: Node) {
 }
 
 /// Runs `reads` for each seed. It returns whether its input was accepted.
-fn check(name: &str, reads: fn(&mut Random) -> bool) {
-    let (all, mut accepted) = (seeds("RAFTARIUM_BYTES", 0..2_000), 0);
+fn check(name: &str, part: Part, reads: fn(&mut Random) -> bool) {
+    let (all, mut accepted) = (part.seeds("RAFTARIUM_BYTES", 0..2_000, 200), 0);
     for seed in all.clone() {
         let replay = || format!("RAFTARIUM_BYTES={seed}..{} cargo test -p raftarium --lib {name}", seed + 1);
         let result = simulated::run(seed, move || reads(&mut Random::new(seed)));
@@ -129,9 +129,8 @@ fn check(name: &str, reads: fn(&mut Random) -> bool) {
     assert!(count < 500 || (count / 50..count * 49 / 50).contains(&accepted), "{accepted} of {count} are accepted");
 }
 
-#[test]
-fn changed_logs() {
-    check("changed_logs", |dice| {
+fn changed_logs(part: Part) {
+    check("changed_logs", part, |dice| {
         let (state, path) = (after_snapshot(), Path::new(FOLDER).join("log"));
         write(&snapshot_path(Path::new(FOLDER), state.base), &snapshot_file::with_checksum(snapshot(dice)));
         let first = (ID, Boot(1), state.hard_state, state.base, &state.membership, &state.entries);
@@ -152,10 +151,10 @@ fn changed_logs() {
         start().inspect(|(found, _)| assert_eq!(found.entries, whole, "damage has changed the log")).is_some()
     });
 }
+test_in_two_parts!(changed_logs);
 
-#[test]
-fn changed_snapshots() {
-    check("changed_snapshots", |dice| {
+fn changed_snapshots(part: Part) {
+    check("changed_snapshots", part, |dice| {
         let (state, log, has_checksum) = (snapshot(dice), after_snapshot(), !dice.one_in(4));
         let file = if has_checksum {
             snapshot_file::with_checksum(change(dice, state))
@@ -168,10 +167,10 @@ fn changed_snapshots() {
         start().inspect(|(_, found)| assert!(has_checksum || *found == whole, "damage has changed the state")).is_some()
     });
 }
+test_in_two_parts!(changed_snapshots);
 
-#[test]
-fn changed_backups() {
-    check("changed_backups", |dice| {
+fn changed_backups(part: Part) {
+    check("changed_backups", part, |dice| {
         let whole = crate::storage::spool::join(backup::parts(LogIndex(8), &snapshot(dice).into())).expect("in memory");
         let has_checksum = !dice.one_in(4);
         let file = if has_checksum {
@@ -186,10 +185,10 @@ fn changed_backups() {
         is_restored
     });
 }
+test_in_two_parts!(changed_backups);
 
-#[test]
-fn changed_frames() {
-    check("changed_frames", |dice| {
+fn changed_frames(part: Part) {
+    check("changed_frames", part, |dice| {
         let message = |body| Message { header: Header::default(), from: NodeId(2), to: ID, term: Term(1), body };
         let append = AppendRequest { prev: at_index(16), entries: entries(16), commit: LogIndex(20), round: 1 };
         let (membership, data) = (Box::new(members()), snapshot(dice).into());
@@ -220,6 +219,7 @@ fn changed_frames() {
         loads.next().map(receive).is_some()
     });
 }
+test_in_two_parts!(changed_frames);
 
 fn receive(load: Load) {
     match load {

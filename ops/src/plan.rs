@@ -282,6 +282,9 @@ mod tests {
     use super::*;
     use crate::status::ServerStatus;
 
+    /// Three and five voters, as bits.
+    const USUAL_VOTERS: [u32; 2] = [0b111, 0b1_1111];
+
     fn ids(bits: u32) -> Vec<NodeId> {
         (0..6).filter(|bit| bits & 1 << bit != 0).map(|bit| NodeId(bit + 1)).collect()
     }
@@ -316,8 +319,20 @@ mod tests {
 
     #[test]
     fn no_order_of_changes_tolerates_more_failures() {
+        assert!(compare_orders(USUAL_VOTERS.into_iter()) > 0);
+    }
+
+    #[test]
+    #[ignore = "slow"]
+    fn no_order_of_changes_tolerates_more_failures_from_other_voters() {
+        let plans = compare_orders((1..64).filter(|from| !USUAL_VOTERS.contains(from)));
+        assert!(plans > 10_000, "{plans}");
+    }
+
+    /// Compares each plan that begins with one of these sets of voters with all other orders. Returns the number of plans.
+    fn compare_orders(starts: impl Iterator<Item = u32>) -> usize {
         let mut plans = 0;
-        for from in 1..64 {
+        for from in starts {
             for to in 1..64 {
                 for down in [0, 1, 2, 5, 9, 18, 33] {
                     let cluster = cluster(from, down);
@@ -334,7 +349,7 @@ mod tests {
                 }
             }
         }
-        assert!(plans > 10_000, "{plans}");
+        plans
     }
 
     #[test]

@@ -1,6 +1,8 @@
 //! Compares plans with every other order of their changes: all clusters of up to five voters in three zones, with any
 //! set of dead servers.
 
+use std::ops::RangeInclusive;
+
 use raftarium_core::{Membership, NodeId};
 use raftarium_ops::{ClusterStatus, ServerStatus, Step};
 
@@ -93,11 +95,23 @@ impl Servers {
 
 #[test]
 fn no_order_has_a_safer_worst_moment() {
+    assert!(compare_orders(1..=3) > 0);
+}
+
+#[test]
+#[ignore = "slow"]
+fn no_order_has_a_safer_worst_moment_in_larger_clusters() {
+    let plans = compare_orders(4..=5);
+    assert!(plans > 10_000, "{plans}");
+}
+
+/// Compares the plan of each cluster with so many voters with all other orders. Returns the number of plans.
+fn compare_orders(sizes: RangeInclusive<usize>) -> usize {
     let mut plans = 0;
-    each_cluster(&kinds(), 5, &mut Vec::new(), &mut |voters| {
+    each_cluster(&kinds(), *sizes.end(), &mut Vec::new(), &mut |voters| {
         // The zones are interchangeable, so the first voter can be in zone a, and no zone can have more voters.
         let count = |zone| voters.iter().filter(|voter| voter.zone == zone).count();
-        if voters[0].zone != 0 || count(0) < count(1).max(count(2)) {
+        if !sizes.contains(&voters.len()) || voters[0].zone != 0 || count(0) < count(1).max(count(2)) {
             return;
         }
         let new = voters.iter().filter_map(|voter| match voter.wish {
@@ -136,5 +150,5 @@ fn no_order_has_a_safer_worst_moment() {
         }
         assert_eq!((set, Some(worst)), (to, servers.best(from, to)), "{cluster:?}: {plan:?}");
     });
-    assert!(plans > 10_000, "{plans}");
+    plans
 }

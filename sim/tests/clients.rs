@@ -3,6 +3,7 @@
 use std::num::{NonZeroU32, NonZeroU64};
 use std::time::Duration;
 
+use raftarium_kit::{Part, test_in_two_parts};
 use raftarium_sim::core::{Instant, NodeId, Role};
 use raftarium_sim::{
     Address, Answer, Check, ClientId, Command, CommandError, KeyOutput, Op, Pace, PacketAct, PacketId, ReadBy, Record,
@@ -214,10 +215,9 @@ fn with_leases(seed: u64, ppm: i32) -> Timeline {
     timeline
 }
 
-#[test]
-fn a_lease_read_is_stale_only_with_excessive_clock_drift_6_4_1() {
+fn a_lease_read_is_stale_only_with_excessive_clock_drift_6_4_1(part: Part) {
     let mut stale = 0;
-    for seed in 0..20 {
+    for seed in part.range(0..20, 2) {
         for (ppm, allowed) in [(100_000, true), (450_000, false)] {
             let mut timeline = with_leases(seed, ppm);
             let old = cut_off(&mut timeline);
@@ -238,8 +238,11 @@ fn a_lease_read_is_stale_only_with_excessive_clock_drift_6_4_1() {
             }
         }
     }
-    assert!(stale >= 5, "{stale} of 20 were stale");
+    if part == Part::Rest {
+        assert!(stale >= 5, "only {stale} reads were stale");
+    }
 }
+test_in_two_parts!(a_lease_read_is_stale_only_with_excessive_clock_drift_6_4_1);
 
 /// Lets clients with short timeouts increment `x` again and again. Meanwhile the leader crashes, and servers take
 /// snapshots. Returns the number of increments. The last request reads the sum.

@@ -50,6 +50,7 @@ fn stormy(seed: u64) -> Timeline {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_deciding_rule_is_that_of_the_paper_and_the_reply_agrees() {
     let mut seen = BTreeSet::new();
     for seed in 0..6 {

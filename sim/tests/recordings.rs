@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use raftarium_kit::{Part, test_in_two_parts};
 use raftarium_sim::core::{Event, Instant, NodeId, Role};
 use raftarium_sim::flight::Commands;
 use raftarium_sim::{Command, CommandError, Replay, Timeline, TraceEvent};
@@ -27,10 +28,9 @@ fn at_the_end(servers: &[Recorded]) -> Timeline {
     timeline
 }
 
-#[test]
-fn a_replay_reports_the_events_of_the_real_servers() {
+fn a_replay_reports_the_events_of_the_real_servers(part: Part) {
     let (mut elections, mut lost, mut delivered) = (0, 0, 0);
-    for seed in 0..10 {
+    for seed in part.range(0..10, 1) {
         let mut cluster = Cluster::new(seed, Commands::Hidden);
         cluster.run(2_000);
         let roles: Vec<Option<Role>> = cluster.servers().map(|(node, _)| Some(node.role())).collect();
@@ -59,8 +59,11 @@ fn a_replay_reports_the_events_of_the_real_servers() {
         assert_eq!(view.servers.iter().map(|server| server.role).collect::<Vec<_>>(), roles);
         assert_eq!(view.violations, [], "seed {seed}");
     }
-    assert!(elections > 20 && lost > 100 && delivered > 5_000, "{elections} {lost} {delivered}");
+    if part == Part::Rest {
+        assert!(elections > 20 && lost > 100 && delivered > 5_000, "{elections} {lost} {delivered}");
+    }
 }
+test_in_two_parts!(a_replay_reports_the_events_of_the_real_servers);
 
 #[test]
 fn every_message_arrives_after_it_was_sent() {

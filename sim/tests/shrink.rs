@@ -54,6 +54,7 @@ fn a_run_with_a_late_leader_shrinks_to_few_commands() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_shrunk_run_keeps_only_necessary_commands() {
     let small = shrink_by(&seed_with(superseded), TRIES, first(superseded), |_| true).expect("it is there");
     let Trial { run, .. } = &small.trial;
@@ -71,6 +72,7 @@ fn a_shrunk_run_keeps_only_necessary_commands() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_shrunk_cluster_still_fails_to_recover() {
     let mut large = swarm::trial(1, Profile::Crashes, Duration::from_secs(5));
     let mut seed = 1;
@@ -94,6 +96,7 @@ fn a_shrunk_cluster_still_fails_to_recover() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn shrinking_is_deterministic_and_stops_on_request() {
     let large = seed_with(superseded);
     let small = |tries| shrink_by(&large, tries, first(superseded), |_| true).expect("it is there");

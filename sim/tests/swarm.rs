@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::num::NonZeroU64;
 use std::time::Duration;
 
+use raftarium_kit::{Part, test_in_two_parts};
 use raftarium_sim::core::{Change, Instant, NodeId, Settings, Transition};
 use raftarium_sim::swarm::{self, Coverage, Profile, Sight, Watch};
 use raftarium_sim::{
@@ -48,9 +49,8 @@ fn a_thousand_seeds_cover_every_fault_and_every_cluster_recovers() {
     assert_eq!(sizes, (1..=9).collect());
 }
 
-#[test]
-fn a_seed_determines_the_run_and_the_verdict() {
-    for seed in 0..20 {
+fn a_seed_determines_the_run_and_the_verdict(part: Part) {
+    for seed in part.range(0..20, 2) {
         assert_eq!(chaos(seed), chaos(seed));
         let verdict = chaos(seed).judge();
         assert_eq!(verdict, chaos(seed).judge());
@@ -60,6 +60,7 @@ fn a_seed_determines_the_run_and_the_verdict() {
     let lossy = swarm::trial(1, Profile::Lossy, TROUBLE);
     assert_ne!(chaos(1).run.commands, lossy.run.commands);
 }
+test_in_two_parts!(a_seed_determines_the_run_and_the_verdict);
 
 #[test]
 fn a_timeline_replays_a_swarm_run_to_the_same_trace() {
@@ -152,10 +153,9 @@ fn a_profile_is_found_only_by_its_exact_name() {
     assert_eq!(error, format!("there is no profile `Chaos`; the profiles are {allowed}"));
 }
 
-#[test]
-fn the_ending_leaves_a_working_majority() {
+fn the_ending_leaves_a_working_majority(part: Part) {
     let mut sizes = BTreeSet::new();
-    for trial in (0..200).map(chaos) {
+    for trial in part.range(0..200, 15).map(chaos) {
         let (servers, ending) = (trial.run.setup.servers, trial.ending.expect("a swarm ends its faults"));
         assert!(ending.core.len() > servers as usize / 2, "{ending:?}");
         assert!(ending.crashed.iter().all(|server| !ending.core.contains(server)), "{ending:?}");
@@ -176,8 +176,11 @@ fn the_ending_leaves_a_working_majority() {
         let isolated = mends.filter(first).count();
         assert_eq!(isolated, servers as usize - ending.core.len() - ending.crashed.len() - ending.stalled.len());
     }
-    assert!(sizes.len() > 5, "{sizes:?}");
+    if part == Part::Rest {
+        assert!(sizes.len() > 5, "{sizes:?}");
+    }
 }
+test_in_two_parts!(the_ending_leaves_a_working_majority);
 
 #[test]
 fn a_liveness_finding_names_the_missing_condition() {
@@ -211,14 +214,13 @@ fn a_liveness_finding_names_the_missing_condition() {
     assert!(all.story.starts_with("The faults ended at 10.000 s, but "), "{}", all.story);
 }
 
-#[test]
-fn the_losses_profile_has_findings_only_after_a_disk_loses_data() {
+fn the_losses_profile_has_findings_only_after_a_disk_loses_data(part: Part) {
     let losing = |command: &Command| {
         matches!(command, Command::Wipe { .. } | Command::FlipBit { .. })
             || matches!(command, Command::SetDisk { settings, .. } if settings.lies)
     };
     let mut told = [0; 2];
-    for seed in 0..100 {
+    for seed in part.range(0..100, 3) {
         let mut trial = swarm::trial(seed, Profile::Losses, TROUBLE);
         let finding = trial.judge().expect("valid").finding;
         let first = trial.run.commands.iter().find(|timed| losing(&timed.command)).map(|timed| timed.at);
@@ -230,8 +232,12 @@ fn the_losses_profile_has_findings_only_after_a_disk_loses_data() {
         trial.run.commands.retain(|timed| !losing(&timed.command));
         told[1] += usize::from(trial.judge().expect("valid").finding.is_some());
     }
-    assert!(told[0] > 20 && told[1] == 0, "{told:?}");
+    assert_eq!(told[1], 0, "findings without a loss");
+    if part == Part::Rest {
+        assert!(told[0] > 20, "{told:?}");
+    }
 }
+test_in_two_parts!(the_losses_profile_has_findings_only_after_a_disk_loses_data);
 
 /// S1, S2 and S3 elect a leader and commit an entry. Then `faults` happen. Returns the broken rule.
 fn after(faults: &[(u64, Command)]) -> Option<Rule> {
@@ -411,9 +417,8 @@ fn the_log_of_a_removed_server_may_stay_long() {
     assert_eq!(verdict.finding, None);
 }
 
-#[test]
-fn an_ending_never_demands_more_than_the_settings_allow() {
-    for trial in (0..600).map(chaos) {
+fn an_ending_never_demands_more_than_the_settings_allow(part: Part) {
+    for trial in part.range(0..600, 30).map(chaos) {
         let (raft, link) = (&trial.run.setup.raft, &trial.run.setup.link);
         match trial.ending.expect("a swarm ends its faults").demand {
             // Without writes and no-ops, a new leader cannot commit the entries of earlier terms (§5.4.2).
@@ -424,10 +429,12 @@ fn an_ending_never_demands_more_than_the_settings_allow() {
         }
     }
 }
+test_in_two_parts!(an_ending_never_demands_more_than_the_settings_allow);
 
 /// S3 lacks many entries when a new leader goes back one entry at a time (§5.3), which needs a round trip for each.
 /// Until the logs match, S3 rejects the leader's entries, so the leader has no lease.
 #[test]
+#[ignore = "slow"]
 fn a_leader_may_backtrack_one_entry_at_a_time() {
     for (count, end, leases) in [(2_000, 70_000, false), (200, 12_000, true)] {
         let mut setup = Setup { servers: 3, clients: 1, ..Setup::default() };
@@ -457,6 +464,7 @@ fn a_leader_may_backtrack_one_entry_at_a_time() {
 
 /// In these runs, the cluster does not recover, and Raft promises nothing better.
 #[test]
+#[ignore = "slow"]
 fn runs_without_a_liveness_guarantee_have_no_finding() {
     for (seed, why) in [
         // Without PreVote and CheckQuorum, the server deposes every leader (§4.2.3 of the dissertation).

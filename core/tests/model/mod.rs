@@ -10,19 +10,18 @@ pub(crate) mod sessions;
 
 use proptest::collection::vec;
 use proptest::prelude::*;
+use raftarium_kit::{Part, test_in_two_parts};
 
-use crate::random::config;
+use crate::random::{config, config_of};
 
-proptest! {
-    #![proptest_config(config(1_000))]
-
-    /// A follower's log, commit index, memberships and disk match the model. Messages of many terms arrive in any order
-    /// and may be repeated, and the follower may crash at any time.
-    #[test]
-    fn a_follower_matches_the_model(joins in any::<bool>(), keep in 0..4_u32, steps in vec(host::step(), 1..150)) {
+/// A follower's log, commit index, memberships and disk match the model. Messages of many terms arrive in any order
+/// and may be repeated, and the follower may crash at any time.
+fn a_follower_matches_the_model(part: Part) {
+    proptest!(config_of(part, 1_000), |(joins in any::<bool>(), keep in 0..4_u32, steps in vec(host::step(), 1..150))| {
         host::run(joins, keep, &steps);
-    }
+    });
 }
+test_in_two_parts!(a_follower_matches_the_model);
 
 proptest! {
     #![proptest_config(config(2_000))]

@@ -4,7 +4,7 @@
 //! `RAFTARIUM_POWER_CUTS=0..100000 cargo test -p raftarium --lib power_cuts` runs more of them.
 
 use raftarium_core::{HardState, LogIndex, Membership, Payload};
-use raftarium_kit::Random;
+use raftarium_kit::{Part, Random, test_in_two_parts};
 
 use super::*;
 use crate::machine::tests::Pairs;
@@ -180,8 +180,7 @@ fn run(seed: u64) {
     }
 }
 
-#[test]
-fn a_server_keeps_all_that_it_has_acknowledged() {
+fn a_server_keeps_all_that_it_has_acknowledged(part: Part) {
     let fails = |&seed: &u64| {
         let failed = sys::simulated::run(seed, move || run(seed)).is_err();
         if failed {
@@ -190,6 +189,7 @@ fn a_server_keeps_all_that_it_has_acknowledged() {
         }
         failed
     };
-    let failed: Vec<_> = raftarium_kit::seeds("RAFTARIUM_POWER_CUTS", 0..100).filter(fails).take(8).collect();
+    let failed: Vec<_> = part.seeds("RAFTARIUM_POWER_CUTS", 0..100, 15).filter(fails).take(8).collect();
     assert_eq!(failed, [0; 0], "the seeds that failed, at most 8");
 }
+test_in_two_parts!(a_server_keeps_all_that_it_has_acknowledged);

@@ -8,7 +8,7 @@ use crate::machines::{Second, Sum, add, later};
 #[test]
 #[ignore = "slow"]
 fn services_keep_their_promises_with_many_seeds() {
-    check(raftarium_kit::seeds("RAFTARIUM_WORLDS", 8..108), Fault::ALL);
+    check(raftarium_kit::seeds("RAFTARIUM_WORLDS", 4..108), Fault::ALL);
 }
 
 #[test]

@@ -27,7 +27,7 @@ fn check(seeds: Range<u64>, faults: &[Fault]) {
 
 #[test]
 fn services_keep_their_promises() {
-    check(0..8, Fault::ALL);
+    check(0..4, Fault::ALL);
 }
 
 /// In this seed, a restarting server looks like an earlier release, and the link without receipts falls silent.

@@ -3,6 +3,7 @@
 use alloc::string::ToString;
 
 use raftarium_core::NodeId;
+use raftarium_kit::{Part, test_in_two_parts};
 
 use super::*;
 use crate::model::address::ClientId;
@@ -12,8 +13,8 @@ use crate::world::stream::{Concern, Stream};
 const LASTS: Duration = Duration::from_secs(8);
 
 /// Clusters of all sizes with requests and random faults, on timelines whose budget allows only few checkpoints.
-fn worlds() -> impl Iterator<Item = (u64, Timeline)> {
-    (0..24).map(|seed| {
+fn worlds(seeds: impl Iterator<Item = u64>) -> impl Iterator<Item = (u64, Timeline)> {
+    seeds.map(|seed| {
         let servers = 1 + seed % 9;
         let setup = Setup { seed, servers: u32::try_from(servers).expect("few"), ..Setup::default() };
         let mut timeline = Timeline::new(setup).expect("the setup is valid");
@@ -39,10 +40,9 @@ fn worlds() -> impl Iterator<Item = (u64, Timeline)> {
     })
 }
 
-#[test]
-fn every_checkpoint_continues_to_the_same_trace() {
+fn every_checkpoint_continues_to_the_same_trace(part: Part) {
     let mut copies = 0;
-    for (seed, timeline) in worlds() {
+    for (seed, timeline) in worlds(part.range(0..24, 4)) {
         let (hash, steps) = (timeline.hash(), timeline.world.steps());
         for kept in timeline.checkpoints.all() {
             let (mut world, mut carried_out) = (kept.world.clone(), kept.carried_out);
@@ -53,12 +53,15 @@ fn every_checkpoint_continues_to_the_same_trace() {
             copies += 1;
         }
     }
-    assert!(copies > 50, "{copies} copies");
+    if part == Part::Rest {
+        assert!(copies > 50, "{copies} copies");
+    }
 }
+test_in_two_parts!(every_checkpoint_continues_to_the_same_trace);
 
 #[test]
 fn checkpoints_stay_within_the_maximum_gap_and_the_budget() {
-    for (seed, timeline) in worlds() {
+    for (seed, timeline) in worlds(0..24) {
         let memory = timeline.memory();
         let one = timeline.world.copy_bytes();
         assert!(memory.copies_bytes <= (BUDGET_MIN / 2).max(one), "seed {seed}: {memory:?}");
@@ -78,9 +81,8 @@ fn checkpoints_stay_within_the_maximum_gap_and_the_budget() {
     }
 }
 
-#[test]
-fn a_timeline_seeks_and_reads_even_discarded_records() {
-    for (seed, mut timeline) in worlds().take(8) {
+fn a_timeline_seeks_and_reads_even_discarded_records(part: Part) {
+    for (seed, mut timeline) in worlds(part.range(0..8, 3)) {
         let known = timeline.known_records();
         let mut all = Vec::new();
         let mut world = World::new(timeline.setup().clone()).expect("valid");
@@ -111,3 +113,4 @@ fn a_timeline_seeks_and_reads_even_discarded_records() {
         assert_eq!(timeline.seek_record(RecordId(known)), Err(unknown));
     }
 }
+test_in_two_parts!(a_timeline_seeks_and_reads_even_discarded_records);

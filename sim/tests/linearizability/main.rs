@@ -9,6 +9,7 @@ use generate::{Event, Shape};
 use oracle::{is_linearizable, online, operations, searched, tell, tried};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
+use raftarium_kit::{Part, test_in_two_parts};
 use raftarium_sim::linear::{KeyCheck, Search, Verdict};
 
 /// Returns a configuration with the same cases in every run. `PROPTEST_RNG_SEED` selects other cases, and
@@ -26,6 +27,16 @@ fn config(cases: u32) -> ProptestConfig {
         max_global_rejects: cases / 10,
         ..ProptestConfig::default()
     }
+}
+
+/// Like [`config`], for one part of a long test. The quick part has a tenth of the cases, and the rest has another seed.
+fn config_of(part: Part, cases: u32) -> ProptestConfig {
+    let own = part.count("PROPTEST_CASES", cases.into(), (cases / 10).into());
+    let mut config = config(u32::try_from(own.end - own.start).expect("few cases"));
+    if let RngSeed::Fixed(seed) = &mut config.rng_seed {
+        *seed = seed.wrapping_add(own.start);
+    }
+    config
 }
 
 fn mix() -> impl Strategy<Value = [u64; 5]> {
@@ -90,14 +101,6 @@ proptest! {
 proptest! {
     #![proptest_config(config(150))]
 
-    #[test]
-    fn histories_of_an_atomic_key_are_linearizable(seed in any::<u64>(), shape in shape(1..9, 10..120)) {
-        let events = generate::history(seed, &shape);
-        let (verdict, violation) = online(&events);
-        prop_assert_eq!(violation, None, "{:?}", &events);
-        prop_assert_ne!(verdict, Verdict::Violated);
-    }
-
     /// For a history without refusals, the search and the incremental check name the same return.
     #[test]
     fn the_search_and_the_check_find_the_same_return(seed in any::<u64>(), shape in shape(1..6, 10..60), damaged in 0..4_u64) {
@@ -117,12 +120,21 @@ proptest! {
     }
 }
 
+fn histories_of_an_atomic_key_are_linearizable(part: Part) {
+    proptest!(config_of(part, 150), |(seed in any::<u64>(), shape in shape(1..9, 10..120))| {
+        let events = generate::history(seed, &shape);
+        let (verdict, violation) = online(&events);
+        prop_assert_eq!(violation, None, "{:?}", &events);
+        prop_assert_ne!(verdict, Verdict::Violated);
+    });
+}
+test_in_two_parts!(histories_of_an_atomic_key_are_linearizable);
+
 /// Few histories are too difficult for the incremental check, even if a tenth of the operations end as unknown. The
 /// exception is a key that many clients write, compare and increment at the same time.
-#[test]
-fn few_histories_are_inconclusive() {
+fn few_histories_are_inconclusive(part: Part) {
     let mut wrong = Vec::new();
-    for (clients, unknown, mix, most) in [
+    let cases = [
         (4, 0, [1, 1, 1, 1, 1], 0),
         (8, 0, [1, 1, 1, 1, 0], 0),
         (8, 0, [1, 0, 0, 0, 1], 0),
@@ -132,7 +144,8 @@ fn few_histories_are_inconclusive() {
         (5, 10, [1, 0, 0, 0, 1], 0),
         (5, 10, [1, 1, 1, 1, 1], 4),
         (5, 30, [2, 2, 1, 1, 0], 0),
-    ] {
+    ];
+    for (clients, unknown, mix, most) in part.sample(cases, 6) {
         let shape = Shape { clients, ops: 100, values: 0, unknown, never: 0, mix };
         let verdicts = (0..40).map(|seed| online(&generate::history(seed, &shape)).0);
         let inconclusive: Vec<Verdict> =
@@ -150,3 +163,4 @@ fn few_histories_are_inconclusive() {
     }
     assert_eq!(wrong, []);
 }
+test_in_two_parts!(few_histories_are_inconclusive);

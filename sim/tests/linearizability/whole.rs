@@ -1,5 +1,6 @@
 //! The complete client history: the check against the log, the checks of the keys, and a simulated world.
 
+use raftarium_kit::{Part, test_in_two_parts};
 use raftarium_sim::core::{Instant, LogIndex, NodeId};
 use raftarium_sim::linear::{ClientHistory, Flaw, KEYS_MAX, KeyOp, KeyOutcome, KeyOutput, LogCheck, Origin, Verdict};
 use raftarium_sim::{Answer, ClientId, Command, LinkSettings, Op, RequestId, Setup, Timeline, TraceEvent};
@@ -35,10 +36,9 @@ pub(crate) fn told(events: &[Event]) -> (ClientHistory, Vec<Flaw>) {
 
 /// A history that the log explains also passes the key's check. If the key's check fails, so does the log's, and the
 /// search has an explanation. The log's check may fail more often, because a wrong answer can be harmless.
-#[test]
-fn the_log_check_fails_whenever_the_key_check_fails() {
+fn the_log_check_fails_whenever_the_key_check_fails(part: Part) {
     let (mut fine, mut broken, mut incomplete, mut harmless) = (0, 0, 0, 0);
-    for seed in 0..300 {
+    for seed in part.range(0..300, 15) {
         let shape =
             Shape { clients: 4, ops: 200, values: seed % 4, unknown: seed % 10, never: 2, mix: [3, 2, 1, 1, 1] };
         let mut events = generate::history(seed, &shape);
@@ -59,9 +59,12 @@ fn the_log_check_fails_whenever_the_key_check_fails() {
             (log, key) => panic!("{seed}: {log} {key:?}"),
         }
     }
-    assert!(fine >= 100 && broken >= 60 && harmless > 0, "{fine} fine, {broken} broken, {harmless} harmless");
-    assert!(incomplete * 50 <= broken, "{incomplete} of {broken} were too much to search");
+    if part == Part::Rest {
+        assert!(fine >= 100 && broken >= 60 && harmless > 0, "{fine} fine, {broken} broken, {harmless} harmless");
+        assert!(incomplete * 50 <= broken, "{incomplete} of {broken} were too much to search");
+    }
 }
+test_in_two_parts!(the_log_check_fails_whenever_the_key_check_fails);
 
 fn put(value: &str) -> KeyOp {
     KeyOp::Put { value: value.into() }
