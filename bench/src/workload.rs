@@ -100,7 +100,8 @@ impl Applied {
     /// Adds an applied command.
     #[inline]
     pub fn apply(&mut self, payload: &[u8]) {
-        let words = payload.chunks_exact(8).map(|word| u64::from_le_bytes(word.try_into().expect("8 bytes")));
+        let (words, _) = payload.as_chunks();
+        let words = words.iter().copied().map(u64::from_le_bytes);
         // Add up the words of a payload first, so that the checksum takes little of the measured time.
         let sum = words.fold(0_u64, u64::wrapping_add);
         self.commands += 1;

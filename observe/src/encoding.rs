@@ -49,11 +49,9 @@ impl Encoding {
         }
         let Self::Utf16 { is_big, rest } = self else { return None };
         rest.extend_from_slice(bytes);
-        let unit = |pair: &[u8]| {
-            let pair = [pair[0], pair[1]];
-            if *is_big { u16::from_be_bytes(pair) } else { u16::from_le_bytes(pair) }
-        };
-        let mut units: Vec<u16> = rest.chunks_exact(2).map(unit).collect();
+        let unit = if *is_big { u16::from_be_bytes } else { u16::from_le_bytes };
+        let (pairs, _) = rest.as_chunks();
+        let mut units: Vec<u16> = pairs.iter().copied().map(unit).collect();
         // A character can have two units.
         if units.last().is_some_and(|last| (0xd800..0xdc00).contains(last)) {
             units.pop();

@@ -76,8 +76,7 @@ impl Table {
     pub(super) fn with_header(line: &[u8]) -> Option<Self> {
         let text = std::str::from_utf8(line).ok().filter(|text| !text.contains(['{', '=', '[']))?;
         let is_message = |name: &str| json::is_message(name.trim().trim_matches('"'));
-        let delimiter =
-            [b',', b';', b'\t', b'|'].into_iter().find(|sign| text.split(char::from(*sign)).any(is_message))?;
+        let delimiter = b",;\t|".iter().copied().find(|sign| text.split(char::from(*sign)).any(is_message))?;
         let mut cells = Cells::new(delimiter);
         let names: Vec<String> = cells.split(line).iter().map(|name| name.trim().to_owned()).collect();
         let is_table = names.len() > 1 || text.contains(['@', '"']);
