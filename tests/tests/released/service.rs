@@ -1,11 +1,11 @@
 //! The files and the commands of a service on the crate `raftarium`. The example `locks` stands for all services.
 
 use std::fs::{self, File};
-use std::io::{BufRead, BufReader, Write};
+use std::io::{self, BufRead, BufReader, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::process::{Command, Stdio};
 
-use raftarium_kit::{Folder, Process, free_address, output, until, until_ok};
+use raftarium_kit::{Folder, Process, free_address, on_unix, output, until, until_ok};
 use serde_json::{Value, from_str};
 
 use super::{assert_whole, copy, program, sample, text};
@@ -127,6 +127,12 @@ fn shape(value: Value) -> Value {
     }
 }
 
+fn assert_has_metrics(name: &str, metrics: &str) {
+    for metric in text(name).lines().filter(|line| line.starts_with("# TYPE")) {
+        assert!(metrics.lines().any(|line| line == metric), "{metric} of {name} is missing");
+    }
+}
+
 /// The other tests here use `restore`, `recover`, `backup` and `--listen`.
 #[test]
 fn a_service_has_all_released_commands() {
@@ -134,41 +140,96 @@ fn a_service_has_all_released_commands() {
     for line in ["", "help", "--help", "-h"] {
         assert!(service.say(line).contains("locks serve FOLDER"), "`{line}`");
     }
-    assert_eq!(output(&mut service.command("explode")).status.code(), Some(1));
+    for line in ["explode", "compare missing", "skip S1 3"] {
+        assert_eq!(output(&mut service.command(line)).status.code(), Some(1), "`{line}`");
+    }
+    assert!(service.say("help").contains("locks skip FOLDER ENTRY"));
     assert!(service.say("key plain S7 localhost:7101").starts_with("7 localhost:7101 "));
 
     service.key("1", 1, free_address());
     let list = File::open(service.0.join("1.txt")).expect("just written");
     assert!(Process::spawn(service.command("create 1 -").stdin(list)).wait().success());
-    let mut first = service.serve("1 --record shown");
+    let mut first = service.serve("1 --record shown --autopilot 3600");
     let status = || from_str::<Value>(&service.try_say("status 1 --json").ok()?).ok();
     let status = until("S1 leads", || status().filter(|status| status["role"] == "leader"));
-    assert_whole("status", &shape(from_str(&text("d300d15e/service/status.json")).expect("JSON")), &shape(status));
-    assert!(service.say("status 1").contains("S1 leads"));
-    let metrics = service.say("status 1 --prometheus");
-    for metric in text("d300d15e/service/status.prom").lines().filter(|line| line.starts_with("# TYPE")) {
-        assert!(metrics.lines().any(|line| line == metric), "{metric} is missing");
+    for name in ["d300d15e/service/status.json", "202da6da/service/status.json"] {
+        assert_whole(name, &shape(from_str(&text(name)).expect("JSON")), &shape(status.clone()));
     }
+    assert!(service.say("status 1").contains("S1 leads"));
+    assert_has_metrics("d300d15e/service/status.prom", &service.say("status 1 --prometheus"));
+    assert_has_metrics("202da6da/service/status.prom", &service.say("status 1 --prometheus"));
+    assert_has_metrics("202da6da/service/metrics.prom", &service.say("metrics 1"));
 
-    let join = |id: u64| {
+    let join = |id: u64, options: &str| {
         service.save("status 1 --servers", "members.txt");
         service.key(&id.to_string(), id, free_address());
         service.say(&format!("join {id} members.txt"));
-        service.serve(&format!("--record-hidden hidden {id}"))
+        service.serve(&format!("--record-hidden hidden {id} {options}"))
     };
     let change = |line: &str, voters: &str| {
         let said = service.say(line);
         assert!(said.starts_with(&format!("The voters are {voters}. ")), "{line}: {said}");
     };
-    let _second = join(2);
+    let _second = join(2, "");
     change("add 1 2.txt", "S1, S2");
-    let _third = join(3);
+    let _third = join(3, "");
     change("replace 1 2 3.txt", "S1, S3");
+    for (line, answer) in [
+        ("compare 1", "All servers have the same data."),
+        ("snapshot 1", "S1 has a snapshot up to entry "),
+        ("handover 1 S1", "S1 leads."),
+        ("rebuild 3", "S3 has the data of the leader."),
+        ("handover 1", " leads."),
+    ] {
+        let said = until_ok(line, || service.try_say(line));
+        assert!(said.contains(answer), "{line}: {said}");
+    }
     change("remove 1 S3", "S1");
+    let _spare = join(4, "--spare");
+    assert_eq!(service.say("add 1 4.txt --learner"), "S4 is a learner.\n");
 
-    first.signal("TERM");
-    assert_eq!(first.wait().code(), Some(0));
+    if on_unix("the exit code of a server that gets SIGTERM") {
+        first.signal("TERM");
+        assert_eq!(first.wait().code(), Some(0));
+    }
     for folder in ["shown", "hidden"] {
         until("a recording exists", || fs::read_dir(service.0.join(folder)).ok()?.next()?.ok());
+    }
+}
+
+/// A request over HTTP, and its response.
+#[derive(serde::Deserialize)]
+struct Exchange {
+    request: String,
+    code: u16,
+    /// `None` unless the body is JSON.
+    body: Option<Value>,
+}
+
+fn exchange(server: SocketAddr, request: &str) -> Exchange {
+    let mut stream = until_ok("the server listens", || TcpStream::connect(server));
+    write!(stream, "{request} HTTP/1.0\r\n\r\n").expect("an open connection");
+
+    let response = io::read_to_string(stream).expect("a response");
+    let (head, body) = response.split_once("\r\n\r\n").expect("a head");
+    let code = head.split(' ').nth(1).and_then(|code| code.parse().ok()).expect("a code");
+    Exchange { request: request.into(), code, body: from_str(body).ok() }
+}
+
+#[test]
+fn locks_has_all_released_routes() {
+    let (service, http) = (Service::new("released-routes"), free_address());
+    service.key("1", 1, free_address());
+    service.say("create 1 1.txt");
+    let _server = service.serve(&format!("1 --http {http}"));
+    until("the server is ready", || (exchange(http, "GET /ready").code == 200).then_some(()));
+
+    let mut token = Value::Null;
+    for then in from_str::<Vec<Exchange>>(&text("202da6da/service/routes.json")).expect("JSON") {
+        let now = exchange(http, &then.request.replace("TOKEN", &token.to_string()));
+        let body = now.body.unwrap_or_default();
+        token = body.pointer("/Held/token").cloned().unwrap_or(token);
+        assert_eq!(now.code, then.code, "{}", then.request);
+        assert_whole(&then.request, &shape(then.body.unwrap_or_default()), &shape(body));
     }
 }
