@@ -18,17 +18,19 @@ fn names(cell: &str) -> Vec<&str> {
 fn each_stored_format_has_a_sample_and_a_test() {
     let (formats, samples) = (text("../../docs/formats.md"), text("README.md"));
     let (formats, samples) = (rows(&formats), rows(&samples));
-    assert!(formats.len() >= 18, "docs/formats.md has lost formats, or its table has another form");
+    assert!(formats.len() >= 26, "docs/formats.md has lost formats, or its table has another form");
     for format in formats {
-        let (data, version) = (format[0], format[2]);
+        let (data, version, release) = (format[0], format[2], format[3]);
         let row = samples.iter().find(|row| row[..2] == [data, version]);
         let row =
             row.unwrap_or_else(|| panic!("tests/released/README.md has no sample of “{data}”, version {version}"));
-        let tests: String = names(row[3]).into_iter().map(|test| text(&format!("../{test}"))).collect();
-        assert!(!names(row[2]).is_empty(), "“{data}” has no sample");
-        for name in names(row[2]) {
+        assert_eq!(row[2], release, "the release of “{data}”, version {version}");
+
+        let tests: String = names(row[4]).into_iter().map(|test| text(&format!("../{test}"))).collect();
+        assert!(!names(row[3]).is_empty(), "“{data}” has no sample");
+        for name in names(row[3]) {
             assert!(sample(name).exists(), "the sample {name} is missing");
-            assert!(tests.contains(&format!("\"{name}")), "{} does not open {name}", row[3]);
+            assert!(tests.contains(&format!("\"{name}")), "{} does not open {name}", row[4]);
         }
     }
 }
