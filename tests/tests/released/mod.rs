@@ -9,8 +9,6 @@ mod service;
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
-use std::sync::OnceLock;
 
 use raftarium_kit::copy;
 use serde_json::Value;
@@ -24,29 +22,13 @@ fn text(name: &str) -> String {
     fs::read_to_string(sample(name)).unwrap_or_else(|error| panic!("{name}: {error}"))
 }
 
-/// Returns the path of a program of this workspace, which may have to be compiled first. Cargo builds the programs for
-/// their own tests. `cargo build` would choose other features, and compile the simulator again.
+/// Returns the path of a program of this workspace. Cargo builds a program only for the tests of its own package.
 fn program(name: &str) -> PathBuf {
-    static FOLDER: OnceLock<PathBuf> = OnceLock::new();
-    let folder = FOLDER.get_or_init(|| {
-        let mut cargo = Command::new(env!("CARGO"));
-        cargo.args([
-            "test",
-            "--no-run",
-            "--quiet",
-            "--workspace",
-            "--test",
-            "cli",
-            "--test",
-            "host",
-            "--test",
-            "chaos",
-        ]);
-        assert!(cargo.status().expect("cargo runs").success(), "the programs do not compile");
-        let test = std::env::current_exe().expect("this program");
-        test.ancestors().nth(2).expect("target/debug/deps/this").to_owned()
-    });
-    folder.join(name).with_extension(std::env::consts::EXE_EXTENSION)
+    let test = std::env::current_exe().expect("this program");
+    let folder = test.ancestors().nth(2).expect("target/debug/deps/this");
+    let program = folder.join(name).with_extension(std::env::consts::EXE_EXTENSION);
+    assert!(program.exists(), "{} is missing. Run `cargo xtask test --only native`", program.display());
+    program
 }
 
 /// Asserts that `now` has all of `then`, with the same values. It may have more fields.
