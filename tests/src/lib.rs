@@ -1,7 +1,25 @@
-//! Helpers for the tests that need several crates.
+//! Helpers for the tests that need several crates, and the doctests of the manuals.
 
 use raftarium_sim::core::{NodeId, Role};
 use raftarium_sim::{ClientId, Command, Op, ServerView, Timeline, View};
+
+/// The Rust examples of the manuals and READMEs. A published crate can't include a file outside its folder.
+#[cfg(doctest)]
+mod manuals {
+    #[cfg(feature = "rustls")]
+    #[doc = include_str!("../../docs/certificates.md")]
+    mod certificates {}
+    #[doc = include_str!("../../docs/flight.md")]
+    mod flight {}
+    #[doc = include_str!("../../docs/production.md")]
+    mod production {}
+    #[doc = include_str!("../../docs/rust.md")]
+    mod rust {}
+    #[doc = include_str!("../../host/README.md")]
+    mod host_readme {}
+    #[doc = include_str!("../../sim/README.md")]
+    mod sim_readme {}
+}
 
 /// Puts `key` through `server`; without one, the client looks for the leader.
 #[must_use]
