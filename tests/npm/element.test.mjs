@@ -8,7 +8,7 @@ import { after, afterEach, before, test } from "node:test";
 import { build } from "esbuild";
 
 import { record, start } from "./element/browser.mjs";
-import { installed, repository } from "./harness.mjs";
+import { importInstalled, installed, repository } from "./harness.mjs";
 
 /** The size limit of the element without the simulation, in bytes. */
 const SIZE_MAX = 15_700;
@@ -269,7 +269,7 @@ test("in a slide deck, only the current slide plays, and keys for the element do
 });
 
 test("every scenario is a lesson of the package", async () => {
-  const { lessons } = await import(path.join(installed, "pkg/lessons.js"));
+  const { lessons } = await importInstalled("pkg/lessons.js");
   const names = readdirSync(path.join(repository, "static/scenarios")).filter((name) => /^\d/.test(name));
   assert.deepEqual(Object.keys(lessons).sort(), names.map((name) => name.replace(/^\d+-|\.json$/g, "")).sort());
 });

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import path from "node:path";
+import { pathToFileURL } from "node:url";
 
 /** The root of the repository. `RAFTARIUM_README` points there if the tests run in a copy of this folder. */
 export const repository = process.env.RAFTARIUM_README
@@ -10,6 +11,9 @@ export const repository = process.env.RAFTARIUM_README
 
 /** The installed package. */
 export const installed = path.join(import.meta.dirname, "node_modules", "raftarium");
+
+/** Imports a file of the package that it doesn't export. On Windows, a path is no valid address of a module. */
+export const importInstalled = (file) => import(pathToFileURL(path.join(installed, file)).href);
 
 /** Asserts that `act` throws a `RaftariumError` with `code`, and returns the error. */
 export function refused(RaftariumError, code, act) {

@@ -43,7 +43,7 @@ function whole(code) {
 }
 
 const examples = [path.join(installed, "README.md"), path.join(repository, "README.md")]
-  .flatMap((file) => [...readFileSync(file, "utf8").matchAll(/^```js\n(.*?)^```$/gms)].map((match) => match[1]))
+  .flatMap((file) => [...readFileSync(file, "utf8").matchAll(/^```js\r?\n(.*?)^```$/gms)].map((match) => match[1]))
   // `environments` runs the example for Vitest.
   .filter((code) => !code.includes('from "vitest"'))
   .map((code, at) => ({ code: whole(code), start: code.split("\n").findLast((line) => /^\w/.test(line)), file: path.join(folder, `${at}.mts`) }));

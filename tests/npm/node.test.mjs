@@ -1,17 +1,12 @@
 // `raftarium/node`: three servers in simulated time, with a network that loses and reorders messages, and with crashes.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import path from "node:path";
 import { test } from "node:test";
-import { brotliCompressSync } from "node:zlib";
 
 import { RaftariumError, RaftNode } from "raftarium/node";
 
-import { installed } from "./harness.mjs";
+import { importInstalled } from "./harness.mjs";
 
-/** The size limit in kilobytes, with brotli. */
-const WASM_BROTLI_MAX = 64;
 const IDS = [1, 2, 3];
 const encode = (text) => new TextEncoder().encode(text);
 const decode = (bytes) => new TextDecoder().decode(bytes);
@@ -358,16 +353,10 @@ test("a server stops if its storage or its state machine fails", async () => {
   }
 });
 
-test("the wasm of raftarium/node stays small", (t) => {
-  const brotli = brotliCompressSync(readFileSync(path.join(installed, "node-pkg/raftarium_node_inline.js"))).length / 1000;
-  t.diagnostic(`wasm: ${brotli} kB with brotli`);
-  assert.ok(brotli < WASM_BROTLI_MAX, `${brotli} kB with brotli`);
-});
-
 test("after a panic, every server throws an error", async () => {
   const world = new World(6);
   const node = await world.start(1);
-  const { panicOnPurpose } = await import(path.join(installed, "node-pkg/raftarium_node.js"));
+  const { panicOnPurpose } = await importInstalled("node-pkg/raftarium_node.js");
   assert.throws(panicOnPurpose, WebAssembly.RuntimeError);
   node.closed.catch(() => {});
   await assert.rejects(node.propose(encode("x")), { name: "RaftariumError", code: "panic", message: /on purpose/ });

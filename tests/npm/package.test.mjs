@@ -1,22 +1,18 @@
-// The contents and the size of the package that users install.
+// The contents of the package that users install.
 
 import assert from "node:assert/strict";
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
-import { brotliCompressSync } from "node:zlib";
 
 import { installed, repository } from "./harness.mjs";
 
 const manifest = JSON.parse(readFileSync(path.join(installed, "package.json"), "utf8"));
-/** The size limits, in kilobytes. Raise them only on purpose. */
-const WASM_MAX = 1_550;
-const WASM_BROTLI_MAX = 430;
 
 test("the package contains exactly the necessary files", () => {
   const files = readdirSync(installed, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
-    .map((entry) => path.relative(installed, path.join(entry.parentPath ?? entry.path, entry.name)));
+    .map((entry) => path.relative(installed, path.join(entry.parentPath ?? entry.path, entry.name)).replaceAll(path.sep, "/"));
   assert.deepEqual(files.sort(), [
     "LICENSE-APACHE",
     "LICENSE-MIT",
@@ -129,14 +125,6 @@ test("every generated type is exported", () => {
   const loading = ["InitInput", "InitOutput", "SyncInitInput"];
   const exported = new Set(names("index.d.ts", /^ {2}(\w+),$/gm)).add("Simulation");
   assert.deepEqual(generated.filter((name) => !exported.has(name) && !loading.includes(name)), []);
-});
-
-test("the wasm stays small", (t) => {
-  const file = path.join(installed, "pkg/raftarium_bg.wasm");
-  const [raw, brotli] = [statSync(file).size, brotliCompressSync(readFileSync(file)).length].map((size) => size / 1000);
-  t.diagnostic(`wasm: ${raw} kB, brotli ${brotli} kB`);
-  assert.ok(raw < WASM_MAX, `${raw} kB`);
-  assert.ok(brotli < WASM_BROTLI_MAX, `${brotli} kB with brotli`);
 });
 
 test("no program names the folder in which it was built", () => {

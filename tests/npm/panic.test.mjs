@@ -1,16 +1,15 @@
 // A bug in the engine: the error contains the run that leads to it, and all later calls are refused.
 
 import assert from "node:assert/strict";
-import path from "node:path";
 import { test } from "node:test";
 
 import { init, RaftariumError, Simulation } from "raftarium";
 
-import { installed, refused } from "./harness.mjs";
+import { importInstalled, refused } from "./harness.mjs";
 
 test("after a panic, every call throws an error that contains the run", async () => {
   // The package's own function for a test panic. It is not exported.
-  const { panicOnPurpose } = await import(path.join(installed, "pkg/raftarium.js"));
+  const { panicOnPurpose } = await importInstalled("pkg/raftarium.js");
   await init();
   const sim = new Simulation({ seed: 42 });
   const other = new Simulation({ seed: 43 });

@@ -15,7 +15,7 @@ const readmes = [
 ];
 
 const snippetWith = (file, text) =>
-  [...readFileSync(file, "utf8").matchAll(/^```js\n(.*?)^```$/gms)].map((match) => match[1]).find((code) => code.includes(text));
+  [...readFileSync(file, "utf8").matchAll(/^```js\r?\n(.*?)^```$/gms)].map((match) => match[1]).find((code) => code.includes(text));
 
 test("the first example runs, and the example of a server survives without its peers", () => {
   const options = { cwd: import.meta.dirname, encoding: "utf8", timeout: LIMIT, env: { ...process.env, SECRET: "a secret for this test" } };

@@ -1,0 +1,29 @@
+// The size of the release build that users install.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { test } from "node:test";
+import { brotliCompressSync } from "node:zlib";
+
+import { installed } from "./harness.mjs";
+
+/** The size limits, in kilobytes. Raise them only on purpose. */
+const WASM_MAX = 1_550;
+const WASM_BROTLI_MAX = 430;
+const NODE_BROTLI_MAX = 64;
+const skip = !process.env.CI && "the limits hold only for the compiler of CI";
+
+test("the wasm stays small", { skip }, (t) => {
+  const bytes = readFileSync(path.join(installed, "pkg/raftarium_bg.wasm"));
+  const [raw, brotli] = [bytes.length, brotliCompressSync(bytes).length].map((size) => size / 1000);
+  t.diagnostic(`wasm: ${raw} kB, brotli ${brotli} kB`);
+  assert.ok(raw < WASM_MAX, `${raw} kB`);
+  assert.ok(brotli < WASM_BROTLI_MAX, `${brotli} kB with brotli`);
+});
+
+test("the wasm of raftarium/node stays small", { skip }, (t) => {
+  const brotli = brotliCompressSync(readFileSync(path.join(installed, "node-pkg/raftarium_node_inline.js"))).length / 1000;
+  t.diagnostic(`wasm: ${brotli} kB with brotli`);
+  assert.ok(brotli < NODE_BROTLI_MAX, `${brotli} kB with brotli`);
+});
