@@ -29,7 +29,7 @@ pub(crate) enum Command {
     Serve(ServeOptions),
     /// Build a static site in dist/, for any host and any path
     Build(BuildOptions),
-    /// Check the code and run the tests, in a few minutes
+    /// Run `cargo test`, and also check the code, the npm package and the page
     Test(TestOptions),
     /// Build and pack the npm package, and print the path of the tarball
     Pack,
@@ -86,7 +86,7 @@ pub(crate) struct BuildOptions {
 
 #[derive(Debug, Args)]
 pub(crate) struct TestOptions {
-    /// Run the other checks instead: many seeds, chaos, all environments, all screens
+    /// Run the other checks instead: release builds, many seeds, chaos, all environments, all screens
     #[arg(long)]
     pub(crate) slow: bool,
     /// Leave out the tests that `cargo test` runs
@@ -165,6 +165,18 @@ mod tests {
             "screenshots --only start,why --as-it-is",
         ] {
             assert!(parse(line).is_ok(), "{line}");
+        }
+    }
+
+    #[test]
+    fn the_samples_of_the_last_release_are_valid() {
+        let samples = crate::workspace::read("tests/released/202da6da/commands.txt").unwrap();
+        let lines = Vec::from_iter(samples.lines().filter_map(|line| line.strip_prefix("cargo xtask ")));
+        assert!(!lines.is_empty());
+
+        for line in lines {
+            let line = line.trim_end_matches(" --help");
+            assert_eq!(parse(line).map_or_else(|error| error.exit_code(), |_| 0), 0, "{line}");
         }
     }
 

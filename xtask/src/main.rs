@@ -19,7 +19,6 @@ mod say;
 mod site;
 mod steps;
 mod tools;
-mod weight;
 mod workspace;
 
 use std::process::ExitCode;

@@ -7,14 +7,13 @@ use std::process::Command;
 
 use crate::error::{Error, Result};
 use crate::tools::{Tools, WASM};
+use crate::workspace::Profile;
 use crate::{fresh, process, steps, workspace};
 
 /// The folder of the package, with its package.json.
 const PACKAGE: &str = "web/js";
-/// The folder for the packed package.
-const TARBALLS: &str = "target/npm";
-/// The page uses the same profile.
-const PROFILE: &str = "wasm";
+/// The crate whose build script generates code.
+const GENERATED: &str = "raftarium-js";
 /// Options of `wasm-opt` for small downloads. By default, it inlines more functions and sorts them. The file is then
 /// slightly smaller, but 10 % larger after compression. Functions with similar names have similar code, so the last
 /// option saves 1 %. Rust keeps the first kilobyte of the memory free. `static/index.html` has the same options.
@@ -47,7 +46,7 @@ writeFileSync(script, `export const lessons = ${JSON.stringify(Object.fromEntrie
 ///
 /// If a tool is missing or fails.
 pub(crate) fn print_tarball() -> Result<()> {
-    println!("{}", pack(&mut Tools::open()?)?.display());
+    println!("{}", pack(&mut Tools::open()?, Profile::Release)?.display());
     Ok(())
 }
 
@@ -56,27 +55,35 @@ pub(crate) fn print_tarball() -> Result<()> {
 /// # Errors
 ///
 /// If a tool is missing or fails.
-pub(crate) fn pack(tools: &mut Tools) -> Result<PathBuf> {
+pub(crate) fn pack(tools: &mut Tools, profile: Profile) -> Result<PathBuf> {
     tools.need_node()?;
-    tools.need_wasm_tools()?;
+    tools.need_wasm_tools(profile)?;
     let mut version = Command::new("node");
     version.args(["--print", "require('./package.json').version"]).current_dir(PACKAGE);
-    let tarball = format!("{TARBALLS}/raftarium-{}.tgz", process::output(&mut version)?.trim());
+    let tarball = format!("{}/raftarium-{}.tgz", tarballs(profile), process::output(&mut version)?.trim());
     let results = [&tarball, "web/js/pkg", "web/js/node-pkg", "web/js/explain-pkg", "web/js/check-pkg"];
-    fresh::unless_fresh("package", (), &results, || build(tools))?;
+    fresh::unless_fresh("package", profile, &results, || build(tools, profile))?;
     Ok(workspace::root().join(tarball))
 }
 
-fn build(tools: &Tools) -> Result<()> {
-    generate(tools, "raftarium-js", "web/js/pkg/raftarium")?;
-    generate(tools, "raftarium-node-js", "web/js/node-pkg/raftarium_node")?;
-    generate(tools, "raftarium-explain-js", "web/js/explain-pkg/raftarium_explain")?;
-    generate(tools, "raftarium-check-js", "web/js/check-pkg/raftarium_check")?;
+/// Returns the folder for the packed package. Nobody should publish a debug build by mistake.
+const fn tarballs(profile: Profile) -> &'static str {
+    match profile {
+        Profile::Debug => "target/npm/debug",
+        Profile::Release => "target/npm",
+    }
+}
+
+fn build(tools: &Tools, profile: Profile) -> Result<()> {
+    generate(tools, profile, GENERATED, "web/js/pkg/raftarium")?;
+    generate(tools, profile, "raftarium-node-js", "web/js/node-pkg/raftarium_node")?;
+    generate(tools, profile, "raftarium-explain-js", "web/js/explain-pkg/raftarium_explain")?;
+    generate(tools, profile, "raftarium-check-js", "web/js/check-pkg/raftarium_check")?;
     run_script(WRITE_LESSONS, "static/scenarios", "web/js/pkg/lessons.js")?;
     steps::install_locked(&workspace::root().join("web/js/commonjs"))?;
     process::run(Command::new("node").arg("web/js/commonjs/build.mjs"))?;
 
-    let place = workspace::root().join(TARBALLS);
+    let place = workspace::root().join(tarballs(profile));
     fs::create_dir_all(&place).map_err(Error::file("creating a folder for the package"))?;
     let mut npm = Command::new(process::NPM);
     npm.args(["pack", "--silent", "--pack-destination"]).arg(&place).current_dir(PACKAGE);
@@ -85,20 +92,27 @@ fn build(tools: &Tools) -> Result<()> {
 
 /// Compiles the crate `package`, and writes `output.js`, `output.d.ts`, `output_bg.wasm` and `output_inline.js`, which
 /// contains the wasm. package.json lists the files that belong to the package.
-fn generate(tools: &Tools, package: &str, output: &str) -> Result<()> {
+fn generate(tools: &Tools, profile: Profile, package: &str, output: &str) -> Result<()> {
     let (folder, name) = output.rsplit_once('/').expect("the output is in a folder");
     let mut cargo = tools.wasm_command("cargo")?;
-    cargo.args(["rustc", "--package", package, "--lib"]);
-    cargo.args(["--target", WASM, "--profile", PROFILE]);
-    // Generated code has an absolute path, which its panics would name.
-    cargo.arg("--").arg(format!("--remap-path-prefix={}=/raftarium", workspace::root().display()));
+    cargo.args(["rustc", "--package", package, "--lib", "--target", WASM, "--profile", profile.name()]);
+    // Generated code has an absolute path, which its panics would name. The other crates share their builds with the page.
+    if package == GENERATED {
+        cargo.arg("--").arg(format!("--remap-path-prefix={}=/raftarium", workspace::root().display()));
+    }
     process::run(&mut cargo)?;
 
     let mut bindgen = tools.wasm_command("wasm-bindgen")?;
     bindgen
         // Only the entry points say where the wasm is. Otherwise, bundlers would always copy the file.
         .args(["--target", "web", "--omit-default-module-path", "--out-name", name, "--out-dir", folder])
-        .arg(workspace::build_folder().join(WASM).join(PROFILE).join(package.replace('-', "_")).with_extension("wasm"));
+        .arg(
+            workspace::build_folder()
+                .join(WASM)
+                .join(profile.name())
+                .join(package.replace('-', "_"))
+                .with_extension("wasm"),
+        );
     process::run(&mut bindgen)?;
     // The types for loading need those of the DOM. Only the entry points load the wasm.
     let types = workspace::root().join(format!("{output}.d.ts"));
@@ -107,9 +121,10 @@ fn generate(tools: &Tools, package: &str, output: &str) -> Result<()> {
     fs::write(&types, own).map_err(Error::file("writing the generated types"))?;
 
     let wasm = format!("{output}_bg.wasm");
-    let mut wasm_opt = tools.wasm_command("wasm-opt")?;
-    wasm_opt.arg("-Oz").args(FOR_DOWNLOADS).args([&wasm, "-o", &wasm]);
-    process::run(&mut wasm_opt)?;
+    if profile == Profile::Release {
+        let mut wasm_opt = tools.wasm_command("wasm-opt")?;
+        process::run(wasm_opt.arg("-Oz").args(FOR_DOWNLOADS).args([&wasm, "-o", &wasm]))?;
+    }
     run_script(WRITE_INLINE, &wasm, &format!("{output}_inline.js"))
 }
 

@@ -6,6 +6,7 @@ use std::net::{Ipv4Addr, TcpListener};
 use crate::cli::{BuildOptions, ServeOptions};
 use crate::error::{Error, Result};
 use crate::tools::Tools;
+use crate::workspace::Profile;
 use crate::{fresh, process, say, steps, workspace};
 
 /// The ports to try if the user names none. The first one is Trunk's default.
@@ -14,7 +15,7 @@ const PORTS: std::ops::Range<u16> = 8080..8100;
 /// Builds the page, and serves it until interrupted.
 pub(crate) fn serve(options: &ServeOptions) -> Result<()> {
     let mut tools = Tools::open()?;
-    tools.need_site_tools()?;
+    tools.need_site_tools(Profile::Debug)?;
     let port = match options.port {
         Some(port) if is_free(port) => port,
         Some(port) => {
@@ -59,7 +60,7 @@ pub(crate) fn build(options: &BuildOptions) -> Result<()> {
 
 /// Like [`build`], with the caller's tools.
 pub(crate) fn build_with(tools: &mut Tools, options: &BuildOptions) -> Result<()> {
-    tools.need_site_tools()?;
+    tools.need_site_tools(Profile::Release)?;
     let mut trunk = tools.wasm_command("trunk")?;
     trunk.args(["build", "--release", "--skip-version-check"]);
     if let Some(url) = &options.public_url {
@@ -74,7 +75,23 @@ pub(crate) fn build_with(tools: &mut Tools, options: &BuildOptions) -> Result<()
     if !options.trunk_arguments.is_empty() {
         return build();
     }
-    fresh::unless_fresh("page", &options.public_url, &["dist"], build)
+    fresh::unless_fresh("page", &options.public_url, &[folder(Profile::Release)], build)
+}
+
+/// Builds the page with the profile of [`serve`], but with its service worker and without the script that reloads it.
+pub(crate) fn build_for_tests(tools: &mut Tools) -> Result<()> {
+    tools.need_site_tools(Profile::Debug)?;
+    let mut trunk = tools.wasm_command("trunk")?;
+    trunk.args(["build", "--skip-version-check", "--dist", folder(Profile::Debug)]);
+    fresh::unless_fresh("debug page", (), &[folder(Profile::Debug)], || process::run(&mut trunk))
+}
+
+/// Returns the folder of the built page, inside the workspace.
+pub(crate) const fn folder(profile: Profile) -> &'static str {
+    match profile {
+        Profile::Debug => "target/page",
+        Profile::Release => "dist",
+    }
 }
 
 fn is_free(port: u16) -> bool {

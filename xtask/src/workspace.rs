@@ -6,6 +6,25 @@ use std::path::{Path, PathBuf};
 
 use crate::error::{Error, Result};
 
+/// The kind of a build for wasm.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) enum Profile {
+    /// Quick to build, as for `cargo xtask serve`.
+    Debug,
+    /// Small to download.
+    Release,
+}
+
+impl Profile {
+    /// Returns the name in Cargo.toml.
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Debug => "serve",
+            Self::Release => "wasm",
+        }
+    }
+}
+
 /// Returns the folder of the workspace.
 pub(crate) fn root() -> &'static Path {
     let manifest = Path::new(env!("CARGO_MANIFEST_DIR"));
@@ -15,6 +34,11 @@ pub(crate) fn root() -> &'static Path {
 /// Changes the current folder to the workspace, so that paths in commands and messages are short.
 pub(crate) fn enter() -> Result<()> {
     env::set_current_dir(root()).map_err(Error::file(format!("entering {}", root().display())))
+}
+
+/// Whether the variable `CI` is set. Only there, a lint, a size or a missing browser fails the tests.
+pub(crate) fn is_ci() -> bool {
+    env::var_os("CI").is_some_and(|value| !value.is_empty())
 }
 
 /// Reads a text file of the workspace.

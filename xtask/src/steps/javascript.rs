@@ -5,12 +5,13 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::thread;
 
-use super::rust::cargo;
+use super::rust::other_packages;
 use super::step::Part;
 use super::tally::skip;
 use crate::error::{Error, Result};
-use crate::tools::Tools;
-use crate::{npm, process, workspace};
+use crate::tools::{BROWSER_REMEDY, Tools};
+use crate::workspace::Profile;
+use crate::{npm, process, site, workspace};
 
 const NPM_TESTS: &str = "tests/npm";
 const ENVIRONMENTS: &str = "tests/npm/environments";
@@ -28,7 +29,7 @@ const FILES_AT_ONCE_MAX: usize = 4;
 
 /// Packs the package, installs the tarball into an empty project, and runs the tests inside it.
 pub(super) fn npm(part: Part, tools: &mut Tools) -> Result<()> {
-    let tarball = npm::pack(tools)?;
+    let tarball = npm::pack(tools, part.profile())?;
     let project = workspace::scratch().join("npm/consumer");
     if project.is_dir() {
         fs::remove_dir_all(&project).map_err(Error::file("emptying the consumer's project"))?;
@@ -37,17 +38,20 @@ pub(super) fn npm(part: Part, tools: &mut Tools) -> Result<()> {
     let mut install = Command::new(process::NPM);
     install.args(["install", "--silent", "--prefer-offline", "--no-audit", "--no-fund"]);
     process::run(install.arg(&tarball).current_dir(&project))?;
-    let mut runs = cargo("test --quiet --workspace --test together recorded_hash");
+    let mut runs = other_packages("--quiet --test together recorded_hash");
     // The output stays out of the log, because the native step counts these tests.
     let hashes = process::output(runs.env("RAFTARIUM_RUNS", project.join("runs.json")));
     let mut node = node_tests(&project, part)?;
-    node.env("RAFTARIUM_README", workspace::root().join("README.md")).env("RAFTARIUM_CHROME", tools.need_browser()?);
+    node.env("RAFTARIUM_README", workspace::root().join("README.md"));
+    if part == Part::Slow && !add_browser(&mut node, tools)? {
+        return hashes.map(drop);
+    }
     process::run(&mut node).and(hashes.map(drop))
 }
 
 /// Checks the JavaScript with oxlint and `tsc`. The sources import the generated parts of the package.
 pub(super) fn lint(tools: &mut Tools) -> Result<()> {
-    npm::pack(tools)?;
+    npm::pack(tools, Profile::Debug)?;
     let folder = workspace::root().join(LINT);
     install_locked(&folder)?;
     install_locked(&workspace::root().join(BUILD))?;
@@ -56,7 +60,7 @@ pub(super) fn lint(tools: &mut Tools) -> Result<()> {
 
 /// Installs the packed package beside bundlers and runtimes, and runs it with each of them.
 pub(super) fn environments(tools: &mut Tools) -> Result<()> {
-    let tarball = npm::pack(tools)?;
+    let tarball = npm::pack(tools, Profile::Release)?;
     let folder = workspace::root().join(ENVIRONMENTS);
     install_locked(&folder)?;
     let mut install = Command::new(process::NPM);
@@ -64,17 +68,29 @@ pub(super) fn environments(tools: &mut Tools) -> Result<()> {
     process::run(install.arg(&tarball).current_dir(&folder))?;
     // The whole step is slow, so its folder needs no list.
     let mut node = node_tests(&folder, Part::Default)?;
-    process::run(node.env("RAFTARIUM_CHROME", tools.need_browser()?).env("RAFTARIUM_TARBALL", tarball))
+    if add_browser(&mut node, tools)? { process::run(node.env("RAFTARIUM_TARBALL", tarball)) } else { Ok(()) }
 }
 
-/// Tests the page in `dist/` with a browser.
+/// Tests the built page with a browser.
 pub(super) fn browser(part: Part, tools: &Tools) -> Result<()> {
     tools.need_node()?;
     let mut node = node_tests(&install_browser_tests()?, part)?;
-    node.env("RAFTARIUM_CHROME", tools.need_browser()?)
-        .env("RAFTARIUM_DIST", workspace::root().join("dist"))
+    node.env("RAFTARIUM_DIST", workspace::root().join(site::folder(part.profile())))
         .env("RAFTARIUM_SCREENSHOTS", workspace::scratch().join("screenshots"));
-    process::run(&mut node)
+    if add_browser(&mut node, tools)? { process::run(&mut node) } else { Ok(()) }
+}
+
+/// Gives the tests in `node` their browser, and returns whether there is one. Otherwise, names them as skipped, or fails in CI.
+fn add_browser(node: &mut Command, tools: &Tools) -> Result<bool> {
+    let browser = if workspace::is_ci() { Some(tools.need_browser()?) } else { tools.browser()? };
+    let Some(browser) = browser else {
+        let names: Vec<_> = node.get_args().filter_map(|word| word.to_str()?.strip_suffix(".test.mjs")).collect();
+        skip(&format!("the files {}, because there is no browser. {BROWSER_REMEDY}", names.join(", ")));
+        return Ok(false);
+    };
+
+    node.env("RAFTARIUM_CHROME", browser);
+    Ok(true)
 }
 
 /// Installs the dependencies of the browser tests, and returns the folder of the tests.

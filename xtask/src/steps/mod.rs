@@ -7,6 +7,7 @@ mod rust;
 mod step;
 mod summary;
 mod tally;
+mod weight;
 
 use std::fs::{self, File};
 use std::io::{self, Write};

@@ -1,4 +1,15 @@
 //! The steps that cargo runs.
+//!
+//! Lints and formatting fail a step only in CI, which names its compiler. A user's newer compiler has more lints.
+//!
+//! Cargo joins the features of all selected packages, so another selection can compile every library again. The tests
+//! use three selections, and two builds of the core, the simulator and the readers of logs:
+//!
+//! | selection | libraries | tests |
+//! |---|---|---|
+//! | the published crates, as in `cargo test` | unoptimized | their own |
+//! | all other packages | optimized | their own |
+//! | the workspace | the same optimized ones | the slow ones in [`LONG_PROGRAMS`] and [`SLOW_WORLDS`] |
 
 use std::process::Command;
 
@@ -15,7 +26,7 @@ const SERVICE_ALONE: &str = "--package raftarium";
 /// The service crate must also compile for Windows and macOS.
 const OTHER_SYSTEMS: [&str; 2] = ["x86_64-pc-windows-gnu", "aarch64-apple-darwin"];
 /// Selects the tests with certificates. Their library takes long to build, so the other tests go without it.
-const CERTIFICATES: &str = "--workspace --features raftarium/rustls --test tls";
+const CERTIFICATES: &str = "--features raftarium/rustls --test tls";
 /// Selects the programs that use the core of a release, again without its features.
 const RELEASED_CORE: &str = "--package raftarium-released-api --no-default-features";
 /// Selects the page and the parts of the npm package.
@@ -23,34 +34,53 @@ const WEB: &str = "--package raftarium-ui --package raftarium-js --package rafta
                    --package raftarium-explain-js --package raftarium-check-js";
 /// Selects the benchmarks that run in wasm.
 const WASM_BENCHMARKS: &str = "--package raftarium-bench --package raftarium-bench-world --examples";
+/// The packages that plain `cargo test` selects.
+const PUBLISHED: &str = "raftarium raftarium-cli raftarium-core raftarium-crdt raftarium-flight raftarium-observe \
+                         raftarium-ops raftarium-secure raftarium-sim";
+/// Optimizes our libraries. Third-party crates keep their settings.
+const OPTIMIZED: &str = "--config .cargo/optimized.toml";
 /// Selects the tests with `#[ignore]`, except the measurements and [`SLOW_WORLDS`].
-const SLOW_TESTS: &str = "--tests -- --ignored --skip by_hand_ --skip long_lives::";
+const SLOW_TESTS: &str = "-- --ignored --skip by_hand_ --skip long_lives::";
+/// The test programs of the published crates whose slow tests repay an optimized build.
+const LONG_PROGRAMS: [&str; 3] = ["commands", "explain", "worlds"];
 /// Selects the slow tests of simulated services. Only they repay the time that it takes to optimize the service crate.
 const SLOW_WORLDS: &str = "--config profile.dev.package.raftarium.opt-level=2 \
                            --config profile.dev.package.raftarium.codegen-units=1 --test world -- --ignored long_lives::";
 
+/// Runs a cargo command, and shows its warnings in the terminal. The log of a step appears only after a failure.
+fn show_warnings(mut command: Command) -> Result<()> {
+    process::output(command.arg("--quiet")).map(drop)
+}
+
 pub(super) fn format() -> Result<()> {
-    process::run(&mut cargo("fmt --all --check"))
+    let result = process::run(&mut cargo("fmt --all --check"));
+    if result.is_ok() || workspace::is_ci() {
+        return result;
+    }
+    skip("the differences of rustfmt in target/logs/fmt.log, because CI is not set");
+    Ok(())
+}
+
+fn clippy(selection: &str) -> Result<()> {
+    let mut command = cargo(&format!("clippy --keep-going {selection}"));
+    if workspace::is_ci() { process::run(command.args(["--", "-D", "warnings"])) } else { show_warnings(command) }
 }
 
 pub(super) fn lint(part: Part, tools: &Tools) -> Result<()> {
-    let clippy = |which: &str| cargo(&format!("clippy --keep-going {which} -- -D warnings"));
-    let for_wasm = |which| clippy(&format!("--target {WASM} {which}"));
     tools.need_rust_targets()?;
-    match part {
-        Part::Default => {
-            process::run_all([clippy("--workspace --all-targets"), clippy(CORE_ALONE), clippy(RELEASED_CORE)])
-        }
+    let selections = match part {
+        Part::Default => ["--workspace --all-targets", CORE_ALONE, RELEASED_CORE].map(str::to_owned).into(),
         Part::Slow => {
+            let mut selections = vec![SERVICE_ALONE.to_owned(), format!("--workspace {CERTIFICATES}")];
+            selections.extend([WEB, WASM_BENCHMARKS].map(|which| format!("--target {WASM} {which}")));
             let others = OTHER_SYSTEMS.into_iter().filter(|target| has_library(target));
-            let others = others.map(|target| clippy(&format!("--target {target} {SERVICE_ALONE}")));
-            process::run_all(
-                [clippy(SERVICE_ALONE), clippy(CERTIFICATES), for_wasm(WEB), for_wasm(WASM_BENCHMARKS)]
-                    .into_iter()
-                    .chain(others),
-            )
+            selections.extend(others.map(|target| format!("--target {target} {SERVICE_ALONE}")));
+            selections
         }
-    }
+    };
+
+    let results = Vec::from_iter(selections.iter().map(|selection| clippy(selection)));
+    results.into_iter().collect()
 }
 
 /// Whether rustup has the standard library for this target, or can get it.
@@ -66,29 +96,58 @@ pub(super) fn test_published_crates() -> Result<()> {
 
 /// Tests the packages that `cargo test` leaves out.
 pub(super) fn test_other_packages() -> Result<()> {
-    let published = ["-core", "-crdt", "-flight", "", "-observe", "-ops", "-secure", "-sim", "-cli"];
-    let excluded = published.map(|name| format!("--exclude=raftarium{name}"));
-    process::run(cargo("test --no-fail-fast --workspace").args(excluded))
+    // The tests of released data call `raftarium`. After `cargo test`, this compiles nothing.
+    let program = cargo("test --no-run --quiet --test commands");
+    process::run_all([program, other_packages("--no-fail-fast")])
+}
+
+/// Returns `cargo test` with these words for all unpublished packages, with optimized libraries.
+pub(super) fn other_packages(words: &str) -> Command {
+    let excluded = Vec::from_iter(PUBLISHED.split(' ').map(|name| format!("--exclude {name}"))).join(" ");
+    cargo(&format!("test {OPTIMIZED} --workspace {excluded} {words}"))
 }
 
 /// Runs the tests with `#[ignore = "slow"]`, and those with certificates.
 pub(super) fn slow_tests() -> Result<()> {
+    let built = process::output(&mut cargo("test --no-run --quiet --message-format json-render-diagnostics"))?;
+    let short_programs = Vec::from_iter(test_programs(&built).filter(|name| !LONG_PROGRAMS.contains(name)));
+
     let test = |which: &str| cargo(&format!("test --no-fail-fast {which}"));
-    let slow = [SLOW_TESTS, SLOW_WORLDS].map(|which| test(&format!("--workspace {which}")));
-    let certificates = [test(CERTIFICATES), test(&format!("{CERTIFICATES} --lib net::tls"))];
-    process::run_all(slow.into_iter().chain(certificates))
+    process::run_all([
+        test(&format!("--lib --bins {} {SLOW_TESTS}", programs(&short_programs))),
+        other_packages(&format!("--no-fail-fast --tests {SLOW_TESTS}")),
+        test(&format!("{OPTIMIZED} --workspace {} {SLOW_TESTS}", programs(&LONG_PROGRAMS))),
+        test(&format!("{OPTIMIZED} --workspace {SLOW_WORLDS}")),
+        test(CERTIFICATES),
+        test(&format!("{CERTIFICATES} --lib net::tls")),
+        other_packages("--features raftarium-tests/rustls --doc certificates"),
+    ])
+}
+
+/// Returns the names of the programs for integration tests, from the JSON messages of a build.
+fn test_programs(messages: &str) -> impl Iterator<Item = &str> {
+    messages.lines().filter_map(|message| {
+        let (_, target) = message.split_once(r#""target":{"kind":["test"]"#)?;
+        target.split_once(r#""name":""#)?.1.split('"').next()
+    })
+}
+
+/// Returns the words that select these test programs.
+fn programs(names: &[&str]) -> String {
+    format!("--test {}", names.join(" --test "))
 }
 
 /// Runs as many seeds as time allows, from a range that was checked before. Findings go to `target/found`.
 pub(super) fn swarm() -> Result<()> {
-    // The program of the native tests has optimized packages and debug assertions. Another selection would build it anew.
-    process::run(&mut cargo("test --workspace --no-run --quiet"))?;
+    // The program of the slow tests has optimized libraries and debug assertions. Another selection would build it anew.
+    process::run(&mut cargo(&format!("test {OPTIMIZED} --workspace --test commands --no-run --quiet")))?;
     let mut raftarium = Command::new(workspace::build_folder().join("debug/raftarium"));
     process::run(raftarium.args("fuzz --seeds 0..60000 --time 60s --budget 90s --out target/found".split(' ')))
 }
 
 pub(super) fn documentation() -> Result<()> {
-    process::run(cargo("doc --workspace --no-deps --keep-going").env("RUSTDOCFLAGS", "-D warnings"))
+    let mut command = cargo("doc --workspace --no-deps --keep-going");
+    if workspace::is_ci() { process::run(command.env("RUSTDOCFLAGS", "-D warnings")) } else { show_warnings(command) }
 }
 
 /// Checks that the libraries build for a target without `std`: `core` with and without `serde`, and `sim` with all
@@ -113,11 +172,11 @@ pub(super) fn oldest(tools: &Tools) -> Result<()> {
 
 pub(super) fn peers(tools: &Tools) -> Result<()> {
     let mut check = cargo("check --locked --keep-going --manifest-path bench/peers/Cargo.toml");
-    if tools.try_libclang() {
+    if tools.has_libclang() {
         // With a folder for the library, the bindings don't compile RocksDB. A check links nothing.
         check.arg("--workspace").env("ROCKSDB_LIB_DIR", "/usr/lib");
     } else {
-        skip("the service on openraft, because libclang is missing");
+        skip("the service on openraft, because libclang is missing. On Debian: `sudo apt-get install libclang-dev`");
     }
     process::run(check.arg("--target-dir").arg(workspace::build_folder().join("peers")))
 }

@@ -5,11 +5,12 @@ use std::fmt;
 use clap::ValueEnum;
 use clap::builder::PossibleValue;
 
-use super::{javascript, rust};
+use super::{javascript, rust, weight};
 use crate::cli::{BuildOptions, TestOptions};
 use crate::error::Result;
+use crate::site;
 use crate::tools::Tools;
-use crate::{site, weight};
+use crate::workspace::Profile;
 
 /// A check. The steps of a lane run in this order, and `--list` prints their comments.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -33,7 +34,7 @@ pub(crate) enum Step {
     // The builds come first, because they use only one core. The first step builds the package.
     /// oxlint and tsc on the JavaScript
     Scripts,
-    /// The release build of the page
+    /// The build of the page: as for `serve`, and with --slow as a release
     Page,
     /// The download size of the page
     Weight,
@@ -41,7 +42,7 @@ pub(crate) enum Step {
     Npm,
     /// The packed npm package with bundlers and other runtimes
     Environments,
-    /// The page in a real Chromium
+    /// The page in real browsers
     Browser,
 }
 
@@ -52,6 +53,16 @@ pub(super) enum Part {
     Default,
     /// `cargo xtask test --slow`.
     Slow,
+}
+
+impl Part {
+    /// Returns the builds of the page and the npm package that this part tests.
+    pub(super) const fn profile(self) -> Profile {
+        match self {
+            Self::Default => Profile::Debug,
+            Self::Slow => Profile::Release,
+        }
+    }
 }
 
 /// Steps that run one after the other.
@@ -70,8 +81,8 @@ impl Step {
 
     pub(super) fn parts(self) -> &'static [Part] {
         match self {
-            Self::Fmt | Self::NoStd | Self::Weight | Self::Scripts => &[Part::Default],
-            Self::Doc | Self::Msrv | Self::Peers | Self::Swarm | Self::Environments => &[Part::Slow],
+            Self::Fmt | Self::NoStd | Self::Scripts => &[Part::Default],
+            Self::Doc | Self::Msrv | Self::Peers | Self::Swarm | Self::Weight | Self::Environments => &[Part::Slow],
             Self::Clippy | Self::Native | Self::Page | Self::Npm | Self::Browser => &[Part::Default, Part::Slow],
         }
     }
@@ -103,8 +114,11 @@ impl Step {
             Self::Msrv => rust::oldest(tools),
             Self::Peers => rust::peers(tools),
             Self::Swarm => rust::swarm(),
-            Self::Page => site::build_with(tools, &BuildOptions::default()),
-            Self::Weight => tools.need_node().and_then(|()| weight::check()),
+            Self::Page => match part {
+                Part::Default => site::build_for_tests(tools),
+                Part::Slow => site::build_with(tools, &BuildOptions::default()),
+            },
+            Self::Weight => weight::check(tools),
             Self::Npm => javascript::npm(part, tools),
             Self::Scripts => javascript::lint(tools),
             Self::Environments => javascript::environments(tools),

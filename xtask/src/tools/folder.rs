@@ -98,9 +98,11 @@ impl Folder {
 
         let mut text = String::from(ENV_HEADER);
         for folder in path {
+            let quoted = folder.display().to_string().replace('\'', r"'\''");
             // Writing to a string cannot fail.
-            let _ = writeln!(text, "export PATH='{}':\"$PATH\"", folder.display());
+            let _ = writeln!(text, "export PATH='{quoted}':\"$PATH\"");
         }
+        text += "# Trunk refuses the usual value 1.\nif [ -n \"${NO_COLOR:-}\" ]; then export NO_COLOR=true; fi\n";
         fs::write(&file, text).map_err(Error::file(format!("writing {}", file.display())))
     }
 }

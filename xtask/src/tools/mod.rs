@@ -1,10 +1,10 @@
 //! Finds or installs the tools that the commands need.
 //!
 //! A tool on PATH is used if it has the right version. Other tools are installed into one folder per user, which
-//! survives `cargo clean`. Only rustup (targets) and Debian's package manager (a browser, libclang) write to other places.
+//! survives `cargo clean`. Only rustup writes to another place, when it adds a target. Users install the packages of
+//! their system themselves, such as Node and a browser.
 
 mod browser;
-mod debian;
 mod folder;
 mod node;
 mod oldest_rust;
@@ -18,10 +18,12 @@ use std::process::Command;
 use std::sync::OnceLock;
 
 use crate::error::{Error, Result};
+use crate::workspace::Profile;
 use crate::{process, say};
 use folder::Folder;
 use program::{MICROMAMBA, Program};
 
+pub(crate) use browser::BROWSER_REMEDY;
 pub(crate) use rust_target::{BARE, WASM};
 
 /// The tools that were requested so far, and their locations.
@@ -40,17 +42,23 @@ impl Tools {
     }
 
     /// Provides the tools that Trunk needs to build the page.
-    pub(crate) fn need_site_tools(&mut self) -> Result<()> {
-        self.need_wasm_tools()?;
+    pub(crate) fn need_site_tools(&mut self, profile: Profile) -> Result<()> {
+        self.need_wasm_tools(profile)?;
         self.need(&Program::trunk())?;
         self.folder.write_env(&self.path)
     }
 
-    /// Provides the standard libraries for wasm, `wasm-bindgen` and `wasm-opt`.
-    pub(crate) fn need_wasm_tools(&mut self) -> Result<()> {
+    /// Provides the standard libraries for wasm and `wasm-bindgen`, and `wasm-opt` for a release.
+    pub(crate) fn need_wasm_tools(&mut self, profile: Profile) -> Result<()> {
         self.need_rust_targets()?;
         self.need(&Program::bindgen()?)?;
-        self.need(&Program::wasm_opt()?)
+
+        // Once it is installed, `env.sh` keeps offering it.
+        let wasm_opt = Program::wasm_opt()?;
+        if profile == Profile::Release || self.folder.installed(&wasm_opt.folder()).is_some() {
+            self.need(&wasm_opt)?;
+        }
+        Ok(())
     }
 
     /// Provides the standard libraries for wasm.
@@ -63,9 +71,15 @@ impl Tools {
         node::check()
     }
 
-    /// Provides the browser for the tests, and returns its path.
+    /// Returns the path of the browser for the tests, or `None` if this machine has none.
+    pub(crate) fn browser(&self) -> Result<Option<PathBuf>> {
+        browser::find()
+    }
+
+    /// Returns the path of the browser, for work that can't be skipped.
     pub(crate) fn need_browser(&self) -> Result<PathBuf> {
-        browser::find_or_install()
+        let what = "There is no browser on this machine".to_owned();
+        self.browser()?.ok_or_else(|| Error::Missing { what, remedy: BROWSER_REMEDY.to_owned() })
     }
 
     /// Provides the oldest Rust that the manifests promise, and returns its cargo. `None` if this machine can't get it.
@@ -73,13 +87,9 @@ impl Tools {
         oldest_rust::find_or_install(&self.folder, version)
     }
 
-    /// Provides libclang, and returns whether this machine has it now.
-    pub(crate) fn try_libclang(&self) -> bool {
-        let is_there = || env::var_os("LIBCLANG_PATH").is_some() || Path::new("/usr/share/doc/libclang-dev").is_dir();
-        if !is_there() {
-            debian::install(&["libclang-dev"], "for the bindings of RocksDB");
-        }
-        is_there()
+    /// Whether this machine has libclang.
+    pub(crate) fn has_libclang(&self) -> bool {
+        env::var_os("LIBCLANG_PATH").is_some() || Path::new("/usr/share/doc/libclang-dev").is_dir()
     }
 
     /// Returns a command that runs `program` with these tools on its PATH, for builds that target wasm.
@@ -96,6 +106,11 @@ impl Tools {
             .find(|file| file.is_file());
         let mut command = Command::new(found.unwrap_or_else(|| program.into()));
         command.env("PATH", path);
+        // Each value but the empty one turns colours off, and Trunk accepts only `true` and `false`.
+        match env::var_os("NO_COLOR") {
+            Some(value) if !value.is_empty() => command.env("NO_COLOR", "true"),
+            _ => command.env_remove("NO_COLOR"),
+        };
         // Only for wasm: Trunk also runs native programs, which should not be compiled again.
         command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", self.without_our_paths());
         Ok(command)

@@ -13,7 +13,7 @@ use super::{node, says_version};
 use crate::error::{Error, Result};
 use crate::{process, say, workspace};
 
-/// The newest version of Trunk that builds with every supported compiler. Trunk.toml asks for the same series.
+/// The newest version of Trunk that builds with every supported compiler.
 const TRUNK: &str = "0.21.14";
 /// The program that installs packages of conda-forge.
 pub(super) const MICROMAMBA: &str = "micromamba";
@@ -53,7 +53,11 @@ impl Program {
         Ok(Self {
             name: "wasm-bindgen",
             project: "wasm-bindgen",
-            archive: Platform::here().map(|platform| Archive { url: url(&platform), levels: 1 }),
+            archive: Platform::here().map(|platform| Archive {
+                url: url(&platform),
+                checksum: ".sha256sum",
+                levels: 1,
+            }),
             is_on_conda_forge: false,
             // Without `--locked`, because its lock file names a version of a crate that was yanked. Only its test runner needs
             // the default feature, TLS.
@@ -73,7 +77,7 @@ impl Program {
             name: "trunk",
             project: "trunk",
             version: TRUNK.to_owned(),
-            archive: Platform::here().map(|platform| Archive { url: url(platform), levels: 0 }),
+            archive: Platform::here().map(|platform| Archive { url: url(platform), checksum: ".sha256", levels: 0 }),
             is_on_conda_forge: true,
             registry: Registry::Crates { package: "trunk", options: &["--locked"], minutes: 8 },
         }
@@ -89,7 +93,7 @@ impl Program {
             name: "wasm-opt",
             project: "binaryen",
             version: pinned.trim_start_matches("version_").to_owned(),
-            archive: Platform::here().map(|platform| Archive { url: url(platform), levels: 1 }),
+            archive: Platform::here().map(|platform| Archive { url: url(platform), checksum: ".sha256", levels: 1 }),
             is_on_conda_forge: false,
             registry: Registry::Npm { package: "binaryen" },
         })

@@ -4,6 +4,8 @@ use std::fs;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
+use sha2::{Digest, Sha256};
+
 use crate::error::{Error, Result};
 use crate::{process, say};
 
@@ -19,27 +21,45 @@ const DOWNLOAD_SECONDS_MAX: &str = "300";
 pub(super) struct Archive {
     /// The address on the server.
     pub(super) url: String,
+    /// The ending that turns the address into that of the published SHA-256 checksum.
+    pub(super) checksum: &'static str,
     /// The number of leading folders to remove from the paths in the archive.
     pub(super) levels: u8,
 }
 
 impl Archive {
-    /// Downloads the archive and unpacks it into `place`.
+    /// Downloads the archive, compares it with its checksum, and unpacks it into `place`.
     pub(super) fn unpack_to(&self, place: &Path) -> Result<()> {
         let url = format!("{SERVER}{}", self.url);
         say::note(format_args!("downloading {url}"));
         let file = place.join("archive");
-        let mut curl = Command::new("curl");
-        curl.args(["--fail", "--silent", "--show-error", "--location"])
-            .args(["--connect-timeout", ANSWER_SECONDS_MAX, "--max-time", DOWNLOAD_SECONDS_MAX, "--output"])
-            .arg(&file)
-            .arg(url);
-        process::run(&mut curl)?;
+        process::run(curl(&url).arg("--output").arg(&file))?;
+
+        let published = process::output(&mut curl(&format!("{url}{}", self.checksum)))?;
+        verify(&url, &fs::read(&file).map_err(Error::file("reading a download"))?, &published)?;
+
         let mut tar = Command::new("tar");
         tar.arg("-xf").arg(&file).arg("-C").arg(place).arg(format!("--strip-components={}", self.levels));
         process::run(&mut tar)?;
         fs::remove_file(&file).map_err(Error::file("removing an unpacked archive"))
     }
+}
+
+fn curl(url: &str) -> Command {
+    let mut curl = Command::new("curl");
+    curl.args(["--fail", "--silent", "--show-error", "--location"]);
+    curl.args(["--connect-timeout", ANSWER_SECONDS_MAX, "--max-time", DOWNLOAD_SECONDS_MAX, url]);
+    curl
+}
+
+/// Compares the download from `url` with the first word of its `published` checksum file. A file name may follow that word.
+fn verify(url: &str, download: &[u8], published: &str) -> Result<()> {
+    let expected = published.split_whitespace().next().unwrap_or_default();
+    let actual: String = Sha256::digest(download).iter().map(|byte| format!("{byte:02x}")).collect();
+    if actual.eq_ignore_ascii_case(expected) {
+        return Ok(());
+    }
+    Err(Error::Repository(format!("{url} has the checksum {actual}, but its project has published `{expected:.64}`")))
 }
 
 /// Whether the release pages are reachable. `false` if curl is missing.
@@ -49,4 +69,23 @@ pub(super) fn answer() -> bool {
         .stdout(Stdio::null())
         .stderr(Stdio::null());
     process::run(&mut curl).is_ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The checksum of `abc`, from FIPS 180-2.
+    const ABC: &str = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
+
+    #[test]
+    fn only_a_download_with_the_published_checksum_is_accepted() {
+        for published in [format!("{ABC}\n"), format!("{ABC}  gh-release/a.tar.gz\r\n"), ABC.to_uppercase()] {
+            assert!(verify("a.tar.gz", b"abc", &published).is_ok(), "{published}");
+            assert!(verify("a.tar.gz", b"abd", &published).is_err(), "{published}");
+        }
+        for published in ["", "<html>Not found</html>", &ABC[..32]] {
+            assert!(verify("a.tar.gz", b"abc", published).is_err(), "{published}");
+        }
+    }
 }
