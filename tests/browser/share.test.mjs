@@ -258,3 +258,14 @@ test("the next visit can continue the last run, and restores speed and views", a
   await again.page.evaluate(() => localStorage.clear());
   assert.deepEqual([...first.problems, ...problems, ...again.problems], []);
 });
+
+test("a frame can be copied without the clipboard of HTTPS", async (t) => {
+  const { page, person } = await meet(visit, t);
+  await page.evaluate(() => {
+    globalThis.realClipboard = navigator.clipboard;
+    delete Navigator.prototype.clipboard;
+  });
+  await person.pick("Share", "Embed in slides");
+  await page.getByText(/^Frame copied/).first().waitFor();
+  assert.match(await page.evaluate(() => globalThis.realClipboard.readText()), /^<iframe src=".*view=embed/);
+});
