@@ -88,7 +88,7 @@ fn build_native_and_wasm(package: &str, example: &str) -> Result<()> {
     build(&mut Command::new("cargo"), &["--package", package])?;
     let tools = Tools::open()?;
     tools.need_node()?;
-    tools.need_rust_targets()?;
+    tools.need_rust_target(WASM)?;
     build(&mut tools.wasm_command("cargo")?, &["--package", package, "--example", example, "--target", WASM])
 }
 

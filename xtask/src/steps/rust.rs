@@ -67,13 +67,13 @@ fn clippy(selection: &str) -> Result<()> {
 }
 
 pub(super) fn lint(part: Part, tools: &Tools) -> Result<()> {
-    tools.need_rust_targets()?;
     let selections = match part {
         Part::Default => ["--workspace --all-targets", CORE_ALONE, RELEASED_CORE].map(str::to_owned).into(),
         Part::Slow => {
+            tools.need_rust_target(WASM)?;
             let mut selections = vec![SERVICE_ALONE.to_owned(), format!("--workspace {CERTIFICATES}")];
             selections.extend([WEB, WASM_BENCHMARKS].map(|which| format!("--target {WASM} {which}")));
-            let others = OTHER_SYSTEMS.into_iter().filter(|target| has_library(target));
+            let others = OTHER_SYSTEMS.into_iter().filter(|target| has_library(target, tools));
             selections.extend(others.map(|target| format!("--target {target} {SERVICE_ALONE}")));
             selections
         }
@@ -84,9 +84,9 @@ pub(super) fn lint(part: Part, tools: &Tools) -> Result<()> {
 }
 
 /// Whether rustup has the standard library for this target, or can get it.
-fn has_library(target: &str) -> bool {
-    let added = process::output(Command::new("rustup").args(["target", "add", target]));
-    added.inspect_err(|_| skip(&format!("the service crate for {target}, because rustup could not install it"))).is_ok()
+fn has_library(target: &str, tools: &Tools) -> bool {
+    let found = tools.need_rust_target(target);
+    found.inspect_err(|_| skip(&format!("the target {target}, because rustup could not install it"))).is_ok()
 }
 
 /// Runs plain `cargo test`, as the README tells.
@@ -153,7 +153,12 @@ pub(super) fn documentation() -> Result<()> {
 /// Checks that the libraries build for a target without `std`: `core` with and without `serde`, and `sim` with all
 /// features of `core`.
 pub(super) fn no_std(tools: &Tools) -> Result<()> {
-    tools.need_rust_targets()?;
+    if workspace::is_ci() {
+        tools.need_rust_target(BARE)?;
+    } else if !has_library(BARE, tools) {
+        return Ok(());
+    }
+
     let packages = ["core", "core --features serde", "crdt", "flight", "ops", "secure", "sim"];
     process::run_all(packages.map(|name| cargo(&format!("check --lib --target {BARE} --package raftarium-{name}"))))
 }

@@ -48,9 +48,9 @@ impl Tools {
         self.folder.write_env(&self.path)
     }
 
-    /// Provides the standard libraries for wasm and `wasm-bindgen`, and `wasm-opt` for a release.
+    /// Provides the standard library for wasm and `wasm-bindgen`, and `wasm-opt` for a release.
     pub(crate) fn need_wasm_tools(&mut self, profile: Profile) -> Result<()> {
-        self.need_rust_targets()?;
+        self.need_rust_target(WASM)?;
         self.need(&Program::bindgen()?)?;
 
         // Once it is installed, `env.sh` keeps offering it.
@@ -61,9 +61,9 @@ impl Tools {
         Ok(())
     }
 
-    /// Provides the standard libraries for wasm.
-    pub(crate) fn need_rust_targets(&self) -> Result<()> {
-        rust_target::find_or_install()
+    /// Provides the standard library for `target`.
+    pub(crate) fn need_rust_target(&self, target: &str) -> Result<()> {
+        rust_target::find_or_install(target)
     }
 
     /// Checks that Node and npm are installed. Users install them themselves.

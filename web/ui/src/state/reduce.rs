@@ -20,8 +20,8 @@ use raftarium_sim::story::sentence_in;
 /// The longest simulated time in which a jump looks for the next mark, and its steps.
 const JUMP_MAX: Duration = Duration::from_secs(10);
 const JUMP_STEP: Duration = Duration::from_millis(100);
-/// Panels follow an action at once, and playback at this interval of real time. Nobody reads faster, and a shorter one
-/// would cost frames.
+/// Panels follow an action at once, and playback at this interval of real time. People read no faster, and a shorter
+/// interval would cost frames.
 const PANEL_INTERVAL: Duration = Duration::from_millis(100);
 
 impl Reducible for State {
