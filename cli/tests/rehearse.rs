@@ -5,7 +5,8 @@ use serde_json::Value;
 use crate::program::{self, Ended, here};
 
 /// A scenario that ends without a majority: S1 is the last of two voters.
-const AUTOPILOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/scenarios/35-autopilot.json");
+/// A relative path, because the arguments are split at spaces.
+const AUTOPILOT: &str = "../static/scenarios/35-autopilot.json";
 
 fn raftarium(arguments: &str) -> Ended {
     program::raftarium(here(), &arguments.split_whitespace().collect::<Vec<_>>())
