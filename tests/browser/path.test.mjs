@@ -150,3 +150,13 @@ test("a log that ends before the visible entries names its end", async (t) => {
   }
   assert.equal(await end.textContent(), "S3 crashed ends at index 1");
 });
+
+test("after a first move in the first attack, the next visit continues there", async (t) => {
+  const { page } = await meet(visit, t, "", { wishes: { first: true } });
+  await page.keyboard.press("1");
+  await eventually("the progress is saved", () => page.evaluate(() => localStorage.getItem("raftarium-course") !== null));
+  await page.close();
+
+  const next = await meet(visit, t, "", { wishes: { first: true, again: true } });
+  await eventually("the first attack is open", () => next.page.url().includes("#attack=01-"));
+});

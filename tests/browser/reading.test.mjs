@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
+import { gzipSync } from "node:zlib";
 import { startVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
 
@@ -94,4 +95,15 @@ test("another test of a recording opens, and its messages have their fields", as
 
   await person.choice("Test").selectOption("Test 1: nothing found");
   await page.getByText("The recording shows no broken rule in this test.").waitFor();
+});
+
+test("the complaint about a damaged archive goes away with the next logs", async (t) => {
+  const { page } = await meet(visit, t, "#your-cluster");
+  const complaint = page.getByText(/^“bad\.gz” can't be read/);
+  await page.getByLabel("Logs to explain").setInputFiles(file("bad.gz", gzipSync(LOGS[0].buffer).fill(0xff, 20)));
+  await complaint.waitFor();
+
+  await page.getByLabel("Logs to explain").setInputFiles(LOGS);
+  await page.getByRole("heading", { name: /^No leader for/ }).waitFor();
+  assert.equal(await complaint.count(), 0);
 });

@@ -119,7 +119,11 @@ impl Writer {
     fn violate(&mut self, finding: &Broken) {
         let (server, after, story) = (self.id(finding.server), RecordId(self.next().0 - 1), finding.story.clone());
         let what = match Rule::ALL.into_iter().find(|rule| rule.name() == finding.rule) {
-            Some(rule) => TraceEvent::Violated(Violation { rule, at: self.now, after, servers: vec![server], story }),
+            Some(rule) => {
+                // The simulator ends the story of a violation itself.
+                let story = story.trim_end_matches('.').to_owned();
+                TraceEvent::Violated(Violation { rule, at: self.now, after, servers: vec![server], story })
+            }
             None => TraceEvent::Noted { server, what: story },
         };
         self.record(Some(after), what);

@@ -255,6 +255,7 @@ impl State {
     /// Welcomes a first visitor with the first level.
     pub(crate) fn welcome(&mut self) {
         let level = Level::read(FIRST_LEVEL_FILE).expect("tests read each level");
+        Rc::make_mut(&mut self.progress).attacks(level.number);
         self.begin_attack(Attack { name: Some(FIRST_LEVEL.to_owned()), welcomes: true, ..Attack::new(level) });
     }
 

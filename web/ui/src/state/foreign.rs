@@ -108,6 +108,7 @@ mod tests {
         let question = Question { asks: Asks::Leads, about: Thing::Server(NodeId(1)) };
         let then = after(before, [Action::PauseAt(at), Action::Why(question)]);
         assert_eq!(second(&then), (None, 3, 1));
+        assert!(!then.view.violations[0].story.ends_with('.'));
         let causes = &then.why.as_ref().expect("an answer").explanation.causes;
         assert_eq!(causes[1].words, "S2 votes for S1 in term 2.");
     }

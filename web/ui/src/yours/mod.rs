@@ -70,7 +70,14 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
         }
     });
 
-    let open = phase.setter().to_callback().reform(Phase::Reading);
+    let open = {
+        let (phase, dispatch) = (phase.setter(), dispatch.clone());
+        Callback::from(move |files| {
+            // A notice is about the previous files.
+            dispatch.emit(Action::DismissNotice);
+            phase.set(Phase::Reading(files));
+        })
+    };
     let finished = {
         let (phase, dispatch) = (phase.setter(), dispatch.clone());
         Callback::from(move |result| match result {
@@ -138,13 +145,13 @@ struct ReadingProps {
     cancel: Callback<MouseEvent>,
 }
 
-/// Reads the logs for as long as it is shown.
+/// Reads the logs until the component disappears.
 #[component]
 fn ReadingLogs(props: &ReadingProps) -> Html {
     let part = use_reader(Task::logs(&props.files), props.finished.clone());
     html! {
         <section>
-            <h2>{ "Reading your logs" }</h2>
+            <h2>{ if part < 1.0 { "Reading your logs" } else { "Looking for the cause" } }</h2>
             { progress("Part of the logs", part, props.cancel.clone()) }
         </section>
     }
