@@ -102,7 +102,7 @@ impl Folder {
             // Writing to a string cannot fail.
             let _ = writeln!(text, "export PATH='{quoted}':\"$PATH\"");
         }
-        text += "# Trunk refuses the usual value 1.\nif [ -n \"${NO_COLOR:-}\" ]; then export NO_COLOR=true; fi\n";
+        text += "# Trunk 0.21 refuses the usual value 1.\nif [ -n \"${NO_COLOR:-}\" ]; then export NO_COLOR=true; fi\n";
         fs::write(&file, text).map_err(Error::file(format!("writing {}", file.display())))
     }
 }

@@ -106,7 +106,7 @@ impl Tools {
             .find(|file| file.is_file());
         let mut command = Command::new(found.unwrap_or_else(|| program.into()));
         command.env("PATH", path);
-        // Each value but the empty one turns colours off, and Trunk accepts only `true` and `false`.
+        // Each value but the empty one turns colours off, and Trunk 0.21 accepts only `true` and `false`.
         match env::var_os("NO_COLOR") {
             Some(value) if !value.is_empty() => command.env("NO_COLOR", "true"),
             _ => command.env_remove("NO_COLOR"),
