@@ -25,10 +25,11 @@ fn text(name: &str) -> String {
 /// Returns the path of a program of this workspace. Cargo builds a program only for the tests of its own package.
 fn program(name: &str) -> PathBuf {
     let test = std::env::current_exe().expect("this program");
-    let folder = test.ancestors().nth(2).expect("target/debug/deps/this");
-    let program = folder.join(name).with_extension(std::env::consts::EXE_EXTENSION);
-    assert!(program.exists(), "{} is missing. Run `cargo xtask test --only native`", program.display());
-    program
+    let file = format!("{name}{}", std::env::consts::EXE_SUFFIX);
+
+    // The depth of this program below `target/debug` depends on the version of cargo.
+    let found = test.ancestors().map(|folder| folder.join(&file)).find(|program| program.is_file());
+    found.unwrap_or_else(|| panic!("the program {file} is missing. Run `cargo xtask test --only native`"))
 }
 
 /// Asserts that `now` has all of `then`, with the same values. It may have more fields.
