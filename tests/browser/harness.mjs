@@ -161,7 +161,8 @@ export async function startVisit({ viewport = { width: 1280, height: 800 }, fold
         wish("raftarium-voice");
       }, wishes);
       await page.goto(host.url + suffix);
-      await page.waitForFunction(() => globalThis.raftariumStarted);
+      // A busy machine needs long to compile a debug build.
+      await page.waitForFunction(() => globalThis.raftariumStarted, undefined, { timeout: 90_000 });
       // The page listens for keys only after it has drawn the first picture.
       await painted(page);
       return { page, problems };
