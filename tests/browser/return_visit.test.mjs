@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { test } from "node:test";
 import { dist, startVisit } from "./harness.mjs";
-import { takenOver } from "./service_worker.mjs";
+import { detachFromServiceWorkers, takenOver } from "./service_worker.mjs";
 
 const read = (file) => readFile(new URL(file, import.meta.url), "utf8");
 const sample = async (name) => (await read(`../released/${name}`)).trim();
@@ -40,6 +40,7 @@ async function start(t) {
   await cp(dist, folder, { recursive: true });
   const visit = await startVisit({ folder, reducedMotion: "reduce" });
   visit.context.setDefaultTimeout(90_000);
+  detachFromServiceWorkers(visit.context);
   t.after(async () => {
     await visit.close();
     await rm(folder, { recursive: true, force: true });

@@ -1,11 +1,25 @@
 // @ts-check
-// Waits for the change from one service worker to the next.
+// The change from one service worker to the next.
 
 import { eventually } from "./person.mjs";
 
 /**
- * Looks for a new service worker, and waits until it is active. The browser ends the previous one when that is idle, but
- * not while a test watches it. So this function ends it.
+ * Detaches the debugger from each service worker. With a debugger, a worker pauses at each start. If the next worker replaces
+ * it during that pause, the navigation that has woken it never ends. Playwright has no public way to detach.
+ * `setOffline` no longer reaches such a worker, so stop the host instead.
+ *
+ * @param {import("playwright-core").BrowserContext} context
+ */
+export function detachFromServiceWorkers(context) {
+  context.on("serviceworker", (/** @type {any} */ worker) => {
+    // An error means that the worker has ended.
+    worker._connection.toImpl(worker)._session.detach().catch(() => {});
+  });
+}
+
+/**
+ * Looks for a new service worker, and waits until it is active. The browser would end a busy previous one only after half a
+ * minute. So this function ends it.
  *
  * @param {import("playwright-core").Page} page
  */

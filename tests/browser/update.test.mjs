@@ -9,7 +9,7 @@ import path from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
 import { startVisit } from "./harness.mjs";
 import { eventually } from "./person.mjs";
-import { takenOver } from "./service_worker.mjs";
+import { detachFromServiceWorkers, takenOver } from "./service_worker.mjs";
 
 const read = (file) => readFile(new URL(file, import.meta.url), "utf8");
 const current = { worker: await read("../../static/worker.js"), offline: await read("../../static/offline.js") };
@@ -22,6 +22,7 @@ beforeEach(async () => {
   folder = await mkdtemp(path.join(tmpdir(), "raftarium-update-"));
   await mkdir(path.join(folder, "lessons"));
   visit = await startVisit({ folder });
+  detachFromServiceWorkers(visit.context);
 });
 afterEach(async () => {
   await visit?.close();
