@@ -14,14 +14,15 @@ use raftarium_kit::{Part, Random, test_in_two_parts};
 use crate::encoding::{self, Encoding};
 use crate::machine::tests::Pairs;
 use crate::net::connection::{decode, encode};
-use crate::net::letters::Letter;
 use crate::net::link::{About, Load, Parts};
 use crate::net::request::{self, Parcel, Reply};
+use crate::net::sealed::SealedMembership;
 use crate::state::control::Control;
 use crate::state::{Applied, State};
-use crate::storage::later::Later;
+use crate::storage::background::Background;
 use crate::storage::log_file::LogFile;
-use crate::storage::{Storage, Update, backup, files, snapshot_file, snapshot_path};
+use crate::storage::{Storage, Update, backup, snapshot_file, snapshot_path};
+use crate::sys::files;
 use crate::sys::simulated;
 
 const FOLDER: &str = "/S1";
@@ -99,7 +100,8 @@ fn write(name: &Path, bytes: &[u8]) {
 
 /// Starts a server from its files, and applies its log. Returns the log and the state at its start.
 fn start() -> Option<(DurableState, Vec<u8>)> {
-    let (_, log, state) = Storage::open::<Pairs>(Path::new(FOLDER), None, Later::start().expect("a thread")).ok()?;
+    let (_, log, state) =
+        Storage::open::<Pairs>(Path::new(FOLDER), None, Background::start().expect("a thread")).ok()?;
     let first = state.encode(Encoding::Postcard).expect("each state has an encoding");
     run(Node::start(ID, Config::default(), log.clone(), Boot(1), Instant::ZERO).ok()?);
     applied(state, &log.entries, Encoding::Postcard);
@@ -171,7 +173,7 @@ test_in_two_parts!(changed_snapshots);
 
 fn changed_backups(part: Part) {
     check("changed_backups", part, |dice| {
-        let whole = crate::storage::spool::join(backup::parts(LogIndex(8), &snapshot(dice).into())).expect("in memory");
+        let whole = crate::state::spool::join(backup::parts(LogIndex(8), &snapshot(dice).into())).expect("in memory");
         let has_checksum = !dice.one_in(4);
         let file = if has_checksum {
             snapshot_file::with_checksum(change(dice, whole[..whole.len() - 4].to_vec()))
@@ -204,7 +206,12 @@ fn changed_frames(part: Part) {
                 round: 1,
             }))),
             Load::Parcels(vec![Parcel::Request(1, propose), Parcel::Reply(2, reply)]),
-            Load::Letters(vec![Letter { from: NodeId(2), to: ID, index: LogIndex(5), sealed: vec![7; 60].into() }]),
+            Load::Sealed(vec![SealedMembership {
+                from: NodeId(2),
+                to: ID,
+                index: LogIndex(5),
+                sealed: vec![7; 60].into(),
+            }]),
         ];
         let whole = encode(&loads[dice.index(loads.len())]).expect("it is short");
         let mut frames = vec![whole.clone()];
@@ -235,6 +242,6 @@ fn receive(load: Load) {
             Parcel::Request(..) => {}
             Parcel::Reply(_, bytes) => drop(encoding::decode::<Reply<Option<String>>>(&bytes)),
         }),
-        Load::Letters(_) | Load::Skips(_) | Load::Hashes(_) => {}
+        Load::Sealed(_) | Load::Skips(_) | Load::Hashes(_) => {}
     }
 }

@@ -5,7 +5,7 @@ use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 use std::time::Duration;
 
-use crate::Error;
+use crate::error::Error;
 
 /// A call that has begun. Wait for its result on a thread with [`wait`](Self::wait), or with `.await` in any runtime.
 ///

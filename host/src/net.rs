@@ -2,10 +2,10 @@
 
 pub(crate) mod connection;
 pub(crate) mod keys;
-pub(crate) mod letters;
 pub(crate) mod link;
 pub(crate) mod links;
 pub(crate) mod listener;
 pub(crate) mod request;
+pub(crate) mod sealed;
 #[cfg(feature = "rustls")]
 pub(crate) mod tls;

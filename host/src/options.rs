@@ -15,6 +15,7 @@ use crate::admin::own::{Own, Usage};
 use crate::admin::setup::{self, latest};
 use crate::clock::Clock;
 use crate::error::{Error, Result};
+use crate::limiter::Limiter;
 use crate::machine::StateMachine;
 use crate::net::connection::COMMAND_MAX;
 use crate::net::keys::Identity;
@@ -22,13 +23,12 @@ use crate::net::links::Links;
 use crate::net::listener;
 use crate::peer::{Peer, Servers};
 use crate::raft::{About, End, Raft};
-use crate::room::Room;
 use crate::serve::{Reception, Serve};
-use crate::server::facts::Facts;
 use crate::server::flight::Flight;
 use crate::server::roster::Roster;
+use crate::server::shared::Shared;
 use crate::server::{Parts, Server, audit};
-use crate::storage::later::Later;
+use crate::storage::background::Background;
 use crate::storage::{SERVERS, Storage};
 use crate::watch::Watchers;
 
@@ -52,14 +52,14 @@ const LONGEST: Duration = Duration::from_secs(365 * 86_400);
 pub struct Options<M: StateMachine> {
     snapshot_after: u64,
     election_timeout: Duration,
-    patience: Duration,
+    call_timeout: Duration,
     waiting_max: (usize, usize),
     listen: Option<Address>,
     identity: Option<(Identity, ClusterId)>,
     addresses: Addresses,
     clients: Option<Serve<M>>,
     #[cfg(feature = "rustls")]
-    tls: Option<crate::Tls>,
+    tls: Option<crate::net::tls::Tls>,
     flight: Option<Flight>,
     compare_every: Option<Duration>,
     autopilot: Option<Autopilot>,
@@ -74,7 +74,7 @@ impl<M: StateMachine> Default for Options<M> {
             snapshot_after: 10_000,
             // A sync can take long.
             election_timeout: Duration::from_millis(300),
-            patience: Duration::from_secs(30),
+            call_timeout: Duration::from_secs(30),
             waiting_max: (16_384, 64 << 20),
             listen: None,
             identity: None,
@@ -94,10 +94,10 @@ impl<M: StateMachine> Default for Options<M> {
 
 impl<M: StateMachine> fmt::Debug for Options<M> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { snapshot_after, election_timeout, patience, listen, .. } = self;
+        let Self { snapshot_after, election_timeout, call_timeout, listen, .. } = self;
         let mut options = f.debug_struct("Options");
         options.field("snapshot_after", snapshot_after).field("election_timeout", election_timeout);
-        options.field("call_timeout", patience).field("listen", listen).finish_non_exhaustive()
+        options.field("call_timeout", call_timeout).field("listen", listen).finish_non_exhaustive()
     }
 }
 
@@ -115,7 +115,7 @@ impl<M: StateMachine> Options<M> {
 
     /// Ends a call without an answer after this time (30 s).
     pub fn call_timeout(self, longest: Duration) -> Self {
-        Self { patience: longest, ..self }
+        Self { call_timeout: longest, ..self }
     }
 
     /// Lets at most this many calls wait (16,384), with at most this many bytes of commands (64 MiB). Further calls fail at once
@@ -193,7 +193,7 @@ impl<M: StateMachine> Options<M> {
 
     /// Uses certificates for the connections between the servers, instead of their keys.
     #[cfg(feature = "rustls")]
-    pub fn tls(self, tls: crate::Tls) -> Self {
+    pub fn tls(self, tls: crate::net::tls::Tls) -> Self {
         Self { tls: Some(tls), ..self }
     }
 
@@ -239,8 +239,8 @@ impl<M: StateMachine> Options<M> {
     /// an option is invalid.
     pub fn open(self, folder: impl AsRef<Path>) -> Result<Raft<M>> {
         let folder = folder.as_ref();
-        let (later, expected) = (Later::start()?, self.identity.as_ref().map(|(identity, _)| identity.id()));
-        let (storage, durable, state) = Storage::open_damaged(folder, expected, later.clone())?;
+        let (background, expected) = (Background::start()?, self.identity.as_ref().map(|(identity, _)| identity.id()));
+        let (storage, durable, state) = Storage::open_damaged(folder, expected, background.clone())?;
         let id = storage.id();
 
         let known = Servers::read(&folder.join(SERVERS))?;
@@ -269,10 +269,18 @@ impl<M: StateMachine> Options<M> {
 
         let clock = Clock::start();
         let node = Node::start(id, config, durable, storage.boot(), clock.now())?;
-        let (patience, facts) = (self.patience, Arc::new(Facts::new(self.compare_every)));
-        let (room, flags, watchers) = (Room::new(self.waiting_max), self.own.given, Arc::new(Watchers::new()));
-        let about =
-            Arc::new(About { id, me, clock, patience, facts: Arc::clone(&facts), room, flags, end: End::default() });
+        let (call_timeout, shared) = (self.call_timeout, Arc::new(Shared::new(self.compare_every)));
+        let (limiter, flags, watchers) = (Limiter::new(self.waiting_max), self.own.given, Arc::new(Watchers::new()));
+        let about = Arc::new(About {
+            id,
+            me,
+            clock,
+            call_timeout,
+            shared: Arc::clone(&shared),
+            limiter,
+            flags,
+            end: End::default(),
+        });
         let (server, inputs, main) = Server::start(Parts {
             node,
             state,
@@ -280,20 +288,20 @@ impl<M: StateMachine> Options<M> {
             storage,
             roster,
             skipped,
-            later,
+            background,
             links,
             clock,
-            patience,
-            facts,
+            call_timeout,
+            shared,
             flight: self.flight,
             watchers: Arc::clone(&watchers),
             autopilot: self.autopilot,
             stop_timeout: self.stop_timeout,
         })?;
-        let (raft, facts) =
-            (Raft::new(inputs.clone(), Arc::clone(&about), Arc::downgrade(&watchers)), Arc::clone(&about.facts));
+        let (raft, shared) =
+            (Raft::new(inputs.clone(), Arc::clone(&about), Arc::downgrade(&watchers)), Arc::clone(&about.shared));
         let (clients, is_spare) = (self.clients, self.is_spare);
-        let reception = Reception { inputs, raft: raft.weak(), facts, identity: identity.clone(), clients, is_spare };
+        let reception = Reception { inputs, raft: raft.weak(), shared, identity: identity.clone(), clients, is_spare };
         let listening = listener::listen(listeners, identity, reception)?;
         crate::sys::spawn("raft", move || {
             let ender = Ender(about);
@@ -316,7 +324,7 @@ struct Ender(Arc<About>);
 impl Drop for Ender {
     fn drop(&mut self) {
         self.0.end.set(Err(Error::Stopped("its main thread has panicked".into())));
-        self.0.facts.delays.ask();
+        self.0.shared.delays.ask();
     }
 }
 

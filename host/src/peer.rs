@@ -10,7 +10,6 @@ use raftarium_secure::PublicKey;
 use serde::{Deserialize, Serialize};
 
 use crate::address::Address;
-use crate::net::keys;
 
 /// A server, as the others know it. As a text, it is the address, the key and the info, with spaces between them.
 ///
@@ -56,7 +55,7 @@ impl FromStr for Peer {
         let (key, info) = rest.split_once(' ').unwrap_or((rest, ""));
         let key = match key {
             "" | NO_KEY => None,
-            key => Some(PublicKey(keys::parse(key).ok_or("the key of a server has 64 hexadecimal digits")?)),
+            key => Some(PublicKey(parse_key(key).ok_or("the key of a server has 64 hexadecimal digits")?)),
         };
         Ok(Self { address: address.parse()?, key, info: info.into() })
     }
@@ -66,7 +65,7 @@ impl fmt::Display for Peer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}", self.address)?;
         match &self.key {
-            Some(key) => write!(f, " {}", keys::hex(&key.0))?,
+            Some(key) => write!(f, " {}", hex(&key.0))?,
             None if !self.info.is_empty() => write!(f, " {NO_KEY}")?,
             None => {}
         }
@@ -182,6 +181,18 @@ impl Servers {
             xxhash_rust::xxh3::xxh3_64(&keys.collect::<Vec<_>>())
         })
     }
+}
+
+pub(crate) fn hex(key: &[u8; 32]) -> String {
+    key.iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+/// Reads a key of 64 hexadecimal digits.
+pub(crate) fn parse_key(text: &str) -> Option<[u8; 32]> {
+    let byte = |at: usize| u8::from_str_radix(text.get(2 * at..2 * at + 2)?, 16).ok();
+    let is_key = text.len() == 64 && text.bytes().all(|byte| byte.is_ascii_hexdigit());
+    let bytes: Option<Vec<u8>> = (0..32).map(byte).collect();
+    bytes.filter(|_| is_key)?.try_into().ok()
 }
 
 #[cfg(test)]

@@ -16,19 +16,19 @@ use crate::call::{Answer, Call};
 use crate::clock::Clock;
 use crate::encoding::{self, Encoding};
 use crate::error::Error;
+use crate::limiter::{Limiter, Permit};
 use crate::machine::{At, StateMachine};
 use crate::net::connection::COMMAND_MAX;
 use crate::net::request::{Reply, Request};
 use crate::peer::Peer;
-use crate::room::{Room, Seat};
-use crate::server::asks::{Command, Read, Wish, applied, propose};
-use crate::server::facts::Facts;
+use crate::server::calls::{Command, NewCall, Read, applied, propose};
+use crate::server::shared::Shared;
 use crate::server::{Input, Inputs};
 use crate::state::Applied;
 use crate::state::control::{self, Control};
+use crate::state::spool::Spool;
 use crate::status::Status;
 use crate::storage::backup;
-use crate::storage::spool::Spool;
 use crate::sys::channel::{self, Sender};
 use crate::sys::{self, Locked, system};
 use crate::watch::Watchers;
@@ -65,9 +65,9 @@ pub(crate) struct About {
     pub(crate) id: NodeId,
     pub(crate) me: Peer,
     pub(crate) clock: Clock,
-    pub(crate) patience: Duration,
-    pub(crate) facts: Arc<Facts>,
-    pub(crate) room: Arc<Room>,
+    pub(crate) call_timeout: Duration,
+    pub(crate) shared: Arc<Shared>,
+    pub(crate) limiter: Arc<Limiter>,
     pub(crate) flags: BTreeMap<String, String>,
     pub(crate) end: End,
 }
@@ -152,18 +152,18 @@ impl<M: StateMachine> Raft<M> {
     /// If this process ends before the answer, nobody knows whether the command was applied. Clients that must know use
     /// [`apply_once`](Self::apply_once).
     pub fn apply(&self, command: M::Command) -> Call<M::Answer> {
-        let (bytes, needs, seat) = match self.prepare(&command) {
+        let (bytes, needs, permit) = match self.prepare(&command) {
             Ok(prepared) => prepared,
             Err(error) => return Call::failed(error),
         };
         let (answer, call) = Call::new();
-        let tell = Box::new(|result| seat.leave(answer, result));
-        self.send(Input::Wish(Wish::Command(Command { bytes, until: self.until(), tell }), needs));
+        let callback = Box::new(|result| permit.leave(answer, result));
+        self.send(Input::NewCall(NewCall::Command(Command { bytes, until: self.until(), callback }), needs));
         call
     }
 
     /// Returns the bytes of a command, the version that it needs, and its place among the waiting calls.
-    fn prepare(&self, command: &M::Command) -> Result<(bytes::Bytes, u32, Seat), Error> {
+    fn prepare(&self, command: &M::Command) -> Result<(bytes::Bytes, u32, Permit), Error> {
         let refused = |why: String| Err(Error::Refused(why.into()));
         let (needs, own) = (M::needs(command), M::VERSION);
         match encoding::encode(command) {
@@ -174,7 +174,7 @@ impl<M: StateMachine> Raft<M> {
             Ok(_) if needs > own => {
                 refused(format!("the command needs version {needs}, and this program has version {own}"))
             }
-            Ok(bytes) => self.server.room.enter(bytes.len()).map(|seat| (bytes.into(), needs, seat)),
+            Ok(bytes) => self.server.limiter.enter(bytes.len()).map(|permit| (bytes.into(), needs, permit)),
         }
     }
 
@@ -204,13 +204,13 @@ impl<M: StateMachine> Raft<M> {
     ///
     /// A repetition gets the answer of the first copy. If the session has expired, the call fails with [`Error::Session`].
     pub fn apply_once(&self, session: u64, number: u64, command: M::Command) -> Call<M::Answer> {
-        let (bytes, needs, seat) = match self.prepare(&command) {
+        let (bytes, needs, permit) = match self.prepare(&command) {
             Ok(prepared) => prepared,
             Err(error) => return Call::failed(error),
         };
         let (session, sequence) = (SessionId(LogIndex(session)), Sequence(number));
         let request = SessionRequest::Command { session, sequence, answered_below: sequence, command: bytes };
-        self.propose_with(request, needs, Ok(seat), move |applied| match applied {
+        self.propose_with(request, needs, Ok(permit), move |applied| match applied {
             Applied::Answered(answer) => Ok(answer),
             Applied::Opened(_) | Applied::Done => {
                 Err(Error::Refused(format!("command {number} is older than the last one of this session").into()))
@@ -223,29 +223,29 @@ impl<M: StateMachine> Raft<M> {
         request: SessionRequest,
         read: impl FnOnce(Applied<M::Answer>) -> Result<T, Error> + Send + 'static,
     ) -> Call<T> {
-        self.propose_with(request, 0, self.server.room.enter(0), read)
+        self.propose_with(request, 0, self.server.limiter.enter(0), read)
     }
 
     fn propose_with<T: Send + 'static>(
         &self,
         request: SessionRequest,
         needs: u32,
-        seat: Result<Seat, Error>,
+        permit: Result<Permit, Error>,
         read: impl FnOnce(Applied<M::Answer>) -> Result<T, Error> + Send + 'static,
     ) -> Call<T> {
         use SessionRequest::{Close, Command, KeepAlive};
-        let seat = match (&request, seat) {
+        let permit = match (&request, permit) {
             (Command { session, .. } | KeepAlive { session } | Close { session }, _)
                 if *session == control::SESSION =>
             {
                 return Call::failed(Error::Session(SessionError::NotOpen { session: *session }));
             }
             (_, Err(busy)) => return Call::failed(busy),
-            (_, Ok(seat)) => seat,
+            (_, Ok(permit)) => permit,
         };
         let (answer, call) = Call::new();
-        let tell = Box::new(|reply: Result<_, _>| seat.leave(answer, reply.and_then(applied).and_then(read)));
-        self.send(Input::Wish(Wish::Ask(propose(request), None, self.until(), tell), needs));
+        let callback = Box::new(|reply: Result<_, _>| permit.leave(answer, reply.and_then(applied).and_then(read)));
+        self.send(Input::NewCall(NewCall::Request(propose(request), None, self.until(), callback), needs));
         call
     }
 
@@ -266,13 +266,13 @@ impl<M: StateMachine> Raft<M> {
         input: fn(Read<M>) -> Input<M>,
         read: impl FnOnce(&M, At) -> T + Send + 'static,
     ) -> Call<T> {
-        let seat = match self.server.room.enter(0) {
-            Ok(seat) => seat,
+        let permit = match self.server.limiter.enter(0) {
+            Ok(permit) => permit,
             Err(busy) => return Call::failed(busy),
         };
         let (answer, call) = Call::new();
         let reader = Box::new(|state: Result<(&M, At), Error>| {
-            seat.leave(answer, state.map(|(state, at)| read(state, at)));
+            permit.leave(answer, state.map(|(state, at)| read(state, at)));
         });
         self.send(input(Read { reader, until: self.until() }));
         call
@@ -322,9 +322,9 @@ impl<M: StateMachine> Raft<M> {
 
     pub(crate) fn change(&self, old: Option<u64>, new: Option<(u64, Peer)>) -> Call<Changed> {
         self.in_background(move |raft| {
-            raft.server.facts.step.locked().clear();
+            raft.server.shared.step.locked().clear();
             let voters = raft.change_members(old, new).wait()?;
-            *raft.server.facts.step.locked() = "comparing the data of the voters".into();
+            *raft.server.shared.step.locked() = "comparing the data of the voters".into();
             let agreement = raft.compare_now(&voters)?;
             Ok(Changed { voters, agreement })
         })
@@ -348,7 +348,7 @@ impl<M: StateMachine> Raft<M> {
             }
         });
         mark.wait()?;
-        let (clock, longest) = (Clock::start(), COMPARE_MAX.min(self.server.patience / 2));
+        let (clock, longest) = (Clock::start(), COMPARE_MAX.min(self.server.call_timeout / 2));
         let servers: Vec<_> = servers.iter().copied().map(NodeId).collect();
         loop {
             let until = self.server.clock.now() + longest / 2;
@@ -431,7 +431,7 @@ impl<M: StateMachine> Raft<M> {
 
     /// Returns the current step of a change of the members, or why it has to wait.
     pub(crate) fn step(&self) -> String {
-        self.server.facts.step.locked().clone()
+        self.server.shared.step.locked().clone()
     }
 
     /// Runs several steps on a thread.
@@ -450,13 +450,13 @@ impl<M: StateMachine> Raft<M> {
         read: impl FnOnce(Reply<M::Answer>) -> Result<T, Error> + Send + 'static,
     ) -> Call<T> {
         let (answer, call): (Answer<T>, _) = Call::new();
-        let tell = Box::new(|reply: Result<_, Error>| _ = answer.send(reply.and_then(read)));
-        self.send(Input::Wish(Wish::Ask(request, server, until, tell), 0));
+        let callback = Box::new(|reply: Result<_, Error>| _ = answer.send(reply.and_then(read)));
+        self.send(Input::NewCall(NewCall::Request(request, server, until, callback), 0));
         call
     }
 
     fn until(&self) -> raftarium_core::Instant {
-        self.server.clock.now() + self.server.patience
+        self.server.clock.now() + self.server.call_timeout
     }
 
     fn send(&self, input: Input<M>) {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use raftarium_core::NodeId;
 
-use crate::admin::orders;
+use crate::admin::requests;
 use crate::encoding;
 use crate::machine::StateMachine;
 use crate::net::connection::Connection;
@@ -14,7 +14,7 @@ use crate::net::link::{About, Load};
 use crate::net::listener::{Client, Receiver};
 use crate::net::request::{Parcel, Reply};
 use crate::raft::Raft;
-use crate::server::facts::Facts;
+use crate::server::shared::Shared;
 use crate::server::{Input, Inputs};
 use crate::sys::Locked;
 
@@ -24,7 +24,7 @@ pub type Serve<M> = Arc<dyn Fn(&Raft<M>, &Client<'_>) + Send + Sync>;
 pub(crate) struct Reception<M: StateMachine> {
     pub(crate) inputs: Inputs<M>,
     pub(crate) raft: Raft<M>,
-    pub(crate) facts: Arc<Facts>,
+    pub(crate) shared: Arc<Shared>,
     pub(crate) identity: Identity,
     pub(crate) clients: Option<Serve<M>>,
     pub(crate) is_spare: bool,
@@ -37,7 +37,9 @@ impl<M: StateMachine> Receiver for Reception<M> {
         match load {
             Load::Message(message) if self.identity.is_removed(from) => pass(Input::Removed(message)),
             Load::Message(message) => pass(Input::Peer(message)),
-            Load::Letters(letters) => pass(Input::Letters(letters, from.0 != 0 && !self.identity.is_removed(from))),
+            Load::Sealed(memberships) => {
+                pass(Input::Sealed(memberships, from.0 != 0 && !self.identity.is_removed(from)))
+            }
             Load::Parcels(_) | Load::Skips(_) | Load::Hashes(_) if self.identity.is_removed(from) => Ok(()),
             Load::Skips(fates) => pass(Input::Skips(from, fates)),
             Load::Hashes(hashes) => pass(Input::Hashes(from, hashes)),
@@ -61,15 +63,15 @@ impl<M: StateMachine> Receiver for Reception<M> {
     fn about(&self) -> About {
         About {
             version: M::VERSION,
-            is_halted: self.facts.halted.locked().is_some(),
-            wall: self.facts.wall.locked().now(),
+            is_halted: self.shared.halted.locked().is_some(),
+            wall: self.shared.wall.locked().now(),
             is_spare: self.is_spare,
         }
     }
 
     fn obey(&self, operator: &Connection) -> io::Result<()> {
-        let order = operator.receive()?;
-        orders::carry_out(&self.raft, order, operator, self.identity.is_removed(operator.other))
+        let request = operator.receive()?;
+        requests::carry_out(&self.raft, request, operator, self.identity.is_removed(operator.other))
     }
 
     fn serve(&self, client: &Client<'_>) {

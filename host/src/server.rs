@@ -1,14 +1,13 @@
 //! A server connects the node, the disk, the state machine and the network. It never waits for any of them.
 
 pub(crate) mod applier;
-pub(crate) mod asks;
 pub(crate) mod audit;
 mod autopilot;
-mod desk;
+mod awaiting_apply;
+mod batcher;
+pub(crate) mod calls;
 mod events;
-pub(crate) mod facts;
 pub(crate) mod flight;
-mod gather;
 mod held;
 mod members;
 pub(crate) mod notices;
@@ -16,6 +15,7 @@ mod proposals;
 mod replies;
 mod report;
 pub(crate) mod roster;
+pub(crate) mod shared;
 mod skips;
 mod snapshots;
 mod stop;
@@ -33,17 +33,17 @@ use raftarium_core::{
 use raftarium_ops::Autopilot;
 
 use self::applier::{Applier, Job, Saver, Waiter};
-use self::asks::{Asks, Read, Wish};
 use self::audit::{Audit, Hashed, Hashes};
-use self::desk::{Desk, Handed};
-use self::facts::Facts;
+use self::awaiting_apply::{AwaitingApply, Waiting};
+use self::batcher::Batcher;
+use self::calls::{NewCall, PendingCalls, Read};
 use self::flight::{Flight, RecordedNode};
-use self::gather::Gather;
 use self::held::Held;
 use self::members::Joins;
 use self::notices::{Notice, Notices};
 use self::replies::{Asker, Replies};
 use self::roster::Roster;
+use self::shared::Shared;
 use self::skips::{Compared, Skips};
 use self::snapshots::Snapshots;
 use self::stop::Stop;
@@ -55,16 +55,16 @@ use crate::encoding::Encoding;
 use crate::error::{Error, Result};
 use crate::machine::StateMachine;
 use crate::metrics::Timings;
-use crate::net::letters::Letter;
 use crate::net::link::Fate;
 use crate::net::links::Links;
 use crate::net::request::{Reply, Request};
+use crate::net::sealed::SealedMembership;
+use crate::state::spool::Spool;
 use crate::state::{Applied, Skip, State};
 use crate::status::Status;
+use crate::storage::background::Background;
 use crate::storage::disk::{self, Report, Task};
-use crate::storage::later::Later;
 use crate::storage::log_file::Corrupt;
-use crate::storage::spool::Spool;
 use crate::storage::{FAILED, Storage, Update};
 use crate::sys::channel::{self, Sender};
 use crate::sys::{self, Locked, Thread};
@@ -76,8 +76,8 @@ pub(crate) enum Input<M: StateMachine> {
     Peer(Message),
     /// The message of a server that the cluster has removed.
     Removed(Message),
-    /// Letters about the members, and whether a member has brought them.
-    Letters(Vec<Letter>, bool),
+    /// Sealed memberships, and whether a member has brought them.
+    Sealed(Vec<SealedMembership>, bool),
     /// The fates of the skipped entries on another server.
     Skips(NodeId, Vec<(LogIndex, Fate)>),
     /// The state machine has compared them with its own.
@@ -99,9 +99,9 @@ pub(crate) enum Input<M: StateMachine> {
     /// The state for a snapshot, after this entry.
     Saved(Result<(LogIndex, Spool), String>),
     /// A call of this program, and the version that it needs.
-    Wish(Wish<M>, u32),
+    NewCall(NewCall<M>, u32),
     /// A command that was not applied, because this session has expired.
-    Repeat(SessionId, asks::Command<M>),
+    Repeat(SessionId, calls::Command<M>),
     /// The session of this program is open, or could not be opened.
     Session(Option<Applied<M::Answer>>),
     /// An entry has brought a new time.
@@ -132,8 +132,8 @@ enum Origin {
     There(Asker),
 }
 
-/// The time between two looks at versions, the clock and snapshots.
-const CHORES: Duration = Duration::from_millis(250);
+/// The time between two checks of versions, the clock and snapshots.
+const MAINTENANCE_INTERVAL: Duration = Duration::from_millis(250);
 
 pub(crate) struct Server<M: StateMachine> {
     node: RecordedNode,
@@ -141,10 +141,10 @@ pub(crate) struct Server<M: StateMachine> {
     applier: Sender<Job<M>>,
     /// The threads of the state machine and of the disk.
     threads: [Thread<()>; 2],
-    later: Later,
+    background: Background,
     links: Arc<Links>,
-    facts: Arc<Facts>,
-    desk: Arc<Desk<M>>,
+    shared: Arc<Shared>,
+    awaiting_apply: Arc<AwaitingApply<M>>,
     replies: Arc<Replies>,
     own_inputs: Inputs<M>,
     clock: Clock,
@@ -152,8 +152,8 @@ pub(crate) struct Server<M: StateMachine> {
     held: Arc<Held>,
     /// The requests that wait until their log entry is applied.
     proposed: BTreeMap<(LogIndex, Term), Origin>,
-    asks: Asks<M>,
-    gather: Gather,
+    calls: PendingCalls<M>,
+    batcher: Batcher,
     roster: Roster,
     snapshots: Snapshots,
     watchers: Arc<Watchers<M>>,
@@ -170,9 +170,9 @@ pub(crate) struct Server<M: StateMachine> {
     switch: LogIndex,
     /// Whether this leader has proposed nothing so far.
     may_be_new: bool,
-    chores_at: Instant,
+    maintenance_at: Instant,
     /// The longest time that a call waits.
-    patience: Duration,
+    call_timeout: Duration,
     stop_timeout: Duration,
     is_removed: bool,
     has_lost_applier: bool,
@@ -189,11 +189,11 @@ pub(crate) struct Parts<M: StateMachine> {
     pub(crate) roster: Roster,
     /// The entries that an operator has skipped.
     pub(crate) skipped: BTreeMap<LogIndex, Skip>,
-    pub(crate) later: Later,
+    pub(crate) background: Background,
     pub(crate) links: Arc<Links>,
     pub(crate) clock: Clock,
-    pub(crate) patience: Duration,
-    pub(crate) facts: Arc<Facts>,
+    pub(crate) call_timeout: Duration,
+    pub(crate) shared: Arc<Shared>,
     pub(crate) flight: Option<Flight>,
     pub(crate) watchers: Arc<Watchers<M>>,
     pub(crate) autopilot: Option<Autopilot>,
@@ -203,7 +203,7 @@ pub(crate) struct Parts<M: StateMachine> {
 impl<M: StateMachine> Server<M> {
     /// Starts the threads of a server. Returns the server, and both sides of its inputs.
     pub(crate) fn start(parts: Parts<M>) -> Result<(Self, Inputs<M>, Main<Self>)> {
-        let Parts { mut node, storage, roster, skipped, later, links, clock, facts, watchers, .. } = parts;
+        let Parts { mut node, storage, roster, skipped, background, links, clock, shared, watchers, .. } = parts;
         let damage = parts.state.as_ref().err().map(|damage| format!("{}: {}", damage.file.display(), damage.found));
         if let Some(damage) = &damage {
             let alone = |_| {
@@ -213,8 +213,8 @@ impl<M: StateMachine> Server<M> {
         }
         let state = parts.state.unwrap_or_default();
         let ((sender, main), (applier, jobs)) = (turns::new(), channel::unbounded());
-        let (desk, replies) = (Arc::new(Desk::new()), Arc::new(Replies::new(Arc::clone(&links))));
-        facts.note(&state, node.applied_index());
+        let (awaiting_apply, replies) = (Arc::new(AwaitingApply::new()), Arc::new(Replies::new(Arc::clone(&links))));
+        shared.note(&state, node.applied_index());
         let skips = Skips::new(&skipped);
         links.carry_skips(&skips.list());
         let mut machine = Applier {
@@ -224,11 +224,11 @@ impl<M: StateMachine> Server<M> {
             halted: None,
             replaced: 0,
             watchers: Arc::clone(&watchers),
-            facts: Arc::clone(&facts),
-            desk: Arc::clone(&desk),
+            shared: Arc::clone(&shared),
+            awaiting_apply: Arc::clone(&awaiting_apply),
             replies: Arc::clone(&replies),
             inputs: sender.clone(),
-            later: later.clone(),
+            background: background.clone(),
             folder: storage.folder().into(),
         };
         let mut audit = Audit::default();
@@ -242,7 +242,7 @@ impl<M: StateMachine> Server<M> {
         let held = Arc::new(Held::new(Arc::clone(&links)));
         // A flight recording must have the end of a write before the replies that follow from it.
         let (reports, waiting) = (sender.clone(), parts.flight.is_none().then(|| Arc::clone(&held)));
-        let (disk, writes) = disk::start(storage, later.clone(), move |report| {
+        let (disk, writes) = disk::start(storage, background.clone(), move |report| {
             if let (Report::Written(id, _), Some(waiting)) = (&report, &waiting) {
                 waiting.release(*id);
             }
@@ -251,22 +251,22 @@ impl<M: StateMachine> Server<M> {
         })?;
         node.observe();
         let mut server = Self {
-            asks: Asks::new(node.boot()),
+            calls: PendingCalls::new(node.boot()),
             node: RecordedNode::new(node, parts.flight, clock.now())?,
             disk,
             applier,
             threads: [states, writes],
-            later,
+            background,
             links,
-            facts,
-            desk,
+            shared,
+            awaiting_apply,
             replies,
             own_inputs: sender.clone(),
             clock,
             leader_clock: LeaderClock::default(),
             held,
             proposed: BTreeMap::new(),
-            gather: Gather::default(),
+            batcher: Batcher::default(),
             roster,
             snapshots: Snapshots::default(),
             watchers,
@@ -279,8 +279,8 @@ impl<M: StateMachine> Server<M> {
             dissenters: BTreeMap::new(),
             switch: LogIndex::ZERO,
             may_be_new: true,
-            chores_at: Instant::ZERO,
-            patience: parts.patience,
+            maintenance_at: Instant::ZERO,
+            call_timeout: parts.call_timeout,
             stop_timeout: parts.stop_timeout,
             is_removed: false,
             has_lost_applier: false,
@@ -292,15 +292,15 @@ impl<M: StateMachine> Server<M> {
 
     /// Returns the time at which something must happen without an input.
     fn next_timer(&self) -> Instant {
-        let (deadline, gathered) = (self.node.deadline(), self.gather.until());
-        let deadlines = [deadline.map(|deadline| deadline.at), gathered, self.next_look(), self.next_stop()];
+        let (deadline, batch) = (self.node.deadline(), self.batcher.until());
+        let deadlines = [deadline.map(|deadline| deadline.at), batch, self.next_retry(), self.next_stop()];
         let deadlines = deadlines.into_iter().chain([self.notices.next_commit(), self.watchers.next_end()]);
-        deadlines.flatten().fold(self.chores_at, Instant::min)
+        deadlines.flatten().fold(self.maintenance_at, Instant::min)
     }
 
-    fn do_chores(&mut self) -> Result<()> {
+    fn maintain(&mut self) -> Result<()> {
         let now = self.clock.now();
-        if now < self.chores_at {
+        if now < self.maintenance_at {
             return Ok(());
         }
         if self.has_lost_applier {
@@ -311,17 +311,17 @@ impl<M: StateMachine> Server<M> {
             self.has_lost_applier = true;
             return Ok(());
         }
-        self.chores_at = now + CHORES;
+        self.maintenance_at = now + MAINTENANCE_INTERVAL;
         // The clock must see whether a jump lasts.
-        self.facts.wall.locked().now();
+        self.shared.wall.locked().now();
         if !self.node.is_leader() {
             (self.switch, self.may_be_new) = (LogIndex::ZERO, true);
-        } else if self.facts.halted().is_some() {
+        } else if self.shared.halted().is_some() {
             self.hand_over(now, true);
         }
         self.raise_version();
-        self.look_at_upkeep();
-        self.mend_snapshot();
+        self.advance_upkeep();
+        self.replace_damaged_snapshot();
         self.hash_while_idle(now);
         self.steer(now);
         self.watchers.drop_unwanted();
@@ -353,7 +353,7 @@ impl<M: StateMachine> Server<M> {
                             Task::Install(id, self.log_after(last, membership))
                         }
                     };
-                    self.gather.write_begins(id, self.clock.now());
+                    self.batcher.write_begins(id, self.clock.now());
                     self.send_to_disk(task);
                 }
                 Output::Apply { entries, .. } => {
@@ -391,7 +391,9 @@ impl<M: StateMachine> Server<M> {
 
     fn apply_entries(&mut self, entries: Vec<Entry>) {
         let mut waiter = |entry: &Entry| match self.proposed.remove(&(entry.id.index, entry.id.term))? {
-            Origin::Here(id) => self.asks.take(id).map(|ask| Waiter::Here(self.desk.put(Handed::Ask(ask)))),
+            Origin::Here(id) => {
+                self.calls.take(id).map(|call| Waiter::Here(self.awaiting_apply.put(Waiting::Call(call))))
+            }
             Origin::There(asker) => Some(Waiter::There(asker)),
         };
         let waiters = entries.iter().filter_map(|entry| Some((entry.id.index, waiter(entry)?))).collect();
@@ -420,8 +422,8 @@ impl<M: StateMachine> Server<M> {
                 self.apply(Job::Replace(self.node.log().snapshot().index, state));
                 self.written(now, id)?;
                 // The entries that the snapshot covers will not be applied here. Their sessions know the answers.
-                let later = self.proposed.split_off(&(self.node.applied_index().next(), Term(0)));
-                for from in std::mem::replace(&mut self.proposed, later).into_values() {
+                let background = self.proposed.split_off(&(self.node.applied_index().next(), Term(0)));
+                for from in std::mem::replace(&mut self.proposed, background).into_values() {
                     self.reply(from, Reply::Again("a snapshot covers the entry".into()));
                 }
             }
@@ -432,7 +434,7 @@ impl<M: StateMachine> Server<M> {
                     self.node.compact(now, index)?;
                 }
                 self.timings.snapshots.add(now.since(self.snapshots.began));
-                self.look_at_upkeep();
+                self.advance_upkeep();
             }
             Report::Chunk(request, data, total) => {
                 // The node refuses the chunk if the follower no longer needs it.
@@ -451,7 +453,7 @@ impl<M: StateMachine> Server<M> {
     /// Reports that a write is durable, with all writes before it. Sends the messages that waited for them.
     fn written(&mut self, now: Instant, id: PersistId) -> Result<()> {
         self.node.persisted(now, id)?;
-        self.gather.write_ends(id, now);
+        self.batcher.write_ends(id, now);
         self.held.release(id);
         Ok(())
     }
@@ -470,14 +472,14 @@ impl<M: StateMachine> Server<M> {
     fn serve(&mut self, now: Instant, request: Request, from: Origin) -> Option<Reply<M::Answer>> {
         match request {
             Request::Propose(bytes) if self.node.is_leader() => {
-                self.gather.add(bytes, from, now);
+                self.batcher.add(bytes, from, now);
                 None
             }
             Request::Propose(_) => Some(Reply::Again("this server does not lead".into())),
             Request::ChangeMembers { old, new } => Some(self.change_members(now, old, new, Joins::Voter)),
             Request::AddLearner(id, peer) => Some(self.change_members(now, None, Some((id, peer)), Joins::Learner)),
             Request::HandOver { from, to } => Some(self.hand_over_on_demand(now, from, to)),
-            Request::Hash => Some(Reply::Hash(*self.facts.marked.locked())),
+            Request::Hash => Some(Reply::Hash(*self.shared.marked.locked())),
         }
     }
 
@@ -515,10 +517,10 @@ impl<M: StateMachine> Worker for Server<M> {
                 }
             }
             Input::Removed(message) => self.tell_removed(&message),
-            Input::Letters(letters, is_from_member) => {
-                self.take_letters(letters.clone());
+            Input::Sealed(memberships, is_from_member) => {
+                self.open_sealed(memberships.clone());
                 if is_from_member {
-                    self.file_letters(letters);
+                    self.store_sealed(memberships);
                 }
             }
             Input::Skips(other, fates) => self.hear_skips(other, fates),
@@ -539,7 +541,7 @@ impl<M: StateMachine> Worker for Server<M> {
                 return Err(format!("the state machine has panicked at entry {index}: {why}. {remedy}").into());
             }
             Input::Saved(saved) => self.compact(saved),
-            Input::Wish(wish, needs) => self.wish(wish, needs),
+            Input::NewCall(call, needs) => self.begin_call(call, needs),
             Input::Repeat(session, command) => self.repeat(session, command),
             Input::Session(opened) => self.opened_own(opened),
             Input::Ticked => self.ticked(),
@@ -565,14 +567,14 @@ impl<M: StateMachine> Worker for Server<M> {
 
     fn act(&mut self) -> Result<Option<Instant>> {
         self.send_queued();
-        self.propose_gathered();
-        self.do_chores()?;
+        self.propose_batch();
+        self.maintain()?;
         self.notice_removal();
         self.check_skips();
-        self.look_at_asks();
+        self.retry_calls();
         self.announce_commit();
         self.carry_out();
-        self.links.send_parcels(self.asks.outgoing.drain(..));
+        self.links.send_parcels(self.calls.outgoing.drain(..));
         self.give_notices();
         self.watchers.end_late(self.clock.now());
         if self.has_stopped() {
@@ -583,6 +585,6 @@ impl<M: StateMachine> Worker for Server<M> {
     }
 
     fn pause(&self) -> Option<Duration> {
-        self.gather.pause()
+        self.batcher.pause()
     }
 }

@@ -3,6 +3,7 @@
 pub(crate) mod control;
 pub(crate) mod digest;
 mod skim;
+pub(crate) mod spool;
 pub(crate) mod stored;
 
 use raftarium_core::sessions::{Envelope, Request, SessionId, SessionLimits, Sessions, Verdict};
@@ -86,6 +87,11 @@ impl Skip {
             line.strip_suffix(" unreadable").map_or((line, Self::Panicked), |index| (index, Self::Unreadable));
         Some((LogIndex(index.parse().ok()?), skip))
     }
+}
+
+/// Returns the content of the file with these skipped entries.
+pub(crate) fn skipped_file(entries: impl Iterator<Item = (LogIndex, Skip)>) -> String {
+    entries.map(|(index, skip)| skip.line(index) + "\n").collect()
 }
 
 impl<M: StateMachine> State<M> {

@@ -24,29 +24,27 @@ use std::path::{Path, PathBuf};
 use raftarium_core::{Boot, DurableState, Entry, EntryId, HardState, NodeId, Persist, ReceivedChunk};
 use serde::{Deserialize, Serialize};
 
-use crate::Result;
+use crate::error::Result;
 use crate::machine::StateMachine;
-use crate::state::State;
-use crate::storage::later::Later;
+use crate::state::{State, spool};
+use crate::storage::background::Background;
 use crate::storage::log_file::{Corrupt, Found, LogFile};
 use crate::storage::snapshot_file::Snapshot;
-use crate::sys::{self, File, system};
+use crate::sys::{self, File, files, system};
 
+pub(crate) mod background;
 pub(crate) mod backup;
 pub(crate) mod disk;
-pub(crate) mod files;
-pub(crate) mod later;
 pub(crate) mod log_file;
 #[cfg(test)]
 mod power_cuts;
 pub(crate) mod snapshot_file;
-pub(crate) mod spool;
 #[cfg(test)]
 mod tests;
 
 /// The name of the file with the servers that this server knows.
 pub(crate) const SERVERS: &str = "servers";
-/// The name of the file with letters about the members.
+/// The name of the file with sealed memberships.
 pub(crate) const LETTERS: &str = "letters";
 /// The name of the file with the entry that the state machine could not apply.
 pub(crate) const FAILED: &str = "failed";
@@ -77,7 +75,7 @@ pub(crate) struct Storage {
     /// The newest complete snapshot, and the last entry that it covers.
     snapshot: Option<(EntryId, Snapshot)>,
     incoming: Option<(Box<dyn File>, usize)>,
-    later: Later,
+    background: Background,
     _locks: Vec<Box<dyn File>>,
 }
 
@@ -104,9 +102,9 @@ impl Storage {
     pub(crate) fn open<M: StateMachine>(
         dir: &Path,
         expected: Option<NodeId>,
-        later: Later,
+        background: Background,
     ) -> Result<(Self, DurableState, State<M>)> {
-        let (storage, durable, state) = Self::open_damaged(dir, expected, later)?;
+        let (storage, durable, state) = Self::open_damaged(dir, expected, background)?;
         Ok((storage, durable, state?))
     }
 
@@ -114,7 +112,7 @@ impl Storage {
     pub(crate) fn open_damaged<M: StateMachine>(
         dir: &Path,
         expected: Option<NodeId>,
-        later: Later,
+        background: Background,
     ) -> Result<(Self, DurableState, Result<State<M>, Corrupt>)> {
         if !Self::exists(dir) {
             return Err(format!(
@@ -147,7 +145,7 @@ impl Storage {
             Ok(None) => (None, Ok(State::default())),
             Err(error) => (None, Err(*error.downcast::<Corrupt>()?)),
         };
-        let storage = Self { dir: dir.into(), id, boot, log: log?, base, snapshot, incoming: None, later, _locks };
+        let storage = Self { dir: dir.into(), id, boot, log: log?, base, snapshot, incoming: None, background, _locks };
         storage.remove_obsolete()?;
         Ok((storage, state, machine))
     }
@@ -244,7 +242,7 @@ impl Storage {
     /// Starts a new log, which replaces the previous one.
     pub(crate) fn start(&mut self, state: &DurableState) -> Result<()> {
         let old = std::mem::replace(&mut self.log, start_log(&self.dir, self.id, self.boot, state)?);
-        self.later.drop(old);
+        self.background.drop(old);
         self.base = state.base;
         Ok(())
     }
@@ -252,26 +250,26 @@ impl Storage {
     /// Switches to the snapshot at the start of the log, when its file is complete.
     fn use_snapshot(&mut self, snapshot: Snapshot) -> Result<()> {
         let old = self.snapshot.replace((self.base, snapshot));
-        self.later.drop(old);
+        self.background.drop(old);
         self.remove_obsolete()
     }
 
     /// Removes previous logs and snapshots.
     fn remove_obsolete(&self) -> Result<()> {
         let newest = snapshot_path(&self.dir, self.base);
-        remove_where(&self.dir, Some(&self.later), |name| {
+        remove_where(&self.dir, Some(&self.background), |name| {
             is_of_compaction(name) && !newest.ends_with(name) || name == END
         })
     }
 }
 
 /// Removes files. Freeing the blocks of a large one takes time, so `later` can do that.
-fn remove_where(dir: &Path, later: Option<&Later>, is_obsolete: impl Fn(&str) -> bool) -> Result<()> {
+fn remove_where(dir: &Path, background: Option<&Background>, is_obsolete: impl Fn(&str) -> bool) -> Result<()> {
     for path in files::list(dir)? {
         if path.file_name().and_then(|name| name.to_str()).is_some_and(&is_obsolete) {
             let file = files::open(&path)?;
             system().remove(&path)?;
-            later.inspect(|later| later.drop(file));
+            background.inspect(|background| background.drop(file));
         }
     }
     Ok(())

@@ -4,6 +4,9 @@
 //! deterministic world of the feature `testing`.
 
 pub(crate) mod channel;
+#[cfg(feature = "testing")]
+pub(crate) mod dice;
+pub(crate) mod files;
 mod real;
 #[cfg(feature = "testing")]
 pub(crate) mod simulated;

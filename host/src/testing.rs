@@ -26,7 +26,6 @@
 
 mod clients;
 mod cluster;
-mod dice;
 mod faults;
 mod ledger;
 mod operator;
@@ -39,11 +38,11 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use self::cluster::Cluster;
-pub use self::dice::Dice;
 pub use self::faults::Fault;
 use self::program::{Program, Version};
 use self::story::Story;
 use crate::machine::StateMachine;
+pub use crate::sys::dice::Dice;
 use crate::sys::simulated;
 
 /// A test of a state machine.

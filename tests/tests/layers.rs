@@ -1,4 +1,4 @@
-//! The folders of the simulator and of the page are layers.
+//! The folders of the simulator and of the page are layers, and so are the modules of the crate `raftarium`.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -24,6 +24,13 @@ fn files(folder: &Path) -> Vec<PathBuf> {
     entries.flat_map(|path| if path.is_dir() { files(&path) } else { vec![path] }).collect()
 }
 
+/// Returns the first name of each path that begins with `crate::`.
+fn used_modules(text: &str) -> impl Iterator<Item = &str> {
+    let code = text.lines().filter(|line| !line.trim_start().starts_with("//"));
+    let paths = code.flat_map(|line| line.split("crate::").skip(1));
+    paths.filter_map(|path| path.split(|c: char| !c.is_alphanumeric() && c != '_').next())
+}
+
 #[test]
 fn each_layer_uses_only_lower_layers() {
     for (source, layers) in LAYERS {
@@ -35,12 +42,34 @@ fn each_layer_uses_only_lower_layers() {
             let layer = place.split(['/', '\\']).next().and_then(height);
             let layer = layer.unwrap_or_else(|| panic!("{place} is in no layer"));
             let text = fs::read_to_string(file).expect("a text");
-            let code = text.lines().filter(|line| !line.trim_start().starts_with("//"));
-            for path in code.flat_map(|line| line.split("crate::").skip(1)) {
-                let used = path.split(|c: char| !c.is_alphanumeric() && c != '_').next().unwrap_or_default();
+            for used in used_modules(&text) {
                 let fits = used == "fixture" || height(used).is_some_and(|used| used <= layer);
-                assert!(fits, "{place} uses crate::{path}");
+                assert!(fits, "{place} uses crate::{used}");
             }
+        }
+    }
+}
+
+/// The modules of `host`, lowest first. Each one uses only itself and earlier ones, so there is no circle.
+const HOST: &str = "error sys clock call delay limiter address peer status metrics encoding machine watch state storage \
+                    net server raft admin serve options commands wire testing";
+/// The root of the crate, and the files with tests.
+const NO_LAYER: [&str; 4] = ["lib.rs", "tests.rs", "bad_bytes.rs", "power_cuts.rs"];
+
+#[test]
+fn each_module_of_the_host_uses_only_lower_modules() {
+    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("../host/src");
+    let height = |name: &str| HOST.split(' ').position(|module| module == name);
+
+    for file in files(&source).iter().filter(|file| !NO_LAYER.iter().any(|name| file.ends_with(name))) {
+        let place = file.strip_prefix(&source).expect("it is in the folder").display().to_string();
+        let module = place.split(['/', '\\', '.']).next().and_then(height);
+        let module = module.unwrap_or_else(|| panic!("{place} is in no layer"));
+
+        // Tests may start whole servers.
+        let text = fs::read_to_string(file).expect("a text");
+        for used in used_modules(text.split("mod tests {").next().unwrap_or_default()) {
+            assert!(height(used).is_some_and(|used| used <= module), "{place} uses crate::{used}");
         }
     }
 }

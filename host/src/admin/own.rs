@@ -29,7 +29,7 @@ impl Usage {
     }
 
     /// Whether it takes this number of values. Those in brackets are optional, and one with `...` repeats.
-    pub(super) fn takes(&self, count: usize) -> bool {
+    pub(crate) fn takes(&self, count: usize) -> bool {
         let values = || self.words.split_whitespace().skip(1);
         count >= values().filter(|value| !value.starts_with('[')).count()
             && (count <= values().count() || self.words.contains("..."))
@@ -37,12 +37,12 @@ impl Usage {
 }
 
 impl Own {
-    pub(super) fn flag(&self, name: &str) -> Option<&Usage> {
+    pub(crate) fn flag(&self, name: &str) -> Option<&Usage> {
         self.flags.iter().find(|flag| flag.name() == name)
     }
 
     /// Runs a command of the program. `None` if it has none of this name.
-    pub(super) fn run(&self, program: &str, words: &[&str]) -> Option<Result<String>> {
+    pub(crate) fn run(&self, program: &str, words: &[&str]) -> Option<Result<String>> {
         let (name, values) = words.split_first()?;
         let (usage, run) = self.commands.iter().find(|(usage, _)| usage.name() == *name)?;
         let wrong =
@@ -51,7 +51,7 @@ impl Own {
     }
 
     /// Returns the end of the help.
-    pub(super) fn help(&self, program: &str) -> String {
+    pub(crate) fn help(&self, program: &str) -> String {
         let flags = self.flags.iter().map(|flag| (format!("serve FOLDER {}", flag.words), &flag.help));
         let commands = self.commands.iter().map(|(usage, _)| (usage.words.clone(), &usage.help));
         flags.chain(commands).enumerate().fold(String::new(), |mut text, (place, (words, help))| {

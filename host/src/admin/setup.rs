@@ -9,7 +9,7 @@ use raftarium_core::{
 };
 use raftarium_secure::PublicKey;
 
-use super::orders::Access;
+use super::requests::Access;
 use crate::address::Address;
 use crate::error::Result;
 use crate::machine::StateMachine;
@@ -17,11 +17,11 @@ use crate::net::keys::{CLIENT, Identity};
 use crate::peer::{Peer, Servers};
 use crate::server::roster::Roster;
 use crate::state::control::Control;
-use crate::state::{Skip, State, stored};
+use crate::state::{Skip, State, skipped_file, stored};
 use crate::status::Status;
-use crate::storage::files;
-use crate::storage::later::Later;
+use crate::storage::background::Background;
 use crate::storage::{self, FAILED, LETTERS, SERVERS, SKIPPED, Storage, snapshot_file};
+use crate::sys::files;
 use crate::sys::{self, system};
 
 /// Creates the key of a new server, and returns the line that describes the server for all others. Lines of several servers are
@@ -155,7 +155,7 @@ pub(crate) fn recover_with<M: StateMachine>(
     secure: impl FnOnce(Identity) -> Identity,
 ) -> Result<String> {
     let mut servers = Servers::read(&folder.join(SERVERS))?;
-    let (mut storage, mut state, _) = Storage::open::<M>(folder, None, Later::start()?)?;
+    let (mut storage, mut state, _) = Storage::open::<M>(folder, None, Background::start()?)?;
     let id = storage.id();
     // Some programs keep their keys and the number of the cluster elsewhere.
     if owner(folder)? == Some(id) {
@@ -222,11 +222,6 @@ pub fn skip(folder: impl AsRef<Path>, entry: u64) -> Result<()> {
     let lines = skipped_file(all.into_iter());
     files::replace(&folder.join(SKIPPED), files::ALL, lines.as_bytes())?;
     Ok(())
-}
-
-/// Returns the content of the file with these skipped entries.
-pub(crate) fn skipped_file(entries: impl Iterator<Item = (LogIndex, Skip)>) -> String {
-    entries.map(|(index, skip)| skip.line(index) + "\n").collect()
 }
 
 /// Returns the entries that an operator has skipped.

@@ -18,7 +18,8 @@ use raftarium_core::{ClusterId, NodeId};
 use raftarium_secure::{Party, PrivateKey, PublicKey};
 
 use crate::peer::Peer;
-use crate::storage::files;
+use crate::peer::{hex, parse_key};
+use crate::sys::files;
 use crate::sys::{self, Locked, system};
 
 /// The clients of this machine share one identity. Servers have numbers from 1.
@@ -224,18 +225,6 @@ fn new_key() -> io::Result<PrivateKey> {
     system().random().map(PrivateKey::new)
 }
 
-pub(crate) fn hex(key: &[u8; 32]) -> String {
-    key.iter().map(|byte| format!("{byte:02x}")).collect()
-}
-
-/// Reads a key of 64 hexadecimal digits.
-pub(crate) fn parse(text: &str) -> Option<[u8; 32]> {
-    let byte = |at: usize| u8::from_str_radix(text.get(2 * at..2 * at + 2)?, 16).ok();
-    let is_key = text.len() == 64 && text.bytes().all(|byte| byte.is_ascii_hexdigit());
-    let bytes: Option<Vec<u8>> = (0..32).map(byte).collect();
-    bytes.filter(|_| is_key)?.try_into().ok()
-}
-
 fn line(key: &[u8; 32]) -> String {
     hex(key) + "\n"
 }
@@ -254,5 +243,5 @@ fn read(path: &Path) -> io::Result<Vec<[u8; 32]>> {
     let invalid = || io::Error::other(format!("{}: a key has 64 hexadecimal digits", path.display()));
     let text =
         sys::read_text(path).map_err(|error| io::Error::new(error.kind(), format!("{}: {error}", path.display())))?;
-    text.lines().map(|line| parse(line).ok_or_else(invalid)).collect()
+    text.lines().map(|line| parse_key(line).ok_or_else(invalid)).collect()
 }

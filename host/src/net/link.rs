@@ -11,8 +11,8 @@ use serde::{Deserialize, Serialize};
 
 use super::connection::{Connection, PREFERS_LINK, Purpose, connect, decode, encode};
 use super::keys::Identity;
-use super::letters::Letter;
 use super::request::Parcel;
+use super::sealed::SealedMembership;
 use crate::address::Address;
 use crate::clock::Clock;
 use crate::state::Skip;
@@ -44,7 +44,7 @@ const ASKS_FOR_RECEIPT: u8 = 0xfe;
 pub(crate) enum Load {
     Message(Message),
     Parcels(Vec<Parcel>),
-    Letters(Vec<Letter>),
+    Sealed(Vec<SealedMembership>),
     /// The entries that any server has skipped, with their fate on the sender.
     Skips(Vec<(LogIndex, Fate)>),
     /// The latest hashes of the sender's state, each with its entry.
@@ -126,7 +126,7 @@ impl Link {
             let frame = match load {
                 Load::Message(message) => encode(message),
                 Load::Parcels(parcels) => encode(parcels),
-                Load::Letters(_) | Load::Skips(_) | Load::Hashes(_) => return Ok(()),
+                Load::Sealed(_) | Load::Skips(_) | Load::Hashes(_) => return Ok(()),
             };
             // The other side can't read a longer frame.
             return frame.map_or(Ok(()), |frame| self.connection.send(&frame));

@@ -12,9 +12,9 @@ use raftarium_core::{AppendRequest, Body, EntryId, LogIndex, Message, NodeId, Pa
 
 use super::connection::{Connection, Hello, IDLE_MAX, Purpose};
 use super::keys::Identity;
-use super::letters::{self, Letter};
 use super::link::{About, Fate, Link, Load, PART, RECEIPT_AFTER};
 use super::request::Parcel;
+use super::sealed::{self, SealedMembership};
 use crate::address::{Address, Addresses};
 use crate::clock::Clock;
 use crate::peer::Peer;
@@ -30,7 +30,7 @@ const PARCELS_MAX: u64 = 256 << 10;
 const DIRECT_MAX: u64 = 4 << 10;
 /// The shortest time between two urgent heartbeats.
 const BEAT: Duration = Duration::from_millis(20);
-/// The time between two attempts to bring letters to a server, or to find it at a new address.
+/// The time between two attempts to bring sealed memberships to a server, or to find it at a new address.
 const ATTEMPT: Duration = Duration::from_millis(500);
 
 /// Each lane to a server has its own link.
@@ -44,14 +44,14 @@ enum Lane {
 
 struct Queue {
     loads: Sender<(Load, u64)>,
-    level: Arc<Level>,
+    backlog: Arc<Backlog>,
     /// The time of the last urgent heartbeat.
     beat: Option<Clock>,
 }
 
 /// The bytes that have not arrived so far.
 #[derive(Default)]
-struct Level {
+struct Backlog {
     queued: AtomicU64,
     in_flight: AtomicU64,
     /// Whether the link has failed, and has carried nothing since.
@@ -60,7 +60,7 @@ struct Level {
     parked: Mutex<Option<(Link, u64)>>,
 }
 
-impl Level {
+impl Backlog {
     /// Sends a load on the caller's thread, which saves the time to wake another one. Like [`Link::offer`].
     fn offer(&self, load: &Load, edition: u64) -> Option<bool> {
         let mut parked = self.parked.locked();
@@ -71,7 +71,7 @@ impl Level {
 }
 
 pub(crate) struct Links {
-    shared: Arc<Shared>,
+    common: Arc<Common>,
     routes: Mutex<Routes>,
 }
 
@@ -81,13 +81,13 @@ struct Routes {
 }
 
 /// The data of all threads.
-struct Shared {
+struct Common {
     identity: Identity,
     /// The last facts about each server, and their age.
     abouts: Mutex<BTreeMap<NodeId, (About, Clock)>>,
-    letters: Mutex<Vec<Letter>>,
+    memberships: Mutex<Vec<SealedMembership>>,
     skips: Mutex<Vec<(LogIndex, Fate)>>,
-    /// Grows with each change of the letters or the skips.
+    /// Grows with each change of the sealed memberships or the skips.
     edition: AtomicU64,
     /// The last server that was sought at a new address, the start of the search, and its success.
     sought: Mutex<Option<(NodeId, Address, Clock, bool)>>,
@@ -96,18 +96,18 @@ struct Shared {
 impl Links {
     pub(crate) fn new(identity: Identity, addresses: Addresses) -> Self {
         addresses.iter().for_each(|(id, address)| identity.learn(*id, address.clone().into()));
-        let (abouts, letters, skips, edition, sought) = Default::default();
-        let shared = Arc::new(Shared { identity, abouts, letters, skips, edition, sought });
-        Self { shared, routes: Routes { addresses, queues: BTreeMap::new() }.into() }
+        let (abouts, memberships, skips, edition, sought) = Default::default();
+        let common = Arc::new(Common { identity, abouts, memberships, skips, edition, sought });
+        Self { common, routes: Routes { addresses, queues: BTreeMap::new() }.into() }
     }
 
     pub(crate) fn identity(&self) -> &Identity {
-        &self.shared.identity
+        &self.common.identity
     }
 
     /// Notes the address and the key of a server.
     pub(crate) fn meet(&self, server: NodeId, peer: &Peer) {
-        self.shared.identity.learn(server, peer.clone());
+        self.common.identity.learn(server, peer.clone());
         let mut routes = self.routes.locked();
         if routes.addresses.insert(server, peer.address.clone()).as_ref() != Some(&peer.address) {
             routes.queues.retain(|(to, _), _| *to != server);
@@ -116,43 +116,46 @@ impl Links {
 
     /// Returns the facts about a server, unless they are older than `age_max`. Its clock has advanced since then.
     pub(crate) fn about(&self, server: NodeId, age_max: Duration) -> Option<About> {
-        let (about, age) = self.shared.abouts.locked().get(&server).map(|(about, since)| (*about, since.elapsed()))?;
+        let (about, age) = self.common.abouts.locked().get(&server).map(|(about, since)| (*about, since.elapsed()))?;
         (age <= age_max).then(|| About { wall: about.wall + age, ..about })
     }
 
     /// Whether the link for the messages to a server has failed, as it does when the server stops.
     pub(crate) fn is_broken(&self, server: NodeId) -> bool {
         let routes = self.routes.locked();
-        routes.queues.get(&(server, Lane::Messages)).is_some_and(|queue| queue.level.is_broken.load(Ordering::Relaxed))
+        routes
+            .queues
+            .get(&(server, Lane::Messages))
+            .is_some_and(|queue| queue.backlog.is_broken.load(Ordering::Relaxed))
     }
 
-    /// Replaces the letters that all links carry.
-    pub(crate) fn carry(&self, letters: Vec<Letter>) {
-        *self.shared.letters.locked() = letters;
-        self.shared.edition.fetch_add(1, Ordering::Relaxed);
+    /// Replaces the sealed memberships that all links carry.
+    pub(crate) fn carry(&self, memberships: Vec<SealedMembership>) {
+        *self.common.memberships.locked() = memberships;
+        self.common.edition.fetch_add(1, Ordering::Relaxed);
     }
 
     /// Replaces the skipped entries that all links carry. Returns whether they have changed.
     pub(crate) fn carry_skips(&self, skips: &[(LogIndex, Fate)]) -> bool {
-        let has_changed = std::mem::replace(&mut *self.shared.skips.locked(), skips.to_vec()) != skips;
-        self.shared.edition.fetch_add(has_changed.into(), Ordering::Relaxed);
+        let has_changed = std::mem::replace(&mut *self.common.skips.locked(), skips.to_vec()) != skips;
+        self.common.edition.fetch_add(has_changed.into(), Ordering::Relaxed);
         has_changed
     }
 
     /// Whether a server has just answered at a new address. If not, this begins another attempt.
     pub(crate) fn finds(&self, server: NodeId, peer: &Peer) -> bool {
-        let mut sought = self.shared.sought.locked();
+        let mut sought = self.common.sought.locked();
         match sought.take().filter(|(id, address, ..)| (*id, address) == (server, &peer.address)) {
             Some((.., true)) => return true,
             Some(attempt) if attempt.2.elapsed() < ATTEMPT => *sought = Some(attempt),
             _ => {
                 *sought = Some((server, peer.address.clone(), Clock::start(), false));
-                let (shared, peer) = (Arc::clone(&self.shared), peer.clone());
+                let (common, peer) = (Arc::clone(&self.common), peer.clone());
                 // Without a thread, the next attempt follows later.
                 let _ = sys::spawn("raft-find", move || {
-                    let (address, identity) = (peer.address.clone(), shared.identity.knowing(server, peer));
+                    let (address, identity) = (peer.address.clone(), common.identity.knowing(server, peer));
                     if Connection::open(&address, server, &identity, Hello::Server).is_ok() {
-                        *shared.sought.locked() = Some((server, address, Clock::start(), true));
+                        *common.sought.locked() = Some((server, address, Clock::start(), true));
                     }
                 });
             }
@@ -163,7 +166,8 @@ impl Links {
     pub(crate) fn send(&self, message: Message) {
         let (to, mut routes) = (message.to, self.routes.locked());
         let is_full = |queue: &&mut Queue| {
-            queue.level.queued.load(Ordering::Relaxed) + queue.level.in_flight.load(Ordering::Relaxed) > 2 * PART as u64
+            queue.backlog.queued.load(Ordering::Relaxed) + queue.backlog.in_flight.load(Ordering::Relaxed)
+                > 2 * PART as u64
         };
         let mut lane = Lane::Messages;
         match (routes.queues.get_mut(&(to, lane)).filter(is_full), &message.body) {
@@ -201,36 +205,36 @@ impl Links {
     fn queue(&self, routes: &mut Routes, to: NodeId, lane: Lane, load: Load, bytes: usize) {
         if !routes.queues.contains_key(&(to, lane)) {
             let Some(address) = routes.addresses.get(&to).cloned() else { return };
-            let ((loads, queue), level, shared) =
-                (channel::unbounded(), Arc::<Level>::default(), Arc::clone(&self.shared));
-            let mut courier = Courier {
+            let ((loads, queue), backlog, common) =
+                (channel::unbounded(), Arc::<Backlog>::default(), Arc::clone(&self.common));
+            let mut writer = Writer {
                 to,
                 lane,
                 address,
-                shared,
-                level: Arc::clone(&level),
+                common,
+                backlog: Arc::clone(&backlog),
                 link: None,
                 was_old: false,
                 edition: 0,
                 posted: None,
             };
-            if sys::spawn(&format!("raft-to-{to}"), move || courier.run(&queue)).is_err() {
+            if sys::spawn(&format!("raft-to-{to}"), move || writer.run(&queue)).is_err() {
                 // The system has no more threads.
                 return;
             }
-            routes.queues.insert((to, lane), Queue { loads, level, beat: None });
+            routes.queues.insert((to, lane), Queue { loads, backlog, beat: None });
         }
         let (queue, bytes) = (&routes.queues[&(to, lane)], LOAD_MIN.max(bytes as u64));
-        let edition = self.shared.edition.load(Ordering::Relaxed);
-        let load = match (bytes <= DIRECT_MAX).then(|| queue.level.offer(&load, edition)).flatten() {
+        let edition = self.common.edition.load(Ordering::Relaxed);
+        let load = match (bytes <= DIRECT_MAX).then(|| queue.backlog.offer(&load, edition)).flatten() {
             Some(true) => return,
             // An empty load carries the rest.
             Some(false) => Load::Parcels(vec![]),
             None => load,
         };
         // A full queue drops the load, like an overloaded network.
-        if queue.level.queued.load(Ordering::Relaxed) < QUEUE_MAX {
-            queue.level.queued.fetch_add(bytes, Ordering::Relaxed);
+        if queue.backlog.queued.load(Ordering::Relaxed) < QUEUE_MAX {
+            queue.backlog.queued.fetch_add(bytes, Ordering::Relaxed);
             let _ = queue.loads.send((load, bytes));
         }
     }
@@ -247,24 +251,24 @@ fn weight(body: &Body) -> usize {
 }
 
 /// The thread of one lane.
-struct Courier {
+struct Writer {
     to: NodeId,
     lane: Lane,
     address: Address,
-    shared: Arc<Shared>,
-    level: Arc<Level>,
+    common: Arc<Common>,
+    backlog: Arc<Backlog>,
     link: Option<Link>,
     /// Whether the last attempt to open a link has found an earlier release.
     was_old: bool,
-    /// The edition of the letters and skips that the link has carried.
+    /// The edition of the sealed memberships and skips that the link has carried.
     edition: u64,
-    /// The time of the last letters without a link.
+    /// The time of the last sealed memberships without a link.
     posted: Option<Clock>,
 }
 
-impl Courier {
+impl Writer {
     fn run(&mut self, loads: &Receiver<(Load, u64)>) {
-        let (id, to) = (self.shared.identity.id(), self.to);
+        let (id, to) = (self.common.identity.id(), self.to);
         // The name of a server that has not started yet may be unknown. Each new connection looks it up again.
         if let Err(error) = self.address.to_socket_addrs() {
             tracing::warn!("{id}: {error}; it tries again");
@@ -275,7 +279,7 @@ impl Courier {
             // The other side may have closed the old link.
             let was_open = self.link.is_some();
             let sent = self.send(&load).or_else(|error| if was_open { self.send(&load) } else { Err(error) });
-            self.level.is_broken.store(sent.is_err(), Ordering::Relaxed);
+            self.backlog.is_broken.store(sent.is_err(), Ordering::Relaxed);
             match sent {
                 Ok(()) => {
                     if !std::mem::take(&mut failures).is_empty() {
@@ -287,14 +291,14 @@ impl Courier {
                         failures.push(error.kind());
                         tracing::warn!("{id} cannot reach {to} at {}: {error}", self.address);
                     }
-                    self.post_letters();
+                    self.post_sealed();
                     system().sleep(Duration::from_millis(20));
                     // Loads that arrived in the meantime are old.
                     bytes += std::iter::from_fn(|| loads.try_recv().ok()).map(|(_, bytes)| bytes).sum::<u64>();
                 }
             }
             self.report();
-            self.level.queued.fetch_sub(bytes, Ordering::Release);
+            self.backlog.queued.fetch_sub(bytes, Ordering::Release);
         }
     }
 
@@ -303,15 +307,15 @@ impl Courier {
         let since = Clock::start();
         let (mut load, mut bytes) = loop {
             let Some(link) = self.link.take() else { break loads.recv().ok()? };
-            *self.level.parked.locked() = Some((link, self.edition));
+            *self.backlog.parked.locked() = Some((link, self.edition));
             let next = loads.recv_timeout(RECEIPT_AFTER);
-            self.link = self.level.parked.locked().take().map(|(link, _)| link);
+            self.link = self.backlog.parked.locked().take().map(|(link, _)| link);
             match next {
                 Ok(first) => break first,
                 Err(RecvTimeoutError::Disconnected) => return None,
                 Err(RecvTimeoutError::Timeout) => {
                     let broken = self.link.take_if(|link| link.idle().is_err());
-                    self.level.is_broken.store(broken.is_some(), Ordering::Relaxed);
+                    self.backlog.is_broken.store(broken.is_some(), Ordering::Relaxed);
                     // The other side would close an idle link.
                     self.link.take_if(|_| since.elapsed() > IDLE_MAX / 2);
                 }
@@ -336,18 +340,18 @@ impl Courier {
                 self.edition = 0;
                 let old = if self.lane == Lane::Parcels { Purpose::Server } else { Purpose::Peer };
                 let was_old = std::mem::take(&mut self.was_old);
-                let mut link = Link::open(&self.address, self.to, &self.shared.identity, old)?;
+                let mut link = Link::open(&self.address, self.to, &self.common.identity, old)?;
                 (link.was_old, self.was_old) = (was_old, link.is_old);
                 link
             }
         };
         // The answer to this load may need the facts of the first receipt.
         self.note(link.about.take());
-        let edition = self.shared.edition.load(Ordering::Relaxed);
+        let edition = self.common.edition.load(Ordering::Relaxed);
         if std::mem::replace(&mut self.edition, edition) != edition {
-            let (letters, skips) = (self.shared.letters.locked().clone(), self.shared.skips.locked().clone());
+            let (memberships, skips) = (self.common.memberships.locked().clone(), self.common.skips.locked().clone());
             if self.lane == Lane::Messages {
-                link.send(&Load::Letters(letters))?;
+                link.send(&Load::Sealed(memberships))?;
             }
             if !skips.is_empty() {
                 link.send(&Load::Skips(skips))?;
@@ -360,26 +364,28 @@ impl Courier {
 
     /// Passes the link's facts to the other threads.
     fn report(&mut self) {
-        self.level.in_flight.store(self.link.as_ref().map_or(0, Link::in_flight), Ordering::Relaxed);
+        self.backlog.in_flight.store(self.link.as_ref().map_or(0, Link::in_flight), Ordering::Relaxed);
         let about = self.link.as_mut().and_then(|link| link.about.take());
         self.note(about);
     }
 
     fn note(&self, about: Option<About>) {
         if let Some(about) = about {
-            self.shared.abouts.locked().insert(self.to, (about, Clock::start()));
+            self.common.abouts.locked().insert(self.to, (about, Clock::start()));
         }
     }
 
     /// The other side may refuse this server because it has missed a change of the members.
-    fn post_letters(&mut self) {
+    fn post_sealed(&mut self) {
         if self.lane != Lane::Messages || self.posted.is_some_and(|posted| posted.elapsed() < ATTEMPT) {
             return;
         }
-        let mail = Vec::from_iter(self.shared.letters.locked().iter().filter(|letter| letter.to == self.to).cloned());
-        if !mail.is_empty() {
+        let addressed = Vec::from_iter(
+            self.common.memberships.locked().iter().filter(|membership| membership.to == self.to).cloned(),
+        );
+        if !addressed.is_empty() {
             // The link reports the same errors.
-            let _ = letters::post(&self.address, &mail);
+            let _ = sealed::post(&self.address, &addressed);
             self.posted = Some(Clock::start());
         }
     }

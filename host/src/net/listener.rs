@@ -18,8 +18,8 @@ use serde::de::DeserializeOwned;
 
 use super::connection::{Connection, IDLE_MAX, Purpose, encode};
 use super::keys::{CLIENT, Identity};
-use super::letters;
 use super::link::{self, About, Load};
+use super::sealed;
 use crate::address::Address;
 use crate::clock::Clock;
 use crate::sys::{self, Listener, Locked, Stream, Thread, system};
@@ -224,8 +224,8 @@ fn serve(accepted: &Accepted, shared: &Shared) -> io::Result<()> {
     let Accepted { stream, silent_since, .. } = accepted;
     let Shared { receiver, identity, clock, .. } = shared;
     stream.set_timeout(IDLE_MAX)?;
-    if let Some(letters) = letters::collect(stream)? {
-        return receiver.take(CLIENT, Load::Letters(letters));
+    if let Some(memberships) = sealed::collect(stream)? {
+        return receiver.take(CLIENT, Load::Sealed(memberships));
     }
     let (connection, purpose) = Connection::accept(Arc::clone(stream), identity).inspect_err(|error| {
         // Anybody can send something else than a greeting, so that would only fill the log.

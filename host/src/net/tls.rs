@@ -261,7 +261,7 @@ mod tests {
 
     use super::*;
     use crate::Raft;
-    use crate::admin::commands::carry_out;
+    use crate::commands::carry_out;
     use crate::machine::tests::Pairs;
 
     fn read(certificate: &str, key: &str) -> Result<Tls> {

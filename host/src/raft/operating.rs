@@ -13,7 +13,7 @@ use crate::machine::{At, StateMachine};
 use crate::net::request::{Reply, Request};
 use crate::peer::Peer;
 use crate::server::Input;
-use crate::server::asks::{Read, applied};
+use crate::server::calls::{Read, applied};
 
 /// The time in which a ready server confirms a read.
 const READY_MAX: Duration = Duration::from_secs(1);
@@ -30,7 +30,7 @@ impl<M: StateMachine> Raft<M> {
     /// Succeeds if this server can serve: within a second, a leader has confirmed that its state is current. It fails as soon
     /// as a stop begins. Use it for a load balancer. It appends nothing to the log.
     pub fn ready(&self) -> Call<()> {
-        if self.server.facts.delays.is_asked() {
+        if self.server.shared.delays.is_asked() {
             return Call::failed(Error::Stopped("somebody has asked for its end".into()));
         }
         let (answer, call) = Call::new();
@@ -41,10 +41,10 @@ impl<M: StateMachine> Raft<M> {
 
     /// Succeeds if the threads of this server work, even without a leader. Use it to decide on a restart.
     pub fn alive(&self) -> Call<()> {
-        let ((answer, call), facts) = (Call::new(), Arc::clone(&self.server.facts));
+        let ((answer, call), shared) = (Call::new(), Arc::clone(&self.server.shared));
         let reader = Box::new(move |state: Result<(&M, At), Error>| {
             // A restart would not help a state machine that has halted.
-            let has_halted = matches!(&state, Err(Error::Stopped(why)) if facts.halted().as_deref() == Some(why));
+            let has_halted = matches!(&state, Err(Error::Stopped(why)) if shared.halted().as_deref() == Some(why));
             _ = answer.send(if has_halted { Ok(()) } else { state.map(drop) });
         });
         self.send(Input::ReadHere(Read { reader, until: self.until() }));
@@ -93,7 +93,7 @@ impl<M: StateMachine> Raft<M> {
 
     /// Delays the stop of this server until the returned value is dropped, so that the program can finish its own requests.
     pub fn delay_stop(&self) -> Delay {
-        Delay::new(Arc::clone(&self.server.facts.delays))
+        Delay::new(Arc::clone(&self.server.shared.delays))
     }
 
     /// Returns the value that the command line has for a [flag of the program](crate::Options::flag). A flag without a value has

@@ -8,7 +8,7 @@ use crate::call::{Answer, Call};
 use crate::error::Error;
 use crate::machine::{At, StateMachine};
 use crate::server::Input;
-use crate::server::asks::Read;
+use crate::server::calls::Read;
 use crate::server::notices::Notice;
 use crate::watch::{Feed, Watch, Watcher};
 
@@ -86,13 +86,13 @@ impl<M: StateMachine> Raft<M> {
     }
 
     fn begin_watcher(&self, longest: Duration, watcher: Box<dyn Watcher<M>>) {
-        let seat = match self.server.room.enter(0) {
-            Ok(seat) => seat,
+        let permit = match self.server.limiter.enter(0) {
+            Ok(permit) => permit,
             Err(busy) => return watcher.end(Some(busy)),
         };
         let (watchers, until) = (Weak::clone(&self.watchers), self.server.clock.now() + longest.min(FOREVER));
         let reader = Box::new(move |state: Result<(&M, At), Error>| {
-            drop(seat);
+            drop(permit);
             match state {
                 Ok((state, at)) => {
                     if let Some((watcher, watchers)) = watcher.see(state, at).zip(watchers.upgrade()) {

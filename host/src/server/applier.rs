@@ -10,9 +10,9 @@ use std::time::Duration;
 use raftarium_core::{Entry, Instant, LogIndex, NodeId};
 
 use super::audit::Hashed;
-use super::desk::{Desk, Handed, Ticket};
-use super::facts::Facts;
+use super::awaiting_apply::{AwaitingApply, Ticket, Waiting};
 use super::replies::{Asker, Replies};
+use super::shared::Shared;
 use super::skips::Skips;
 use super::{Input, Inputs};
 use crate::clock::Clock;
@@ -21,10 +21,10 @@ use crate::error::{Error, panic_text};
 use crate::machine::StateMachine;
 use crate::net::link::Fate;
 use crate::net::request::Reply;
+use crate::state::spool::Spool;
 use crate::state::stored::Frozen;
 use crate::state::{Applied, State, Step};
-use crate::storage::later::Later;
-use crate::storage::spool::Spool;
+use crate::storage::background::Background;
 use crate::sys::Locked;
 use crate::sys::channel::Receiver;
 use crate::watch::Watchers;
@@ -65,11 +65,11 @@ pub(super) struct Applier<M: StateMachine> {
     /// The number of snapshots that have replaced the state.
     pub(super) replaced: u64,
     pub(super) watchers: Arc<Watchers<M>>,
-    pub(super) facts: Arc<Facts>,
-    pub(super) desk: Arc<Desk<M>>,
+    pub(super) shared: Arc<Shared>,
+    pub(super) awaiting_apply: Arc<AwaitingApply<M>>,
     pub(super) replies: Arc<Replies>,
     pub(super) inputs: Inputs<M>,
-    pub(super) later: Later,
+    pub(super) background: Background,
     pub(super) folder: PathBuf,
 }
 
@@ -100,8 +100,8 @@ impl<M: StateMachine> Applier<M> {
         self.replaced += 1;
         match state {
             Ok(state) => {
-                self.later.drop(std::mem::replace(&mut self.state, *state));
-                (self.last, self.halted, *self.facts.halted.locked()) = (last, None, None);
+                self.background.drop(std::mem::replace(&mut self.state, *state));
+                (self.last, self.halted, *self.shared.halted.locked()) = (last, None, None);
                 self.changed();
             }
             Err(why) => self.halt(format!("this program can't read the leader's snapshot: {why}")),
@@ -110,31 +110,32 @@ impl<M: StateMachine> Applier<M> {
     }
 
     fn changed(&self) {
-        self.facts.note(&self.state, self.last);
+        self.shared.note(&self.state, self.last);
         self.watchers.show(self.state.machine(), self.state.at(self.last));
     }
 
     /// Hashes the state, on another thread if copies are cheap. During an upgrade, the programs have different states.
     fn hash(&self) {
-        if self.halted.is_some() || self.state.version() != M::VERSION || self.facts.period().is_none() {
+        if self.halted.is_some() || self.state.version() != M::VERSION || self.shared.period().is_none() {
             return;
         }
-        let (index, replaced, facts, inputs) = (self.last, self.replaced, Arc::clone(&self.facts), self.inputs.clone());
+        let (index, replaced, shared, inputs) =
+            (self.last, self.replaced, Arc::clone(&self.shared), self.inputs.clone());
         let hash = move |state: &State<M>| {
             if let Ok(Some(digest)) = catch_unwind(AssertUnwindSafe(|| state.digest())) {
-                facts.values.store(digest.values, Ordering::Relaxed);
+                shared.values.store(digest.values, Ordering::Relaxed);
                 _ = inputs.send(Input::Hashed(Hashed { index, hash: digest.hash, replaced }));
             }
         };
         match self.state.copy() {
-            Some(copy) => self.later.run(move || hash(&copy)),
+            Some(copy) => self.background.run(move || hash(&copy)),
             None => hash(&self.state),
         }
     }
 
     fn apply(&mut self, entries: &[Entry], waiters: Vec<(LogIndex, Waiter)>) {
         let (mut waiters, before) = (waiters.into_iter().peekable(), self.last);
-        let period = self.facts.period().map(|period| period.as_micros().max(1));
+        let period = self.shared.period().map(|period| period.as_micros().max(1));
         let nth = |time: Instant| period.map(|period| u128::from(time.as_micros()) / period);
         let (mut replies, mut sent) = (vec![], Clock::start());
         for entry in entries {
@@ -194,7 +195,7 @@ impl<M: StateMachine> Applier<M> {
 
     pub(super) fn halt(&mut self, why: String) {
         tracing::error!("this server applies no more entries: {why}");
-        (self.halted, *self.facts.halted.locked()) = (Some(why.clone()), Some(why.clone()));
+        (self.halted, *self.shared.halted.locked()) = (Some(why.clone()), Some(why.clone()));
         self.watchers.end_all(&Error::Stopped(why.into()));
     }
 
@@ -207,9 +208,9 @@ impl<M: StateMachine> Applier<M> {
         let why = || self.halted.clone().unwrap_or_default();
         match waiter {
             Waiter::Here(ticket) => {
-                let Some(Handed::Ask(ask)) = self.desk.take(ticket) else { return None };
+                let Some(Waiting::Call(call)) = self.awaiting_apply.take(ticket) else { return None };
                 let result = applied.map(Reply::Applied).ok_or_else(|| Error::Unknown(why().into()));
-                ask.end(result).into_iter().for_each(|input| self.report(input));
+                call.end(result).into_iter().for_each(|input| self.report(input));
                 None
             }
             Waiter::There(asker) => Some((asker, applied.map_or_else(|| Reply::Again(why()), Reply::Applied))),
@@ -217,7 +218,7 @@ impl<M: StateMachine> Applier<M> {
     }
 
     fn read(&self, ticket: Ticket) {
-        let Some(Handed::Read(read)) = self.desk.take(ticket) else { return };
+        let Some(Waiting::Read(read)) = self.awaiting_apply.take(ticket) else { return };
         let state = match &self.halted {
             Some(why) => Err(Error::Stopped(why.as_str().into())),
             None => Ok((self.state.machine(), self.state.at(self.last))),
@@ -230,7 +231,7 @@ impl<M: StateMachine> Applier<M> {
     fn save(&self, encoding: Encoding, save: Saver) {
         let (last, frozen) =
             (self.last, self.halted.clone().map_or_else(|| self.state.freeze(encoding, &self.folder), Err));
-        self.later.run(move || {
+        self.background.run(move || {
             let checked = catch_unwind(AssertUnwindSafe(|| frozen?.checked()));
             save(checked.unwrap_or_else(|panic| Err(panic_text(&*panic).into())).map(|state| (last, state)));
         });
@@ -239,9 +240,9 @@ impl<M: StateMachine> Applier<M> {
     /// Hashes the state on another thread. During an upgrade, the programs encode it differently.
     fn mark(&self, index: LogIndex) {
         if self.state.version() == M::VERSION {
-            let (facts, frozen) = (Arc::clone(&self.facts), self.state.freeze(Encoding::Postcard, &self.folder));
-            self.later
-                .run(move || *facts.marked.locked() = frozen.and_then(Frozen::hash).ok().map(|hash| (index, hash)));
+            let (shared, frozen) = (Arc::clone(&self.shared), self.state.freeze(Encoding::Postcard, &self.folder));
+            self.background
+                .run(move || *shared.marked.locked() = frozen.and_then(Frozen::hash).ok().map(|hash| (index, hash)));
         }
     }
 

@@ -11,11 +11,12 @@ use std::time::Duration;
 use raftarium_core::{Instant, LogIndex, NodeId};
 
 use super::applier::Job;
-use super::facts::Facts;
+use super::shared::Shared;
 use super::{Server, Task};
 use crate::error::Result;
 use crate::machine::StateMachine;
-use crate::storage::{DIFFERS, files};
+use crate::storage::DIFFERS;
+use crate::sys::files;
 
 /// The number of hashes that are kept of each server. A server can be this many periods behind.
 const KEPT: usize = 4;
@@ -44,7 +45,7 @@ pub(super) struct Audit {
     pub(super) is_noted: bool,
 }
 
-impl Facts {
+impl Shared {
     /// Returns the time between two hashes. `None` if they are off.
     pub(super) fn period(&self) -> Option<Duration> {
         // Powers of two keep the moments of a longer period among those of a shorter one.
@@ -83,7 +84,7 @@ impl Audit {
 
 impl<M: StateMachine> Server<M> {
     pub(super) fn hash_while_idle(&mut self, now: Instant) {
-        let (Some(period), applied) = (self.facts.period(), self.node.applied_index()) else { return };
+        let (Some(period), applied) = (self.shared.period(), self.node.applied_index()) else { return };
         if self.audit.idle.0 != applied {
             self.audit.idle = (applied, now + period / 2);
         } else if now >= self.audit.idle.1 && applied > LogIndex::ZERO {

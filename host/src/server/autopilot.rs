@@ -16,7 +16,7 @@ impl<M: StateMachine> Server<M> {
         let Some(mut autopilot) = self.autopilot.take() else { return };
         let is_fit = |id: &_| {
             let about = self.links.about(*id, FRESH);
-            about.is_some_and(|about| about.is_spare && !about.is_halted && about.version >= self.facts.version())
+            about.is_some_and(|about| about.is_spare && !about.is_halted && about.version >= self.shared.version())
         };
         let spares = Vec::from_iter(self.node.membership().learners().iter().copied().filter(is_fit));
         if let Some((dead, spare)) = autopilot.replacement(now, &self.cluster_status(now, None), &spares)

@@ -75,7 +75,7 @@ impl<M: StateMachine> Server<M> {
             return waits.unwrap_or_else(|| Reply::Voters(wanted.voters().to_vec()));
         };
         let (version, is_promotion) =
-            (self.facts.version(), |id: &NodeId| step.change() == Some(Change::AddVoter(*id)));
+            (self.shared.version(), |id: &NodeId| step.change() == Some(Change::AddVoter(*id)));
         if let Some(id) = joins.filter(is_promotion).filter(|id| self.version_of(*id).unwrap_or(0) < version) {
             return Reply::Again(format!("{id} needs version {version} of the service before it can vote"));
         }

@@ -20,11 +20,11 @@ pub(super) const FRESH: Duration = Duration::from_secs(1);
 impl<M: StateMachine> Server<M> {
     /// Returns the time for new entries. One wrong clock can't push it ahead, because most clocks must have reached it.
     pub(super) fn stamp(&mut self, now: Instant) -> Instant {
-        let own = self.facts.wall.locked().now();
+        let own = self.shared.wall.locked().now();
         let others = self.node.membership().voters().iter().filter_map(|id| self.links.about(*id, Duration::MAX));
         let mut clocks: Vec<Instant> = others.map(|about| about.wall).chain([own]).collect();
         clocks.sort_unstable();
-        self.leader_clock.next(now, own.min(clocks[(clocks.len() - 1) / 2] + TOLERANCE), self.facts.time())
+        self.leader_clock.next(now, own.min(clocks[(clocks.len() - 1) / 2] + TOLERANCE), self.shared.time())
     }
 
     /// Appends an encoded envelope, with the time `at`. Returns the reply, or `None` if it comes later.
@@ -88,7 +88,7 @@ impl<M: StateMachine> Server<M> {
 
     /// Switches to the newest version that all voters have.
     pub(super) fn raise_version(&mut self) {
-        let (membership, version) = (self.node.membership(), self.facts.version());
+        let (membership, version) = (self.node.membership(), self.shared.version());
         if !self.node.is_leader() || version >= M::VERSION || self.switch > self.node.applied_index() {
             return;
         }

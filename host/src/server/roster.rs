@@ -1,5 +1,5 @@
 //! The members that a server knows, with their addresses and keys. They come from the log, or from a
-//! [letter](crate::net::letters) while the log is behind.
+//! [sealed membership](crate::net::sealed) while the log is behind.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -10,10 +10,11 @@ use serde::{Deserialize, Serialize};
 use super::Server;
 use crate::error::Result;
 use crate::machine::StateMachine;
-use crate::net::letters::{Letter, PER_SERVER};
+use crate::net::sealed::{PER_SERVER, SealedMembership};
 use crate::peer::{Peer, Servers};
 use crate::storage::disk::Task;
-use crate::storage::{LETTERS, SERVERS, files, snapshot_file};
+use crate::storage::{LETTERS, SERVERS, snapshot_file};
+use crate::sys::files;
 use crate::sys::system;
 
 const MAGIC: &[u8; 8] = b"raftltr1";
@@ -39,9 +40,9 @@ pub(crate) struct Roster {
     list: List,
     /// The list is at least as new as this committed entry.
     floor: LogIndex,
-    /// The newest letter to each server from each other one.
-    letters: BTreeMap<(NodeId, NodeId), Letter>,
-    /// The list in the last letters of this server.
+    /// The newest sealed membership to each server from each other one.
+    memberships: BTreeMap<(NodeId, NodeId), SealedMembership>,
+    /// The list in the last sealed memberships of this server.
     written: Option<List>,
     /// Whether the log can change the list without another membership, just by its commit.
     pub(super) is_unsettled: bool,
@@ -51,25 +52,26 @@ pub(crate) struct Roster {
 }
 
 impl Roster {
-    /// Returns the file with these letters. The list of servers beside it is at least as new as the entry `floor`.
-    pub(crate) fn file(floor: LogIndex, letters: &[Letter]) -> Vec<u8> {
-        snapshot_file::with_checksum(postcard::to_extend(&(floor, letters), MAGIC.to_vec()).unwrap_or_default())
+    /// Returns the file with these sealed memberships. The list of servers beside it is at least as new as the entry `floor`.
+    pub(crate) fn file(floor: LogIndex, memberships: &[SealedMembership]) -> Vec<u8> {
+        snapshot_file::with_checksum(postcard::to_extend(&(floor, memberships), MAGIC.to_vec()).unwrap_or_default())
     }
 
-    /// Reads the letters in the folder of a server. Damaged ones are of no use, and do no harm.
+    /// Reads the sealed memberships in the folder of a server. Damaged ones are of no use, and do no harm.
     pub(crate) fn read(folder: &Path, servers: &Servers) -> Result<Self> {
         let bytes = files::read_if_any(&folder.join(LETTERS))?.unwrap_or_default();
         let (content, checksum) = bytes.split_last_chunk().unwrap_or((&[], &[0; 4]));
         let content = content.strip_prefix(MAGIC).filter(|_| crc32fast::hash(content).to_le_bytes() == *checksum);
-        let (floor, letters): (_, Vec<Letter>) =
+        let (floor, memberships): (_, Vec<SealedMembership>) =
             content.and_then(|rest| postcard::from_bytes(rest).ok()).unwrap_or_default();
         let peers = BTreeMap::from_iter(servers.peers.iter().cloned());
-        let letters = letters.into_iter().map(|letter| ((letter.to, letter.from), letter)).collect();
+        let memberships =
+            memberships.into_iter().map(|membership| ((membership.to, membership.from), membership)).collect();
         let list = List { members: peers.keys().copied().collect(), peers };
         Ok(Self {
             list,
             floor,
-            letters,
+            memberships,
             written: None,
             is_unsettled: true,
             reviewed: LogIndex::ZERO,
@@ -87,12 +89,12 @@ impl<M: StateMachine> Server<M> {
         }
     }
 
-    /// Begins with the list and the letters in the files.
+    /// Begins with the list and the sealed memberships in the files.
     pub(super) fn meet_members(&mut self) {
         self.meet(&self.roster.list);
-        self.links.carry(self.roster.letters.values().cloned().collect());
+        self.links.carry(self.roster.memberships.values().cloned().collect());
         // A crash can come between the two files.
-        self.take_letters(vec![]);
+        self.open_sealed(vec![]);
         self.review_members();
     }
 
@@ -122,7 +124,7 @@ impl<M: StateMachine> Server<M> {
             self.adopt(list, commit);
         }
         if is_current && committed.members.contains(&id) && self.roster.written.as_ref() != Some(&committed) {
-            self.write_letters(&committed, commit);
+            self.seal_membership(&committed, commit);
             self.roster.written = Some(committed);
         }
     }
@@ -138,65 +140,71 @@ impl<M: StateMachine> Server<M> {
             list.peers.entry(id).or_insert_with(|| own.clone());
         }
         let has_new_peers = list.peers != self.roster.list.peers;
-        self.roster.letters.retain(|(to, _), _| list.members.contains(to));
+        self.roster.memberships.retain(|(to, _), _| list.members.contains(to));
         (self.roster.list, self.roster.floor) = (list, self.roster.floor.max(index));
         if has_new_peers {
-            self.keep_letters();
+            self.persist_sealed();
             self.send_to_disk(Task::File(SERVERS, self.servers().to_string().into()));
         }
     }
 
-    fn write_letters(&mut self, list: &List, index: LogIndex) {
+    fn seal_membership(&mut self, list: &List, index: LogIndex) {
         // Every server knows the first members.
         let (Ok(party), 1..) = (self.links.identity().party(), index.0) else { return };
         let (from, text) = (self.node.id(), postcard::to_allocvec(&(index, list)).unwrap_or_default());
-        let letter = |&to: &NodeId| {
+        let membership = |&to: &NodeId| {
             let sealed = party.seal(to.0, &text, system().random().ok()?).ok()?;
-            Some(Letter { from, to, index, sealed: sealed.into() })
+            Some(SealedMembership { from, to, index, sealed: sealed.into() })
         };
-        self.file_letters(list.members.iter().filter(|to| **to != from).filter_map(letter).collect());
+        self.store_sealed(list.members.iter().filter(|to| **to != from).filter_map(membership).collect());
     }
 
-    /// Keeps the newest letters for other members.
-    pub(super) fn file_letters(&mut self, letters: Vec<Letter>) {
-        let (Roster { letters: kept, list, .. }, mut has_news) = (&mut self.roster, false);
-        for letter in letters.into_iter().filter(|letter| list.members.contains(&letter.to)) {
-            let key = (letter.to, letter.from);
-            let mail =
-                Vec::from_iter(kept.iter().filter(|((to, _), _)| *to == letter.to).map(|(key, old)| (old.index, *key)));
-            let oldest = mail.iter().min().copied().filter(|_| mail.len() >= PER_SERVER);
+    /// Keeps the newest sealed memberships for other members.
+    pub(super) fn store_sealed(&mut self, memberships: Vec<SealedMembership>) {
+        let (Roster { memberships: kept, list, .. }, mut has_news) = (&mut self.roster, false);
+        for membership in memberships.into_iter().filter(|membership| list.members.contains(&membership.to)) {
+            let key = (membership.to, membership.from);
+            let addressed = Vec::from_iter(
+                kept.iter().filter(|((to, _), _)| *to == membership.to).map(|(key, old)| (old.index, *key)),
+            );
+            let oldest = addressed.iter().min().copied().filter(|_| addressed.len() >= PER_SERVER);
             let replaced = kept.get(&key).map(|old| (old.index, key)).or(oldest);
-            if replaced.is_none_or(|(index, _)| index < letter.index) {
+            if replaced.is_none_or(|(index, _)| index < membership.index) {
                 replaced.inspect(|(_, key)| _ = kept.remove(key));
-                kept.insert(key, letter);
+                kept.insert(key, membership);
                 has_news = true;
             }
         }
         if has_news {
-            self.keep_letters();
+            self.persist_sealed();
         }
     }
 
-    fn keep_letters(&self) {
-        let letters = Vec::from_iter(self.roster.letters.values().cloned());
-        self.send_to_disk(Task::File(LETTERS, Roster::file(self.roster.floor, &letters)));
-        self.links.carry(letters);
+    fn persist_sealed(&self) {
+        let memberships = Vec::from_iter(self.roster.memberships.values().cloned());
+        self.send_to_disk(Task::File(LETTERS, Roster::file(self.roster.floor, &memberships)));
+        self.links.carry(memberships);
     }
 
-    /// Opens the letters for this server. One of them can bring the key for the next.
-    pub(super) fn take_letters(&mut self, mut letters: Vec<Letter>) {
+    /// Opens the sealed memberships for this server. One of them can bring the key for the next.
+    pub(super) fn open_sealed(&mut self, mut memberships: Vec<SealedMembership>) {
         let (id, commit) = (self.node.id(), self.node.hard_state().commit);
-        letters.extend(self.roster.letters.values().cloned());
-        letters.retain(|letter| letter.to == id && letter.index > commit && letter.index >= self.roster.floor);
-        letters.sort_by_key(|letter| letter.index);
-        for letter in letters {
+        memberships.extend(self.roster.memberships.values().cloned());
+        memberships.retain(|membership| {
+            membership.to == id && membership.index > commit && membership.index >= self.roster.floor
+        });
+        memberships.sort_by_key(|membership| membership.index);
+        for membership in memberships {
             let identity = self.links.identity();
-            let party = identity.party().ok().filter(|_| !identity.is_removed(letter.from));
-            let text = party.and_then(|party| party.open(letter.from.0, &letter.sealed).ok());
+            let party = identity.party().ok().filter(|_| !identity.is_removed(membership.from));
+            let text = party.and_then(|party| party.open(membership.from.0, &membership.sealed).ok());
             let opened = text.and_then(|text| postcard::from_bytes::<(LogIndex, List)>(&text).ok());
-            if let Some((index, list)) = opened.filter(|(index, _)| *index == letter.index) {
+            if let Some((index, list)) = opened.filter(|(index, _)| *index == membership.index) {
                 if list != self.roster.list {
-                    tracing::info!("{id} learns the members at entry {index} from a letter of {}", letter.from);
+                    tracing::info!(
+                        "{id} learns the members at entry {index} from a sealed membership of {}",
+                        membership.from
+                    );
                 }
                 self.adopt(list, index);
                 self.roster.is_unsettled = true;
@@ -225,8 +233,11 @@ mod tests {
     fn the_sample_of_letters_opens_whole() {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released").join("b97aed48/service");
         let roster = Roster::read(&folder, &Servers::read(&folder.join(SERVERS)).expect("a list")).expect("letters");
-        let letters = Vec::from_iter(roster.letters.into_values());
-        assert!(letters.iter().any(|letter| (letter.from, letter.to) == (NodeId(1), NodeId(2))), "{letters:?}");
-        assert_eq!(Roster::file(roster.floor, &letters), system().read(&folder.join(LETTERS)).expect("the sample"));
+        let memberships = Vec::from_iter(roster.memberships.into_values());
+        assert!(
+            memberships.iter().any(|membership| (membership.from, membership.to) == (NodeId(1), NodeId(2))),
+            "{memberships:?}"
+        );
+        assert_eq!(Roster::file(roster.floor, &memberships), system().read(&folder.join(LETTERS)).expect("the sample"));
     }
 }

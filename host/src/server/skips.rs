@@ -9,10 +9,9 @@ use raftarium_core::{LogIndex, NodeId};
 
 use super::applier::Job;
 use super::{Server, Task};
-use crate::admin::setup::skipped_file;
 use crate::machine::StateMachine;
 use crate::net::link::Fate;
-use crate::state::Skip;
+use crate::state::{Skip, skipped_file};
 use crate::storage::SKIPPED;
 
 /// The entries that any known server has skipped, with their fate on this one.

@@ -9,8 +9,8 @@ use super::{Input, Server};
 use crate::encoding::Encoding;
 use crate::machine::StateMachine;
 use crate::state::control::Control;
+use crate::state::spool::Spool;
 use crate::storage::disk::Task;
-use crate::storage::spool::Spool;
 
 /// During an upgrade, the log may grow to this many times its usual length.
 const POSTPONED: u64 = 10;
@@ -52,13 +52,13 @@ impl<M: StateMachine> Server<M> {
         let is_long = is_long(log.after_snapshot().len() as u64, settings.snapshot_after_entries)
             || is_long(log.bytes(), settings.snapshot_after_bytes);
         // The old program can't read a snapshot of the new one.
-        if self.facts.version() >= M::VERSION || is_long {
+        if self.shared.version() >= M::VERSION || is_long {
             self.begin_snapshot();
         }
     }
 
     /// Replaces a damaged snapshot by the state in memory.
-    pub(super) fn mend_snapshot(&mut self) {
+    pub(super) fn replace_damaged_snapshot(&mut self) {
         if !self.snapshots.is_damaged {
             return;
         }
@@ -72,7 +72,7 @@ impl<M: StateMachine> Server<M> {
 
     fn begin_snapshot(&mut self) {
         let is_under_way = self.snapshots.is_saving || self.snapshots.is_writing;
-        if is_under_way || self.clock.now() < self.snapshots.not_before || self.facts.halted().is_some() {
+        if is_under_way || self.clock.now() < self.snapshots.not_before || self.shared.halted().is_some() {
             return;
         }
         (self.snapshots.is_saving, self.snapshots.began) = (true, self.clock.now());
@@ -86,7 +86,7 @@ impl<M: StateMachine> Server<M> {
         self.snapshots.is_saving = false;
         let (last, state) = match saved {
             Ok(saved) => saved,
-            Err(_) if self.facts.halted().is_some() => return,
+            Err(_) if self.shared.halted().is_some() => return,
             Err(_) if self.snapshots.encoding == Encoding::Postcard => {
                 self.snapshots.encoding = Encoding::Cbor;
                 return self.begin_snapshot();

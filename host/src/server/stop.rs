@@ -27,7 +27,7 @@ pub(super) enum Stop {
 impl<M: StateMachine> Server<M> {
     pub(super) fn begin_stop(&mut self) {
         self.stop.get_or_insert(Stop::Delayed(self.clock.now() + self.stop_timeout));
-        self.facts.delays.ask();
+        self.shared.delays.ask();
     }
 
     pub(super) fn next_stop(&self) -> Option<Instant> {
@@ -38,7 +38,7 @@ impl<M: StateMachine> Server<M> {
     pub(super) fn has_stopped(&mut self) -> bool {
         let (now, Some(stop)) = (self.clock.now(), self.stop) else { return false };
         match stop {
-            Stop::Delayed(until) if now < until && self.facts.delays.exist() => return false,
+            Stop::Delayed(until) if now < until && self.shared.delays.exist() => return false,
             Stop::Delayed(_) => {
                 let elections = self.node.config().settings().election_timeout_max * 2;
                 self.stop = Some(Stop::Ending(now + elections.min(HANDOVER_MAX)));
@@ -81,12 +81,12 @@ impl<M: StateMachine> Server<M> {
 
     /// Ends all threads and calls. When this returns, another server can use the files.
     pub(crate) fn end(mut self, why: &Error) {
-        self.end_asks(why);
-        self.end_handed(None, why);
-        self.facts.delays.ask();
-        let Self { applier, disk, later, threads, watchers, .. } = self;
+        self.end_calls(why);
+        self.end_awaiting_apply(None, why);
+        self.shared.delays.ask();
+        let Self { applier, disk, background, threads, watchers, .. } = self;
         drop(applier);
-        later.stop();
+        background.stop();
         // An error means that the thread has already ended.
         let _ = disk.send(Task::Stop);
         for thread in threads {

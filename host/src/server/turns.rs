@@ -35,7 +35,7 @@ pub(crate) trait Worker {
     fn pause(&self) -> Option<Duration>;
 }
 
-struct Shared<W> {
+struct Common<W> {
     /// The inputs that were sent, and not handled so far. No other input may overtake them.
     queued: AtomicUsize,
     parked: Mutex<Option<Parked<W>>>,
@@ -58,24 +58,24 @@ pub(crate) struct Ended;
 pub(crate) struct Inputs<W: Worker> {
     /// `None` only wakes the main thread.
     queue: Sender<Option<W::Input>>,
-    shared: Weak<Shared<W>>,
+    common: Weak<Common<W>>,
 }
 
 /// The side of the main thread.
 pub(crate) struct Main<W: Worker> {
     queue: Receiver<Option<W::Input>>,
-    shared: Arc<Shared<W>>,
+    common: Arc<Common<W>>,
 }
 
 pub(crate) fn new<W: Worker>() -> (Inputs<W>, Main<W>) {
     let (sender, queue) = channel::bounded(QUEUE_MAX);
-    let shared = Arc::new(Shared { queued: 0.into(), parked: None.into() });
-    (Inputs { queue: sender, shared: Arc::downgrade(&shared) }, Main { queue, shared })
+    let common = Arc::new(Common { queued: 0.into(), parked: None.into() });
+    (Inputs { queue: sender, common: Arc::downgrade(&common) }, Main { queue, common })
 }
 
 impl<W: Worker> Clone for Inputs<W> {
     fn clone(&self) -> Self {
-        Self { queue: self.queue.clone(), shared: Weak::clone(&self.shared) }
+        Self { queue: self.queue.clone(), common: Weak::clone(&self.common) }
     }
 }
 
@@ -94,10 +94,10 @@ impl<W: Worker> Inputs<W> {
     /// Handles an input on this thread if the worker is idle, or else sends it. The caller must hold no lock that the worker
     /// needs. So the threads of the program never call this.
     pub(crate) fn handle(&self, input: W::Input) -> Result<(), Ended> {
-        let shared = self.shared.upgrade().ok_or(Ended)?;
-        if let Ok(mut lock) = shared.parked.try_lock()
+        let common = self.common.upgrade().ok_or(Ended)?;
+        if let Ok(mut lock) = common.parked.try_lock()
             && let Some(parked) = lock.as_mut().filter(|parked| parked.is_idle())
-            && shared.queued.load(Ordering::Relaxed) == 0
+            && common.queued.load(Ordering::Relaxed) == 0
         {
             let must_wake = parked.handle(input);
             drop(lock);
@@ -107,7 +107,7 @@ impl<W: Worker> Inputs<W> {
     }
 
     fn queue(&self, input: Option<W::Input>) -> Result<(), Ended> {
-        self.shared.upgrade().ok_or(Ended)?.queued.fetch_add(1, Ordering::Relaxed);
+        self.common.upgrade().ok_or(Ended)?.queued.fetch_add(1, Ordering::Relaxed);
         self.queue.send(input).map_err(|_| Ended)
     }
 }
@@ -145,9 +145,9 @@ impl<W: Worker> Main<W> {
                     system().sleep(pause.min(until.since(worker.now())));
                 }
                 let longest = until.since(worker.now());
-                *self.shared.parked.locked() = Some(Parked { worker, until, end: None });
+                *self.common.parked.locked() = Some(Parked { worker, until, end: None });
                 first = self.queue.recv_timeout(longest).ok();
-                let parked = self.shared.parked.locked().take().expect("only this thread takes it");
+                let parked = self.common.parked.locked().take().expect("only this thread takes it");
                 worker = parked.worker;
                 if let Some(end) = parked.end {
                     return (*worker, end.unwrap_or_else(|panic| resume_unwind(panic)));
@@ -156,7 +156,7 @@ impl<W: Worker> Main<W> {
             // Take all waiting inputs before `wake`. The followers' answers may be among them, and a leader that checks
             // for answers too early steps down. Inputs that are taken together also share messages and syncs.
             for input in first.into_iter().chain(std::iter::from_fn(|| self.queue.try_recv().ok()).take(QUEUE_MAX)) {
-                self.shared.queued.fetch_sub(1, Ordering::Relaxed);
+                self.common.queued.fetch_sub(1, Ordering::Relaxed);
                 if let Some(Err(error)) = input.map(|input| worker.take(input)) {
                     return (*worker, Err(error));
                 }

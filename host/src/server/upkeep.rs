@@ -24,20 +24,20 @@ impl<M: StateMachine> Server<M> {
         // This includes each command whose answer the caller has seen here.
         let last = self.node.hard_state().commit;
         self.upkeep.snapshots.push((answer, until, last));
-        self.look_at_upkeep();
+        self.advance_upkeep();
     }
 
     pub(super) fn want_rebuild(&mut self, answer: Answer<()>, until: Instant) {
         self.upkeep.rebuilds.push((answer, until));
         self.upkeep.must_ask = true;
-        self.look_at_upkeep();
+        self.advance_upkeep();
     }
 
     /// Takes the next steps, and answers the calls that are done or late.
-    pub(super) fn look_at_upkeep(&mut self) {
-        let (now, newest, version) = (self.clock.now(), self.node.log().snapshot().index, self.facts.version());
+    pub(super) fn advance_upkeep(&mut self) {
+        let (now, newest, version) = (self.clock.now(), self.node.log().snapshot().index, self.shared.version());
         for (answer, until, last) in std::mem::take(&mut self.upkeep.snapshots) {
-            let result = match self.facts.halted() {
+            let result = match self.shared.halted() {
                 _ if newest >= last => Ok(newest.0),
                 Some(why) => Err(Error::Refused(format!("this server applies no more entries: {why}").into())),
                 None if now >= until => Err(Error::Unknown("the snapshot is not written yet".into())),

@@ -91,8 +91,8 @@ impl<'a> Serializer for &'a mut Digest {
         self.add(&[flag.into()])
     }
 
-    fn serialize_char(self, letter: char) -> Done {
-        self.serialize_u32(letter.into())
+    fn serialize_char(self, membership: char) -> Done {
+        self.serialize_u32(membership.into())
     }
 
     fn serialize_str(self, text: &str) -> Done {

@@ -21,7 +21,7 @@ use super::skim::Skim;
 use super::{Era, State};
 use crate::encoding::Encoding;
 use crate::machine::{Migration, StateMachine};
-use crate::storage::spool::{Spool, join};
+use crate::state::spool::{Spool, join};
 
 /// A clock that is set shows a time from 2001 to 2286, in microseconds.
 const PLAUSIBLE: std::ops::Range<u64> = 1_000_000_000_000_000..10_000_000_000_000_000;

@@ -5,9 +5,9 @@ use std::path::Path;
 
 use raftarium_core::LogIndex;
 
-use super::files;
-use super::spool::Spool;
 use crate::error::Error;
+use crate::state::spool::Spool;
+use crate::sys::files;
 
 const MAGIC: &[u8; 8] = b"raftbak1";
 

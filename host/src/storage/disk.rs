@@ -6,14 +6,14 @@ use std::time::Duration;
 
 use raftarium_core::{ChunkRequest, DurableState, EntryId, LogIndex, NodeId, PersistId, ReceivedChunk};
 
-use super::later::Later;
+use super::background::Background;
 use super::snapshot_file::{self, Snapshot};
-use super::spool::Spool;
 use super::{Storage, Update};
-use crate::Result;
 use crate::clock::Clock;
+use crate::error::Result;
 use crate::machine::StateMachine;
 use crate::state::State;
+use crate::state::spool::Spool;
 use crate::sys::channel::{self, Receiver, Sender};
 use crate::sys::{self, Thread};
 
@@ -47,7 +47,7 @@ pub(crate) enum Report<M: StateMachine> {
 
 struct Disk<M: StateMachine> {
     storage: Storage,
-    later: Later,
+    background: Background,
     report: Box<dyn Fn(Report<M>) + Send>,
     /// Sends tasks from the disk thread to itself.
     tasks: Sender<Task>,
@@ -59,11 +59,12 @@ struct Disk<M: StateMachine> {
 /// to succeed.
 pub(crate) fn start<M: StateMachine>(
     storage: Storage,
-    later: Later,
+    background: Background,
     report: impl Fn(Report<M>) + Send + 'static,
 ) -> io::Result<(Sender<Task>, Thread<()>)> {
     let (tasks, queue) = channel::unbounded();
-    let mut disk = Disk { storage, later, report: Box::new(report), tasks: tasks.clone(), offsets: BTreeMap::new() };
+    let mut disk =
+        Disk { storage, background, report: Box::new(report), tasks: tasks.clone(), offsets: BTreeMap::new() };
     let thread = sys::spawn("raft-disk", move || {
         if let Err(error) = disk.run(&queue) {
             (disk.report)(Report::Failed(error.to_string()));
@@ -86,15 +87,15 @@ impl<M: StateMachine> Disk<M> {
                 }
                 Task::Compact(start, state) => {
                     let (path, base, tasks) = (self.storage.begin_compaction(&start)?, start.base, self.tasks.clone());
-                    let later = self.later.clone();
-                    self.later.run(move || {
-                        let written = snapshot_file::write(&path, &state, &later);
+                    let background = self.background.clone();
+                    self.background.run(move || {
+                        let written = snapshot_file::write(&path, &state, &background);
                         let _ = tasks.send(Task::SnapshotWritten(base, written));
                     });
                 }
                 // A leader's snapshot has replaced the log, and has removed this file.
                 Task::SnapshotWritten(base, Err(_)) if !self.storage.is_compacting(base) => {}
-                Task::SnapshotWritten(_, Err(_)) if self.later.stops() => {}
+                Task::SnapshotWritten(_, Err(_)) if self.background.stops() => {}
                 Task::SnapshotWritten(base, written) => {
                     if self.storage.end_compaction(base, written?)? {
                         (self.report)(Report::Compacted(base.index));

@@ -22,7 +22,7 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
-use crate::storage::files;
+use crate::sys::files;
 use crate::sys::{File, system};
 
 #[cfg(test)]
@@ -120,7 +120,7 @@ impl LogFile {
     }
 
     /// Reads a log. If the file `note` is about this log, it must end there.
-    pub(crate) fn read(path: &Path, note: &Path) -> crate::Result<Found> {
+    pub(crate) fn read(path: &Path, note: &Path) -> crate::error::Result<Found> {
         let bytes = files::read(path).map_err(|error| format!("{}: {error}", path.display()))?;
         let wrong = |(record, at, found)| Corrupt { file: path.into(), record, at, found };
         let found = scan(&bytes).map_err(wrong)?;

@@ -58,7 +58,7 @@ fn machine(index: usize) -> Vec<u8> {
 struct Server {
     dir: PathBuf,
     dice: Random,
-    later: Later,
+    background: Background,
     /// The last start that succeeded.
     boot: Option<Boot>,
     acknowledged: History,
@@ -74,7 +74,8 @@ impl Server {
             Storage::create(&self.dir, NodeId(1), &DurableState::new(membership()))?;
             self.boot = Some(Boot(0));
         }
-        let (mut storage, found, snapshot) = Storage::open::<Pairs>(&self.dir, Some(NodeId(1)), self.later.clone())?;
+        let (mut storage, found, snapshot) =
+            Storage::open::<Pairs>(&self.dir, Some(NodeId(1)), self.background.clone())?;
         assert!(Some(storage.boot) > self.boot, "{:?} comes after {:?}", storage.boot, self.boot);
         self.boot = Some(storage.boot);
         let base = usize::try_from(found.base.index.0).expect("small");
@@ -99,7 +100,7 @@ impl Server {
                 }
                 1 | 2 if compaction.is_some() => {
                     let (base, path) = compaction.take().expect("just checked");
-                    let snapshot = snapshot_file::write(&path, &machine(base).into(), &self.later)?;
+                    let snapshot = snapshot_file::write(&path, &machine(base).into(), &self.background)?;
                     storage.end_compaction(self.next.id(base), snapshot)?;
                 }
                 3 => self.install(&mut storage, base)?,
@@ -156,11 +157,11 @@ impl Server {
 }
 
 fn run(seed: u64) {
-    let (later, acknowledged) = (Later::start().expect("a thread"), History::default());
+    let (background, acknowledged) = (Background::start().expect("a thread"), History::default());
     let mut server = Server {
         dir: "/S1".into(),
         dice: Random::chained(!seed),
-        later,
+        background,
         boot: None,
         next: acknowledged.clone(),
         acknowledged,

@@ -4,11 +4,11 @@ use std::io;
 use std::path::Path;
 use std::time::Duration;
 
-use super::files;
-use super::later::Later;
-use super::spool::Spool;
-use crate::Result;
+use super::background::Background;
 use crate::clock::Clock;
+use crate::error::Result;
+use crate::state::spool::Spool;
+use crate::sys::files;
 use crate::sys::{File, system};
 
 /// After each synced step, the writer pauses for this many times the duration of the step. In the pauses, the disk and the CPU
@@ -37,10 +37,10 @@ pub(crate) fn with_checksum(mut state: Vec<u8>) -> Vec<u8> {
 }
 
 /// Writes a snapshot slowly, and reads it back. When this returns, the content of the file is durable, but not its name.
-pub(crate) fn write(path: &Path, state: &Spool, later: &Later) -> Result<Snapshot> {
+pub(crate) fn write(path: &Path, state: &Spool, background: &Background) -> Result<Snapshot> {
     let file = files::create(path, files::OWNER)?;
     for step in state.sealed(vec![]) {
-        if later.stops() {
+        if background.stops() {
             return Err("the server stops".into());
         }
         let since = Clock::start();

@@ -43,8 +43,8 @@ fn the_time_to_read_a_log_grows_like_its_length() {
 fn a_compaction_of_an_earlier_version_is_undone() {
     let (id, dir) = (NodeId(1), Folder::new("old-compaction"));
     Storage::create(&dir, id, &DurableState::new(Membership::new([id]).expect("a voter"))).expect("a new folder");
-    let later = Later::start().expect("a thread");
-    let (mut storage, mut whole, _) = Storage::open::<Pairs>(&dir, None, later.clone()).expect("a new server");
+    let background = Background::start().expect("a thread");
+    let (mut storage, mut whole, _) = Storage::open::<Pairs>(&dir, None, background.clone()).expect("a new server");
     let updates = [1, 2, 3].map(update);
     whole.entries = updates.iter().flat_map(|update| update.entries.clone()).collect();
     storage.write(&updates).expect("a write");
@@ -54,7 +54,7 @@ fn a_compaction_of_an_earlier_version_is_undone() {
     drop(storage);
     fs::rename(previous_path(&dir, base), dir.join("log.old")).expect("the previous log");
 
-    let (_, found, _) = Storage::open::<Pairs>(&dir, None, later).expect("both logs");
+    let (_, found, _) = Storage::open::<Pairs>(&dir, None, background).expect("both logs");
     assert_eq!(found, whole);
     let names = fs::read_dir(&dir).expect("our folder").map(|file| file.expect("a file").file_name());
     assert_eq!(names.collect::<std::collections::BTreeSet<_>>(), ["lock", "log"].map(Into::into).into());
@@ -63,14 +63,14 @@ fn a_compaction_of_an_earlier_version_is_undone() {
 #[test]
 fn a_start_on_a_full_disk_names_the_missing_space_and_changes_nothing() {
     let start = || {
-        let (id, dir, later) = (NodeId(1), Path::new("/S1"), Later::start().expect("a thread"));
+        let (id, dir, background) = (NodeId(1), Path::new("/S1"), Background::start().expect("a thread"));
         let state = DurableState::new(Membership::new([id]).expect("a voter"));
         let state = DurableState { entries: (1..=1_000).flat_map(|index| update(index).entries).collect(), ..state };
         Storage::create(dir, id, &state).expect("a new folder");
         let log = files::read(&dir.join("log")).expect("a log");
         let open_with = |space: usize| {
             sys::simulated::with(|world| world.machine(0).disk.capacity = Some(log.len() + space));
-            Storage::open::<Pairs>(dir, None, later.clone()).map(|(_, found, _)| found)
+            Storage::open::<Pairs>(dir, None, background.clone()).map(|(_, found, _)| found)
         };
         let refusal = open_with(100).expect_err("the disk is full").to_string();
         assert_eq!(files::list(dir).expect("a folder"), ["lock", "log"].map(|name| dir.join(name)));
@@ -83,8 +83,8 @@ fn a_start_on_a_full_disk_names_the_missing_space_and_changes_nothing() {
 #[test]
 fn a_snapshot_goes_on_soon_after_a_stall() {
     let stall_once = || {
-        let (stall, later) = (Duration::from_secs(60), Later::start().expect("a thread"));
-        let (process, writer) = (sys::simulated::Process::new(0), later.clone());
+        let (stall, background) = (Duration::from_secs(60), Background::start().expect("a thread"));
+        let (process, writer) = (sys::simulated::Process::new(0), background.clone());
         sys::simulated::with(|world| world.machine(0).disk.sync_time = Duration::from_millis(10));
         let (result, written) = sys::channel::unbounded();
         let write =

@@ -17,7 +17,7 @@ use self::network::Network;
 use self::threads::Threads;
 pub(crate) use self::threads::{Bell, Process, block_on, run};
 use super::{File, Listener, Stream, System};
-use crate::testing::Dice;
+use crate::sys::dice::Dice;
 
 /// The time since 1970 at which each world begins.
 pub(crate) const START: Duration = Duration::from_secs(1_800_000_000);

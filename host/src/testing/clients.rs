@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use super::Dice;
 use super::ledger::ledger;
-use super::program::{PATIENCE, Pending, Served, Wish};
+use super::program::{CALL_TIMEOUT, Label, Pending, Served};
 use crate::error::Error;
 use crate::machine::At;
 use crate::sys::simulated::{self, MachineId, Process};
@@ -29,8 +29,8 @@ pub(super) struct Server {
     pub(super) paused: Arc<AtomicU64>,
 }
 
-pub(super) fn wish(dice: &mut Dice) -> Wish {
-    Wish { ticket: ledger(|ledger| ledger.ticket()), seed: dice.bits(), ..Wish::default() }
+pub(super) fn label(dice: &mut Dice) -> Label {
+    Label { ticket: ledger(|ledger| ledger.ticket()), seed: dice.bits(), ..Label::default() }
 }
 
 impl Server {
@@ -43,7 +43,7 @@ impl Server {
         let (start, paused) = (simulated::now(), self.paused.load(Ordering::Relaxed));
         let is_paused = || simulated::with(|world| world.is_paused(self.process));
         let was_paused = is_paused();
-        pending(PATIENCE + LATE).unwrap_or_else(|| {
+        pending(CALL_TIMEOUT + LATE).unwrap_or_else(|| {
             if !was_paused && !is_paused() && paused == self.paused.load(Ordering::Relaxed) {
                 let (id, start) = (self.id, start.as_secs_f64());
                 ledger(|ledger| ledger.fail(format!("{what} at S{id} from {start:.3} s outlasts its timeout")));
@@ -53,9 +53,9 @@ impl Server {
     }
 
     /// Applies a command. `is_first` says that no earlier attempt can have applied it.
-    fn send(&self, wish: Wish, session: Option<(u64, u64)>, floor: u64, is_first: bool) -> Result<(), Error> {
-        let (ticket, history) = (wish.ticket, self.floor().0);
-        let result = self.wait("a command", self.served.apply(wish, session));
+    fn send(&self, label: Label, session: Option<(u64, u64)>, floor: u64, is_first: bool) -> Result<(), Error> {
+        let (ticket, history) = (label.ticket, self.floor().0);
+        let result = self.wait("a command", self.served.apply(label, session));
         ledger(|ledger| match &result {
             Ok(answer) => ledger.answered(history, floor, ticket, answer.clone()),
             Err(Error::Refused(why)) if is_first => ledger.refused(history, ticket, why),
@@ -64,8 +64,8 @@ impl Server {
         result.map(drop)
     }
 
-    pub(super) fn apply(&self, wish: Wish) -> Result<(), Error> {
-        self.send(wish, None, self.floor().1, true)
+    pub(super) fn apply(&self, label: Label) -> Result<(), Error> {
+        self.send(label, None, self.floor().1, true)
     }
 
     /// Reads the state. Returns its position and the hash of its past.
@@ -124,7 +124,7 @@ pub(super) fn work(running: &Running, mut dice: Dice) {
         match (dice.below(3), &mut session) {
             (0, _) if dice.one_in(4) => server.wait_for_more(),
             (0, _) => _ = server.read(),
-            (1, _) => _ = server.apply(wish(&mut dice)),
+            (1, _) => _ = server.apply(label(&mut dice)),
             (_, None) => {
                 let opened = server.wait("a new session", server.served.open_session()).ok();
                 opened.inspect(|id| ledger(|ledger| ledger.opened(*id)));
@@ -132,15 +132,15 @@ pub(super) fn work(running: &Running, mut dice: Dice) {
             }
             (_, Some((id, number))) => {
                 *number += 1;
-                let (wish, numbers, (history, floor)) = (wish(&mut dice), Some((*id, *number)), server.floor());
-                let mut result = server.send(wish.clone(), numbers, floor, true);
+                let (label, numbers, (history, floor)) = (label(&mut dice), Some((*id, *number)), server.floor());
+                let mut result = server.send(label.clone(), numbers, floor, true);
                 for _ in 0..4 {
                     // It also repeats some commands whose answer it has.
                     if matches!(result, Err(Error::Unknown(_) | Error::Stopped(_))) || result.is_ok() && dice.one_in(8)
                     {
                         let other = any(&mut dice);
                         if other.floor().0 == history {
-                            result = other.send(wish.clone(), numbers, floor, false);
+                            result = other.send(label.clone(), numbers, floor, false);
                         }
                     }
                 }

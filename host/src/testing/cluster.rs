@@ -190,7 +190,7 @@ impl Cluster {
     }
 
     /// Ends all faults of the network and of the machines. Stopped servers stay down.
-    pub(super) fn mend(&mut self) -> Checked {
+    pub(super) fn end_faults(&mut self) -> Checked {
         info!("the faults end");
         self.servers().iter().for_each(|server| server.process.pause(false));
         simulated::with(|world| {
@@ -210,7 +210,7 @@ impl Cluster {
 
     /// Ends all faults, all upgrades and the open change.
     pub(super) fn heal(&mut self) -> Checked {
-        self.mend()?;
+        self.end_faults()?;
         self.upgrade_all()?;
         if self.change.is_some() {
             self.start_all()?;
@@ -245,7 +245,7 @@ impl Cluster {
     pub(super) fn serves(&mut self, id: MachineId, until: Duration) -> Checked {
         loop {
             let server = self.server(id).ok_or_else(|| format!("S{id} doesn't run"))?;
-            let Err(why) = server.apply(clients::wish(&mut self.dice)).and_then(|()| server.read()) else {
+            let Err(why) = server.apply(clients::label(&mut self.dice)).and_then(|()| server.read()) else {
                 return Ok(());
             };
             self.pass(Duration::from_millis(100))?;

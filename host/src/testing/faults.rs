@@ -7,10 +7,10 @@ use std::time::Duration;
 use raftarium_core::{ClusterId, NodeId};
 use tracing::info;
 
-use super::clients::wish;
+use super::clients::label;
 use super::cluster::{Checked, Cluster, SOON, run_in};
 use super::ledger::ledger;
-use super::program::{FOLDER, PATIENCE, Wish};
+use super::program::{CALL_TIMEOUT, FOLDER, Label};
 use crate::sys::simulated::disk::{Disk, Failure};
 use crate::sys::simulated::{self, MachineId, Process};
 use crate::wire::{CLIENT, Connection, Hello, Identity};
@@ -133,7 +133,7 @@ impl Cluster {
         // Some faults last into the next one.
         if !self.dice.one_in(3) {
             self.pass_up_to(lasts)?;
-            self.mend()?;
+            self.end_faults()?;
             self.start_all()?;
         }
         Ok(())
@@ -182,7 +182,7 @@ impl Cluster {
         if kind == 0 {
             // A new server then needs a snapshot, once the log no longer has the first entries.
             if let Some(server) = self.server(id) {
-                let calls: Vec<_> = (0..520).map(|_| server.served.apply(wish(&mut self.dice), None)).collect();
+                let calls: Vec<_> = (0..520).map(|_| server.served.apply(label(&mut self.dice), None)).collect();
                 calls.into_iter().for_each(|call| _ = call(SOON));
             }
             let is_snapshot = |path: &PathBuf| path.to_string_lossy().contains("snapshot");
@@ -228,7 +228,7 @@ impl Cluster {
         let id = self.victim();
         let (Some(server), (term, _)) = (self.server(id), self.position(id)) else { return Ok(()) };
         simulated::with(|world| world.network.bandwidth = Some(400_000));
-        let result = server.apply(Wish { ballast: vec![7; 400_000].into(), ..wish(&mut self.dice) });
+        let result = server.apply(Label { ballast: vec![7; 400_000].into(), ..label(&mut self.dice) });
         simulated::with(|world| world.network.bandwidth = None);
         match self.position(id).0.saturating_sub(term) {
             0 => self.pass(Duration::ZERO),
@@ -242,8 +242,8 @@ impl Cluster {
         let (Some(server), before) = (self.server(id), self.position(id)) else { return Ok(()) };
         let tickets = ledger(|ledger| ledger.tickets());
         let mut calls =
-            vec![server.served.apply(Wish { slow_until: simulated::now() + slow, ..wish(&mut self.dice) }, None)];
-        calls.extend((0..60).map(|_| server.served.apply(wish(&mut self.dice), None)));
+            vec![server.served.apply(Label { slow_until: simulated::now() + slow, ..label(&mut self.dice) }, None)];
+        calls.extend((0..60).map(|_| server.served.apply(label(&mut self.dice), None)));
         self.pass(slow + Duration::from_secs(1))?;
         let (commands, after) = (ledger(|ledger| ledger.tickets()) - tickets, self.position(id));
         // Clients also repeat commands themselves, open sessions, and read the time.
@@ -261,15 +261,15 @@ impl Cluster {
             info!("S{absent} is killed");
             self.kill(absent, |_| ());
         }
-        let (servers, wish, is_corrected) = (self.servers(), wish(&mut self.dice), self.dice.one_in(3));
-        let ticket = wish.ticket;
+        let (servers, label, is_corrected) = (self.servers(), label(&mut self.dice), self.dice.one_in(3));
+        let ticket = label.ticket;
         ledger(|ledger| ledger.panics.insert(ticket));
         self.sick.extend(servers.iter().map(|server| server.id));
-        let _call = servers[self.dice.index(servers.len())].served.apply(wish, None);
+        let _call = servers[self.dice.index(servers.len())].served.apply(label, None);
         let mut skips = 0;
         // After a change of the leader, the log can have a second copy of the command.
         loop {
-            self.pass(2 * PATIENCE)?;
+            self.pass(2 * CALL_TIMEOUT)?;
             let failed = self.voters.iter().filter_map(|id| Some((*id, self.machines[id].failure.clone()?)));
             let failed = Vec::from_iter(failed);
             if failed.is_empty() || is_corrected {
@@ -314,7 +314,7 @@ impl Cluster {
         if fault == Fault::Flood {
             let ballast = bytes::Bytes::from(vec![7; 1 << 20]);
             (0..100).for_each(|_| {
-                drop(server.served.apply(Wish { ballast: ballast.clone(), ..wish(&mut self.dice) }, None))
+                drop(server.served.apply(Label { ballast: ballast.clone(), ..label(&mut self.dice) }, None))
             });
             if let Some(status) = self.status(id).filter(|status| status.waiting >= 100) {
                 return Err(format!("S{id} keeps {} waiting calls with 100 MB", status.waiting));

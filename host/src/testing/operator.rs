@@ -7,8 +7,8 @@ use tracing::info;
 
 use super::cluster::{Checked, Cluster, Machine, SOON, run_in};
 use super::ledger::ledger;
-use super::program::{FOLDER, PATIENCE};
-use crate::storage::files;
+use super::program::{CALL_TIMEOUT, FOLDER};
+use crate::sys::files;
 use crate::sys::simulated::{self, MachineId, Process};
 use crate::sys::{Locked, system};
 
@@ -321,7 +321,7 @@ impl Cluster {
                 let _ = self.command(id, "add FOLDER /server", Duration::from_secs(2));
                 self.serves_soon(id)?;
                 // The server still tries for a while.
-                self.pass(2 * PATIENCE)?;
+                self.pass(2 * CALL_TIMEOUT)?;
             }
             (7, Some(_)) if self.voters.len() > 2 => {
                 // The operator removes a server, and then replaces it, too.

@@ -11,8 +11,8 @@ use serde::{Deserialize, Serialize};
 
 use super::Dice;
 use super::ledger::{Seen, Ticket, ledger};
-use crate::admin::commands;
 use crate::call::Call;
+use crate::commands;
 use crate::error::{Error, Result};
 use crate::machine::{At, Migration, StateMachine};
 use crate::options::Options;
@@ -24,7 +24,7 @@ use crate::watch::Watch;
 use crate::wire::Client;
 
 /// The timeout of all calls.
-pub(super) const PATIENCE: Duration = Duration::from_secs(3);
+pub(super) const CALL_TIMEOUT: Duration = Duration::from_secs(3);
 /// The time between two comparisons of the states.
 pub(super) const COMPARE_EVERY: Duration = Duration::from_secs(2);
 /// The time after which the autopilot replaces a silent voter.
@@ -42,7 +42,7 @@ thread_local! {
 
 /// A command of a client. The seed decides the command of the user.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(super) struct Wish {
+pub(super) struct Label {
     pub(super) ticket: Ticket,
     pub(super) seed: u64,
     /// It occupies the state machine until this time. So it doesn't delay each later start again.
@@ -74,7 +74,7 @@ impl<M: StateMachine> Watched<M> {
 }
 
 impl<M: StateMachine> StateMachine for Watched<M> {
-    type Command = (Wish, M::Command);
+    type Command = (Label, M::Command);
     type Answer = (u64, M::Answer);
 
     const VERSION: u32 = M::VERSION;
@@ -88,19 +88,19 @@ impl<M: StateMachine> StateMachine for Watched<M> {
         Ok(Self(old.take_first()?, M::migrate(old)?))
     }
 
-    fn apply(&mut self, (wish, command): Self::Command, at: At) -> Self::Answer {
-        if let Some(rest) = wish.slow_until.checked_sub(simulated::now()) {
+    fn apply(&mut self, (label, command): Self::Command, at: At) -> Self::Answer {
+        if let Some(rest) = label.slow_until.checked_sub(simulated::now()) {
             system().sleep(rest);
         }
         let answer = self.1.apply(command, at);
-        if ledger(|ledger| ledger.panics.contains(&wish.ticket)) {
+        if ledger(|ledger| ledger.panics.contains(&label.ticket)) {
             // Unlike `panic!`, this prints nothing.
             std::panic::resume_unwind(Box::new("this command meets a bug"));
         }
-        self.0.hash = xxhash_rust::xxh3::xxh3_64(format!("{} {} {}", self.0.hash, wish.ticket, at.index).as_bytes());
+        self.0.hash = xxhash_rust::xxh3::xxh3_64(format!("{} {} {}", self.0.hash, label.ticket, at.index).as_bytes());
         let holds = INVARIANT.with_borrow(|holds| Some(holds.as_ref()?.downcast_ref::<Invariant<M>>()?(&self.1)));
         ledger(|ledger| {
-            ledger.applied(wish.ticket, at, text(&answer), self.seen());
+            ledger.applied(label.ticket, at, text(&answer), self.seen());
             if holds == Some(false) {
                 let state: String = text(&self.1).chars().take(400).collect();
                 ledger.fail(format!("the invariant is false after index {}: {state}", at.index));
@@ -168,7 +168,7 @@ pub(super) type Pending<T> = Box<dyn FnOnce(Duration) -> Option<Result<T, Error>
 /// A running server.
 pub(super) trait Served: Send + Sync {
     /// Sends a command, with a session and a number or without. Its result has the index and the answer.
-    fn apply(&self, wish: Wish, session: Option<(u64, u64)>) -> Pending<(u64, String)>;
+    fn apply(&self, label: Label, session: Option<(u64, u64)>) -> Pending<(u64, String)>;
     fn open_session(&self) -> Pending<u64>;
     fn read(&self) -> Pending<(At, Seen)>;
     /// Waits until the state has this index, but not longer than the timeout of calls.
@@ -181,7 +181,7 @@ pub(super) trait Served: Send + Sync {
     fn flip(&self, bits: u64) -> Pending<()>;
     fn ready(&self) -> Pending<()>;
     fn alive(&self) -> Pending<()>;
-    fn delay_stop(&self) -> crate::Delay;
+    fn delay_stop(&self) -> crate::delay::Delay;
     fn status(&self) -> Call<Status>;
     fn snapshot(&self) -> Call<u64>;
     fn stop(&self) -> Call<()>;
@@ -203,7 +203,7 @@ impl<M: StateMachine> Program for Version<M> {
                 while matches!(raft.read(|_, _| ()).wait(), Err(Error::Unknown(_))) {}
             }
         });
-        let options = Options::default().call_timeout(PATIENCE).snapshot_after(snapshot_after).clients(clients);
+        let options = Options::default().call_timeout(CALL_TIMEOUT).snapshot_after(snapshot_after).clients(clients);
         let options = options.compare_every(Some(COMPARE_EVERY)).autopilot(DEAD_AFTER);
         let options = if role == Spare::Yes { options.spare() } else { options };
         Ok(Arc::new((options.listen(listen.parse()?).open(FOLDER)?, self.clone())))
@@ -222,11 +222,11 @@ where
 }
 
 impl<M: StateMachine> Served for (Raft<Watched<M>>, Version<M>) {
-    fn apply(&self, wish: Wish, session: Option<(u64, u64)>) -> Pending<(u64, String)> {
-        let command = (self.1.command)(&mut Dice::new(wish.seed));
+    fn apply(&self, label: Label, session: Option<(u64, u64)>) -> Pending<(u64, String)> {
+        let command = (self.1.command)(&mut Dice::new(label.seed));
         let call = match session {
-            Some((session, number)) => self.0.apply_once(session, number, (wish, command)),
-            None => self.0.apply((wish, command)),
+            Some((session, number)) => self.0.apply_once(session, number, (label, command)),
+            None => self.0.apply((label, command)),
         };
         pending(call, |(index, answer)| (index, text(&answer)))
     }
@@ -241,7 +241,7 @@ impl<M: StateMachine> Served for (Raft<Watched<M>>, Version<M>) {
 
     fn wait_until(&self, index: u64) -> Pending<Option<(At, Seen)>> {
         let find = move |watched: &Watched<M>, at: At| (at.index >= index).then(|| (at, watched.seen()));
-        pending(self.0.wait_until(PATIENCE, find), |found| found)
+        pending(self.0.wait_until(CALL_TIMEOUT, find), |found| found)
     }
 
     fn watch(&self) -> Watch<(At, Seen)> {
@@ -268,7 +268,7 @@ impl<M: StateMachine> Served for (Raft<Watched<M>>, Version<M>) {
         pending(self.0.alive(), drop)
     }
 
-    fn delay_stop(&self) -> crate::Delay {
+    fn delay_stop(&self) -> crate::delay::Delay {
         self.0.delay_stop()
     }
 

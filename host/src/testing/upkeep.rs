@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use tracing::info;
 
-use super::clients::{Server, wish};
+use super::clients::{Server, label};
 use super::cluster::{Checked, Cluster, SOON};
 use super::faults::disk;
 use super::operator::put;
@@ -113,7 +113,7 @@ impl Cluster {
                 self.kill(other, |world| world.cut_power(other))
             }
             self.pass_up_to(500)?;
-            self.mend()?;
+            self.end_faults()?;
             self.start_all()?;
         }
         self.voters.insert(spare);
@@ -188,7 +188,7 @@ impl Cluster {
         let (delay, _stop) = (server.served.delay_stop(), server.served.stop());
         let is_told = delay.asked().wait_for(SOON) == Some(Ok(()));
         self.pass(Duration::from_secs(2))?;
-        if !is_told || server.served.ready()(SOON) == Some(Ok(())) || server.apply(wish(&mut self.dice)).is_err() {
+        if !is_told || server.served.ready()(SOON) == Some(Ok(())) || server.apply(label(&mut self.dice)).is_err() {
             return Err(format!("while its stop is delayed, S{} must serve, but not be ready", server.id));
         }
         drop(delay);

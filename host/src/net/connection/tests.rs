@@ -93,7 +93,7 @@ fn joined(blocks: &[Vec<u8>]) -> Vec<u8> {
 fn frames_arrive_complete_and_in_their_order_or_not_at_all() {
     let ends = Ends::new("ends");
     // Each frame has three records. If the second record of "\0…" is taken for the first one, it is a valid frame.
-    let frames = ["\0", "b", "c"].map(|letter| letter.repeat(140_000));
+    let frames = ["\0", "b", "c"].map(|membership| membership.repeat(140_000));
     let (accepted, error) = ends.send(&frames, |blocks| joined(&blocks));
     assert_eq!((accepted.as_slice(), error.kind()), (&frames[..], ErrorKind::UnexpectedEof));
 
@@ -122,7 +122,7 @@ fn frames_arrive_complete_and_in_their_order_or_not_at_all() {
 #[test]
 fn a_connection_that_is_cut_off_in_a_frame_is_no_complete_frame() {
     let ends = Ends::new("cut");
-    let frames = ["\0", "b"].map(|letter| letter.repeat(140_000));
+    let frames = ["\0", "b"].map(|membership| membership.repeat(140_000));
     for place in 1..7 {
         // After the last complete block: nothing, a part of a length, a length, a part of a block.
         for more in [0, 2, 4, 100] {

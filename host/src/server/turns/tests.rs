@@ -61,10 +61,10 @@ impl Office {
     /// Returns when the main thread waits.
     fn idle() -> Self {
         let ((inputs, main), micros) = (new(), Arc::<AtomicU64>::default());
-        let (shared, clerk) =
-            (Arc::clone(&main.shared), Clerk { micros: Arc::clone(&micros), timer: Some(HOUR), notes: vec![] });
+        let (common, clerk) =
+            (Arc::clone(&main.common), Clerk { micros: Arc::clone(&micros), timer: Some(HOUR), notes: vec![] });
         let main = thread::spawn(|| main.run(clerk));
-        raftarium_kit::wait_for("the main thread waits", || shared.parked.locked().is_some());
+        raftarium_kit::wait_for("the main thread waits", || common.parked.locked().is_some());
         Self { inputs, micros, main }
     }
 

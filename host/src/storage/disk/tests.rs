@@ -11,7 +11,7 @@ struct Compacting {
     disk: Sender<Task>,
     thread: Thread<()>,
     reports: Receiver<Report<Pairs>>,
-    later: Later,
+    background: Background,
     unblock: Sender<()>,
     log: DurableState,
 }
@@ -24,16 +24,16 @@ fn compacting() -> Compacting {
     let (id, dir) = (NodeId(1), Folder::new("disk"));
     let membership = Membership::new([id]).expect("a voter");
     Storage::create(&dir, id, &DurableState::new(membership.clone())).expect("a new folder");
-    let later = Later::start().expect("a thread");
-    let (storage, _, state) = Storage::open::<Pairs>(&dir, None, later.clone()).expect("a new server");
+    let background = Background::start().expect("a thread");
+    let (storage, _, state) = Storage::open::<Pairs>(&dir, None, background.clone()).expect("a new server");
     let (inputs, reports) = channel::bounded(10);
-    let (disk, thread) = start(storage, later.clone(), move |report| _ = inputs.send(report)).expect("a thread");
+    let (disk, thread) = start(storage, background.clone(), move |report| _ = inputs.send(report)).expect("a thread");
     let (unblock, blocked) = channel::unbounded::<()>();
-    later.run(move || _ = blocked.recv());
+    background.run(move || _ = blocked.recv());
     let log = DurableState { base: EntryId::new(LogIndex(1), Term(1)), ..DurableState::new(membership) };
     let state = state.encode(Default::default()).expect("it has an encoding");
     disk.send(Task::Compact(log.clone(), state.into())).expect("it runs");
-    Compacting { dir, disk, thread, reports, later, unblock, log }
+    Compacting { dir, disk, thread, reports, background, unblock, log }
 }
 
 #[test]
@@ -52,12 +52,12 @@ fn writes_do_not_wait_for_a_snapshot() {
 
 #[test]
 fn a_late_snapshot_never_replaces_that_of_the_leader_for_the_same_entry() {
-    let Compacting { dir, disk, thread, reports, later, unblock, log } = compacting();
+    let Compacting { dir, disk, thread, reports, background, unblock, log } = compacting();
     let (last, right) = (log.base, snapshot_file::with_checksum(b"the leader's state".into()));
     disk.send(Task::Keep(ReceivedChunk { last, offset: 0, data: right.clone().into(), done: true })).expect("it runs");
     disk.send(Task::Install(nth(1), log)).expect("it runs");
     assert!(matches!(reports.recv_timeout(LIMIT), Ok(Report::Installed(..))));
-    later.run(move || _ = disk.send(Task::Stop));
+    background.run(move || _ = disk.send(Task::Stop));
     drop(unblock);
     thread.join().expect("it does not panic");
     assert_eq!(std::fs::read(snapshot_path(&dir, last)).expect("a snapshot"), right);

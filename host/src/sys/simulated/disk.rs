@@ -22,7 +22,7 @@ use std::time::Duration;
 use super::threads::sleep;
 use super::{MachineId, is_running, with};
 use crate::sys::File;
-use crate::testing::Dice;
+use crate::sys::dice::Dice;
 
 const PAGE: usize = 4_096;
 
@@ -348,7 +348,7 @@ impl Drop for Handle {
 #[cfg(test)]
 pub(crate) mod tests {
     use super::*;
-    use crate::storage::files;
+    use crate::sys::files;
     use crate::sys::simulated::run;
     use crate::sys::system;
 

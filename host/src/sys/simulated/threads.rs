@@ -12,7 +12,7 @@ use std::time::Duration;
 use generator::{Generator, Gn};
 
 use super::{IS_RUNNING, MachineId, WORLD, World, is_running, now, with};
-use crate::testing::Dice;
+use crate::sys::dice::Dice;
 
 /// The stack of a thread, in words. Only its used pages cost memory.
 const STACK: usize = 128 << 10;

@@ -1,4 +1,4 @@
-//! The orders of an operator. The program of the service sends them to a running server, with the key in the server's folder.
+//! The requests of an operator. The program of the service sends them to a running server, with the key in the server's folder.
 
 use std::io;
 use std::path::Path;
@@ -20,7 +20,7 @@ use crate::status::Status;
 use crate::storage::{SERVERS, backup};
 
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) enum Order {
+pub(crate) enum AdminRequest {
     Status,
     /// The members with their keys, for a new server.
     Servers,
@@ -46,40 +46,44 @@ pub(crate) enum Answer {
     Failed(Error),
 }
 
-/// Carries out an order, and sends the answers. `is_removed` says that the operator has the key of a removed server.
+/// Carries out a request, and sends the answers. `is_removed` says that the operator has the key of a removed server.
 pub(crate) fn carry_out<M: StateMachine>(
     raft: &Raft<M>,
-    order: Order,
+    request: AdminRequest,
     operator: &Connection,
     is_removed: bool,
 ) -> io::Result<()> {
     let answer = |answer: Answer| operator.send(&encode(&answer)?);
     let tell = |step: &'static str| move || answer(Answer::Working(step.into()));
     let line = |text: String| Answer::Text(text + "\n");
-    let result = match order {
+    let result = match request {
         _ if is_removed => {
             Err(Error::Refused(format!("the cluster has removed {}, so its key opens nothing", operator.other).into()))
         }
-        Order::Status => raft.status().wait().map(Answer::Status),
-        Order::Servers => raft.servers().wait().map(Answer::Text),
-        Order::Change(old, new) => {
+        AdminRequest::Status => raft.status().wait().map(Answer::Status),
+        AdminRequest::Servers => raft.servers().wait().map(Answer::Text),
+        AdminRequest::Change(old, new) => {
             change(raft, old, new.as_ref(), |step| answer(Answer::Working(step)))?.map(Answer::Text)
         }
-        Order::AddLearner(id, peer) => {
+        AdminRequest::AddLearner(id, peer) => {
             let added = insist(|| raft.add_learner(id, peer.clone()), || answer(Answer::Working(raft.step())))?;
             added.map(|()| line(format!("S{id} is a learner.")))
         }
-        Order::Snapshot => wait(raft.snapshot(), tell(""))?
+        AdminRequest::Snapshot => wait(raft.snapshot(), tell(""))?
             .map(|last| line(format!("S{} has a snapshot up to entry {last}.", raft.id()))),
-        Order::HandOver(to) => wait(raft.hand_over(to), tell(""))?.map(|leader| line(format!("S{leader} leads."))),
-        Order::Compare => wait(raft.compare(), tell(""))?.and_then(|Changed { agreement, .. }| match agreement {
-            Agreement::Same => Ok(line(agreement.to_string())),
-            _ => Err(Error::Refused(format!("{agreement} `status` names the servers with other data.").into())),
-        }),
-        Order::Rebuild => insist(|| raft.rebuild(), tell("waiting for a snapshot of the leader"))?
+        AdminRequest::HandOver(to) => {
+            wait(raft.hand_over(to), tell(""))?.map(|leader| line(format!("S{leader} leads.")))
+        }
+        AdminRequest::Compare => {
+            wait(raft.compare(), tell(""))?.and_then(|Changed { agreement, .. }| match agreement {
+                Agreement::Same => Ok(line(agreement.to_string())),
+                _ => Err(Error::Refused(format!("{agreement} `status` names the servers with other data.").into())),
+            })
+        }
+        AdminRequest::Rebuild => insist(|| raft.rebuild(), tell("waiting for a snapshot of the leader"))?
             .map(|()| line(format!("S{} has the data of the leader.", raft.id()))),
-        Order::Metrics => raft.metrics().wait().map(Answer::Text),
-        Order::Backup => wait(raft.saved(), tell("waiting for the leader"))?.and_then(|(last, state)| {
+        AdminRequest::Metrics => raft.metrics().wait().map(Answer::Text),
+        AdminRequest::Backup => wait(raft.saved(), tell("waiting for the leader"))?.and_then(|(last, state)| {
             let sent = backup::parts(last, &state).try_for_each(|part| answer(Answer::Part(part?)));
             sent.map(|()| Answer::Part(vec![])).map_err(backup::unwritten)
         }),
@@ -150,41 +154,43 @@ impl Access {
 
     /// Returns the status of a server, or else of the folder's own.
     pub(crate) fn status(&self, server: Option<NodeId>) -> Result<Status> {
-        self.give_to(&[server.unwrap_or(self.identity.id())], &Order::Status, &|_| (), |answer| match answer {
+        self.give_to(&[server.unwrap_or(self.identity.id())], &AdminRequest::Status, &|_| (), |answer| match answer {
             Answer::Status(status) => Ok(Some(status)),
             _ => Err("the server has sent no status".into()),
         })
     }
 
-    /// Sends an order to the server of the folder, or to another member if that server does not run. Passes each answer to
+    /// Sends a request to the server of the folder, or to another member if that server does not run. Passes each answer to
     /// `take`, until it returns the result.
     pub(crate) fn give<T>(
         &self,
-        order: &Order,
+        request: &AdminRequest,
         tell: &dyn Fn(&str),
         take: impl FnMut(Answer) -> Result<Option<T>>,
     ) -> Result<T> {
         let own = self.identity.id();
-        // A server that the order removes can't finish it.
-        let leaves = |id: &NodeId| matches!(order, Order::Change(Some(old), _) if *old == id.0);
+        // A server that the request removes can't finish it.
+        let leaves = |id: &NodeId| matches!(request, AdminRequest::Change(Some(old), _) if *old == id.0);
         let mut members = Vec::from_iter(self.servers.peers.iter().map(|(id, _)| *id));
         // These are about the folder's own server.
-        members.retain(|id| *id == own || !matches!(order, Order::Snapshot | Order::Rebuild | Order::Metrics));
+        members.retain(|id| {
+            *id == own || !matches!(request, AdminRequest::Snapshot | AdminRequest::Rebuild | AdminRequest::Metrics)
+        });
         members.sort_by_key(|id| (leaves(id), *id != own));
-        self.give_to(&members, order, tell, take)
+        self.give_to(&members, request, tell, take)
     }
 
     fn give_to<T>(
         &self,
         members: &[NodeId],
-        order: &Order,
+        request: &AdminRequest,
         tell: &dyn Fn(&str),
         mut take: impl FnMut(Answer) -> Result<Option<T>>,
     ) -> Result<T> {
         let mut failures = vec![];
         for (member, peer) in members.iter().filter_map(|id| Some((id, self.servers.get(*id)?))) {
             let failure = match Connection::open(&peer.address, *member, &self.identity, Hello::Operator) {
-                Ok(connection) => match follow(&connection, order, tell, &mut take)? {
+                Ok(connection) => match follow(&connection, request, tell, &mut take)? {
                     Ok(result) => return Ok(result),
                     Err(stopped) => stopped.to_string(),
                 },
@@ -199,15 +205,15 @@ impl Access {
     }
 }
 
-/// Sends an order, and takes its answers. Returns the inner error if the server has stopped. Then another one can carry out the
-/// order.
+/// Sends a request, and takes its answers. Returns the inner error if the server has stopped. Then another one can carry out the
+/// request.
 fn follow<T>(
     connection: &Connection,
-    order: &Order,
+    request: &AdminRequest,
     tell: &dyn Fn(&str),
     take: &mut impl FnMut(Answer) -> Result<Option<T>>,
 ) -> Result<Result<T, Error>> {
-    connection.send(&encode(order)?)?;
+    connection.send(&encode(request)?)?;
     let mut last = String::new();
     loop {
         // The status of an earlier release lacks the last six fields.
@@ -260,7 +266,7 @@ mod tests {
         let server = Raft::<Pairs>::options().call_timeout(Duration::from_secs(4)).open(&own).expect("it starts");
         let error = Access::new(&own, |identity| identity)
             .expect("its folder")
-            .give::<()>(&Order::Backup, &|_| (), |_| Ok(None))
+            .give::<()>(&AdminRequest::Backup, &|_| (), |_| Ok(None))
             .expect_err("no majority");
         assert!(error.to_string().starts_with("no answer in time, so the outcome is unknown: "), "{error}");
         server.stop().wait().expect("it stops");

@@ -7,7 +7,7 @@ use crate::call::Answer;
 use crate::error::Error;
 
 #[derive(Debug)]
-pub(crate) struct Room {
+pub(crate) struct Limiter {
     calls: AtomicUsize,
     bytes: AtomicUsize,
     /// The most calls, and the most bytes.
@@ -15,26 +15,26 @@ pub(crate) struct Room {
 }
 
 /// The place of a waiting call.
-pub(crate) struct Seat(Arc<Room>, usize);
+pub(crate) struct Permit(Arc<Limiter>, usize);
 
-impl Room {
+impl Limiter {
     pub(crate) fn new(limits: (usize, usize)) -> Arc<Self> {
         Arc::new(Self { calls: 0.into(), bytes: 0.into(), limits })
     }
 
     /// Returns a place for a call with this many bytes.
-    pub(crate) fn enter(self: &Arc<Self>, length: usize) -> Result<Seat, Error> {
+    pub(crate) fn enter(self: &Arc<Self>, length: usize) -> Result<Permit, Error> {
         let (calls, bytes) =
             (self.calls.fetch_add(1, Ordering::Relaxed), self.bytes.fetch_add(length, Ordering::Relaxed));
-        let seat = Seat(Arc::clone(self), length);
+        let permit = Permit(Arc::clone(self), length);
         if calls >= self.limits.0 || calls > 0 && bytes + length > self.limits.1 {
             return Err(Error::Busy(format!("{calls} calls with {bytes} bytes wait for their answers").into()));
         }
-        Ok(seat)
+        Ok(permit)
     }
 }
 
-impl Seat {
+impl Permit {
     /// Frees the place before the caller has its result, and can call again.
     pub(crate) fn leave<T>(self, answer: Answer<T>, result: Result<T, Error>) {
         drop(self);
@@ -43,7 +43,7 @@ impl Seat {
     }
 }
 
-impl Drop for Seat {
+impl Drop for Permit {
     fn drop(&mut self) {
         self.0.calls.fetch_sub(1, Ordering::Relaxed);
         self.0.bytes.fetch_sub(self.1, Ordering::Relaxed);

@@ -10,15 +10,15 @@ use crate::sys::channel::{self, Sender};
 type Task = Box<dyn FnOnce() + Send>;
 
 #[derive(Clone)]
-pub(crate) struct Later {
+pub(crate) struct Background {
     tasks: Sender<Task>,
     stops: Arc<AtomicBool>,
 }
 
-impl Later {
+impl Background {
     pub(crate) fn start() -> io::Result<Self> {
         let (tasks, queue) = channel::unbounded::<Task>();
-        sys::spawn("raft-later", move || queue.iter().for_each(|task| task()))?;
+        sys::spawn("raft-background", move || queue.iter().for_each(|task| task()))?;
         Ok(Self { tasks, stops: Arc::default() })
     }
 

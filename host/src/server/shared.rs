@@ -1,4 +1,4 @@
-//! The facts about a server that its threads share.
+//! The data of a server that its threads share.
 
 use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
@@ -13,7 +13,7 @@ use crate::state::State;
 use crate::sys::Locked;
 
 #[derive(Debug, Default)]
-pub(crate) struct Facts {
+pub(crate) struct Shared {
     /// The time of the cluster, in microseconds.
     time: AtomicU64,
     /// The time after which a read needs a new entry, in milliseconds.
@@ -34,12 +34,12 @@ pub(crate) struct Facts {
     pub(super) values: AtomicU64,
 }
 
-impl Facts {
+impl Shared {
     pub(crate) fn new(compare_every: Option<Duration>) -> Self {
         Self { compare_every, ..Self::default() }
     }
 
-    /// Notes the facts of the state after the entry `last`.
+    /// Publishes the values of the state after the entry `last`.
     pub(super) fn note<M: StateMachine>(&self, state: &State<M>, last: LogIndex) {
         self.expiry.store(state.machine().next_expiry(state.at(last)).unwrap_or(u64::MAX), Ordering::Relaxed);
         self.time.store(state.time().as_micros(), Ordering::Relaxed);

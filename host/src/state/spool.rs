@@ -5,11 +5,11 @@ use std::path::Path;
 
 use crc32fast::Hasher;
 
-use super::files;
+use crate::sys::files;
 use crate::sys::{File, system};
 
 /// The name that the file has while it is opened.
-pub(super) const NAME: &str = "spool.new";
+pub(crate) const NAME: &str = "spool.new";
 /// The number of bytes in a part. A snapshot syncs each of them, and a sync of the log may have to wait for one.
 const PART: usize = 256 << 10;
 

@@ -9,14 +9,15 @@ use std::{env, fmt, io, process, thread};
 
 use tracing_subscriber::filter::LevelFilter;
 
-use super::setup::{create, join, key, recover_with, restore, skip};
-use crate::admin::orders::{Access, Answer, Order};
+use crate::admin::requests::{Access, AdminRequest, Answer};
+use crate::admin::setup::{create, join, key, recover_with, restore, skip};
 use crate::error::Result;
 use crate::machine::StateMachine;
 use crate::options::Options;
 use crate::peer::{Peer, Servers};
 use crate::raft::Raft;
-use crate::storage::{backup, files};
+use crate::storage::backup;
+use crate::sys::files;
 use crate::sys::{self, system};
 
 const HELP: &str = "\
@@ -134,7 +135,7 @@ pub(crate) fn carry_out<M: StateMachine>(
             _ => Err("the server has sent no text".into()),
         })
     };
-    let change = |folder, old, new| text(folder, Order::Change(old, new)).map(|text| text + "\n");
+    let change = |folder, old, new| text(folder, AdminRequest::Change(old, new)).map(|text| text + "\n");
     let status = |folder| access(folder)?.status(None);
     let nothing = |()| String::new();
     Ok(match words[..] {
@@ -159,20 +160,20 @@ pub(crate) fn carry_out<M: StateMachine>(
         ["status", folder] => status(folder)?.to_string(),
         ["status", folder, "--json"] => serde_json::to_string(&status(folder)?)? + "\n",
         ["status", folder, "--prometheus"] => status(folder)?.prometheus(),
-        ["status", folder, "--servers"] => text(folder, Order::Servers)?,
+        ["status", folder, "--servers"] => text(folder, AdminRequest::Servers)?,
         ["add", folder, server] => change(folder, None, Some(line(server)?))?,
         ["add", folder, server, "--learner"]
         | ["add", folder, "--learner", server]
         | ["add", "--learner", folder, server] => {
             let (id, peer) = line(server)?;
-            text(folder, Order::AddLearner(id, peer))?
+            text(folder, AdminRequest::AddLearner(id, peer))?
         }
-        ["compare", folder] => text(folder, Order::Compare)?,
-        ["handover", folder] => text(folder, Order::HandOver(None))?,
-        ["handover", folder, id] => text(folder, Order::HandOver(Some(number(id)?)))?,
-        ["metrics", folder] => text(folder, Order::Metrics)?,
-        ["snapshot", folder] => text(folder, Order::Snapshot)?,
-        ["rebuild", folder] => text(folder, Order::Rebuild)?,
+        ["compare", folder] => text(folder, AdminRequest::Compare)?,
+        ["handover", folder] => text(folder, AdminRequest::HandOver(None))?,
+        ["handover", folder, id] => text(folder, AdminRequest::HandOver(Some(number(id)?)))?,
+        ["metrics", folder] => text(folder, AdminRequest::Metrics)?,
+        ["snapshot", folder] => text(folder, AdminRequest::Snapshot)?,
+        ["rebuild", folder] => text(folder, AdminRequest::Rebuild)?,
         ["remove", folder, id] => change(folder, Some(number(id)?), None)?,
         ["replace", folder, id, server] => change(folder, Some(number(id)?), Some(line(server)?))?,
         ["backup", folder, file] => {
@@ -180,7 +181,7 @@ pub(crate) fn carry_out<M: StateMachine>(
                 return Err(format!("{file}: exists, and is no backup. Choose another name").into());
             }
             let mut bytes = vec![];
-            access(folder)?.give(&Order::Backup, tell, |answer| match answer {
+            access(folder)?.give(&AdminRequest::Backup, tell, |answer| match answer {
                 Answer::Part(part) => {
                     bytes.extend(&part);
                     Ok(part.is_empty().then_some(()))

@@ -10,7 +10,7 @@ use raftarium_core::sessions::{Envelope, Request as SessionRequest, Sequence, Se
 use raftarium_core::{Boot, Instant, NodeId, ReadId, ReadMode};
 
 use super::applier::Job;
-use super::desk::Handed;
+use super::awaiting_apply::Waiting;
 use super::{Input, Origin, Server};
 use crate::error::Error;
 use crate::machine::{At, StateMachine};
@@ -28,31 +28,31 @@ const WINDOW: u64 = 1_024;
 const TIME_MAX: Duration = Duration::from_secs(1);
 
 /// Gets the reply to a request.
-type Tell<M> = Box<dyn FnOnce(Result<Reply<<M as StateMachine>::Answer>, Error>) + Send>;
+type ReplyCallback<M> = Box<dyn FnOnce(Result<Reply<<M as StateMachine>::Answer>, Error>) + Send>;
 /// Gets the answer to a command.
-pub(crate) type Told<M> = Box<dyn FnOnce(Result<<M as StateMachine>::Answer, Error>) + Send>;
+pub(crate) type AnswerCallback<M> = Box<dyn FnOnce(Result<<M as StateMachine>::Answer, Error>) + Send>;
 
 /// Reads the state machine, or learns why it cannot.
 pub(crate) type Reader<M> = Box<dyn FnOnce(Result<(&M, At), Error>) + Send>;
 
 /// A call of this program that has not begun.
-pub(crate) enum Wish<M: StateMachine> {
+pub(crate) enum NewCall<M: StateMachine> {
     Command(Command<M>),
     /// A request for this server, or else for the leader, until this time.
-    Ask(Request, Option<NodeId>, Instant, Tell<M>),
+    Request(Request, Option<NodeId>, Instant, ReplyCallback<M>),
 }
 
-impl<M: StateMachine> Wish<M> {
+impl<M: StateMachine> NewCall<M> {
     const fn until(&self) -> Instant {
         match self {
-            Self::Command(Command { until, .. }) | Self::Ask(_, _, until, _) => *until,
+            Self::Command(Command { until, .. }) | Self::Request(_, _, until, _) => *until,
         }
     }
 
     fn fail(self, why: Error) {
         match self {
-            Self::Command(command) => (command.tell)(Err(why)),
-            Self::Ask(.., tell) => tell(Err(why)),
+            Self::Command(command) => (command.callback)(Err(why)),
+            Self::Request(.., callback) => callback(Err(why)),
         }
     }
 }
@@ -62,15 +62,15 @@ pub(crate) struct Command<M: StateMachine> {
     pub(crate) bytes: Bytes,
     /// The time at which the caller stops waiting.
     pub(crate) until: Instant,
-    pub(crate) tell: Told<M>,
+    pub(crate) callback: AnswerCallback<M>,
 }
 
 /// A request of this program that has no reply yet.
-pub(crate) struct Ask<M: StateMachine> {
+pub(crate) struct PendingCall<M: StateMachine> {
     request: Request,
     /// The server that must answer. `None` for the leader.
     server: Option<NodeId>,
-    then: Then<M>,
+    on_reply: OnReply<M>,
     /// The time at which the caller stops waiting.
     pub(super) until: Instant,
     /// The server that has the request, and since when.
@@ -82,36 +82,36 @@ pub(crate) struct Ask<M: StateMachine> {
     failure: Cow<'static, str>,
 }
 
-pub(super) enum Then<M: StateMachine> {
-    Tell(Tell<M>),
+pub(super) enum OnReply<M: StateMachine> {
+    Callback(ReplyCallback<M>),
     /// A command in the session of this program.
-    Own(Sequence, Bytes, Told<M>),
+    Own(Sequence, Bytes, AnswerCallback<M>),
     /// The session of this program is open.
     OpenOwn,
     /// The time of the cluster is new.
     Tick,
 }
 
-impl<M: StateMachine> Ask<M> {
+impl<M: StateMachine> PendingCall<M> {
     /// Passes on the result. Returns an input for the server, if there is more to do.
     pub(crate) fn end(self, result: Result<Reply<M::Answer>, Error>) -> Option<Input<M>> {
-        match self.then {
-            Then::Tell(tell) => tell(result),
-            Then::Own(_, command, tell) => {
+        match self.on_reply {
+            OnReply::Callback(callback) => callback(result),
+            OnReply::Own(_, command, callback) => {
                 let result = result.and_then(applied);
                 // The session has expired. No earlier attempt can have succeeded, if there was none.
                 if let Err(Error::Session(SessionError::NotOpen { session })) = result
                     && self.attempts <= 1
                 {
-                    return Some(Input::Repeat(session, Command { bytes: command, until: self.until, tell }));
+                    return Some(Input::Repeat(session, Command { bytes: command, until: self.until, callback }));
                 }
-                tell(result.and_then(|applied| match applied {
+                callback(result.and_then(|applied| match applied {
                     Applied::Answered(answer) => Ok(answer),
                     Applied::Opened(_) | Applied::Done => Err(Error::Unknown("its answer was dropped".into())),
                 }));
             }
-            Then::OpenOwn => return Some(Input::Session(result.and_then(applied).ok())),
-            Then::Tick => return Some(Input::Ticked),
+            OnReply::OpenOwn => return Some(Input::Session(result.and_then(applied).ok())),
+            OnReply::Tick => return Some(Input::Ticked),
         }
         None
     }
@@ -141,31 +141,31 @@ pub(crate) struct Read<M: StateMachine> {
     pub(crate) until: Instant,
 }
 
-pub(crate) struct Asks<M: StateMachine> {
+pub(crate) struct PendingCalls<M: StateMachine> {
     last: u64,
     /// A map moves its values at each removal, so they are in boxes.
-    all: BTreeMap<u64, Box<Ask<M>>>,
+    all: BTreeMap<u64, Box<PendingCall<M>>>,
     /// The requests that go out together, before the server waits.
     pub(super) outgoing: Vec<(NodeId, Parcel)>,
     own: Own,
     /// The commands that wait for the session, or for space in it.
     queue: VecDeque<Command<M>>,
     /// The calls that wait for a version.
-    early: Vec<(Wish<M>, u32)>,
+    early: Vec<(NewCall<M>, u32)>,
     reading: BTreeMap<ReadId, Read<M>>,
     /// The reads that wait for a leader.
     unread: Vec<Read<M>>,
     /// The reads that wait for the time.
     untimed: Vec<Read<M>>,
     ticked_at: Option<Instant>,
-    looked_at: Instant,
+    retried_at: Instant,
     leader: Option<NodeId>,
 }
 
 /// The number of requests that a server can make between two starts.
 const PER_BOOT: u64 = 1 << 40;
 
-impl<M: StateMachine> Asks<M> {
+impl<M: StateMachine> PendingCalls<M> {
     /// Returns no calls. The numbers of their requests must differ from those before a restart. Otherwise, a late reply could
     /// be taken for the reply to another request.
     pub(super) fn new(boot: Boot) -> Self {
@@ -184,67 +184,70 @@ impl<M: StateMachine> Asks<M> {
             unread: vec![],
             untimed: vec![],
             ticked_at: None,
-            looked_at: Instant::ZERO,
+            retried_at: Instant::ZERO,
             leader: None,
         }
     }
 
     /// Removes a request that has a result.
-    pub(super) fn take(&mut self, id: u64) -> Option<Box<Ask<M>>> {
-        let ask = self.all.remove(&id)?;
-        if let Then::Own(sequence, ..) = &ask.then {
+    pub(super) fn take(&mut self, id: u64) -> Option<Box<PendingCall<M>>> {
+        let call = self.all.remove(&id)?;
+        if let OnReply::Own(sequence, ..) = &call.on_reply {
             self.own.unanswered.remove(sequence);
         }
-        Some(ask)
+        Some(call)
     }
 }
 
 impl<M: StateMachine> Server<M> {
     /// Returns the number of calls without an answer.
     pub(super) fn waiting(&self) -> usize {
-        let Asks { all, queue, early, reading, unread, untimed, .. } = &self.asks;
-        all.len() + queue.len() + early.len() + reading.len() + unread.len() + untimed.len() + self.desk.len()
+        let PendingCalls { all, queue, early, reading, unread, untimed, .. } = &self.calls;
+        all.len() + queue.len() + early.len() + reading.len() + unread.len() + untimed.len() + self.awaiting_apply.len()
     }
 
     /// Begins a call, as soon as the version that it needs is in force.
-    pub(super) fn wish(&mut self, wish: Wish<M>, needs: u32) {
-        match wish {
-            wish if needs > self.facts.version() => self.asks.early.push((wish, needs)),
-            Wish::Command(command) => self.command(command),
-            Wish::Ask(request, server, until, tell) => self.ask(request, server, until, Then::Tell(tell)),
+    pub(super) fn begin_call(&mut self, call: NewCall<M>, needs: u32) {
+        match call {
+            call if needs > self.shared.version() => self.calls.early.push((call, needs)),
+            NewCall::Command(command) => self.command(command),
+            NewCall::Request(request, server, until, callback) => {
+                self.begin_request(request, server, until, OnReply::Callback(callback))
+            }
         }
     }
 
     /// Begins a request. `server` must answer it, or else the leader.
-    fn ask(&mut self, request: Request, server: Option<NodeId>, until: Instant, then: Then<M>) {
-        self.asks.last += 1;
-        let id = self.asks.last;
+    fn begin_request(&mut self, request: Request, server: Option<NodeId>, until: Instant, on_reply: OnReply<M>) {
+        self.calls.last += 1;
+        let id = self.calls.last;
         let failure = "no leader is known".into();
-        self.asks
-            .all
-            .insert(id, Box::new(Ask { request, server, then, until, sent: None, attempts: 0, repeats: 0, failure }));
-        self.try_ask(id);
+        self.calls.all.insert(
+            id,
+            Box::new(PendingCall { request, server, on_reply, until, sent: None, attempts: 0, repeats: 0, failure }),
+        );
+        self.attempt(id);
     }
 
-    fn try_ask(&mut self, id: u64) {
+    fn attempt(&mut self, id: u64) {
         let now = self.clock.now();
         let (own, leader) = (self.node.id(), self.node.leader());
-        let Some(ask) = self.asks.all.get_mut(&id) else { return };
-        let Some(server) = ask.server.or(leader) else {
-            if let Some((server, _)) = ask.sent.take().filter(|_| ask.failure.is_empty()) {
-                ask.failure = format!("{server} has not answered").into();
+        let Some(call) = self.calls.all.get_mut(&id) else { return };
+        let Some(server) = call.server.or(leader) else {
+            if let Some((server, _)) = call.sent.take().filter(|_| call.failure.is_empty()) {
+                call.failure = format!("{server} has not answered").into();
             }
             return;
         };
-        ask.repeats = if ask.sent.is_some_and(|(last, _)| last == server) { ask.repeats + 1 } else { 0 };
-        ask.sent = Some((server, now));
-        ask.attempts += 1;
-        let request = ask.request.clone();
+        call.repeats = if call.sent.is_some_and(|(last, _)| last == server) { call.repeats + 1 } else { 0 };
+        call.sent = Some((server, now));
+        call.attempts += 1;
+        let request = call.request.clone();
         if server != own {
-            ask.failure = "".into();
-            return self.asks.outgoing.push((server, Parcel::Request(id, request)));
+            call.failure = "".into();
+            return self.calls.outgoing.push((server, Parcel::Request(id, request)));
         }
-        ask.failure = "this server has taken the request, but a majority or its state machine is not done".into();
+        call.failure = "this server has taken the request, but a majority or its state machine is not done".into();
         if let Some(reply) = self.serve(now, request, Origin::Here(id)) {
             self.replied(id, reply);
         }
@@ -253,26 +256,24 @@ impl<M: StateMachine> Server<M> {
     /// Handles the reply to a request of this program.
     pub(super) fn replied(&mut self, id: u64, reply: Reply<M::Answer>) {
         // Another leader may have taken the command that this one refuses.
-        let is_repeated = |ask: &Ask<M>| ask.attempts > 1 && matches!(ask.request, Request::Propose(_));
+        let is_repeated = |call: &PendingCall<M>| call.attempts > 1 && matches!(call.request, Request::Propose(_));
         match reply {
-            Reply::Again(why) => self.ask_again(id, why),
-            Reply::Refused(why) if self.asks.all.get(&id).is_some_and(|ask| is_repeated(ask)) => {
-                self.ask_again(id, why)
-            }
+            Reply::Again(why) => self.retry(id, why),
+            Reply::Refused(why) if self.calls.all.get(&id).is_some_and(|call| is_repeated(call)) => self.retry(id, why),
             reply => {
-                let next = self.asks.take(id).and_then(|ask| ask.end(Ok(reply)));
+                let next = self.calls.take(id).and_then(|call| call.end(Ok(reply)));
                 self.go_on(next);
             }
         }
     }
 
     /// Sends a request again, at the next look.
-    pub(super) fn ask_again(&mut self, id: u64, why: String) {
-        if let Some(ask) = self.asks.all.get_mut(&id) {
-            if matches!(ask.request, Request::ChangeMembers { .. } | Request::AddLearner(..)) {
-                self.facts.step.locked().clone_from(&why);
+    pub(super) fn retry(&mut self, id: u64, why: String) {
+        if let Some(call) = self.calls.all.get_mut(&id) {
+            if matches!(call.request, Request::ChangeMembers { .. } | Request::AddLearner(..)) {
+                self.shared.step.locked().clone_from(&why);
             }
-            (ask.sent, ask.failure) = (None, why.into());
+            (call.sent, call.failure) = (None, why.into());
         }
     }
 
@@ -287,46 +288,46 @@ impl<M: StateMachine> Server<M> {
 
     /// Applies a command in the session of this program.
     fn command(&mut self, command: Command<M>) {
-        self.asks.queue.push_back(command);
+        self.calls.queue.push_back(command);
         self.send_queued();
     }
 
     /// Applies a command that was not applied, because this session has expired.
     pub(super) fn repeat(&mut self, expired: SessionId, command: Command<M>) {
-        self.asks.own.session = self.asks.own.session.filter(|session| *session != expired);
+        self.calls.own.session = self.calls.own.session.filter(|session| *session != expired);
         self.command(command);
     }
 
     pub(super) fn send_queued(&mut self) {
-        let Some(session) = self.asks.own.session else {
-            if !self.asks.queue.is_empty() {
+        let Some(session) = self.calls.own.session else {
+            if !self.calls.queue.is_empty() {
                 self.open_own();
             }
             return;
         };
-        while let Some(sequence) = self.asks.own.next(self.facts.answers_max())
-            && let Some(Command { bytes: command, until, tell }) = self.asks.queue.pop_front()
+        while let Some(sequence) = self.calls.own.next(self.shared.answers_max())
+            && let Some(Command { bytes: command, until, callback }) = self.calls.queue.pop_front()
         {
-            let own = &mut self.asks.own;
+            let own = &mut self.calls.own;
             own.last = sequence;
             own.unanswered.insert(sequence);
             let answered_below = own.unanswered.first().copied().unwrap_or(sequence);
             let request = SessionRequest::Command { session, sequence, answered_below, command: command.clone() };
-            self.ask(propose(request), None, until, Then::Own(sequence, command, tell));
+            self.begin_request(propose(request), None, until, OnReply::Own(sequence, command, callback));
         }
     }
 
     fn open_own(&mut self) {
-        if !std::mem::replace(&mut self.asks.own.is_opening, true) {
-            let until = self.clock.now() + self.patience;
-            self.ask(propose(SessionRequest::Open), None, until, Then::OpenOwn);
+        if !std::mem::replace(&mut self.calls.own.is_opening, true) {
+            let until = self.clock.now() + self.call_timeout;
+            self.begin_request(propose(SessionRequest::Open), None, until, OnReply::OpenOwn);
         }
     }
 
     pub(super) fn opened_own(&mut self, opened: Option<Applied<M::Answer>>) {
-        self.asks.own.is_opening = false;
+        self.calls.own.is_opening = false;
         if let Some(Applied::Opened(session)) = opened {
-            self.asks.own.session = Some(session);
+            self.calls.own.session = Some(session);
         }
         self.send_queued();
         self.ticked();
@@ -335,116 +336,122 @@ impl<M: StateMachine> Server<M> {
     /// Begins a read.
     pub(super) fn read(&mut self, read: Read<M>) {
         let now = self.clock.now();
-        if self.facts.halted().is_some() {
+        if self.shared.halted().is_some() {
             return self.read_now(read);
         }
         // The time of the cluster can also be ahead of this clock.
-        let (time, wall) = (self.facts.time(), self.facts.wall.locked().now());
-        let is_old = (self.facts.has_expired(wall) || time.since(wall) > TIME_MAX)
-            && self.asks.ticked_at.is_none_or(|at| now.since(at) > TIME_MAX);
-        if !is_old && self.asks.untimed.is_empty() {
+        let (time, wall) = (self.shared.time(), self.shared.wall.locked().now());
+        let is_old = (self.shared.has_expired(wall) || time.since(wall) > TIME_MAX)
+            && self.calls.ticked_at.is_none_or(|at| now.since(at) > TIME_MAX);
+        if !is_old && self.calls.untimed.is_empty() {
             return self.read_now(read);
         }
-        self.asks.untimed.push(read);
+        self.calls.untimed.push(read);
         // Any entry brings the time.
-        if self.asks.untimed.len() > 1 {
+        if self.calls.untimed.len() > 1 {
             return;
         }
-        match self.asks.own.session {
+        match self.calls.own.session {
             Some(session) => {
-                self.ask(propose(SessionRequest::KeepAlive { session }), None, now + self.patience, Then::Tick);
+                self.begin_request(
+                    propose(SessionRequest::KeepAlive { session }),
+                    None,
+                    now + self.call_timeout,
+                    OnReply::Tick,
+                );
             }
             None => self.open_own(),
         }
     }
 
     pub(super) fn ticked(&mut self) {
-        self.asks.ticked_at = Some(self.clock.now());
-        for read in std::mem::take(&mut self.asks.untimed) {
+        self.calls.ticked_at = Some(self.clock.now());
+        for read in std::mem::take(&mut self.calls.untimed) {
             self.read_now(read);
         }
     }
 
     /// Begins a read that needs no new time.
     pub(super) fn read_now(&mut self, read: Read<M>) {
-        if let Some(why) = self.facts.halted() {
+        if let Some(why) = self.shared.halted() {
             return (read.reader)(Err(Error::Stopped(why.into())));
         }
         match self.node.read(self.clock.now(), ReadMode::Quorum) {
-            Ok(id) => _ = self.asks.reading.insert(id, read),
-            Err(_) => self.asks.unread.push(read),
+            Ok(id) => _ = self.calls.reading.insert(id, read),
+            Err(_) => self.calls.unread.push(read),
         }
     }
 
     /// Handles the result of a read: the state machine is up to date, or the leader is gone.
     pub(super) fn may_read(&mut self, id: ReadId, is_confirmed: bool) {
-        match self.asks.reading.remove(&id) {
+        match self.calls.reading.remove(&id) {
             Some(read) if is_confirmed => self.read_here(read),
-            Some(read) => self.asks.unread.push(read),
+            Some(read) => self.calls.unread.push(read),
             None => {}
         }
     }
 
     pub(super) fn read_here(&self, read: Read<M>) {
-        self.apply(Job::Read(self.desk.put(Handed::Read(read))));
+        self.apply(Job::Read(self.awaiting_apply.put(Waiting::Read(read))));
     }
 
-    /// Returns the time at which the calls need another look.
-    pub(super) fn next_look(&self) -> Option<Instant> {
-        (self.waiting() > 0).then(|| self.asks.looked_at + PAUSE)
+    /// Returns the next retry deadline.
+    pub(super) fn next_retry(&self) -> Option<Instant> {
+        (self.waiting() > 0).then(|| self.calls.retried_at + PAUSE)
     }
 
     /// Repeats the requests that need it, and ends those whose time is over.
-    pub(super) fn look_at_asks(&mut self) {
+    pub(super) fn retry_calls(&mut self) {
         let (now, leader) = (self.clock.now(), self.node.leader());
-        let has_new_leader = leader.is_some() && leader != self.asks.leader;
-        if !has_new_leader && now.since(self.asks.looked_at) < PAUSE {
+        let has_new_leader = leader.is_some() && leader != self.calls.leader;
+        if !has_new_leader && now.since(self.calls.retried_at) < PAUSE {
             return;
         }
-        (self.asks.looked_at, self.asks.leader) = (now, leader);
+        (self.calls.retried_at, self.calls.leader) = (now, leader);
         self.end_late(now);
         if self.is_removed {
             // No leader will ever answer. Another server can.
-            return self.end_asks(&Error::Stopped("the cluster has removed it".into()));
+            return self.end_calls(&Error::Stopped("the cluster has removed it".into()));
         }
         let own = self.node.id();
-        let waits = |ask: &Ask<M>| match ask.sent {
-            None => ask.server.or(leader).is_some(),
+        let waits = |call: &PendingCall<M>| match call.sent {
+            None => call.server.or(leader).is_some(),
             Some((server, at)) => {
-                leader.is_some_and(|leader| ask.server.unwrap_or(leader) != server)
-                    || (server != own && now.since(at) > REPEAT[ask.repeats.min(REPEAT.len() - 1)])
+                leader.is_some_and(|leader| call.server.unwrap_or(leader) != server)
+                    || (server != own && now.since(at) > REPEAT[call.repeats.min(REPEAT.len() - 1)])
             }
         };
-        let waiting: Vec<_> = self.asks.all.iter().filter(|(_, ask)| waits(ask)).map(|(id, _)| *id).collect();
-        waiting.into_iter().for_each(|id| self.try_ask(id));
-        std::mem::take(&mut self.asks.unread).into_iter().for_each(|read| self.read_now(read));
-        std::mem::take(&mut self.asks.early).into_iter().for_each(|(wish, needs)| self.wish(wish, needs));
+        let waiting: Vec<_> = self.calls.all.iter().filter(|(_, call)| waits(call)).map(|(id, _)| *id).collect();
+        waiting.into_iter().for_each(|id| self.attempt(id));
+        std::mem::take(&mut self.calls.unread).into_iter().for_each(|read| self.read_now(read));
+        std::mem::take(&mut self.calls.early).into_iter().for_each(|(call, needs)| self.begin_call(call, needs));
     }
 
     /// Ends the calls whose time is over, wherever they wait.
     fn end_late(&mut self, now: Instant) {
-        let over = Vec::from_iter(self.asks.all.iter().filter(|(_, ask)| ask.until <= now).map(|(id, _)| *id));
-        for ask in over.into_iter().filter_map(|id| self.asks.take(id)).collect::<Vec<_>>() {
+        let over = Vec::from_iter(self.calls.all.iter().filter(|(_, call)| call.until <= now).map(|(id, _)| *id));
+        for call in over.into_iter().filter_map(|id| self.calls.take(id)).collect::<Vec<_>>() {
             let silent =
-                ask.sent.filter(|_| ask.failure.is_empty()).map(|(server, _)| format!("{server} has not answered"));
-            let why = Error::Unknown(silent.as_deref().unwrap_or(&ask.failure).into());
-            let next = ask.end(Err(why));
+                call.sent.filter(|_| call.failure.is_empty()).map(|(server, _)| format!("{server} has not answered"));
+            let why = Error::Unknown(silent.as_deref().unwrap_or(&call.failure).into());
+            let next = call.end(Err(why));
             self.go_on(next);
         }
-        self.end_handed(Some(now), &Error::Unknown("the state machine is busy".into()));
-        let (Asks { queue, early, reading, unread, untimed, .. }, version) = (&mut self.asks, self.facts.version());
+        self.end_awaiting_apply(Some(now), &Error::Unknown("the state machine is busy".into()));
+        let (PendingCalls { queue, early, reading, unread, untimed, .. }, version) =
+            (&mut self.calls, self.shared.version());
         let why = if self.node.leader().is_some() { "earlier commands still wait" } else { "no leader is known" };
         // The oldest command is the first one whose time is over.
         while queue.front().is_some_and(|command| command.until <= now)
             && let Some(command) = queue.pop_front()
         {
-            (command.tell)(Err(Error::Unknown(why.into())));
+            (command.callback)(Err(Error::Unknown(why.into())));
         }
-        for (wish, needs) in early.extract_if(.., |(wish, _)| wish.until() <= now) {
+        for (call, needs) in early.extract_if(.., |(call, _)| call.until() <= now) {
             let why = format!(
                 "the command needs version {needs}, but version {version} is in force until all voters have it"
             );
-            wish.fail(Error::Refused(why.into()));
+            call.fail(Error::Refused(why.into()));
         }
         let late = Vec::from_iter(reading.iter().filter(|(_, read)| read.until <= now).map(|(id, _)| *id));
         let unconfirmed =
@@ -455,30 +462,30 @@ impl<M: StateMachine> Server<M> {
     }
 
     /// Ends the calls that wait for the state machine, if their time is over at `now`. `None` ends all.
-    pub(super) fn end_handed(&mut self, now: Option<Instant>, why: &Error) {
-        for call in self.desk.take_late(now) {
+    pub(super) fn end_awaiting_apply(&mut self, now: Option<Instant>, why: &Error) {
+        for call in self.awaiting_apply.take_late(now) {
             match call {
-                Handed::Ask(ask) => {
-                    let next = ask.end(Err(why.clone()));
+                Waiting::Call(call) => {
+                    let next = call.end(Err(why.clone()));
                     self.go_on(next.filter(|_| now.is_some()));
                 }
-                Handed::Read(read) => (read.reader)(Err(why.clone())),
+                Waiting::Read(read) => (read.reader)(Err(why.clone())),
             }
         }
     }
 
     /// Ends all calls, because the server stops.
-    pub(super) fn end_asks(&mut self, why: &Error) {
-        let next = Asks::after(self.asks.last);
-        let asks = std::mem::replace(&mut self.asks, next);
-        for ask in asks.all.into_values() {
-            ask.end(Err(why.clone()));
+    pub(super) fn end_calls(&mut self, why: &Error) {
+        let next = PendingCalls::after(self.calls.last);
+        let calls = std::mem::replace(&mut self.calls, next);
+        for call in calls.all.into_values() {
+            call.end(Err(why.clone()));
         }
-        for command in asks.queue {
-            (command.tell)(Err(why.clone()));
+        for command in calls.queue {
+            (command.callback)(Err(why.clone()));
         }
-        asks.early.into_iter().for_each(|(wish, _)| wish.fail(why.clone()));
-        for read in asks.reading.into_values().chain(asks.unread).chain(asks.untimed) {
+        calls.early.into_iter().for_each(|(call, _)| call.fail(why.clone()));
+        for read in calls.reading.into_values().chain(calls.unread).chain(calls.untimed) {
             (read.reader)(Err(why.clone()));
         }
     }
@@ -509,7 +516,7 @@ mod tests {
 
     #[test]
     fn requests_after_a_restart_have_new_numbers() {
-        let [before, after] = [1, 2].map(|boot| Asks::<Pairs>::new(Boot(boot)).last);
+        let [before, after] = [1, 2].map(|boot| PendingCalls::<Pairs>::new(Boot(boot)).last);
         assert!(before + PER_BOOT <= after);
     }
 }

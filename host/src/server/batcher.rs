@@ -1,4 +1,4 @@
-//! Gathers commands, so that they share a write. If the first of several commands were written alone, the others would wait for
+//! Batches commands, so that they share a write. If the first of several commands were written alone, the others would wait for
 //! that sync, and then for their own.
 
 use std::time::Duration;
@@ -10,7 +10,7 @@ use super::{Origin, Server};
 use crate::machine::StateMachine;
 
 /// The commands that wait for a write of the leader.
-pub(super) struct Gather {
+pub(super) struct Batcher {
     waiting: Vec<(Bytes, Origin)>,
     /// The last write that has begun, if it is not durable yet.
     writing: Option<PersistId>,
@@ -19,27 +19,27 @@ pub(super) struct Gather {
     /// The usual time of a write.
     usual: Duration,
     /// The number of commands that were recently open at the same time. As many are likely to come again.
-    crowd: usize,
+    expected_batch: usize,
 }
 
-/// The share of the crowd that is forgotten with each write.
-const FORGET: usize = 8;
+/// The decay of the expected batch size per write.
+const DECAY: usize = 8;
 /// The longest time that counts as usual. A disk can also stall.
 const USUAL_MAX: Duration = Duration::from_millis(20);
-/// From this crowd on, the server takes commands in groups, with this pause between them.
-const THRONG: usize = 32;
+/// From this batch size on, the server takes commands in groups, with this pause between them.
+const LARGE_BATCH: usize = 32;
 const PAUSE: Duration = Duration::from_micros(200);
-/// The longest time for which a fast disk waits for more commands of a throng.
-const THRONG_WAIT: Duration = Duration::from_millis(2);
+/// The longest time for which a fast disk waits for more commands of a large batch.
+const LARGE_BATCH_WAIT: Duration = Duration::from_millis(2);
 
-impl Default for Gather {
+impl Default for Batcher {
     fn default() -> Self {
         let (writing, since, usual) = (None, Instant::ZERO, Duration::from_micros(500));
-        Self { waiting: vec![], writing, since, usual, crowd: 0 }
+        Self { waiting: vec![], writing, since, usual, expected_batch: 0 }
     }
 }
 
-impl Gather {
+impl Batcher {
     pub(super) fn add(&mut self, command: Bytes, from: Origin, now: Instant) {
         if self.waiting.is_empty() && self.writing.is_none() {
             self.since = self.since.max(now);
@@ -67,10 +67,10 @@ impl Gather {
         } else if self.writing.is_some() {
             // The followers can commit entries while the disk of the leader stalls.
             Some(self.since + self.usual * 4)
-        } else if self.crowd >= THRONG && self.waiting.len() < self.crowd / 3 {
+        } else if self.expected_batch >= LARGE_BATCH && self.waiting.len() < self.expected_batch / 3 {
             // On a fast disk, many small writes would take the processor from the clients.
-            Some(self.since + (self.usual * 3).min(THRONG_WAIT).max(self.usual / 2))
-        } else if self.waiting.len() < self.crowd {
+            Some(self.since + (self.usual * 3).min(LARGE_BATCH_WAIT).max(self.usual / 2))
+        } else if self.waiting.len() < self.expected_batch {
             // Two groups that take turns would each wait for the write of the other.
             Some(self.since + self.usual / 2)
         } else {
@@ -78,27 +78,27 @@ impl Gather {
         }
     }
 
-    /// Returns a time for which the server should take no input. Waking it for each command of a throng would cost more than
+    /// Returns a time for which the server should take no input. Waking it for each command of a large batch would cost more than
     /// the command, which has to wait anyway.
     pub(super) fn pause(&self) -> Option<Duration> {
-        (self.crowd >= THRONG && !self.waiting.is_empty()).then_some(PAUSE)
+        (self.expected_batch >= LARGE_BATCH && !self.waiting.is_empty()).then_some(PAUSE)
     }
 
     /// Returns the commands. `open` others are in the log, and have no answer yet.
     fn take(&mut self, open: usize) -> Vec<(Bytes, Origin)> {
-        let forgotten = self.crowd.div_ceil(FORGET);
-        self.crowd = (self.waiting.len() + open).max(self.crowd - forgotten);
+        let forgotten = self.expected_batch.div_ceil(DECAY);
+        self.expected_batch = (self.waiting.len() + open).max(self.expected_batch - forgotten);
         std::mem::take(&mut self.waiting)
     }
 }
 
 impl<M: StateMachine> Server<M> {
-    /// Proposes the gathered commands if it is time.
-    pub(super) fn propose_gathered(&mut self) {
+    /// Proposes the batch if it is time.
+    pub(super) fn propose_batch(&mut self) {
         let (now, open) = (self.clock.now(), self.proposed.len());
-        if self.gather.until().is_some_and(|until| until <= now) || !self.node.is_leader() {
+        if self.batcher.until().is_some_and(|until| until <= now) || !self.node.is_leader() {
             let mut at = None;
-            for (command, from) in self.gather.take(open) {
+            for (command, from) in self.batcher.take(open) {
                 let at = *at.get_or_insert_with(|| self.stamp(now));
                 if let Some(reply) = self.propose(now, at, command, from) {
                     self.reply(from, reply);
@@ -123,34 +123,34 @@ mod tests {
     fn commands_share_a_write_but_never_wait_long() {
         let at = |micros| Instant::from_micros(micros);
         let write = |sequence| PersistId { boot: Boot(1), sequence };
-        let mut gather = Gather::default();
-        let add = |gather: &mut Gather, now| gather.add(Bytes::new(), Origin::Here(1), at(now));
+        let mut batcher = Batcher::default();
+        let add = |batcher: &mut Batcher, now| batcher.add(Bytes::new(), Origin::Here(1), at(now));
 
-        add(&mut gather, 1_000);
-        assert_eq!(gather.until(), Some(at(1_000)), "a single client never waits");
-        assert_eq!(gather.take(0).len(), 1);
+        add(&mut batcher, 1_000);
+        assert_eq!(batcher.until(), Some(at(1_000)), "a single client never waits");
+        assert_eq!(batcher.take(0).len(), 1);
 
-        gather.write_begins(write(1), at(1_000));
-        (0..3).for_each(|_| add(&mut gather, 1_100));
-        assert_eq!(gather.until(), Some(at(3_000)), "they wait for the disk, unless it stalls");
-        gather.write_ends(write(1), at(1_500));
-        assert_eq!(gather.until(), Some(at(1_500)));
-        assert_eq!(gather.take(1).len(), 3);
+        batcher.write_begins(write(1), at(1_000));
+        (0..3).for_each(|_| add(&mut batcher, 1_100));
+        assert_eq!(batcher.until(), Some(at(3_000)), "they wait for the disk, unless it stalls");
+        batcher.write_ends(write(1), at(1_500));
+        assert_eq!(batcher.until(), Some(at(1_500)));
+        assert_eq!(batcher.take(1).len(), 3);
 
-        gather.write_begins(write(2), at(1_500));
-        gather.write_ends(write(2), at(2_000));
-        add(&mut gather, 2_010);
-        assert_eq!(gather.until(), Some(at(2_010 + 250)), "four clients were active, so three more commands can come");
-        (0..3).for_each(|_| add(&mut gather, 2_020));
-        assert_eq!(gather.until(), Some(at(2_010)), "all of them are here");
-        assert_eq!(gather.pause(), None);
+        batcher.write_begins(write(2), at(1_500));
+        batcher.write_ends(write(2), at(2_000));
+        add(&mut batcher, 2_010);
+        assert_eq!(batcher.until(), Some(at(2_010 + 250)), "four clients were active, so three more commands can come");
+        (0..3).for_each(|_| add(&mut batcher, 2_020));
+        assert_eq!(batcher.until(), Some(at(2_010)), "all of them are here");
+        assert_eq!(batcher.pause(), None);
 
-        gather.take(100);
-        assert_eq!(gather.pause(), None, "an idle server wakes at once");
-        add(&mut gather, 3_000);
-        assert_eq!(gather.pause(), Some(PAUSE));
-        assert_eq!(gather.until(), Some(at(3_000 + 1_500)), "a throng fills larger writes");
-        (0..40).for_each(|_| add(&mut gather, 3_100));
-        assert_eq!(gather.until(), Some(at(3_000 + 250)));
+        batcher.take(100);
+        assert_eq!(batcher.pause(), None, "an idle server wakes at once");
+        add(&mut batcher, 3_000);
+        assert_eq!(batcher.pause(), Some(PAUSE));
+        assert_eq!(batcher.until(), Some(at(3_000 + 1_500)), "a large batch fills larger writes");
+        (0..40).for_each(|_| add(&mut batcher, 3_100));
+        assert_eq!(batcher.until(), Some(at(3_000 + 250)));
     }
 }

@@ -5,42 +5,42 @@ use std::sync::Mutex;
 
 use raftarium_core::Instant;
 
-use super::asks::{Ask, Read};
+use super::calls::{PendingCall, Read};
 use crate::machine::StateMachine;
 use crate::sys::Locked;
 
-/// The number of a call on the desk.
+/// The number of a waiting call.
 pub(crate) type Ticket = u64;
 
-pub(crate) enum Handed<M: StateMachine> {
-    Ask(Box<Ask<M>>),
+pub(crate) enum Waiting<M: StateMachine> {
+    Call(Box<PendingCall<M>>),
     Read(Read<M>),
 }
 
 /// The server puts calls here. Then the state machine takes them, or the server at the end of their time.
-pub(crate) struct Desk<M: StateMachine>(Mutex<(Ticket, BTreeMap<Ticket, Handed<M>>)>);
+pub(crate) struct AwaitingApply<M: StateMachine>(Mutex<(Ticket, BTreeMap<Ticket, Waiting<M>>)>);
 
-impl<M: StateMachine> Desk<M> {
+impl<M: StateMachine> AwaitingApply<M> {
     pub(super) const fn new() -> Self {
         Self(Mutex::new((0, BTreeMap::new())))
     }
 
-    pub(super) fn put(&self, call: Handed<M>) -> Ticket {
+    pub(super) fn put(&self, call: Waiting<M>) -> Ticket {
         let (last, calls) = &mut *self.0.locked();
         *last += 1;
         calls.insert(*last, call);
         *last
     }
 
-    pub(super) fn take(&self, ticket: Ticket) -> Option<Handed<M>> {
+    pub(super) fn take(&self, ticket: Ticket) -> Option<Waiting<M>> {
         self.0.locked().1.remove(&ticket)
     }
 
     /// Takes the calls whose time is over at `now`. `None` takes all.
-    pub(super) fn take_late(&self, now: Option<Instant>) -> Vec<Handed<M>> {
-        let until = |call: &Handed<M>| match call {
-            Handed::Ask(ask) => ask.until,
-            Handed::Read(read) => read.until,
+    pub(super) fn take_late(&self, now: Option<Instant>) -> Vec<Waiting<M>> {
+        let until = |call: &Waiting<M>| match call {
+            Waiting::Call(call) => call.until,
+            Waiting::Read(read) => read.until,
         };
         let calls = &mut self.0.locked().1;
         let late = calls.iter().filter(|(_, call)| now.is_none_or(|now| until(call) <= now));
