@@ -41,7 +41,7 @@ test("the faults of one server harm neither the process nor other servers", asyn
         node.propose(BYTE).catch(() => {});
         return errors > 0;
       });
-      if (fault === throws && name !== "send") assert.deepEqual([node.role, node.leader], ["follower", null], name);
+      if (name !== "send") assert.deepEqual([node.role, node.leader], ["follower", null], name);
     }
   }
   await until("the healthy server leads", () => healthy.leader);
@@ -81,9 +81,12 @@ test("a file drops a torn last write, and refuses other damage", async (t) => {
   assert.equal(await load(), "");
   for (const text of ["old", "one", "two"]) await storage.save({ records: [Buffer.from(text)], replace: text !== "two" });
   const { length } = readFileSync(file);
+  const end = readFileSync(path.join(folder, "a/b/end"));
   await storage.save({ records: [Buffer.from("three"), Buffer.from("four")], replace: false });
   assert.equal(await load(), "one two three four");
   const whole = readFileSync(file);
+  // A crash during the last write leaves the earlier `end`.
+  writeFileSync(path.join(folder, "a/b/end"), end);
   for (let at = 0; at < whole.length; at += 1) {
     const damaged = at < length ? whole.map((byte, place) => byte ^ Number(place === at)) : whole.subarray(0, at);
     writeFileSync(file, damaged);

@@ -41,7 +41,7 @@ for (const name of ["a", "long".repeat(30)]) {
     // A failed start ends its lock.
     await assert.rejects(start(folder, { id: 2 }), { code: "foreign-storage" });
     await (await start(folder)).close();
-    assert.deepEqual(readdirSync(folder), ["records"]);
+    assert.deepEqual(readdirSync(folder).sort(), ["end", "records"]);
   });
 }
 

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 
@@ -17,9 +17,11 @@ const readmes = [
 const snippetWith = (file, text) =>
   [...readFileSync(file, "utf8").matchAll(/^```js\r?\n(.*?)^```$/gms)].map((match) => match[1]).find((code) => code.includes(text));
 
-test("the first example runs, and the example of a server survives without its peers", () => {
+test("the first example runs, and the example of a server survives without its peers, but refuses an emptied folder", () => {
   const options = { cwd: import.meta.dirname, encoding: "utf8", timeout: LIMIT, env: { ...process.env, SECRET: "a secret for this test" } };
-  const run = (code) => execFileSync(process.execPath, ["--input-type=module", "--eval", code], options).trim();
+  const run = (code, more = {}) =>
+    execFileSync(process.execPath, ["--input-type=module", "--eval", code], { ...options, stdio: "pipe", env: { ...options.env, ...more } }).trim();
+  rmSync(path.join(import.meta.dirname, "data"), { recursive: true, force: true });
   assert.equal(run(snippetWith(readmes[0][1], "import")), "committed");
   // The server must outlive three failed connections to each of its two peers.
   const end = `
@@ -27,7 +29,11 @@ test("the first example runs, and the example of a server survives without its p
     const count = () => (failures += 1) >= 6 && node.role === "candidate" && process.exit(console.log("alive"));
     const { subscribe } = await import("node:diagnostics_channel");
     subscribe("net.client.socket", ({ socket }) => socket.on("close", () => setImmediate(count)));`;
-  assert.equal(run(snippetWith(readmes[0][1], "fileStorage") + end), "alive");
+  const server = snippetWith(readmes[0][1], "fileStorage") + end;
+  assert.equal(run(server, { FIRST_START: "1" }), "alive");
+  assert.equal(run(server), "alive");
+  rmSync(path.join(import.meta.dirname, "data"), { recursive: true });
+  assert.throws(() => run(server), /storage of server 1 is empty/);
 });
 
 for (const [index, [whose, file]] of readmes.entries()) {

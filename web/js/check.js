@@ -3,6 +3,7 @@
 
 import { checker } from "./shell/check.js";
 import { RaftariumError } from "./shell/error.js";
+import { warnOfUnknownOptions } from "./shell/warn.js";
 
 export { RaftariumError };
 
@@ -10,7 +11,9 @@ export { RaftariumError };
 const error = (code, message, given) => new RaftariumError({ code, message, given, allowed: undefined }, undefined);
 
 /** @type {typeof import("./check.js").check} */
-export async function check(recording, { fields = {} } = {}) {
+export async function check(recording, options = {}) {
+  warnOfUnknownOptions("check", options, ["fields"]);
+  const { fields = {} } = options;
   const bytes = typeof recording === "string" ? new TextEncoder().encode(recording) : recording;
   if (!(bytes instanceof Uint8Array)) throw error("invalid-argument", "the recording must be a text or a Uint8Array", recording);
   if (typeof fields !== "object" || fields === null) throw error("invalid-argument", "fields must be an object", fields);

@@ -3,6 +3,7 @@
 
 import { RaftariumError } from "./shell/error.js";
 import { observe } from "./shell/observe.js";
+import { warnOfUnknownOptions } from "./shell/warn.js";
 
 export { RaftariumError };
 
@@ -30,7 +31,9 @@ function named(logs) {
 }
 
 /** @type {typeof import("./explain.js").explain} */
-export async function explain(logs, { hideNames = false } = {}) {
+export async function explain(logs, options = {}) {
+  warnOfUnknownOptions("explain", options, ["hideNames"]);
+  const { hideNames = false } = options;
   const pairs = named(logs);
   const generated = await observe();
   const names = pairs.map(([name]) => name);

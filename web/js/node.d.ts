@@ -45,7 +45,12 @@ export interface CallOptions {
   signal?: AbortSignal;
 }
 
-/** If one of the functions except `send` throws an error, this server stops. The process and other servers go on. */
+/**
+ * If one of the functions except `send` throws an error or rejects, this server stops. The process and other servers go on.
+ *
+ * `apply`, `snapshot` and `restore` may be async. The server calls one at a time, and waits for it. So they must not wait
+ * for a later command, for {@link RaftNode.read} or for {@link RaftNode.close}.
+ */
 export interface RaftNodeOptions<Answer = unknown> {
   /** The id of this server: a whole number from 1. */
   id: number;
@@ -64,6 +69,14 @@ export interface RaftNodeOptions<Answer = unknown> {
    * again under the same id, because it has forgotten its votes. Replace it with a new one.
    */
   storage: Storage;
+  /**
+   * Whether this id starts for the first time. `false` refuses an empty storage, and `true` refuses all others. Take the
+   * value from the operator, never from the storage. With both values, a wrong `snapshot` fails the start, and a server
+   * stops if the leader reports that it has lost entries.
+   *
+   * Without this option, these mistakes only get warnings. `null` ends the warning about an empty storage.
+   */
+  firstStart?: boolean | null;
   /** Sends a message to another server. Messages may get lost, and may arrive in any order or several times. */
   send(to: number, message: Uint8Array): void;
   /**
@@ -72,9 +85,12 @@ export interface RaftNodeOptions<Answer = unknown> {
    * not with an error.
    */
   apply(command: Uint8Array, index: number): Answer;
-  /** Returns your state machine as bytes. They replace the log up to now, so that it does not grow without limit. */
-  snapshot(): Uint8Array;
-  /** Replaces your state machine with the one in the snapshot. */
+  /**
+   * Returns your state machine as bytes. They replace the log up to now, so that it does not grow without limit.
+   * {@link RaftNode.start} tries this function before it resolves.
+   */
+  snapshot(): Uint8Array | PromiseLike<Uint8Array>;
+  /** Replaces your state machine with the one in the snapshot. With `firstStart`, each start calls it. */
   restore(snapshot: Uint8Array): void;
   /** Is called after a change of `role`, `term`, `leader` or `applied`. */
   changed?(): void;
@@ -105,7 +121,7 @@ export class RaftNode<Answer = unknown> {
    * Starts a server from its storage, and loads the wasm if necessary.
    *
    * @throws {RaftariumError} `invalid-argument`, `out-of-range`, `damaged-storage`, `foreign-storage`,
-   * `storage-in-use`, `storage-failed` or `load-failed`.
+   * `storage-empty`, `storage-not-empty`, `storage-in-use`, `storage-failed` or `load-failed`.
    */
   static start<Answer = unknown>(options: RaftNodeOptions<Answer>): Promise<RaftNode<Answer>>;
 
@@ -155,7 +171,7 @@ export class RaftNode<Answer = unknown> {
    */
   setVoters(voters: number[], options?: CallOptions): Promise<void>;
 
-  /** Closes the server, like a crash. Resolves when the storage is idle, and you can start the server again. */
+  /** Closes the server, like a crash. Resolves when the storage and the state machine are idle, and you can start the server again. */
   close(): Promise<void>;
 }
 
@@ -203,6 +219,10 @@ export type RaftNodeErrorCode =
   | "damaged-storage"
   /** The storage belongs to another server, or to another cluster. */
   | "foreign-storage"
+  /** The storage is empty, but `firstStart` is `false`. */
+  | "storage-empty"
+  /** The storage has records, but `firstStart` is `true`. */
+  | "storage-not-empty"
   /** Another server is running on this storage. */
   | "storage-in-use"
   /** The transport has closed the connection of a stranger. */

@@ -5,10 +5,13 @@ import { wasm } from "./node-pkg/raftarium_node_inline.js";
 import { checked, timeOf, toBytes, toIds, toLimits } from "./node/arguments.js";
 import { clusterOf, withCluster } from "./node/cluster.js";
 import { claim, Disk, loadRecords, storageFailed } from "./node/disk.js";
-import { warn } from "./node/warn.js";
+import { checkFirstStart, confirmLoss, damaged, noticeIn, noticeOfLoss } from "./node/loss.js";
+import { Queue } from "./node/queue.js";
+import { snapshotBytes, trySnapshots } from "./node/snapshots.js";
 import { RaftariumError } from "./shell/error.js";
 import { load } from "./shell/load.js";
 import { unpack } from "./shell/unpack.js";
+import { warn } from "./shell/warn.js";
 
 export { RaftariumError };
 
@@ -29,24 +32,22 @@ function call(act) {
   try {
     return act();
   } catch (thrown) {
+    if (thrown?.code === "damaged-storage") throw damaged(thrown.message);
     if (!(thrown instanceof Error)) throw new RaftariumError(thrown);
     panic ??= new RaftariumError({ code: "panic", message: `Raftarium crashed: ${thrown.message}` }, { cause: thrown });
     throw panic;
   }
 }
 
-// Raft needs the result of a function at once.
-function atOnce(name, result) {
-  if (typeof result?.then !== "function") return result;
-  result.then(undefined, () => {});
-  throw new RaftariumError({ code: "invalid-argument", message: `${name} returns a promise, but must not be async` });
-}
-
 export class RaftNode {
   #core;
   #options;
   #disk;
+  #queue;
   #status;
+  // The last index in the state machine. The core counts a leader's snapshot before `restore` has got it.
+  #applied;
+  #isSnapshotQueued = false;
   #timer;
   #deadline;
   #turnPlanned = false;
@@ -81,6 +82,13 @@ export class RaftNode {
     const [cluster, records] = clusterOf(valid.cluster, await loadRecords(valid.storage));
     const now = timeOf(valid.clock);
     const core = call(() => new generated.Core({ ...valid, cluster }, records, now));
+    checkFirstStart(valid, records);
+
+    // A refused start leaves the storage as it was.
+    const stored = call(() => core.snapshot());
+    if (stored) await valid.restore(stored.slice());
+    await trySnapshots(valid, stored);
+
     const first = withCluster(cluster, call(() => core.firstRecord()));
     try {
       await valid.storage.save({ records: [first], replace: true });
@@ -98,10 +106,11 @@ export class RaftNode {
     this.#options = options;
     this.#disk = new Disk(options.storage, (error) => this.#stop(error));
     this.#status = call(() => core.status());
-    const snapshot = call(() => core.snapshot());
+    this.#applied = this.#status.applied;
+    const failed = (error) => (this.#core ? this.#stop(error) : this.#harmless(() => Promise.reject(error)));
+    this.#queue = new Queue({ id: options.id, clock: options.clock, wake: () => this.#planTurn(), failed });
     // An unhandled rejection would end the process.
     this.#closed.catch(() => {});
-    if (snapshot) this.#watch(options.restore(snapshot));
     // The caller first receives this object, so that its functions can use it.
     this.#timer = options.clock.setTimeout(() => this.#planTurn(), 0);
   }
@@ -139,7 +148,9 @@ export class RaftNode {
     const bytes = toBytes(message);
     if (!this.#core) return undefined;
     try {
-      this.#input((core, now) => core.receive(now, bytes));
+      const notice = noticeIn(bytes);
+      if (notice) this.#hearOfLoss(notice);
+      else this.#input((core, now) => core.receive(now, bytes));
     } catch (error) {
       if (error?.message?.includes("the sender belongs to cluster")) {
         const own = JSON.stringify(this.#options.cluster) ?? "none";
@@ -153,25 +164,32 @@ export class RaftNode {
   }
 
   async propose(command, options) {
-    const [bytes, limits] = [toBytes(command), toLimits(options)];
+    const [bytes, limits] = [toBytes(command), toLimits("propose", options)];
     const id = this.#input((core, now) => core.propose(now, bytes));
     if (id.startsWith("forward")) this.#forwarded.set(id, this.applied);
     return this.#resultOf(id, limits, "unknown-outcome");
   }
 
   async read(options) {
-    const limits = toLimits(options);
+    const limits = toLimits("read", options);
     return this.#resultOf(this.#input((core, now) => core.read(now)), limits, "leader-lost");
   }
 
   async setVoters(voters, options) {
-    const [ids, limits] = [Float64Array.from(toIds(voters)), toLimits(options)];
+    const [ids, limits] = [Float64Array.from(toIds(voters)), toLimits("setVoters", options)];
     await this.#resultOf(this.#input((core, now) => core.setVoters(now, ids)), limits, "unknown-outcome");
   }
 
   async close() {
     this.#stop();
     return this.#closed;
+  }
+
+  #hearOfLoss(notice) {
+    const { id, cluster, firstStart } = this.#options;
+    const { term } = call(() => this.#core.status());
+    const error = confirmLoss(notice, { id, cluster, firstStart, term, lastIndex: call(() => this.#core.lastIndex()) });
+    if (error) this.#stop(error);
   }
 
   // After the timeout, the call fails with `code`.
@@ -241,19 +259,20 @@ export class RaftNode {
     }
   }
 
-  // Carries out the outputs in the order in which they come, and sets the timer.
+  // Carries out the outputs in the order in which they come, and sets the timer. The state machine continues only when
+  // there is no output, so the record of a snapshot never overtakes an earlier write.
   #turn() {
     const { clock, changed } = this.#options;
     while (this.#core) {
       const now = timeOf(clock);
       const output = call(() => this.#core.poll(now));
-      if (!output) break;
-      this.#carryOut(output);
+      if (output) this.#carryOut(output);
+      else if (!this.#queue.step()) break;
     }
     if (!this.#core) return;
     this.#setTimer();
     const before = this.#status;
-    this.#status = call(() => this.#core.status());
+    this.#status = { ...call(() => this.#core.status()), applied: this.#applied };
     if (Object.keys(before).some((key) => String(before[key]) !== String(this.#status[key]))) this.#watch(changed?.());
   }
 
@@ -262,9 +281,10 @@ export class RaftNode {
       case "send":
         if (output.after > this.#disk.written) this.#held.push(output);
         else this.#send(output);
+        if (output.lost !== undefined && this.#core) this.#tellOfLoss(output);
         break;
       case "persist":
-        if (output.snapshot) this.#watch(this.#options.restore(output.snapshot));
+        if (output.snapshot) this.#queue.add(this.#restore(output.snapshot, call(() => this.#core.status()).applied));
         if (output.snapshot) output.record = withCluster(this.#options.cluster, output.record);
         this.#disk.write({ record: output.record, replace: output.snapshot !== undefined, id: output.id }, () =>
           this.#orStop(() => {
@@ -273,16 +293,13 @@ export class RaftNode {
           }));
         break;
       case "apply":
-        this.#apply(output);
+        this.#queue.add(this.#apply(output));
         break;
-      case "takeSnapshot": {
-        const snapshot = toBytes(atOnce("snapshot", this.#options.snapshot()));
-        if (!this.#core) return;
-        const record = withCluster(this.#options.cluster, call(() => this.#core.takeSnapshot(snapshot)));
-        this.#disk.write({ record, replace: true }, () =>
-          this.#orStop(() => this.#input((core, now) => core.compact(now))));
+      case "takeSnapshot":
+        // The core repeats its request while the state machine is busy.
+        if (!this.#isSnapshotQueued) this.#queue.add(this.#takeSnapshot());
+        this.#isSnapshotQueued = true;
         break;
-      }
       case "appended": {
         const waiting = this.#take(output.id);
         const answer = this.#answers.get(output.entry)?.answer;
@@ -290,13 +307,23 @@ export class RaftNode {
         break;
       }
       case "settled":
-        for (const id of output.ids) {
-          const waiting = this.#take(id);
-          if (output.failure) waiting?.reject(new RaftariumError(output.failure));
-          else waiting?.resolve(waiting.answer);
-        }
+        if (output.failure) this.#settle(output);
+        else this.#queue.afterTasks(() => this.#settle(output));
         break;
     }
+  }
+
+  #settle({ ids, failure }) {
+    for (const id of ids) {
+      const waiting = this.#take(id);
+      if (failure) waiting?.reject(new RaftariumError(failure));
+      else waiting?.resolve(waiting.answer);
+    }
+  }
+
+  #tellOfLoss({ to, lost }) {
+    const { term } = call(() => this.#core.status());
+    this.#send({ to, bytes: noticeOfLoss({ cluster: this.#options.cluster, to, term, acknowledged: lost }) });
   }
 
   #take(id) {
@@ -306,16 +333,14 @@ export class RaftNode {
     return waiting;
   }
 
-  #apply({ commands, through }) {
+  *#apply({ commands, through }) {
     const [oldest = Infinity] = this.#forwarded.values();
     for (const [id, { index }] of this.#answers) {
       if (index > oldest) break;
       this.#answers.delete(id);
     }
     for (const { id, index, command } of commands) {
-      const answer = this.#options.apply(command, index);
-      // Only the server of the proposal has a caller that hears of a rejection.
-      this.#harmless(() => answer);
+      const answer = yield { name: "apply", result: this.#options.apply(command, index) };
       const waiting = this.#waiting.get(id);
       if (waiting) waiting.answer = answer;
       else if (this.#forwarded.size > 0) this.#answers.set(id, { index, answer });
@@ -323,6 +348,23 @@ export class RaftNode {
     }
     const now = timeOf(this.#options.clock);
     call(() => this.#core.applied(now, through));
+    this.#applied = through;
+  }
+
+  *#restore(snapshot, through) {
+    yield { name: "restore", result: this.#options.restore(snapshot) };
+    this.#applied = through;
+  }
+
+  *#takeSnapshot() {
+    const snapshot = snapshotBytes(yield { name: "snapshot", result: this.#options.snapshot() });
+    this.#isSnapshotQueued = false;
+    // A newer snapshot of the leader may have arrived in the meantime.
+    if (!this.#core || call(() => this.#core.status()).applied !== this.#applied) return;
+
+    const record = withCluster(this.#options.cluster, call(() => this.#core.takeSnapshot(snapshot)));
+    this.#disk.write({ record, replace: true }, () =>
+      this.#orStop(() => this.#input((core, now) => core.compact(now))));
   }
 
   #sendHeld() {
@@ -367,6 +409,6 @@ export class RaftNode {
     for (const { reject } of this.#waiting.values()) reject(error ?? new RaftariumError({ code: "closed", message }));
     this.#waiting.clear();
     const end = () => (error ? this.#end.reject(error) : this.#end.resolve());
-    this.#disk.close().then(this.#options.release).then(end, end);
+    this.#disk.close().then(() => this.#queue.idle()).then(this.#options.release).then(end, end);
   }
 }

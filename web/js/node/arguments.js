@@ -1,6 +1,7 @@
 // Checks the arguments of RaftNode before anything else happens.
 
 import { RaftariumError } from "../shell/error.js";
+import { warnOfUnknownOptions } from "../shell/warn.js";
 
 const SYSTEM_CLOCK = {
   now: () => performance.now(),
@@ -24,6 +25,7 @@ const OPTIONS = {
   voters: [areIds, "a list of server ids"],
   cluster: optional([(value) => typeof value === "string" && /^[ -~]{1,64}$/.test(value), "1 to 64 characters of ASCII"]),
   storage: [has("load", "save"), "an object with the methods load and save"],
+  firstStart: optional([(value) => typeof value === "boolean" || value === null, "true, false or null"]),
   send: [isFunction, "a function"],
   apply: [isFunction, "a function"],
   snapshot: [isFunction, "a function"],
@@ -58,7 +60,8 @@ export function toBytes(given) {
 }
 
 // Returns the timeout and the signal of a call. A signal that has aborted ends the call before it begins.
-export function toLimits(options) {
+export function toLimits(method, options) {
+  warnOfUnknownOptions(method, options, ["timeout", "signal"]);
   const { timeout = TIMEOUT, signal } = options ?? {};
   if (!(timeout === Infinity || (typeof timeout === "number" && timeout >= 0 && timeout <= TIMEOUT_MAX))) {
     const allowed = `0 to ${TIMEOUT_MAX} ms, or Infinity`;

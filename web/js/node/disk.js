@@ -30,7 +30,7 @@ export async function loadRecords(storage) {
     records = (await storage.load()) ?? [];
     if (typeof records === "object" && Symbol.iterator in records) records = [...records];
   } catch (cause) {
-    throw storageFailed(cause);
+    throw cause instanceof RaftariumError && cause.code === "damaged-storage" ? cause : storageFailed(cause);
   }
   try {
     return records.map(toBytes);

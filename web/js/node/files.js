@@ -1,11 +1,16 @@
 // @ts-check
 // Storage for a RaftNode in a file. Each write is one frame: a mark, its length, a checksum, and the records with their lengths.
+//
+// A file that was cut looks like one with an unfinished write. So a second file, `end`, has the length after the last
+// completed write. It needs no sync: after a power cut, it is older or unreadable, and never demands too much.
 
 import { createHash } from "node:crypto";
-import { constants, mkdir, open, readFile, rename, truncate } from "node:fs/promises";
+import { constants, mkdir, open, readFile, rename, truncate, writeFile } from "node:fs/promises";
 import path from "node:path";
 
+import { warn } from "../shell/warn.js";
 import { lockFolder } from "./lock.js";
+import { damaged, REMEDY } from "./loss.js";
 
 const MARK = Buffer.from("RFJ1");
 const HEAD = 16;
@@ -34,6 +39,15 @@ function bodyAt(file, start) {
   return end <= file.length && checksum(body).equals(file.subarray(start + 8, start + HEAD)) ? body : null;
 }
 
+/** @param {Buffer} body */
+function recordsIn(body) {
+  const records = [];
+  for (let at = 0; at < body.length; at += 4 + body.readUInt32LE(at)) {
+    records.push(body.subarray(at + 4, at + 4 + body.readUInt32LE(at)));
+  }
+  return records;
+}
+
 /** Whether an intact frame begins after `start`. @param {Buffer} file @param {number} start */
 function goesOn(file, start) {
   let next = start;
@@ -53,6 +67,30 @@ async function sync(file, flags, bytes) {
   }
 }
 
+/** Returns the bytes of a file, or `null` if it is missing. @param {string} file */
+const readIfPresent = (file) => readFile(file).catch((error) => (error.code === "ENOENT" ? null : Promise.reject(error)));
+
+/**
+ * @typedef {object} End
+ * @property {Buffer} head The head of the first frame. An earlier version replaces the records without a new `end`.
+ * @property {number} length
+ */
+
+/** Overwrites the file in place, so a killed process never leaves it empty. @param {string} file @param {End} end */
+function writeEnd(file, { head, length }) {
+  const number = Buffer.alloc(8);
+  number.writeBigUInt64LE(BigInt(length));
+  return writeFile(file, frame([head, number]), { flag: constants.O_WRONLY | constants.O_CREAT, mode: 0o600 });
+}
+
+/** Returns the length of the completed writes, or 0 if it is unknown. @param {string} file @param {Buffer} head */
+async function completedLength(file, head) {
+  const bytes = await readIfPresent(file);
+  const body = bytes && bodyAt(bytes, 0);
+  const [ownHead, number] = body ? recordsIn(body) : [];
+  return ownHead?.equals(head) && number?.length === 8 ? Number(number.readBigUInt64LE()) : 0;
+}
+
 /** Windows cannot sync folders. @param {string} folder */
 const syncFolder = (folder) => process.platform !== "win32" && sync(folder, "r");
 
@@ -64,34 +102,52 @@ async function create(folder) {
 
 /** @param {string} folder @returns {import("../node.js").Storage} */
 export function fileStorage(folder) {
-  const file = path.resolve(folder, "records");
+  const [file, endFile] = [path.resolve(folder, "records"), path.resolve(folder, "end")];
+  /** @type {End | undefined} */
+  let end;
   return {
     claim: () => create(path.dirname(file)).then(() => lockFolder(path.dirname(file))),
 
     async load() {
-      const bytes = await readFile(file).catch((error) => (error.code === "ENOENT" ? null : Promise.reject(error)));
+      const bytes = await readIfPresent(file);
       if (!bytes) return [];
+
       const records = [];
-      let end = 0;
-      for (let body = bodyAt(bytes, 0); body; body = bodyAt(bytes, end)) {
-        for (let at = 0; at < body.length; at += 4 + body.readUInt32LE(at)) {
-          records.push(body.subarray(at + 4, at + 4 + body.readUInt32LE(at)));
-        }
-        end += HEAD + body.length;
+      let length = 0;
+      for (let body = bodyAt(bytes, 0); body; body = bodyAt(bytes, length)) {
+        for (const record of recordsIn(body)) records.push(record);
+        length += HEAD + body.length;
       }
+
       // A crash can tear only the last frame, and never the first one.
-      if (end === 0 || goesOn(bytes, end)) throw new Error(`${file} is damaged after byte ${end}; replace this server by one with a new id, with setVoters`);
-      if (end < bytes.length) await truncate(file, end);
+      if (length === 0 || goesOn(bytes, length)) throw new Error(`${file} is damaged after byte ${length}. ${REMEDY}`);
+      const head = Buffer.from(bytes.subarray(0, HEAD));
+      const completed = await completedLength(endFile, head);
+      if (length < completed) throw damaged(`${file} had ${completed} bytes, but only ${length} are left intact`);
+
+      if (length < bytes.length) {
+        if (completed === 0) warn(`${file} ends with an incomplete write. This is normal after a crash. If the file was cut, data is lost. ${REMEDY}.`);
+        await truncate(file, length);
+      }
+      end = { head, length };
       return records;
     },
 
     async save({ records, replace }) {
-      // A deleted file must not come back without its start.
-      if (!replace) return sync(file, constants.O_WRONLY | constants.O_APPEND, frame(records));
-      await create(path.dirname(file));
-      await sync(`${file}.new`, "w", frame(records));
-      await rename(`${file}.new`, file);
-      await syncFolder(path.dirname(file));
+      const bytes = frame(records);
+      if (replace) {
+        await create(path.dirname(file));
+        await sync(`${file}.new`, "w", bytes);
+        await rename(`${file}.new`, file);
+        await syncFolder(path.dirname(file));
+        end = { head: Buffer.from(bytes.subarray(0, HEAD)), length: bytes.length };
+      } else {
+        // A deleted file must not come back without its start.
+        await sync(file, constants.O_WRONLY | constants.O_APPEND, bytes);
+        if (end) end.length += bytes.length;
+      }
+
+      if (end) await writeEnd(endFile, end);
     },
   };
 }

@@ -4,8 +4,8 @@
 // An empty message asks for receipts, and each receipt is an empty message, too. Servers of version 0.1.0 ignore it.
 
 import { RaftariumError } from "../shell/error.js";
+import { warn, warnOfUnknownOptions } from "../shell/warn.js";
 import { handshake } from "./handshake.js";
-import { warn } from "./warn.js";
 
 /** @import { Socket, Transport, TransportOptions, Upgrade } from "./websocket.js" */
 /**
@@ -62,7 +62,7 @@ function check(options) {
   }
   // Earlier programs may rely on these, so they are no errors.
   if (secret === undefined) warn("without a `secret`, everyone who reaches this server can change its data. `secret: null` ends this warning.");
-  for (const name of Object.keys(options)) if (!OPTIONS.includes(name)) warn(`the transport has no option ${name}. It has ${OPTIONS.join(", ")}.`);
+  warnOfUnknownOptions("the transport", options, OPTIONS);
   for (const [id, url] of Object.entries(peers)) {
     if (!/^\d+$/.test(id)) warn(`peers has ${JSON.stringify(id)}, which is no id of a server.`);
     else if (url && !/^([a-z+]+:\/)?\//i.test(url)) warn(`the URL of server ${id} is ${JSON.stringify(url)}. Begin it with ws:// or wss://.`);

@@ -4,6 +4,7 @@ import { RaftariumError } from "./error.js";
 import { notifying, subscribe } from "./listeners.js";
 import { creating, short } from "./short.js";
 import { sharingViews, viewing } from "./views.js";
+import { warnOfUnknownOptions } from "./warn.js";
 
 const LIMIT = 60_000;
 // The methods that change the time or the state.
@@ -16,6 +17,7 @@ export function more(own) {
 }
 
 function runUntil(condition, options) {
+  warnOfUnknownOptions("runUntil", options, ["limit", "throws"]);
   const { limit = LIMIT, throws = false } = options ?? {};
   if (typeof condition !== "function") {
     throw new RaftariumError({

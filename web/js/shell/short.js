@@ -2,6 +2,7 @@
 // Short calls for the most frequent commands.
 
 import { RaftariumError } from "./error.js";
+import { warnOfUnknownOptions } from "./warn.js";
 
 /** @import { ClientRequest, Command, Op, ReadBy, RequestOptions, Simulation } from "../index.js" */
 
@@ -41,6 +42,7 @@ function countRequests(sim) {
 export function creating(dispatch) {
   /** @this {Simulation} @param {Command} command @param {{ created?: boolean }} [options] */
   return function (command, options) {
+    warnOfUnknownOptions("dispatch", options, ["created"]);
     const at = dispatch.call(this, command);
     if (!options?.created) return at;
     let request = null;

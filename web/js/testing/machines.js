@@ -3,6 +3,7 @@
 
 import { describe } from "../check-pkg/raftarium_check.js";
 import { RaftNode } from "../node.js";
+import { WITHOUT_TRIAL } from "../node/snapshots.js";
 import { virtual } from "./globals.js";
 import { endOf } from "./plan.js";
 import { hashOf, randomOf } from "./random.js";
@@ -134,6 +135,8 @@ export class Machines {
       process.node = await RaftNode.start({
         id,
         voters: world.ids,
+        firstStart: null,
+        ...WITHOUT_TRIAL,
         seed: this.#plan.seed + disk.boot,
         snapshotAfterEntries: this.#plan.seed % 3 === 0 ? 10_000 : SNAPSHOT_AFTER,
         // Timers of `RaftNode` count microseconds.

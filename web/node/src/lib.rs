@@ -11,8 +11,8 @@ mod values;
 use bytes::Bytes;
 use js_sys::{Array, Uint8Array};
 use raftarium_core::{
-    Change, ChunkRequest, Config, EntryId, Forwarded, Instant, LogIndex, Message, Node, Outcome, Output, Payload,
-    PersistId, ReadMode, Resolution, Role, Transition,
+    Change, ChunkRequest, Config, EntryId, Forwarded, Instant, LogIndex, Message, Node, NodeId, Outcome, Output,
+    Payload, PersistId, ReadMode, Resolution, Role, Transition,
 };
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -189,6 +189,12 @@ impl Core {
         ])
     }
 
+    /// Returns the last index of the log.
+    #[wasm_bindgen(js_name = lastIndex)]
+    pub fn last_index(&self) -> f64 {
+        self.node.log().last().index.0 as f64
+    }
+
     /// Returns the next output, or `undefined` if there is none.
     pub fn poll(&mut self, now: f64) -> JsValue {
         let applied = self.node.applied_index();
@@ -204,6 +210,7 @@ impl Core {
                         ("to", number(message.to.0)),
                         ("bytes", bytes_to_js(&bytes).into()),
                         ("after", number(after.map_or(0, |id| id.sequence))),
+                        ("lost", self.lost_by(message.to).map_or(JsValue::UNDEFINED, |index| number(index.0))),
                     ])
                 }
                 Output::Persist { id, write } => {
@@ -283,6 +290,12 @@ impl Core {
     fn whole(&mut self, base: EntryId, snapshot: Bytes) -> Uint8Array {
         self.checksum = Checksum::default();
         self.checksum.seal(&records::whole(&self.node, base, snapshot))
+    }
+
+    /// Returns the last index that a follower has acknowledged, if it has denied entries up to that index since.
+    fn lost_by(&self, peer: NodeId) -> Option<LogIndex> {
+        let follower = self.node.followers().iter().find(|follower| follower.id() == peer)?;
+        follower.has_lost_data().then(|| follower.matched())
     }
 
     fn send_chunk(&mut self, now: f64, request: ChunkRequest) {

@@ -9,7 +9,7 @@ const answer = new Promise((resolve) => {
 });
 const lesson = new Promise((resolve) => document.querySelector("raft-cluster").addEventListener("ready", resolve));
 const storage = { load: async () => [], save: async () => {} };
-const node = RaftNode.start({ id: 1, voters: [1], storage, send() {}, apply() {}, snapshot() {}, restore() {} });
+const node = RaftNode.start({ id: 1, voters: [1], firstStart: true, storage, send() {}, apply() {}, snapshot: () => new Uint8Array(), restore() {} });
 
 Promise.all([countLeaders(), answer, lesson, node]).then(([page, worker]) => {
   document.querySelector("output").textContent = `page ${page}, worker ${worker}, lesson and node ready`;
