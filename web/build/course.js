@@ -3,25 +3,32 @@
 
 import { Bench } from "./bench.js";
 import { button, download, make, part, rich, tell } from "./dom.js";
-import { createEditor } from "./editor.js";
 import { toLink } from "./link.js";
 import { missingHandlers } from "./program.js";
 import { projectOf } from "./project.js";
 import { fetchText } from "./sandbox/sandbox.js";
-import { CODE, loadCode, loadProgress, PROGRESS, saveCode, saveProgress } from "./saved.js";
-import { solutionOf } from "./solutions.js";
+import { isStep, loadProgress, PROGRESS, saveProgress } from "./saved.js";
+import { solutionOf, stepOfSolution } from "./solutions.js";
 import { ALL, FINAL, STEPS } from "./steps.js";
+import { openVersions } from "./version_list.js";
+import { keepVersion, listVersions, VERSION } from "./versions.js";
+import { Work } from "./work.js";
+
+/** An earlier release has kept texts only in the progress. @param {import("./saved.js").Progress} progress */
+function keepTextsOf({ own, proven }) {
+  for (const [step, code] of Object.entries(own)) keepVersion({ code, at: 0, step: isStep(Number(step)) ? Number(step) : 1, passed: [] });
+  keepVersion({ code: proven, at: 0, step: ALL.length, passed: [ALL.length] });
+}
 
 export function startCourse() {
   let progress = loadProgress();
   let hints = 0;
-  const changed = () => editor.code !== loadCode() && saveCode(editor.code);
-  const editor = createEditor(part("editor"), { code: loadCode(), isReadOnly: false, changed, run, refused: tell });
+  const work = new Work({ run, step: () => progress.step, kept: drawVersions });
+  const { editor } = work;
   const bench = new Bench(editor);
   const current = () => ALL[progress.step - 1] ?? FINAL;
   /** The disk needs `persist` only from the last step on. */
   const disk = () => (progress.step < STEPS.length ? "everything" : "persisted");
-  const replace = (/** @type {string} */ insert) => editor.change({ from: 0, to: editor.code.length, insert });
 
   /** @param {Partial<import("./saved.js").Progress>} changes */
   function update(changes) {
@@ -38,6 +45,12 @@ export function startCourse() {
     }
     part("restore").hidden = progress.own[progress.step] === undefined;
     part("dare").hidden = progress.proven === "";
+  }
+
+  function drawVersions() {
+    const { length } = listVersions();
+    part("open-versions").hidden = length === 0;
+    part("open-versions").textContent = `Versions (${length})`;
   }
 
   /** @param {number} number */
@@ -74,6 +87,7 @@ export function startCourse() {
     tell("");
     const code = await bench.test(step.tests);
     if (code === undefined) return;
+    work.keep(code, [number]);
     update({ passed: [...new Set([...progress.passed, number])], ...(step === FINAL ? { proven: code } : {}) });
     const next = step === FINAL ? button("Copy the link “Break my Raft”", dare, "button primary") : button(`Next: ${ALL[number]?.name}`, () => go(number + 1), "button primary");
     await bench.celebrate(step.tests, step === FINAL ? "Your Raft has passed" : `Step ${number} passes`, [make("p", {}, step.passed), make("p", { class: "row" }, next)]);
@@ -103,18 +117,29 @@ export function startCourse() {
   function takeSolution() {
     const solution = solutionOf(Math.min(progress.step, STEPS.length));
     if (editor.code === solution) return tell("This is already our solution.");
-    // A second press must not replace people's own code by an edited solution.
-    update({ own: { [progress.step]: editor.code, ...progress.own } });
-    replace(solution);
-    tell("This is our solution. “Bring back my code” returns to yours.");
+    const { step } = progress;
+    work.replace(solution, (replaced) => {
+      // Our solution of another step is nobody's own code.
+      if (stepOfSolution(replaced)) return tell("This is our solution. The earlier texts are in “Versions”.");
+      update({ own: { ...progress.own, [step]: replaced } });
+      tell("This is our solution. “Bring back my code” returns to yours.");
+    });
   }
 
   function restore() {
-    const { [progress.step]: code = editor.code, ...own } = progress.own;
-    update({ own });
-    replace(code);
-    tell("This is your own code again. Undo in the editor takes this back.");
-    part("solution").focus();
+    const { step } = progress;
+    work.replace(progress.own[step] ?? editor.code, () => {
+      const { [step]: _, ...own } = progress.own;
+      update({ own });
+      tell("This is your code from before our solution. The text that it has replaced is in “Versions”.");
+      part("solution").focus();
+    });
+  }
+
+  /** @param {string} code */
+  function useVersion(code) {
+    if (code === editor.code) return tell("This version is already in the editor.");
+    work.replace(code, () => tell("This is the version that you chose. The text that it has replaced is in “Versions”."));
   }
 
   async function save() {
@@ -127,13 +152,19 @@ export function startCourse() {
 
   const steps = ALL.map((step, place) => Object.assign(button(step === FINAL ? "★" : `${place + 1}`, () => open(place + 1), ""), { title: step.name }));
   part("steps").replaceChildren(...steps);
-  const actions = { run, attack: () => bench.attack(disk()), hint, solution: takeSolution, restore, download: save, dare };
+  const versions = () => openVersions(editor.code, useVersion);
+  const actions = { run, attack: () => bench.attack(disk()), hint, solution: takeSolution, restore, "open-versions": versions, download: save, dare };
   for (const [id, act] of Object.entries(actions)) part(id).onclick = () => act();
   // Another tab has the same work.
-  addEventListener("storage", ({ key, newValue }) => {
-    if (key === CODE && newValue !== null && loadCode() !== editor.code) replace(loadCode());
-    if (key === PROGRESS) progress = { ...loadProgress(), step: progress.step };
-    drawProgress();
+  addEventListener("storage", ({ key }) => {
+    if (key === PROGRESS) {
+      progress = { ...loadProgress(), step: progress.step };
+      keepTextsOf(progress);
+      drawProgress();
+    }
+    if (key === PROGRESS || key?.startsWith(VERSION)) drawVersions();
   });
+  keepTextsOf(progress);
+  drawVersions();
   open(progress.step);
 }

@@ -15,7 +15,7 @@ export const [CODE, PROGRESS] = ["raftarium-build-code", "raftarium-build"];
  */
 
 /** @param {string} key */
-function read(key) {
+export function read(key) {
   try {
     return localStorage.getItem(key);
   } catch {
@@ -23,15 +23,32 @@ function read(key) {
   }
 }
 
-/** @param {string} key @param {string} value */
-function write(key, value) {
+export function keys() {
   try {
-    localStorage.setItem(key, value);
+    return Object.keys(localStorage);
   } catch {
-    tell("This browser can't save your work. Download it before you leave.");
+    return [];
   }
 }
 
+/** Returns whether the storage has taken the value. @param {string} key @param {string} value */
+export function tryWrite(key, value) {
+  try {
+    localStorage.setItem(key, value);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Like `tryWrite`, but also tells people of a failure. @param {string} key @param {string} value */
+function write(key, value) {
+  const isSaved = tryWrite(key, value);
+  if (!isSaved) tell("This browser can't save your work. Download it before you leave.");
+  return isSaved;
+}
+
+export const isStep = (/** @type {any} */ step) => Number.isInteger(step) && step >= 1 && step <= ALL.length;
 export const loadCode = () => read(CODE) ?? START;
 export const saveCode = (/** @type {string} */ code) => write(CODE, code);
 export const saveProgress = (/** @type {Progress} */ progress) => write(PROGRESS, JSON.stringify({ version: 1, ...progress }));
@@ -44,7 +61,6 @@ export function loadProgress() {
   } catch {
     // The code has its own key, so it survives.
   }
-  const isStep = (/** @type {any} */ step) => Number.isInteger(step) && step >= 1 && step <= ALL.length;
   return {
     step: isStep(saved?.step) ? saved.step : 1,
     passed: Array.isArray(saved?.passed) ? saved.passed.filter(isStep) : [],

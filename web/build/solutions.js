@@ -228,3 +228,6 @@ export function solutionOf(step) {
   const start = `class Raft extends Server {\n  ${methods.join("\n\n  ")}\n}\n`;
   return CHANGES.slice(0, Math.max(0, step - METHODS.length)).flat().reduce((code, [old, text]) => code.replace(old, text), start);
 }
+
+/** Returns the step whose unchanged solution is `code`, or 0. @param {string} code */
+export const stepOfSolution = (code) => [...METHODS, ...CHANGES].findIndex((_, place) => solutionOf(place + 1) === code) + 1;
