@@ -85,7 +85,7 @@ fn applied(mut state: State<Pairs>, entries: &[Entry], encoding: Encoding) -> Ve
 }
 
 fn snapshot(dice: &mut Random) -> Vec<u8> {
-    applied(State::default(), &entries(0), dice.choose(&[Encoding::Postcard, Encoding::Cbor]))
+    applied(State::default(), &entries(0), dice.choose(&[Encoding::Postcard, Encoding::Cbor, Encoding::Exact]))
 }
 
 /// Returns the content of a log after the entries of [`snapshot`].
@@ -242,6 +242,6 @@ fn receive(load: Load) {
             Parcel::Request(..) => {}
             Parcel::Reply(_, bytes) => drop(encoding::decode::<Reply<Option<String>>>(&bytes)),
         }),
-        Load::Sealed(_) | Load::Skips(_) | Load::Hashes(_) => {}
+        Load::Sealed(_) | Load::Skips(_) | Load::Hashes(_) | Load::Digests(_) => {}
     }
 }

@@ -51,7 +51,7 @@ With the folder of the server itself:
 
     PROGRAM metrics FOLDER                   print its metrics for Prometheus. `status --prometheus` prints the older ones
     PROGRAM snapshot FOLDER                  take a snapshot, and shorten the log
-    PROGRAM rebuild FOLDER                   replace its data by that of the leader
+    PROGRAM rebuild FOLDER                   replace its wrong data by that of a healthy leader
 
 Before `add` and `replace`, run the new server:
 
@@ -64,7 +64,7 @@ After a disaster:
 
     PROGRAM restore FOLDER SERVERS FILE      like `create`, with the data of a backup
     PROGRAM recover FOLDER                   go on with one server, if the majority is lost for good
-    PROGRAM skip FOLDER ENTRY                refuse an entry at which servers have panicked. Run it for each of them
+    PROGRAM skip FOLDER ENTRY                refuse a command at which all servers fail. Run it for each of them
 ";
 
 /// Runs the command that the arguments of this process name. For `serve`, it returns the running server, and the service can begin
@@ -250,7 +250,7 @@ fn serve<M: StateMachine>(options: Options<M>, folder: &Path) -> Result<Raft<M>>
     // A signal can arrive while the server starts.
     let stop = move || process::exit(stopping.get().map_or(0, |raft| i32::from(raft.stop().wait().is_err())));
     // An error means that the program handles its signals itself.
-    if ctrlc::set_handler(stop.clone()).is_ok() {
+    if ignores_interrupts() || ctrlc::set_handler(stop.clone()).is_ok() {
         on_sigterm(stop)?;
     }
     let raft = options.open(folder)?;
@@ -263,6 +263,14 @@ fn serve<M: StateMachine>(options: Options<M>, folder: &Path) -> Result<Raft<M>>
         }
     })?;
     Ok(raft)
+}
+
+/// Whether the process has inherited that it ignores SIGINT, as the background jobs of a script do. Only Linux tells.
+fn ignores_interrupts() -> bool {
+    const SIGINT_BIT: u64 = 1 << 1;
+    let status = sys::read_text(Path::new("/proc/self/status")).unwrap_or_default();
+    let ignored = status.lines().find_map(|line| u64::from_str_radix(line.strip_prefix("SigIgn:")?.trim(), 16).ok());
+    ignored.is_some_and(|signals| signals & SIGINT_BIT != 0)
 }
 
 #[cfg(unix)]

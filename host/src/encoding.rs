@@ -1,29 +1,66 @@
 //! Turns the values of a service into bytes, and back.
 //!
-//! The usual encoding is `postcard`, which is compact because it stores no names. So it can't read tagged enums, optional
-//! fields or `serde_json::Value`. Each value is read back, and gets CBOR if `postcard` can't carry it.
+//! There is one rule: a value gets the first [`Encoding`] from which it is read back [equal](digest). If there is none, it is
+//! refused.
+
+pub(crate) mod digest;
+mod exact;
+pub(crate) mod outline;
 
 use std::io::Write;
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-/// The start of a command or an answer in CBOR.
-const NAMED: &[u8; 8] = b"\xff\xff\xffCBOR\0";
+use self::digest::Digest;
+pub(crate) use self::exact::Readable;
+use self::outline::Outline;
 
+/// Snapshots store this type, so new variants come last.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, serde::Deserialize)]
 pub(crate) enum Encoding {
+    /// It is compact because it stores no names. So it can't read tagged enums, omitted fields or `serde_json::Value`.
     #[default]
     Postcard,
+    /// It comes before the last one, which the release 202da6da can't read.
     Cbor,
+    Exact,
 }
 
 impl Encoding {
+    /// Returns the encoding to try if this one has failed.
+    pub(crate) const fn next(self) -> Option<Self> {
+        match self {
+            Self::Postcard => Some(Self::Cbor),
+            Self::Cbor => Some(Self::Exact),
+            Self::Exact => None,
+        }
+    }
+
+    /// Returns the start of a command or an answer.
+    const fn prefix(self) -> &'static [u8] {
+        match self {
+            Self::Postcard => b"",
+            Self::Cbor => b"\xff\xff\xffCBOR\0",
+            // No CBOR begins with the last byte. So a release that doesn't know this encoding reads no wrong value.
+            Self::Exact => b"\xff\xff\xffCBOR\0\xff",
+        }
+    }
+
+    /// Returns the encoding of a command or an answer.
+    pub(crate) fn of(bytes: &[u8]) -> Self {
+        [Self::Exact, Self::Cbor].into_iter().find(|encoding| bytes.starts_with(encoding.prefix())).unwrap_or_default()
+    }
+
     /// Appends a value.
     pub(crate) fn put<W: Write>(self, value: &impl Serialize, mut bytes: W) -> Result<W, String> {
         match self {
             Self::Postcard => postcard::to_io(value, bytes).map_err(|error| error.to_string()),
             Self::Cbor => ciborium::into_writer(value, &mut bytes).map(|()| bytes).map_err(|error| error.to_string()),
+            Self::Exact => {
+                let mut writer = exact::Writer::new(bytes);
+                value.serialize(&mut writer).map(|()| writer.bytes).map_err(|error| error.to_string())
+            }
         }
     }
 
@@ -39,31 +76,38 @@ impl Encoding {
                 ciborium::de::Error::Semantic(_, why) => why,
                 other => other.to_string(),
             }),
+            Self::Exact => {
+                let mut reader = exact::Reader::new(bytes);
+                let value = T::deserialize(&mut reader).map_err(|error| error.to_string())?;
+                *bytes = reader.rest;
+                Ok(value)
+            }
         }
     }
 }
 
-/// Encodes a command or an answer, so that [`decode`] reads it.
+/// Encodes a command or an answer, so that [`decode`] returns an equal value.
 pub(crate) fn encode<T: Serialize + DeserializeOwned>(value: &T) -> Result<Vec<u8>, String> {
-    let checked = |encoding: Encoding, start: &[u8]| {
-        let bytes = encoding.put(value, start.to_vec())?;
-        let read = decode::<T>(&bytes)?;
-        // After a missing field, `postcard` can read the rest as other fields.
-        let has_length = || postcard::experimental::serialized_size(&read) == Ok(bytes.len());
-        if encoding == Encoding::Cbor || !bytes.starts_with(NAMED) && has_length() {
-            Ok(bytes)
-        } else {
-            Err("it is read as another value".to_owned())
+    let (digest, mut encoding) = (Digest::of(value)?, Encoding::default());
+    loop {
+        let bytes = encoding.put(&Readable(value), encoding.prefix().to_vec());
+        let read = bytes.as_deref().map_err(String::clone).and_then(decode::<T>);
+        if read.as_ref().is_ok_and(|read| Digest::of(read) == Ok(digest)) {
+            return bytes;
         }
-    };
-    checked(Encoding::Postcard, &[]).or_else(|_| checked(Encoding::Cbor, NAMED))
+
+        match encoding.next() {
+            Some(next) => encoding = next,
+            None => return Err(format!("afterwards, {}", Outline::of(&read?).instead_of(&Outline::of(value)))),
+        }
+    }
 }
 
 /// Decodes a command or an answer. Further bytes are an error, because they are a field that this program doesn't know.
 pub(crate) fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, String> {
-    let (encoding, mut rest) =
-        bytes.strip_prefix(NAMED).map_or((Encoding::Postcard, bytes), |rest| (Encoding::Cbor, rest));
-    let value = encoding.take(&mut rest)?;
+    let encoding = Encoding::of(bytes);
+    let mut rest = &bytes[encoding.prefix().len()..];
+    let Readable(value) = encoding.take(&mut rest)?;
     if rest.is_empty() { Ok(value) } else { Err(format!("{} bytes are left after it", rest.len())) }
 }
 
@@ -101,7 +145,15 @@ mod tests {
         assert!(!is_compact(Tagged::One { number: 1 }) && !is_compact(serde_json::json!({"a": [1, null]})));
         assert!(!is_compact(Optional { first: None, second: Some(0) }));
         assert!(!is_compact(Flat { inner: Optional { first: None, second: None } }));
-        assert!(!is_compact(*NAMED), "these bytes look like the start of CBOR");
+        assert!(!is_compact(*b"\xff\xff\xffCBOR\0"), "these bytes look like the start of CBOR");
+    }
+
+    #[test]
+    fn earlier_releases_read_no_value_from_the_exact_encoding() {
+        let bytes = encode(&Some(serde_json::Value::Null)).expect("it has an encoding");
+        assert_eq!(Encoding::of(&bytes), Encoding::Exact);
+        let mut rest = &bytes[Encoding::Cbor.prefix().len()..];
+        assert!(Encoding::Cbor.take::<ciborium::Value>(&mut rest).is_err());
     }
 
     #[test]
@@ -113,6 +165,13 @@ mod tests {
             needed: u8,
         }
         assert_eq!(encode(&OneWay { needed: 1 }), Err("missing field `needed`".into()));
+
+        #[derive(Serialize, Deserialize)]
+        struct Reset {
+            #[serde(skip_deserializing)]
+            count: u8,
+        }
+        assert_eq!(encode(&Reset { count: 1 }), Err("afterwards, `.count` is `0` instead of `1`".into()));
         assert_eq!(decode::<u8>(&[1, 2]), Err("1 bytes are left after it".into()));
     }
 }

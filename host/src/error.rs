@@ -1,5 +1,6 @@
 //! The reasons why a call has no answer.
 
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
 use raftarium_core::sessions::SessionError;
@@ -12,6 +13,11 @@ pub type Result<T, E = Box<dyn std::error::Error + Send + Sync>> = std::result::
 pub(crate) fn panic_text(panic: &(dyn std::any::Any + Send)) -> &str {
     let owned = || panic.downcast_ref::<String>().map(String::as_str);
     panic.downcast_ref::<&str>().copied().or_else(owned).unwrap_or("it has no message")
+}
+
+/// Runs code of the service. Returns the message of its panic as an error.
+pub(crate) fn catch_panic<T>(run: impl FnOnce() -> T) -> Result<T, String> {
+    catch_unwind(AssertUnwindSafe(run)).map_err(|panic| panic_text(&*panic).into())
 }
 
 /// Why a call has no answer.

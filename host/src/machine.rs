@@ -4,7 +4,7 @@ use raftarium_core::sessions::SessionLimits;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::encoding::Encoding;
+use crate::encoding::{Encoding, Readable};
 use crate::error::Result;
 
 /// The state that all servers share, and the commands that change it.
@@ -138,11 +138,13 @@ pub struct Migration<'a> {
     version: u32,
     encoding: Encoding,
     rest: &'a [u8],
+    /// The simulated world stores these numbers before the state machine, as a pair. `None` outside of it.
+    first: Option<[u64; 2]>,
 }
 
 impl<'a> Migration<'a> {
     pub(crate) const fn new(version: u32, encoding: Encoding, rest: &'a [u8]) -> Self {
-        Self { version, encoding, rest }
+        Self { version, encoding, rest, first: None }
     }
 
     /// Returns the [version](StateMachine::VERSION) of the program that has stored the state.
@@ -157,19 +159,24 @@ impl<'a> Migration<'a> {
     ///
     /// If the state has another type.
     pub fn read<T: DeserializeOwned>(&mut self) -> Result<T> {
-        Ok(self.take()?)
+        if self.first.is_none() {
+            return Ok(self.take::<Readable<T>>()?.0);
+        }
+        let Readable((first, second)) = self.take()?;
+        self.first = Some(first);
+        Ok(second)
     }
 
     pub(crate) fn take<T: DeserializeOwned>(&mut self) -> Result<T, String> {
         self.encoding.take(&mut self.rest)
     }
 
-    /// Takes the first value of a pair. The second one comes next.
+    /// Takes a pair, of which `migrate` sees only the second value.
     #[cfg(feature = "testing")]
-    pub(crate) fn take_first<T: DeserializeOwned>(&mut self) -> Result<T, String> {
-        // In CBOR, one byte begins the pair.
-        self.rest = self.rest.get(usize::from(self.encoding == Encoding::Cbor)..).unwrap_or_default();
-        self.take()
+    pub(crate) fn read_second<M>(&mut self, migrate: fn(&mut Migration<'_>) -> Result<M>) -> Result<([u64; 2], M)> {
+        self.first = Some([0; 2]);
+        let second = migrate(self)?;
+        Ok((self.first.take().unwrap_or_default(), second))
     }
 
     pub(crate) const fn rest(&self) -> &'a [u8] {

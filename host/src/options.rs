@@ -24,10 +24,11 @@ use crate::net::listener;
 use crate::peer::{Peer, Servers};
 use crate::raft::{About, End, Raft};
 use crate::serve::{Reception, Serve};
+use crate::server::audit::Audit;
 use crate::server::flight::Flight;
 use crate::server::roster::Roster;
 use crate::server::shared::Shared;
-use crate::server::{Parts, Server, audit};
+use crate::server::{Parts, Server};
 use crate::storage::background::Background;
 use crate::storage::{SERVERS, Storage};
 use crate::watch::Watchers;
@@ -127,8 +128,8 @@ impl<M: StateMachine> Options<M> {
     /// Compares the states of the servers after this time (20 s), or never. A server halts if a majority of the voters agrees on
     /// another state, until it is [rebuilt](Raft::rebuild). Choose the same time for all servers.
     ///
-    /// The time doubles for each doubling of the state beyond two million values. The comparison ignores the order within maps
-    /// and sequences, so it works with hash maps.
+    /// The time doubles for each doubling of the state beyond two million values. The order of elements counts in lists, but not
+    /// in maps and sets, so the comparison works with hash maps.
     pub fn compare_every(self, time: Option<Duration>) -> Self {
         Self { compare_every: time.map(|time| time.min(LONGEST)), ..self }
     }
@@ -252,7 +253,7 @@ impl<M: StateMachine> Options<M> {
         // Without its key, the server would start and reach nobody.
         identity.party().map_err(|error| format!("the keys of {id}: {error}"))?;
         let links = Arc::new(Links::new(identity.clone(), self.addresses.clone()));
-        let (roster, skipped) = (Roster::read(folder, &known)?, setup::skipped(folder)?);
+        let roster = Roster::read(folder, &known)?;
         let context = latest(&durable).context(id);
         let context = context.and_then(|context| std::str::from_utf8(context).ok()?.parse().ok());
         // The cluster learns the line of a server that has moved only after its start.
@@ -269,7 +270,7 @@ impl<M: StateMachine> Options<M> {
 
         let clock = Clock::start();
         let node = Node::start(id, config, durable, storage.boot(), clock.now())?;
-        let (call_timeout, shared) = (self.call_timeout, Arc::new(Shared::new(self.compare_every)));
+        let (call_timeout, shared) = (self.call_timeout, Arc::new(Shared::new(M::VERSION, self.compare_every)));
         let (limiter, flags, watchers) = (Limiter::new(self.waiting_max), self.own.given, Arc::new(Watchers::new()));
         let about = Arc::new(About {
             id,
@@ -284,10 +285,9 @@ impl<M: StateMachine> Options<M> {
         let (server, inputs, main) = Server::start(Parts {
             node,
             state,
-            differs: audit::earlier_difference(folder)?,
+            audit: Audit::read(folder)?,
             storage,
             roster,
-            skipped,
             background,
             links,
             clock,

@@ -22,6 +22,7 @@ use crate::net::connection::COMMAND_MAX;
 use crate::net::request::{Reply, Request};
 use crate::peer::Peer;
 use crate::server::calls::{Command, NewCall, Read, applied, propose};
+use crate::server::condition::{Condition, Halt};
 use crate::server::shared::Shared;
 use crate::server::{Input, Inputs};
 use crate::state::Applied;
@@ -37,6 +38,9 @@ use crate::watch::Watchers;
 const ENVELOPE: usize = 41;
 /// The time in which all servers must report the hash of their data.
 const COMPARE_MAX: Duration = Duration::from_secs(10);
+/// The time for which a backup waits for a switch of the version.
+const SWITCH_MAX: Duration = Duration::from_secs(3);
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// A running server of a cluster, with its copy of the state machine.
 ///
@@ -330,8 +334,8 @@ impl<M: StateMachine> Raft<M> {
         })
     }
 
-    /// Compares the data of all voters after the same command, while clients write. Equal data must be encoded equally: use no
-    /// hash maps in the state.
+    /// Compares the data of all voters after the same command, while clients write. The order of elements counts in
+    /// lists, but not in maps and sets.
     pub fn compare(&self) -> Call<Changed> {
         self.change(None, None)
     }
@@ -354,7 +358,7 @@ impl<M: StateMachine> Raft<M> {
             let until = self.server.clock.now() + longest / 2;
             let ask = |&server| {
                 let hash = self.ask(Request::Hash, Some(server), until, |reply| match reply {
-                    Reply::Hash(hash) => Ok(hash),
+                    Reply::Digest(index, hash) => Ok(Some((index, hash))),
                     _ => Ok(None),
                 });
                 (server, hash)
@@ -369,12 +373,13 @@ impl<M: StateMachine> Raft<M> {
             if !matches!(agreement, Agreement::CannotTell(_)) || clock.elapsed() > longest {
                 return Ok(agreement);
             }
-            system().sleep(Duration::from_millis(50));
+            system().sleep(POLL_INTERVAL);
         }
     }
 
     /// Returns a backup of the state, including all commands that were answered before this call. [`restore`](crate::restore)
-    /// creates a new cluster from it. The call succeeds only after the backup was read back.
+    /// creates a new cluster from it. The call succeeds only after the backup was read back. During an upgrade, a
+    /// server with the new program refuses it, because the earlier program must be able to restore each backup.
     pub fn backup(&self) -> Call<Vec<u8>> {
         self.backup_to(vec![])
     }
@@ -394,14 +399,33 @@ impl<M: StateMachine> Raft<M> {
         self.in_background(|raft| {
             // The read makes sure that this server is up to date.
             raft.read(|_, _| ()).wait()?;
-            let save = |encoding| {
-                let (answer, call) = Call::new();
-                raft.send(Input::Save(encoding, Box::new(|saved| _ = answer.send(Ok(saved)))));
-                call.wait()
-            };
-            let saved = save(Encoding::Postcard)?.map_or_else(|_| save(Encoding::Cbor), |saved| Ok(Ok(saved)))?;
-            saved.map_err(|why| Error::Refused(format!("the state can't be read back: {why}").into()))
+            raft.await_switch()?;
+
+            let mut encoding = Encoding::default();
+            loop {
+                let saved =
+                    raft.call(|answer| Input::Save(encoding, Box::new(|saved| _ = answer.send(Ok(saved))))).wait()?;
+                match (saved, encoding.next()) {
+                    (Ok(saved), _) => return Ok(saved),
+                    (Err(_), Some(next)) => encoding = next,
+                    (Err(why), None) => {
+                        return Err(Error::Refused(format!("the state can't be read back: {why}").into()));
+                    }
+                }
+            }
         })
+    }
+
+    /// Fails unless the version of this program is in force. In a new or restored cluster, that takes a moment.
+    fn await_switch(&self) -> Result<(), Error> {
+        let since = Clock::start();
+        while self.server.shared.condition() == Condition::Upgrading {
+            if since.elapsed() > SWITCH_MAX {
+                return Err(Error::Refused(Condition::Upgrading.to_string().into()));
+            }
+            system().sleep(POLL_INTERVAL);
+        }
+        Ok(())
     }
 
     /// Changes the priority of this server in elections. A server with a higher priority wins against others that have the same
@@ -432,6 +456,10 @@ impl<M: StateMachine> Raft<M> {
     /// Returns the current step of a change of the members, or why it has to wait.
     pub(crate) fn step(&self) -> String {
         self.server.shared.step.locked().clone()
+    }
+
+    pub(crate) fn awaits_skip(&self) -> bool {
+        matches!(self.server.shared.condition().halt(), Some(Halt::AwaitsSkip(_)))
     }
 
     /// Runs several steps on a thread.

@@ -16,7 +16,6 @@ use crate::net::request::{Parcel, Reply};
 use crate::raft::Raft;
 use crate::server::shared::Shared;
 use crate::server::{Input, Inputs};
-use crate::sys::Locked;
 
 /// Serves the connection of a client until it ends.
 pub type Serve<M> = Arc<dyn Fn(&Raft<M>, &Client<'_>) + Send + Sync>;
@@ -40,9 +39,10 @@ impl<M: StateMachine> Receiver for Reception<M> {
             Load::Sealed(memberships) => {
                 pass(Input::Sealed(memberships, from.0 != 0 && !self.identity.is_removed(from)))
             }
-            Load::Parcels(_) | Load::Skips(_) | Load::Hashes(_) if self.identity.is_removed(from) => Ok(()),
-            Load::Skips(fates) => pass(Input::Skips(from, fates)),
-            Load::Hashes(hashes) => pass(Input::Hashes(from, hashes)),
+            Load::Parcels(_) | Load::Skips(_) | Load::Digests(_) if self.identity.is_removed(from) => Ok(()),
+            Load::Skips(fates) => pass(Input::Skips(fates)),
+            Load::Hashes(_) => Ok(()),
+            Load::Digests(digests) => pass(Input::Digests(from, digests)),
             Load::Parcels(parcels) => {
                 let unreadable = |why| Reply::Again(format!("this program can't read the answer of {from}: {why}"));
                 let (mut requests, mut replies) = (vec![], vec![]);
@@ -61,12 +61,7 @@ impl<M: StateMachine> Receiver for Reception<M> {
     }
 
     fn about(&self) -> About {
-        About {
-            version: M::VERSION,
-            is_halted: self.shared.halted.locked().is_some(),
-            wall: self.shared.wall.locked().now(),
-            is_spare: self.is_spare,
-        }
+        self.shared.about(self.is_spare)
     }
 
     fn obey(&self, operator: &Connection) -> io::Result<()> {

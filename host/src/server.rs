@@ -6,12 +6,15 @@ mod autopilot;
 mod awaiting_apply;
 mod batcher;
 pub(crate) mod calls;
+pub(crate) mod condition;
 mod events;
+mod fitness;
 pub(crate) mod flight;
 mod held;
 mod members;
 pub(crate) mod notices;
 mod proposals;
+pub(crate) mod rebuild;
 mod replies;
 mod report;
 pub(crate) mod roster;
@@ -24,27 +27,32 @@ mod upkeep;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use raftarium_core::sessions::SessionId;
 use raftarium_core::{
-    Entry, Instant, LogIndex, Message, Node, NodeId, Outcome, Output, PersistId, Resolution, Settings, Term,
+    Body, Entry, Instant, LogIndex, Message, Node, NodeId, Outcome, Output, PersistId, Resolution, Settings, Term,
 };
 use raftarium_ops::Autopilot;
 
-use self::applier::{Applier, Job, Saver, Waiter};
-use self::audit::{Audit, Hashed, Hashes};
+use self::applier::{Applier, Batch, Job, Saver, Waiter};
+use self::audit::{Audit, Hashed};
 use self::awaiting_apply::{AwaitingApply, Waiting};
 use self::batcher::Batcher;
 use self::calls::{NewCall, PendingCalls, Read};
+use self::condition::{Condition, Halt};
+use self::fitness::Stall;
 use self::flight::{Flight, RecordedNode};
 use self::held::Held;
 use self::members::Joins;
 use self::notices::{Notice, Notices};
+use self::proposals::Switch;
+use self::rebuild::{RebuildCall, Rebuilds};
 use self::replies::{Asker, Replies};
 use self::roster::Roster;
 use self::shared::Shared;
-use self::skips::{Compared, Skips};
+use self::skips::Skips;
 use self::snapshots::Snapshots;
 use self::stop::Stop;
 use self::turns::{Main, Worker};
@@ -55,17 +63,19 @@ use crate::encoding::Encoding;
 use crate::error::{Error, Result};
 use crate::machine::StateMachine;
 use crate::metrics::Timings;
-use crate::net::link::Fate;
+use crate::net::link::{Digests, Fate};
 use crate::net::links::Links;
 use crate::net::request::{Reply, Request};
 use crate::net::sealed::SealedMembership;
 use crate::state::spool::Spool;
-use crate::state::{Applied, Skip, State};
+use crate::state::{Applied, Skip, State, control};
 use crate::status::Status;
 use crate::storage::background::Background;
 use crate::storage::disk::{self, Report, Task};
 use crate::storage::log_file::Corrupt;
-use crate::storage::{FAILED, Storage, Update};
+use crate::storage::progress::Progress;
+use crate::storage::skips::{entry_in, line, skipped};
+use crate::storage::{FAILED, SKIP_REQUEST, Storage, Update};
 use crate::sys::channel::{self, Sender};
 use crate::sys::{self, Locked, Thread};
 use crate::watch::{Feed, Watchers};
@@ -79,11 +89,8 @@ pub(crate) enum Input<M: StateMachine> {
     /// Sealed memberships, and whether a member has brought them.
     Sealed(Vec<SealedMembership>, bool),
     /// The fates of the skipped entries on another server.
-    Skips(NodeId, Vec<(LogIndex, Fate)>),
-    /// The state machine has compared them with its own.
-    Compared(Compared),
-    /// The latest hashes of another server's state.
-    Hashes(NodeId, Hashes),
+    Skips(Vec<(LogIndex, Fate)>),
+    Digests(NodeId, Digests),
     Hashed(Hashed),
     /// The state machine has taken the leader's snapshot, or can't read it.
     Replaced(Result<(), Error>),
@@ -100,8 +107,8 @@ pub(crate) enum Input<M: StateMachine> {
     Saved(Result<(LogIndex, Spool), String>),
     /// A call of this program, and the version that it needs.
     NewCall(NewCall<M>, u32),
-    /// A command that was not applied, because this session has expired.
-    Repeat(SessionId, calls::Command<M>),
+    /// A command that was not applied, with its session if that has expired.
+    Repeat(Option<SessionId>, calls::Command<M>),
     /// The session of this program is open, or could not be opened.
     Session(Option<Applied<M::Answer>>),
     /// An entry has brought a new time.
@@ -115,8 +122,7 @@ pub(crate) enum Input<M: StateMachine> {
     Metrics(Answer<String>),
     /// Take a snapshot, until this time.
     Snapshot(Answer<u64>, Instant),
-    /// Get a snapshot of the leader, until this time.
-    Rebuild(Answer<()>, Instant),
+    Rebuild(RebuildCall),
     Save(Encoding, Saver),
     Status(Answer<Status>),
     /// List the members with their keys.
@@ -134,6 +140,9 @@ enum Origin {
 
 /// The time between two checks of versions, the clock and snapshots.
 const MAINTENANCE_INTERVAL: Duration = Duration::from_millis(250);
+
+/// The longest time for which a power cut can hide a success from the file `applied`.
+const PROGRESS_SYNC_INTERVAL: Duration = Duration::from_secs(1);
 
 pub(crate) struct Server<M: StateMachine> {
     node: RecordedNode,
@@ -162,12 +171,13 @@ pub(crate) struct Server<M: StateMachine> {
     audit: Audit,
     autopilot: Option<Autopilot>,
     timings: Timings,
-    /// The skips that the links carry. They can be ahead of those of the state machine.
     skips: Skips,
-    /// The servers whose data differs from this one's, each with an entry that only one side has skipped.
-    dissenters: BTreeMap<NodeId, LogIndex>,
-    /// The last entry of this leader that switches to a new version.
-    switch: LogIndex,
+    progress: Arc<Progress>,
+    /// The time of the next sync of the progress.
+    progress_at: Instant,
+    rebuilds: Rebuilds,
+    stall: Option<Stall>,
+    switch: Switch,
     /// Whether this leader has proposed nothing so far.
     may_be_new: bool,
     maintenance_at: Instant,
@@ -183,12 +193,9 @@ pub(crate) struct Server<M: StateMachine> {
 pub(crate) struct Parts<M: StateMachine> {
     pub(crate) node: Node,
     pub(crate) state: Result<State<M>, Corrupt>,
-    /// The reason to halt, if the state differs from that of the majority.
-    pub(crate) differs: Option<String>,
+    pub(crate) audit: Audit,
     pub(crate) storage: Storage,
     pub(crate) roster: Roster,
-    /// The entries that an operator has skipped.
-    pub(crate) skipped: BTreeMap<LogIndex, Skip>,
     pub(crate) background: Background,
     pub(crate) links: Arc<Links>,
     pub(crate) clock: Clock,
@@ -203,7 +210,7 @@ pub(crate) struct Parts<M: StateMachine> {
 impl<M: StateMachine> Server<M> {
     /// Starts the threads of a server. Returns the server, and both sides of its inputs.
     pub(crate) fn start(parts: Parts<M>) -> Result<(Self, Inputs<M>, Main<Self>)> {
-        let Parts { mut node, storage, roster, skipped, background, links, clock, shared, watchers, .. } = parts;
+        let Parts { mut node, storage, roster, audit, background, links, clock, shared, watchers, .. } = parts;
         let damage = parts.state.as_ref().err().map(|damage| format!("{}: {}", damage.file.display(), damage.found));
         if let Some(damage) = &damage {
             let alone = |_| {
@@ -215,12 +222,15 @@ impl<M: StateMachine> Server<M> {
         let ((sender, main), (applier, jobs)) = (turns::new(), channel::unbounded());
         let (awaiting_apply, replies) = (Arc::new(AwaitingApply::new()), Arc::new(Replies::new(Arc::clone(&links))));
         shared.note(&state, node.applied_index());
-        let skips = Skips::new(&skipped);
-        links.carry_skips(&skips.list());
+        let (folder, progress) = (storage.folder(), storage.progress());
+        let skips = Skips::new(skipped(folder)?, entry_in(&folder.join(SKIP_REQUEST))?, progress.succeeded());
+        shared.succeeded.store(progress.succeeded().0, Ordering::SeqCst);
+
         let mut machine = Applier {
             state,
             last: node.applied_index(),
-            skips: skips.clone(),
+            last_at_start: node.log().last().index,
+            progress: Arc::clone(&progress),
             halted: None,
             replaced: 0,
             watchers: Arc::clone(&watchers),
@@ -231,13 +241,11 @@ impl<M: StateMachine> Server<M> {
             background: background.clone(),
             folder: storage.folder().into(),
         };
-        let mut audit = Audit::default();
-        audit.is_noted = parts.differs.is_some();
-        if let Some(why) =
-            damage.map(|damage| format!("it waits for a snapshot of the leader. {damage}")).or(parts.differs)
-        {
-            machine.halt(why);
+        let damaged = damage.map(|damage| Halt::Unreadable(format!("it waits for a snapshot of the leader. {damage}")));
+        if let Some(halt) = audit.noted.clone().map(Halt::Differs).or(damaged) {
+            machine.halt(halt);
         }
+
         let states = sys::spawn("raft-state", move || machine.run(&jobs))?;
         let held = Arc::new(Held::new(Arc::clone(&links)));
         // A flight recording must have the end of a write before the replies that follow from it.
@@ -276,8 +284,11 @@ impl<M: StateMachine> Server<M> {
             autopilot: parts.autopilot,
             timings: Timings::default(),
             skips,
-            dissenters: BTreeMap::new(),
-            switch: LogIndex::ZERO,
+            progress,
+            progress_at: Instant::ZERO,
+            rebuilds: Rebuilds::default(),
+            stall: None,
+            switch: Switch::default(),
             may_be_new: true,
             maintenance_at: Instant::ZERO,
             call_timeout: parts.call_timeout,
@@ -286,6 +297,7 @@ impl<M: StateMachine> Server<M> {
             has_lost_applier: false,
             stop: None,
         };
+        server.publish_skips();
         server.meet_members();
         Ok((server, sender, main))
     }
@@ -315,16 +327,27 @@ impl<M: StateMachine> Server<M> {
         // The clock must see whether a jump lasts.
         self.shared.wall.locked().now();
         if !self.node.is_leader() {
-            (self.switch, self.may_be_new) = (LogIndex::ZERO, true);
-        } else if self.shared.halted().is_some() {
-            self.hand_over(now, true);
+            (self.switch, self.may_be_new) = (Switch::default(), true);
         }
+        if now >= self.progress_at {
+            self.progress_at = now + PROGRESS_SYNC_INTERVAL;
+            let progress = Arc::clone(&self.progress);
+            self.background.run(move || progress.sync());
+        }
+
+        self.review_condition();
+        self.review_fitness(now);
         self.raise_version();
         self.advance_upkeep();
+        self.advance_rebuild(now);
         self.replace_damaged_snapshot();
         self.hash_while_idle(now);
         self.steer(now);
+
         self.watchers.drop_unwanted();
+        if self.is_removed {
+            self.watchers.end_all(&Error::Stopped("the cluster has removed it".into()));
+        }
         Ok(())
     }
 
@@ -350,6 +373,7 @@ impl<M: StateMachine> Server<M> {
                         }
                         Some(snapshot) => {
                             let (last, membership) = (snapshot.last, snapshot.membership.clone());
+                            self.expect_copy();
                             Task::Install(id, self.log_after(last, membership))
                         }
                     };
@@ -358,14 +382,19 @@ impl<M: StateMachine> Server<M> {
                 }
                 Output::Apply { entries, .. } => {
                     let entries = entries.to_vec();
-                    self.apply_entries(entries);
+                    self.commit_entries(entries);
                 }
                 Output::TakeSnapshot(_) => {
                     self.snapshots.is_wanted = true;
                     self.offer_snapshot();
                 }
+                // The follower gets its snapshot from the next leader.
+                Output::ReadSnapshot(_) if self.audit.noted.is_some() => {}
                 Output::ReadSnapshot(request) => self.send_to_disk(Task::Read(request)),
-                Output::KeepChunk(chunk) => self.send_to_disk(Task::Keep(chunk)),
+                Output::KeepChunk(chunk) => {
+                    self.rebuilds.is_receiving = true;
+                    self.send_to_disk(Task::Keep(chunk));
+                }
                 Output::Read { id, result } => {
                     let is_confirmed = result.is_ok();
                     self.may_read(id, is_confirmed);
@@ -389,7 +418,7 @@ impl<M: StateMachine> Server<M> {
         }
     }
 
-    fn apply_entries(&mut self, entries: Vec<Entry>) {
+    fn apply_entries(&mut self, entries: Vec<Entry>, skips: Vec<(LogIndex, Skip)>) {
         let mut waiter = |entry: &Entry| match self.proposed.remove(&(entry.id.index, entry.id.term))? {
             Origin::Here(id) => {
                 self.calls.take(id).map(|call| Waiter::Here(self.awaiting_apply.put(Waiting::Call(call))))
@@ -397,7 +426,9 @@ impl<M: StateMachine> Server<M> {
             Origin::There(asker) => Some(Waiter::There(asker)),
         };
         let waiters = entries.iter().filter_map(|entry| Some((entry.id.index, waiter(entry)?))).collect();
-        self.apply(Job::Apply(entries, waiters));
+        let newest =
+            self.node.log().entries().iter().rev().find_map(control::envelope).map_or(Instant::ZERO, |last| last.at);
+        self.apply(Job::Apply(Batch { entries, waiters, skips, newest }));
     }
 
     fn send_to_disk(&self, task: Task) {
@@ -418,7 +449,8 @@ impl<M: StateMachine> Server<M> {
             }
             Report::Installed(id, state) => {
                 self.snapshots.written();
-                self.forget_hashes();
+                self.installed_copy();
+                self.forget_backlog(self.node.log().snapshot().index);
                 self.apply(Job::Replace(self.node.log().snapshot().index, state));
                 self.written(now, id)?;
                 // The entries that the snapshot covers will not be applied here. Their sessions know the answers.
@@ -436,6 +468,7 @@ impl<M: StateMachine> Server<M> {
                 self.timings.snapshots.add(now.since(self.snapshots.began));
                 self.advance_upkeep();
             }
+            Report::Skipped(skipped) => self.skips_written(skipped),
             Report::Chunk(request, data, total) => {
                 // The node refuses the chunk if the follower no longer needs it.
                 let _ = self.node.snapshot_chunk(now, request, data.into(), total);
@@ -479,7 +512,9 @@ impl<M: StateMachine> Server<M> {
             Request::ChangeMembers { old, new } => Some(self.change_members(now, old, new, Joins::Voter)),
             Request::AddLearner(id, peer) => Some(self.change_members(now, None, Some((id, peer)), Joins::Learner)),
             Request::HandOver { from, to } => Some(self.hand_over_on_demand(now, from, to)),
-            Request::Hash => Some(Reply::Hash(*self.shared.marked.locked())),
+            Request::Hash => {
+                Some(self.shared.marked.locked().map_or(Reply::Hash(None), |(index, hash)| Reply::Digest(index, hash)))
+            }
         }
     }
 
@@ -511,6 +546,9 @@ impl<M: StateMachine> Worker for Server<M> {
     fn take(&mut self, input: Input<M>) -> Result<()> {
         let now = self.clock.now();
         match input {
+            // The follower repeats its request, also to the next leader.
+            Input::Peer(Message { body: Body::SnapshotRequest { .. }, .. })
+                if !matches!(self.shared.condition(), Condition::Serving | Condition::Upgrading) => {}
             Input::Peer(message) => {
                 if let Err(rejection) = self.node.receive(now, message) {
                     tracing::warn!("{}: a message was rejected: {rejection}", self.node.id());
@@ -523,22 +561,23 @@ impl<M: StateMachine> Worker for Server<M> {
                     self.store_sealed(memberships);
                 }
             }
-            Input::Skips(other, fates) => self.hear_skips(other, fates),
-            Input::Compared(compared) => self.compared_skips(compared),
-            Input::Hashes(other, hashes) => self.hear_hashes(other, hashes),
+            Input::Skips(fates) => self.hear_skips(fates),
+            Input::Digests(other, digests) => self.hear_digests(other, digests),
             Input::Hashed(hashed) => self.hashed(hashed),
-            Input::Replaced(result) => self.rebuilt(&result),
+            Input::Replaced(result) => {
+                self.took_copy();
+                self.rebuilt(&result);
+            }
             Input::Parcels(other, requests, replies) => {
                 requests.into_iter().for_each(|(id, request)| self.requested(now, (other, id), request));
                 replies.into_iter().for_each(|(id, reply)| self.replied(id, reply));
             }
             Input::Disk(report) => self.took_disk(now, report)?,
             Input::Applied(index) => self.node.applied(now, index)?,
-            Input::Unreadable(index) => self.send_to_disk(Task::File(FAILED, Skip::Unreadable.line(index).into())),
+            Input::Unreadable(index) => self.send_to_disk(Task::File(FAILED, line(index, Skip::Unreadable).into())),
             Input::Panicked(index, why) => {
-                self.send_to_disk(Task::File(FAILED, Skip::Panicked.line(index).into()));
-                let remedy = format!("Either correct the program, or run `skip FOLDER {index}` for each failed server");
-                return Err(format!("the state machine has panicked at entry {index}: {why}. {remedy}").into());
+                self.send_to_disk(Task::File(FAILED, line(index, Skip::Panicked).into()));
+                return Err(why.into());
             }
             Input::Saved(saved) => self.compact(saved),
             Input::NewCall(call, needs) => self.begin_call(call, needs),
@@ -551,7 +590,7 @@ impl<M: StateMachine> Worker for Server<M> {
             Input::Notices(feed) => self.notices.add(feed),
             Input::Metrics(answer) => _ = answer.send(Ok(self.timings.text(&self.status()))),
             Input::Snapshot(answer, until) => self.want_snapshot(answer, until),
-            Input::Rebuild(answer, until) => self.want_rebuild(answer, until),
+            Input::Rebuild(call) => self.want_rebuild(call),
             Input::Save(encoding, save) => self.apply(Job::Save(encoding, save)),
             Input::Status(answer) => _ = answer.send(Ok(self.status())),
             Input::Servers(answer) => _ = answer.send(Ok(self.servers().to_string())),
@@ -570,7 +609,6 @@ impl<M: StateMachine> Worker for Server<M> {
         self.propose_batch();
         self.maintain()?;
         self.notice_removal();
-        self.check_skips();
         self.retry_calls();
         self.announce_commit();
         self.carry_out();

@@ -1,17 +1,17 @@
 //! The replicated state: the state machine of the service, the sessions of its clients, and the time of the cluster.
 
 pub(crate) mod control;
-pub(crate) mod digest;
 mod skim;
 pub(crate) mod spool;
 pub(crate) mod stored;
 
-use raftarium_core::sessions::{Envelope, Request, SessionId, SessionLimits, Sessions, Verdict};
+use bytes::Bytes;
+use raftarium_core::sessions::{Envelope, Request, Sequence, SessionId, SessionLimits, Sessions, Verdict};
 use raftarium_core::{Entry, Instant, LogIndex, Payload};
 use serde::{Deserialize, Serialize};
 
 use self::control::Control;
-use crate::encoding;
+use crate::encoding::{self, Readable};
 use crate::error::Error;
 use crate::machine::{At, StateMachine};
 
@@ -20,7 +20,7 @@ const GAP: u64 = 1 << 32;
 
 /// All that a snapshot contains.
 pub(crate) struct State<M: StateMachine> {
-    sessions: Sessions<M::Answer>,
+    sessions: Sessions<Readable<M::Answer>>,
     machine: M,
     time: Instant,
     era: Era,
@@ -64,34 +64,15 @@ impl<M: StateMachine> Default for State<M> {
     }
 }
 
-/// The reason for a skip. It travels with the skip, because another program can find another fault in the same command.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+/// The way in which an entry is skipped. Links and files store it, so new variants come last.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Skip {
-    /// This ends the session. Otherwise, a later copy of the command would panic again.
+    /// The release 202da6da has skipped a panic, and has ended the session.
     Panicked,
-    /// The session goes on, as it does on servers of an earlier release, which ignore such a command.
+    /// That release has skipped an unreadable command, and the session has continued.
     Unreadable,
-}
-
-impl Skip {
-    /// Returns the line for the files `failed` and `skipped`.
-    pub(crate) fn line(self, index: LogIndex) -> String {
-        match self {
-            Self::Panicked => index.to_string(),
-            Self::Unreadable => format!("{index} unreadable"),
-        }
-    }
-
-    pub(crate) fn parse(line: &str) -> Option<(LogIndex, Self)> {
-        let (index, skip) =
-            line.strip_suffix(" unreadable").map_or((line, Self::Panicked), |index| (index, Self::Unreadable));
-        Some((LogIndex(index.parse().ok()?), skip))
-    }
-}
-
-/// Returns the content of the file with these skipped entries.
-pub(crate) fn skipped_file(entries: impl Iterator<Item = (LogIndex, Skip)>) -> String {
-    entries.map(|(index, skip)| skip.line(index) + "\n").collect()
+    /// All members have agreed. The session continues, and refuses further copies of this command.
+    Agreed,
 }
 
 impl<M: StateMachine> State<M> {
@@ -145,11 +126,11 @@ impl<M: StateMachine> State<M> {
             Ok(Verdict::Fresh(unanswered)) => match encoding::decode(unanswered.command()) {
                 Ok(command) => {
                     M::limit_sessions(&command, &mut limits);
-                    Applied::Answered(unanswered.answer(self.machine.apply(command, at)).clone())
+                    Applied::Answered(unanswered.answer(Readable(self.machine.apply(command, at))).0.clone())
                 }
                 Err(why) => return Step::Unreadable(why),
             },
-            Ok(Verdict::Duplicate(answer)) => Applied::Answered(answer.clone()),
+            Ok(Verdict::Duplicate(answer)) => Applied::Answered(answer.0.clone()),
             Ok(Verdict::Opened(session)) => Applied::Opened(session),
             Ok(Verdict::Forgotten { .. } | Verdict::KeptAlive | Verdict::Closed) => Applied::Done,
             Err(error) => {
@@ -169,15 +150,24 @@ impl<M: StateMachine> State<M> {
             Ok(Control::Version(version)) if version > M::VERSION => return Step::TooNew(version),
             Ok(Control::Version(version)) => self.era.version = self.era.version.max(version),
             Ok(Control::NewHistory) => self.era.is_over = true,
-            Ok(Control::Nothing) => {}
+            Ok(Control::Nothing | Control::Skip(_)) => {}
             Err(why) => return Step::Unreadable(why),
         }
         Step::Applied(Ok(Applied::Done))
     }
 
     fn skip(&mut self, skip: Skip, mut envelope: Envelope, index: LogIndex) {
-        if let (Skip::Panicked, Request::Command { session, .. }) = (skip, &envelope.request) {
-            envelope.request = Request::Close { session: *session };
+        if let Request::Command { session, sequence, .. } = envelope.request {
+            // A session forgets all numbers below the first unanswered one. The next number stays free, because it gets no answer.
+            let next = Sequence(sequence.0.saturating_add(1));
+            match skip {
+                Skip::Panicked => envelope.request = Request::Close { session },
+                Skip::Unreadable => {}
+                Skip::Agreed => {
+                    envelope.request =
+                        Request::Command { session, sequence: next, answered_below: next, command: Bytes::new() };
+                }
+            }
         }
         let _ = self.sessions.apply(index, &envelope);
     }
@@ -185,7 +175,6 @@ impl<M: StateMachine> State<M> {
 
 #[cfg(test)]
 mod tests {
-    use raftarium_core::sessions::{Sequence, SessionId};
     use raftarium_core::{EntryId, Term};
 
     use super::*;
@@ -195,8 +184,7 @@ mod tests {
     #[test]
     fn a_skip_has_the_same_effect_whether_the_program_can_read_the_command_or_not() {
         let readable = encoding::encode(&("x".to_owned(), "1".to_owned())).expect("a command");
-        for (skip, goes_on) in [(Skip::Panicked, false), (Skip::Unreadable, true)] {
-            assert_eq!(Skip::parse(&skip.line(LogIndex(2))), Some((LogIndex(2), skip)));
+        for (skip, goes_on) in [(Skip::Panicked, false), (Skip::Unreadable, true), (Skip::Agreed, true)] {
             for command in [readable.clone(), vec![9]] {
                 let (mut state, session) = (State::<Pairs>::default(), SessionId(LogIndex(1)));
                 let mut apply = |index, request, skip| {
@@ -210,5 +198,21 @@ mod tests {
                 assert_eq!(apply(3, Request::KeepAlive { session }, None), goes_on, "{skip:?}");
             }
         }
+    }
+
+    #[test]
+    fn an_agreed_skip_concerns_one_command_and_its_copies() {
+        let (mut state, session) = (State::<Pairs>::default(), SessionId(LogIndex(1)));
+        let command = |number: u64| {
+            let command = encoding::encode(&(number.to_string(), String::new())).expect("two texts").into();
+            Request::Command { session, sequence: Sequence(number), answered_below: Sequence(1), command }
+        };
+
+        for (index, request) in (1..).zip([Request::Open, command(1), command(2), command(3), command(2)]) {
+            let payload = Payload::Command(Envelope::from(request).encode().into());
+            let entry = Entry { id: EntryId::new(LogIndex(index), Term(1)), payload };
+            state.apply(&entry, (index == 3).then_some(Skip::Agreed));
+        }
+        assert_eq!(Vec::from_iter(state.machine().0.keys()), ["1", "3"]);
     }
 }

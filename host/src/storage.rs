@@ -20,6 +20,7 @@
 
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use raftarium_core::{Boot, DurableState, Entry, EntryId, HardState, NodeId, Persist, ReceivedChunk};
 use serde::{Deserialize, Serialize};
@@ -29,6 +30,7 @@ use crate::machine::StateMachine;
 use crate::state::{State, spool};
 use crate::storage::background::Background;
 use crate::storage::log_file::{Corrupt, Found, LogFile};
+use crate::storage::progress::Progress;
 use crate::storage::snapshot_file::Snapshot;
 use crate::sys::{self, File, files, system};
 
@@ -38,6 +40,8 @@ pub(crate) mod disk;
 pub(crate) mod log_file;
 #[cfg(test)]
 mod power_cuts;
+pub(crate) mod progress;
+pub(crate) mod skips;
 pub(crate) mod snapshot_file;
 #[cfg(test)]
 mod tests;
@@ -48,7 +52,13 @@ pub(crate) const SERVERS: &str = "servers";
 pub(crate) const LETTERS: &str = "letters";
 /// The name of the file with the entry that the state machine could not apply.
 pub(crate) const FAILED: &str = "failed";
-/// The name of the file with the entries that an operator has skipped.
+/// The name of the file with the entry that an operator wants to skip.
+pub(crate) const SKIP_REQUEST: &str = "skip-request";
+/// The name of the file with the last entry that the state machine has applied with success.
+const PROGRESS: &str = "applied";
+/// The name of the file that isn't empty while the state is an unconfirmed copy of a leader's.
+pub(crate) const COPIED: &str = "copied";
+/// The name of the file with the entries that the cluster has skipped.
 pub(crate) const SKIPPED: &str = "skipped";
 /// The name of the file with the entry after which the state differs from that of the majority. It is empty after a repair.
 pub(crate) const DIFFERS: &str = "differs";
@@ -70,6 +80,7 @@ pub(crate) struct Storage {
     id: NodeId,
     boot: Boot,
     log: LogFile,
+    progress: Arc<Progress>,
     /// The last entry before the log.
     base: EntryId,
     /// The newest complete snapshot, and the last entry that it covers.
@@ -139,19 +150,27 @@ impl Storage {
             sys::spawn("raft-read", move || (base != EntryId::ZERO).then(|| read_snapshot(&path)).transpose())?;
         // These files may have filled the disk.
         remove_where(dir, None, |name| ["incoming", spool::NAME].contains(&name) || is_incomplete(name))?;
+        // A crash between the two files must not make this one look old.
+        let progress = Progress::start(dir, boot, &state);
         let log = start_log(dir, id, boot, &state);
         let (snapshot, machine) = match reading.join().ok_or("the state machine has panicked at its snapshot")? {
             Ok(Some((snapshot, machine))) => (Some((base, snapshot)), Ok(machine)),
             Ok(None) => (None, Ok(State::default())),
             Err(error) => (None, Err(*error.downcast::<Corrupt>()?)),
         };
-        let storage = Self { dir: dir.into(), id, boot, log: log?, base, snapshot, incoming: None, background, _locks };
+        let (log, progress) = (log?, Arc::new(progress?));
+        let storage =
+            Self { dir: dir.into(), id, boot, log, progress, base, snapshot, incoming: None, background, _locks };
         storage.remove_obsolete()?;
         Ok((storage, state, machine))
     }
 
     pub(crate) fn folder(&self) -> &Path {
         &self.dir
+    }
+
+    pub(crate) fn progress(&self) -> Arc<Progress> {
+        Arc::clone(&self.progress)
     }
 
     pub(crate) const fn boot(&self) -> Boot {
@@ -236,6 +255,7 @@ impl Storage {
 
     /// Notes that the log is complete. The server must not write to it afterwards.
     pub(crate) fn close(&self) -> Result<()> {
+        self.progress.sync();
         Ok(self.log.close(&self.dir.join(END))?)
     }
 

@@ -21,15 +21,18 @@
 //!     .run();
 //! ```
 //!
-//! A test fails if two servers differ after the same command, if a client sees a result that no order of the commands explains,
-//! if a call outlasts its timeout, or if a running majority doesn't serve soon after the faults have ended.
+//! A plain state machine gets the same commands, without an encoding and without Raft. A test fails if a server differs from it or
+//! from another server, and names the first field that differs. It also fails if a client sees a result that no order of the
+//! commands explains, if a call outlasts its timeout, or if a running majority doesn't serve soon after the faults have ended.
 
 mod clients;
 mod cluster;
 mod faults;
 mod ledger;
 mod operator;
+mod plain;
 mod program;
+mod repairs;
 mod story;
 mod upkeep;
 

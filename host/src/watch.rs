@@ -41,7 +41,7 @@ impl<T> Watch<T> {
     ///
     /// # Errors
     ///
-    /// If the watch has ended, because its server has stopped or applies no more entries, or because it could not begin.
+    /// If the watch has ended, because its server has stopped, was removed or applies no more entries, or because it could not begin.
     pub fn wait(&mut self) -> Result<T, Error> {
         loop {
             match self.take() {

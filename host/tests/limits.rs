@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 use std::sync::Mutex;
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::atomic::{AtomicU64, Ordering};
 
 use raftarium::{Agreement, At, Error, Options, Peer, Raft, SessionLimits, StateMachine};
 use raftarium_kit::{Folder, LIMIT, copy, free_address, until, wait_for};
@@ -22,8 +22,6 @@ enum Command {
     Panic,
     /// It waits for the gate.
     Wait,
-    /// It panics on the first server that applies it, and adds 100 on all later ones.
-    PanicOnce,
 }
 
 static GATE: Mutex<()> = Mutex::new(());
@@ -34,14 +32,11 @@ impl StateMachine for Sum {
 
     fn apply(&mut self, command: Command, _: At) -> String {
         static DRIFT: AtomicU64 = AtomicU64::new(0);
-        static HAS_PANICKED: AtomicBool = AtomicBool::new(false);
         match command {
             Command::Add(number) => self.0 += number,
             Command::Long(_, length) => return "x".repeat(length),
             Command::Drift => self.0 += DRIFT.fetch_add(1, Ordering::Relaxed),
             Command::Panic => panic!("this command always panics"),
-            Command::PanicOnce if !HAS_PANICKED.swap(true, Ordering::Relaxed) => panic!("this command panics once"),
-            Command::PanicOnce => self.0 += 100,
             Command::Wait => drop(GATE.lock()),
         }
         self.0.to_string()
@@ -163,25 +158,6 @@ fn a_server_that_joins_later_learns_of_a_skip() {
 }
 
 #[test]
-fn a_server_that_has_skipped_what_its_leader_has_applied_halts() {
-    let folder = create(3);
-    let start = |id: u64| options::<Sum>().open(folder.join(id.to_string())).expect("it starts");
-    let servers = [1, 2, 3].map(start);
-    drop(servers[0].apply(Command::PanicOnce));
-    let failed = until("a server fails", || servers.iter().position(|server| server.status().wait().is_err()));
-    let (id, others) = (failed as u64 + 1, [1, 2].map(|next| &servers[(failed + next) % 3]));
-    wait_for("the others apply it", || others.iter().all(|other| other.read(|sum, _| sum.0).wait() == Ok(100)));
-    skip_failed(&servers[failed], &folder.join(id.to_string()));
-
-    let odd = options::<Sum>().election_timeout(LIMIT * 10).open(folder.join(id.to_string())).expect("it starts");
-    let why = until("it halts", || odd.status().wait().expect("it runs").halted);
-    assert!(why.contains("only one of them has skipped") && odd.read(|sum, _| sum.0).wait().is_err(), "{why}");
-    let knows = |other: &&Raft<Sum>| other.status().wait().is_ok_and(|status| status.halted_members == [id]);
-    wait_for("the leader lists it", || others.iter().any(knows));
-    assert_eq!(others[0].apply(Command::Add(1)).wait(), Ok("101".into()));
-}
-
-#[test]
 fn the_status_names_the_server_that_delays_a_version() {
     #[derive(Default, Serialize, Deserialize)]
     struct Newer(Sum);
@@ -222,7 +198,8 @@ fn an_operator_skips_a_command_that_panics() {
     assert!(raftarium::skip(&own, entry - 1).is_err());
     raftarium::skip(&own, entry).expect("it has failed there");
     let server = start();
-    assert!(matches!(server.apply_once(session, 2, Command::Panic).wait(), Err(Error::Session(_))), "a repetition");
+    assert!(matches!(server.apply_once(session, 2, Command::Panic).wait(), Err(Error::Refused(_))), "a repetition");
+    assert_eq!(server.apply_once(session, 3, Command::Add(0)).wait(), Ok("5".into()), "the session continues");
     assert_eq!(server.apply(Command::Add(1)).wait(), Ok("6".into()));
 }
 

@@ -152,7 +152,7 @@ fn a_backup_has_all_locks() {
 }
 
 #[test]
-fn a_server_under_nohup_ignores_sighup() {
+fn a_server_keeps_ignoring_sighup_and_sigint() {
     use std::process::Command;
 
     use raftarium_kit::{Folder, Process, free_address, output, skip, wait_for};
@@ -166,9 +166,11 @@ fn a_server_under_nohup_ignores_sighup() {
     let line = run(&["key", "data", "1", &free_address().to_string(), &free_address().to_string()]).stdout;
     fs::write(folder.join("servers"), line).expect("our folder");
     assert!(run(&["create", "data", "servers"]).status.success());
-    let server = Process::spawn(Command::new("nohup").args([program, "serve", "data"]).current_dir(&folder));
+    // A script starts its background jobs like this.
+    let script = ["-c", "trap '' INT; exec nohup \"$0\" serve data", program];
+    let server = Process::spawn(Command::new("sh").args(script).current_dir(&folder));
     wait_for("the server runs", || run(&["status", "data"]).status.success());
     let status = fs::read_to_string(format!("/proc/{}/status", server.id())).expect("it runs");
     let ignored = status.lines().find_map(|line| u64::from_str_radix(line.strip_prefix("SigIgn:")?.trim(), 16).ok());
-    assert_eq!(ignored.map(|signals| signals & 1), Some(1), "the lowest bit is SIGHUP");
+    assert_eq!(ignored.map(|signals| signals & 3), Some(3), "the lowest bits are SIGHUP and SIGINT");
 }

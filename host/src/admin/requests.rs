@@ -98,9 +98,9 @@ fn change<M: StateMachine>(
     new: Option<&(u64, Peer)>,
     tell: impl Fn(String) -> io::Result<()>,
 ) -> io::Result<Result<String, Error>> {
-    // Only a server that is up to date knows all members.
-    let status =
-        insist(|| raft.read(|_, _| ()), || tell("waiting for the leader".into()))?.and_then(|()| raft.status().wait());
+    // Only a server that is up to date knows all members. One that waits for a skip can't read, but must remove a lost member.
+    let catch_up = || if raft.awaits_skip() { raft.read_here(|_, _| ()) } else { raft.read(|_, _| ()) };
+    let status = insist(catch_up, || tell("waiting for the leader".into()))?.and_then(|()| raft.status().wait());
     let is_member = |id: u64| status.as_ref().is_ok_and(|status| status.members.iter().any(|member| member.id == id));
     // An earlier attempt may have replaced it.
     let stranger = old.filter(|old| !is_member(*old));

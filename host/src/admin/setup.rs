@@ -1,6 +1,5 @@
 //! Creates the files of servers.
 
-use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use raftarium_core::sessions::Envelope;
@@ -17,10 +16,11 @@ use crate::net::keys::{CLIENT, Identity};
 use crate::peer::{Peer, Servers};
 use crate::server::roster::Roster;
 use crate::state::control::Control;
-use crate::state::{Skip, State, skipped_file, stored};
+use crate::state::{State, stored};
 use crate::status::Status;
 use crate::storage::background::Background;
-use crate::storage::{self, FAILED, LETTERS, SERVERS, SKIPPED, Storage, snapshot_file};
+use crate::storage::progress::Record;
+use crate::storage::{self, FAILED, LETTERS, SERVERS, SKIP_REQUEST, Storage, skips, snapshot_file};
 use crate::sys::files;
 use crate::sys::{self, system};
 
@@ -196,42 +196,34 @@ fn check_lost(access: &Access, id: NodeId, membership: &Membership) -> Result<()
     Ok(())
 }
 
-/// Lets a server refuse the entry at which its state machine has panicked, or which it can't read. This takes effect at its next
-/// start. After a panic, it also ends the session of the entry.
+/// Asks the cluster to skip the entry at which the state machine of this server has panicked, or which it can't read. Call this
+/// for each server, and start them again.
 ///
-/// Call this for each server that has failed at the entry. The others learn it from them, and so do servers that join later. If a
-/// corrected program has applied the entry on some servers, those that differ from the leader stop applying.
+/// Each server then waits at the entry. When all members wait, the leader appends the skip to the log. It concerns only this
+/// command. If any member has applied the command with success, nobody skips it, and this server tries it again.
 ///
 /// # Errors
 ///
-/// If this server has not failed at this entry.
+/// If this server has not failed at this entry, or has applied it with success before.
 pub fn skip(folder: impl AsRef<Path>, entry: u64) -> Result<()> {
-    let folder = folder.as_ref();
-    let failed =
-        files::read_if_any(&folder.join(FAILED))?.and_then(|line| Skip::parse(std::str::from_utf8(&line).ok()?));
-    let Some((index, skip)) = failed.filter(|(index, _)| index.0 == entry) else {
-        let other = failed.map_or(String::new(), |(index, _)| format!(", but at entry {index}"));
-        return Err(format!(
-            "{}: this server has not failed at entry {entry}{other}. A server that still runs needs no `skip`",
-            folder.display()
-        )
-        .into());
-    };
-    let mut all = skipped(folder)?;
-    all.entry(index).or_insert(skip);
-    let lines = skipped_file(all.into_iter());
-    files::replace(&folder.join(SKIPPED), files::ALL, lines.as_bytes())?;
-    Ok(())
-}
+    let (folder, entry) = (folder.as_ref(), LogIndex(entry));
+    let (name, record) = (folder.display(), Record::read(folder)?);
+    let attempted = record.map(|record| record.attempted).filter(|attempted| *attempted > LogIndex::ZERO);
+    let failed = skips::entry_in(&folder.join(FAILED))?;
 
-/// Returns the entries that an operator has skipped.
-pub(crate) fn skipped(folder: &Path) -> Result<BTreeMap<LogIndex, Skip>> {
-    let path = folder.join(SKIPPED);
-    let text = files::read_if_any(&path)?.unwrap_or_default();
-    let entry = |line: &str| {
-        Skip::parse(line).ok_or_else(|| format!("{}: `{}` is no entry", path.display(), line.escape_debug()).into())
-    };
-    String::from_utf8_lossy(&text).lines().map(str::trim).filter(|line| !line.is_empty()).map(entry).collect()
+    if skips::skipped(folder)?.contains_key(&entry) {
+        return Ok(());
+    }
+    if failed != Some(entry) && attempted != Some(entry) {
+        let other = failed.max(attempted).map_or(String::new(), |index| format!(", but at entry {index}"));
+        return Err(format!("{name}: this server has not failed at entry {entry}{other}").into());
+    }
+    if record.is_some_and(|record| record.succeeded >= entry) {
+        return Err(format!("{name}: entry {entry} can't be skipped. {}", skips::TOO_LATE).into());
+    }
+
+    files::replace(&folder.join(SKIP_REQUEST), files::ALL, entry.to_string().as_bytes())?;
+    Ok(())
 }
 
 /// Returns the newest membership in a log.

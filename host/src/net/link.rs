@@ -3,6 +3,7 @@
 //! Each frame of the sender begins with a byte for its kind. A long load travels in parts. The receiver sends receipts, with
 //! the number of bytes so far and with facts about itself. A sender that waits too long for a receipt gives the connection up.
 
+use std::collections::BTreeMap;
 use std::io::{self, ErrorKind};
 use std::time::Duration;
 
@@ -47,8 +48,18 @@ pub(crate) enum Load {
     Sealed(Vec<SealedMembership>),
     /// The entries that any server has skipped, with their fate on the sender.
     Skips(Vec<(LogIndex, Fate)>),
-    /// The latest hashes of the sender's state, each with its entry.
+    /// The hashes of the release 202da6da. They have another meaning of "equal", so they are ignored.
     Hashes(Vec<(LogIndex, u64)>),
+    Digests(Digests),
+}
+
+/// The latest hashes of a server's state.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Digests {
+    /// Each hash, by the entry after which it was taken.
+    pub(crate) hashes: BTreeMap<LogIndex, u64>,
+    /// Whether the state comes from a leader's snapshot, and no comparison has confirmed it so far.
+    pub(crate) is_copy: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -67,11 +78,23 @@ pub(crate) struct About {
     pub(crate) wall: Instant,
     /// Whether the autopilot may give it a vote.
     pub(crate) is_spare: bool,
+    /// False for the release 202da6da, which also lacks all further fields.
+    pub(crate) is_current_release: bool,
+    /// Whether others may rebuild their state from it.
+    pub(crate) is_healthy: bool,
+    /// The last entry that the running program has applied.
+    pub(crate) applied: LogIndex,
+    /// The last entry that can't be skipped any more.
+    pub(crate) succeeded: LogIndex,
+    /// The last skipped entry, or zero.
+    pub(crate) last_skip: LogIndex,
+    /// The entry that it won't apply before the cluster has decided on a skip, or zero.
+    pub(crate) skip_request: LogIndex,
 }
 
-/// Reads a receipt. That of an earlier program lacks the last field.
+/// Reads a receipt. That of an earlier program lacks up to seven fields.
 fn receipt(frame: &[u8]) -> io::Result<(u64, About)> {
-    decode(&[frame, &[0]].concat())
+    decode(&[frame, &[0; 7]].concat())
 }
 
 /// The sender's end.
@@ -81,6 +104,8 @@ pub(super) struct Link {
     pub(super) is_old: bool,
     /// Whether the previous link has found an earlier release, too.
     pub(super) was_old: bool,
+    /// Whether the other side can read [`Load::Digests`].
+    knows_digests: bool,
     sent: u64,
     received: u64,
     opened: Clock,
@@ -106,6 +131,7 @@ impl Link {
             connection,
             is_old: about.is_none(),
             was_old: false,
+            knows_digests: about.is_some_and(|about| about.is_current_release),
             sent: 0,
             received: 0,
             opened: now,
@@ -121,12 +147,15 @@ impl Link {
     }
 
     pub(super) fn send(&mut self, load: &Load) -> io::Result<()> {
+        if self.is_unknown(load) {
+            return Ok(());
+        }
         if self.is_old {
             self.look()?;
             let frame = match load {
                 Load::Message(message) => encode(message),
                 Load::Parcels(parcels) => encode(parcels),
-                Load::Sealed(_) | Load::Skips(_) | Load::Hashes(_) => return Ok(()),
+                Load::Sealed(_) | Load::Skips(_) | Load::Hashes(_) | Load::Digests(_) => return Ok(()),
             };
             // The other side can't read a longer frame.
             return frame.map_or(Ok(()), |frame| self.connection.send(&frame));
@@ -140,9 +169,13 @@ impl Link {
         self.send_frame(&bytes[..1])
     }
 
+    const fn is_unknown(&self, load: &Load) -> bool {
+        matches!(load, Load::Digests(_)) && !self.knows_digests
+    }
+
     /// Sends a short load without waiting, like [`Connection::offer`].
     pub(super) fn offer(&mut self, load: &Load) -> io::Result<Option<bool>> {
-        if self.is_old || self.looked.elapsed() > OFFERS_FOR {
+        if self.is_old || self.is_unknown(load) || self.looked.elapsed() > OFFERS_FOR {
             return Ok(None);
         }
         let frame = postcard::to_allocvec(load).map_err(io::Error::other)?;

@@ -12,7 +12,7 @@ use raftarium_core::{AppendRequest, Body, EntryId, LogIndex, Message, NodeId, Pa
 
 use super::connection::{Connection, Hello, IDLE_MAX, Purpose};
 use super::keys::Identity;
-use super::link::{About, Fate, Link, Load, PART, RECEIPT_AFTER};
+use super::link::{About, Digests, Fate, Link, Load, PART, RECEIPT_AFTER};
 use super::request::Parcel;
 use super::sealed::{self, SealedMembership};
 use crate::address::{Address, Addresses};
@@ -61,6 +61,10 @@ struct Backlog {
 }
 
 impl Backlog {
+    fn is_long(&self) -> bool {
+        self.queued.load(Ordering::Relaxed) + self.in_flight.load(Ordering::Relaxed) > 2 * PART as u64
+    }
+
     /// Sends a load on the caller's thread, which saves the time to wake another one. Like [`Link::offer`].
     fn offer(&self, load: &Load, edition: u64) -> Option<bool> {
         let mut parked = self.parked.locked();
@@ -129,17 +133,21 @@ impl Links {
             .is_some_and(|queue| queue.backlog.is_broken.load(Ordering::Relaxed))
     }
 
+    /// Whether many requests and replies are still on their way to a server.
+    pub(crate) fn is_congested(&self, server: NodeId) -> bool {
+        self.routes.locked().queues.get(&(server, Lane::Parcels)).is_some_and(|queue| queue.backlog.is_long())
+    }
+
     /// Replaces the sealed memberships that all links carry.
     pub(crate) fn carry(&self, memberships: Vec<SealedMembership>) {
         *self.common.memberships.locked() = memberships;
         self.common.edition.fetch_add(1, Ordering::Relaxed);
     }
 
-    /// Replaces the skipped entries that all links carry. Returns whether they have changed.
-    pub(crate) fn carry_skips(&self, skips: &[(LogIndex, Fate)]) -> bool {
-        let has_changed = std::mem::replace(&mut *self.common.skips.locked(), skips.to_vec()) != skips;
-        self.common.edition.fetch_add(has_changed.into(), Ordering::Relaxed);
-        has_changed
+    /// Replaces the skipped entries that all links carry.
+    pub(crate) fn carry_skips(&self, skips: Vec<(LogIndex, Fate)>) {
+        *self.common.skips.locked() = skips;
+        self.common.edition.fetch_add(1, Ordering::Relaxed);
     }
 
     /// Whether a server has just answered at a new address. If not, this begins another attempt.
@@ -165,12 +173,8 @@ impl Links {
 
     pub(crate) fn send(&self, message: Message) {
         let (to, mut routes) = (message.to, self.routes.locked());
-        let is_full = |queue: &&mut Queue| {
-            queue.backlog.queued.load(Ordering::Relaxed) + queue.backlog.in_flight.load(Ordering::Relaxed)
-                > 2 * PART as u64
-        };
         let mut lane = Lane::Messages;
-        match (routes.queues.get_mut(&(to, lane)).filter(is_full), &message.body) {
+        match (routes.queues.get_mut(&(to, lane)).filter(|queue| queue.backlog.is_long()), &message.body) {
             (Some(queue), Body::AppendRequest(request)) if queue.beat.is_none_or(|beat| beat.elapsed() > BEAT) => {
                 queue.beat = Some(Clock::start());
                 // It overtakes the entries, so it must fit to every log.
@@ -198,8 +202,8 @@ impl Links {
         }
     }
 
-    pub(crate) fn send_hashes(&self, to: NodeId, hashes: Vec<(LogIndex, u64)>) {
-        self.queue(&mut self.routes.locked(), to, Lane::Messages, Load::Hashes(hashes), 0);
+    pub(crate) fn send_digests(&self, to: NodeId, digests: Digests) {
+        self.queue(&mut self.routes.locked(), to, Lane::Messages, Load::Digests(digests), 0);
     }
 
     fn queue(&self, routes: &mut Routes, to: NodeId, lane: Lane, load: Load, bytes: usize) {

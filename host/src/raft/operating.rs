@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use raftarium_core::NodeId;
+use raftarium_ops::Agreement;
 
 use super::Raft;
 use crate::call::{Answer, Call};
@@ -14,6 +15,7 @@ use crate::net::request::{Reply, Request};
 use crate::peer::Peer;
 use crate::server::Input;
 use crate::server::calls::{Read, applied};
+use crate::server::rebuild::RebuildCall;
 
 /// The time in which a ready server confirms a read.
 const READY_MAX: Duration = Duration::from_secs(1);
@@ -44,7 +46,7 @@ impl<M: StateMachine> Raft<M> {
         let ((answer, call), shared) = (Call::new(), Arc::clone(&self.server.shared));
         let reader = Box::new(move |state: Result<(&M, At), Error>| {
             // A restart would not help a state machine that has halted.
-            let has_halted = matches!(&state, Err(Error::Stopped(why)) if shared.halted().as_deref() == Some(why));
+            let has_halted = matches!(&state, Err(Error::Stopped(why)) if shared.failure().as_deref() == Some(why));
             _ = answer.send(if has_halted { Ok(()) } else { state.map(drop) });
         });
         self.send(Input::ReadHere(Read { reader, until: self.until() }));
@@ -77,9 +79,22 @@ impl<M: StateMachine> Raft<M> {
     /// Replaces the state of this server by a snapshot of the leader. The server keeps its number, its votes and its log. Use it
     /// if the state differs from that of the majority.
     ///
-    /// If a large snapshot outlasts the call, the transfer continues.
+    /// The call is refused unless the leader is healthy, and this state is either known to be wrong, or equal to that of all
+    /// voters. If a large snapshot outlasts the call, the transfer continues.
     pub fn rebuild(&self) -> Call<()> {
-        self.call(|answer| Input::Rebuild(answer, self.until()))
+        self.in_background(|raft| {
+            let mut is_same = false;
+            if raft.server.shared.condition().applies() {
+                let members = raft.status().wait()?.members;
+                let compared = members.iter().filter(|member| member.is_voter || member.id == raft.id());
+                match raft.compare_now(&Vec::from_iter(compared.map(|member| member.id))) {
+                    Ok(agreement) => is_same = agreement == Agreement::Same,
+                    Err(error) if raft.server.shared.condition().applies() => return Err(error),
+                    Err(_) => {}
+                }
+            }
+            raft.call(|answer| Input::Rebuild(RebuildCall { answer, until: raft.until(), is_same })).wait()
+        })
     }
 
     /// Adds a learner: a server that gets the log and serves all calls, but doesn't vote. It must run, with files from

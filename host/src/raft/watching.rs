@@ -14,6 +14,8 @@ use crate::watch::{Feed, Watch, Watcher};
 
 /// The longest time of a watcher: a hundred years.
 const FOREVER: Duration = Duration::from_secs(100 * 365 * 86_400);
+/// Even a watcher without any time looks at the state once, and waits this long for the leader.
+const FIRST_LOOK_MIN: Duration = Duration::from_secs(1);
 
 struct Follow<F, T>(F, Feed<T>);
 
@@ -72,7 +74,8 @@ impl<M: StateMachine> Raft<M> {
         watch
     }
 
-    /// Waits until `find` returns a value for the state. Returns `None` after the time `longest`.
+    /// Waits until `find` returns a value for the state. Returns `None` after the time `longest`. If no leader has
+    /// confirmed the state by then, and within a second, the call fails with [`Error::Unknown`].
     ///
     /// `find` runs like the function of a [`watch`](Self::watch), so it can miss a state that lasts only within a batch.
     pub fn wait_until<T: Send + 'static>(
@@ -102,7 +105,8 @@ impl<M: StateMachine> Raft<M> {
                 Err(why) => watcher.end(Some(why)),
             }
         });
-        self.send(Input::Read(Read { reader, until: self.until() }));
+        let first_look = self.server.clock.now() + longest.clamp(FIRST_LOOK_MIN, FOREVER);
+        self.send(Input::Read(Read { reader, until: self.until().min(first_look) }));
     }
 
     /// Follows the leader and the members, as far as this server knows them.

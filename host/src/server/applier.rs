@@ -1,36 +1,39 @@
 //! The thread of the state machine. It applies committed entries, and answers the callers. A slow command therefore never
 //! delays a heartbeat.
 
-use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use raftarium_core::{Entry, Instant, LogIndex, NodeId};
+use raftarium_core::{Entry, Instant, LogIndex};
 
-use super::audit::Hashed;
+use super::audit::{self, Hashed};
 use super::awaiting_apply::{AwaitingApply, Ticket, Waiting};
+use super::condition::{Event, Halt};
 use super::replies::{Asker, Replies};
 use super::shared::Shared;
-use super::skips::Skips;
 use super::{Input, Inputs};
 use crate::clock::Clock;
 use crate::encoding::Encoding;
-use crate::error::{Error, panic_text};
+use crate::error::{Error, catch_panic};
 use crate::machine::StateMachine;
-use crate::net::link::Fate;
 use crate::net::request::Reply;
 use crate::state::spool::Spool;
-use crate::state::stored::Frozen;
-use crate::state::{Applied, State, Step};
+use crate::state::{Applied, Skip, State, Step};
 use crate::storage::background::Background;
+use crate::storage::disk::Report;
+use crate::storage::progress::Progress;
+use crate::storage::skips::TOO_LATE;
 use crate::sys::Locked;
 use crate::sys::channel::Receiver;
 use crate::watch::Watchers;
 
-/// Replies to other servers travel together, but wait for no further command after this time.
-const REPLIES_WAIT: Duration = Duration::from_micros(250);
+/// Answers share a write of the progress and a frame, but wait for no further command after this time.
+const ANSWERS_WAIT: Duration = Duration::from_micros(250);
+
+/// The result of an entry. `None` if the state machine has halted before it.
+type Outcome<M> = Option<Result<Applied<<M as StateMachine>::Answer>, Error>>;
 
 /// Gets the index of the last entry, and the encoded state after it. The state was read back.
 pub(crate) type Saver = Box<dyn FnOnce(Result<(LogIndex, Spool), String>) + Send>;
@@ -42,17 +45,24 @@ pub(crate) enum Waiter {
     There(Asker),
 }
 
+/// Committed entries. The waiters and the skips are in the order of their entries.
+pub(crate) struct Batch {
+    pub(super) entries: Vec<Entry>,
+    pub(super) waiters: Vec<(LogIndex, Waiter)>,
+    pub(super) skips: Vec<(LogIndex, Skip)>,
+    /// The time of the newest entry in the log.
+    pub(super) newest: Instant,
+}
+
 pub(crate) enum Job<M: StateMachine> {
-    /// Apply these entries. The waiters are in the order of their entries.
-    Apply(Vec<Entry>, Vec<(LogIndex, Waiter)>),
+    Apply(Batch),
     Read(Ticket),
     Save(Encoding, Saver),
     /// Continue from a leader's snapshot, which ends with this entry.
     Replace(LogIndex, Result<Box<State<M>>, String>),
-    /// Compare the skipped entries with those of another server.
-    Compare(NodeId, Vec<(LogIndex, Fate)>),
-    /// Apply no more entries, for this reason.
-    Halt(String),
+    /// Another server has applied this entry, so it can't be skipped any more.
+    RefuseSkip(LogIndex),
+    Halt(Halt),
     /// Hash the state for a regular comparison.
     Hash,
 }
@@ -60,7 +70,10 @@ pub(crate) enum Job<M: StateMachine> {
 pub(super) struct Applier<M: StateMachine> {
     pub(super) state: State<M>,
     pub(super) last: LogIndex,
-    pub(super) skips: Skips,
+    /// The last entry in the log at the start. An earlier process may have ended in one of these entries.
+    pub(super) last_at_start: LogIndex,
+    pub(super) progress: Arc<Progress>,
+    /// The failure of the server, as of the current job.
     pub(super) halted: Option<String>,
     /// The number of snapshots that have replaced the state.
     pub(super) replaced: u64,
@@ -74,39 +87,53 @@ pub(super) struct Applier<M: StateMachine> {
 }
 
 impl<M: StateMachine> Applier<M> {
-    /// Ends when the sender of the jobs is dropped, or after a panic of the state machine.
+    /// Ends when the sender of the jobs is dropped, or after it has reported an end of the server.
     pub(super) fn run(&mut self, queue: &Receiver<Job<M>>) {
-        for job in queue.iter() {
-            match job {
-                Job::Apply(entries, waiters) => {
-                    if let Err(panic) = catch_unwind(AssertUnwindSafe(|| self.apply(&entries, waiters))) {
-                        return self.report(Input::Panicked(self.last.next(), panic_text(&*panic).into()));
-                    }
-                }
-                Job::Compare(other, fates) => {
-                    let compared = self.skips.compare(other, &fates, self.last);
-                    self.report(Input::Compared(compared));
-                }
-                Job::Halt(why) => self.halt(why),
-                Job::Hash => self.hash(),
-                Job::Read(ticket) => self.read(ticket),
-                Job::Save(encoding, save) => self.save(encoding, save),
-                Job::Replace(last, state) => self.replace(last, state),
-            }
+        if let Err(end) = queue.iter().try_for_each(|job| self.work(job)) {
+            self.report(*end);
         }
     }
 
-    fn replace(&mut self, last: LogIndex, state: Result<Box<State<M>>, String>) {
+    fn work(&mut self, job: Job<M>) -> Result<(), Box<Input<M>>> {
+        match job {
+            Job::Apply(batch) => self.apply(batch)?,
+            Job::Replace(last, state) => self.replace(last, state)?,
+            Job::RefuseSkip(index) => self.succeed(index)?,
+            Job::Halt(halt) => self.halt(halt),
+            Job::Hash => self.hash(Occasion::Period),
+            Job::Read(ticket) => self.read(ticket),
+            Job::Save(encoding, save) => self.save(encoding, save),
+        }
+        Ok(())
+    }
+
+    fn succeed(&self, last: LogIndex) -> Result<(), Box<Input<M>>> {
+        self.progress.succeed(last).map_err(disk_failure)?;
+        self.shared.succeeded.fetch_max(last.0, Ordering::SeqCst);
+        Ok(())
+    }
+
+    fn replace(&mut self, last: LogIndex, state: Result<Box<State<M>>, String>) -> Result<(), Box<Input<M>>> {
         self.replaced += 1;
-        match state {
+        self.succeed(last)?;
+        let result = match state {
             Ok(state) => {
                 self.background.drop(std::mem::replace(&mut self.state, *state));
-                (self.last, self.halted, *self.shared.halted.locked()) = (last, None, None);
+                (self.last, self.halted) = (last, None);
                 self.changed();
+                self.shared.notify(Event::SnapshotInstalled);
+                Ok(())
             }
-            Err(why) => self.halt(format!("this program can't read the leader's snapshot: {why}")),
-        }
-        self.report(Input::Replaced(self.halted.as_deref().map_or(Ok(()), |why| Err(Error::Refused(why.into())))));
+            Err(why) => {
+                let why = format!("this program can't read the leader's snapshot: {why}");
+                // This reason replaces an earlier one.
+                self.shared.notify(Event::SnapshotInstalled);
+                self.halt(Halt::Unreadable(why.clone()));
+                Err(Error::Refused(why.into()))
+            }
+        };
+        self.report(Input::Replaced(result));
+        Ok(())
     }
 
     fn changed(&self) {
@@ -115,16 +142,19 @@ impl<M: StateMachine> Applier<M> {
     }
 
     /// Hashes the state, on another thread if copies are cheap. During an upgrade, the programs have different states.
-    fn hash(&self) {
-        if self.halted.is_some() || self.state.version() != M::VERSION || self.shared.period().is_none() {
+    fn hash(&self, occasion: Occasion) {
+        if self.halted.is_some() || self.state.version() != M::VERSION {
             return;
         }
+
         let (index, replaced, shared, inputs) =
             (self.last, self.replaced, Arc::clone(&self.shared), self.inputs.clone());
         let hash = move |state: &State<M>| {
-            if let Ok(Some(digest)) = catch_unwind(AssertUnwindSafe(|| state.digest())) {
-                shared.values.store(digest.values, Ordering::Relaxed);
-                _ = inputs.send(Input::Hashed(Hashed { index, hash: digest.hash, replaced }));
+            let Ok(Ok(digest)) = catch_panic(|| state.digest()) else { return };
+            shared.values.store(digest.values, Ordering::Relaxed);
+            _ = inputs.send(Input::Hashed(Hashed { index, hash: digest.hash, replaced }));
+            if occasion == Occasion::Mark {
+                *shared.marked.locked() = Some((index, digest.hash));
             }
         };
         match self.state.copy() {
@@ -133,78 +163,118 @@ impl<M: StateMachine> Applier<M> {
         }
     }
 
-    fn apply(&mut self, entries: &[Entry], waiters: Vec<(LogIndex, Waiter)>) {
-        let (mut waiters, before) = (waiters.into_iter().peekable(), self.last);
-        let period = self.shared.period().map(|period| period.as_micros().max(1));
-        let nth = |time: Instant| period.map(|period| u128::from(time.as_micros()) / period);
-        let (mut replies, mut sent) = (vec![], Clock::start());
-        for entry in entries {
-            let time = self.state.time();
-            let applied = if self.halted.is_none() { self.apply_one(entry) } else { None };
-            if let Some((_, waiter)) = waiters.next_if(|(index, _)| *index == entry.id.index) {
-                replies.extend(self.answer(waiter, applied));
+    fn apply(&mut self, Batch { entries, waiters, skips, newest }: Batch) -> Result<(), Box<Input<M>>> {
+        let (mut waiters, mut skips) = (waiters.into_iter().peekable(), skips.into_iter().peekable());
+        let (before, period) = (self.last, self.shared.period());
+        let nth = |time: Instant| period.map(|period| u128::from(time.as_micros()) / period.as_micros().max(1));
+        let (mut outcomes, mut answered) = (vec![], Clock::start());
+
+        for entry in &entries {
+            let (index, time) = (entry.id.index, self.state.time());
+            let skip = skips.next_if(|(skipped, _)| *skipped == index).map(|(_, skip)| skip);
+            let step = match self.halted {
+                Some(_) => None,
+                None => match self.step(entry, skip) {
+                    Ok(step) => Some(step),
+                    Err(end) => return self.answer_all(&mut outcomes).and(Err(end)),
+                },
+            };
+
+            let is_mark = matches!(step, Some(Step::Mark));
+            let outcome = step.and_then(|step| self.finish(index, step));
+            outcomes.extend(waiters.next_if(|(awaited, _)| *awaited == index).map(|(_, waiter)| (waiter, outcome)));
+
+            // No other server still has the hashes of old entries.
+            let is_recent = period
+                .is_none_or(|period| newest.since(self.state.time()) <= period.saturating_mul(audit::KEPT as u32));
+            let must_hash = is_recent && (is_mark || time != self.state.time() && nth(time) != nth(self.state.time()));
+            if !outcomes.is_empty() && (must_hash || answered.elapsed() >= ANSWERS_WAIT) {
+                self.answer_all(&mut outcomes)?;
+                answered = Clock::start();
             }
-            if !replies.is_empty() && sent.elapsed() >= REPLIES_WAIT {
-                self.replies.send(replies.drain(..));
-                sent = Clock::start();
-            }
-            if time != self.state.time() && nth(time) != nth(self.state.time()) {
-                self.hash();
+            if must_hash {
+                self.hash(if is_mark { Occasion::Mark } else { Occasion::Period });
             }
         }
-        self.replies.send(replies);
+
+        self.answer_all(&mut outcomes)?;
         if self.last > before {
             self.changed();
             _ = self.inputs.handle(Input::Applied(self.last));
         }
+        Ok(())
     }
 
-    /// Returns `None` if the state machine halts at this entry.
-    fn apply_one(&mut self, entry: &Entry) -> Option<Result<Applied<M::Answer>, Error>> {
-        let (index, own) = (entry.id.index, M::VERSION);
-        let skip = self.skips.of(index);
+    /// Passes an entry to the state machine. An error ends the server.
+    fn step(&mut self, entry: &Entry, skip: Option<Skip>) -> Result<Step<M::Answer>, Box<Input<M>>> {
+        let index = entry.id.index;
+        assert_eq!(index, self.last.next(), "the state machine gets each entry once, and in order");
         if skip.is_some() {
             tracing::warn!("entry {index} is refused, because an operator has skipped it");
         }
-        let applied = match self.state.apply(entry, skip) {
-            Step::Applied(applied) => applied,
+        if index <= self.last_at_start && index > self.progress.succeeded() {
+            self.progress.attempt(index).map_err(disk_failure)?;
+        }
+
+        catch_panic(|| self.state.apply(entry, skip)).map_err(|why| {
+            let why = format!("the state machine has panicked at entry {index}: {why}. {}", self.remedy(index));
+            Box::new(Input::Panicked(index, why))
+        })
+    }
+
+    /// Returns the remedy for a failure at this entry.
+    fn remedy(&self, index: LogIndex) -> String {
+        if index <= self.progress.succeeded() {
+            return format!("The entry can't be skipped. {TOO_LATE}");
+        }
+        format!("Either correct the program, or run `skip FOLDER {index}` for each server, and start them again")
+    }
+
+    /// Advances past an entry, or halts at it.
+    fn finish(&mut self, index: LogIndex, step: Step<M::Answer>) -> Outcome<M> {
+        let own = M::VERSION;
+        let why = match step {
+            Step::Applied(applied) => {
+                self.last = index;
+                return Some(applied);
+            }
             Step::Mark => {
                 self.last = index;
-                self.mark(index);
-                self.hash();
-                Ok(Applied::Done)
+                return Some(Ok(Applied::Done));
             }
             Step::TooNew(version) => {
-                self.halt(format!(
-                    "entry {index} needs version {version} of the service, and this program has version {own}"
-                ));
-                return None;
+                format!("entry {index} needs version {version} of the service, and this program has version {own}")
             }
             Step::Unreadable(why) => {
                 self.report(Input::Unreadable(index));
-                self.halt(format!(
-                    "entry {index} needs a later version of the service than {own}, because this program can't read its \
-                     command: {why}"
-                ));
-                return None;
+                format!(
+                    "entry {index} needs another version of the service than {own}, because this program can't read its \
+                     command: {why}. {}",
+                    self.remedy(index)
+                )
             }
         };
-        self.last = index;
-        Some(applied)
+        self.halt(Halt::Unreadable(why));
+        None
     }
 
-    pub(super) fn halt(&mut self, why: String) {
-        tracing::error!("this server applies no more entries: {why}");
-        (self.halted, *self.shared.halted.locked()) = (Some(why.clone()), Some(why.clone()));
-        self.watchers.end_all(&Error::Stopped(why.into()));
+    pub(super) fn halt(&mut self, halt: Halt) {
+        tracing::error!("this server applies no more entries: {halt}");
+        self.shared.notify(Event::Halted(halt));
+        self.halted = self.shared.failure();
+        self.watchers.end_all(&Error::Stopped(self.halted.as_deref().unwrap_or_default().into()));
+    }
+
+    /// Notes the progress, and only then answers.
+    fn answer_all(&self, outcomes: &mut Vec<(Waiter, Outcome<M>)>) -> Result<(), Box<Input<M>>> {
+        self.succeed(self.last)?;
+        let replies = Vec::from_iter(outcomes.drain(..).filter_map(|(waiter, outcome)| self.answer(waiter, outcome)));
+        self.replies.send(replies);
+        Ok(())
     }
 
     /// Ends a call of this program, or returns the reply for another server.
-    fn answer(
-        &self,
-        waiter: Waiter,
-        applied: Option<Result<Applied<M::Answer>, Error>>,
-    ) -> Option<(Asker, Reply<M::Answer>)> {
+    fn answer(&self, waiter: Waiter, applied: Outcome<M>) -> Option<(Asker, Reply<M::Answer>)> {
         let why = || self.halted.clone().unwrap_or_default();
         match waiter {
             Waiter::Here(ticket) => {
@@ -224,30 +294,30 @@ impl<M: StateMachine> Applier<M> {
             None => Ok((self.state.machine(), self.state.at(self.last))),
         };
         // A panic of a reader ends only its call, because it can't have changed the state.
-        let _ = catch_unwind(AssertUnwindSafe(|| (read.reader)(state)));
+        let _ = catch_panic(|| (read.reader)(state));
     }
 
     /// Encodes the state, and reads it back on another thread.
     fn save(&self, encoding: Encoding, save: Saver) {
-        let (last, frozen) =
-            (self.last, self.halted.clone().map_or_else(|| self.state.freeze(encoding, &self.folder), Err));
-        self.background.run(move || {
-            let checked = catch_unwind(AssertUnwindSafe(|| frozen?.checked()));
-            save(checked.unwrap_or_else(|panic| Err(panic_text(&*panic).into())).map(|state| (last, state)));
-        });
-    }
-
-    /// Hashes the state on another thread. During an upgrade, the programs encode it differently.
-    fn mark(&self, index: LogIndex) {
-        if self.state.version() == M::VERSION {
-            let (shared, frozen) = (Arc::clone(&self.shared), self.state.freeze(Encoding::Postcard, &self.folder));
-            self.background
-                .run(move || *shared.marked.locked() = frozen.and_then(Frozen::hash).ok().map(|hash| (index, hash)));
-        }
+        let freeze = || catch_panic(|| self.state.freeze(encoding, &self.folder)).flatten();
+        let (last, frozen) = (self.last, self.halted.clone().map_or_else(freeze, Err));
+        self.background.run(move || save(catch_panic(|| frozen?.checked()).flatten().map(|state| (last, state))));
     }
 
     fn report(&self, input: Input<M>) {
         // An error means that the server has ended.
         let _ = self.inputs.send(input);
     }
+}
+
+/// The reason for a hash.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Occasion {
+    Period,
+    /// `compare` waits for it.
+    Mark,
+}
+
+fn disk_failure<M: StateMachine>(error: std::io::Error) -> Box<Input<M>> {
+    Box::new(Input::Disk(Report::Failed(error.to_string())))
 }

@@ -2,6 +2,8 @@
 //!
 //! Each server hashes its state after the first entry of each period of the cluster's time, and while no entry comes. So all
 //! of them hash at the same indexes. A server halts if a majority of the voters agrees on another hash.
+//!
+//! A state from a leader's snapshot only repeats the leader's opinion. It has no part in a majority until it is confirmed.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -11,20 +13,19 @@ use std::time::Duration;
 use raftarium_core::{Instant, LogIndex, NodeId};
 
 use super::applier::Job;
+use super::condition::{Event, Halt};
 use super::shared::Shared;
 use super::{Server, Task};
 use crate::error::Result;
 use crate::machine::StateMachine;
-use crate::storage::DIFFERS;
+use crate::net::link::Digests;
+use crate::storage::{COPIED, DIFFERS};
 use crate::sys::files;
 
 /// The number of hashes that are kept of each server. A server can be this many periods behind.
-const KEPT: usize = 4;
+pub(super) const KEPT: usize = 4;
 /// A state with more values is hashed less often, so that hashing takes about the same share of the time.
 const VALUES: u64 = 2 << 20;
-
-/// The latest hashes of a server, each with its entry.
-pub(crate) type Hashes = Vec<(LogIndex, u64)>;
 
 /// A hash of this server's state.
 pub(crate) struct Hashed {
@@ -35,14 +36,20 @@ pub(crate) struct Hashed {
 }
 
 #[derive(Default)]
-pub(super) struct Audit {
-    own: Hashes,
-    others: BTreeMap<NodeId, Hashes>,
+pub(crate) struct Audit {
+    own: Digests,
+    others: BTreeMap<NodeId, Digests>,
+    /// The members whose newest comparable hash differs, each with its entry.
+    differing: BTreeMap<NodeId, LogIndex>,
+    /// The last entry after which a majority had this server's state.
+    confirmed: LogIndex,
+    /// The number of snapshots that were installed, and of those that the state machine has taken.
+    installed: u64,
     replaced: u64,
     /// The last applied entry, and the time of the next hash if no other one comes.
     idle: (LogIndex, Instant),
-    /// Whether the file says that the state differs.
-    pub(super) is_noted: bool,
+    /// The entry in the file `differs`.
+    pub(super) noted: Option<String>,
 }
 
 impl Shared {
@@ -54,31 +61,70 @@ impl Shared {
     }
 }
 
-fn reason(entry: &str) -> String {
-    format!("its data differs from that of the majority after entry {entry}. Copy its folder, and run `rebuild FOLDER`")
-}
-
-/// Returns the reason to halt, if an earlier comparison has found one.
-pub(crate) fn earlier_difference(folder: &Path) -> Result<Option<String>> {
-    let entry = files::read_if_any(&folder.join(DIFFERS))?.filter(|entry| !entry.is_empty());
-    Ok(entry.map(|entry| reason(&format!("{:.20}", String::from_utf8_lossy(&entry).trim().escape_debug().to_string()))))
-}
-
 impl Audit {
-    /// Whether the newest hash that both servers have differs.
+    /// Reads the results of earlier comparisons.
+    pub(crate) fn read(folder: &Path) -> Result<Self> {
+        let read = |name| files::read_if_any(&folder.join(name)).map(|file| file.filter(|bytes| !bytes.is_empty()));
+        let noted = read(DIFFERS)?
+            .map(|entry| format!("{:.20}", String::from_utf8_lossy(&entry).trim().escape_debug().to_string()));
+        let own = Digests { is_copy: read(COPIED)?.is_some(), ..Digests::default() };
+        Ok(Self { own, noted, ..Self::default() })
+    }
+
     pub(super) fn differs(&self, other: NodeId) -> bool {
-        let theirs = self.others.get(&other).map_or(&[][..], Vec::as_slice);
-        let compare = |&(index, own): &(LogIndex, u64)| theirs.iter().find(|it| it.0 == index).map(|it| it.1 != own);
-        self.own.iter().rev().find_map(compare) == Some(true)
+        self.differing.contains_key(&other)
+    }
+
+    /// Whether the state machine has still to take an installed snapshot.
+    pub(super) const fn is_replacing(&self) -> bool {
+        self.replaced < self.installed
+    }
+
+    /// Returns the hashes of those voters that have this hash after this entry.
+    fn holders(&self, own: NodeId, voters: &[NodeId], index: LogIndex, hash: u64) -> impl Iterator<Item = &Digests> {
+        let all = voters.iter().filter_map(move |id| if *id == own { Some(&self.own) } else { self.others.get(id) });
+        all.filter(move |digests| digests.hashes.get(&index) == Some(&hash))
+    }
+
+    fn has_majority(&self, own: NodeId, voters: &[NodeId], index: LogIndex, hash: u64) -> bool {
+        2 * self.holders(own, voters, index, hash).filter(|digests| !digests.is_copy).count() > voters.len()
     }
 
     /// Returns an entry after which a majority of the voters has one state, and this server another.
-    fn outvoted(&self, voters: &[NodeId]) -> Option<LogIndex> {
-        let all = || voters.iter().filter_map(|voter| self.others.get(voter));
-        let has_majority =
-            |hash: &(LogIndex, u64)| 2 * all().filter(|theirs| theirs.contains(hash)).count() > voters.len();
-        let is_other = |&(index, hash): &(LogIndex, u64)| self.own.iter().any(|own| own.0 == index && own.1 != hash);
-        all().flatten().find(|hash| is_other(hash) && has_majority(hash)).map(|(index, _)| *index)
+    pub(super) fn outvoted(&self, own: NodeId, voters: &[NodeId]) -> Option<LogIndex> {
+        let is_other = |index, hash| self.own.hashes.get(index).is_some_and(|own| own != hash);
+        let mut theirs = self.others.values().flat_map(|digests| &digests.hashes);
+        let found =
+            theirs.find(|(index, hash)| is_other(*index, *hash) && self.has_majority(own, voters, **index, **hash));
+        found.map(|(index, _)| *index)
+    }
+
+    /// Returns a member whose difference no majority has decided.
+    fn disputed(&self) -> Option<NodeId> {
+        self.differing.iter().find(|(_, index)| **index > self.confirmed).map(|(id, _)| *id)
+    }
+
+    /// Draws the conclusions from all hashes.
+    fn compare(&mut self, own: NodeId, voters: &[NodeId]) {
+        for (other, theirs) in &self.others {
+            let common = |(index, hash): (&LogIndex, &u64)| Some((*index, theirs.hashes.get(index)? == hash));
+            match self.own.hashes.iter().rev().find_map(common) {
+                Some((_, true)) => _ = self.differing.remove(other),
+                Some((index, false)) if self.differing.insert(*other, index).is_none() => {
+                    tracing::error!("{own} and {other} have different data");
+                }
+                _ => {}
+            }
+        }
+
+        // If all voters agree, a copy is as good as any other state.
+        let is_confirmed = |(index, hash): &(&LogIndex, &u64)| {
+            self.has_majority(own, voters, **index, **hash)
+                || self.holders(own, voters, **index, **hash).count() == voters.len()
+        };
+        if let Some((&index, _)) = self.own.hashes.iter().rev().find(is_confirmed).filter(|_| !voters.is_empty()) {
+            (self.confirmed, self.own.is_copy) = (self.confirmed.max(index), false);
+        }
     }
 }
 
@@ -94,46 +140,89 @@ impl<M: StateMachine> Server<M> {
     }
 
     pub(super) fn hashed(&mut self, Hashed { index, hash, replaced }: Hashed) {
-        if replaced != self.audit.replaced {
+        let audit = &mut self.audit;
+        if replaced != audit.installed {
             return;
         }
-        let (members, own) = (self.node.membership().all(), self.node.id());
-        self.audit.others.retain(|id, _| members.contains(id));
-        self.compare(|audit| {
-            audit.own.retain(|(known, _)| *known != index);
-            audit.own.push((index, hash));
-            audit.own.drain(..audit.own.len().saturating_sub(KEPT));
-        });
-        members.into_iter().filter(|id| *id != own).for_each(|id| self.links.send_hashes(id, self.audit.own.clone()));
-    }
-
-    pub(super) fn hear_hashes(&mut self, other: NodeId, mut hashes: Hashes) {
-        hashes.truncate(KEPT);
-        self.compare(|audit| _ = audit.others.insert(other, hashes));
-    }
-
-    /// Adds hashes, and draws the conclusions.
-    fn compare(&mut self, add: impl FnOnce(&mut Audit)) {
-        let differing = |audit: &Audit| Vec::from_iter(audit.others.keys().copied().filter(|id| audit.differs(*id)));
-        let before = differing(&self.audit);
-        add(&mut self.audit);
-        for other in differing(&self.audit).into_iter().filter(|other| !before.contains(other)) {
-            tracing::error!("{} and {other} have different data", self.node.id());
+        if audit.own.hashes.insert(index, hash).is_some_and(|before| before != hash) {
+            // The state has changed without a command.
+            audit.confirmed = LogIndex::ZERO;
         }
-        if let Some(index) = self.audit.outvoted(self.node.membership().voters()).filter(|_| !self.audit.is_noted) {
-            self.audit.is_noted = true;
-            self.send_to_disk(Task::File(DIFFERS, index.to_string().into()));
-            self.apply(Job::Halt(reason(&index.to_string())));
+        keep_newest(&mut audit.own);
+
+        self.compare();
+        self.send_digests();
+    }
+
+    fn send_digests(&self) {
+        let others = self.node.membership().all().into_iter().filter(|id| *id != self.node.id());
+        others.for_each(|id| self.links.send_digests(id, self.audit.own.clone()));
+    }
+
+    pub(super) fn hear_digests(&mut self, other: NodeId, mut digests: Digests) {
+        keep_newest(&mut digests);
+        self.audit.others.insert(other, digests);
+        self.compare();
+    }
+
+    fn compare(&mut self) {
+        let (own, voters, was_copy) = (self.node.id(), self.node.membership().voters(), self.audit.own.is_copy);
+        self.audit.compare(own, voters);
+        let outvoted = self.audit.outvoted(own, voters).filter(|_| self.shared.compare_every.is_some());
+
+        if was_copy && !self.audit.own.is_copy {
+            self.send_to_disk(Task::File(COPIED, vec![]));
+            self.send_digests();
+        }
+        if let Some(index) = outvoted {
+            self.halt_as_different(index);
+        }
+        self.review_dispute();
+    }
+
+    pub(super) fn review_dispute(&mut self) {
+        let membership = self.node.membership();
+        self.audit.others.retain(|id, _| membership.has(*id));
+        self.audit.differing.retain(|id, _| membership.has(*id));
+
+        let disputed = self.audit.disputed().filter(|_| self.shared.compare_every.is_some());
+        self.shared.notify(disputed.map_or(Event::DisputeSettled, Event::DisputeFound));
+    }
+
+    /// Halts the state machine until a snapshot replaces its state, also after a restart.
+    pub(super) fn halt_as_different(&mut self, index: LogIndex) {
+        if self.audit.noted.is_none() {
+            let entry = self.audit.noted.insert(index.to_string()).clone();
+            self.send_to_disk(Task::File(DIFFERS, entry.clone().into()));
+            self.apply(Job::Halt(Halt::Differs(entry)));
         }
     }
 
-    /// Notes that a snapshot replaces the state.
-    pub(super) fn forget_hashes(&mut self) {
-        self.audit.replaced += 1;
-        self.audit.own.clear();
-        if std::mem::take(&mut self.audit.is_noted) {
+    /// Notes that a leader's snapshot is on its way to the disk. The file comes first, so that no crash hides the origin.
+    pub(super) fn expect_copy(&mut self) {
+        self.audit.installed += 1;
+        self.audit.own = Digests { is_copy: true, ..Digests::default() };
+        self.audit.confirmed = LogIndex::ZERO;
+        self.audit.differing.clear();
+        self.send_to_disk(Task::File(COPIED, b"copied".into()));
+    }
+
+    /// Notes that the snapshot is durable.
+    pub(super) fn installed_copy(&mut self) {
+        if self.audit.noted.take().is_some() {
             self.send_to_disk(Task::File(DIFFERS, vec![]));
         }
+    }
+
+    /// Notes that the state machine has taken the snapshot.
+    pub(super) const fn took_copy(&mut self) {
+        self.audit.replaced += 1;
+    }
+}
+
+fn keep_newest(digests: &mut Digests) {
+    while digests.hashes.len() > KEPT {
+        digests.hashes.pop_first();
     }
 }
 
@@ -141,12 +230,25 @@ impl<M: StateMachine> Server<M> {
 mod tests {
     use super::*;
 
+    /// The opinion of a voter: an entry, a hash, and whether its state is a copy.
+    type Opinion = (u64, u64, bool);
+
+    /// Returns the audit of S1, whose hash after entry 5 is 1, and the voters.
+    fn audit(voters: u64, is_copy: bool, others: &[Opinion]) -> (Audit, Vec<NodeId>) {
+        let digests = |&(index, hash, is_copy): &Opinion| Digests { hashes: [(LogIndex(index), hash)].into(), is_copy };
+        let others = (2..).map(NodeId).zip(others.iter().map(digests)).collect();
+        let mut audit = Audit { own: digests(&(5, 1, is_copy)), others, ..Audit::default() };
+        let voters = Vec::from_iter((1..=voters).map(NodeId));
+        audit.compare(NodeId(1), &voters);
+        (audit, voters)
+    }
+
     #[test]
     fn only_a_majority_at_the_same_entry_outvotes_a_server() {
         let outvoted = |voters: u64, others: &[(u64, u64)]| {
-            let others = (2..).map(NodeId).zip(others.iter().map(|&(index, hash)| vec![(LogIndex(index), hash)]));
-            let audit = Audit { own: vec![(LogIndex(5), 1)], others: others.collect(), ..Audit::default() };
-            audit.outvoted(&Vec::from_iter((1..=voters).map(NodeId))).is_some()
+            let (audit, voters) =
+                audit(voters, false, &Vec::from_iter(others.iter().map(|&(index, hash)| (index, hash, false))));
+            audit.outvoted(NodeId(1), &voters).is_some()
         };
         assert!(outvoted(3, &[(5, 2), (5, 2)]));
         assert!(!outvoted(3, &[(5, 2), (5, 3)]) && !outvoted(3, &[(5, 2), (5, 1)]) && !outvoted(3, &[(6, 2), (6, 2)]));
@@ -155,9 +257,20 @@ mod tests {
     }
 
     #[test]
+    fn a_copy_decides_no_dispute_until_it_is_confirmed() {
+        let (good, voters) = audit(3, false, &[(5, 2, false), (5, 2, true)]);
+        assert_eq!((good.outvoted(NodeId(1), &voters), good.disputed()), (None, Some(NodeId(2))));
+        assert_eq!(audit(3, false, &[(5, 2, false), (5, 1, true)]).0.disputed(), Some(NodeId(2)));
+        assert_eq!(audit(3, false, &[(5, 2, false), (5, 1, false)]).0.disputed(), None);
+
+        assert!(audit(3, true, &[(5, 1, false)]).0.own.is_copy);
+        assert!(!audit(3, true, &[(5, 1, false), (5, 1, true)]).0.own.is_copy);
+    }
+
+    #[test]
     fn the_sample_of_a_difference_opens() {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released");
         assert_eq!(DIFFERS, "differs");
-        assert_eq!(earlier_difference(&folder).expect("a file"), Some(reason("7")));
+        assert_eq!(Audit::read(&folder).expect("a file").noted.as_deref(), Some("7"));
     }
 }

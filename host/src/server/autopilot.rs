@@ -3,19 +3,19 @@
 use raftarium_core::{Change, Instant, Transition};
 
 use super::Server;
-use super::proposals::FRESH;
 use crate::machine::StateMachine;
 
 impl<M: StateMachine> Server<M> {
     /// Both changes are one step of joint consensus. So the number of voters stays, and a new leader finds no half-done work.
     pub(super) fn steer(&mut self, now: Instant) {
-        if !self.node.is_leader() {
-            // Only a leader hears from all members, so its successor starts again.
+        if !self.node.is_leader() || !self.shared.condition().applies() {
+            // Only a leader hears from all members, so its successor starts again. If the leader has halted, the silent voter may
+            // have the last good copy.
             return self.autopilot.iter_mut().for_each(raftarium_ops::Autopilot::forget);
         }
         let Some(mut autopilot) = self.autopilot.take() else { return };
         let is_fit = |id: &_| {
-            let about = self.links.about(*id, FRESH);
+            let about = self.links.about(*id, self.silence_max());
             about.is_some_and(|about| about.is_spare && !about.is_halted && about.version >= self.shared.version())
         };
         let spares = Vec::from_iter(self.node.membership().learners().iter().copied().filter(is_fit));

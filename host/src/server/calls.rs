@@ -99,12 +99,21 @@ impl<M: StateMachine> PendingCall<M> {
             OnReply::Callback(callback) => callback(result),
             OnReply::Own(_, command, callback) => {
                 let result = result.and_then(applied);
-                // The session has expired. No earlier attempt can have succeeded, if there was none.
-                if let Err(Error::Session(SessionError::NotOpen { session })) = result
-                    && self.attempts <= 1
-                {
-                    return Some(Input::Repeat(session, Command { bytes: command, until: self.until, callback }));
-                }
+                // The session has expired, or a command has lowered its limit. No earlier attempt can have succeeded, if there
+                // was none.
+                let again = |callback| Command { bytes: command, until: self.until, callback };
+                let result = match result {
+                    Err(Error::Session(SessionError::NotOpen { session })) if self.attempts <= 1 => {
+                        return Some(Input::Repeat(Some(session), again(callback)));
+                    }
+                    Err(Error::Session(SessionError::TooManyUnanswered { .. })) if self.attempts <= 1 => {
+                        return Some(Input::Repeat(None, again(callback)));
+                    }
+                    Err(Error::Session(full @ SessionError::TooManyUnanswered { .. })) => {
+                        Err(Error::Unknown(full.to_string().into()))
+                    }
+                    result => result,
+                };
                 callback(result.and_then(|applied| match applied {
                     Applied::Answered(answer) => Ok(answer),
                     Applied::Opened(_) | Applied::Done => Err(Error::Unknown("its answer was dropped".into())),
@@ -122,7 +131,9 @@ pub(crate) fn applied<A>(reply: Reply<A>) -> Result<Applied<A>, Error> {
     match reply {
         Reply::Applied(applied) => applied,
         Reply::Refused(why) => Err(Error::Refused(why.into())),
-        Reply::Voters(_) | Reply::Hash(_) | Reply::Again(_) => Err(Error::Unknown("the reply is invalid".into())),
+        Reply::Voters(_) | Reply::Hash(_) | Reply::Digest(..) | Reply::Again(_) => {
+            Err(Error::Unknown("the reply is invalid".into()))
+        }
     }
 }
 
@@ -292,9 +303,9 @@ impl<M: StateMachine> Server<M> {
         self.send_queued();
     }
 
-    /// Applies a command that was not applied, because this session has expired.
-    pub(super) fn repeat(&mut self, expired: SessionId, command: Command<M>) {
-        self.calls.own.session = self.calls.own.session.filter(|session| *session != expired);
+    /// Applies a command that was not applied, because its session was full, or has expired.
+    pub(super) fn repeat(&mut self, expired: Option<SessionId>, command: Command<M>) {
+        self.calls.own.session = self.calls.own.session.filter(|session| Some(*session) != expired);
         self.command(command);
     }
 
@@ -336,7 +347,7 @@ impl<M: StateMachine> Server<M> {
     /// Begins a read.
     pub(super) fn read(&mut self, read: Read<M>) {
         let now = self.clock.now();
-        if self.shared.halted().is_some() {
+        if self.shared.failure().is_some() {
             return self.read_now(read);
         }
         // The time of the cluster can also be ahead of this clock.
@@ -373,7 +384,7 @@ impl<M: StateMachine> Server<M> {
 
     /// Begins a read that needs no new time.
     pub(super) fn read_now(&mut self, read: Read<M>) {
-        if let Some(why) = self.shared.halted() {
+        if let Some(why) = self.shared.failure() {
             return (read.reader)(Err(Error::Stopped(why.into())));
         }
         match self.node.read(self.clock.now(), ReadMode::Quorum) {
@@ -413,6 +424,12 @@ impl<M: StateMachine> Server<M> {
             // No leader will ever answer. Another server can.
             return self.end_calls(&Error::Stopped("the cluster has removed it".into()));
         }
+        // A repetition would only wait behind the first copy, and delay all later requests.
+        if let Some(congested) = leader.filter(|leader| self.links.is_congested(*leader)) {
+            let sent = self.calls.all.values_mut().filter_map(|call| call.sent.as_mut());
+            sent.filter(|(server, _)| *server == congested).for_each(|(_, at)| *at = now);
+        }
+
         let own = self.node.id();
         let waits = |call: &PendingCall<M>| match call.sent {
             None => call.server.or(leader).is_some(),

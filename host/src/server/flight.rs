@@ -157,6 +157,10 @@ impl RecordedNode {
         self.record(now, Input::RequestSnapshot).request_snapshot(now)
     }
 
+    pub(crate) fn withdraw_snapshot_request(&mut self, now: Instant) {
+        self.record(now, Input::WithdrawSnapshotRequest).withdraw_snapshot_request(now);
+    }
+
     pub(crate) fn configure(&mut self, now: Instant, config: Config) -> Result<(), ConfigureError> {
         self.record(now, Input::Configure(&config)).configure(now, config)
     }

@@ -1,7 +1,5 @@
 //! Changes the members while clients write.
 
-use std::time::Duration;
-
 use raftarium_core::{Change, Instant, Membership, NodeId, Transition};
 use raftarium_ops::{ClusterStatus, ServerStatus, Step};
 
@@ -9,9 +7,6 @@ use super::Server;
 use crate::machine::StateMachine;
 use crate::net::request::Reply;
 use crate::peer::Peer;
-
-/// A follower that has not answered for this long counts as dead. It misses 13 heartbeats in this time.
-pub(super) const SILENCE_MAX: Duration = Duration::from_secs(1);
 
 /// The role that a new server gets.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -32,6 +27,9 @@ impl<M: StateMachine> Server<M> {
     ) -> Reply<M::Answer> {
         if !self.node.is_leader() {
             return Reply::Again("this server does not lead".into());
+        }
+        if self.has_open_skip() {
+            return Reply::Again("a skip is not committed yet".into());
         }
         let joins = new.as_ref().map(|(id, _)| *id);
         if old == joins && old.is_some() {
@@ -132,7 +130,7 @@ impl<M: StateMachine> Server<M> {
         // One more message brings a server with this index up to date.
         let close = commit.0.saturating_sub(self.node.config().settings().max_append_entries.into());
         let followers = self.node.followers().iter().map(|follower| ServerStatus {
-            reachable: follower.last_contact().is_some_and(|at| now.since(at) < SILENCE_MAX),
+            reachable: follower.last_contact().is_some_and(|at| now.since(at) < self.silence_max()),
             up_to_date: follower.matched().0 >= close,
             ..ServerStatus::new(follower.id(), "")
         });

@@ -4,18 +4,28 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use raftarium_core::sessions::{Envelope, Request};
-use raftarium_core::{Instant, NodeId, Payload, ProposeError};
+use raftarium_core::{Instant, LogIndex, NodeId, Payload, ProposeError};
 
 use super::{Origin, Server};
 use crate::clock::TOLERANCE;
-use crate::encoding;
+use crate::encoding::{self, Encoding};
 use crate::machine::StateMachine;
+use crate::net::link::About;
 use crate::net::request::Reply;
 use crate::state::control::{self, Control};
 use crate::sys::Locked;
 
 /// The facts about another server count for this long. Its program may have changed since then.
 pub(super) const FRESH: Duration = Duration::from_secs(1);
+
+/// The progress of this leader's switch to a new version.
+#[derive(Default)]
+pub(super) struct Switch {
+    /// The last entry at the time when all voters had the version.
+    after: Option<LogIndex>,
+    /// The entry of the last switch.
+    entry: LogIndex,
+}
 
 impl<M: StateMachine> Server<M> {
     /// Returns the time for new entries. One wrong clock can't push it ahead, because most clocks must have reached it.
@@ -48,6 +58,18 @@ impl<M: StateMachine> Server<M> {
                 self.node.id()
             )));
         }
+        if let Request::Command { command, .. } = &request
+            && Encoding::of(command) == Encoding::Exact
+            && let Some(id) = self.earlier_release()
+        {
+            return Some(Reply::Refused(format!(
+                "{id} runs an earlier release of Raftarium, which would change this command. Upgrade it first"
+            )));
+        }
+        if let Some(index) = self.skips.awaited() {
+            return Some(Reply::Again(format!("the leader waits until all members agree to skip entry {index}")));
+        }
+
         if std::mem::take(&mut self.may_be_new) && self.is_new_cluster() {
             self.propose_control(Control::Version(M::VERSION));
         }
@@ -61,11 +83,23 @@ impl<M: StateMachine> Server<M> {
         }
     }
 
-    /// Whether the cluster has had no command so far. Then it begins with the version of its first leader.
+    /// Returns a member that was last seen with the release 202da6da.
+    fn earlier_release(&self) -> Option<NodeId> {
+        let is_earlier =
+            |id: &NodeId| self.links.about(*id, Duration::MAX).is_some_and(|about| !about.is_current_release);
+        self.node.membership().all().into_iter().find(is_earlier)
+    }
+
+    /// Whether the cluster has had no command so far. Then it begins with the version of its first leader, unless a voter is known
+    /// to have an earlier one.
     fn is_new_cluster(&self) -> bool {
         let log = self.node.log();
         let has_commands = || log.entries().iter().any(|entry| matches!(entry.payload, Payload::Command(_)));
-        M::VERSION > 0 && log.base().index.0 == 0 && !has_commands()
+        let is_older = |id: &NodeId| self.version_of(*id).is_some_and(|version| version < M::VERSION);
+        M::VERSION > 0
+            && log.base().index.0 == 0
+            && !has_commands()
+            && !self.node.membership().voters().iter().any(is_older)
     }
 
     /// Appends an entry of the library, if this server leads.
@@ -76,6 +110,11 @@ impl<M: StateMachine> Server<M> {
         let _ = self.node.propose(now, envelope.encode().into());
     }
 
+    /// Returns the time after which a silent server counts as dead. It misses at least four heartbeats in this time.
+    pub(super) fn silence_max(&self) -> Duration {
+        self.node.config().settings().election_timeout_min.max(FRESH)
+    }
+
     /// Returns the version of a server's program. Earlier releases don't tell it.
     pub(super) fn version_of(&self, id: NodeId) -> Option<u32> {
         if id == self.node.id() { Some(M::VERSION) } else { self.links.about(id, FRESH).map(|about| about.version) }
@@ -83,21 +122,31 @@ impl<M: StateMachine> Server<M> {
 
     /// Whether another server has recently said that it applies no more entries.
     pub(super) fn has_halted(&self, id: NodeId) -> bool {
-        self.links.about(id, FRESH).is_some_and(|about| about.is_halted)
+        self.links.about(id, self.silence_max()).is_some_and(|about| about.is_halted)
     }
 
-    /// Switches to the newest version that all voters have.
+    /// Switches to the newest version that all voters have. There is no way back, so each of them must first have applied the
+    /// log with its new program.
     pub(super) fn raise_version(&mut self) {
-        let (membership, version) = (self.node.membership(), self.shared.version());
-        if !self.node.is_leader() || version >= M::VERSION || self.switch > self.node.applied_index() {
+        let (membership, version, own) = (self.node.membership(), self.shared.version(), self.node.id());
+        if !self.node.is_leader() || version >= M::VERSION || self.switch.entry > self.node.applied_index() {
             return;
         }
-        let voters = membership.all().into_iter().filter(|id| membership.is_voter(*id));
-        let common = voters.map(|id| self.version_of(id).unwrap_or(0)).min().unwrap_or(0).min(M::VERSION);
-        if common > version {
-            tracing::info!("all voters have version {common}, so {} switches the cluster to it", self.node.id());
+
+        let voters = Vec::from_iter(membership.all().into_iter().filter(|id| membership.is_voter(*id)));
+        let common = voters.iter().map(|id| self.version_of(*id).unwrap_or(0)).min().unwrap_or(0).min(M::VERSION);
+        if common <= version {
+            return self.switch.after = None;
+        }
+
+        let last = self.node.log().last().index;
+        let needed = *self.switch.after.get_or_insert(last);
+        let is_fit = |about: About| !about.is_halted && (about.applied >= needed || !about.is_current_release);
+        let about = |id: NodeId| if id == own { Some(self.shared.about(false)) } else { self.links.about(id, FRESH) };
+        if voters.into_iter().all(|id| about(id).is_some_and(is_fit)) {
+            tracing::info!("all voters have version {common}, so {own} switches the cluster to it");
             self.propose_control(Control::Version(common));
-            self.switch = self.node.log().last().index;
+            self.switch = Switch { after: None, entry: self.node.log().last().index };
         }
     }
 }

@@ -46,7 +46,7 @@ impl<M: StateMachine> Server<M> {
             members: membership.all().into_iter().map(member).collect(),
             version: self.shared.version(),
             program_version: M::VERSION,
-            halted: self.shared.halted(),
+            halted: self.shared.condition().halt().map(ToString::to_string),
             halted_members: those(&|id| self.has_halted(id)),
             older_members: those(&|id| self.version_of(id).is_some_and(|version| version < M::VERSION)),
             differing_members: those(&|id| self.audit.differs(id)),

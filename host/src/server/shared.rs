@@ -6,22 +6,30 @@ use std::time::Duration;
 
 use raftarium_core::{Instant, LogIndex};
 
+use super::condition::{Condition, Event};
 use crate::clock::SteadyClock;
 use crate::delay::Delays;
 use crate::machine::StateMachine;
+use crate::net::link::About;
 use crate::state::State;
 use crate::sys::Locked;
 
 #[derive(Debug, Default)]
 pub(crate) struct Shared {
+    condition: Mutex<Condition>,
+    /// The version of this program.
+    program: u32,
     /// The time of the cluster, in microseconds.
     time: AtomicU64,
     /// The time after which a read needs a new entry, in milliseconds.
     expiry: AtomicU64,
     version: AtomicU32,
     answers_max: AtomicU32,
-    /// Why the state machine applies no more entries.
-    pub(crate) halted: Mutex<Option<String>>,
+    applied: AtomicU64,
+    /// [`About`] explains these three.
+    pub(super) succeeded: AtomicU64,
+    pub(super) last_skip: AtomicU64,
+    pub(super) skip_request: AtomicU64,
     /// The hash of the state at the last mark.
     pub(crate) marked: Mutex<Option<(LogIndex, u64)>>,
     /// The current step of a change of the members, or why it has to wait.
@@ -35,16 +43,48 @@ pub(crate) struct Shared {
 }
 
 impl Shared {
-    pub(crate) fn new(compare_every: Option<Duration>) -> Self {
-        Self { compare_every, ..Self::default() }
+    pub(crate) fn new(program: u32, compare_every: Option<Duration>) -> Self {
+        let condition = if program > 0 { Condition::Upgrading } else { Condition::Serving };
+        Self { condition: condition.into(), program, compare_every, ..Self::default() }
     }
 
     /// Publishes the values of the state after the entry `last`.
     pub(super) fn note<M: StateMachine>(&self, state: &State<M>, last: LogIndex) {
         self.expiry.store(state.machine().next_expiry(state.at(last)).unwrap_or(u64::MAX), Ordering::Relaxed);
         self.time.store(state.time().as_micros(), Ordering::Relaxed);
-        self.version.store(state.version(), Ordering::Relaxed);
         self.answers_max.store(state.limits().answers_max.get(), Ordering::Relaxed);
+        self.applied.store(last.0, Ordering::Relaxed);
+        if self.version.swap(state.version(), Ordering::SeqCst) != state.version() {
+            self.notify(Event::VersionSwitched);
+        }
+    }
+
+    pub(crate) fn condition(&self) -> Condition {
+        self.condition.locked().clone()
+    }
+
+    pub(super) fn notify(&self, event: Event) {
+        let mut condition = self.condition.locked();
+        let usual = if self.version() < self.program { Condition::Upgrading } else { Condition::Serving };
+        *condition = condition.clone().after(event, usual);
+    }
+
+    /// Returns the facts for the other servers.
+    pub(crate) fn about(&self, is_spare: bool) -> About {
+        let (condition, index) = (self.condition(), |index: &AtomicU64| LogIndex(index.load(Ordering::SeqCst)));
+        About {
+            version: self.program,
+            is_halted: !condition.applies(),
+            wall: self.wall.locked().now(),
+            is_spare,
+            is_current_release: true,
+            is_healthy: condition == Condition::Serving,
+            applied: index(&self.applied),
+            // A skip is published before its entry is passed. In this order, a skipped entry never looks like a success.
+            succeeded: index(&self.succeeded),
+            last_skip: index(&self.last_skip),
+            skip_request: index(&self.skip_request),
+        }
     }
 
     pub(super) fn time(&self) -> Instant {
@@ -58,7 +98,7 @@ impl Shared {
 
     /// Returns the version that is in force.
     pub(super) fn version(&self) -> u32 {
-        self.version.load(Ordering::Relaxed)
+        self.version.load(Ordering::SeqCst)
     }
 
     /// Returns the number of answers that a session keeps.
@@ -66,7 +106,8 @@ impl Shared {
         self.answers_max.load(Ordering::Relaxed).into()
     }
 
-    pub(crate) fn halted(&self) -> Option<String> {
-        self.halted.locked().clone()
+    /// Returns the reason for which calls fail at once.
+    pub(crate) fn failure(&self) -> Option<String> {
+        self.condition.locked().failure()
     }
 }

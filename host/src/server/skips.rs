@@ -1,95 +1,187 @@
-//! Keeps the servers in agreement about the entries that an operator has skipped.
+//! Skips a command at which the state machine fails, if no server has applied it.
 //!
-//! Each link carries the list before any message. So a server learns of a skip before it can learn that the entry is committed,
-//! also if it joins later. A server that has already decided differently says so, and halts unless its leader agrees.
+//! 1. The operator's `skip` leaves a request in the folder of a server. With it, the server promises to wait before the entry.
+//! 2. When all members have made this promise, the leader appends [`Control::Skip`]. A majority is not enough, because the one
+//!    missing server may have answered the client.
+//! 3. Each server finds that decision among the committed entries behind the one at which it waits, and goes on.
+//!
+//! If a member has applied the entry, it never promises. The others see that, and withdraw their promise for good.
+//!
+//! A server that joins later meets the entry before the decision. So each link carries all decided skips before any message.
 
 use std::collections::BTreeMap;
+use std::sync::atomic::Ordering;
+use std::time::Duration;
 
-use raftarium_core::{LogIndex, NodeId};
+use raftarium_core::{Entry, LogIndex};
 
 use super::applier::Job;
+use super::condition::{Event, Halt};
+use super::proposals::FRESH;
 use super::{Server, Task};
 use crate::machine::StateMachine;
-use crate::net::link::Fate;
-use crate::state::{Skip, skipped_file};
-use crate::storage::SKIPPED;
+use crate::net::link::{About, Fate};
+use crate::state::Skip;
+use crate::state::control::Control;
 
-/// The entries that any known server has skipped, with their fate on this one.
-#[derive(Clone, Default)]
-pub(super) struct Skips(BTreeMap<LogIndex, Fate>);
-
-/// The result of a comparison with another server.
-pub(crate) struct Compared {
-    other: NodeId,
-    fates: Vec<(LogIndex, Fate)>,
-    /// An entry that only one of the two has skipped.
-    differs: Option<LogIndex>,
+#[derive(Default)]
+pub(super) struct Skips {
+    /// The entries that any known server has skipped, with their fate on this one.
+    fates: BTreeMap<LogIndex, Fate>,
+    /// The skips that are durable. The state machine waits for the others, or a crash could hide a skip from its replay.
+    durable: BTreeMap<LogIndex, Skip>,
+    /// The entry before which this server has promised to wait.
+    request: Option<LogIndex>,
+    /// The committed entries that wait. The first one is the reason.
+    backlog: Vec<Entry>,
+    /// The last entry that the state machine has got.
+    passed: LogIndex,
 }
 
 impl Skips {
-    pub(super) fn new(skipped: &BTreeMap<LogIndex, Skip>) -> Self {
-        Self(skipped.iter().map(|(index, skip)| (*index, Fate::Skipped(*skip))).collect())
+    pub(super) fn new(durable: BTreeMap<LogIndex, Skip>, request: Option<LogIndex>, succeeded: LogIndex) -> Self {
+        let fates = durable.iter().map(|(index, skip)| (*index, Fate::Skipped(*skip))).collect();
+        let request = request.filter(|index| *index > succeeded && !durable.contains_key(index));
+        Self { fates, durable, request, ..Self::default() }
     }
 
-    /// Returns the reason if this server skips the entry.
-    pub(super) fn of(&self, index: LogIndex) -> Option<Skip> {
-        if let Fate::Skipped(skip) = self.0.get(&index)? { Some(*skip) } else { None }
+    pub(super) const fn has_request(&self) -> bool {
+        self.request.is_some()
     }
 
-    pub(super) fn list(&self) -> Vec<(LogIndex, Fate)> {
-        self.0.iter().map(|(index, fate)| (*index, *fate)).collect()
+    fn skipped(&self) -> impl Iterator<Item = (LogIndex, Skip)> {
+        self.fates
+            .iter()
+            .filter_map(|(index, fate)| if let Fate::Skipped(skip) = fate { Some((*index, *skip)) } else { None })
     }
 
-    /// Adopts the skips of another server, unless the state machine has passed them. It has applied all entries up to `last`.
-    pub(super) fn compare(&mut self, other: NodeId, theirs: &[(LogIndex, Fate)], last: LogIndex) -> Compared {
-        for &(index, fate) in theirs.iter().filter(|(_, fate)| *fate != Fate::Applied) {
-            self.0.entry(index).or_insert(if index > last { fate } else { Fate::Applied });
-        }
-        let differs = theirs.iter().find(|(index, fate)| self.0.get(index).is_some_and(|own| own != fate));
-        Compared { other, fates: self.list(), differs: differs.map(|(index, _)| *index) }
+    fn must_wait(&self, index: LogIndex) -> bool {
+        let is_skipped = matches!(self.fates.get(&index), Some(Fate::Skipped(_)));
+        if is_skipped { !self.durable.contains_key(&index) } else { self.request == Some(index) }
+    }
+
+    /// Returns the entry at which the server keeps its promise now.
+    pub(super) fn awaited(&self) -> Option<LogIndex> {
+        self.request.filter(|index| self.backlog.first().is_some_and(|first| first.id.index == *index))
     }
 }
 
 impl<M: StateMachine> Server<M> {
-    /// Takes the list of another server. A skip must reach the disk and the links before the commit of its entry does, so it
-    /// can't wait for the state machine. Only for committed entries does the state machine decide.
-    pub(super) fn hear_skips(&mut self, other: NodeId, fates: Vec<(LogIndex, Fate)>) {
-        let commit = self.node.hard_state().commit;
-        let is_new = |(index, fate): &&(LogIndex, Fate)| {
-            *fate != Fate::Applied && *index > commit && self.skips.of(*index).is_none()
+    /// Tells the other servers about the skips and the request.
+    pub(super) fn publish_skips(&self) {
+        let last = self.skips.skipped().last().map_or(0, |(index, _)| index.0);
+        self.shared.last_skip.store(last, Ordering::SeqCst);
+        self.shared.skip_request.store(self.skips.request.map_or(0, |index| index.0), Ordering::SeqCst);
+        self.links.carry_skips(self.skips.fates.iter().map(|(index, fate)| (*index, *fate)).collect());
+    }
+
+    /// Passes committed entries to the state machine, up to one that must wait.
+    pub(super) fn commit_entries(&mut self, entries: Vec<Entry>) {
+        let decided = self.skips.request.filter(|index| entries.iter().any(|entry| Control::Skip(*index).is_in(entry)));
+        if let Some(index) = decided {
+            self.adopt_skips(vec![(index, Fate::Skipped(Skip::Agreed))]);
+        }
+
+        let skips = &mut self.skips;
+        let mut entries = if skips.backlog.is_empty() {
+            entries
+        } else {
+            skips.backlog.extend(entries);
+            std::mem::take(&mut skips.backlog)
         };
-        self.keep_skips(Vec::from_iter(fates.iter().filter(is_new).copied()));
-        self.apply(Job::Compare(other, fates));
-    }
+        let free = entries.iter().position(|entry| skips.must_wait(entry.id.index)).unwrap_or(entries.len());
+        skips.backlog = entries.split_off(free);
 
-    fn keep_skips(&mut self, new: impl IntoIterator<Item = (LogIndex, Fate)>) {
-        self.skips.0.extend(new);
-        let fates = self.skips.list();
-        if self.links.carry_skips(&fates) {
-            let skipped = fates.iter().filter_map(|(index, _)| Some((*index, self.skips.of(*index)?)));
-            self.send_to_disk(Task::File(SKIPPED, skipped_file(skipped).into()));
-        }
-    }
-
-    pub(super) fn compared_skips(&mut self, Compared { other, fates, differs }: Compared) {
-        self.keep_skips(fates);
-        if let Some(index) = differs
-            && self.dissenters.insert(other, index).is_none()
+        if let Some((first, last)) =
+            entries.first().zip(entries.last()).map(|(first, last)| (first.id.index, last.id.index))
         {
-            tracing::error!(
-                "only one of {} and {other} has skipped entry {index}, so their data differs",
-                self.node.id()
-            );
+            skips.passed = last;
+            let skips = skips.durable.range(first..=last).map(|(index, skip)| (*index, *skip)).collect();
+            self.apply_entries(entries, skips);
         }
     }
 
-    /// Halts the state machine if its data differs from that of the leader.
-    pub(super) fn check_skips(&mut self) {
-        if let Some((leader, index)) = self.node.leader().and_then(|leader| self.dissenters.remove_entry(&leader)) {
-            self.apply(Job::Halt(format!(
-                "its data differs from that of the leader {leader}, because only one of them has skipped entry {index}. Replace \
-                 the servers that differ from the majority"
-            )));
+    /// Takes the list of another server.
+    pub(super) fn hear_skips(&mut self, fates: Vec<(LogIndex, Fate)>) {
+        let passed = self.skips.passed.max(self.progress.succeeded());
+        let mut new = vec![];
+        for (index, fate) in
+            fates.into_iter().filter(|(index, _)| !self.skips.fates.contains_key(index)).collect::<Vec<_>>()
+        {
+            match fate {
+                Fate::Applied => {}
+                _ if index > passed => new.push((index, fate)),
+                // Without the skip, the state machine either fails there, or has a wrong state.
+                Fate::Skipped(Skip::Agreed) => {
+                    new.push((index, fate));
+                    if index <= self.progress.succeeded() {
+                        self.halt_as_different(index);
+                    }
+                }
+                // One operator's word has skipped it, in the release 202da6da. That server halts when it hears of this.
+                Fate::Skipped(_) => new.push((index, Fate::Applied)),
+            }
         }
+        if !new.is_empty() {
+            self.adopt_skips(new);
+        }
+    }
+
+    fn adopt_skips(&mut self, new: Vec<(LogIndex, Fate)>) {
+        self.skips.fates.extend(new);
+        if self.skips.request.is_some_and(|index| self.skips.fates.contains_key(&index)) {
+            self.end_skip_request();
+        }
+        self.publish_skips();
+        self.send_to_disk(Task::Skipped(self.skips.skipped().collect()));
+    }
+
+    pub(super) fn skips_written(&mut self, durable: BTreeMap<LogIndex, Skip>) {
+        self.skips.durable = durable;
+        self.commit_entries(vec![]);
+    }
+
+    fn end_skip_request(&mut self) {
+        self.skips.request = None;
+        self.shared.notify(Event::SkipDecided);
+        self.publish_skips();
+    }
+
+    /// Notes that a snapshot replaces all entries up to `last`.
+    pub(super) fn forget_backlog(&mut self, last: LogIndex) {
+        self.skips.backlog.clear();
+        self.skips.passed = last;
+        if self.skips.request.is_some_and(|index| index <= last) {
+            self.end_skip_request();
+        }
+    }
+
+    /// Whether this leader's log has a skip that may not be committed. A new member could apply its entry.
+    pub(super) fn has_open_skip(&self) -> bool {
+        let (log, is_decision) = (self.node.log(), |index, entry| Control::Skip(index).is_in(entry));
+        self.skips.request.is_some_and(|index| log.entries().iter().rev().any(|entry| is_decision(index, entry)))
+    }
+
+    /// Takes the next step for the request of this server.
+    pub(super) fn review_skip(&mut self) {
+        let Some(index) = self.skips.awaited() else { return };
+        let (own, membership) = (self.node.id(), self.node.membership());
+        let others = Vec::from_iter(membership.all().into_iter().filter(|id| *id != own));
+
+        let has_applied = |about: About| about.succeeded >= index && about.last_skip < index;
+        if let Some(other) = others.iter().find(|id| self.links.about(**id, Duration::MAX).is_some_and(has_applied)) {
+            tracing::error!("{own}: entry {index} is not skipped, because {other} has applied it");
+            self.apply(Job::RefuseSkip(index));
+            self.end_skip_request();
+            return self.commit_entries(vec![]);
+        }
+
+        let agrees = |id| self.links.about(id, FRESH).is_some_and(|about| about.skip_request == index);
+        let is_settled = self.node.membership_at(self.node.hard_state().commit) == Some(membership);
+        if self.node.is_leader() && is_settled && others.into_iter().all(agrees) && !self.has_open_skip() {
+            tracing::warn!("{own}: all members agree to skip entry {index}");
+            self.propose_control(Control::Skip(index));
+        }
+        self.shared.notify(Event::Halted(Halt::AwaitsSkip(index)));
     }
 }

@@ -5,6 +5,7 @@ use std::time::Duration;
 use raftarium_core::{DurableState, EntryId, Instant, LogIndex, Membership};
 
 use super::applier::Job;
+use super::condition::Condition;
 use super::{Input, Server};
 use crate::encoding::Encoding;
 use crate::machine::StateMachine;
@@ -12,7 +13,7 @@ use crate::state::control::Control;
 use crate::state::spool::Spool;
 use crate::storage::disk::Task;
 
-/// During an upgrade, the log may grow to this many times its usual length.
+/// During a dispute, the log may grow to this many times its usual length.
 const POSTPONED: u64 = 10;
 /// The pause after a state that no encoding can carry.
 const PAUSE: Duration = Duration::from_secs(60);
@@ -40,7 +41,7 @@ impl Snapshots {
 }
 
 impl<M: StateMachine> Server<M> {
-    /// Begins the snapshot that the node waits for, unless an upgrade postpones it.
+    /// Begins the snapshot that the node waits for, unless an upgrade or a dispute postpones it.
     pub(super) fn offer_snapshot(&mut self) {
         if !self.snapshots.is_wanted {
             return;
@@ -51,8 +52,8 @@ impl<M: StateMachine> Server<M> {
         };
         let is_long = is_long(log.after_snapshot().len() as u64, settings.snapshot_after_entries)
             || is_long(log.bytes(), settings.snapshot_after_bytes);
-        // The old program can't read a snapshot of the new one.
-        if self.shared.version() >= M::VERSION || is_long {
+        // If this state is the wrong one, the log still leads to the right one.
+        if self.shared.condition() == Condition::Serving || is_long {
             self.begin_snapshot();
         }
     }
@@ -72,9 +73,12 @@ impl<M: StateMachine> Server<M> {
 
     fn begin_snapshot(&mut self) {
         let is_under_way = self.snapshots.is_saving || self.snapshots.is_writing;
-        if is_under_way || self.clock.now() < self.snapshots.not_before || self.shared.halted().is_some() {
+        let may_save = matches!(self.shared.condition(), Condition::Serving | Condition::Disputed(_));
+        if is_under_way || !may_save || self.clock.now() < self.snapshots.not_before {
             return;
         }
+        assert_eq!(self.shared.version(), M::VERSION, "the program of the version in force can read each snapshot");
+
         (self.snapshots.is_saving, self.snapshots.began) = (true, self.clock.now());
         let inputs = self.own_inputs.clone();
         // An error means that the server has ended.
@@ -86,12 +90,13 @@ impl<M: StateMachine> Server<M> {
         self.snapshots.is_saving = false;
         let (last, state) = match saved {
             Ok(saved) => saved,
-            Err(_) if self.shared.halted().is_some() => return,
-            Err(_) if self.snapshots.encoding == Encoding::Postcard => {
-                self.snapshots.encoding = Encoding::Cbor;
-                return self.begin_snapshot();
-            }
+            Err(_) if self.shared.failure().is_some() => return,
             Err(why) => {
+                let next = self.snapshots.encoding.next();
+                self.snapshots.encoding = next.unwrap_or_default();
+                if next.is_some() {
+                    return self.begin_snapshot();
+                }
                 self.snapshots.not_before = self.clock.now() + PAUSE;
                 return tracing::error!(
                     "{}: the log keeps growing, because the state can't be read back: {why}",

@@ -5,7 +5,6 @@ use std::time::Duration;
 use raftarium_core::{Instant, NodeId};
 
 use super::Server;
-use super::proposals::FRESH;
 use crate::error::Error;
 use crate::machine::StateMachine;
 use crate::storage::disk::Task;
@@ -50,27 +49,20 @@ impl<M: StateMachine> Server<M> {
             // The new leader answers the calls of this program.
             return self.waiting() == 0;
         }
-        !self.hand_over(now, false)
+        !self.hand_over(now, |_, _| true)
     }
 
-    /// Lets the voter take over that can do so soonest. Returns false if there is none. A server that applies no entries can't
-    /// answer, so it is the last choice, or none if `must_apply`.
-    pub(super) fn hand_over(&mut self, now: Instant, must_apply: bool) -> bool {
-        self.hand_over_to(now, must_apply, None)
-    }
-
-    /// Like [`hand_over`](Self::hand_over), with only this voter to choose from.
-    pub(super) fn hand_over_to(&mut self, now: Instant, must_apply: bool, only: Option<NodeId>) -> bool {
+    /// Lets the fit voter take over that can do so soonest. Returns false if there is none. A server that applies no entries can't
+    /// answer, so it is the last choice.
+    pub(super) fn hand_over(&mut self, now: Instant, is_fit: impl Fn(&Self, NodeId) -> bool) -> bool {
         let timeout = self.node.config().settings().election_timeout_min;
-        let applies = |id| self.links.about(id, FRESH).is_none_or(|about| !about.is_halted);
         let can_lead = self.node.followers().iter().filter(|follower| {
             self.node.membership().is_voter(follower.id())
-                && only.is_none_or(|only| only == follower.id())
                 && follower.last_contact().is_some_and(|at| now.since(at) < timeout)
                 && !self.links.is_broken(follower.id())
-                && (!must_apply || applies(follower.id()))
+                && is_fit(self, follower.id())
         });
-        let best = can_lead.max_by_key(|follower| (applies(follower.id()), follower.matched()));
+        let best = can_lead.max_by_key(|follower| (!self.has_halted(follower.id()), follower.matched()));
         let Some(successor) = best.map(|follower| follower.id()) else { return false };
         if self.node.transferring_to().is_none_or(|chosen| self.links.is_broken(chosen)) {
             // An error means that the successor is no voter any more. The next look finds another one.

@@ -1,22 +1,19 @@
-//! Snapshots, handovers and repairs on demand.
+//! Snapshots and handovers on demand.
 
-use raftarium_core::{Instant, LogIndex, NodeId, SnapshotError};
+use raftarium_core::{Instant, LogIndex, NodeId};
 
 use super::Server;
+use super::condition::Condition;
 use crate::call::Answer;
 use crate::error::Error;
 use crate::machine::StateMachine;
 use crate::net::request::Reply;
-use crate::storage::DIFFERS;
 
 /// The calls that wait, each with the end of its time.
 #[derive(Default)]
 pub(super) struct Upkeep {
     /// Each waits for a snapshot with this entry.
     snapshots: Vec<(Answer<u64>, Instant, LogIndex)>,
-    rebuilds: Vec<(Answer<()>, Instant)>,
-    /// Whether the node must still ask for a snapshot. It can't while it leads.
-    must_ask: bool,
 }
 
 impl<M: StateMachine> Server<M> {
@@ -27,63 +24,27 @@ impl<M: StateMachine> Server<M> {
         self.advance_upkeep();
     }
 
-    pub(super) fn want_rebuild(&mut self, answer: Answer<()>, until: Instant) {
-        self.upkeep.rebuilds.push((answer, until));
-        self.upkeep.must_ask = true;
-        self.advance_upkeep();
-    }
-
     /// Takes the next steps, and answers the calls that are done or late.
     pub(super) fn advance_upkeep(&mut self) {
-        let (now, newest, version) = (self.clock.now(), self.node.log().snapshot().index, self.shared.version());
+        let (now, newest) = (self.clock.now(), self.node.log().snapshot().index);
         for (answer, until, last) in std::mem::take(&mut self.upkeep.snapshots) {
-            let result = match self.shared.halted() {
-                _ if newest >= last => Ok(newest.0),
-                Some(why) => Err(Error::Refused(format!("this server applies no more entries: {why}").into())),
-                None if now >= until => Err(Error::Unknown("the snapshot is not written yet".into())),
-                None if self.node.applied_index() >= last && version < M::VERSION => {
-                    let why = format!(
-                        "version {version} is still in force, and its program can't read a new snapshot. Finish the upgrade first"
-                    );
-                    Err(Error::Refused(why.into()))
-                }
-                None => {
-                    self.snapshots.is_wanted |= self.node.applied_index() >= last;
-                    self.upkeep.snapshots.push((answer, until, last));
-                    continue;
-                }
+            // During a replay, the switch to this version may still come.
+            let (condition, is_applied) = (self.shared.condition(), self.node.applied_index() >= last);
+            let result = if newest >= last {
+                Ok(newest.0)
+            } else if condition.halt().is_some() || is_applied && condition.applies() && condition != Condition::Serving
+            {
+                Err(Error::Refused(condition.to_string().into()))
+            } else if now >= until {
+                Err(Error::Unknown("the snapshot is not written yet".into()))
+            } else {
+                self.snapshots.is_wanted |= is_applied;
+                self.upkeep.snapshots.push((answer, until, last));
+                continue;
             };
             _ = answer.send(result);
         }
         self.offer_snapshot();
-        self.rebuild(now);
-    }
-
-    fn rebuild(&mut self, now: Instant) {
-        if self.upkeep.rebuilds.is_empty() && !self.node.waits_for_snapshot() {
-            return;
-        }
-        let is_alone = self.node.membership().voters() == [self.node.id()];
-        let asked = if self.upkeep.must_ask { self.node.request_snapshot(now) } else { Ok(()) };
-        self.upkeep.must_ask &= asked.is_err();
-        if is_alone || asked == Err(SnapshotError::OnlyVoter) {
-            let why = format!(
-                "no other voter has the data. Restore a backup, or delete the file `{DIFFERS}` to keep this data"
-            );
-            self.upkeep.rebuilds.drain(..).for_each(|(answer, _)| _ = answer.send(Err(Error::Refused((*why).into()))));
-        } else if self.node.is_leader() {
-            self.hand_over(now, true);
-        }
-        for (answer, _) in self.upkeep.rebuilds.extract_if(.., |(_, until)| *until <= now) {
-            _ = answer.send(Err(Error::Unknown("the snapshot of the leader has not arrived yet".into())));
-        }
-    }
-
-    /// Notes that a snapshot of the leader has replaced the state.
-    pub(super) fn rebuilt(&mut self, result: &Result<(), Error>) {
-        if !self.node.waits_for_snapshot() && !self.upkeep.must_ask {
-            self.upkeep.rebuilds.drain(..).for_each(|(answer, _)| _ = answer.send(result.clone()));
-        }
     }
 
     /// Takes the next step until `to` leads, or else any server but `from`.
@@ -100,7 +61,9 @@ impl<M: StateMachine> Server<M> {
             Some(to) if !membership.is_voter(to) => Reply::Refused(format!("{to} is no voter")),
             Some(to) if self.has_halted(to) => Reply::Refused(format!("{to} applies no more entries")),
             None if membership.voters() == [own] => Reply::Refused(format!("{own} is the only voter")),
-            _ if self.hand_over_to(now, true, to) => Reply::Again("the handover is under way".into()),
+            _ if self.hand_over(now, |server, id| to.is_none_or(|to| to == id) && !server.has_halted(id)) => {
+                Reply::Again("the handover is under way".into())
+            }
             Some(to) => Reply::Again(format!("{to} doesn't answer")),
             None => Reply::Again("no other voter can take over".into()),
         }

@@ -1,7 +1,7 @@
 //! The entries of the library itself. They use session 0, which no client can have. So earlier releases refuse them, and go on.
 
-use raftarium_core::LogIndex;
-use raftarium_core::sessions::{Request, Sequence, SessionId};
+use raftarium_core::sessions::{Envelope, Request, Sequence, SessionId};
+use raftarium_core::{Entry, LogIndex, Payload};
 use serde::{Deserialize, Serialize};
 
 /// The session of these entries.
@@ -20,6 +20,13 @@ pub(crate) enum Control {
     Version(u32),
     /// The next entry begins a new history.
     NewHistory,
+    /// No member has applied this earlier entry, and all of them skip it.
+    Skip(LogIndex),
+}
+
+/// Returns the request in an entry, with its time. `None` for the entries of Raft itself.
+pub(crate) fn envelope(entry: &Entry) -> Option<Envelope> {
+    if let Payload::Command(bytes) = &entry.payload { Envelope::decode(bytes.clone()).ok() } else { None }
 }
 
 impl Control {
@@ -29,6 +36,11 @@ impl Control {
         }
         let command = postcard::to_allocvec(&self).unwrap_or_default().into();
         Request::Command { session: SESSION, sequence: SEQUENCE, answered_below: SEQUENCE, command }
+    }
+
+    /// Whether an entry contains this.
+    pub(crate) fn is_in(self, entry: &Entry) -> bool {
+        envelope(entry).is_some_and(|envelope| Self::of(&envelope.request) == Some(Ok(self)))
     }
 
     /// Returns `None` for the request of a client.

@@ -5,6 +5,8 @@ use std::io;
 use serde::de::value::{Error, U32Deserializer};
 use serde::de::{self, Deserialize, DeserializeOwned, DeserializeSeed, Deserializer, Error as _, Visitor};
 
+use crate::encoding::digest::add_name;
+
 /// The most bytes of a number or a character.
 const SCALAR_MAX: usize = 19;
 
@@ -16,11 +18,13 @@ pub(super) struct Skim<'a> {
     pub(super) keep: u64,
     /// The number of bytes that the kept values need.
     pub(super) kept: u64,
+    /// The sum of the names of all variants so far, also in dropped elements.
+    pub(super) variants: u64,
 }
 
 impl<'a> Skim<'a> {
     pub(super) const fn new(parts: &'a mut dyn Iterator<Item = io::Result<Vec<u8>>>) -> Self {
-        Self { parts, window: (vec![], 0), keep: u64::MAX, kept: 0 }
+        Self { parts, window: (vec![], 0), keep: u64::MAX, kept: 0, variants: 0 }
     }
 
     /// Returns the next bytes: at least `wanted`, unless the stream ends.
@@ -141,7 +145,9 @@ impl<'de> Deserializer<'de> for &mut Skim<'_> {
         self.deserialize_tuple(fields.len(), visitor)
     }
 
-    fn deserialize_enum<V: Visitor<'de>>(self, _: &str, _: &[&str], visitor: V) -> Result<V::Value, Error> {
+    fn deserialize_enum<V: Visitor<'de>>(self, _: &str, variants: &[&str], visitor: V) -> Result<V::Value, Error> {
+        let index: usize = postcard::from_bytes(self.ahead(SCALAR_MAX)?).map_err(Error::custom)?;
+        add_name(&mut self.variants, variants.get(index).unwrap_or(&""));
         visitor.visit_enum(self)
     }
 }

@@ -16,10 +16,10 @@ use raftarium_core::Instant;
 use raftarium_core::sessions::{SessionLimits, Sessions};
 use serde::{Deserialize, Serialize};
 
-use super::digest::Digest;
 use super::skim::Skim;
 use super::{Era, State};
-use crate::encoding::Encoding;
+use crate::encoding::digest::Digest;
+use crate::encoding::{Encoding, Readable};
 use crate::machine::{Migration, StateMachine};
 use crate::state::spool::{Spool, join};
 
@@ -49,7 +49,8 @@ impl Head {
 /// The state at one moment. The original can change in the meantime.
 pub(crate) enum Frozen<M: StateMachine> {
     Copy(State<M>, Encoding, PathBuf),
-    Bytes(Spool),
+    /// The encoded state, and the digest that it must have when it is read back.
+    Bytes(Spool, Digest),
 }
 
 impl<M: StateMachine> State<M> {
@@ -57,7 +58,7 @@ impl<M: StateMachine> State<M> {
     pub(crate) fn freeze(&self, encoding: Encoding, folder: &Path) -> Result<Frozen<M>, String> {
         Ok(match self.copy() {
             Some(copy) => Frozen::Copy(copy, encoding, folder.into()),
-            None => Frozen::Bytes(self.spool(encoding, folder)?),
+            None => Frozen::Bytes(self.spool(encoding, folder)?, self.digest()?),
         })
     }
 
@@ -66,30 +67,25 @@ impl<M: StateMachine> State<M> {
         self.machine.copy().map(|machine| Self { sessions: self.sessions.clone(), machine, ..*self })
     }
 
-    /// Returns the hash for the regular comparisons.
-    pub(crate) fn digest(&self) -> Option<Digest> {
-        Digest::of(&(&self.sessions, &self.machine))
+    pub(crate) fn digest(&self) -> Result<Digest, String> {
+        // The times in the sessions have two forms. In a common digest, they would double the work for the state machine.
+        Ok(Digest::of(&self.sessions)?.and(Digest::of(&self.machine)?))
     }
 
     #[cfg(test)]
     pub(crate) fn encode(&self, encoding: Encoding) -> Result<Vec<u8>, String> {
-        self.write(encoding, Vec::new)
+        self.write(encoding, vec![])
     }
 
     fn spool(&self, encoding: Encoding, folder: &Path) -> Result<Spool, String> {
-        self.write(encoding, || Spool::new(folder, M::SNAPSHOT_MEMORY))
+        self.write(encoding, Spool::new(folder, M::SNAPSHOT_MEMORY))
     }
 
-    /// Encodes the state. It uses CBOR also if `postcard` refuses to write it.
-    fn write<W: Write>(&self, encoding: Encoding, empty: impl Fn() -> W) -> Result<W, String> {
-        let write = |encoding: Encoding| {
-            let mut head = empty();
-            let bytes = Head { program: M::VERSION, encoding, era: self.era }.bytes()?;
-            head.write_all(&bytes).map_err(|error| error.to_string())?;
-            let bytes = encoding.put(&self.machine, encoding.put(&self.sessions, head)?)?;
-            Encoding::Postcard.put(&self.time.as_micros(), bytes)
-        };
-        write(encoding).or_else(|_| write(Encoding::Cbor))
+    fn write<W: Write>(&self, encoding: Encoding, mut bytes: W) -> Result<W, String> {
+        let head = Head { program: M::VERSION, encoding, era: self.era }.bytes()?;
+        bytes.write_all(&head).map_err(|error| error.to_string())?;
+        let bytes = encoding.put(&Readable(&self.machine), encoding.put(&self.sessions, bytes)?)?;
+        Encoding::Postcard.put(&self.time.as_micros(), bytes)
     }
 
     pub(crate) fn decode(all: &[u8]) -> Result<Self, String> {
@@ -102,11 +98,11 @@ impl<M: StateMachine> State<M> {
             ));
         }
         let mut stored = Migration::new(program, encoding, body);
-        let sessions: Sessions<M::Answer> = stored.take()?;
+        let sessions = stored.take()?;
         let machine = if program < M::VERSION {
             M::migrate(&mut stored).map_err(|error| format!("its migration from version {program} fails: {error}"))?
         } else {
-            stored.take()?
+            stored.take::<Readable<M>>()?.0
         };
         let mut rest = stored.rest();
         let time = if rest.is_empty() { None } else { Encoding::Postcard.take(&mut rest).ok() };
@@ -135,57 +131,41 @@ fn is_time(time: Option<u64>, all: &[u8]) -> bool {
 }
 
 impl<M: StateMachine> Frozen<M> {
-    fn into_bytes(self) -> Result<Spool, String> {
-        match self {
-            Self::Copy(state, encoding, folder) => state.spool(encoding, &folder),
-            Self::Bytes(bytes) => Ok(bytes),
-        }
-    }
-
-    /// Returns the encoded state, after it has read it back.
+    /// Returns the encoded state, after it has read back an equal one.
     pub(crate) fn checked(self) -> Result<Spool, String> {
-        let spool = self.into_bytes()?;
+        let (spool, digest) = match self {
+            Self::Copy(state, encoding, folder) => (state.spool(encoding, &folder)?, state.digest()?),
+            Self::Bytes(spool, digest) => (spool, digest),
+        };
+
         let bytes = match spool.in_memory() {
             Some(bytes) => Cow::Borrowed(bytes),
-            None if Self::skim(&spool).is_some() => return Ok(spool),
+            None if Self::skim(&spool) == Some(digest.variants) => return Ok(spool),
             None => Cow::Owned(join(spool.parts()).map_err(|error| error.to_string())?),
         };
-        let read = State::<M>::decode(&bytes)?;
-        let mut body = &bytes[..];
-        if Head::take(&mut body)?.encoding == Encoding::Postcard {
-            // After a missing field, `postcard` can read the rest as other fields.
-            let length =
-                postcard::experimental::serialized_size(&(&read.sessions, &read.machine, read.time.as_micros()));
-            if length != Ok(body.len()) {
-                return Err("it is read as another state".into());
-            }
+        if State::<M>::decode(&bytes)?.digest()? != digest {
+            return Err("a field has another value afterwards. `raftarium::testing` names it".into());
         }
         Ok(spool)
     }
 
-    /// Reads the state back in little memory. `None` means that only the whole state can tell.
-    fn skim(spool: &Spool) -> Option<()> {
+    /// Reads the state back in little memory. Returns the sum of the variants that it has read, as in a [`Digest`]. `None` means
+    /// that only the whole state can tell.
+    fn skim(spool: &Spool) -> Option<u64> {
         let mut parts = spool.parts();
         let mut skim = Skim::new(&mut parts);
         if skim.ahead(1).ok()?.starts_with(&[0]) {
             <(u8, Head)>::deserialize(&mut skim).ok().filter(|(_, head)| head.encoding == Encoding::Postcard)?;
         }
         let head = skim.kept;
+        skim.variants = 0;
         let sessions = Sessions::<M::Answer>::deserialize(&mut skim).ok()?;
         // A state can have several long lists, and values need more memory than their bytes.
         skim.keep = M::SNAPSHOT_MEMORY? as u64 / 32;
         let (machine, time) = <(M, u64)>::deserialize(&mut skim).ok()?;
         let length = postcard::experimental::serialized_size(&(sessions, machine, time)).ok()?;
-        (skim.ahead(1).ok()?.is_empty() && PLAUSIBLE.contains(&time) && head + length as u64 == skim.kept).then_some(())
-    }
-
-    /// Returns a hash of the state. Equal states have equal hashes if the state machine encodes them equally.
-    pub(crate) fn hash(self) -> Result<u64, String> {
-        let mut hash = xxhash_rust::xxh3::Xxh3::new();
-        for part in self.into_bytes()?.parts() {
-            hash.update(&part.map_err(|error| error.to_string())?);
-        }
-        Ok(hash.digest())
+        (skim.ahead(1).ok()?.is_empty() && PLAUSIBLE.contains(&time) && head + length as u64 == skim.kept)
+            .then_some(skim.variants)
     }
 }
 
@@ -219,17 +199,25 @@ mod tests {
         let folder = raftarium_kit::Folder::new("lean");
         let state = State { time: Instant::from_micros(PLAUSIBLE.start), ..State::with(Lean(value)) };
         let freeze = || state.freeze(encoding, &folder).expect("an encoding");
-        let (spool, bytes) = (freeze().into_bytes().expect("bytes"), state.encode(encoding).expect("an encoding"));
+        let (spool, bytes) =
+            (state.spool(encoding, &folder).expect("bytes"), state.encode(encoding).expect("an encoding"));
         assert!(spool.in_memory().is_none());
-        assert_eq!(freeze().hash(), Ok(xxhash_rust::xxh3::xxh3_64(&bytes)));
         let checked = freeze().checked().map(|spool| assert_eq!(join(spool.parts()).expect("a good disk"), bytes));
-        (Frozen::<Lean<T>>::skim(&spool).is_some(), checked.is_ok())
+        (Frozen::<Lean<T>>::skim(&spool) == state.digest().ok().map(|digest| digest.variants), checked.is_ok())
     }
 
     #[test]
     fn a_limit_on_memory_changes_no_verdict() {
         #[derive(Clone, Serialize, Deserialize)]
         struct Optional(#[serde(skip_serializing_if = "Option::is_none")] Option<u8>, u8);
+        #[derive(Clone, Serialize, Deserialize)]
+        enum Phase {
+            #[serde(skip)]
+            #[expect(dead_code, reason = "it only shifts the numbers of the other variants")]
+            Draft,
+            Open,
+            Paid,
+        }
         #[derive(Default, Serialize, Deserialize)]
         #[serde(try_from = "Vec<u8>")]
         struct Long(Vec<u8>);
@@ -244,6 +232,8 @@ mod tests {
         assert_eq!(check(list.clone(), Encoding::Postcard), (true, true));
         list[400].0 = None;
         assert_eq!(check(list, Encoding::Postcard), (false, false), "a dropped element lacks a field");
+        assert_eq!(check(vec![Phase::Open; 500], Encoding::Postcard), (false, false), "it is read as `Paid`");
+        assert_eq!(check(vec![Ok::<u8, u8>(7); 500], Encoding::Postcard), (true, true));
         assert_eq!(check(vec![7; 500], Encoding::Cbor), (false, true));
         assert_eq!(check(Long(vec![7; 500]), Encoding::Postcard), (false, true), "it needs all its elements");
         assert_eq!(check(Long(vec![7; 499]), Encoding::Postcard), (false, false));

@@ -8,12 +8,12 @@ use raftarium_core::{ChunkRequest, DurableState, EntryId, LogIndex, NodeId, Pers
 
 use super::background::Background;
 use super::snapshot_file::{self, Snapshot};
-use super::{Storage, Update};
+use super::{SKIPPED, Storage, Update, skips};
 use crate::clock::Clock;
-use crate::error::Result;
+use crate::error::{Result, catch_panic};
 use crate::machine::StateMachine;
-use crate::state::State;
 use crate::state::spool::Spool;
+use crate::state::{Skip, State};
 use crate::sys::channel::{self, Receiver, Sender};
 use crate::sys::{self, Thread};
 
@@ -29,6 +29,8 @@ pub(crate) enum Task {
     Read(ChunkRequest),
     /// Replaces the small file with this name.
     File(&'static str, Vec<u8>),
+    /// Replaces the file `skipped`, and reports that.
+    Skipped(BTreeMap<LogIndex, Skip>),
     Stop,
 }
 
@@ -38,6 +40,8 @@ pub(crate) enum Report<M: StateMachine> {
     /// The leader's snapshot is durable. It may need another version of the program.
     Installed(PersistId, Result<Box<State<M>>, String>),
     Compacted(LogIndex),
+    /// These skips are durable.
+    Skipped(BTreeMap<LogIndex, Skip>),
     Chunk(ChunkRequest, Vec<u8>, u64),
     /// The disk has changed the newest snapshot.
     Damaged,
@@ -82,7 +86,8 @@ impl<M: StateMachine> Disk<M> {
                 Task::Write(id, update) => next = self.write(id, update, queue)?,
                 Task::Keep(chunk) => self.storage.keep(&chunk)?,
                 Task::Install(id, state) => {
-                    let state = State::decode(&self.storage.install(&state)?).map(Box::new);
+                    let bytes = self.storage.install(&state)?;
+                    let state = catch_panic(|| State::decode(&bytes)).and_then(|state| state.map(Box::new));
                     (self.report)(Report::Installed(id, state));
                 }
                 Task::Compact(start, state) => {
@@ -112,6 +117,10 @@ impl<M: StateMachine> Disk<M> {
                     }
                 }
                 Task::File(name, content) => self.storage.keep_file(name, &content)?,
+                Task::Skipped(skipped) => {
+                    self.storage.keep_file(SKIPPED, skips::file(&skipped).as_bytes())?;
+                    (self.report)(Report::Skipped(skipped));
+                }
                 Task::Stop => return self.storage.close(),
             }
         }

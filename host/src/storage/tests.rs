@@ -57,11 +57,11 @@ fn a_compaction_of_an_earlier_version_is_undone() {
     let (_, found, _) = Storage::open::<Pairs>(&dir, None, background).expect("both logs");
     assert_eq!(found, whole);
     let names = fs::read_dir(&dir).expect("our folder").map(|file| file.expect("a file").file_name());
-    assert_eq!(names.collect::<std::collections::BTreeSet<_>>(), ["lock", "log"].map(Into::into).into());
+    assert_eq!(names.collect::<std::collections::BTreeSet<_>>(), [PROGRESS, "lock", "log"].map(Into::into).into());
 }
 
 #[test]
-fn a_start_on_a_full_disk_names_the_missing_space_and_changes_nothing() {
+fn a_start_on_a_full_disk_names_the_missing_space_and_keeps_the_log() {
     let start = || {
         let (id, dir, background) = (NodeId(1), Path::new("/S1"), Background::start().expect("a thread"));
         let state = DurableState::new(Membership::new([id]).expect("a voter"));
@@ -73,7 +73,7 @@ fn a_start_on_a_full_disk_names_the_missing_space_and_changes_nothing() {
             Storage::open::<Pairs>(dir, None, background.clone()).map(|(_, found, _)| found)
         };
         let refusal = open_with(100).expect_err("the disk is full").to_string();
-        assert_eq!(files::list(dir).expect("a folder"), ["lock", "log"].map(|name| dir.join(name)));
+        assert_eq!(files::list(dir).expect("a folder"), [PROGRESS, "lock", "log"].map(|name| dir.join(name)));
         let needed = refusal.split(' ').find_map(|word| word.parse::<usize>().ok()).expect("a number");
         assert_eq!(open_with(needed << 10).expect("this is enough"), state, "{refusal}");
     };

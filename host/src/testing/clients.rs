@@ -8,6 +8,7 @@ use std::time::Duration;
 use super::Dice;
 use super::ledger::ledger;
 use super::program::{CALL_TIMEOUT, Label, Pending, Served};
+use crate::encoding::outline::Outline;
 use crate::error::Error;
 use crate::machine::At;
 use crate::sys::simulated::{self, MachineId, Process};
@@ -25,6 +26,8 @@ pub(super) struct Server {
     pub(super) id: MachineId,
     pub(super) process: Process,
     pub(super) served: Arc<dyn Served>,
+    /// The place of its version among the programs.
+    pub(super) program: usize,
     /// The number of its pauses.
     pub(super) paused: Arc<AtomicU64>,
 }
@@ -37,6 +40,11 @@ impl Server {
     /// Returns the history of this server, and the largest index that a client has seen in it.
     fn floor(&self) -> (usize, u64) {
         ledger(|ledger| (ledger.history_of(self.id), ledger.floor(ledger.history_of(self.id))))
+    }
+
+    /// Sends a command of this server's program, with a session and a number or without.
+    pub(super) fn begin(&self, label: Label, session: Option<(u64, u64)>) -> Pending<(u64, Outline)> {
+        self.served.apply(Label { program: self.program, ..label }, session)
     }
 
     fn wait<T>(&self, what: &str, pending: Pending<T>) -> Result<T, Error> {
@@ -55,7 +63,7 @@ impl Server {
     /// Applies a command. `is_first` says that no earlier attempt can have applied it.
     fn send(&self, label: Label, session: Option<(u64, u64)>, floor: u64, is_first: bool) -> Result<(), Error> {
         let (ticket, history) = (label.ticket, self.floor().0);
-        let result = self.wait("a command", self.served.apply(label, session));
+        let result = self.wait("a command", self.begin(label, session));
         ledger(|ledger| match &result {
             Ok(answer) => ledger.answered(history, floor, ticket, answer.clone()),
             Err(Error::Refused(why)) if is_first => ledger.refused(history, ticket, why),

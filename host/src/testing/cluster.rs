@@ -9,8 +9,8 @@ use tracing::info;
 use super::clients::{self, Running, Server};
 use super::ledger::{Ledger, ledger};
 use super::operator::Change;
-use super::program::{FOLDER, Program, Spare};
-use super::{Dice, Fault};
+use super::program::{CALL_TIMEOUT, FOLDER, Program, Spare};
+use super::{Dice, Fault, plain};
 use crate::status::Status;
 use crate::sys::simulated::{self, MachineId, Process, START, World};
 use crate::sys::{Locked, channel, system};
@@ -49,6 +49,10 @@ pub(super) struct Cluster {
     snapshot_after: u64,
     /// This version of the state machine was seen in force.
     version: u32,
+    /// The servers that have run the newest program.
+    pub(super) upgraded: BTreeSet<MachineId>,
+    /// Whether the newest version can be in force. Until then, the previous program must be able to return.
+    pub(super) may_have_switched: bool,
 }
 
 /// Runs a function in a process, and waits for its result, but not longer than `longest`.
@@ -69,11 +73,23 @@ impl Cluster {
             ledger.begin();
         });
         programs.iter().for_each(|program| program.watch());
+        plain::begin(&programs);
         simulated::with(|world| world.network.latency = Duration::from_micros(dice.choose(&[100, 2_000, 10_000])));
         let (size, snapshot_after) = (dice.choose(&[1, 3, 3, 3, 3, 5]), dice.choose(&[5, 30, 10_000]));
-        let (machines, running, voters, sick, version) = Default::default();
-        let mut cluster =
-            Self { dice, programs, machines, running, voters, change: None, sick, snapshot_after, version };
+        let (machines, running, voters, change, sick, version, upgraded, may_have_switched) = Default::default();
+        let mut cluster = Self {
+            dice,
+            programs,
+            machines,
+            running,
+            voters,
+            change,
+            sick,
+            snapshot_after,
+            version,
+            upgraded,
+            may_have_switched,
+        };
         cluster.found(size, |_| None)?;
         let clients = Process::new(0);
         for _ in 0..3 {
@@ -147,7 +163,7 @@ impl Cluster {
         let served =
             run_in(process, SOON, move || program.serve(snapshot_after, &listen, role).map_err(|why| why.to_string()));
         let served = served.unwrap_or_else(|| Err("its start doesn't end".into())).inspect_err(|_| process.kill())?;
-        Ok(Server { id, process, served, paused: Arc::default() })
+        Ok(Server { id, process, served, program: self.machines[&id].program, paused: Arc::default() })
     }
 
     /// Starts a server, unless it runs.
@@ -158,8 +174,8 @@ impl Cluster {
         info!("S{id} starts");
         self.machines.entry(id).and_modify(|machine| machine.failure = None);
         let machine = &self.machines[&id];
-        // An old program may refuse the data of a new one.
-        let is_old = machine.program + 1 < self.programs.len();
+        // After the switch, an old program may refuse the data of a new one.
+        let is_old = machine.program + 1 < self.programs.len() && self.may_have_switched;
         let may_refuse = machine.is_damaged || self.sick.contains(&id);
         match self.try_start(id, machine.address.clone()) {
             Ok(server) => {
@@ -242,12 +258,16 @@ impl Cluster {
     }
 
     /// Waits until a write and a read succeed at this server.
-    pub(super) fn serves(&mut self, id: MachineId, until: Duration) -> Checked {
+    pub(super) fn serves(&mut self, id: MachineId, mut until: Duration) -> Checked {
         loop {
             let server = self.server(id).ok_or_else(|| format!("S{id} doesn't run"))?;
             let Err(why) = server.apply(clients::label(&mut self.dice)).and_then(|()| server.read()) else {
                 return Ok(());
             };
+            // Before the switch, a new command waits in vain.
+            if self.delays_switch().is_some() && why.to_string().contains("until all voters have it") {
+                until += CALL_TIMEOUT;
+            }
             self.pass(Duration::from_millis(100))?;
             if simulated::now() > until {
                 let (running, voters) = (Vec::from_iter(self.running.locked().keys().copied()), &self.voters);

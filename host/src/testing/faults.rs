@@ -10,7 +10,7 @@ use tracing::info;
 use super::clients::label;
 use super::cluster::{Checked, Cluster, SOON, run_in};
 use super::ledger::ledger;
-use super::program::{CALL_TIMEOUT, FOLDER, Label};
+use super::program::{FOLDER, Label};
 use crate::sys::simulated::disk::{Disk, Failure};
 use crate::sys::simulated::{self, MachineId, Process};
 use crate::wire::{CLIENT, Connection, Hello, Identity};
@@ -72,7 +72,7 @@ faults! {
     Recover,
     /// The operator makes a mistake.
     Mistake,
-    /// A command panics. The operator skips it, or corrects the program.
+    /// A command panics or is unreadable: on one server or on all, at once or after its answer. The operator follows the messages.
     Panic,
     /// A value in the state of one server flips. The operator rebuilds this server.
     Flip,
@@ -80,6 +80,16 @@ faults! {
     Loss,
     /// The operator asks for a snapshot, a handover or a comparison, or adds a learner.
     Upkeep,
+    /// All servers end together, and start again in any order.
+    RestartAll,
+    /// A value flips on one server while another one is down, and later gets a snapshot.
+    Dispute,
+    /// The operator rebuilds several servers at once.
+    Rebuild,
+    /// The operator takes a backup during an upgrade, or installs a faulty program everywhere and goes back.
+    BadUpgrade,
+    /// A follower passes many commands on, over a connection with little bandwidth.
+    SlowLink,
 }
 
 pub(super) fn disk<T>(id: MachineId, act: impl FnOnce(&mut Disk) -> T) -> T {
@@ -125,10 +135,15 @@ impl Cluster {
             Fault::Restore => return self.restore(),
             Fault::Recover => return self.recover(),
             Fault::Mistake => return self.mistype(),
-            Fault::Panic => return self.send_panic(),
+            Fault::Panic => return self.meet_bug(),
             Fault::Flip => return self.flip(),
             Fault::Loss => return self.lose_voter(),
             Fault::Upkeep => return self.keep_up(),
+            Fault::RestartAll => self.restart_all()?,
+            Fault::SlowLink => return self.send_over_slow_link(),
+            Fault::Dispute => return self.dispute(),
+            Fault::Rebuild => return self.rebuild_several(),
+            Fault::BadUpgrade => return self.upgrade_badly(),
         }
         // Some faults last into the next one.
         if !self.dice.one_in(3) {
@@ -142,6 +157,11 @@ impl Cluster {
     /// Ends all faults, and waits until all voters serve.
     pub(super) fn calm(&mut self) -> Checked {
         self.heal()?;
+        self.all_serve()
+    }
+
+    /// Starts all voters, and waits until they serve.
+    pub(super) fn all_serve(&mut self) -> Checked {
         self.start_all()?;
         let until = simulated::now() + SOON;
         self.voters.clone().into_iter().try_for_each(|id| self.serves(id, until))
@@ -182,7 +202,7 @@ impl Cluster {
         if kind == 0 {
             // A new server then needs a snapshot, once the log no longer has the first entries.
             if let Some(server) = self.server(id) {
-                let calls: Vec<_> = (0..520).map(|_| server.served.apply(label(&mut self.dice), None)).collect();
+                let calls: Vec<_> = (0..520).map(|_| server.begin(label(&mut self.dice), None)).collect();
                 calls.into_iter().for_each(|call| _ = call(SOON));
             }
             let is_snapshot = |path: &PathBuf| path.to_string_lossy().contains("snapshot");
@@ -236,14 +256,37 @@ impl Cluster {
         }
     }
 
+    /// The link needs 3.5 s for the commands. Repetitions would keep it busy for three times as long.
+    fn send_over_slow_link(&mut self) -> Checked {
+        self.calm()?;
+        self.pass(Duration::from_secs(5))?;
+        let id = self.victim();
+        let (Some(server), (term, _)) = (self.server(id), self.position(id)) else { return Ok(()) };
+        if self.status(id).is_none_or(|status| status.leader == Some(id)) {
+            return Ok(());
+        }
+
+        simulated::with(|world| world.network.bandwidth = Some(400_000));
+        let ballast = bytes::Bytes::from(vec![7; 40_000]);
+        (0..35).for_each(|_| drop(server.begin(Label { ballast: ballast.clone(), ..label(&mut self.dice) }, None)));
+        self.pass(Duration::from_secs(6))?;
+        let result = server.apply(label(&mut self.dice));
+        simulated::with(|world| world.network.bandwidth = None);
+
+        match result {
+            Err(why) if self.position(id).0 == term => Err(format!("the link of S{id} is still busy: {why}")),
+            _ => Ok(()),
+        }
+    }
+
     fn send_slow(&mut self) -> Checked {
         self.calm()?;
         let (id, slow) = (self.victim(), Duration::from_millis(self.dice.choose(&[500, 2_500, 5_000])));
         let (Some(server), before) = (self.server(id), self.position(id)) else { return Ok(()) };
         let tickets = ledger(|ledger| ledger.tickets());
         let mut calls =
-            vec![server.served.apply(Label { slow_until: simulated::now() + slow, ..label(&mut self.dice) }, None)];
-        calls.extend((0..60).map(|_| server.served.apply(label(&mut self.dice), None)));
+            vec![server.begin(Label { slow_until: simulated::now() + slow, ..label(&mut self.dice) }, None)];
+        calls.extend((0..60).map(|_| server.begin(label(&mut self.dice), None)));
         self.pass(slow + Duration::from_secs(1))?;
         let (commands, after) = (ledger(|ledger| ledger.tickets()) - tickets, self.position(id));
         // Clients also repeat commands themselves, open sessions, and read the time.
@@ -251,46 +294,6 @@ impl Cluster {
             return Err(format!("without an election, {commands} commands become {} entries", after.1 - before.1));
         }
         Ok(())
-    }
-
-    /// Sends a command that panics, and takes one of the two ways out. A server that is down meanwhile must not fail later.
-    fn send_panic(&mut self) -> Checked {
-        self.calm()?;
-        let absent = self.victim();
-        if self.voters.len() > 2 && self.dice.one_in(2) {
-            info!("S{absent} is killed");
-            self.kill(absent, |_| ());
-        }
-        let (servers, label, is_corrected) = (self.servers(), label(&mut self.dice), self.dice.one_in(3));
-        let ticket = label.ticket;
-        ledger(|ledger| ledger.panics.insert(ticket));
-        self.sick.extend(servers.iter().map(|server| server.id));
-        let _call = servers[self.dice.index(servers.len())].served.apply(label, None);
-        let mut skips = 0;
-        // After a change of the leader, the log can have a second copy of the command.
-        loop {
-            self.pass(2 * CALL_TIMEOUT)?;
-            let failed = self.voters.iter().filter_map(|id| Some((*id, self.machines[id].failure.clone()?)));
-            let failed = Vec::from_iter(failed);
-            if failed.is_empty() || is_corrected {
-                break;
-            }
-            for (id, why) in &failed {
-                let advice = why.split('`').find(|words| words.starts_with("skip "));
-                self.must(*id, advice.ok_or_else(|| format!("S{id} has ended without advice: {why}"))?)?;
-            }
-            failed.iter().try_for_each(|(id, _)| self.start(*id))?;
-            skips += 1;
-            if skips > self.voters.len() {
-                return Err(format!("servers still fail after {skips} rounds of `skip`"));
-            }
-        }
-        if skips == 0 {
-            info!("the operator corrects the program");
-            ledger(|ledger| ledger.panics.remove(&ticket));
-        }
-        self.sick.clear();
-        self.calm()
     }
 
     /// Lets many calls wait at a server that is alone. The others must be able to join it afterwards.
@@ -313,9 +316,8 @@ impl Cluster {
         let _clients = (fault == Fault::Crowd).then(|| run_in(crowd, SOON, connect));
         if fault == Fault::Flood {
             let ballast = bytes::Bytes::from(vec![7; 1 << 20]);
-            (0..100).for_each(|_| {
-                drop(server.served.apply(Label { ballast: ballast.clone(), ..label(&mut self.dice) }, None))
-            });
+            (0..100)
+                .for_each(|_| drop(server.begin(Label { ballast: ballast.clone(), ..label(&mut self.dice) }, None)));
             if let Some(status) = self.status(id).filter(|status| status.waiting >= 100) {
                 return Err(format!("S{id} keeps {} waiting calls with 100 MB", status.waiting));
             }

@@ -6,6 +6,8 @@
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::plain::Expected;
+use crate::encoding::outline::Outline;
 use crate::machine::At;
 use crate::sys::simulated::{self, MachineId};
 
@@ -19,16 +21,33 @@ pub(super) struct Seen {
     pub(super) past: u64,
     /// The version of the program, as the name of its type.
     pub(super) program: &'static str,
-    pub(super) state: String,
+    pub(super) state: Outline,
+}
+
+/// A command in a past.
+#[derive(Clone, Copy)]
+pub(super) struct Step {
+    /// The hash of the past before it.
+    pub(super) before: u64,
+    pub(super) seed: u64,
+    pub(super) program: usize,
+    pub(super) at: At,
+}
+
+/// The way in which a program fails at a command.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Bug {
+    Panics,
+    Unreadable,
 }
 
 struct Applied {
     server: MachineId,
     ticket: Ticket,
-    answer: String,
+    answer: Outline,
     past: u64,
     /// For each program, the first server that ran it here, and its state.
-    states: BTreeMap<&'static str, (MachineId, String)>,
+    states: BTreeMap<&'static str, (MachineId, Outline)>,
 }
 
 /// A restore or a recovery begins a new history.
@@ -52,8 +71,12 @@ pub(super) struct Ledger {
     last_ticket: Ticket,
     refused: BTreeSet<Ticket>,
     sessions: BTreeSet<u64>,
-    /// The commands at which all programs panic.
-    pub(super) panics: BTreeSet<Ticket>,
+    /// The last command of each past.
+    steps: BTreeMap<u64, Step>,
+    /// The pasts that each program has reached.
+    reached: BTreeSet<(u64, &'static str)>,
+    /// The commands at which programs fail: on one machine, or on all.
+    pub(super) bugs: BTreeMap<(Ticket, Option<MachineId>), Bug>,
     pub(super) failure: Option<String>,
 }
 
@@ -63,13 +86,6 @@ thread_local! {
 
 pub(super) fn ledger<T>(act: impl FnOnce(&mut Ledger) -> T) -> T {
     LEDGER.with_borrow_mut(act)
-}
-
-/// Returns both texts near their first difference.
-fn difference(one: &str, other: &str) -> String {
-    let same = one.chars().zip(other.chars()).take_while(|(one, other)| one == other).count();
-    let near = |text: &str| text.chars().skip(same.saturating_sub(60)).take(120).collect::<String>();
-    format!("\n    {}\n    {}", near(one), near(other))
 }
 
 impl Ledger {
@@ -107,9 +123,47 @@ impl Ledger {
         self.histories[history].floor
     }
 
-    /// Notes that the server of the running thread has applied a command.
-    pub(super) fn applied(&mut self, ticket: Ticket, at: At, answer: String, seen: Seen) {
+    pub(super) fn is_applied(&self, ticket: Ticket) -> bool {
+        self.histories.iter().any(|history| history.indexes.contains_key(&ticket))
+    }
+
+    /// Returns the bug that this command meets on the machine of the running thread.
+    pub(super) fn bug(&self, ticket: Ticket) -> Option<Bug> {
+        let here = simulated::with(|world| world.here());
+        self.bugs.get(&(ticket, Some(here))).or_else(|| self.bugs.get(&(ticket, None))).copied()
+    }
+
+    /// Notes the last command of a past. Returns whether the program reaches this past for the first time.
+    pub(super) fn add_step(&mut self, past: u64, step: Step, program: &'static str) -> bool {
+        self.steps.insert(past, step);
+        self.reached.insert((past, program))
+    }
+
+    /// Returns the commands that lead from one past to another. `None` if there are none.
+    pub(super) fn steps(&self, from: u64, mut to: u64) -> Option<Vec<Step>> {
+        let mut steps = vec![];
+        while to != from {
+            steps.push(*self.steps.get(&to)?);
+            to = self.steps[&to].before;
+        }
+        steps.reverse();
+        Some(steps)
+    }
+
+    /// Notes that the server of the running thread has applied a command. The first server of each program is checked against the
+    /// plain state machine, and all others against that server.
+    pub(super) fn applied(&mut self, ticket: Ticket, at: At, answer: Outline, seen: Seen, expected: Option<Expected>) {
         let (server, index) = (simulated::with(|world| world.here()), at.index);
+        let both = || format!("S{server} and a plain state machine");
+        if let Some(Expected { answer: right, .. }) = expected.as_ref().filter(|expected| expected.answer != answer) {
+            let field = answer.instead_of(right);
+            return self.fail(format!("{} give different answers to the command at index {index}: {field}", both()));
+        }
+        if let Some(Expected { state: right, .. }) = expected.as_ref().filter(|expected| expected.state != seen.state) {
+            let field = seen.state.instead_of(right);
+            return self.fail(format!("{} have different states after index {index}: {field}", both()));
+        }
+
         let number = self.history_of(server);
         let is_new = ticket >= self.histories[number].first_ticket;
         if is_new && self.histories[..number].iter().any(|earlier| earlier.applied.contains_key(&index)) {
@@ -128,8 +182,8 @@ impl Ledger {
         } else if known.ticket != ticket {
             Some(format!("S{other} and S{server} have different commands at index {index}"))
         } else if known.answer != answer {
-            let answers = difference(&known.answer, &answer);
-            Some(format!("S{other} and S{server} give different answers to the command at index {index}:{answers}"))
+            let field = answer.instead_of(&known.answer);
+            Some(format!("S{server} and S{other} give different answers to the command at index {index}: {field}"))
         } else {
             known.compare(server, index, seen)
         };
@@ -137,7 +191,7 @@ impl Ledger {
     }
 
     /// Checks the answer to a command that began when the floor of its history was `floor`.
-    pub(super) fn answered(&mut self, history: usize, floor: u64, ticket: Ticket, (index, answer): (u64, String)) {
+    pub(super) fn answered(&mut self, history: usize, floor: u64, ticket: Ticket, (index, answer): (u64, Outline)) {
         let history = &mut self.histories[history];
         history.floor = history.floor.max(index);
         match history.applied.get(&index) {
@@ -145,8 +199,11 @@ impl Ledger {
             Some(known) if known.ticket == ticket && known.answer == answer => {
                 self.fail(format!("a command has the index {index}, but began after the answer for {floor}"));
             }
-            _ => self
-                .fail(format!("a client gets the answer {answer} for index {index}, which isn't that of its command")),
+            Some(known) if known.ticket == ticket => {
+                let field = answer.instead_of(&known.answer);
+                self.fail(format!("a client gets another answer than `apply` has returned at index {index}: {field}"));
+            }
+            _ => self.fail(format!("a client gets an answer for index {index}, which isn't that of its command")),
         }
     }
 
@@ -202,8 +259,8 @@ impl Applied {
         let who = if *other == server {
             format!("S{server} has another state than before its restart")
         } else {
-            format!("S{other} and S{server} have different states")
+            format!("S{server} and S{other} have different states")
         };
-        (*state != seen.state).then(|| format!("{who} after index {index}:{}", difference(state, &seen.state)))
+        (*state != seen.state).then(|| format!("{who} after index {index}: {}", seen.state.instead_of(state)))
     }
 }

@@ -32,7 +32,7 @@ pub(super) fn put(id: MachineId, path: &'static str, content: impl Into<Vec<u8>>
     run_in(Process::new(id), SOON, move || files::replace(Path::new(path), files::ALL, &content).is_ok());
 }
 
-fn get(id: MachineId, path: &'static str) -> Option<Vec<u8>> {
+pub(super) fn get(id: MachineId, path: &'static str) -> Option<Vec<u8>> {
     run_in(Process::new(id), SOON, move || system().read(Path::new(path)).ok())?
 }
 
@@ -52,6 +52,8 @@ impl Cluster {
 
     /// Sets up a machine with the key of the server `number`, or else of a new server.
     pub(super) fn new_machine(&mut self, number: Option<MachineId>) -> Checked<MachineId> {
+        // With other voters, the upgraded servers can be all of them.
+        self.may_have_switched |= !self.upgraded.is_empty();
         let id = self.machines.len() as u64 + 1;
         let program = self.voters.iter().map(|voter| self.machines[voter].program).max();
         let (address, program) = (format!("10.0.0.{id}:7000"), program.unwrap_or(0));
@@ -124,6 +126,7 @@ impl Cluster {
 
     pub(super) fn begin_change(&mut self, old: Option<MachineId>, adds: bool) -> Checked {
         let Some(helper) = self.helper(old) else { return Ok(()) };
+        self.may_have_switched |= !self.upgraded.is_empty();
         let mut new = None;
         if adds {
             let Ok(Ok(list)) = self.command(helper, "status FOLDER --servers", SOON) else { return Ok(()) };
@@ -229,6 +232,11 @@ impl Cluster {
     pub(super) fn restore(&mut self) -> Checked {
         self.calm()?;
         let id = self.victim();
+        self.restore_from(id)
+    }
+
+    /// Replaces the cluster by one with the data of this server.
+    pub(super) fn restore_from(&mut self, id: MachineId) -> Checked {
         let older = self.backup(id)?;
         self.serves(id, simulated::now() + SOON)?;
         let Backup { bytes, history, floor } = self.backup(id)?;
@@ -369,7 +377,12 @@ impl Cluster {
         old.into_iter().try_for_each(|id| self.run_version(id, newest))
     }
 
-    fn run_version(&mut self, id: MachineId, program: usize) -> Checked {
+    pub(super) fn run_version(&mut self, id: MachineId, program: usize) -> Checked {
+        self.upgraded.extend((program > 0).then_some(id));
+        // A new cluster can begin with the version of its first leader.
+        let is_unsettled = self.change.is_some() || ledger(|ledger| ledger.floor(0)) == 0;
+        self.may_have_switched |= self.upgraded.is_superset(&self.voters) || program > 0 && is_unsettled;
+
         let runs = self.server(id).is_some();
         self.stop(id)?;
         info!("S{id} gets the {} program", if program == 0 { "previous" } else { "new" });

@@ -7,12 +7,13 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use raftarium_core::sessions::SessionLimits;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, de};
 
-use super::Dice;
-use super::ledger::{Seen, Ticket, ledger};
+use super::ledger::{Bug, Seen, Step, Ticket, ledger};
+use super::{Dice, plain};
 use crate::call::Call;
 use crate::commands;
+use crate::encoding::{self, outline::Outline};
 use crate::error::{Error, Result};
 use crate::machine::{At, Migration, StateMachine};
 use crate::options::Options;
@@ -40,14 +41,23 @@ thread_local! {
     static INVARIANT: RefCell<Option<Box<dyn Any>>> = const { RefCell::new(None) };
 }
 
-/// A command of a client. The seed decides the command of the user.
+/// Identifies a command of a client. The seed and the program decide the command of the user.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct Label {
+    #[serde(deserialize_with = "read_ticket")]
     pub(super) ticket: Ticket,
     pub(super) seed: u64,
+    /// The place of the sender's version among the programs.
+    pub(super) program: usize,
     /// It occupies the state machine until this time. So it doesn't delay each later start again.
     pub(super) slow_until: Duration,
     pub(super) ballast: Bytes,
+}
+
+fn read_ticket<'de, D: Deserializer<'de>>(bytes: D) -> Result<Ticket, D::Error> {
+    let ticket = Ticket::deserialize(bytes)?;
+    let is_readable = ledger(|ledger| ledger.bug(ticket)) != Some(Bug::Unreadable);
+    if is_readable { Ok(ticket) } else { Err(de::Error::custom("a field is missing")) }
 }
 
 /// A state machine with its past.
@@ -55,21 +65,36 @@ pub(super) struct Label {
 struct Watched<M>(Past, M);
 
 #[derive(Clone, Default, Serialize, Deserialize)]
+#[serde(from = "[u64; 2]", into = "[u64; 2]")]
 struct Past {
     hash: u64,
     /// No command changes it, and no client sees it. Only a comparison of the servers finds a change.
     canary: Cell<u64>,
 }
 
-/// Returns a value as a text, for comparisons and for people.
-fn text(value: &impl Serialize) -> String {
-    // JSON has no maps with other keys than texts and numbers.
-    serde_json::to_string(value).unwrap_or_else(|_| format!("{:?}", postcard::to_allocvec(value).unwrap_or_default()))
+impl From<[u64; 2]> for Past {
+    fn from([hash, canary]: [u64; 2]) -> Self {
+        Self { hash, canary: canary.into() }
+    }
+}
+
+impl From<Past> for [u64; 2] {
+    fn from(past: Past) -> Self {
+        [past.hash, past.canary.get()]
+    }
 }
 
 impl<M: StateMachine> Watched<M> {
     fn seen(&self) -> Seen {
-        Seen { past: self.0.hash, program: type_name::<M>(), state: text(&self.1) }
+        Seen { past: self.0.hash, program: type_name::<M>(), state: Outline::of(&self.1) }
+    }
+
+    fn check_invariant(&self, at: At) {
+        let holds = INVARIANT.with_borrow(|holds| Some(holds.as_ref()?.downcast_ref::<Invariant<M>>()?(&self.1)));
+        if holds == Some(false) {
+            let state = serde_json::to_string(&self.1).unwrap_or_default();
+            ledger(|ledger| ledger.fail(format!("the invariant is false after index {}: {state:.400}", at.index)));
+        }
     }
 }
 
@@ -85,7 +110,8 @@ impl<M: StateMachine> StateMachine for Watched<M> {
     }
 
     fn migrate(old: &mut Migration<'_>) -> Result<Self> {
-        Ok(Self(old.take_first()?, M::migrate(old)?))
+        let (past, machine) = old.read_second(M::migrate)?;
+        Ok(Self(past.into(), machine))
     }
 
     fn apply(&mut self, (label, command): Self::Command, at: At) -> Self::Answer {
@@ -93,19 +119,20 @@ impl<M: StateMachine> StateMachine for Watched<M> {
             system().sleep(rest);
         }
         let answer = self.1.apply(command, at);
-        if ledger(|ledger| ledger.panics.contains(&label.ticket)) {
+        if ledger(|ledger| ledger.bug(label.ticket)) == Some(Bug::Panics) {
             // Unlike `panic!`, this prints nothing.
             std::panic::resume_unwind(Box::new("this command meets a bug"));
         }
-        self.0.hash = xxhash_rust::xxh3::xxh3_64(format!("{} {} {}", self.0.hash, label.ticket, at.index).as_bytes());
-        let holds = INVARIANT.with_borrow(|holds| Some(holds.as_ref()?.downcast_ref::<Invariant<M>>()?(&self.1)));
-        ledger(|ledger| {
-            ledger.applied(label.ticket, at, text(&answer), self.seen());
-            if holds == Some(false) {
-                let state: String = text(&self.1).chars().take(400).collect();
-                ledger.fail(format!("the invariant is false after index {}: {state}", at.index));
-            }
-        });
+
+        let step = Step { before: self.0.hash, seed: label.seed, program: label.program, at };
+        let past = xxhash_rust::xxh3::xxh3_64(format!("{} {} {}", self.0.hash, label.ticket, at.index).as_bytes());
+        self.0.hash = past;
+        let is_first = ledger(|ledger| ledger.add_step(past, step, type_name::<M>()));
+        let expected = is_first.then(|| plain::expected::<M>(past)).flatten();
+
+        let (outline, seen) = (Outline::of(&answer), self.seen());
+        ledger(|ledger| ledger.applied(label.ticket, at, outline, seen, expected));
+        self.check_invariant(at);
         (at.index, answer)
     }
 
@@ -156,6 +183,9 @@ pub(super) trait Program: Send + Sync {
     /// Makes its invariant the one of this test.
     fn watch(&self);
     fn version(&self) -> u32;
+    /// Returns the user's command for a seed.
+    fn command(&self, seed: u64) -> Box<dyn Any>;
+    fn encoded_command(&self, seed: u64) -> Option<Vec<u8>>;
     /// Starts the server of this machine.
     fn serve(&self, snapshot_after: u64, listen: &str, role: Spare) -> Result<Arc<dyn Served>>;
     /// Runs a command of the operator.
@@ -168,7 +198,7 @@ pub(super) type Pending<T> = Box<dyn FnOnce(Duration) -> Option<Result<T, Error>
 /// A running server.
 pub(super) trait Served: Send + Sync {
     /// Sends a command, with a session and a number or without. Its result has the index and the answer.
-    fn apply(&self, label: Label, session: Option<(u64, u64)>) -> Pending<(u64, String)>;
+    fn apply(&self, label: Label, session: Option<(u64, u64)>) -> Pending<(u64, Outline)>;
     fn open_session(&self) -> Pending<u64>;
     fn read(&self) -> Pending<(At, Seen)>;
     /// Waits until the state has this index, but not longer than the timeout of calls.
@@ -179,6 +209,9 @@ pub(super) trait Served: Send + Sync {
     fn expiry(&self) -> Pending<Option<u64>>;
     /// Changes the state without a command.
     fn flip(&self, bits: u64) -> Pending<()>;
+    /// Returns the flipped bits in the state of this server.
+    fn flipped(&self) -> Pending<u64>;
+    fn rebuild(&self) -> Call<()>;
     fn ready(&self) -> Pending<()>;
     fn alive(&self) -> Pending<()>;
     fn delay_stop(&self) -> crate::delay::Delay;
@@ -194,6 +227,14 @@ impl<M: StateMachine> Program for Version<M> {
 
     fn version(&self) -> u32 {
         M::VERSION
+    }
+
+    fn command(&self, seed: u64) -> Box<dyn Any> {
+        Box::new((self.command)(&mut Dice::new(seed)))
+    }
+
+    fn encoded_command(&self, seed: u64) -> Option<Vec<u8>> {
+        encoding::encode(&(self.command)(&mut Dice::new(seed))).ok()
     }
 
     fn serve(&self, snapshot_after: u64, listen: &str, role: Spare) -> Result<Arc<dyn Served>> {
@@ -222,13 +263,13 @@ where
 }
 
 impl<M: StateMachine> Served for (Raft<Watched<M>>, Version<M>) {
-    fn apply(&self, label: Label, session: Option<(u64, u64)>) -> Pending<(u64, String)> {
+    fn apply(&self, label: Label, session: Option<(u64, u64)>) -> Pending<(u64, Outline)> {
         let command = (self.1.command)(&mut Dice::new(label.seed));
         let call = match session {
             Some((session, number)) => self.0.apply_once(session, number, (label, command)),
             None => self.0.apply((label, command)),
         };
-        pending(call, |(index, answer)| (index, text(&answer)))
+        pending(call, |(index, answer)| (index, Outline::of(&answer)))
     }
 
     fn open_session(&self) -> Pending<u64> {
@@ -258,6 +299,14 @@ impl<M: StateMachine> Served for (Raft<Watched<M>>, Version<M>) {
 
     fn flip(&self, bits: u64) -> Pending<()> {
         pending(self.0.read_here(move |watched, _| watched.0.canary.set(bits)), drop)
+    }
+
+    fn flipped(&self) -> Pending<u64> {
+        pending(self.0.read_here(|watched, _| watched.0.canary.get()), |bits| bits)
+    }
+
+    fn rebuild(&self) -> Call<()> {
+        self.0.rebuild()
     }
 
     fn ready(&self) -> Pending<()> {

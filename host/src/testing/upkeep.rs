@@ -40,8 +40,8 @@ impl Cluster {
 
     pub(super) fn flip(&mut self) -> Checked {
         let Some(server) = self.one_of_several()? else { return Ok(()) };
-        // A snapshot that is under way would spread the flip.
-        self.pass(Duration::from_secs(2))?;
+        // A snapshot that is under way would spread the flip, and a recent copy can't outvote it.
+        self.pass(2 * COMPARE_EVERY)?;
         let id = server.id;
         server.served.flip(self.dice.bits() | 1)(SOON);
         let differs = |status: &Status| status.halted.as_ref().is_some_and(|why| why.contains("`rebuild FOLDER`"));

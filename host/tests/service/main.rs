@@ -2,6 +2,7 @@
 
 mod halted;
 mod operating;
+mod repairs;
 
 use std::collections::BTreeMap;
 use std::future::Future;

@@ -47,6 +47,28 @@ fn a_follower_sees_each_commit_without_a_heartbeat() {
 }
 
 #[test]
+fn a_watch_ends_when_its_server_is_removed() {
+    let cluster = Cluster::start();
+    let leader = cluster.leader();
+    let follower = &cluster.servers[(leader + 1) % 3];
+    let mut watch = follower.watch(count);
+    assert_eq!(watch.wait(), Ok(0));
+
+    cluster.servers[leader].remove(follower.id()).wait().expect("it is possible");
+    let end = until("the watch ends", || smol::block_on(smol::future::poll_once(watch.changed())));
+    assert_eq!(end, Err(Error::Stopped("the cluster has removed it".into())));
+}
+
+#[test]
+fn a_condition_ends_in_its_own_time_without_a_leader() {
+    let cluster = Cluster::create();
+    let alone = options().call_timeout(100 * LIMIT).open(cluster.server(1)).expect("it starts");
+    let mut call = alone.wait_until(Duration::from_millis(10), |_, _| None::<()>);
+    let end = until("it ends", || smol::block_on(smol::future::poll_once(&mut call)));
+    assert!(matches!(end, Err(Error::Unknown(_))), "{end:?}");
+}
+
+#[test]
 fn notices_follow_a_handover() {
     let cluster = Cluster::start();
     let next = &cluster.servers[(cluster.leader() + 1) % 3];

@@ -27,13 +27,17 @@ fn the_cluster_survives_its_operator() {
     Test::<Sum>::new(add).faults(&[Fault::Mistake]).seeds(raftarium_kit::seeds("RAFTARIUM_WORLDS", 0..20)).run();
 }
 
-/// In these seeds, a new server is killed just after it has heard of a skip.
 #[test]
 #[ignore = "slow"]
-fn a_new_server_keeps_a_skip() {
-    for seed in [39, 108] {
-        Test::<Sum>::new(add).faults(&[Fault::Panic, Fault::Members]).seeds(seed..seed + 1).run();
-    }
+fn repairs_lose_nothing() {
+    let faults = [Fault::Panic, Fault::Dispute, Fault::Rebuild, Fault::BadUpgrade, Fault::RestartAll, Fault::Members];
+    check(raftarium_kit::seeds("RAFTARIUM_WORLDS", 0..80), &faults);
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_slow_link_carries_each_command_once() {
+    Test::<Sum>::new(add).faults(&[Fault::SlowLink]).seeds(0..4).run();
 }
 
 /// In this seed, a server postpones its first snapshot for an upgrade, and the node waits long before it asks again.
@@ -61,7 +65,8 @@ fn a_condition_ends_with_its_server() {
 #[test]
 #[ignore = "slow"]
 fn services_keep_their_promises_without_overload() {
-    let is_quick = |fault: &Fault| !matches!(fault, Fault::Crowd | Fault::Flood | Fault::LargeCommand);
+    let is_quick =
+        |fault: &Fault| !matches!(fault, Fault::Crowd | Fault::Flood | Fault::LargeCommand | Fault::SlowLink);
     check(108..300, &Vec::from_iter(Fault::ALL.iter().copied().filter(is_quick)));
 }
 

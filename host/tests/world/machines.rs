@@ -2,12 +2,14 @@
 
 #![expect(clippy::disallowed_types, reason = "these are the mistakes")]
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap, HashSet};
+use std::net::IpAddr;
 use std::time::SystemTime;
 
 use raftarium::testing::Dice;
 use raftarium::{At, Migration, StateMachine};
 use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
 
 /// Defines a state machine whose commands and answers are numbers.
 macro_rules! machine {
@@ -165,3 +167,82 @@ machine!(Forgetful, |state, number| {
     state.sum += number;
     state.sum
 });
+
+/// A right state machine with the everyday types that simple encodings change.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Shop {
+    balance: i64,
+    settings: HashMap<u64, Value>,
+    results: BTreeMap<u64, Option<Value>>,
+    visitors: HashSet<IpAddr>,
+    last: Vec<Event>,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(crate) enum Order {
+    #[serde(skip)]
+    #[expect(dead_code, reason = "it only shifts the numbers of the other variants")]
+    Preview,
+    Deposit(i64),
+    Withdraw(i64),
+    Set(u64, Value),
+    Note(Event),
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(tag = "kind")]
+pub(crate) enum Event {
+    Login { from: IpAddr },
+    Patch { limit: Option<Option<u64>> },
+}
+
+pub(crate) fn order(dice: &mut Dice) -> Order {
+    match dice.below(5) {
+        0 => Order::Deposit(100),
+        1 => Order::Withdraw(30),
+        2 => Order::Set(dice.below(4), dice.choose(&[Value::Null, json!([1, {"a": null}])])),
+        3 => Order::Note(Event::Login { from: [192, 0, 2, dice.below(4) as u8].into() }),
+        _ => Order::Note(Event::Patch { limit: dice.choose(&[None, Some(None), Some(Some(5))]) }),
+    }
+}
+
+impl StateMachine for Shop {
+    type Command = Order;
+    type Answer = Option<Value>;
+
+    fn apply(&mut self, order: Order, _: At) -> Option<Value> {
+        match order {
+            Order::Preview => {}
+            Order::Deposit(amount) => self.balance += amount,
+            Order::Withdraw(amount) => self.balance -= amount,
+            Order::Set(key, value) => {
+                self.results.insert(key, Some(value.clone()));
+                return self.settings.insert(key, value);
+            }
+            Order::Note(event) => {
+                self.visitors.extend(if let Event::Login { from } = event { Some(from) } else { None });
+                self.last.insert(0, event);
+                self.last.truncate(3);
+            }
+        }
+        None
+    }
+}
+
+/// Each server gets 0 for the number of a command. So all of them agree on a wrong sum.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Deaf {
+    sum: u64,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Unsent(#[serde(skip)] pub(crate) u64);
+
+impl StateMachine for Deaf {
+    type Command = Unsent;
+    type Answer = ();
+
+    fn apply(&mut self, Unsent(number): Unsent, _: At) {
+        self.sum += number;
+    }
+}

@@ -8,7 +8,9 @@ mod machines;
 use std::any::type_name;
 use std::ops::Range;
 
-use machines::{Clocked, Forgetful, Hashed, Recent, Second, Sum, Tagged, Undeclared, add, later};
+use machines::{
+    Clocked, Deaf, Forgetful, Hashed, Recent, Second, Shop, Sum, Tagged, Undeclared, Unsent, add, later, order,
+};
 use raftarium::StateMachine;
 use raftarium::testing::{Fault, Test};
 
@@ -23,6 +25,7 @@ fn check(seeds: Range<u64>, faults: &[Fault]) {
     Test::<Second<true>>::new(later).previous::<Sum>(add).seeds(quarter(2)).faults(faults).run();
     Test::<Undeclared>::new(later).previous::<Sum>(add).seeds(quarter(3)).faults(faults).run();
     Test::<Recent>::new(|dice| dice.below(900)).seeds(quarter(0)).faults(faults).run();
+    Test::<Shop>::new(order).seeds(quarter(1)).faults(faults).run();
 }
 
 #[test]
@@ -57,5 +60,6 @@ fn the_usual_mistakes_are_found_with_their_first_difference() {
     find(Test::<Clocked>::new(|_| 0), "different answers");
     find(Test::<Forgetful>::new(|dice| 1 + dice.below(9)), "different answers");
     find(Test::<Second<false>>::new(later).previous::<Sum>(add), "different answers");
+    find(Test::<Deaf>::new(|_| Unsent(5)), "`.sum` is `0` instead of `5`");
     find(Test::<Sum>::new(add).invariant(|sum| sum.0 < 20), "the invariant is false");
 }

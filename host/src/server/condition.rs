@@ -1,0 +1,184 @@
+//! The states of a server, and all transitions between them.
+//!
+//! | state | applies entries | takes snapshots | is a source for `rebuild` | allows a new version |
+//! |---|---|---|---|---|
+//! | serving | yes | yes | yes | yes |
+//! | upgrading | yes | no | no | yes |
+//! | disputed | yes | only for a very long log | no | yes |
+//! | halted | no | no | no | no |
+//! | rebuilding | no | no | no | no |
+//!
+//! In each state, the server votes and stores the log.
+
+use std::fmt;
+
+use raftarium_core::{LogIndex, NodeId};
+
+use super::Server;
+use crate::machine::StateMachine;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Condition {
+    #[default]
+    Serving,
+    /// Its program is newer than the version in force. The earlier program must be able to return, and can't read new snapshots.
+    Upgrading,
+    /// Its state differs from that of this member, and no majority has decided.
+    Disputed(NodeId),
+    Halted(Halt),
+    /// It waits for a snapshot of the leader. Without a halt, it can still go back to its own state.
+    Rebuilding(Option<Halt>),
+}
+
+/// The reason for a halt.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Halt {
+    /// Its state is wrong, and so its snapshot can be wrong, too.
+    Differs(String),
+    /// Its program can't go on, or its snapshot is damaged.
+    Unreadable(String),
+    /// Its state is right. It goes on when the cluster has decided whether to skip this entry.
+    AwaitsSkip(LogIndex),
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Event {
+    VersionSwitched,
+    DisputeFound(NodeId),
+    DisputeSettled,
+    Halted(Halt),
+    SkipDecided,
+    SnapshotRequested,
+    RequestWithdrawn,
+    SnapshotInstalled,
+}
+
+impl Condition {
+    /// Returns the next state. `usual` is the state without any trouble: serving or upgrading.
+    pub(super) fn after(self, event: Event, usual: Self) -> Self {
+        match (self, event) {
+            (_, Event::SnapshotInstalled)
+            | (Self::Upgrading, Event::VersionSwitched)
+            | (Self::Disputed(_), Event::DisputeSettled)
+            | (Self::Halted(Halt::AwaitsSkip(_)), Event::SkipDecided)
+            | (Self::Rebuilding(None), Event::RequestWithdrawn) => usual,
+
+            (Self::Serving | Self::Disputed(_), Event::DisputeFound(other)) => Self::Disputed(other),
+
+            // Only a snapshot ends a failure.
+            (failed, Event::Halted(_)) if failed.failure().is_some() => failed,
+            (Self::Rebuilding(_), Event::Halted(halt)) => Self::Rebuilding(Some(halt)),
+            (_, Event::Halted(halt)) => Self::Halted(halt),
+
+            (Self::Halted(halt), Event::SnapshotRequested) => Self::Rebuilding(Some(halt)),
+            (Self::Serving | Self::Upgrading | Self::Disputed(_), Event::SnapshotRequested)
+            | (Self::Rebuilding(Some(Halt::AwaitsSkip(_))), Event::SkipDecided) => Self::Rebuilding(None),
+
+            (unchanged, _) => unchanged,
+        }
+    }
+
+    pub(crate) const fn applies(&self) -> bool {
+        matches!(self, Self::Serving | Self::Upgrading | Self::Disputed(_))
+    }
+
+    pub(crate) const fn halt(&self) -> Option<&Halt> {
+        if let Self::Halted(halt) | Self::Rebuilding(Some(halt)) = self { Some(halt) } else { None }
+    }
+
+    /// Returns the reason for which calls fail at once. In all other states, they succeed or wait.
+    pub(crate) fn failure(&self) -> Option<String> {
+        self.halt().filter(|halt| !matches!(halt, Halt::AwaitsSkip(_))).map(Halt::to_string)
+    }
+}
+
+impl fmt::Display for Condition {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Serving => f.write_str("this server serves"),
+            Self::Upgrading => f.write_str(
+                "an earlier version is still in force, and its program can't read the data of this one. Use a server with the \
+                 earlier program, or finish the upgrade first",
+            ),
+            Self::Disputed(other) => write!(
+                f,
+                "its data differs from that of {other}, and no majority knows which is right. Start all voters. If the \
+                 difference stays, take a backup on each of them, and restore the right one"
+            ),
+            Self::Halted(halt) | Self::Rebuilding(Some(halt)) => write!(f, "this server applies no more entries: {halt}"),
+            Self::Rebuilding(None) => f.write_str("this server waits for a snapshot of the leader"),
+        }
+    }
+}
+
+impl fmt::Display for Halt {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Differs(entry) => write!(
+                f,
+                "its data differs from that of the majority after entry {entry}. Copy its folder, and run `rebuild FOLDER`"
+            ),
+            Self::Unreadable(why) => f.write_str(why),
+            Self::AwaitsSkip(entry) => write!(
+                f,
+                "it waits until all members agree to skip entry {entry}. Start each of them. If one fails at this entry, run \
+                 `skip FOLDER {entry}` there, and start it again. A member that is lost for good needs `remove`"
+            ),
+        }
+    }
+}
+
+impl<M: StateMachine> Server<M> {
+    /// Brings the state up to date, and asserts its invariants. The thread of the state machine can install a snapshot at any
+    /// moment, so this repeats all events that still hold.
+    pub(super) fn review_condition(&mut self) {
+        self.review_dispute();
+        self.review_skip();
+        if self.node.waits_for_snapshot() {
+            self.shared.notify(Event::SnapshotRequested);
+        }
+
+        // The version is read last, because it only grows.
+        let (condition, version) = (self.shared.condition(), self.shared.version());
+        let is_compared = matches!(condition, Condition::Serving | Condition::Disputed(_));
+        assert!(!is_compared || version == M::VERSION, "{condition:?} before the switch to its version");
+        assert!(version <= M::VERSION, "the state has passed the switch to an unknown version");
+        let may_wait = !matches!(condition.halt(), Some(Halt::AwaitsSkip(_))) || self.skips.has_request();
+        assert!(may_wait, "{condition:?} without a request");
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Follows all sequences of events.
+    #[test]
+    fn no_transition_breaks_an_invariant() {
+        let halts = [Halt::Differs("7".into()), Halt::Unreadable("why".into()), Halt::AwaitsSkip(LogIndex(7))];
+        let mut events = vec![Event::VersionSwitched, Event::DisputeFound(NodeId(2)), Event::DisputeSettled];
+        events.extend([
+            Event::SkipDecided,
+            Event::SnapshotRequested,
+            Event::RequestWithdrawn,
+            Event::SnapshotInstalled,
+        ]);
+        events.extend(halts.map(Event::Halted));
+
+        let mut reached = vec![Condition::Serving, Condition::Upgrading];
+        let mut next = 0;
+        while let Some(before) = reached.get(next).cloned() {
+            for event in &events {
+                let after = before.clone().after(event.clone(), Condition::Serving);
+                if before.failure().is_some() && !matches!(event, Event::SnapshotInstalled) {
+                    assert_eq!(after.failure(), before.failure(), "{event:?} ends the failure of {before:?}");
+                }
+                assert!(!matches!(event, Event::Halted(_) | Event::SnapshotRequested) || !after.applies());
+                assert!(before.applies() || !matches!(after, Condition::Disputed(_)), "{before:?} has no opinion");
+                reached.extend((!reached.contains(&after)).then_some(after));
+            }
+            next += 1;
+        }
+        assert_eq!(reached.len(), 10, "{reached:?}");
+    }
+}

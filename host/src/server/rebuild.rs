@@ -1,0 +1,163 @@
+//! Replaces the state of this server by a snapshot of a healthy leader.
+//!
+//! The server gives up its state only if it is known to be wrong, or equal to that of all voters. So no order of `rebuild`
+//! commands overwrites the last good copy.
+
+use std::time::Duration;
+
+use raftarium_core::{Instant, Term};
+
+use super::Server;
+use super::condition::{Condition, Event};
+use crate::call::Answer;
+use crate::error::Error;
+use crate::machine::StateMachine;
+use crate::net::link::About;
+use crate::storage::DIFFERS;
+
+/// A call is refused if an obstacle has lasted for this time, plus that of a few elections. A handover or a comparison can remove it.
+const OBSTACLE_MAX: Duration = Duration::from_secs(2);
+
+/// A call that waits.
+pub(crate) struct RebuildCall {
+    pub(crate) answer: Answer<()>,
+    pub(crate) until: Instant,
+    /// Whether a comparison has just found the same data on all voters.
+    pub(crate) is_same: bool,
+}
+
+#[derive(Default)]
+pub(super) struct Rebuilds {
+    calls: Vec<RebuildCall>,
+    /// The time since which an obstacle exists.
+    blocked_since: Option<Instant>,
+    /// The term in which this server hands over. If all servers rebuild, the leadership must not go round.
+    led_in: Option<Term>,
+    /// Whether the first chunk of a snapshot has arrived.
+    pub(super) is_receiving: bool,
+}
+
+/// The next step of a rebuild.
+enum Readiness {
+    Ready,
+    /// The leader or its health is unknown.
+    Unknown,
+    Blocked(String),
+}
+
+impl<M: StateMachine> Server<M> {
+    pub(super) fn want_rebuild(&mut self, call: RebuildCall) {
+        self.rebuilds.calls.push(call);
+        self.advance_rebuild(self.clock.now());
+    }
+
+    /// Whether another server can give its state to this one. The release 202da6da doesn't tell of disputes.
+    pub(super) fn is_source(&self, about: About) -> bool {
+        about.is_healthy || !about.is_current_release && !about.is_halted && about.version <= self.shared.version()
+    }
+
+    fn is_outvoted(&self) -> bool {
+        self.audit.outvoted(self.node.id(), self.node.membership().voters()).is_some()
+    }
+
+    fn readiness(&self) -> Readiness {
+        let (own, condition, voters) = (self.node.id(), self.shared.condition(), self.node.membership().voters());
+        let is_expendable = !condition.applies()
+            || self.rebuilds.calls.iter().any(|call| call.is_same) && condition == Condition::Serving
+            || self.is_outvoted();
+        let leader = self.node.leader();
+
+        Readiness::Blocked(match leader.and_then(|leader| self.links.about(leader, self.silence_max())) {
+            _ if voters == [own] => {
+                format!(
+                    "no other voter has the data. Restore a backup, or delete the file `{DIFFERS}` to keep this data"
+                )
+            }
+            _ if !is_expendable && condition != Condition::Serving => condition.to_string(),
+            _ if !is_expendable => {
+                "its data may be the last good copy, because not all voters have confirmed it. `compare` \
+                                    names them"
+                    .into()
+            }
+            _ if self.node.is_leader() => no_source("this server leads, and no healthy voter takes over"),
+            Some(about) if self.is_source(about) => return Readiness::Ready,
+            Some(_) => no_source("the leader is not healthy, and no healthy voter takes over"),
+            None => return Readiness::Unknown,
+        })
+    }
+
+    /// Takes the next step, and answers the calls that are refused or late.
+    pub(super) fn advance_rebuild(&mut self, now: Instant) {
+        if self.rebuilds.calls.is_empty() && !self.node.waits_for_snapshot() {
+            return self.rebuilds = Rebuilds::default();
+        }
+        // While the state machine takes the snapshot, the node no longer waits for it.
+        let readiness = if self.audit.is_replacing() { Readiness::Unknown } else { self.readiness() };
+        if !matches!(readiness, Readiness::Blocked(_)) {
+            self.rebuilds.blocked_since = None;
+        }
+
+        match readiness {
+            Readiness::Ready if self.node.request_snapshot(now).is_ok() => {
+                self.shared.notify(Event::SnapshotRequested);
+            }
+            Readiness::Blocked(why) => self.meet_obstacle(now, &why),
+            Readiness::Ready | Readiness::Unknown => {}
+        }
+
+        for call in Vec::from_iter(self.rebuilds.calls.extract_if(.., |call| call.until <= now)) {
+            let is_withdrawn =
+                !self.rebuilds.is_receiving && self.rebuilds.calls.is_empty() && self.withdraw_request(now);
+            let error = if is_withdrawn {
+                Error::Refused(
+                    "the leader sends no snapshot, so this server keeps its data. Read the leader's log".into(),
+                )
+            } else {
+                Error::Unknown("the snapshot of the leader has not arrived yet".into())
+            };
+            _ = call.answer.send(Err(error));
+        }
+    }
+
+    /// Goes back to the own state. Returns false if there is no request, or the state is of no use.
+    fn withdraw_request(&mut self, now: Instant) -> bool {
+        let may_withdraw = self.node.waits_for_snapshot() && self.shared.condition() == Condition::Rebuilding(None);
+        if may_withdraw {
+            self.node.withdraw_snapshot_request(now);
+            self.shared.notify(Event::RequestWithdrawn);
+        }
+        may_withdraw
+    }
+
+    fn meet_obstacle(&mut self, now: Instant, why: &str) {
+        self.withdraw_request(now);
+
+        let (term, is_same) = (self.node.hard_state().term, self.rebuilds.calls.iter().any(|call| call.is_same));
+        if self.node.is_leader() && (is_same || self.is_outvoted()) && *self.rebuilds.led_in.get_or_insert(term) == term
+        {
+            self.hand_over(now, |server, id| {
+                server.links.about(id, server.silence_max()).is_some_and(|about| server.is_source(about))
+            });
+        }
+
+        let longest = OBSTACLE_MAX + self.node.config().settings().election_timeout_max.min(OBSTACLE_MAX * 4) * 2;
+        let is_final = now.since(*self.rebuilds.blocked_since.get_or_insert(now)) >= longest;
+        for call in self.rebuilds.calls.extract_if(.., |call| is_final || call.until <= now) {
+            _ = call.answer.send(Err(Error::Refused(why.into())));
+        }
+    }
+
+    /// Notes that a snapshot of the leader has replaced the state.
+    pub(super) fn rebuilt(&mut self, result: &Result<(), Error>) {
+        if !self.node.waits_for_snapshot() {
+            std::mem::take(&mut self.rebuilds).calls.into_iter().for_each(|call| _ = call.answer.send(result.clone()));
+        }
+    }
+}
+
+fn no_source(cause: &str) -> String {
+    format!(
+        "{cause}. A healthy server has no dispute, and runs the program of the version in force. If none is left, copy the \
+         folders, and restore a backup in new ones"
+    )
+}

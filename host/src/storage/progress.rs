@@ -1,0 +1,101 @@
+//! The file `applied`, which remembers across restarts how far the state machine has come. A skip needs this: a command that
+//! panics today may have had an answer yesterday, from another program.
+//!
+//! The file is overwritten before each answer, so it survives the end of the process. It is synced only once a second, because a
+//! sync would double the time of a command. A power cut can therefore hide the last second, until the next start applies it again.
+
+use std::io;
+use std::path::Path;
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+
+use raftarium_core::{Boot, DurableState, LogIndex};
+
+use super::{FAILED, PROGRESS, skips, snapshot_file};
+use crate::error::Result;
+use crate::sys::{File, files};
+
+/// The content of the file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Record {
+    /// The start that has written it. Earlier releases don't update the file.
+    boot: Boot,
+    /// All entries up to this one were skipped, or applied with success. None of them can be skipped any more.
+    pub(crate) succeeded: LogIndex,
+    /// The entry in `apply`, or zero. It names the cause if a panic aborts the process.
+    pub(crate) attempted: LogIndex,
+}
+
+impl Record {
+    /// Returns `None` if the file is missing or damaged.
+    pub(crate) fn read(folder: &Path) -> Result<Option<Self>> {
+        let bytes = files::read_if_any(&folder.join(PROGRESS))?.unwrap_or_default();
+        let ([boot, succeeded, attempted], _) = bytes.as_chunks() else { return Ok(None) };
+        let [boot, succeeded, attempted] = [*boot, *succeeded, *attempted].map(u64::from_le_bytes);
+        let record = Self { boot: Boot(boot), succeeded: LogIndex(succeeded), attempted: LogIndex(attempted) };
+        Ok((record.bytes() == bytes).then_some(record))
+    }
+
+    fn bytes(self) -> Vec<u8> {
+        snapshot_file::with_checksum([self.boot.0, self.succeeded.0, self.attempted.0].map(u64::to_le_bytes).concat())
+    }
+}
+
+/// The open file. Only the thread of the state machine writes it.
+pub(crate) struct Progress {
+    file: Box<dyn File>,
+    boot: Boot,
+    succeeded: AtomicU64,
+    is_synced: AtomicBool,
+}
+
+impl Progress {
+    /// Writes the file for the start `boot`.
+    pub(super) fn start(folder: &Path, boot: Boot, log: &DurableState) -> Result<Self> {
+        let record = match Record::read(folder)?.filter(|record| record.boot.0 >= boot.0 - 1) {
+            Some(record) => Record { boot, succeeded: record.succeeded.max(log.base.index), ..record },
+            None => Record { boot, succeeded: Self::upper_bound(folder, log)?, attempted: LogIndex::ZERO },
+        };
+        if record.attempted > record.succeeded {
+            tracing::error!(
+                "the last process ended while it applied entry {0}. If this repeats, either correct the program, or run \
+                 `skip FOLDER {0}` for each server",
+                record.attempted
+            );
+        }
+
+        let path = folder.join(PROGRESS);
+        let file = files::replace(&path, files::ALL, &record.bytes())
+            .map_err(|error| format!("{}: {error}", path.display()))?;
+        Ok(Self { file, boot, succeeded: record.succeeded.0.into(), is_synced: true.into() })
+    }
+
+    /// Returns the last entry that a server without this file can have applied.
+    fn upper_bound(folder: &Path, log: &DurableState) -> Result<LogIndex> {
+        let (failed, skipped) = (skips::entry_in(&folder.join(FAILED))?, skips::skipped(folder)?);
+        let unresolved = failed.filter(|failed| *failed > log.base.index && !skipped.contains_key(failed));
+        Ok(unresolved.map_or(log.last().index, |failed| LogIndex(failed.0 - 1)))
+    }
+
+    pub(crate) fn succeeded(&self) -> LogIndex {
+        LogIndex(self.succeeded.load(Ordering::SeqCst))
+    }
+
+    /// Notes the success of all entries up to `last`.
+    pub(crate) fn succeed(&self, last: LogIndex) -> io::Result<()> {
+        if self.succeeded.fetch_max(last.0, Ordering::SeqCst) < last.0 { self.attempt(LogIndex::ZERO) } else { Ok(()) }
+    }
+
+    /// Notes that `apply` gets this entry.
+    pub(crate) fn attempt(&self, attempted: LogIndex) -> io::Result<()> {
+        self.file.write_at(0, &Record { boot: self.boot, succeeded: self.succeeded(), attempted }.bytes())?;
+        self.is_synced.store(false, Ordering::SeqCst);
+        Ok(())
+    }
+
+    pub(crate) fn sync(&self) {
+        if !self.is_synced.swap(true, Ordering::SeqCst) {
+            // A disk that fails ends the server at the next write of the log.
+            let _ = self.file.sync();
+        }
+    }
+}

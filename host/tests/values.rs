@@ -1,0 +1,279 @@
+//! Random values of many types and attributes of `serde` come back equal: as commands, as answers, from snapshots and from backups.
+//! The comparison is the derived `Debug`, so it doesn't depend on the library's own equality.
+//!
+//! `RAFTARIUM_VALUES=0..1000 cargo test -p raftarium --test values` tries more seeds.
+
+#![expect(clippy::disallowed_types, reason = "services have hash maps")]
+
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet, VecDeque};
+use std::fmt::{self, Debug};
+use std::net::{IpAddr, Ipv6Addr, SocketAddr, SocketAddrV6};
+use std::time::Duration;
+
+use raftarium::{Agreement, At, Error, Raft, StateMachine};
+use raftarium_kit::{Folder, LIMIT, Part, Random, free_address, test_in_two_parts};
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+enum Any {
+    #[serde(skip)]
+    #[expect(dead_code, reason = "it only shifts the numbers of the other variants")]
+    Skipped,
+    Unit,
+    Up(u64),
+    Down(u64),
+    Small(bool, u8, i16, char),
+    Floats(f32, f64),
+    Text(String),
+    Bytes(bytes::Bytes),
+    Nothing(Option<()>, Option<Marker>, [u8; 0], Empty),
+    Nested(Option<Option<Option<u8>>>),
+    Json(Option<Value>),
+    Address(IpAddr, SocketAddr),
+    Time(Duration),
+    Newtype(Id),
+    Outcome(Result<Box<Any>, String>),
+    List(Vec<Any>, VecDeque<u8>),
+    Pairs(BTreeMap<(u8, String), Any>),
+    Hashed(Hashed),
+    Omitting(Omitting),
+    Internal(Box<Internal>),
+    Adjacent(Box<Adjacent>),
+    Untagged(Untagged),
+    Flat(Box<Flat>),
+    /// `serde` can't read these numbers inside tagged enums, so they occur only at the top.
+    Wide(i128, u128),
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+struct Marker;
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+struct Empty {}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+struct Id(u64);
+
+#[derive(Clone, Serialize, Deserialize)]
+struct Hashed(HashMap<u64, HashSet<i8>>);
+
+impl Debug for Hashed {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        BTreeMap::from_iter(self.0.iter().map(|(key, set)| (key, BTreeSet::from_iter(set)))).fmt(f)
+    }
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+struct Omitting {
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    is_forced: bool,
+    #[serde(default, skip_serializing_if = "Option::is_none", alias = "on")]
+    is_enabled: Option<bool>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty", rename = "any name")]
+    items: Vec<u8>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(tag = "kind")]
+enum Internal {
+    Unit,
+    Newtype(Omitting),
+    Fields { inner: Any, limit: Option<Option<u64>> },
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(tag = "t", content = "c")]
+enum Adjacent {
+    Unit,
+    Pair(Any, Option<Value>),
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(untagged)]
+enum Untagged {
+    Number(i64),
+    Address { address: IpAddr },
+    List(Vec<Option<Option<u8>>>),
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+struct Flat {
+    inner: Any,
+    #[serde(flatten)]
+    known: Omitting,
+    #[serde(flatten)]
+    others: BTreeMap<String, Value>,
+}
+
+fn number(dice: &mut Random) -> u64 {
+    let bits = dice.bits();
+    dice.choose(&[0, 1, 2, 255, u64::MAX, bits])
+}
+
+fn maybe<T>(dice: &mut Random, make: impl FnOnce(&mut Random) -> T) -> Option<T> {
+    (!dice.one_in(3)).then(|| make(dice))
+}
+
+fn some<T, C: FromIterator<T>>(dice: &mut Random, mut make: impl FnMut(&mut Random) -> T) -> C {
+    (0..dice.below(4)).map(|_| make(dice)).collect()
+}
+
+fn text(dice: &mut Random) -> String {
+    dice.choose(&["", "None", "a\n\"b\"", "🦀", "127.0.0.1"]).into()
+}
+
+fn json(dice: &mut Random) -> Value {
+    let number = number(dice);
+    dice.choose(&[
+        Value::Null,
+        json!(number),
+        json!(-1),
+        json!(1.0),
+        json!([null, [], {}]),
+        json!({"b": null, "a": [1]}),
+    ])
+}
+
+fn address(dice: &mut Random) -> IpAddr {
+    if dice.one_in(2) {
+        [192, 0, 2, number(dice) as u8].into()
+    } else {
+        Ipv6Addr::from(u128::from(number(dice))).into()
+    }
+}
+
+fn omitting(dice: &mut Random) -> Omitting {
+    let items = some(dice, |dice| number(dice) as u8);
+    Omitting { is_forced: dice.one_in(2), is_enabled: maybe(dice, |dice| dice.one_in(2)), items }
+}
+
+fn leaf(dice: &mut Random) -> Any {
+    let float = dice.choose(&[0.0, -0.0, 0.1, f64::NAN, f64::INFINITY, f64::MIN_POSITIVE]);
+    let scoped = SocketAddrV6::new(Ipv6Addr::LOCALHOST, 80, 0, dice.below(2) as u32);
+    match dice.below(16) {
+        0 => Any::Unit,
+        1 => Any::Up(number(dice)),
+        2 => Any::Down(number(dice)),
+        3 => Any::Small(dice.one_in(2), number(dice) as u8, number(dice) as i16, dice.choose(&['a', '\0', '🦀'])),
+        4 => Any::Floats(float as f32, float),
+        5 => Any::Text(text(dice)),
+        6 => Any::Bytes(text(dice).into()),
+        7 => Any::Nothing(maybe(dice, |_| ()), maybe(dice, |_| Marker), [], Empty {}),
+        8 => Any::Nested(maybe(dice, |dice| maybe(dice, |dice| maybe(dice, |_| 0)))),
+        9 => Any::Json(maybe(dice, json)),
+        10 => Any::Address(address(dice), scoped.into()),
+        11 => Any::Time(Duration::from_nanos(number(dice))),
+        12 => Any::Newtype(Id(number(dice))),
+        13 => Any::Hashed(Hashed(some(dice, |dice| (number(dice), some(dice, |dice| dice.bits() as i8))))),
+        14 => Any::Omitting(omitting(dice)),
+        _ => Any::Untagged(match dice.below(3) {
+            0 => Untagged::Number(number(dice) as i64),
+            1 => Untagged::Address { address: address(dice) },
+            _ => Untagged::List(some(dice, |dice| maybe(dice, |dice| maybe(dice, |_| 1)))),
+        }),
+    }
+}
+
+fn any(dice: &mut Random, depth: u64) -> Any {
+    let inner = |dice: &mut Random| any(dice, depth - 1);
+    match if depth == 0 { u64::MAX } else { dice.below(10) } {
+        0 => Any::Outcome(maybe(dice, inner).map(Box::new).ok_or_else(String::new)),
+        1 => Any::List(some(dice, inner), some(dice, |dice| number(dice) as u8)),
+        2 => Any::Pairs(some(dice, |dice| ((number(dice) as u8, text(dice)), inner(dice)))),
+        3 | 4 => {
+            let limit = maybe(dice, |dice| maybe(dice, number));
+            Any::Internal(Box::new(Internal::Fields { inner: inner(dice), limit }))
+        }
+        5 => Any::Internal(Box::new(maybe(dice, omitting).map_or(Internal::Unit, Internal::Newtype))),
+        6 => {
+            let pair = maybe(dice, |dice| Adjacent::Pair(inner(dice), maybe(dice, json)));
+            Any::Adjacent(Box::new(pair.unwrap_or(Adjacent::Unit)))
+        }
+        7 => {
+            let others = some(dice, |dice| (text(dice), json(dice)));
+            Any::Flat(Box::new(Flat { inner: inner(dice), known: omitting(dice), others }))
+        }
+        _ => leaf(dice),
+    }
+}
+
+/// It keeps each command, and answers with it.
+#[derive(Default, Debug, Serialize, Deserialize)]
+struct Echo(Vec<Any>);
+
+impl StateMachine for Echo {
+    type Command = Any;
+    type Answer = Any;
+
+    fn apply(&mut self, value: Any, _: At) -> Any {
+        self.0.push(value.clone());
+        value
+    }
+}
+
+fn create(folder: &Folder, name: &str, size: u64) -> String {
+    let key = |id| raftarium::key(folder.join(format!("{name}{id}")), id, free_address().into(), "").expect("a folder");
+    Vec::from_iter((1..=size).map(key)).join("\n")
+}
+
+fn open<M: StateMachine>(folder: &Folder, name: &str, election_timeout: Duration) -> Raft<M> {
+    Raft::options().call_timeout(LIMIT).election_timeout(election_timeout).open(folder.join(name)).expect("it starts")
+}
+
+fn state(server: &Raft<Echo>) -> String {
+    server.read(|echo, _| format!("{:?}", echo.0)).wait().expect("it serves")
+}
+
+/// Few values can keep the state in the first two encodings, and many cover the types.
+fn values(dice: &mut Random) -> Vec<Any> {
+    let value = |dice: &mut Random| {
+        let depth = dice.below(4);
+        if dice.one_in(20) { Any::Wide(i128::MIN, u128::from(number(dice)) << 64) } else { any(dice, depth) }
+    };
+    (0..dice.choose(&[1, 2, 200])).map(|_| value(dice)).collect()
+}
+
+fn values_come_back_equal(part: Part) {
+    for seed in part.seeds("RAFTARIUM_VALUES", 0..30, 6) {
+        let replay = format!("RAFTARIUM_VALUES={seed}..{} cargo test -p raftarium --test values", seed + 1);
+        let (values, folder) = (values(&mut Random::new(seed)), Folder::new("values"));
+        let (expected, lines) = (format!("{values:?}"), create(&folder, "S", 2));
+        ["S1", "S2"].iter().for_each(|name| raftarium::create(folder.join(name), &lines).expect("a new server"));
+
+        // The answers of the leader travel to the follower as bytes.
+        let (usual, never) = (Duration::from_millis(300), 10 * LIMIT);
+        let [leader, follower] = [open::<Echo>(&folder, "S1", usual), open(&folder, "S2", never)];
+        for value in &values {
+            assert_eq!(format!("{:?}", follower.apply(value.clone()).wait()), format!("Ok({value:?})"), "{replay}");
+        }
+        assert_eq!(state(&follower), expected, "{replay}");
+
+        follower.snapshot().wait().expect(&replay);
+        follower.stop().wait().expect("it stops");
+        let follower = open::<Echo>(&folder, "S2", never);
+        assert_eq!(state(&follower), expected, "{replay}");
+        assert_eq!(leader.compare().wait().map(|changed| changed.agreement), Ok(Agreement::Same), "{replay}");
+
+        let backup = leader.backup().wait().expect(&replay);
+        raftarium::restore::<Echo>(folder.join("R1"), &create(&folder, "R", 1), &backup).expect(&replay);
+        let restored = open::<Echo>(&folder, "R1", Duration::from_millis(20));
+        assert_eq!(state(&restored), expected, "{replay}");
+        [restored, follower, leader].iter().for_each(|server| server.stop().wait().expect("it stops"));
+    }
+}
+test_in_two_parts!(values_come_back_equal);
+
+#[test]
+fn a_value_that_cannot_come_back_is_refused_with_the_cause() {
+    let folder = Folder::new("refused");
+    raftarium::create(folder.join("S1"), &create(&folder, "S", 1)).expect("a new server");
+    let server = open::<Echo>(&folder, "S1", Duration::from_millis(20));
+
+    let wide = Any::Internal(Box::new(Internal::Fields { inner: Any::Wide(-1, 1), limit: None }));
+    let refusal = server.apply(wide).wait();
+    assert!(matches!(&refusal, Err(Error::Refused(why)) if why.contains("i128")), "{refusal:?}");
+    assert_eq!(state(&server), "[]");
+    server.stop().wait().expect("it stops");
+}
