@@ -282,7 +282,7 @@ impl<M: StateMachine> Options<M> {
             flags,
             end: End::default(),
         });
-        let (server, inputs, main) = Server::start(Parts {
+        let (mut server, inputs, queue) = Server::start(Parts {
             node,
             state,
             audit: Audit::read(folder)?,
@@ -305,8 +305,7 @@ impl<M: StateMachine> Options<M> {
         let listening = listener::listen(listeners, identity, reception)?;
         crate::sys::spawn("raft", move || {
             let ender = Ender(about);
-            let (server, result) = main.run(server);
-            let result = result.map_err(|error| Error::Stopped(error.to_string().into()));
+            let result = server.run(queue).map_err(|error| Error::Stopped(error.to_string().into()));
             if let Err(error) = &result {
                 tracing::error!("{id}: {error}");
             }

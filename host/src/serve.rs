@@ -31,8 +31,7 @@ pub(crate) struct Reception<M: StateMachine> {
 
 impl<M: StateMachine> Receiver for Reception<M> {
     fn take(&self, from: NodeId, load: Load) -> io::Result<()> {
-        let ended = |_| io::Error::from(ErrorKind::BrokenPipe);
-        let pass = |input| self.inputs.handle(input).map_err(ended);
+        let pass = |input| self.inputs.send(input).map_err(|_| io::Error::from(ErrorKind::BrokenPipe));
         match load {
             Load::Message(message) if self.identity.is_removed(from) => pass(Input::Removed(message)),
             Load::Message(message) => pass(Input::Peer(message)),
@@ -54,8 +53,7 @@ impl<M: StateMachine> Receiver for Reception<M> {
                         }
                     }
                 }
-                // Parcels come in bursts. This thread decodes the next ones in the meantime.
-                self.inputs.send(Input::Parcels(from, requests, replies)).map_err(ended)
+                pass(Input::Parcels(from, requests, replies))
             }
         }
     }

@@ -22,7 +22,6 @@ pub(crate) mod shared;
 mod skips;
 mod snapshots;
 mod stop;
-mod turns;
 mod upkeep;
 
 use std::collections::BTreeMap;
@@ -55,7 +54,6 @@ use self::shared::Shared;
 use self::skips::Skips;
 use self::snapshots::Snapshots;
 use self::stop::Stop;
-use self::turns::{Main, Worker};
 use self::upkeep::Upkeep;
 use crate::call::Answer;
 use crate::clock::{Clock, LeaderClock};
@@ -76,11 +74,15 @@ use crate::storage::log_file::Corrupt;
 use crate::storage::progress::Progress;
 use crate::storage::skips::{entry_in, line, skipped};
 use crate::storage::{FAILED, SKIP_REQUEST, Storage, Update};
-use crate::sys::channel::{self, Sender};
-use crate::sys::{self, Locked, Thread};
+use crate::sys::channel::{self, Receiver, Sender};
+use crate::sys::{self, Locked, Thread, system};
 use crate::watch::{Feed, Watchers};
 
-pub(crate) type Inputs<M> = turns::Inputs<Server<M>>;
+/// The length of the queue of inputs. If it is full, the senders wait.
+const INPUTS_MAX: usize = 1_024;
+
+pub(crate) type Inputs<M> = Sender<Input<M>>;
+type Queue<M> = Receiver<Input<M>>;
 
 pub(crate) enum Input<M: StateMachine> {
     Peer(Message),
@@ -209,7 +211,7 @@ pub(crate) struct Parts<M: StateMachine> {
 
 impl<M: StateMachine> Server<M> {
     /// Starts the threads of a server. Returns the server, and both sides of its inputs.
-    pub(crate) fn start(parts: Parts<M>) -> Result<(Self, Inputs<M>, Main<Self>)> {
+    pub(crate) fn start(parts: Parts<M>) -> Result<(Self, Inputs<M>, Queue<M>)> {
         let Parts { mut node, storage, roster, audit, background, links, clock, shared, watchers, .. } = parts;
         let damage = parts.state.as_ref().err().map(|damage| format!("{}: {}", damage.file.display(), damage.found));
         if let Some(damage) = &damage {
@@ -219,7 +221,7 @@ impl<M: StateMachine> Server<M> {
             node.request_snapshot(clock.now()).map_err(alone)?;
         }
         let state = parts.state.unwrap_or_default();
-        let ((sender, main), (applier, jobs)) = (turns::new(), channel::unbounded());
+        let ((sender, queue), (applier, jobs)) = (channel::bounded(INPUTS_MAX), channel::unbounded());
         let (awaiting_apply, replies) = (Arc::new(AwaitingApply::new()), Arc::new(Replies::new(Arc::clone(&links))));
         shared.note(&state, node.applied_index());
         let (folder, progress) = (storage.folder(), storage.progress());
@@ -255,7 +257,7 @@ impl<M: StateMachine> Server<M> {
                 waiting.release(*id);
             }
             // An error means that the server has ended.
-            _ = reports.handle(Input::Disk(report));
+            _ = reports.send(Input::Disk(report));
         })?;
         node.observe();
         let mut server = Self {
@@ -299,7 +301,27 @@ impl<M: StateMachine> Server<M> {
         };
         server.publish_skips();
         server.meet_members();
-        Ok((server, sender, main))
+        Ok((server, sender, queue))
+    }
+
+    /// Runs the server until its end. From then on, inputs are dropped.
+    pub(crate) fn run(&mut self, queue: Queue<M>) -> Result<()> {
+        while let Some(until) = self.act()? {
+            let first = queue.try_recv().ok().or_else(|| {
+                if let Some(pause) = self.batcher.pause() {
+                    system().sleep(pause.min(until.since(self.clock.now())));
+                }
+                queue.recv_timeout(until.since(self.clock.now())).ok()
+            });
+
+            // Take all waiting inputs before `wake`. The followers' answers may be among them, and a leader that checks for
+            // answers too early steps down. Inputs that are taken together also share messages and syncs.
+            for input in first.into_iter().chain(std::iter::from_fn(|| queue.try_recv().ok()).take(INPUTS_MAX)) {
+                self.take(input)?;
+            }
+            self.node.wake(self.clock.now());
+        }
+        Ok(())
     }
 
     /// Returns the time at which something must happen without an input.
@@ -532,14 +554,6 @@ impl<M: StateMachine> Server<M> {
         let config = raftarium_core::Config::new(settings).map_err(|error| refused(error.to_string()))?;
         self.node.configure(now, config).map_err(|error| refused(error.to_string()))
     }
-}
-
-impl<M: StateMachine> Worker for Server<M> {
-    type Input = Input<M>;
-
-    fn now(&self) -> Instant {
-        self.clock.now()
-    }
 
     /// Handles an input. The node gets the current time. With an earlier time, a follower would promise too little time
     /// to a leader that trusts its lease.
@@ -600,10 +614,7 @@ impl<M: StateMachine> Worker for Server<M> {
         Ok(())
     }
 
-    fn wake(&mut self) {
-        self.node.wake(self.clock.now());
-    }
-
+    /// Carries out all that follows from inputs and timers. Returns the time of the next timer, or `None` at the end.
     fn act(&mut self) -> Result<Option<Instant>> {
         self.send_queued();
         self.propose_batch();
@@ -620,9 +631,5 @@ impl<M: StateMachine> Worker for Server<M> {
         }
         self.node.flush(self.clock.now());
         Ok(Some(self.next_timer()))
-    }
-
-    fn pause(&self) -> Option<Duration> {
-        self.batcher.pause()
     }
 }

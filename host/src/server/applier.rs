@@ -200,7 +200,7 @@ impl<M: StateMachine> Applier<M> {
         self.answer_all(&mut outcomes)?;
         if self.last > before {
             self.changed();
-            _ = self.inputs.handle(Input::Applied(self.last));
+            _ = self.inputs.send(Input::Applied(self.last));
         }
         Ok(())
     }
