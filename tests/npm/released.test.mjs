@@ -2,7 +2,7 @@
 // `tests/released/README.md` lists the samples.
 
 import assert from "node:assert/strict";
-import { cpSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, readFileSync, rmSync, truncateSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { test } from "node:test";
@@ -89,6 +89,23 @@ test("released files of raftarium/node open whole", async (t) => {
   rmSync(copy, { recursive: true, force: true });
   cpSync(path.join(samples, "d300d15e/node-files"), copy, { recursive: true });
   await assertClusterOpens(t, cluster, (id) => fileStorage(path.join(copy, `${id}`)));
+});
+
+test("a stored file `end` accepts its records, and notices a cut", async (t) => {
+  const copyOf = (/** @type {string} */ name) => {
+    const copy = path.join(import.meta.dirname, "released-end", name);
+    rmSync(copy, { recursive: true, force: true });
+    cpSync(path.join(samples, "04f885bc/node-files"), copy, { recursive: true });
+    return copy;
+  };
+
+  const whole = fileStorage(copyOf("whole"));
+  await assertClusterOpens(t, { voters: [1], commands: ["one", "two", "three"], servers: { 1: [] } }, () => whole);
+
+  // Only `end` has the length before the cut.
+  const cut = copyOf("cut");
+  truncateSync(path.join(cut, "records"), 224);
+  await assert.rejects(async () => fileStorage(cut).load(), { code: "damaged-storage", message: /had 225 bytes/ });
 });
 
 /**
