@@ -20,6 +20,8 @@ const node = await RaftNode.start({
   id,
   voters: SERVERS,
   storage: await indexedDBStorage(`raftarium-tabs-${id}`),
+  // No operator can tell a tab whether its server has run before. So an emptied database goes unnoticed.
+  firstStart: null,
   send: (to, message) => channel.postMessage({ to, message }),
   apply: (command) => {
     const { key, value } = decode(command);

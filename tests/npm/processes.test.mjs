@@ -28,12 +28,49 @@ async function ask(method, address, first) {
   return Number(text);
 }
 
-test("three processes lose, double and block nothing", async (t) => {
+/** @param {string} cwd @param {number} id @param {string | undefined} firstStart The variable `FIRST_START`. */
+function start(cwd, id, firstStart) {
+  const env = { ...process.env, PORT: String(PORT), SECRET: "a secret for this test", FIRST_START: firstStart };
+  return spawn(process.execPath, ["server.mjs", String(id)], { cwd, env, stdio: ["ignore", "pipe", "pipe"] });
+}
+
+/** Returns a new folder with the example. */
+function copyExample() {
   const cwd = mkdtempSync(path.join(import.meta.dirname, "processes-"));
   cpSync(path.join(repository, "examples/processes"), cwd, { recursive: true });
-  const env = { ...process.env, PORT: String(PORT), SECRET: "a secret for this test" };
-  const start = (/** @type {number} */ id) => spawn(process.execPath, ["server.mjs", String(id)], { cwd, env, stdio: ["ignore", "pipe", "inherit"] });
-  const servers = new Map([1, 2, 3].map((id) => [id, start(id)]));
+  return cwd;
+}
+
+test("FIRST_START must fit the folder, and a server without it always starts", async (t) => {
+  const cwd = copyExample();
+  t.after(() => rmSync(cwd, { recursive: true, maxRetries: 5 }));
+  /** The starts follow each other on the same folder. @type {[string | undefined, RegExp][]} */
+  const starts = [
+    ["0", /code: 'storage-empty'/],
+    [undefined, /^(?=.*storage of server 1 is empty).*Server 1 listens/s],
+    [undefined, /^Server 1 listens/],
+    ["1", /code: 'storage-not-empty'/],
+    ["0", /^Server 1 listens/],
+  ];
+
+  for (const [firstStart, expected] of starts) {
+    const server = start(cwd, 1, firstStart);
+    let output = "";
+    for (const stream of [server.stdout, server.stderr]) stream.on("data", (text) => (output += text));
+    server.stdout.once("data", () => server.kill("SIGKILL"));
+    await once(server, "close");
+    assert.match(output, expected, `FIRST_START=${firstStart}`);
+  }
+});
+
+test("three processes lose, double and block nothing", async (t) => {
+  const cwd = copyExample();
+  const run = (/** @type {number} */ id, /** @type {string} */ firstStart) => {
+    const server = start(cwd, id, firstStart);
+    server.stderr.on("data", (text) => process.stderr.write(text));
+    return server;
+  };
+  const servers = new Map([1, 2, 3].map((id) => [id, run(id, "1")]));
   let [goesOn, kills] = [true, 0];
   t.after(() => {
     goesOn = false;
@@ -58,7 +95,7 @@ test("three processes lose, double and block nothing", async (t) => {
     const victims = [...servers].filter(([id]) => round % 5 === 0 || id === (round % 3) + 1);
     for (const [id, server] of victims) assert.ok(server.kill("SIGKILL"), `server ${id} has ended by itself`);
     await Promise.all(victims.map(([, server]) => once(server, "exit")));
-    for (const [id] of victims) servers.set(id, start(id));
+    for (const [id] of victims) servers.set(id, run(id, "0"));
     kills += victims.length;
   }
   goesOn = false;
