@@ -13,7 +13,7 @@ import { explain } from "raftarium/explain";
 import { Servers } from "./servers.mjs";
 import { until } from "./until.mjs";
 
-const REMEDY = /keep its storage\. Start a server with a new id.*setVoters/;
+const REMEDY = /keep its storage\. Start a server with a new id.*its address to all servers.*setVoters/;
 const [first, later] = [() => ({ firstStart: true }), () => ({ firstStart: false })];
 
 /** Starts a server, lets it confirm some numbers, and closes it. @param {Servers} servers @param {number} id @param {import("./servers.mjs").Changes} changes */

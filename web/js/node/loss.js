@@ -22,7 +22,7 @@ const MARK = new TextEncoder().encode("RFL1");
 
 export const REMEDY =
   "A server that has lost data must not vote again. Stop it, and keep its storage. Start a server with a new id, another " +
-  "storage, `voters: []` and `firstStart: true`. Then replace the old id with `setVoters` on the leader";
+  "storage, `voters: []` and `firstStart: true`. Give its address to all servers. Then replace the old id with `setVoters` on the leader";
 
 /** @param {string} code @param {string} message */
 const refusal = (code, message) => new RaftariumError({ code, message, given: undefined, allowed: undefined }, undefined);
