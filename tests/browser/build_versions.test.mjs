@@ -55,6 +55,16 @@ test("“Bring back my code” returns the code that the last solution has repla
   assert.deepEqual(problems, []);
 });
 
+test("our solution with the empty handlers of the next step is not called people's own code", async (t) => {
+  const { page, button, saved } = await build(visit, t, { code: solutionOf(2), step: 3 });
+  assert.notEqual(await saved(), solutionOf(2));
+  await button("Take our solution").click();
+  assert.equal(await button("Bring back my code").count(), 0);
+
+  await button("Versions (1)").click();
+  await page.getByRole("radio", { name: /^Our solution for step 2/ }).waitFor();
+});
+
 test("later work survives “Bring back my code” of an earlier step, and the keyboard returns to it", async (t) => {
   const { page, button, write, saved, problems } = await build(visit, t, { code: mine("early"), step: 2 });
   await button("Take our solution").click();

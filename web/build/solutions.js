@@ -229,5 +229,11 @@ export function solutionOf(step) {
   return CHANGES.slice(0, Math.max(0, step - METHODS.length)).flat().reduce((code, [old, text]) => code.replace(old, text), start);
 }
 
-/** Returns the step whose unchanged solution is `code`, or 0. @param {string} code */
-export const stepOfSolution = (code) => [...METHODS, ...CHANGES].findIndex((_, place) => solutionOf(place + 1) === code) + 1;
+/** An empty handler, as the page adds it when a step opens. */
+const EMPTY_HANDLER = /\n\n {2}\w+\([\w, ]*\) \{\n {4}\n {2}\}/g;
+
+/** Returns the step whose solution is `code`, apart from empty handlers, or 0. @param {string} code */
+export function stepOfSolution(code) {
+  const written = code.replace(EMPTY_HANDLER, "");
+  return [...METHODS, ...CHANGES].findIndex((_, place) => solutionOf(place + 1) === written) + 1;
+}
