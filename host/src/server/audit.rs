@@ -268,6 +268,14 @@ mod tests {
     }
 
     #[test]
+    fn the_sample_of_a_copy_opens() {
+        let sample = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released").join("1d65f555/copied");
+        assert!(
+            sample.ends_with(COPIED) && Audit::read(sample.parent().expect("a folder")).expect("a file").own.is_copy
+        );
+    }
+
+    #[test]
     fn the_sample_of_a_difference_opens() {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released");
         assert_eq!(DIFFERS, "differs");

@@ -1,0 +1,43 @@
+//! The files of a service with the exact encoding and agreed skips open whole. `tests/released/README.md` describes the samples.
+
+#[path = "../../1d65f555/machine.rs"]
+mod machine;
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use machine::Jobs;
+use raftarium::Raft;
+use raftarium_kit::{Folder, LIMIT, copy, free_address};
+use serde_json::Value;
+
+fn sample(name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(name)
+}
+
+/// Starts the only server of a cluster, and returns its jobs. Its stored address may belong to another program.
+fn jobs_in(folder: &Path) -> Vec<(u64, Option<Value>)> {
+    let server =
+        Raft::<Jobs>::options().listen(free_address().into()).call_timeout(LIMIT).open(folder).expect("it starts");
+    let jobs = server.read(|jobs, _| Vec::from_iter(jobs.0.clone())).wait().expect("it leads");
+    server.stop().wait().expect("it stops");
+    jobs
+}
+
+/// The second skip needs the files `skip-request` and `applied`.
+#[test]
+fn a_folder_with_a_skip_and_a_request_opens_whole() {
+    let folder = Folder::new("jobs");
+    copy(&sample("1d65f555/S1"), &folder);
+    assert_eq!(jobs_in(&folder), [(1, Some(Value::Null)), (2, None), (3, Some(Value::Null))]);
+    assert_eq!(fs::read_to_string(folder.join("skipped")).expect("a list").matches(" agreed").count(), 2);
+}
+
+#[test]
+fn a_backup_in_the_exact_encoding_opens_whole() {
+    let folder = Folder::new("jobs-backup");
+    let line = raftarium::key(&folder, 1, free_address().into(), "").expect("a new folder");
+    raftarium::restore::<Jobs>(&folder, &line, &fs::read(sample("1d65f555/backup")).expect("the sample"))
+        .expect("it opens");
+    assert_eq!(jobs_in(&folder), [(1, Some(Value::Null)), (2, None)]);
+}
