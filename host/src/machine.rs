@@ -10,7 +10,7 @@ use crate::error::Result;
 /// The state that all servers share, and the commands that change it.
 ///
 /// Each server applies the same commands in the same order, and must get the same state. So [`apply`](Self::apply) may
-/// depend only on the state, the command and [`At`]: not on clocks, random numbers, hash maps, other files or the server.
+/// depend only on the state, the command and [`At`]: not on clocks, random numbers, the order of a hash map, other files or the server.
 /// The state, the commands and the answers are stored with `serde`. To change them later, see [`VERSION`](Self::VERSION).
 ///
 /// ```
@@ -37,8 +37,8 @@ pub trait StateMachine: Default + Serialize + DeserializeOwned + Send + 'static 
 
     /// The version of the service. Raise it with each new command, each change of behaviour, and each change of the state.
     ///
-    /// Servers are upgraded one at a time. When all voters have a version, the cluster switches to it, at the same index on all
-    /// servers. Until then, [`At::version`] is the old one, and `apply` must behave like the old program. After the switch,
+    /// Servers are upgraded one at a time. When all voters have applied the log with a version, the cluster switches to it, at
+    /// the same index on all servers. Until then, [`At::version`] is the old one, and `apply` must behave like the old program. After the switch,
     /// there is no way back.
     ///
     /// Logs and sessions keep old commands and answers. So these types can only gain variants, at the end of an `enum`.
@@ -48,8 +48,9 @@ pub trait StateMachine: Default + Serialize + DeserializeOwned + Send + 'static 
     /// `Some(16 << 20)`. Further bytes then wait on the disk.
     ///
     /// A server reads each encoded state back. With a limit, it still decodes all elements of long lists and maps, but drops most
-    /// of them at once. So `Deserialize` can meet a state with missing elements, and must not panic. After an error, and for
-    /// types that need CBOR, the server reads the whole state, which takes three times its memory.
+    /// of them at once. So `Deserialize` can meet a state with missing elements, and must not panic. This check notices
+    /// omitted fields and shifted variants, but no `Deserialize` that changes a value. After an error, and for types that
+    /// `postcard` can't read, the server compares the whole state, which takes three times its memory.
     const SNAPSHOT_MEMORY: Option<usize> = None;
 
     /// Returns the first version that knows this command. The command waits until the cluster has switched to it, and is

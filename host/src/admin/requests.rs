@@ -77,7 +77,13 @@ pub(crate) fn carry_out<M: StateMachine>(
         AdminRequest::Compare => {
             wait(raft.compare(), tell(""))?.and_then(|Changed { agreement, .. }| match agreement {
                 Agreement::Same => Ok(line(agreement.to_string())),
-                _ => Err(Error::Refused(format!("{agreement} `status` names the servers with other data.").into())),
+                Agreement::Different(..) => {
+                    Err(Error::Refused(format!("{agreement} `status` names the servers with other data.").into()))
+                }
+                Agreement::CannotTell(_) => Err(Error::Refused(
+                    format!("{agreement} A server can't take part while it is down or halted, or during an upgrade.")
+                        .into(),
+                )),
             })
         }
         AdminRequest::Rebuild => insist(|| raft.rebuild(), tell("waiting for a snapshot of the leader"))?
