@@ -37,11 +37,12 @@ test("the first step fails, passes, leads on, and is saved", async (t) => {
   await editor.press("ControlOrMeta+End");
   await page.keyboard.type("this.setT");
   await page.getByRole("option", { name: /^setTimer/ }).waitFor();
-  await write(solutionOf(1));
+  const mine = `// mine\n${solutionOf(1)}`;
+  await write(mine);
   assert.match(await run(), /Step 1 passes/);
   await button("Next: Votes").click();
   const own = await saved();
-  assert.ok(own.startsWith(solutionOf(1).slice(0, -3)) && own.includes("onRequestVoteReply(from, request, reply) {"), own);
+  assert.ok(own.startsWith(mine.slice(0, -3)) && own.includes("onRequestVoteReply(from, request, reply) {"), own);
   await button("Take our solution").click();
   assert.equal(await saved(), solutionOf(2));
   await page.reload();
