@@ -92,7 +92,7 @@ pub(crate) fn encode<T: Serialize + DeserializeOwned>(value: &T) -> Result<Vec<u
     loop {
         let bytes = encoding.put(&Readable(value), encoding.prefix().to_vec());
         let read = bytes.as_deref().map_err(String::clone).and_then(decode::<T>);
-        if read.as_ref().is_ok_and(|read| Digest::of(read) == Ok(digest)) {
+        if read.as_ref().is_ok_and(|read| Digest::of(read).is_ok_and(|read| digest.is_kept_in(read))) {
             return bytes;
         }
 
@@ -146,6 +146,28 @@ mod tests {
         assert!(!is_compact(Optional { first: None, second: Some(0) }));
         assert!(!is_compact(Flat { inner: Optional { first: None, second: None } }));
         assert!(!is_compact(*b"\xff\xff\xffCBOR\0"), "these bytes look like the start of CBOR");
+    }
+
+    #[test]
+    #[expect(clippy::disallowed_types, reason = "services have hash sets")]
+    fn a_type_may_collect_a_hash_set_into_a_list() {
+        #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+        #[serde(from = "Listed", into = "Listed")]
+        struct Set(std::collections::HashSet<u8>);
+        #[derive(Serialize, Deserialize)]
+        struct Listed(Vec<u8>);
+        impl From<Set> for Listed {
+            fn from(set: Set) -> Self {
+                Self(set.0.into_iter().collect())
+            }
+        }
+        impl From<Listed> for Set {
+            fn from(listed: Listed) -> Self {
+                Self(listed.0.into_iter().collect())
+            }
+        }
+
+        assert!(is_compact(Set((0..50).collect())));
     }
 
     #[test]

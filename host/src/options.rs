@@ -128,8 +128,8 @@ impl<M: StateMachine> Options<M> {
     /// Compares the states of the servers after this time (20 s), or never. A server halts if a majority of the voters agrees on
     /// another state, until it is [rebuilt](Raft::rebuild). Choose the same time for all servers.
     ///
-    /// The time doubles for each doubling of the state beyond two million values. The order of elements counts in lists, but not
-    /// in maps and sets, so the comparison works with hash maps.
+    /// The time doubles for each doubling of the state beyond two million values. Hash maps raise no alarm. Only
+    /// [`Raft::compare`] reports lists that differ in nothing but their order.
     pub fn compare_every(self, time: Option<Duration>) -> Self {
         Self { compare_every: time.map(|time| time.min(LONGEST)), ..self }
     }

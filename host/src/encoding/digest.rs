@@ -1,8 +1,11 @@
 //! The one meaning of "equal": two values are equal if `serde` writes the same structure for them.
 //!
-//! The read-back of each encoded value, the comparisons between servers and the simulated world all use this hash. It needs no
+//! The read-back of each encoded value, the comparisons between servers and the simulated world all use this digest. It needs no
 //! copy of the value. The order of elements counts in declared lists, such as a field of the type `Vec`. It doesn't count in maps
 //! and other sequences, because hash maps and hash sets have another order in each process.
+//!
+//! Another order alone is no proof of a fault, because a correct type can collect a hash map into a list. So `compare` and the
+//! simulated world report it, but it refuses no value, and halts no server.
 
 use std::any::type_name;
 use std::cell::Cell;
@@ -19,9 +22,11 @@ type Done = Result<(), Error>;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Digest {
-    /// The hash of the structure. Servers exchange only this, because another program can rename types without a new version.
-    pub(crate) hash: u64,
-    /// The sum of the hashed names of types.
+    /// The hash of the structure, without the order in lists.
+    pub(crate) content: u64,
+    /// The sum of a hash of the order in each list.
+    order: u64,
+    /// The sum of the hashed names of types. Servers don't exchange it, because another program can rename a type.
     types: u64,
     /// The sum of the hashed names of variants and of omitted fields. `postcard` stores neither.
     pub(crate) variants: u64,
@@ -35,10 +40,21 @@ impl Digest {
         Self::outlined(value, None)
     }
 
+    /// Returns the hash of the content and its order.
+    pub(crate) const fn hash(self) -> u64 {
+        self.content ^ self.order
+    }
+
+    /// Whether a value has kept its content. No encoding changes the order of a list.
+    pub(crate) fn is_kept_in(self, read: Self) -> bool {
+        self == Self { order: self.order, ..read }
+    }
+
     /// Returns the digest of two values.
     pub(crate) const fn and(self, second: Self) -> Self {
         Self {
-            hash: self.hash.rotate_left(1) ^ second.hash,
+            content: self.content.rotate_left(1) ^ second.content,
+            order: self.order.wrapping_add(second.order),
             types: self.types.wrapping_add(second.types),
             variants: self.variants.wrapping_add(second.variants),
             values: self.values + second.values,
@@ -65,6 +81,12 @@ impl Digest {
 /// Adds a name to a sum of names.
 pub(crate) fn add_name(sum: &mut u64, name: &str) {
     *sum = sum.wrapping_add(xxh3_64(name.as_bytes()));
+}
+
+/// The folded multiplication of wyhash.
+fn fold(bits: u64) -> u64 {
+    let product = u128::from(bits) * 0xe703_7ed1_a0b4_28db;
+    product as u64 ^ (product >> 64) as u64
 }
 
 /// Whether the type with this name keeps its elements in order. Names can differ between compilers, so none is written here.
@@ -116,10 +138,8 @@ impl<'a> Walk<'a> {
     }
 
     fn mix(&mut self, kind: Kind, bits: u64) {
-        // The folded multiplication of wyhash.
-        let input = self.digest.hash.wrapping_add((kind as u64 + 1).wrapping_mul(0xa076_1d64_78bd_642f)) ^ bits;
-        let product = u128::from(input) * 0xe703_7ed1_a0b4_28db;
-        self.digest.hash = product as u64 ^ (product >> 64) as u64;
+        let tagged = self.digest.content.wrapping_add((kind as u64 + 1).wrapping_mul(0xa076_1d64_78bd_642f));
+        self.digest.content = fold(tagged ^ bits);
     }
 
     fn leaf(&mut self, kind: Kind, bits: u64, shown: &dyn Debug) -> Done {
@@ -141,9 +161,9 @@ impl<'a> Walk<'a> {
         self
     }
 
-    fn parts(&mut self, order: Order) -> Result<Parts<'_, 'a>, Error> {
-        let before = self.digest.hash;
-        Ok(Parts { walk: self, order, count: 0, before, sum: 0, key: String::new() })
+    fn parts(&mut self, shape: Shape) -> Result<Parts<'_, 'a>, Error> {
+        let before = self.digest.content;
+        Ok(Parts { walk: self, shape, count: 0, before, sum: 0, order: 0, key: String::new() })
     }
 }
 
@@ -244,20 +264,20 @@ impl<'w, 'a> Serializer for &'w mut Walk<'a> {
     }
 
     fn serialize_seq(self, _: Option<usize>) -> Result<Parts<'w, 'a>, Error> {
-        let order = if is_list(self.declared) { Order::Counts } else { Order::Ignored };
-        self.parts(order)
+        let shape = if is_list(self.declared) { Shape::List } else { Shape::Set };
+        self.parts(shape)
     }
 
     fn serialize_map(self, _: Option<usize>) -> Result<Parts<'w, 'a>, Error> {
-        self.parts(Order::Ignored)
+        self.parts(Shape::Set)
     }
 
     fn serialize_tuple(self, _: usize) -> Result<Parts<'w, 'a>, Error> {
-        self.parts(Order::Counts)
+        self.parts(Shape::Fields)
     }
 
     fn serialize_tuple_struct(self, name: &'static str, _: usize) -> Result<Parts<'w, 'a>, Error> {
-        self.named(name).parts(Order::Counts)
+        self.named(name).parts(Shape::Fields)
     }
 
     fn serialize_tuple_variant(
@@ -267,11 +287,11 @@ impl<'w, 'a> Serializer for &'w mut Walk<'a> {
         variant: &'static str,
         _: usize,
     ) -> Result<Parts<'w, 'a>, Error> {
-        self.variant(index, variant).parts(Order::Counts)
+        self.variant(index, variant).parts(Shape::Fields)
     }
 
     fn serialize_struct(self, name: &'static str, _: usize) -> Result<Parts<'w, 'a>, Error> {
-        self.named(name).parts(Order::Counts)
+        self.named(name).parts(Shape::Fields)
     }
 
     fn serialize_struct_variant(
@@ -281,47 +301,59 @@ impl<'w, 'a> Serializer for &'w mut Walk<'a> {
         variant: &'static str,
         _: usize,
     ) -> Result<Parts<'w, 'a>, Error> {
-        self.variant(index, variant).parts(Order::Counts)
+        self.variant(index, variant).parts(Shape::Fields)
     }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Order {
-    Counts,
-    Ignored,
+enum Shape {
+    /// A struct or a tuple.
+    Fields,
+    List,
+    /// A map, or a sequence that may be a hash set.
+    Set,
 }
 
 /// The fields or elements of a value.
 struct Parts<'w, 'a> {
     walk: &'w mut Walk<'a>,
-    order: Order,
+    shape: Shape,
     count: u64,
-    /// The hash before the first part. If the order is ignored, each part begins with it, and their hashes are added up.
+    /// The hash before the first part. Each element of a list or a set begins with it, and their hashes are added up.
     before: u64,
     sum: u64,
+    /// The hash of the order of the elements.
+    order: u64,
     /// The last key of a map, for the outline.
     key: String,
 }
 
 impl Parts<'_, '_> {
     fn part<T: Serialize + ?Sized>(&mut self, step: &dyn Display, part: &T) -> Done {
+        let order_before = self.walk.digest.order;
         self.walk.visit_part(step, part)?;
         self.count += 1;
-        if self.order == Order::Ignored {
-            self.sum = self.sum.wrapping_add(std::mem::replace(&mut self.walk.digest.hash, self.before));
+
+        if self.shape != Shape::Fields {
+            let element = std::mem::replace(&mut self.walk.digest.content, self.before);
+            self.sum = self.sum.wrapping_add(element);
+            self.order = fold(self.order ^ element ^ self.walk.digest.order.wrapping_sub(order_before));
         }
         Ok(())
     }
 
     fn element<T: Serialize + ?Sized>(&mut self, element: &T) -> Done {
         let place = self.count;
-        match self.order {
-            Order::Counts => self.part(&format_args!("[{place}]"), element),
-            Order::Ignored => self.part(&"[…]", element),
+        match self.shape {
+            Shape::Fields | Shape::List => self.part(&format_args!("[{place}]"), element),
+            Shape::Set => self.part(&"[…]", element),
         }
     }
 
     fn finish(self) -> Done {
+        if self.shape == Shape::List {
+            self.walk.digest.order = self.walk.digest.order.wrapping_add(self.order);
+        }
         self.walk.mix(Kind::End, self.sum);
         self.walk.mix(Kind::End, self.count);
         Ok(())
@@ -437,7 +469,7 @@ mod tests {
             json!(["ab", "c"]),
             json!(["a", "bc"]),
         ];
-        let hashes = BTreeSet::from_iter(values.iter().map(|value| Digest::of(value).expect("a hash").hash));
+        let hashes = BTreeSet::from_iter(values.iter().map(|value| Digest::of(value).expect("a hash").hash()));
         assert_eq!(hashes.len(), values.len());
         assert_ne!(Digest::of(&(1, 2)), Digest::of(&(2, 1)));
         assert_ne!(Digest::of(&Ok::<u8, u8>(1)), Digest::of(&Err::<u8, u8>(1)));
@@ -460,6 +492,7 @@ mod tests {
 
         assert_ne!(Digest::of(&Some(vec![1, 2])), Digest::of(&Some(vec![2, 1])));
         assert_ne!(Digest::of(&VecDeque::from([1, 2])), Digest::of(&VecDeque::from([2, 1])));
+        assert_ne!(Digest::of(&vec![vec![1, 2], vec![2, 1]]), Digest::of(&vec![vec![2, 1], vec![1, 2]]));
         assert_eq!(Digest::of(&vec![Bag([1, 2])]), Digest::of(&vec![Bag([2, 1])]));
     }
 }

@@ -31,7 +31,7 @@ impl Outline {
     pub(crate) fn of(value: &impl Serialize) -> Self {
         let mut outline = Self::default();
         match Digest::outlined(value, Some(&mut outline)) {
-            Ok(digest) => outline.hash = digest.hash,
+            Ok(digest) => outline.hash = digest.hash(),
             Err(why) => outline.add(&why),
         }
         outline

@@ -152,9 +152,9 @@ impl<M: StateMachine> Applier<M> {
         let hash = move |state: &State<M>| {
             let Ok(Ok(digest)) = catch_panic(|| state.digest()) else { return };
             shared.values.store(digest.values, Ordering::Relaxed);
-            _ = inputs.send(Input::Hashed(Hashed { index, hash: digest.hash, replaced }));
+            _ = inputs.send(Input::Hashed(Hashed { index, hash: digest.content, replaced }));
             if occasion == Occasion::Mark {
-                *shared.marked.locked() = Some((index, digest.hash));
+                *shared.marked.locked() = Some((index, digest.hash()));
             }
         };
         match self.state.copy() {

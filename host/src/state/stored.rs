@@ -143,7 +143,7 @@ impl<M: StateMachine> Frozen<M> {
             None if Self::skim(&spool) == Some(digest.variants) => return Ok(spool),
             None => Cow::Owned(join(spool.parts()).map_err(|error| error.to_string())?),
         };
-        if State::<M>::decode(&bytes)?.digest()? != digest {
+        if !digest.is_kept_in(State::<M>::decode(&bytes)?.digest()?) {
             return Err("a field has another value afterwards. `raftarium::testing` names it".into());
         }
         Ok(spool)

@@ -54,7 +54,7 @@ pub(super) fn expected<M: StateMachine>(past: u64) -> Option<Expected> {
     Some(expected)
 }
 
-/// Creates a command again. Only its bytes tell what it means to a program with another type of commands.
+/// Creates a command again. A program with another type of commands reads it from its bytes.
 fn command<M: StateMachine>(step: Step) -> Option<M::Command> {
     let sender = PROGRAMS.with_borrow(|programs| Arc::clone(&programs[step.program]));
     match sender.command(step.seed).downcast() {

@@ -236,13 +236,27 @@ pub(crate) struct Deaf {
 }
 
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Unsent(#[serde(skip)] pub(crate) u64);
+pub(crate) struct Unsent {
+    #[serde(skip)]
+    pub(crate) number: u64,
+}
 
 impl StateMachine for Deaf {
     type Command = Unsent;
     type Answer = ();
 
-    fn apply(&mut self, Unsent(number): Unsent, _: At) {
+    fn apply(&mut self, Unsent { number }: Unsent, _: At) {
         self.sum += number;
     }
 }
+
+/// Its list gets the order of a hash set.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Shuffled {
+    queue: Vec<u64>,
+}
+
+machine!(Shuffled, |state, _number| {
+    state.queue = HashSet::<u64>::from_iter(0..20).into_iter().collect();
+    0
+});

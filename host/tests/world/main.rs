@@ -9,7 +9,8 @@ use std::any::type_name;
 use std::ops::Range;
 
 use machines::{
-    Clocked, Deaf, Forgetful, Hashed, Recent, Second, Shop, Sum, Tagged, Undeclared, Unsent, add, later, order,
+    Clocked, Deaf, Forgetful, Hashed, Recent, Second, Shop, Shuffled, Sum, Tagged, Undeclared, Unsent, add, later,
+    order,
 };
 use raftarium::StateMachine;
 use raftarium::testing::{Fault, Test};
@@ -60,6 +61,7 @@ fn the_usual_mistakes_are_found_with_their_first_difference() {
     find(Test::<Clocked>::new(|_| 0), "different answers");
     find(Test::<Forgetful>::new(|dice| 1 + dice.below(9)), "different answers");
     find(Test::<Second<false>>::new(later).previous::<Sum>(add), "different answers");
-    find(Test::<Deaf>::new(|_| Unsent(5)), "`.sum` is `0` instead of `5`");
+    find(Test::<Shuffled>::new(|_| 0), "`.queue[");
+    find(Test::<Deaf>::new(|_| Unsent { number: 5 }), "`.sum` is `0` instead of `5`");
     find(Test::<Sum>::new(add).invariant(|sum| sum.0 < 20), "the invariant is false");
 }
