@@ -156,7 +156,7 @@ pub(crate) fn carry_out<M: StateMachine>(
             folder,
             entry.parse().map_err(|_| format!("`{}` is not the number of an entry", entry.escape_debug()))?,
         )
-        .map(nothing)?,
+        .map(|()| "Start this server again. Its `status` shows whether it waits for others.\n".into())?,
         ["status", folder] => status(folder)?.to_string(),
         ["status", folder, "--json"] => serde_json::to_string(&status(folder)?)? + "\n",
         ["status", folder, "--prometheus"] => status(folder)?.prometheus(),

@@ -28,6 +28,7 @@ use crate::server::{Input, Inputs};
 use crate::state::Applied;
 use crate::state::control::{self, Control};
 use crate::state::spool::Spool;
+use crate::state::stored::unreadable;
 use crate::status::Status;
 use crate::storage::backup;
 use crate::sys::channel::{self, Sender};
@@ -409,7 +410,7 @@ impl<M: StateMachine> Raft<M> {
                     (Ok(saved), _) => return Ok(saved),
                     (Err(_), Some(next)) => encoding = next,
                     (Err(why), None) => {
-                        return Err(Error::Refused(format!("the state can't be read back: {why}").into()));
+                        return Err(Error::Refused(unreadable(&why).into()));
                     }
                 }
             }
@@ -455,7 +456,8 @@ impl<M: StateMachine> Raft<M> {
 
     /// Returns the current step of a change of the members, or why it has to wait.
     pub(crate) fn step(&self) -> String {
-        self.server.shared.step.locked().clone()
+        let condition = self.server.shared.condition();
+        if self.awaits_skip() { condition.to_string() } else { self.server.shared.step.locked().clone() }
     }
 
     pub(crate) fn awaits_skip(&self) -> bool {

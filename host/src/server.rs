@@ -243,8 +243,8 @@ impl<M: StateMachine> Server<M> {
             background: background.clone(),
             folder: storage.folder().into(),
         };
-        let damaged = damage.map(|damage| Halt::Unreadable(format!("it waits for a snapshot of the leader. {damage}")));
-        if let Some(halt) = audit.noted.clone().map(Halt::Differs).or(damaged) {
+
+        if let Some(halt) = audit.noted.clone().map(Halt::Differs).or(damage.map(Halt::Damaged)) {
             machine.halt(halt);
         }
 
@@ -341,7 +341,7 @@ impl<M: StateMachine> Server<M> {
             return Err("the state machine has panicked".into());
         }
         if self.threads[0].has_ended() {
-            // Its last input can name the entry, and is taken before the next look.
+            // Its last input can name the entry, and is taken before the next maintenance.
             self.has_lost_applier = true;
             return Ok(());
         }
@@ -459,7 +459,7 @@ impl<M: StateMachine> Server<M> {
     }
 
     fn apply(&self, job: Job<M>) {
-        // An error means that the state machine has panicked, which ends the loop at its next look.
+        // An error means that the state machine has panicked, which ends the loop at its next maintenance.
         let _ = self.applier.send(job);
     }
 

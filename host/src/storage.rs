@@ -153,7 +153,9 @@ impl Storage {
         // A crash between the two files must not make this one look old.
         let progress = Progress::start(dir, boot, &state);
         let log = start_log(dir, id, boot, &state);
-        let (snapshot, machine) = match reading.join().ok_or("the state machine has panicked at its snapshot")? {
+        let (snapshot, machine) = match reading.join().ok_or(
+            "`migrate` or `Deserialize` has panicked at the snapshot. Start the earlier program, or a corrected one",
+        )? {
             Ok(Some((snapshot, machine))) => (Some((base, snapshot)), Ok(machine)),
             Ok(None) => (None, Ok(State::default())),
             Err(error) => (None, Err(*error.downcast::<Corrupt>()?)),

@@ -80,7 +80,14 @@ struct Omitting {
 enum Internal {
     Unit,
     Newtype(Omitting),
-    Fields { inner: Any, limit: Option<Option<u64>> },
+    Patch {
+        #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "present")]
+        name: Option<Option<String>>,
+    },
+    Fields {
+        inner: Any,
+        limit: Option<Option<u64>>,
+    },
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -105,6 +112,10 @@ struct Flat {
     known: Omitting,
     #[serde(flatten)]
     others: BTreeMap<String, Value>,
+}
+
+fn present<'de, D: serde::Deserializer<'de>>(field: D) -> Result<Option<Option<String>>, D::Error> {
+    Option::deserialize(field).map(Some)
 }
 
 fn number(dice: &mut Random) -> u64 {
@@ -182,6 +193,8 @@ fn any(dice: &mut Random, depth: u64) -> Any {
         0 => Any::Outcome(maybe(dice, inner).map(Box::new).ok_or_else(String::new)),
         1 => Any::List(some(dice, inner), some(dice, |dice| number(dice) as u8)),
         2 => Any::Pairs(some(dice, |dice| ((number(dice) as u8, text(dice)), inner(dice)))),
+        // With `Some(None)`, this patch needs CBOR, and so fits beside no value that needs the exact encoding.
+        8 => Any::Internal(Box::new(Internal::Patch { name: maybe(dice, |dice| Some(text(dice))) })),
         3 | 4 => {
             let limit = maybe(dice, |dice| maybe(dice, number));
             Any::Internal(Box::new(Internal::Fields { inner: inner(dice), limit }))
@@ -275,5 +288,32 @@ fn a_value_that_cannot_come_back_is_refused_with_the_cause() {
     let refusal = server.apply(wide).wait();
     assert!(matches!(&refusal, Err(Error::Refused(why)) if why.contains("i128")), "{refusal:?}");
     assert_eq!(state(&server), "[]");
+    server.stop().wait().expect("it stops");
+}
+
+#[test]
+fn a_state_that_cannot_come_back_refuses_its_snapshot_with_the_cause() {
+    #[derive(Default, Serialize, Deserialize)]
+    struct Forgetful {
+        #[serde(skip_deserializing)]
+        sum: u64,
+    }
+    impl StateMachine for Forgetful {
+        type Command = u64;
+        type Answer = ();
+
+        fn apply(&mut self, number: u64, _: At) {
+            self.sum += number;
+        }
+    }
+
+    let folder = Folder::new("forgetful");
+    raftarium::create(folder.join("S1"), &create(&folder, "S", 1)).expect("a new server");
+    let server = open::<Forgetful>(&folder, "S1", Duration::from_millis(20));
+    server.apply(1).wait().expect("an answer");
+
+    for refusal in [server.snapshot().wait().map(drop), server.backup().wait().map(drop)] {
+        assert!(matches!(&refusal, Err(Error::Refused(why)) if why.contains("another value")), "{refusal:?}");
+    }
     server.stop().wait().expect("it stops");
 }

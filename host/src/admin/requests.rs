@@ -78,7 +78,7 @@ pub(crate) fn carry_out<M: StateMachine>(
             wait(raft.compare(), tell(""))?.and_then(|Changed { agreement, .. }| match agreement {
                 Agreement::Same => Ok(line(agreement.to_string())),
                 Agreement::Different(..) => {
-                    Err(Error::Refused(format!("{agreement} `status` names the servers with other data.").into()))
+                    Err(Error::Refused(format!("{agreement} `status` shows which servers differ from its own.").into()))
                 }
                 Agreement::CannotTell(_) => Err(Error::Refused(
                     format!("{agreement} A server can't take part while it is down or halted, or during an upgrade.")
@@ -89,7 +89,7 @@ pub(crate) fn carry_out<M: StateMachine>(
         AdminRequest::Rebuild => insist(|| raft.rebuild(), tell("waiting for a snapshot of the leader"))?
             .map(|()| line(format!("S{} has the data of the leader.", raft.id()))),
         AdminRequest::Metrics => raft.metrics().wait().map(Answer::Text),
-        AdminRequest::Backup => wait(raft.saved(), tell("waiting for the leader"))?.and_then(|(last, state)| {
+        AdminRequest::Backup => wait(raft.saved(), tell("waiting for the current state"))?.and_then(|(last, state)| {
             let sent = backup::parts(last, &state).try_for_each(|part| answer(Answer::Part(part?)));
             sent.map(|()| Answer::Part(vec![])).map_err(backup::unwritten)
         }),
@@ -196,10 +196,16 @@ impl Access {
         let mut failures = vec![];
         for (member, peer) in members.iter().filter_map(|id| Some((id, self.servers.get(*id)?))) {
             let failure = match Connection::open(&peer.address, *member, &self.identity, Hello::Operator) {
-                Ok(connection) => match follow(&connection, request, tell, &mut take)? {
-                    Ok(result) => return Ok(result),
-                    Err(stopped) => stopped.to_string(),
-                },
+                Ok(connection) => {
+                    // Its data can differ from that of the folder's own server.
+                    if *member != self.identity.id() && matches!(request, AdminRequest::Backup) {
+                        tell(&format!("{}. So this backup has the data of {member}", failures.join("; ")));
+                    }
+                    match follow(&connection, request, tell, &mut take)? {
+                        Ok(result) => return Ok(result),
+                        Err(stopped) => stopped.to_string(),
+                    }
+                }
                 Err(error) => error.to_string(),
             };
             failures.push(format!("{member} at {}: {failure}", peer.address));

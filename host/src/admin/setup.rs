@@ -215,8 +215,12 @@ pub fn skip(folder: impl AsRef<Path>, entry: u64) -> Result<()> {
         return Ok(());
     }
     if failed != Some(entry) && attempted != Some(entry) {
-        let other = failed.max(attempted).map_or(String::new(), |index| format!(", but at entry {index}"));
-        return Err(format!("{name}: this server has not failed at entry {entry}{other}").into());
+        let open = failed.max(attempted).filter(|index| record.is_none_or(|record| *index > record.succeeded));
+        let next = open.map_or_else(
+            || ". Start it, and repeat this if it fails there".into(),
+            |index| format!(", but at entry {index}"),
+        );
+        return Err(format!("{name}: this server has not failed at entry {entry}{next}").into());
     }
     if record.is_some_and(|record| record.succeeded >= entry) {
         return Err(format!("{name}: entry {entry} can't be skipped. {}", skips::TOO_LATE).into());

@@ -53,16 +53,22 @@ const READABLE: &str = "Readable";
 
 pub(super) struct Writer<W> {
     pub(super) bytes: W,
+    /// The number of options around the next value. They are written only if the value itself looks like `None`. Otherwise, the
+    /// usual reader of a patch would fail, which takes `x` for `Some(Some(x))`.
+    options: usize,
     is_readable: bool,
 }
 
 impl<W: Write> Writer<W> {
     pub(super) const fn new(bytes: W) -> Self {
-        Self { bytes, is_readable: false }
+        Self { bytes, options: 0, is_readable: false }
     }
 
     fn put(&mut self, tokens: &[Token<'_>]) -> Done {
-        tokens.iter().try_for_each(|token| postcard::to_io(token, &mut self.bytes).map(drop)).map_err(Error::custom)
+        let options = std::mem::take(&mut self.options);
+        let options = if matches!(tokens, [Token::None | Token::Unit]) { options } else { 0 };
+        let mut tokens = std::iter::repeat_n(&Token::Some, options).chain(tokens);
+        tokens.try_for_each(|token| postcard::to_io(token, &mut self.bytes).map(drop)).map_err(Error::custom)
     }
 }
 
@@ -119,7 +125,7 @@ impl<W: Write> Serializer for &mut Writer<W> {
     }
 
     fn serialize_some<T: Serialize + ?Sized>(self, value: &T) -> Done {
-        self.put(&[Token::Some])?;
+        self.options += 1;
         value.serialize(self)
     }
 
@@ -255,7 +261,6 @@ impl<'de> Deserializer<'de> for &mut Reader<'de> {
     fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         match self.peek()? {
             Token::None | Token::Some => self.deserialize_any(visitor),
-            // A new version can read an old field as an optional one.
             _ => self.nested(|reader| visitor.visit_some(reader)),
         }
     }

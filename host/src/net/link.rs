@@ -90,11 +90,13 @@ pub(crate) struct About {
     pub(crate) last_skip: LogIndex,
     /// The entry that it won't apply before the cluster has decided on a skip, or zero.
     pub(crate) skip_request: LogIndex,
+    /// Whether it applies nothing before it gets a snapshot.
+    pub(crate) needs_snapshot: bool,
 }
 
-/// Reads a receipt. That of an earlier program lacks up to seven fields.
+/// Reads a receipt. That of an earlier program lacks up to eight fields.
 fn receipt(frame: &[u8]) -> io::Result<(u64, About)> {
-    decode(&[frame, &[0; 7]].concat())
+    decode(&[frame, &[0; 8]].concat())
 }
 
 /// The sender's end.

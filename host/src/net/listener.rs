@@ -61,7 +61,7 @@ pub(crate) fn bind(address: &Address) -> io::Result<Vec<Box<dyn Listener>>> {
 
 /// Takes all that arrives.
 pub(crate) trait Receiver: Send + Sync + 'static {
-    /// Takes the load of a server. Letters can come from anybody. An error ends the connection.
+    /// Takes the load of a server. Sealed memberships can come from anybody. An error ends the connection.
     fn take(&self, from: NodeId, load: Load) -> io::Result<()>;
     /// Returns the facts for other servers.
     fn about(&self) -> About;

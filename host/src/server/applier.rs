@@ -243,7 +243,9 @@ impl<M: StateMachine> Applier<M> {
                 return Some(Ok(Applied::Done));
             }
             Step::TooNew(version) => {
-                format!("entry {index} needs version {version} of the service, and this program has version {own}")
+                format!(
+                    "entry {index} needs version {version} of the service, and this program has version {own}. Start a newer one"
+                )
             }
             Step::Unreadable(why) => {
                 self.report(Input::Unreadable(index));

@@ -278,7 +278,7 @@ impl<M: StateMachine> Server<M> {
         }
     }
 
-    /// Sends a request again, at the next look.
+    /// Sends a request again, at the next retry deadline.
     pub(super) fn retry(&mut self, id: u64, why: String) {
         if let Some(call) = self.calls.all.get_mut(&id) {
             if matches!(call.request, Request::ChangeMembers { .. } | Request::AddLearner(..)) {

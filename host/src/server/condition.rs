@@ -35,7 +35,9 @@ pub(crate) enum Condition {
 pub(crate) enum Halt {
     /// Its state is wrong, and so its snapshot can be wrong, too.
     Differs(String),
-    /// Its program can't go on, or its snapshot is damaged.
+    /// Its snapshot is damaged, as this text describes.
+    Damaged(String),
+    /// Its program can't go on, for this reason.
     Unreadable(String),
     /// Its state is right. It goes on when the cluster has decided whether to skip this entry.
     AwaitsSkip(LogIndex),
@@ -82,6 +84,11 @@ impl Condition {
         matches!(self, Self::Serving | Self::Upgrading | Self::Disputed(_))
     }
 
+    /// Whether no other program and no skip can make its own state usable.
+    pub(super) const fn needs_snapshot(&self) -> bool {
+        matches!(self, Self::Halted(Halt::Differs(_)) | Self::Rebuilding(Some(Halt::Differs(_) | Halt::Damaged(_))))
+    }
+
     pub(crate) const fn halt(&self) -> Option<&Halt> {
         if let Self::Halted(halt) | Self::Rebuilding(Some(halt)) = self { Some(halt) } else { None }
     }
@@ -98,7 +105,7 @@ impl fmt::Display for Condition {
             Self::Serving => f.write_str("this server serves"),
             Self::Upgrading => f.write_str(
                 "an earlier version is still in force, and its program can't read the data of this one. Use a server with the \
-                 earlier program, or finish the upgrade first",
+                 earlier program, or finish the upgrade. That needs all voters, and none may be halted",
             ),
             Self::Disputed(other) => write!(
                 f,
@@ -118,11 +125,13 @@ impl fmt::Display for Halt {
                 f,
                 "its data differs from that of the majority after entry {entry}. Copy its folder, and run `rebuild FOLDER`"
             ),
+            Self::Damaged(damage) => write!(f, "it waits for a snapshot of the leader. {damage}"),
             Self::Unreadable(why) => f.write_str(why),
             Self::AwaitsSkip(entry) => write!(
                 f,
                 "it waits until all members agree to skip entry {entry}. Start each of them. If one fails at this entry, run \
-                 `skip FOLDER {entry}` there, and start it again. A member that is lost for good needs `remove`"
+                 `skip FOLDER {entry}` there, and start it again. Only `remove` a member if it is lost for good: it may have \
+                 answered this command"
             ),
         }
     }
@@ -155,7 +164,12 @@ mod tests {
     /// Follows all sequences of events.
     #[test]
     fn no_transition_breaks_an_invariant() {
-        let halts = [Halt::Differs("7".into()), Halt::Unreadable("why".into()), Halt::AwaitsSkip(LogIndex(7))];
+        let halts = [
+            Halt::Differs("7".into()),
+            Halt::Damaged("where".into()),
+            Halt::Unreadable("why".into()),
+            Halt::AwaitsSkip(LogIndex(7)),
+        ];
         let mut events = vec![Event::VersionSwitched, Event::DisputeFound(NodeId(2)), Event::DisputeSettled];
         events.extend([
             Event::SkipDecided,
@@ -179,6 +193,6 @@ mod tests {
             }
             next += 1;
         }
-        assert_eq!(reached.len(), 10, "{reached:?}");
+        assert_eq!(reached.len(), 12, "{reached:?}");
     }
 }

@@ -33,7 +33,11 @@ impl<M: StateMachine> Server<M> {
 
         let about = |server: &Self, id| server.links.about(id, server.silence_max());
         if !condition.applies() {
-            self.hand_over(now, |server, id| !server.has_halted(id));
+            // If all others wait for a skip, one of them must propose it.
+            let may_propose = |server: &Self, id| {
+                condition.needs_snapshot() && about(server, id).is_some_and(|about| about.skip_request > LogIndex::ZERO)
+            };
+            self.hand_over(now, |server, id| !server.has_halted(id) || may_propose(server, id));
         } else if is_stalled {
             self.hand_over(now, |server, id| {
                 about(server, id).is_some_and(|about| !about.is_halted && about.applied > applied)

@@ -106,7 +106,7 @@ impl<M: StateMachine> Server<M> {
     pub(super) fn propose_control(&mut self, control: Control) {
         let now = self.clock.now();
         let envelope = Envelope { at: self.stamp(now), request: control.request() };
-        // The next look tries again.
+        // The next maintenance tries again.
         let _ = self.node.propose(now, envelope.encode().into());
     }
 

@@ -15,8 +15,11 @@ use crate::machine::StateMachine;
 use crate::net::link::About;
 use crate::storage::DIFFERS;
 
-/// A call is refused if an obstacle has lasted for this time, plus that of a few elections. A handover or a comparison can remove it.
+/// A call is refused if an obstacle has lasted for this time, plus that of two elections. A handover or a comparison can remove it.
 const OBSTACLE_MAX: Duration = Duration::from_secs(2);
+
+const UNCONFIRMED: &str =
+    "its data may be the last good copy, because not all voters have confirmed it. `compare` names them";
 
 /// A call that waits.
 pub(crate) struct RebuildCall {
@@ -74,11 +77,7 @@ impl<M: StateMachine> Server<M> {
                 )
             }
             _ if !is_expendable && condition != Condition::Serving => condition.to_string(),
-            _ if !is_expendable => {
-                "its data may be the last good copy, because not all voters have confirmed it. `compare` \
-                                    names them"
-                    .into()
-            }
+            _ if !is_expendable => UNCONFIRMED.into(),
             _ if self.node.is_leader() => no_source("this server leads, and no healthy voter takes over"),
             Some(about) if self.is_source(about) => return Readiness::Ready,
             Some(_) => no_source("the leader is not healthy, and no healthy voter takes over"),
@@ -140,7 +139,7 @@ impl<M: StateMachine> Server<M> {
             });
         }
 
-        let longest = OBSTACLE_MAX + self.node.config().settings().election_timeout_max.min(OBSTACLE_MAX * 4) * 2;
+        let longest = OBSTACLE_MAX + self.node.config().settings().election_timeout_max * 2;
         let is_final = now.since(*self.rebuilds.blocked_since.get_or_insert(now)) >= longest;
         for call in self.rebuilds.calls.extract_if(.., |call| is_final || call.until <= now) {
             _ = call.answer.send(Err(Error::Refused(why.into())));
@@ -157,7 +156,7 @@ impl<M: StateMachine> Server<M> {
 
 fn no_source(cause: &str) -> String {
     format!(
-        "{cause}. A healthy server has no dispute, and runs the program of the version in force. If none is left, copy the \
-         folders, and restore a backup in new ones"
+        "{cause}. Follow the `status` of the other voters first. During an upgrade, start the earlier program on one of them. \
+         If none can become healthy, copy the folders, and restore a backup in new ones"
     )
 }

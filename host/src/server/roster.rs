@@ -46,7 +46,7 @@ pub(crate) struct Roster {
     written: Option<List>,
     /// Whether the log can change the list without another membership, just by its commit.
     pub(super) is_unsettled: bool,
-    /// The commit at the last look.
+    /// The commit at the last review.
     pub(super) reviewed: LogIndex,
     was_member: bool,
 }

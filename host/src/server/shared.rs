@@ -84,6 +84,7 @@ impl Shared {
             succeeded: index(&self.succeeded),
             last_skip: index(&self.last_skip),
             skip_request: index(&self.skip_request),
+            needs_snapshot: condition.needs_snapshot(),
         }
     }
 

@@ -176,7 +176,9 @@ impl<M: StateMachine> Server<M> {
             return self.commit_entries(vec![]);
         }
 
-        let agrees = |id| self.links.about(id, FRESH).is_some_and(|about| about.skip_request == index);
+        // A server that needs a snapshot can't reach the entry, and gets none while all others wait.
+        let promises = |about: About| about.skip_request == index || about.needs_snapshot && about.succeeded < index;
+        let agrees = |id| self.links.about(id, FRESH).is_some_and(promises);
         let is_settled = self.node.membership_at(self.node.hard_state().commit) == Some(membership);
         if self.node.is_leader() && is_settled && others.into_iter().all(agrees) && !self.has_open_skip() {
             tracing::warn!("{own}: all members agree to skip entry {index}");

@@ -11,6 +11,7 @@ use crate::encoding::Encoding;
 use crate::machine::StateMachine;
 use crate::state::control::Control;
 use crate::state::spool::Spool;
+use crate::state::stored::unreadable;
 use crate::storage::disk::Task;
 
 /// During a dispute, the log may grow to this many times its usual length.
@@ -29,11 +30,18 @@ pub(super) struct Snapshots {
     pub(super) is_damaged: bool,
     encoding: Encoding,
     not_before: Instant,
+    /// The reason for the pause.
+    failure: String,
     /// The time at which the newest one began.
     pub(super) began: Instant,
 }
 
 impl Snapshots {
+    /// Returns the reason if snapshots pause after a failure.
+    pub(super) fn failure(&self, now: Instant) -> Option<&str> {
+        (now < self.not_before).then_some(&self.failure)
+    }
+
     /// Notes that a new snapshot is on the disk.
     pub(super) const fn written(&mut self) {
         (self.is_writing, self.is_wanted, self.is_damaged) = (false, false, false);
@@ -98,9 +106,11 @@ impl<M: StateMachine> Server<M> {
                     return self.begin_snapshot();
                 }
                 self.snapshots.not_before = self.clock.now() + PAUSE;
+                self.snapshots.failure = unreadable(&why);
                 return tracing::error!(
-                    "{}: the log keeps growing, because the state can't be read back: {why}",
-                    self.node.id()
+                    "{}: the log keeps growing, because {}",
+                    self.node.id(),
+                    self.snapshots.failure
                 );
             }
         };

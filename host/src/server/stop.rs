@@ -65,7 +65,7 @@ impl<M: StateMachine> Server<M> {
         let best = can_lead.max_by_key(|follower| (!self.has_halted(follower.id()), follower.matched()));
         let Some(successor) = best.map(|follower| follower.id()) else { return false };
         if self.node.transferring_to().is_none_or(|chosen| self.links.is_broken(chosen)) {
-            // An error means that the successor is no voter any more. The next look finds another one.
+            // An error means that the successor is no voter any more. The next attempt finds another one.
             let _ = self.node.transfer_leadership(now, successor);
         }
         true

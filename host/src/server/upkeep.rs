@@ -35,6 +35,8 @@ impl<M: StateMachine> Server<M> {
             } else if condition.halt().is_some() || is_applied && condition.applies() && condition != Condition::Serving
             {
                 Err(Error::Refused(condition.to_string().into()))
+            } else if let Some(why) = self.snapshots.failure(now) {
+                Err(Error::Refused(why.into()))
             } else if now >= until {
                 Err(Error::Unknown("the snapshot is not written yet".into()))
             } else {

@@ -144,7 +144,7 @@ impl<M: StateMachine> Frozen<M> {
             None => Cow::Owned(join(spool.parts()).map_err(|error| error.to_string())?),
         };
         if !digest.is_kept_in(State::<M>::decode(&bytes)?.digest()?) {
-            return Err("a field has another value afterwards. `raftarium::testing` names it".into());
+            return Err("a field has another value afterwards".into());
         }
         Ok(spool)
     }
@@ -167,6 +167,14 @@ impl<M: StateMachine> Frozen<M> {
         (skim.ahead(1).ok()?.is_empty() && PLAUSIBLE.contains(&time) && head + length as u64 == skim.kept)
             .then_some(skim.variants)
     }
+}
+
+/// Returns the message for a state that no encoding can carry.
+pub(crate) fn unreadable(why: &str) -> String {
+    format!(
+        "the state can't be read back: {why}. The log still has all commands. Correct the `serde` attributes of the state or \
+         the answers"
+    )
 }
 
 /// Changes an encoded state, so that its next entry begins a new history.

@@ -10,7 +10,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 use raftarium_core::{Boot, DurableState, LogIndex};
 
-use super::{FAILED, PROGRESS, skips, snapshot_file};
+use super::{FAILED, PROGRESS, SKIP_REQUEST, skips, snapshot_file};
 use crate::error::Result;
 use crate::sys::{File, files};
 
@@ -55,7 +55,8 @@ impl Progress {
             Some(record) => Record { boot, succeeded: record.succeeded.max(log.base.index), ..record },
             None => Record { boot, succeeded: Self::upper_bound(folder, log)?, attempted: LogIndex::ZERO },
         };
-        if record.attempted > record.succeeded {
+        if record.attempted > record.succeeded && skips::entry_in(&folder.join(SKIP_REQUEST))? != Some(record.attempted)
+        {
             tracing::error!(
                 "the last process ended while it applied entry {0}. If this repeats, either correct the program, or run \
                  `skip FOLDER {0}` for each server",

@@ -125,6 +125,9 @@ impl Cluster {
         if self.voters.len() > 2 && self.dice.one_in(3) {
             info!("S{absent} is killed");
             self.kill(absent, |_| ());
+        } else if self.voters.len() > 2 && self.delays_switch().is_none() && self.dice.one_in(3) {
+            self.flip_value(absent)?;
+            self.pass(3 * COMPARE_EVERY)?;
         }
 
         self.sick.extend(self.voters.iter().copied());
@@ -147,6 +150,15 @@ impl Cluster {
         }
         self.sick.clear();
         self.all_serve()
+    }
+
+    /// Flips a value on a server, at a time when no other state is a recent copy.
+    fn flip_value(&mut self, id: MachineId) -> Checked {
+        self.pass(2 * COMPARE_EVERY)?;
+        info!("a value flips on S{id}");
+        let bits = self.dice.bits() | 1;
+        self.server(id).and_then(|server| server.served.flip(bits)(SOON));
+        Ok(())
     }
 
     /// Checks that no server has a flipped value.
@@ -198,10 +210,8 @@ impl Cluster {
     pub(super) fn rebuild_several(&mut self) -> Checked {
         self.calm_during_upgrade()?;
         if self.delays_switch().is_none() && self.voters.len() > 2 && self.dice.one_in(3) {
-            self.pass(2 * COMPARE_EVERY)?;
-            let (id, bits) = (self.victim(), self.dice.bits() | 1);
-            info!("a value flips on S{id}");
-            self.server(id).and_then(|server| server.served.flip(bits)(SOON));
+            let id = self.victim();
+            self.flip_value(id)?;
         } else if self.dice.one_in(2) {
             self.shuffled().into_iter().for_each(|id| self.kill(id, |_| ()));
             self.start_all()?;
