@@ -241,6 +241,10 @@ impl Storage {
         files::sync_folder(&path)?;
         self.start(state)?;
         self.use_snapshot(snapshot)?;
+        // After a `rebuild` has succeeded, no crash may bring the halt back.
+        if system().exists(&self.dir.join(DIFFERS)) {
+            self.keep_file(DIFFERS, &[])?;
+        }
         Ok(machine)
     }
 

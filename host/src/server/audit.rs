@@ -209,9 +209,7 @@ impl<M: StateMachine> Server<M> {
 
     /// Notes that the snapshot is durable.
     pub(super) fn installed_copy(&mut self) {
-        if self.audit.noted.take().is_some() {
-            self.send_to_disk(Task::File(DIFFERS, vec![]));
-        }
+        self.audit.noted = None;
     }
 
     /// Notes that the state machine has taken the snapshot.

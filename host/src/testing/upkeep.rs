@@ -59,7 +59,7 @@ impl Cluster {
         }
         self.must(id, "rebuild FOLDER")?;
         if self.dice.one_in(3) {
-            self.stop(id)?;
+            self.kill(id, |_| ());
         }
         self.calm()?;
         self.must(id, "compare FOLDER").map(drop)
