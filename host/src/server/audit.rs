@@ -231,7 +231,7 @@ mod tests {
     /// The opinion of a voter: an entry, a hash, and whether its state is a copy.
     type Opinion = (u64, u64, bool);
 
-    /// Returns the audit of S1, whose hash after entry 5 is 1, and the voters.
+    /// Returns the audit of S1 and the voters. S1 has the hash 1 after entry 5.
     fn audit(voters: u64, is_copy: bool, others: &[Opinion]) -> (Audit, Vec<NodeId>) {
         let digests = |&(index, hash, is_copy): &Opinion| Digests { hashes: [(LogIndex(index), hash)].into(), is_copy };
         let others = (2..).map(NodeId).zip(others.iter().map(digests)).collect();

@@ -39,7 +39,7 @@ pub(crate) enum Halt {
     Damaged(String),
     /// Its program can't go on, for this reason.
     Unreadable(String),
-    /// Its state is right. It goes on when the cluster has decided whether to skip this entry.
+    /// The server has a right state, and waits for the cluster's decision on skipping this entry.
     AwaitsSkip(LogIndex),
 }
 

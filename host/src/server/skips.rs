@@ -3,7 +3,7 @@
 //! 1. The operator's `skip` leaves a request in the folder of a server. With it, the server promises to wait before the entry.
 //! 2. When all members have made this promise, the leader appends [`Control::Skip`]. A majority is not enough, because the one
 //!    missing server may have answered the client.
-//! 3. Each server finds that decision among the committed entries behind the one at which it waits, and goes on.
+//! 3. Each waiting server finds that decision among the later committed entries, and continues.
 //!
 //! If a member has applied the entry, it never promises. The others see that, and withdraw their promise for good.
 //!
