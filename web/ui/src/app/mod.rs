@@ -1,5 +1,6 @@
 //! The root component.
 
+pub(crate) mod address_bar;
 pub(crate) mod announcer;
 pub(crate) mod help;
 pub(crate) mod keys;
@@ -10,41 +11,43 @@ pub(crate) mod remember;
 pub(crate) mod rules;
 pub(crate) mod saving;
 pub(crate) mod shared_run;
+pub(crate) mod side;
+pub(crate) mod start;
 pub(crate) mod top_bar;
 pub(crate) mod wishes;
 
 use std::rc::Rc;
 
-use gloo_timers::callback::Timeout;
 use raftarium_sim::View;
 use raftarium_sim::core::Instant;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
-use crate::actions::inspector::Inspector;
 use crate::actions::press::Presses;
 use crate::actions::{Palette, Repeats, VerbMenu};
+use crate::app::address_bar::use_address;
 use crate::app::announcer::Announcer;
 use crate::app::help::Help;
 use crate::app::light::Light;
 use crate::app::note::note_bar;
-use crate::app::remember::{kept_task, last_visit, use_remember};
+use crate::app::remember::{last_visit, use_remember};
 use crate::app::rules::{Checked, Rules};
 use crate::app::saving::Saving;
 use crate::app::shared_run::{SavedEvents, Warning};
+use crate::app::side::side_panel;
+use crate::app::start::first_state;
 use crate::app::top_bar::TopBar;
 use crate::attack::{AttackPanel, attack_bar, clusters};
 use crate::browser::black_box;
 use crate::browser::frames::Frames;
 use crate::browser::shape::use_shape;
-use crate::browser::{document, location, on_event, prefers_reduced_motion, window};
+use crate::browser::{document, on_event};
 use crate::clients::Clients;
 use crate::cluster::Cluster;
 use crate::common::by_hand::use_paste;
 use crate::common::share::use_drop;
-use crate::compare::{ChooseForm, halves, versus};
-use crate::facts::numbering::Numbering;
+use crate::compare::{halves, versus};
 use crate::facts::progress::{EXAM, Progress};
 use crate::learn::data::data;
 use crate::learn::result::ExamResult;
@@ -53,19 +56,13 @@ use crate::learn::{BeatPanel, LessonBar};
 use crate::logs::Log;
 use crate::logs::machines::Machines;
 use crate::logs::tickets::Tickets;
-use crate::operate::Operate;
-use crate::state::address::{self, Address, Asked, YOURS};
 use crate::state::attack::Attack;
-use crate::state::learning::Learning;
-use crate::state::whiteboard::is_link;
 use crate::state::{
-    About, BoardAction, Cargo, Dialog, Dispatch, Extras, News, NoticeAction, OpenAction, Panel, PanelAction, Place,
-    PlaceAction, PlaybackAction, Pointed, Settings, Shelf, State, Table, Viewpoint, VisitorAction, Wanted, latest,
-    set_latest, use_dispatch,
+    Cargo, Dialog, Dispatch, News, PanelAction, Place, PlaybackAction, Pointed, Settings, State, Table, Viewpoint,
+    VisitorAction, Wanted, latest, set_latest, use_dispatch,
 };
 use crate::stories::library::{Library, use_wanted};
 use crate::teach::Teach;
-use crate::time::events::Events;
 use crate::time::space_time::SpaceTime;
 use crate::time::{are_beside, time_bar};
 use crate::whiteboard::WhiteboardView;
@@ -254,30 +251,6 @@ fn footer(state: &State, calm: &State) -> Html {
     }
 }
 
-/// Returns the open panel of the lab, or the inspector. `calm` may be a few frames old.
-fn side_panel(state: &State, calm: &State) -> Html {
-    match state.panels.panel {
-        Some(Panel::Compare) => html! { <ChooseForm setup={Rc::clone(&state.run.setup)} /> },
-        Some(Panel::Operate) => html! {
-            <Operate status={calm.run.view.status()} operating={Rc::clone(&state.run.operating)} />
-        },
-        Some(Panel::Events) => {
-            let shown = calm.shown();
-            html! {
-                <Events
-                    count={shown.record_count()}
-                    run={calm.run.version}
-                    servers={shown.run.view.servers.len()}
-                    numbering={Numbering::of(&shown.run.view)}
-                    why={calm.panels.why.clone()}
-                />
-            }
-        }
-        None if state.panels.inspects() => inspector(&calm.shown()),
-        None => Html::default(),
-    }
-}
-
 /// Returns the classes of the main part of the page.
 fn classes(state: &State) -> Classes {
     let is_lab = !state.place.is_learn();
@@ -330,18 +303,6 @@ fn clients(state: &State) -> Html {
     }
 }
 
-fn inspector(state: &State) -> Html {
-    html! {
-        <Inspector
-            view={Rc::clone(&state.run.view)}
-            selection={state.panels.selection}
-            sheet={state.panels.sheet.clone()}
-            why={state.panels.why.clone()}
-            chaos={state.run.chaos}
-        />
-    }
-}
-
 /// Returns the views of all clusters if something is under the pointer. Otherwise, no highlight can change with them.
 fn pointed_views(state: &State) -> Vec<Rc<View>> {
     if state.panels.pointed == Pointed::Nothing {
@@ -377,84 +338,6 @@ fn Unseen(props: &UnseenProps) -> Html {
     use_remember(props.settings, &props.progress);
     use_ease(&dispatch);
     html! { <Announcer news={Rc::clone(&props.news)} /> }
-}
-
-/// Opens the run in the address bar and applies the saved preferences. For an invalid address, opens the default run
-/// and shows an error. Without an address, a first visit begins with a question, and the course continues at its last
-/// beat.
-fn first_state() -> State {
-    let by_link = location::text().len() > 1;
-    let (task, link) = kept_task().unzip();
-    let mut state = first_run(&link.unwrap_or_else(location::text));
-    state.place.set_task(task);
-    state.playback.playing |= task.is_some() && !state.place.is_yours() && !prefers_reduced_motion();
-    state.visitor.voice = wishes::voice();
-    state.visitor.ease = wishes::ease();
-    match wishes::progress() {
-        None if !by_link => {
-            state.welcome();
-            return state;
-        }
-        progress => {
-            let progress = progress.unwrap_or_default();
-            if let Some((name, beat)) = progress.place.clone().filter(|_| !by_link) {
-                state.opening.wanted = Some(Rc::new(Wanted { beat, ..Wanted::new(Shelf::Lessons, name) }));
-            }
-            if let Some(number) = progress.attack.filter(|_| !by_link) {
-                state.opening.wanted = Some(Rc::new(Wanted::new(Shelf::Attacks, number.to_string())));
-            }
-            state.visitor.progress = Rc::new(progress);
-        }
-    }
-    if state.opening.wanted.is_some() {
-        state.playback.playing = false;
-        state.place = Place::learn(Learning::Loading);
-    }
-    state
-}
-
-fn first_run(link: &str) -> State {
-    let playing = !prefers_reduced_motion();
-    let default = || State::new(Address::default().setup(), playing);
-    match address::parse(link) {
-        Ok(Asked::Lesson(wanted)) => {
-            // The run is paused until the lesson is loaded.
-            let mut state = State::new(Address::default().setup(), false);
-            state.opening.wanted = Some(Rc::new(wanted));
-            state
-        }
-        Ok(Asked::Result(link)) => {
-            let mut state = State::new(Address::default().setup(), false);
-            state.add_results(&link);
-            state
-        }
-        Ok(Asked::Yours) => {
-            let mut state = State::new(Address::default().setup(), false);
-            state.place.show_yours(Some(Vec::new()));
-            state
-        }
-        Ok(Asked::Whiteboard(draft)) => {
-            let mut state = State::new(Address::default().setup(), false);
-            state.open_whiteboard(draft);
-            state
-        }
-        Ok(Asked::Run(stored, Extras { schedule, viewpoint })) => match State::reopen(*stored, schedule, playing) {
-            Ok(mut state) => {
-                state.take_viewpoint(viewpoint);
-                state
-            }
-            Err(error) => {
-                let mut state = default();
-                state.complain(About::Address, format!("The run cannot be shown: {error}."));
-                state
-            }
-        },
-        Err(error) => {
-            let mut state = default();
-            state.complain(error.about(), error.to_string());
-            state
-        }
-    }
 }
 
 /// Moves the focus to the cluster. The address does not change, because it contains the run.
@@ -514,75 +397,5 @@ fn use_presses(dispatch: &Dispatch) {
     use_effect_with((), move |()| {
         let presses = Presses::start(move |menu| dispatch.emit(PanelAction::ShowMenu(Some(menu)).into()));
         move || drop(presses)
-    });
-}
-
-/// Keeps the address bar in sync with the run, and with the moment at which it is paused. A new run appears there at
-/// once. Later changes follow after a short delay, because a run with many commands takes a while to encode. The delay
-/// is longer while the run plays.
-#[hook]
-fn use_address(props: &UnseenProps, dispatch: &Dispatch) {
-    const GATHER_MS: u32 = 300;
-    const GATHER_PLAYING_MS: u32 = 1_000;
-    let shown = use_mut_ref(String::new);
-    let written = use_mut_ref(|| None::<u64>);
-    let to_dispatch = dispatch.clone();
-    let to_show = Rc::clone(&shown);
-    let inputs = (props.run_version, props.wanted.is_some(), props.moment, Rc::clone(&props.viewpoint));
-    use_effect_with(inputs, move |&(run_version, waits, moment, _)| {
-        let write = move || {
-            let link = latest().link(moment);
-            match link {
-                Ok(link) => {
-                    // The browser's Back button returns from "Your cluster", and between the whiteboard and the run.
-                    if link == YOURS && location::text() != link || is_link(&link) != is_link(&location::text()) {
-                        location::push(&link);
-                    } else {
-                        location::write(&link);
-                    }
-                    *to_show.borrow_mut() = link;
-                }
-                Err(error) => to_dispatch.emit(
-                    NoticeAction::Complain(
-                        About::Address,
-                        format!("The address bar has no link to this run: {error}."),
-                    )
-                    .into(),
-                ),
-            }
-        };
-        let state = latest();
-        let is_whiteboard = state.whiteboard().is_some();
-        let changes_view = is_whiteboard != is_link(&location::text());
-        let begins = !is_whiteboard && state.begins() && written.borrow_mut().replace(run_version) != Some(run_version);
-        let timeout = if waits {
-            None
-        } else if begins || changes_view {
-            write();
-            None
-        } else {
-            Some(Timeout::new(if moment.is_some() || is_whiteboard { GATHER_MS } else { GATHER_PLAYING_MS }, write))
-        };
-        move || drop(timeout)
-    });
-    let dispatch = dispatch.clone();
-    use_effect_with((), move |()| {
-        let listener = on_event(window(), "hashchange", move |event| {
-            // The delayed write above can come between a change of the address and its event. It then overwrites an
-            // entry of the history, and a lesson would add its address again, which drops the entries for the Forward
-            // button.
-            match address::parse(&location::accept(&event)) {
-                Ok(Asked::Run(stored, extras)) => dispatch.emit(OpenAction::Open(stored, extras).into()),
-                Ok(Asked::Lesson(wanted)) => dispatch.emit(OpenAction::Want(wanted).into()),
-                Ok(Asked::Result(link)) => dispatch.emit(VisitorAction::AddResults(link).into()),
-                Ok(Asked::Whiteboard(draft)) => dispatch.emit(BoardAction::Open(draft).into()),
-                Ok(Asked::Yours) => dispatch.emit(PlaceAction::ShowYours(Some(Vec::new())).into()),
-                Err(error) => {
-                    location::write(&shown.borrow());
-                    dispatch.emit(NoticeAction::Complain(error.about(), error.to_string()).into());
-                }
-            }
-        });
-        move || drop(listener)
     });
 }

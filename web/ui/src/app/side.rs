@@ -1,0 +1,48 @@
+//! The panel beside the logs.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::actions::inspector::Inspector;
+use crate::compare::ChooseForm;
+use crate::facts::numbering::Numbering;
+use crate::operate::Operate;
+use crate::state::{Panel, State};
+use crate::time::events::Events;
+
+/// Returns the open panel of the lab, or the inspector. `calm` may be a few frames old.
+pub(crate) fn side_panel(state: &State, calm: &State) -> Html {
+    match state.panels.panel {
+        Some(Panel::Compare) => html! { <ChooseForm setup={Rc::clone(&state.run.setup)} /> },
+        Some(Panel::Operate) => html! {
+            <Operate status={calm.run.view.status()} operating={Rc::clone(&state.run.operating)} />
+        },
+        Some(Panel::Events) => {
+            let shown = calm.shown();
+            html! {
+                <Events
+                    count={shown.record_count()}
+                    run={calm.run.version}
+                    servers={shown.run.view.servers.len()}
+                    numbering={Numbering::of(&shown.run.view)}
+                    why={calm.panels.why.clone()}
+                />
+            }
+        }
+        None if state.panels.inspects() => inspector(&calm.shown()),
+        None => Html::default(),
+    }
+}
+
+fn inspector(state: &State) -> Html {
+    html! {
+        <Inspector
+            view={Rc::clone(&state.run.view)}
+            selection={state.panels.selection}
+            sheet={state.panels.sheet.clone()}
+            why={state.panels.why.clone()}
+            chaos={state.run.chaos}
+        />
+    }
+}
