@@ -1,6 +1,7 @@
 //! Describes events in words, for every frontend.
 
 mod changes;
+mod episodes;
 pub mod packet;
 mod sentence;
 
@@ -14,6 +15,7 @@ use crate::model::request::{Request, RequestId};
 use crate::model::text::shorten;
 pub use crate::model::text::{commas, count, list, seconds, thousands};
 use crate::model::trace::{Record, TraceEvent};
+pub use episodes::{LINES_KEPT, Line, Story, Topic};
 pub use sentence::{commanded, sentence, sentence_in};
 
 /// Whether the start of a server is a restart. The first start has no cause.

@@ -453,7 +453,7 @@ fn refusal(reason: VoteRefusal) -> String {
     }
 }
 
-fn answered(answer: &Answer) -> String {
+pub(super) fn answered(answer: &Answer) -> String {
     match answer {
         Answer::Committed { entry, result } => format!("{}committed at index {}", before(result), entry.index),
         Answer::Read { server, at, result } => {

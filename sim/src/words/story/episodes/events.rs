@@ -1,0 +1,206 @@
+//! The episodes that consist of one event: faults, their repairs, and other changes of the cluster.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use core::mem::discriminant;
+
+use raftarium_core::{Event, NodeId, Role, StepDownReason};
+
+use super::Topic;
+use super::ended::Words;
+use super::servers::Servers;
+use super::share::{Share, names};
+use crate::model::command::Command;
+use crate::model::text::count;
+use crate::model::trace::{LossReason, Record, TraceEvent};
+use crate::timeline::Timeline;
+use crate::words::story::{is_restart, sentence_in};
+use crate::words::why::{Asks, Question, Thing};
+
+const CRASH: &str = "A crashed server loses its memory, but keeps its disk. Nobody is told. The cluster goes on as long as \
+     a majority runs and is connected.";
+const LEADER_CRASH: &str = "Nobody is told about a crash. The heartbeats of the leader stop, so the timers of the others run \
+     down. The first one to run out starts an election.";
+const RESTART: &str = "A server reads its term, its vote and its log from its disk. It starts as a follower, and gets the \
+     entries that it has missed from the leader.";
+const SPLIT: &str = "No message crosses a cut link, and nobody is told. Elections and commits need a majority of all voters, \
+     so at most one side can go on.";
+const HEAL: &str =
+    "Messages flow again. A server that meets a higher term adopts it and follows, even if it was a leader.";
+const NETWORK: &str = "Raft expects lost, late and repeated messages. They can slow it down, but never make it wrong.";
+const DISK: &str = "Raft relies on the disks: a server must remember its vote, and each entry that it has confirmed.";
+const CLOCK: &str = "A server can’t tell a slow server from a dead one. It only notices that its own timer runs out.";
+const MEMBERS: &str = "The list of members is an entry of the log. Majorities are counted among its voters.";
+const SNAPSHOT: &str = "A snapshot replaces the start of a log. A follower that needs those entries gets the snapshot.";
+const ATTACK: &str = "Raft believes every message. Only a secure channel keeps forged ones out.";
+const COMMAND: &str = "This came from outside of Raft: from you, or from the author of this run.";
+
+#[derive(Clone, Debug)]
+pub(super) struct Happening {
+    record: Record,
+    /// The leader of the latest term just before it.
+    leader: Option<NodeId>,
+    /// For a partition: the voters on the side of that leader.
+    side: Option<Share>,
+    /// The number of further commands of the same kind and moment.
+    repeats: u32,
+}
+
+impl Happening {
+    /// `None` if the record is no episode of its own.
+    pub(super) fn of(record: &Record, servers: &Servers) -> Option<Self> {
+        if !is_episode(record, servers) {
+            return None;
+        }
+
+        let leader = servers.leaders().pop();
+        let side = leader.zip(groups(&record.what)).and_then(|(leader, groups)| {
+            let is_grouped = |id| groups.iter().any(|group| group.contains(&id));
+            let is_beside = |id| groups.iter().any(|group| group.contains(&id) && group.contains(&leader));
+            servers.share(leader, |id| is_beside(id) || !is_grouped(id) && !is_grouped(leader))
+        });
+        Some(Self { record: record.clone(), leader, side, repeats: 0 })
+    }
+
+    /// Counts `next` as a repeat if it is a command of the same kind and moment. Returns whether it did.
+    pub(super) fn absorbs(&mut self, next: &Self) -> bool {
+        let (TraceEvent::Commanded(first), TraceEvent::Commanded(second)) = (&self.record.what, &next.record.what)
+        else {
+            return false;
+        };
+        let is_repeat = self.record.at == next.record.at && discriminant(first) == discriminant(second);
+        let absorbs = is_repeat && !matches!(first, Command::Partition { .. } | Command::Protect { .. });
+        self.repeats += u32::from(absorbs);
+        absorbs
+    }
+
+    pub(super) fn words(&self, timeline: &Timeline) -> Words {
+        let what = &self.record.what;
+        let is_leader = self.leader.is_some() && what.server() == self.leader;
+        let mut text = match what {
+            TraceEvent::Crashed { server, .. } if is_leader => format!("The leader {server} crashes."),
+            TraceEvent::Commanded(Command::Partition { groups }) if groups.len() == 1 && groups[0].len() > 1 => {
+                format!("{} are cut off from the others.", names(&groups[0]))
+            }
+            _ => sentence_in(&self.record, timeline.records(), timeline.setup()),
+        };
+        if let Some((leader, side)) = self.leader.zip(self.side.as_ref()).filter(|(_, side)| !side.is_majority()) {
+            text += &format!(" The side of the leader {leader} has only {side} servers.");
+        }
+        if self.repeats > 0 {
+            text += &format!(" The same happens {} more.", count(self.repeats.into(), "time", "times"));
+        }
+
+        let topic = match what {
+            TraceEvent::Violated(_) => Topic::Broken,
+            TraceEvent::Node { event: Event::SteppedDown { .. }, .. } => Topic::Deposed,
+            _ => Topic::Change,
+        };
+        let reason = match what {
+            TraceEvent::Crashed { .. } if is_leader => LEADER_CRASH.into(),
+            _ => reason(what),
+        };
+        Words { topic, text, reason, question: question(what) }
+    }
+}
+
+fn is_episode(record: &Record, servers: &Servers) -> bool {
+    match &record.what {
+        // The effects of these commands tell them.
+        TraceEvent::Commanded(command) => !matches!(
+            command,
+            Command::Crash { .. }
+                | Command::Kill { .. }
+                | Command::Restart { .. }
+                | Command::AddServer
+                | Command::TimeOut { .. }
+                | Command::Request { .. }
+                | Command::GiveUp { .. }
+                | Command::SetRetries { .. }
+        ),
+        TraceEvent::Started { .. } => is_restart(record),
+        TraceEvent::Lost { reason, .. } => matches!(reason, LossReason::Forged | LossReason::Repeated),
+        TraceEvent::Node { server, event: Event::MembershipChanged { .. } } => servers.leads(*server).is_some(),
+        TraceEvent::Node { event, .. } => matches!(
+            event,
+            Event::SteppedDown { was: Role::Leader, .. } | Event::SnapshotInstalled { .. } | Event::Removed { .. }
+        ),
+        what => matches!(
+            what,
+            TraceEvent::Crashed { .. }
+                | TraceEvent::StartRefused { .. }
+                | TraceEvent::StartImpossible { .. }
+                | TraceEvent::DiskFull { .. }
+                | TraceEvent::CommandRefused { .. }
+                | TraceEvent::Overheard { .. }
+                | TraceEvent::Noted { .. }
+                | TraceEvent::Violated(_)
+        ),
+    }
+}
+
+fn groups(what: &TraceEvent) -> Option<Vec<Vec<NodeId>>> {
+    match what {
+        TraceEvent::Commanded(Command::Partition { groups }) => Some(groups.clone()),
+        TraceEvent::Commanded(Command::Isolate { server }) => Some(Vec::from([Vec::from([*server])])),
+        _ => None,
+    }
+}
+
+fn reason(what: &TraceEvent) -> String {
+    let reason = match what {
+        TraceEvent::Violated(violation) => violation.rule.statement(),
+        TraceEvent::Commanded(command) => reason_of_command(command),
+        TraceEvent::Crashed { .. } => CRASH,
+        TraceEvent::Started { .. } => RESTART,
+        TraceEvent::StartRefused { .. } | TraceEvent::StartImpossible { .. } | TraceEvent::DiskFull { .. } => DISK,
+        TraceEvent::Lost { .. } | TraceEvent::Overheard { .. } => ATTACK,
+        TraceEvent::Node { event: Event::SteppedDown { reason, .. }, .. } => match reason {
+            StepDownReason::HigherTerm { .. } | StepDownReason::LeaderFound { .. } => {
+                "Each election begins a new term. A higher term tells a leader that another election has begun since its own."
+            }
+            StepDownReason::Removed => MEMBERS,
+            StepDownReason::QuorumLost | StepDownReason::DiskStalled => {
+                "A leader that can’t commit makes way for another."
+            }
+        },
+        TraceEvent::Node { event: Event::SnapshotInstalled { .. }, .. } => SNAPSHOT,
+        TraceEvent::Node { .. } => MEMBERS,
+        _ => COMMAND,
+    };
+    reason.into()
+}
+
+const fn reason_of_command(command: &Command) -> &'static str {
+    match command {
+        Command::Partition { .. } | Command::Isolate { .. } | Command::Cut { .. } => SPLIT,
+        Command::Heal { .. } | Command::HealAll | Command::Unclog { .. } => HEAL,
+        Command::SetLink { .. }
+        | Command::SetAllLinks { .. }
+        | Command::Clog { .. }
+        | Command::Filter { .. }
+        | Command::Delay { .. }
+        | Command::Packet { .. } => NETWORK,
+        Command::Wipe { .. } | Command::SetDisk { .. } | Command::FlipBit { .. } => DISK,
+        Command::Pause { .. } | Command::Resume { .. } | Command::SetClock { .. } | Command::JumpClock { .. } => CLOCK,
+        Command::ChangeMembership { .. } | Command::LeaveJoint { .. } => MEMBERS,
+        Command::Compact { .. } | Command::RequestSnapshot { .. } => SNAPSHOT,
+        Command::Attack { .. } | Command::Protect { .. } => ATTACK,
+        Command::CrashAfter { .. } => CRASH,
+        _ => COMMAND,
+    }
+}
+
+const fn question(what: &TraceEvent) -> Option<Question> {
+    let (asks, about) = match *what {
+        TraceEvent::Violated(_) => (Asks::Broken, Thing::Violation(0)),
+        TraceEvent::Crashed { server, .. }
+        | TraceEvent::StartRefused { server, .. }
+        | TraceEvent::StartImpossible { server, .. } => (Asks::Down, Thing::Server(server)),
+        TraceEvent::Lost { packet, .. } => (Asks::Lost, Thing::Packet(packet)),
+        TraceEvent::Node { server, event: Event::SteppedDown { .. } } => (Asks::SteppedDown, Thing::Server(server)),
+        _ => return None,
+    };
+    Some(Question { asks, about })
+}

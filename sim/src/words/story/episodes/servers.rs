@@ -1,0 +1,174 @@
+//! The facts about each server that the trace tells: its members, its disk, and a leader's count of copies.
+
+use alloc::vec::Vec;
+
+use raftarium_core::sorted::Sorted;
+use raftarium_core::{Event, LogIndex, Membership, NodeId, PersistId, Term};
+
+use super::share::Share;
+use crate::model::command::Command;
+use crate::model::trace::TraceEvent;
+use crate::timeline::Timeline;
+use crate::world::World;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Servers(Vec<Server>);
+
+#[derive(Clone, Debug, Default)]
+struct Server {
+    /// The term in which the server leads.
+    leads: Option<Term>,
+    /// The known memberships, oldest first. A crash can take the last ones back.
+    memberships: Vec<Members>,
+    last: LogIndex,
+    /// The log is known to be on the disk up to here.
+    durable: LogIndex,
+    writes: Vec<Write>,
+    /// The confirmations that the server has got since its last election.
+    matched: Sorted<NodeId, LogIndex>,
+}
+
+#[derive(Clone, Debug)]
+struct Members {
+    /// The end of the log when the server began to use them.
+    since: LogIndex,
+    membership: Membership,
+}
+
+/// An unfinished write to a disk.
+#[derive(Clone, Copy, Debug)]
+struct Write {
+    id: PersistId,
+    last: LogIndex,
+}
+
+impl Servers {
+    /// Returns the servers before the first kept record.
+    pub(super) fn at_start(timeline: &Timeline) -> Self {
+        let (records, now) = (timeline.records(), timeline.world());
+        let changes =
+            |what: &TraceEvent| matches!(what, TraceEvent::Node { event: Event::MembershipChanged { .. }, .. });
+        let is_whole = records.first().is_some_and(|first| first.id.0 == 0) && !now.is_recorded();
+
+        let view = if !records.iter().any(|record| changes(&record.what)) {
+            now.view_of_last(0)
+        } else if is_whole && let Ok(world) = World::new(timeline.setup().clone()) {
+            world.view_of_last(0)
+        } else {
+            return Self::default();
+        };
+
+        let first = |membership| Vec::from([Members { since: LogIndex::ZERO, membership }]);
+        let servers = view.servers.into_iter();
+        Self(servers.map(|server| Server { memberships: first(server.membership), ..Server::default() }).collect())
+    }
+
+    pub(super) fn read(&mut self, what: &TraceEvent) {
+        match what {
+            TraceEvent::Started { server, last, .. } => self.get_mut(*server).start(*last),
+            TraceEvent::Crashed { server, .. } | TraceEvent::DiskFull { server } => self.get_mut(*server).leads = None,
+            TraceEvent::Commanded(Command::Wipe { server }) => self.get_mut(*server).cut_after(LogIndex::ZERO),
+            TraceEvent::WriteBegan { server, write, .. } => {
+                let server = self.get_mut(*server);
+                server.writes.push(Write { id: *write, last: server.last });
+            }
+            TraceEvent::WriteDurable { server, write } => self.get_mut(*server).finish(*write),
+            TraceEvent::Node { server, event } => self.get_mut(*server).read(event),
+            _ => {}
+        }
+    }
+
+    /// Notes a leader whose election may lie before the first kept record.
+    pub(super) fn set_leader(&mut self, server: NodeId, term: Term) {
+        self.get_mut(server).leads = Some(term);
+    }
+
+    pub(super) fn leads(&self, server: NodeId) -> Option<Term> {
+        self.get(server)?.leads
+    }
+
+    /// Returns the servers that believe that they lead, with the latest term last.
+    pub(super) fn leaders(&self) -> Vec<NodeId> {
+        let mut leaders: Vec<NodeId> =
+            (1..=self.0.len() as u64).map(NodeId).filter(|id| self.leads(*id).is_some()).collect();
+        leaders.sort_by_key(|id| self.leads(*id));
+        leaders
+    }
+
+    /// Counts among the voters that `server` knows. `None` if the trace doesn't tell them.
+    pub(super) fn share(&self, server: NodeId, counts: impl Fn(NodeId) -> bool) -> Option<Share> {
+        let membership = &self.get(server)?.memberships.last()?.membership;
+        (!membership.voters().is_empty()).then(|| Share::of(membership, counts))
+    }
+
+    /// Returns the voters that have confirmed the entry at `index` to `leader`, and the leader itself.
+    pub(super) fn confirmed(&self, leader: NodeId, index: LogIndex) -> Option<Share> {
+        self.share(leader, |id| self.has_confirmed(id, leader, index))
+    }
+
+    /// Returns those of them whose disks are known to have written it.
+    pub(super) fn copies(&self, leader: NodeId, index: LogIndex) -> Option<Share> {
+        let is_durable = |id| self.get(id).is_some_and(|server| server.durable >= index);
+        self.share(leader, |id| self.has_confirmed(id, leader, index) && is_durable(id))
+    }
+
+    fn has_confirmed(&self, server: NodeId, leader: NodeId, index: LogIndex) -> bool {
+        let matched = self.get(leader).and_then(|leader| leader.matched.get(&server));
+        server == leader || matched.is_some_and(|matched| *matched >= index)
+    }
+
+    fn get(&self, server: NodeId) -> Option<&Server> {
+        self.0.get(position(server))
+    }
+
+    fn get_mut(&mut self, server: NodeId) -> &mut Server {
+        let position = position(server);
+        if self.0.len() <= position {
+            self.0.resize_with(position + 1, Server::default);
+        }
+        &mut self.0[position]
+    }
+}
+
+impl Server {
+    fn read(&mut self, event: &Event) {
+        match event {
+            Event::BecameLeader { term } => (self.leads, self.matched) = (Some(*term), Sorted::default()),
+            Event::SteppedDown { .. } => self.leads = None,
+            Event::Appended { last, .. } => self.last = last.index,
+            Event::Truncated { first, .. } => self.cut_after(LogIndex(first.0.saturating_sub(1))),
+            Event::SnapshotInstalled { last, keep_suffix: false } => {
+                self.cut_after(LogIndex::ZERO);
+                self.last = last.index;
+            }
+            Event::Matched { peer, matched } => _ = self.matched.insert(*peer, *matched),
+            Event::MembershipChanged { membership } => {
+                self.memberships.push(Members { since: self.last, membership: Membership::clone(membership) });
+            }
+            _ => {}
+        }
+    }
+
+    fn start(&mut self, last: LogIndex) {
+        self.memberships.retain(|members| members.since <= last);
+        self.writes.clear();
+        (self.last, self.durable) = (last, last);
+    }
+
+    fn cut_after(&mut self, index: LogIndex) {
+        (self.last, self.durable) = (index, self.durable.min(index));
+        self.writes.iter_mut().for_each(|write| write.last = write.last.min(index));
+    }
+
+    fn finish(&mut self, id: PersistId) {
+        if let Some(place) = self.writes.iter().position(|write| write.id == id) {
+            self.durable = self.writes[place].last;
+            self.writes.drain(..=place);
+        }
+    }
+}
+
+/// Returns the index of a server in a list that starts with S1.
+fn position(server: NodeId) -> usize {
+    usize::try_from(server.0).unwrap_or(0).saturating_sub(1)
+}

@@ -1,0 +1,326 @@
+//! The story of a run: its sentences grow and remain, and the state of the world confirms each of them.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use raftarium_sim::core::{Change, Instant, Mistake, NodeId, Role, Transition};
+use raftarium_sim::story::{Line, Story, Topic};
+use raftarium_sim::swarm::{self, Profile};
+use raftarium_sim::why::why;
+use raftarium_sim::{Answer, ClientId, Command, Op, RequestStatus, Retries, Run, ServerView, Setup, Timeline, View};
+
+const FAULTS: Duration = Duration::from_millis(1_500);
+
+/// A timeline, and a story that follows each of its steps.
+struct Watched {
+    timeline: Timeline,
+    story: Story,
+    /// All sentences that were running at some step.
+    grown: Vec<String>,
+}
+
+impl Watched {
+    fn new(setup: Setup) -> Self {
+        let timeline = Timeline::new(setup).expect("the setup is valid");
+        let mut watched = Self { timeline, story: Story::default(), grown: Vec::new() };
+        watched.wait(500);
+        watched
+    }
+
+    fn wait(&mut self, millis: u64) {
+        let until = self.timeline.now() + Duration::from_millis(millis);
+        while self.timeline.now() < until && self.timeline.step_forward() {
+            self.story.follow(&self.timeline);
+            let new = self.running().into_iter().filter(|text| !self.grown.contains(text));
+            self.grown.extend(new.collect::<Vec<_>>());
+        }
+    }
+
+    fn act(&mut self, command: Command, millis: u64) {
+        self.timeline.dispatch(command).expect("the command fits");
+        self.wait(millis);
+    }
+
+    fn write(&mut self, client: u32, server: u64, key: &str) {
+        let op = Op::Put { key: key.into(), value: "1".into() };
+        self.act(Command::Request { client: ClientId(client), server: Some(NodeId(server)), op }, 100);
+    }
+
+    fn running(&self) -> Vec<String> {
+        self.story.running(&self.timeline.view(), 9).into_iter().map(|line| line.text).collect()
+    }
+
+    fn finished(&self) -> Vec<&str> {
+        self.story.finished().map(|line| line.text.as_str()).collect()
+    }
+}
+
+#[test]
+fn an_election_and_a_write_grow_and_then_remain() {
+    let mut watched = Watched::new(Setup::default());
+
+    watched.write(1, 1, "x");
+
+    assert_eq!(
+        watched.grown,
+        [
+            "S1 wants to lead term 1, and has 1 of 5 votes. It needs 2 more.",
+            "S1 wants to lead term 1, and has 2 of 5 votes. It needs one more.",
+            "C1 sends x=1 to S1.",
+            "S1 adds x=1 to its log, and sends copies to the others.",
+            "x=1 is on 1 of 5 disks. S1 needs 2 more.",
+            "x=1 is on 2 of 5 disks. S1 needs one more.",
+            "x=1 is on a majority of the disks. S1 waits for the confirmations.",
+        ]
+    );
+    assert_eq!(
+        watched.finished(),
+        [
+            "S1 gets 3 of 5 votes, a majority, so it leads term 1.",
+            "x=1 is on 3 of 5 disks, a majority, so S1 commits it."
+        ]
+    );
+    assert!(watched.running().is_empty());
+}
+
+#[test]
+fn the_write_of_a_minority_waits_and_is_then_lost() {
+    let mut watched = Watched::new(Setup::default());
+
+    watched.act(Command::Partition { groups: vec![vec![NodeId(1), NodeId(2)]] }, 10);
+    watched.write(1, 1, "y");
+    assert_eq!(watched.running()[0], "y=1 is on 2 of 5 disks. S1 needs one more, but can’t reach S3, S4 and S5.");
+
+    watched.wait(1_000);
+    watched.act(Command::HealAll, 300);
+
+    let new = watched.timeline.world().leader().expect("the majority has elected one");
+    let finished = watched.finished();
+    assert_eq!(
+        finished[1],
+        "S1 and S2 are cut off from the others. The side of the leader S1 has only 2 of 5 servers."
+    );
+    assert!(finished.iter().any(|text| text.ends_with("The old leader S1 doesn’t know yet.")), "{finished:#?}");
+    assert_eq!(
+        finished[finished.len() - 1],
+        format!("y=1 is lost: S1 counted only 2 of 5 copies, and {new} led without it.")
+    );
+    assert!(watched.running().is_empty());
+}
+
+#[test]
+fn one_sentence_counts_the_elections_of_a_lonely_server() {
+    let mut watched = Watched::new(Setup::default());
+
+    watched.act(Command::Isolate { server: NodeId(4) }, 3_000);
+
+    let attempts = watched.timeline.view().servers[3].term.0 - 2;
+    assert_eq!(watched.finished().len(), 3);
+    assert!(watched.finished()[2].ends_with(&format!(" {attempts} attempts in a row have failed.")));
+}
+
+#[test]
+fn the_entry_that_opens_a_session_is_not_the_write() {
+    let mut watched = Watched::new(Setup { retries: Retries::Session, ..Setup::default() });
+
+    watched.write(1, 1, "x");
+
+    assert_eq!(watched.finished()[1..], ["x=1 is on 3 of 5 disks, a majority, so S1 commits it."]);
+}
+
+#[test]
+fn the_story_follows_into_the_past_and_into_another_branch() {
+    let mut watched = Watched::new(Setup::default());
+    watched.write(1, 1, "x");
+    let (first, end) = (watched.timeline.branch(), watched.timeline.now());
+
+    watched.timeline.seek(Instant::from_millis(400));
+    watched.story.follow(&watched.timeline);
+    assert_eq!(watched.finished().len(), 1);
+
+    watched.write(1, 1, "y");
+    assert!(watched.finished()[1].starts_with("y=1 "));
+
+    watched.timeline.switch(first).expect("the branch remains");
+    watched.timeline.seek(end);
+    watched.story.follow(&watched.timeline);
+    assert!(matches!(watched.finished()[..], [_, write] if write.starts_with("x=1 ")));
+}
+
+/// Returns a run as people make them in the lab: many writes, also to old leaders, among a few splits and crashes. The
+/// swarm's faults are so dense that few writes get far.
+fn lab_run(seed: u64) -> Run {
+    let mut state = seed;
+    let mut draw = |below: u64| {
+        state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        (state >> 33) % below
+    };
+    let servers = 3 + draw(5);
+    let retries = [Retries::Never, Retries::Plain, Retries::Session][draw(3) as usize];
+    let setup = Setup { seed, servers: servers as u32, clients: 9, retries, ..Setup::default() };
+    let mut timeline = Timeline::new(setup).expect("the setup is valid");
+
+    while timeline.now() < Instant::ZERO + FAULTS {
+        timeline.advance(Duration::from_millis(1 + draw(25)));
+        let server = NodeId(1 + draw(servers));
+        let leader = timeline.world().leader().unwrap_or(server);
+        let op = Op::Put { key: "x".into(), value: timeline.now().as_micros().to_string() };
+        let command = match draw(40) {
+            0 => Command::Crash { server: leader },
+            1 => Command::Partition { groups: vec![vec![leader, NodeId(leader.0 % servers + 1)]] },
+            2 => Command::ChangeMembership {
+                server: leader,
+                changes: vec![Change::Remove(server)],
+                how: Transition::Joint,
+            },
+            3 | 4 => Command::HealAll,
+            5..=7 => Command::TimeOut { server },
+            8..=15 => Command::Restart { server },
+            _ => {
+                Command::Request { client: ClientId(1 + draw(9) as u32), server: (draw(2) == 0).then_some(leader), op }
+            }
+        };
+        // Some commands don't fit the moment, such as the restart of a running server.
+        let _refused = timeline.dispatch(command);
+    }
+    timeline.run()
+}
+
+/// Returns the run of a seed. Some have damaged disks, or servers that break a rule.
+fn run(seed: u64) -> Run {
+    let mistakes = [Mistake::CommitEarlierTerms, Mistake::AcknowledgeBeforeFsync, Mistake::SkipUpToDateCheck];
+    match seed % 10 {
+        0..=4 => lab_run(seed),
+        8 => swarm::trial(seed, Profile::Losses, FAULTS).run,
+        9 => swarm::trial_with(seed, mistakes[seed as usize / 10 % mistakes.len()], FAULTS).run,
+        _ => swarm::trial(seed, Profile::Chaos, FAULTS).run,
+    }
+}
+
+fn named<'a>(text: &str, view: &'a View) -> Vec<&'a ServerView> {
+    let numbers = text.split(|letter: char| !letter.is_alphanumeric()).filter_map(|word| word.strip_prefix('S'));
+    numbers.filter_map(|number| view.servers.get(number.parse::<usize>().ok()? - 1)).collect()
+}
+
+fn between<'a>(text: &'a str, before: &str, after: &str) -> Option<&'a str> {
+    Some(text.split_once(before)?.1.split_once(after)?.0)
+}
+
+/// Whether `words` such as "3 of 5" count exactly the `servers`, and these are a majority for `leader`.
+fn is_majority(words: &str, servers: &[&ServerView], leader: &ServerView) -> bool {
+    let voters = leader.membership.voters().len();
+    // Many servers have no names, and a commit can end a joint membership in the same step.
+    if servers.is_empty() || words.contains("old") {
+        return true;
+    }
+    words == format!("{} of {voters}", servers.len()) && 2 * servers.len() > voters
+}
+
+/// Checks a sentence that the last step has finished. Returns its kind.
+fn check(line: &Line, timeline: &Timeline) -> Result<&'static str, String> {
+    let view = &timeline.view();
+    let holds = |kind, is_true: bool| if is_true { Ok(kind) } else { Err(format!("{} {}", line.text, line.reason)) };
+    let first = named(&line.text, view).first().copied();
+
+    if let Some(share) = between(&line.text, " gets ", " votes, a majority") {
+        let leader = first.expect("the winner");
+        let term: u64 = between(&line.text, "leads term ", ".").and_then(|term| term.parse().ok()).expect("its term");
+        let voters = named(between(&line.reason, ". ", " voted for it").expect("the voters"), view);
+        let has_voted = |voter: &&ServerView| voter.term.0 != term || voter.vote.is_none_or(|vote| vote == leader.id);
+        let leads = leader.role.is_none() || leader.role == Some(Role::Leader) && leader.term.0 == term;
+        return holds("won", leads && voters.iter().all(has_voted) && is_majority(share, &voters, leader));
+    }
+
+    let is_later = line.text.contains(" and a later entry are on ");
+    if let Some(share) = between(&line.text, if is_later { " are on " } else { " is on " }, " disks, a majority") {
+        let (leader, name) = (first.expect("the leader"), line.text.split(' ').next().expect("the write"));
+        let is_it = |op: &Op| !matches!(op, Op::Put { .. }) || op.to_string() == name || name.contains('…');
+        let copies = named(between(&line.reason, "the disks of ", ". ").expect("the disks"), view);
+        let entries = leader.log.iter().filter(|entry| entry.committed && entry.op.as_ref().is_some_and(is_it));
+        let mut everywhere = entries.filter(|entry| {
+            // A slow host tells its node only later that a write is durable.
+            let is_slow = !timeline.setup().hosts.is_empty();
+            let has =
+                |server: &&ServerView| server.log.iter().any(|its| its.id == entry.id && (its.durable || is_slow));
+            copies.iter().all(|server| has(server) || server.base.index >= entry.id.index)
+        });
+        let is_there = everywhere.next().is_some() || leader.base.index == leader.commit || leader.role.is_none();
+        return holds(
+            if is_later { "committed later" } else { "committed" },
+            is_there && is_majority(share, &copies, leader),
+        );
+    }
+
+    Ok(if line.text.contains(" is lost: ") && line.topic == Topic::Failed { "lost" } else { "other" })
+}
+
+/// Checks the sentences of a whole run against the answers of its clients.
+fn check_answers(lines: &[Line], view: &View, seed: u64) {
+    let is_unique = |op: &Op| view.requests.iter().filter(|request| request.op == *op).count() == 1;
+    for request in view.requests.iter().filter(|request| matches!(request.op, Op::Put { .. }) && is_unique(&request.op))
+    {
+        let name = request.op.to_string();
+        let is_about = |line: &&Line| line.text.split(' ').any(|word| word.trim_end_matches(['.', ',', ':']) == name);
+        let is_done = lines.iter().filter(is_about).any(|line| line.topic == Topic::Done);
+
+        let is_confirmed = matches!(request.status, RequestStatus::Answered { answer: Answer::Committed { .. }, .. });
+        // Sentences shorten long values.
+        if is_confirmed && name.len() <= 24 {
+            assert!(is_done, "seed {seed}: no sentence tells that {name} is committed");
+        }
+
+        let is_lost = lines.iter().any(|line| line.text.starts_with(&format!("{name} is lost")));
+        if is_lost && request.tries == 1 && !is_done {
+            let mut entries = view.servers.iter().flat_map(|server| &server.log);
+            let is_committed = entries.any(|entry| entry.committed && entry.op.as_ref() == Some(&request.op));
+            assert!(!is_confirmed && !is_committed, "seed {seed}: {name} is not lost");
+        }
+    }
+}
+
+fn check_runs(seeds: std::ops::Range<u64>) {
+    let mut kinds = BTreeMap::<&str, u64>::new();
+    for seed in seeds {
+        let mut timeline = Timeline::replay(run(seed)).expect("a swarm draws valid runs");
+        let (mut story, mut lines) = (Story::default(), Vec::<Line>::new());
+
+        while timeline.now() < Instant::ZERO + FAULTS && timeline.step_forward() {
+            story.follow(&timeline);
+            let known = lines.last().map(|last| last.record);
+            for line in story.finished().filter(|line| Some(line.record) > known) {
+                let kind = check(line, &timeline).unwrap_or_else(|text| panic!("seed {seed}: {text}"));
+                *kinds.entry(kind).or_default() += 1;
+                lines.push(line.clone());
+            }
+        }
+
+        let view = timeline.view();
+        if view.violations.is_empty() {
+            check_answers(&lines, &view, seed);
+
+            let mut at_once = Story::default();
+            at_once.follow(&timeline);
+            assert!(at_once.finished().eq(story.finished()), "seed {seed}: a jump tells another story");
+            assert_eq!(at_once.running(&view, 9), story.running(&view, 9), "seed {seed}");
+        }
+
+        for line in story.running(&view, 9) {
+            let answer = line.question.map(|question| why(&timeline, question));
+            assert!(answer.as_ref().is_none_or(Result::is_ok), "seed {seed}: {} {answer:?}", line.text);
+        }
+        for line in story.finished().rev().take(4) {
+            timeline.seek_record(line.record).expect("it is in the past");
+            let answer = line.question.map(|question| why(&timeline, question));
+            assert!(answer.as_ref().is_none_or(Result::is_ok), "seed {seed}: {} {answer:?}", line.text);
+        }
+    }
+
+    for kind in ["won", "committed", "committed later", "lost"] {
+        assert!(kinds.contains_key(kind), "no sentence of the kind {kind}: {kinds:?}");
+    }
+}
+
+#[test]
+fn the_world_confirms_the_sentences_of_random_runs() {
+    check_runs(0..60);
+}
