@@ -27,7 +27,7 @@ test("the page works in a window of any size", async (t) => {
 
 test("Tab reaches everything once, in reading order", async (t) => {
   const { page, problems } = await meet(visit, t);
-  // After a step, the sentence is about a message, and has a "Why?".
+  // After a step, the last event is about a message, and has a "Why?".
   await page.keyboard.press("ArrowRight");
   const stops = [];
   for (let times = 0; times < 50; times++) {
@@ -53,17 +53,18 @@ test("Tab reaches everything once, in reading order", async (t) => {
     /^Link S1–S2/,
     /^Log entries$/,
     /^S1 index 1/,
-    /^Operation$/,
-    /^Key$/,
-    /^Value$/,
-    /^Server$/,
-    /^Send$/,
-    /^Options$/,
+    /^Write$/,
+    /^Crash the leader$/,
+    /^Split$/,
+    /^Heal$/,
     /safety rules hold$/,
+    /^Sentences$/,
+    /^Why\? S1 gets 3 of 5 votes/,
+    /^Send a request$/,
+    /^All events$/,
     /^One event back$/,
     /^Play$/,
     /^One event forward$/,
-    /^Why\?/,
     /^Speed$/,
     /^More$/,
     /^Moment$/,
@@ -78,18 +79,16 @@ test("Tab reaches everything once, in reading order", async (t) => {
   assert.deepEqual(problems, []);
 });
 
-test("a screen reader announces votes, leaders and answers, but not the time, and can be silenced", async (t) => {
+test("a screen reader announces leaders and commits, but not the time, and can be silenced", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#seed=42&at=0");
   assert.deepEqual([await person.isPlaying(), await person.now()], [false, 0], "nothing happens before the test listens");
   const said = page.getByRole("status", { name: "Announcements" });
   assert.equal(await said.getAttribute("aria-live"), "polite");
   const listen = await person.listen();
   await person.play("1/10×");
-  await eventually("the start of the election is announced", () => listen(/S\d has not heard from a leader in time, and starts an election for term \d/));
-  await eventually("votes are announced", () => listen(/S\d.* votes? for S\d in term \d/));
-  await eventually("the leader is announced", () => listen(/S\d is elected leader of term \d/));
+  await eventually("the leader is announced", () => listen(/^S\d gets 3 of 5 votes, a majority, so it leads term \d\.$/));
   await person.ask({ key: "x", value: "1" });
-  await eventually("the answer is announced", () => listen(/C1 gets an answer: committed at index \d+/));
+  await eventually("the commit is announced", () => listen(/x=1 is on 3 of 5 disks, a majority, so S\d commits it/));
   await person.pause();
   // Any other live region would be read out at every change, and the time changes constantly.
   const others = await page.getByRole("status").evaluateAll((all) =>

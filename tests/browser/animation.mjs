@@ -46,13 +46,13 @@ class Film {
   }
 
   /**
-   * Takes frames until the sentence of the time bar contains `words`.
+   * Takes frames until the story contains `words`.
    *
    * @param {string} words
    */
   async until(words, factor = 1) {
-    const sentence = this.page.locator(".sentence");
-    for (let count = 0; !(await sentence.innerText()).includes(words); count += 1) {
+    const story = this.page.locator(".story .lines");
+    for (let count = 0; !(await story.innerText()).includes(words); count += 1) {
       assert.ok(count < SCENE_FRAMES_MAX, `the page never said: ${words}`);
       await this.#take(STEP_MS * factor, FRAME_MS);
     }
@@ -87,7 +87,7 @@ function shortenFrameIds() {
 }
 
 /**
- * Plays an election, a write, the crash of the leader and the next election. Returns them as an animated PNG.
+ * Plays an election, a write, a split with a write on the smaller side, and the repair. Returns them as an animated PNG.
  *
  * @param {"light" | "dark"} colorScheme
  */
@@ -101,25 +101,30 @@ async function record(colorScheme) {
     await page.clock.pauseAt("1970-01-02");
     const [person, film] = [new Person(page), new Film(page)];
 
+    /** A real click would wait for frames, and leave the focus on the button. @param {string} name */
+    const press = (name) => person.button(name).dispatchEvent("click");
+
     await page.keyboard.press("Space");
-    await film.until("has not heard from a leader", WAITING);
-    await film.until("S1 is elected leader");
-    await film.hold();
-    await film.until("S1 learns that entry 1 is committed");
-
-    // The view for projectors hides the form of the clients.
-    await person.button("Send", { includeHidden: true }).dispatchEvent("click");
-    await film.until("C1 gets an answer");
+    await film.until("wants to lead", WAITING);
+    await film.until("so it leads term 1");
     await film.hold();
 
-    // These keys select S1, crash it, and clear the selection.
-    for (const key of ["1", "c", "Escape"]) await page.keyboard.press(key);
-    await film.until("S1 crashes");
+    await press("Write");
+    await film.until("so S1 commits it");
     await film.hold();
-    await film.until("has not heard from a leader", WAITING);
-    await film.until("is elected leader of term 2");
+
+    await press("Split");
+    await press("Write");
+    await film.until("x=2 is on 2 of 5 disks");
+    await film.hold(2);
+    await film.until("wants to lead", WAITING);
+    await film.until("The old leader S1", 2);
     await film.hold();
-    await film.until("learns that entry 3 is committed");
+    await film.until("will never commit");
+    await film.hold();
+
+    await press("Heal");
+    await film.until("x=2 is lost", 2);
     await film.hold(2);
 
     assert.deepEqual(problems, []);

@@ -38,9 +38,8 @@ test("invalid requests are refused, and the form keeps its text", async (t) => {
   assert.match(await refused(person, () => person.ask({ op: "Increase", value: "a lot" })), /“a lot” cannot be added/);
   await person.ask({ client: "C2", op: "Write", value: "ü".repeat(32) });
   assert.equal((await person.requests()).length, 1);
-  assert.match(await refused(person, () => person.ask({ client: "C2", value: "7" })), /C2 is still waiting for an answer/);
-  assert.equal(await person.field("Value").inputValue(), "7");
-  assert.equal((await person.requests()).length, 1);
+  await person.ask({ client: "C2", value: "7" });
+  assert.deepEqual((await person.requests()).map(({ outcome }) => outcome), ["waiting for S1", "unknown: timed out"]);
   assert.deepEqual(problems, []);
 });
 

@@ -53,7 +53,7 @@ test("the course continues at its last beat", async (t) => {
   await person.goTo("Lab");
   await person.button("Play").waitFor();
   await page.goto(`${visit.url}?again`);
-  await person.button("Send").waitFor();
+  await person.button("Write").waitFor();
   assert.equal(await panel(page).count(), 0, "the lab stays open");
   assert.deepEqual(problems, []);
 });
@@ -197,9 +197,9 @@ const PARTITION = "#run=1.QzjbpVkxCoAwDPyQi8biY0oHBZ2cxK34d71S8NCGBrp2uKbpJRdysW
 for (const [width, height] of [[1920, 1080], [1280, 720], [1280, 800]]) {
   test(`a lesson, a story and a run fill a projector with ${width}×${height}`, async (t) => {
     const scale = Math.min(width / 1920, height / 1080);
-    for (const [suffix, words] of [["#lesson=4&beat=2", "S1 gets two more writes"], ["#scenario=5&beat=6", "S3 commits b"], [PARTITION, "C2 sends a request"]]) {
+    for (const [suffix, words] of [["#lesson=4&beat=2", "S1 gets two more writes"], ["#scenario=5&beat=6", "S3 commits b"], [PARTITION, /^C2 sends /]]) {
       const { page, person, problems } = await meet(visit, t, `?view=present${suffix}`, { size: { width, height }, ...STILL });
-      const sentence = page.getByRole("region", { name: /^(Lesson|Time)$/ }).getByText(words).first();
+      const sentence = page.getByRole("region", { name: /^(Lesson|Story)$/ }).getByText(words).first();
       await sentence.waitFor();
       const entry = person.logGrid.getByRole("button").last();
       const near = (size, expected) => Math.abs(size - expected * scale) <= 1.5;

@@ -422,14 +422,14 @@ test("what is in a list stays in place when the list grows", async (t) => {
   assert.deepEqual(problems, []);
 });
 
-test("Send takes a free client, although a slow device shows an older list of requests", async (t) => {
+test("Write takes a free client, although a slow device shows an older list of requests", async (t) => {
   const { page, person } = await meet(visit, t);
   await page.evaluate(() => {
     globalThis.wanted = [];
     globalThis.requestAnimationFrame = (callback) => globalThis.wanted.push(callback);
   });
   await person.play("1/20×");
-  const { sent, refused } = await person.button("Send").evaluate(async (button) => {
+  const { sent, refused } = await person.button("Write").evaluate(async (button) => {
     const rendered = () => new Promise((resolve) => setTimeout(resolve));
     const waiting = () => document.querySelectorAll(".client .way").length;
     const count = { sent: 0, refused: 0 };

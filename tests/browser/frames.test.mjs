@@ -23,7 +23,7 @@ async function playByHand(t) {
       for (const callback of wanted.splice(0)) callback(time);
     };
   });
-  await met.person.button("Send").click();
+  await met.person.button("Write").click();
   await met.person.play("1/20×");
 
   const step = () => met.page.evaluate(() => globalThis.step());

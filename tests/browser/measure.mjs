@@ -102,7 +102,7 @@ async function frames(suffix, speed, throttle) {
   return withPage(suffix, countFrames, async (page, person, devtools) => {
     await person.reach(1_000);
     // The search for a button runs in the page, and would cost frames.
-    const send = await person.button("Send").elementHandle();
+    const send = await person.button("Write").elementHandle();
     await devtools.send("Emulation.setCPUThrottlingRate", { rate: throttle });
     await person.play(speed);
     await page.waitForTimeout(500);
@@ -171,7 +171,7 @@ async function answers() {
         await page.keyboard.press("c");
         await page.waitForTimeout(150);
         await page.keyboard.press("c");
-        await person.button("Send").click();
+        await person.button("Write").click();
         await page.keyboard.press("e");
         await page.waitForTimeout(150);
         await page.keyboard.press("e");

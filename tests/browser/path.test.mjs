@@ -58,8 +58,6 @@ for (const [name, [suffix, words]] of Object.entries(PLACES)) {
     await text.waitFor();
     await person.goTo("Your cluster");
     await person.enterLab();
-    // Its only client is still waiting.
-    if (name === "a broken rule") await person.say("make C1 give up");
     // The scenario has cut off the leader of term 2, which can commit nothing.
     const cutOffTerm = name === "a scenario" ? 2 : 0;
     await person.playUntil("there is a leader", async () => (await person.leader())?.term > cutOffTerm);

@@ -371,8 +371,16 @@ export class Person {
 
   // The clients
 
+  /** Opens the form for any request, with the list of requests. */
+  async showRequests() {
+    const toggle = this.button("Send a request");
+    if ((await toggle.getAttribute("aria-expanded")) === "false") await toggle.click();
+    await this.button("Send").waitFor();
+  }
+
   /** Shows the choices of the client and of its retries. */
   async showOptions() {
+    await this.showRequests();
     const options = this.button("Options");
     if ((await options.getAttribute("aria-expanded")) === "false") await options.click();
     await this.choice("Client").waitFor();
@@ -384,6 +392,7 @@ export class Person {
    * @param {{ client?: string, server?: string, op?: string, key?: string, value?: string }} fields
    */
   async ask({ client, server, op, key, value }) {
+    await this.showRequests();
     if (client) {
       await this.showOptions();
       await this.choice("Client").selectOption(`from ${client}`);
@@ -397,6 +406,7 @@ export class Person {
 
   /** Returns the requests, newest first: `{ client, asked, outcome, at }`. */
   async requests() {
+    await this.showRequests();
     const rows = this.page.getByRole("list", { name: "Requests" }).getByRole("listitem");
     const texts = await rows.evaluateAll((all) =>
       all.map((row) => [...row.children].filter((part) => !part.ariaHidden).map((part) => part.textContent.trim())),
@@ -407,6 +417,18 @@ export class Person {
   /** Returns the latest request for `asked`. */
   async request(asked) {
     return (await this.requests()).find((request) => request.asked === asked);
+  }
+
+  // The story
+
+  /** Returns the sentences of the story, oldest first. */
+  story() {
+    return this.page.getByRole("region", { name: "Story" }).locator("li .text").allInnerTexts();
+  }
+
+  /** Plays until a sentence of the story matches, and returns it. */
+  playUntilTold(pattern) {
+    return this.playUntil(`the story tells ${pattern}`, async () => (await this.story()).find((text) => pattern.test(text)));
   }
 
   // The inspector and the events
@@ -522,7 +544,7 @@ export class Person {
 
   /**
    * Returns the picture of this moment, line by line: every shape of the ring with its position, the pixels of its
-   * messages and countdowns, and all text of the log, the rules, the clients and the inspector. The focus and the tab
+   * messages and countdowns, and all text of the log, the rules, the story and the inspector. The focus and the tab
    * order are left out, because they depend on the person and not on the moment.
    */
   async picture() {
@@ -533,7 +555,7 @@ export class Person {
 
   /** Returns all text of this moment, line by line. */
   async words() {
-    const places = ["Cluster", "Log", "Safety rules", "Clients"].map((name) => this.page.getByRole("region", { name, exact: true }));
+    const places = ["Cluster", "Log", "Safety rules", "Story"].map((name) => this.page.getByRole("region", { name, exact: true }));
     if ((await this.inspector.count()) > 0) places.push(this.inspector);
     const texts = await Promise.all(places.map((place) => place.ariaSnapshot()));
     return texts.flatMap((text) => text.split("\n"));

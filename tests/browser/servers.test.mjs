@@ -68,6 +68,7 @@ test("a server that starts an election becomes the leader of a new term", async 
 test("a request goes to the leader, or to the chosen server", async (t) => {
   const { person, problems } = await meet(visit, t);
   const shown = () => person.choice("Server").evaluate((select) => select.selectedOptions[0].label);
+  await person.showRequests();
   assert.equal(await shown(), "to S1, the leader");
   for (const id of ["S4", "S2"]) {
     await person.select(id);

@@ -151,8 +151,6 @@ test("a run saved as a scenario leads to the same state on another page", async 
   await other.person.readTo("S2 loses power.");
   await other.person.enterLab();
   assert.equal(await other.person.now(), 1_600);
-  // The request form is not part of the run, so fill it in here, too.
-  await other.person.field("Value").fill(await person.field("Value").inputValue());
   assertSame(await other.person.words(), words);
 
   // A condition that was changed in the file and no longer holds is reported.

@@ -110,12 +110,12 @@ async function partOf(person, at) {
   return (part * at) / (await person.now());
 }
 
-test("on a phone with the diagram, a selected server leaves the sentence and the time visible", async (t) => {
+test("on a phone with the diagram, a selected server leaves the time visible", async (t) => {
   const { page, person, problems } = await meet(visit, t, undefined, { size: { width: 390, height: 844 } });
   await person.shortcut("d");
   await person.select("S1");
   const { y, height } = await box(person.inspector);
-  for (const thing of [page.getByRole("status", { name: "Time", exact: true }), page.getByText("S5 learns that entry 1 is committed.").last()]) {
+  for (const thing of [page.getByRole("status", { name: "Time", exact: true }), person.slider]) {
     assert.ok((await box(thing)).y >= y + height, `${thing} is below the inspector`);
   }
   assert.deepEqual(problems, []);

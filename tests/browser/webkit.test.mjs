@@ -28,7 +28,7 @@ describe("in WebKit", { skip: !process.env.CI && lacksWebKit }, () => {
     await browser.open(`${host.url}#seed=42`);
     const named = (pattern) => [...document.querySelectorAll("[aria-label]")].some((one) => new RegExp(pattern).test(one.ariaLabel));
     await eventually("there is a leader", () => browser.evaluate(named, "^S\\d, leader"));
-    await browser.click("Send");
+    await browser.click("Write");
     await eventually("the write is committed", () => browser.evaluate(named, "^S\\d index \\d, x=1, term \\d, committed"));
     const isPainted = (canvas = document.querySelector(".cluster canvas")) =>
       canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height).data.some(Boolean);

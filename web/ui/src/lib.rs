@@ -3,7 +3,8 @@
 //! Each place on the page has its own folder, with its data and its components:
 //!
 //! - `app`: the whole page, its top bar and its settings
-//! - `cluster`, `logs`, `clients` and `time`: the parts that are always visible
+//! - `cluster`, `logs`, `story` and `time`: the parts that are always visible
+//! - `clients`: the form for any request, and the list of requests
 //! - `actions`: the inspector, menus, forms and the search
 //! - `attack`: people attack a cluster in which a rule is off
 //! - `learn`: lessons, scenarios and broken rules, told in beats
@@ -36,6 +37,7 @@ mod opening;
 mod operate;
 mod state;
 mod stories;
+mod story;
 mod teach;
 mod time;
 mod whiteboard;

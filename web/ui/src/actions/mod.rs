@@ -1,6 +1,7 @@
 //! Buttons, menus, search and forms for actions.
 
 pub(crate) mod buttons;
+pub(crate) mod first;
 pub(crate) mod form;
 pub(crate) mod inspector;
 pub(crate) mod menu;

@@ -14,6 +14,7 @@ pub(crate) mod shared_run;
 pub(crate) mod side;
 pub(crate) mod start;
 pub(crate) mod top_bar;
+mod uncover;
 pub(crate) mod wishes;
 
 use std::rc::Rc;
@@ -24,6 +25,7 @@ use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
+use crate::actions::first::{self, FirstButtons};
 use crate::actions::press::Presses;
 use crate::actions::{Palette, Repeats, VerbMenu};
 use crate::app::address_bar::use_address;
@@ -38,6 +40,7 @@ use crate::app::shared_run::{SavedEvents, Warning};
 use crate::app::side::side_panel;
 use crate::app::start::first_state;
 use crate::app::top_bar::TopBar;
+use crate::app::uncover::use_uncover;
 use crate::attack::{AttackPanel, attack_bar, clusters};
 use crate::browser::black_box;
 use crate::browser::frames::Frames;
@@ -62,6 +65,7 @@ use crate::state::{
     VisitorAction, Wanted, latest, set_latest, use_dispatch,
 };
 use crate::stories::library::{Library, use_wanted};
+use crate::story::{self, Story};
 use crate::teach::Teach;
 use crate::time::space_time::SpaceTime;
 use crate::time::{are_beside, time_bar};
@@ -102,7 +106,10 @@ fn Page(PageProps { state }: &PageProps) -> Html {
     let gone = use_memo(state.panel_version, |_| calm.overwritten());
     let mistaken = use_memo(Rc::clone(&state.run.view), |_| state.mistaken());
     let losses = use_memo(Rc::clone(&calm.run.view), |_| calm.run.view.status().losses().to_string());
+    let told = use_memo(state.panel_version, |_| (!calm.place.is_learn()).then(|| story::Props::of(&calm)));
+    let first = use_memo(state.panel_version, |_| first::Props::of(&calm.shown().run.view));
     let shape = use_shape();
+    use_uncover(&state.panels);
 
     let messages = are_beside(state);
     let low = if shape.is_wide() { !shape.high } else { calm.panels.space_time_open };
@@ -157,25 +164,35 @@ fn Page(PageProps { state }: &PageProps) -> Html {
                             />
                         }
                     }
+                    if is_lab {
+                        <div class="doing">
+                            if state.is_simulated() {
+                                <FirstButtons ..first::Props::clone(&first) />
+                            }
+                            if state.run.other.is_none() && state.run.foreign.is_none() {
+                                <Rules
+                                    rules={Checked::all(&calm.run.view)}
+                                    losses={String::clone(&losses)}
+                                    run={calm.run.version}
+                                />
+                            }
+                        </div>
+                    }
                     if let (Some(foreign), true) = (&state.run.foreign, is_lab) {
                         { finding(&dispatch, foreign) }
-                    } else if is_lab {
+                    } else if is_lab && state.panels.requests_open && state.is_simulated() {
                         { clients(&calm.shown()) }
-                    } else if state.has_data() {
+                    } else if !is_lab && state.has_data() {
                         { data(&calm.run.view) }
+                    }
+                    if let Some(told) = &*told {
+                        <Story ..told.clone() />
                     }
                     if messages {
                         <section class="panel messages" aria-labelledby="messages-title">
                             <h2 id="messages-title">{ "Messages over time" }</h2>
                             <SpaceTime state={State::clone(&calm)} />
                         </section>
-                    }
-                    if is_lab && state.run.other.is_none() && state.run.foreign.is_none() {
-                        <Rules
-                            rules={Checked::all(&calm.run.view)}
-                            losses={String::clone(&losses)}
-                            run={calm.run.version}
-                        />
                     }
                     if is_lab {
                         { side_panel(state, &calm) }

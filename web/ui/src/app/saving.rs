@@ -1,6 +1,7 @@
 //! The dialog that saves a run, a scenario, a trace or a picture.
 
 use js_sys::Array;
+use raftarium_sim::story::Topic;
 use yew::prelude::*;
 
 use crate::browser::picture::Drawing;
@@ -8,7 +9,8 @@ use crate::browser::{document, files, picture};
 use crate::common::share::{JSON, save_run, save_text, tell};
 use crate::logs;
 use crate::state::{About, Dispatch, NoticeAction, PanelAction, State, latest, on, use_dispatch};
-use crate::time::sentence::said;
+use crate::story::Told;
+use crate::story::foot::said;
 use crate::widgets::dialog::use_modal;
 use crate::widgets::seconds;
 
@@ -104,13 +106,23 @@ fn drawn(state: &State) -> Option<String> {
     let (heading, sentence) = match state.place.lesson() {
         Some(taught) => (format!("{} · {now}", taught.lesson.title), taught.shown().map(|beat| beat.says.clone())),
         None => {
-            let said = said(state);
-            let earlier = said.at.map(seconds).filter(|at| *at != now);
-            (now, Some(earlier.map_or(String::new(), |at| format!("At {at}: ")) + &said.text))
+            let sentence = sentence(state, &now);
+            (now, sentence)
         }
     };
     let copy = |selector| Drawing::of(&document().query_selector(selector).ok()??).ok().filter(|it| it.width > 0.0);
     let logs = state.has_logs().then(|| logs::picture::draw(&state.run.view));
     let parts = Vec::from_iter([copy("#cluster .stage"), logs, copy(".space-time .diagram")].into_iter().flatten());
     picture::svg(&heading, &sentence.unwrap_or_default(), &parts).ok()
+}
+
+/// Returns a broken rule, or else the latest sentence of the story, with its time if that isn't `now`.
+fn sentence(state: &State, now: &str) -> Option<String> {
+    let told = Told::of(state);
+    let (at, text) = match (said(state), told.latest()) {
+        (Some(said), line) if said.broken || line.is_none() => (said.at, said.text),
+        (_, line) => line.map(|line| ((line.topic != Topic::Running).then_some(line.at), line.text.clone()))?,
+    };
+    let earlier = at.map(seconds).filter(|at| at != now);
+    Some(earlier.map_or(String::new(), |at| format!("At {at}: ")) + &text)
 }

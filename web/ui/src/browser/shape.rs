@@ -81,6 +81,11 @@ impl Shape {
         self.high || self.large || self.view
     }
 
+    /// Whether the page is a view for a projector or for a frame.
+    pub(crate) const fn is_for_others(&self) -> bool {
+        self.view
+    }
+
     /// Whether the window always has room for the messages over time, beside the cluster.
     pub(crate) fn is_wide(&self) -> bool {
         self.three && !self.large && !self.view

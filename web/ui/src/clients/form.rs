@@ -69,7 +69,7 @@ pub(crate) fn AskForm(props: &Props) -> Html {
             // On a slow device, this panel shows an older moment.
             let waiting = waiting(&latest().shown().run.view);
             let client = filled.client.unwrap_or_else(|| first_free(&waiting, clients));
-            let taken = op.as_ref().is_ok_and(|op| op.check().is_ok()) && !waiting.contains(&client);
+            let taken = op.as_ref().is_ok_and(|op| op.check().is_ok());
             dispatch.emit(match op.clone() {
                 Ok(op) => RunAction::Ask { client, server, op, retries: filled.retries }.into(),
                 Err(why) => NoticeAction::Complain(About::Command, why).into(),
@@ -166,6 +166,6 @@ mod tests {
     #[test]
     fn the_form_skips_clients_that_are_waiting() {
         let [one, two] = [ClientId(1), ClientId(2)];
-        assert_eq!([first_free(&[], 2), first_free(&[one], 2), first_free(&[two, one], 2)], [one, two, one]);
+        assert_eq!([first_free(&[], 2), first_free(&[one], 2), first_free(&[two, one], 2)], [one, two, two]);
     }
 }

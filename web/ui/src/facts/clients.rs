@@ -2,13 +2,15 @@
 
 use raftarium_sim::{ClientId, RequestStatus, View};
 
-/// Returns the clients that are waiting for an answer.
+/// Returns the clients that are waiting for an answer, the longest wait first.
 pub(crate) fn waiting(view: &View) -> Vec<ClientId> {
     let waiting = view.requests.iter().filter(|request| request.status == RequestStatus::Waiting);
     waiting.map(|request| request.client).collect()
 }
 
-/// Returns the first client that is not waiting for an answer. If all clients are waiting, returns the first one.
+/// Returns the first client that is not waiting for an answer. If all clients are waiting, returns the one with the
+/// longest wait.
 pub(crate) fn first_free(waiting: &[ClientId], clients: u32) -> ClientId {
-    (1..=clients).map(ClientId).find(|client| !waiting.contains(client)).unwrap_or(ClientId(1))
+    let free = (1..=clients).map(ClientId).find(|client| !waiting.contains(client));
+    free.or(waiting.first().copied()).unwrap_or(ClientId(1))
 }

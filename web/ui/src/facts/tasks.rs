@@ -33,14 +33,14 @@ use Goal::{Agreed, Committed, Disturber, Down, FollowerDown, LeaderAlone, NewLea
 
 type Steps = &'static [(Goal, &'static str)];
 
-const WRITE: (Goal, &str) = (Written, "Press Send to write a value.");
-const CRASH_LEADER: (Goal, &str) = (NoLeader, "Click the leader, and crash it.");
+const WRITE: (Goal, &str) = (Written, "Press Write to store a value.");
+const CRASH_LEADER: (Goal, &str) = (NoLeader, "Crash the leader.");
 const ELECTION: (Goal, &str) = (NewLeader, "Watch the others elect a new leader.");
 
 /// The steps of each task, and its last sentence. The first task is for a cluster that has left a lesson in the middle.
 const TASKS: [(Steps, &str); 11] = [
     (
-        &[(Written, "Press Send, and get a write confirmed. A majority must run, and be connected.")],
+        &[(Written, "Press Write, and get the write confirmed. A majority must run, and be connected.")],
         "The write is committed. The cluster is all yours.",
     ),
     (&[(Down(2), "Click two servers, and crash each of them."), WRITE], "A majority was enough for this write."),
@@ -71,7 +71,7 @@ const TASKS: [(Steps, &str); 11] = [
         "Terms, votes and logs have survived on the disks.",
     ),
     (
-        &[WRITE, (Read, "Choose “Read” in place of “Write”, and press Send.")],
+        &[WRITE, (Read, "Open “Send a request”, choose “Read”, and press Send.")],
         "The leader has answered after it asked a majority.",
     ),
     (

@@ -7,7 +7,7 @@ use std::time::Duration;
 use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::story::commanded;
 use raftarium_sim::swarm::Chaos;
-use raftarium_sim::{ClientId, Command, Op, Retries, World};
+use raftarium_sim::{ClientId, Command, CommandError, Op, Retries, World};
 
 use crate::facts::forms::{Field, Form, Sheet, repeat, settings};
 use crate::facts::names;
@@ -45,14 +45,20 @@ impl State {
     }
 
     /// Sends a request. Without a `server`, it goes to the latest leader. A client that retries finds the leader
-    /// itself.
+    /// itself. A client that still waits for an earlier request gives that one up.
     pub(crate) fn ask(&mut self, client: ClientId, server: Option<NodeId>, op: Op, retries: Option<Retries>) {
         let before = self.run.timeline.borrow().world().retries(client);
         let gives_up = retries.or(before) == Some(Retries::Never);
         let server = server.or_else(|| names::leader(&self.run.view).filter(|_| gives_up).map(|leader| leader.id));
         let changed = retries.filter(|retries| before.is_some_and(|before| before != *retries));
         let changed = changed.map(|retries| Command::SetRetries { client, retries });
-        self.dispatch_all(changed.into_iter().chain([Command::Request { client, server, op }]).collect());
+        let request = Command::Request { client, server, op };
+
+        let is_busy = self.with_world(|world| world.check(&request) == Err(CommandError::ClientBusy { client }));
+        let give_up = is_busy.then_some(Command::GiveUp { client });
+        if self.dispatch_all(give_up.into_iter().chain(changed).chain([request]).collect()) && is_busy {
+            self.complain(About::Success, format!("{client} gives up its earlier request, and sends this one."));
+        }
     }
 
     /// Executes all commands in order, or none of them. Returns whether it did. A new server gets the settings of the
@@ -358,7 +364,7 @@ mod tests {
         assert_eq!(commands(&state), 5);
         assert_eq!(state.run.timeline.borrow().world().retries(ClientId(3)), Some(Retries::Never));
         let busy = after(Rc::clone(&state), [ask(ClientId(2))]);
-        assert!(busy.notice.is_some() && commands(&busy) == 5);
+        assert_eq!(commands(&busy), 7, "the client gives up, and asks again");
     }
 
     #[test]

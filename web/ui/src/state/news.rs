@@ -1,9 +1,9 @@
-//! Selects the events that a screen reader announces.
+//! Selects the sentences that a screen reader announces.
 
 use raftarium_sim::core::Event;
+use raftarium_sim::story::Topic;
 use raftarium_sim::{Record, TraceEvent};
 
-use crate::facts::digest::Mark;
 use crate::widgets::list;
 
 /// The number of sentences in an announcement.
@@ -21,11 +21,11 @@ pub(crate) enum Weight {
     /// An intermediate step, such as a vote.
     Step,
     Commit,
-    /// A client got an answer, or stopped waiting for it.
+    /// A request has failed, or its client has stopped waiting.
     Answer,
-    /// An election starts, or a fault is injected or healed.
+    /// A fault is injected or healed.
     Turn,
-    /// A leader is elected or steps down.
+    /// An election has ended, or a leader steps down.
     Lead,
     /// A rule is broken, or the user asked a question. These sentences come first.
     First,
@@ -43,8 +43,8 @@ pub(crate) struct Sentence {
 pub(crate) enum Voice {
     Nothing,
     Main,
-    Usual,
     #[default]
+    Usual,
     All,
 }
 
@@ -77,44 +77,35 @@ impl Voice {
     }
 }
 
-/// Returns the importance of a record for a listener. `None` if it is never announced.
-pub(crate) fn weight(record: &Record, marks: &[Mark]) -> Option<Weight> {
-    match &record.what {
-        TraceEvent::Violated(_) => Some(Weight::First),
-        TraceEvent::Answered { .. } | TraceEvent::TimedOut { .. } => Some(Weight::Answer),
-        TraceEvent::Node { event, .. } => match event {
-            Event::BecameLeader { .. } | Event::SteppedDown { .. } => Some(Weight::Lead),
-            Event::ElectionStarted { .. } | Event::MembershipChanged { .. } | Event::TransferStarted { .. } => {
-                Some(Weight::Turn)
-            }
-            // Every server learns about each commit, but only the first one is news.
-            Event::Committed { .. } => is_marked(record, marks).then_some(Weight::Commit),
-            Event::VoteGranted { .. }
+impl Weight {
+    /// Returns the importance of a finished sentence of the story.
+    pub(crate) const fn of(topic: Topic) -> Self {
+        match topic {
+            Topic::Broken => Self::First,
+            Topic::Won | Topic::Deposed => Self::Lead,
+            Topic::Failed => Self::Answer,
+            Topic::Done => Self::Commit,
+            _ => Self::Turn,
+        }
+    }
+}
+
+/// Whether the record is a step of an election or of a repair, which only [`Voice::All`] announces.
+pub(crate) const fn is_step(record: &Record) -> bool {
+    let TraceEvent::Node { event, .. } = &record.what else { return false };
+    matches!(
+        event,
+        Event::ElectionStarted { .. }
+            | Event::VoteGranted { .. }
             | Event::VoteRefused { .. }
             | Event::VoteIgnored { .. }
             | Event::PreVoteStarted { .. }
             | Event::PreVoteGranted { .. }
             | Event::LeaderForgotten { .. }
             | Event::Truncated { .. }
-            | Event::SnapshotInstalled { .. }
             | Event::TransferEnded { .. }
-            | Event::Removed { .. }
-            | Event::PeerLostData { .. } => Some(Weight::Step),
-            // For example, the other servers always follow a new leader.
-            _ => None,
-        },
-        TraceEvent::Commanded(_)
-        | TraceEvent::Started { .. }
-        | TraceEvent::Crashed { .. }
-        | TraceEvent::StartRefused { .. }
-        | TraceEvent::StartImpossible { .. } => is_marked(record, marks).then_some(Weight::Turn),
-        TraceEvent::DiskFull { .. } => Some(Weight::Turn),
-        _ => None,
-    }
-}
-
-fn is_marked(record: &Record, marks: &[Mark]) -> bool {
-    marks.binary_search_by_key(&record.id, |mark| mark.record).is_ok()
+            | Event::PeerLostData { .. }
+    )
 }
 
 /// The sentences for the next announcement.
@@ -127,13 +118,7 @@ pub(crate) struct Waiting {
 
 impl Waiting {
     pub(crate) fn hear(&mut self, told: &[Sentence]) {
-        for told in told {
-            // The last commit includes the earlier ones.
-            if told.weight == Weight::Commit {
-                self.told.retain(|before| before.weight != Weight::Commit);
-            }
-            self.told.push(told.clone());
-        }
+        self.told.extend_from_slice(told);
         self.told = merged(&self.told);
         self.skip_to(WAITING_MAX);
     }
@@ -210,9 +195,8 @@ fn plural(rest: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::facts::digest::Digest;
-    use crate::fixture;
-    use raftarium_sim::story::sentence;
+    use crate::fixture::{after, at, start};
+    use crate::state::VisitorAction;
 
     fn told(weight: Weight, text: &str) -> Sentence {
         Sentence { weight, text: text.to_owned() }
@@ -263,12 +247,6 @@ mod tests {
     }
 
     #[test]
-    fn only_the_last_commit_is_announced() {
-        let all = [1, 2, 3].map(|index| told(Weight::Commit, &format!("Committed up to {index}.")));
-        assert_eq!(said(&all), "Committed up to 3.");
-    }
-
-    #[test]
     fn the_number_of_waiting_sentences_is_limited() {
         let mut waiting = Waiting::default();
         for at in 0..10_000 {
@@ -295,20 +273,13 @@ mod tests {
     }
 
     #[test]
-    fn an_election_is_announced_in_order() {
-        let timeline = fixture::settled(3);
-        let mut digest = Digest::default();
-        digest.read(timeline.all_records());
-        let records = timeline.all_records();
-        let tell = |record: &Record| {
-            let weight = weight(record, &digest.marks)?;
-            Some(Sentence { weight, text: sentence(record, records) })
-        };
-        let all: Vec<Sentence> = records.iter().filter_map(tell).collect();
-        let elected = all.iter().position(|told| told.weight == Weight::Lead).expect("a leader after a second");
-        let words = said(&all[..=elected]);
-        let parts = ["starts an election for term", "vote", "is elected leader of term"];
-        let places = parts.map(|part| words.find(part).unwrap_or_else(|| panic!("{part} in {words}")));
-        assert!(places.is_sorted(), "{words}");
+    fn listeners_get_the_finished_sentences_and_on_request_the_votes() {
+        let heard = |voice| said(&after(start(), [VisitorAction::SetVoice(voice).into(), at(1_000)]).news.told);
+
+        assert_eq!(heard(Voice::default()), "S1 gets 3 of 5 votes, a majority, so it leads term 1.");
+
+        let all = heard(Voice::All);
+        let places = ["starts an election", "vote for S1", "leads term 1"].map(|part| all.find(part));
+        assert!(places[0].is_some() && places.is_sorted(), "{all}");
     }
 }

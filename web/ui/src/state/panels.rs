@@ -27,6 +27,8 @@ pub(crate) struct Panels {
     pub(crate) panel: Option<Panel>,
     pub(crate) dialog: Option<Dialog>,
     pub(crate) space_time_open: bool,
+    /// Whether the client form and the list of requests are open.
+    pub(crate) requests_open: bool,
     pub(crate) table: Table,
     /// The server to preselect in the client form, and a counter that increases with each such choice.
     pub(crate) propose_to: (Option<NodeId>, u32),
@@ -79,6 +81,8 @@ pub(crate) enum PanelAction {
     Why(Question),
     /// Goes to an event, and answers a question about it.
     WhyOf(RecordId, Instant, Question),
+    /// Goes to an event.
+    GoTo(RecordId, Instant),
     /// Goes to the time of a cause, and selects its subject.
     Follow(Box<Cause>),
     /// Returns to the time of the last question.
@@ -100,6 +104,7 @@ pub(crate) enum PanelAction {
     /// Opens or closes the panel for operators.
     ShowOperate(bool),
     ShowSpaceTime(bool),
+    ShowRequests(bool),
     ShowTable(Table),
     ShowPalette(bool),
     /// Opens or closes the save dialog.
@@ -129,6 +134,7 @@ impl Panels {
             panel: None,
             dialog: None,
             space_time_open: false,
+            requests_open: false,
             table,
             propose_to: (None, 0),
             ask_as: None,
@@ -142,6 +148,7 @@ impl Panels {
             selection: if self.selection.exists(servers) { self.selection } else { Selection::Nothing },
             panel: self.panel.filter(|panel| *panel == Panel::Events),
             space_time_open: self.space_time_open,
+            requests_open: self.requests_open,
             propose_to: (None, self.propose_to.1),
             ..Self::with(self.table.or_tickets(table))
         }
@@ -163,6 +170,7 @@ impl Panels {
     const fn prepare_request(&mut self, server: Option<NodeId>, client: Option<ClientId>) {
         self.propose_to = (server, self.propose_to.1 + 1);
         self.ask_as = client;
+        self.requests_open = true;
     }
 
     fn show_operate(&mut self, open: bool) {
@@ -214,6 +222,7 @@ impl State {
                 self.go_to_record(Some(record), Some(at));
                 self.ask_why(question, Some(record));
             }
+            PanelAction::GoTo(record, at) => self.go_to_record(Some(record), Some(at)),
             PanelAction::Follow(cause) => self.follow(&cause),
             PanelAction::WhyAgain => self.why_again(),
             PanelAction::CloseWhy => panels.why = None,
@@ -227,6 +236,7 @@ impl State {
             PanelAction::ShowEvents(open) => panels.show_panel(Panel::Events, open),
             PanelAction::ShowOperate(open) => panels.show_operate(open),
             PanelAction::ShowSpaceTime(open) => panels.space_time_open = open,
+            PanelAction::ShowRequests(open) => panels.requests_open = open,
             PanelAction::ShowTable(table) => panels.table = table,
             PanelAction::ShowPalette(open) => panels.show_dialog(Dialog::Palette, open),
             PanelAction::ShowSaving(open) => panels.show_dialog(Dialog::Saving, open),

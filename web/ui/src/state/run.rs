@@ -1,10 +1,10 @@
 //! The displayed run: its timeline, the data derived from it, and the actions that change its commands.
 
-use std::cell::RefCell;
+use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 
 use raftarium_sim::core::{Instant, NodeId};
-use raftarium_sim::story::sentence_in;
+use raftarium_sim::story::{Story, sentence_in};
 use raftarium_sim::swarm::Chaos;
 use raftarium_sim::{
     BranchId, ClientId, Command, CommandError, Difference, Op, Record, RecordId, Retries, Setup, Timed, Timeline,
@@ -15,7 +15,7 @@ use crate::facts::branches::Branches;
 use crate::facts::digest::Digest;
 use crate::facts::forms::{Fault, Field};
 use crate::facts::names::LinkState;
-use crate::state::news::{Sentence, weight};
+use crate::state::news::{Sentence, Weight, is_step};
 use crate::state::operating::Order;
 use crate::state::{
     About, News, Operating, Other, Scheduled, Selection, Side, State, branches, foreign, last_run, reopened,
@@ -26,6 +26,8 @@ use crate::state::{
 pub(crate) struct LiveRun {
     /// All states share one timeline. Only the latest state uses it.
     pub(super) timeline: Rc<RefCell<Timeline>>,
+    /// It follows the timeline, so all states share it, too.
+    story: Rc<RefCell<Story>>,
     pub(crate) setup: Rc<Setup>,
     /// The world at the current moment. Its own `now` may be earlier, because the view changes only with the world.
     pub(crate) view: Rc<View>,
@@ -113,6 +115,7 @@ impl LiveRun {
             digest: Rc::new(digest),
             read: timeline.all_records().len(),
             timeline: Rc::new(RefCell::new(timeline)),
+            story: Rc::default(),
             longest_flight: 0,
             branches: Rc::default(),
             kept: Rc::default(),
@@ -243,24 +246,50 @@ impl State {
         }
         self.run.longest_flight = self.run.longest_flight.max(longest_flight(unread, records));
         self.run.read = unread.last().map_or(self.run.read, |last| last.id.0 as usize + 1);
-        let happened = from(self.record_count());
-        let new: Vec<Sentence> = timeline
-            .records_from(from(before))
-            .iter()
-            .take_while(|record| record.id < happened)
-            // An attack tells its damage in its own words.
-            .filter(|record| self.attack().is_none() || !matches!(record.what, TraceEvent::Violated(_)))
-            .filter_map(|record| {
-                let weight =
-                    weight(record, &self.run.digest.marks).filter(|weight| self.visitor.voice.says(*weight))?;
-                Some(Sentence { weight, text: sentence_in(record, records, &self.run.setup) })
-            })
-            .collect();
         drop(timeline);
+
+        let new = self.news_since(from(before));
         if !new.is_empty() {
             self.news = Rc::new(News { number: self.news.number + 1, told: new });
         }
         self.lead_on();
+    }
+
+    /// Returns the story up to the current moment.
+    pub(crate) fn story(&self) -> Ref<'_, Story> {
+        self.run.story.borrow_mut().follow(&self.run.timeline.borrow());
+        self.run.story.borrow()
+    }
+
+    /// Whether the run takes commands. A recording doesn't.
+    pub(crate) fn is_simulated(&self) -> bool {
+        self.run.foreign.is_none() && !self.with_world(World::is_recorded)
+    }
+
+    /// Returns the sentences for screen readers from the record `first` up to now.
+    fn news_since(&self, first: RecordId) -> Vec<Sentence> {
+        let end = RecordId(self.record_count() as u64);
+        if end <= first {
+            return Vec::new();
+        }
+        let (story, timeline) = (self.story(), self.run.timeline.borrow());
+
+        let mut news: Vec<(RecordId, Sentence)> = Vec::new();
+        if self.visitor.voice.says(Weight::Step) {
+            let steps =
+                timeline.records_from(first).iter().take_while(|record| record.id < end).filter(|it| is_step(it));
+            let text = |record| sentence_in(record, timeline.all_records(), &self.run.setup);
+            news.extend(steps.map(|record| (record.id, Sentence { weight: Weight::Step, text: text(record) })));
+        }
+        for line in story.finished().filter(|line| line.record >= first) {
+            let weight = Weight::of(line.topic);
+            // An attack tells its damage in its own words.
+            if self.visitor.voice.says(weight) && (weight != Weight::First || self.attack().is_none()) {
+                let place = news.partition_point(|(record, _)| *record <= line.record);
+                news.insert(place, (line.record, Sentence { weight, text: line.text.clone() }));
+            }
+        }
+        news.into_iter().map(|(_, sentence)| sentence).collect()
     }
 }
 

@@ -1,4 +1,4 @@
-//! The sentence in the time bar: an error message, or the latest event.
+//! The line below the story: a message about an action, a broken rule, or the single event at which the run is paused.
 
 use std::rc::Rc;
 
@@ -25,26 +25,19 @@ pub(crate) struct Said {
     /// The action that explains it.
     why: Option<Action>,
     /// Whether it reports a broken rule.
-    broken: bool,
+    pub(crate) broken: bool,
 }
 
 /// Returns the sentence for the current moment. A broken rule is more important than all later events.
-pub(crate) fn said(state: &State) -> Said {
+pub(crate) fn said(state: &State) -> Option<Said> {
     if let (Some(text), None) = (broken(&state.run.view), &state.run.other) {
         let question = Question { asks: Asks::Broken, about: Thing::Violation(0) };
-        return Said {
-            text,
-            at: state.run.view.violations.first().map(|first| first.at),
-            why: Some(PanelAction::Why(question).into()),
-            broken: true,
-        };
+        let at = state.run.view.violations.first().map(|first| first.at);
+        return Some(Said { text, at, why: Some(PanelAction::Why(question).into()), broken: true });
     }
-    latest(state).unwrap_or_else(|| Said {
-        text: "No leader yet. The first countdown to end starts an election.".to_owned(),
-        at: None,
-        why: None,
-        broken: false,
-    })
+
+    // Single events pass too quickly to be read. But the story of a recording lacks its requests.
+    if state.playback.playing && state.is_simulated() { None } else { latest(state) }
 }
 
 /// Returns the sentence for the latest notable event. `None` if there was none yet.
@@ -66,12 +59,12 @@ fn latest(state: &State) -> Option<Said> {
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub(crate) notice: Option<Rc<Notice>>,
-    pub(crate) said: Said,
+    pub(crate) said: Option<Said>,
 }
 
 /// The sentence, with a button that explains it. A message about an action replaces it for a while.
 #[component]
-pub(crate) fn Sentence(props: &Props) -> Html {
+pub(crate) fn Foot(props: &Props) -> Html {
     let dispatch = use_dispatch();
     {
         let dispatch = dispatch.clone();
@@ -95,14 +88,14 @@ pub(crate) fn Sentence(props: &Props) -> Html {
             </p>
         }
     });
-    let shown = notice.is_none();
+    let said = said.as_ref().filter(|_| notice.is_none());
     html! {
         <div class="sentence">
             <div role="alert">{ notice }</div>
-            if shown {
+            if let Some(said) = said {
                 // Each sentence has its own element, so that no element grows from one line to two.
                 <p key={said.text.clone()} class={said.broken.then_some("broken")}>
-                    <span title={said.text.clone()}>{ &said.text }</span>
+                    <span title={said.text.clone()}>{ (!said.broken).then_some("Last event: ") }{ &said.text }</span>
                     if let Some(why) = &said.why {
                         <button type="button" class="ask-why" aria-label={format!("Why? {}", said.text)} onclick={on(&dispatch, why.clone())}>{ "Why?" }</button>
                     }

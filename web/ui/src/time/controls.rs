@@ -1,18 +1,12 @@
-//! The buttons of the time bar, and the sentence beside them.
+//! The buttons of the time bar.
 
-use std::rc::Rc;
-
-use raftarium_sim::Op;
 use raftarium_sim::core::Instant;
 use yew::prelude::*;
 
-use crate::facts::clients::{first_free, waiting};
 use crate::facts::jump::Jump;
 use crate::state::{
-    Action, Dispatch, Notice, Panel, PanelAction, PlaybackAction, RunAction, Speed, State, Table, latest, on,
-    use_dispatch,
+    Action, Dispatch, Panel, PanelAction, PlaybackAction, RunAction, Speed, State, Table, on, use_dispatch,
 };
-use crate::time::sentence::{Said, Sentence, said};
 use crate::widgets::choice::Choice;
 use crate::widgets::drop::{drop_down, drop_item};
 use crate::widgets::icon::{Picture, icon};
@@ -27,8 +21,6 @@ pub(crate) struct Props {
     /// Whether there is a later moment to return to.
     pub(crate) earlier: bool,
     pub(crate) speed: Speed,
-    pub(crate) notice: Option<Rc<Notice>>,
-    pub(crate) said: Said,
     pub(crate) more: MoreProps,
 }
 
@@ -55,18 +47,11 @@ impl Props {
             ],
         };
         let earlier = state.playback.now < state.playback.end;
-        Self {
-            playing: state.playback.playing,
-            earlier,
-            speed: state.playback.speed,
-            notice: state.notice.clone(),
-            said: said(state),
-            more,
-        }
+        Self { playing: state.playback.playing, earlier, speed: state.playback.speed, more }
     }
 }
 
-/// The buttons, the current time and the sentence.
+/// The buttons and the current time.
 #[component]
 pub(crate) fn Controls(props: &Props) -> Html {
     let dispatch = &use_dispatch();
@@ -96,10 +81,6 @@ pub(crate) fn Controls(props: &Props) -> Html {
             <button type="button" class="button square" aria-label="Newest moment" aria-keyshortcuts="End" aria-disabled={(!props.earlier).to_string()} title="Newest moment (End)" onclick={on(dispatch, PlaybackAction::SeekBy(i64::MAX))}>
                 { icon(Picture::Newest) }
             </button>
-            // Only the views for others show it, because they have no form for requests.
-            <button type="button" class="button write" title="A client writes the next number to x" onclick={write(dispatch)}>{ "Write" }</button>
-            <Now playing={props.playing} />
-            <Sentence notice={props.notice.clone()} said={props.said.clone()} />
             <Choice
                 class="speed"
                 label="Speed"
@@ -109,21 +90,9 @@ pub(crate) fn Controls(props: &Props) -> Html {
                 {onchoose}
             />
             { drop_down(MORE, "More about time", html! { "More" }, html! { <More ..props.more.clone() /> }) }
+            <Now playing={props.playing} />
         </div>
     }
-}
-
-fn write(dispatch: &Dispatch) -> Callback<MouseEvent> {
-    let dispatch = dispatch.clone();
-    Callback::from(move |_| {
-        let state = latest();
-        let op = Op::Put { key: "x".to_owned(), value: (state.run.view.requests.len() + 1).to_string() };
-        let client = first_free(&waiting(&state.run.view), state.run.setup.clients);
-        dispatch.emit(RunAction::Ask { client, server: None, op, retries: None }.into());
-        if !state.playback.playing {
-            dispatch.emit(PlaybackAction::PlayOrPause.into());
-        }
-    })
 }
 
 #[derive(Properties, PartialEq)]

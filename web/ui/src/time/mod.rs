@@ -6,7 +6,6 @@ pub(crate) mod controls;
 pub(crate) mod events;
 pub(crate) mod glyph;
 pub(crate) mod lanes;
-pub(crate) mod sentence;
 pub(crate) mod slider;
 pub(crate) mod space_time;
 

@@ -1,0 +1,91 @@
+// The lab at first sight: four buttons, and a story that stays.
+
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { startVisit } from "./harness.mjs";
+import { box, eventually, meet } from "./person.mjs";
+
+const visit = await startVisit();
+after(() => visit.close());
+
+test("four buttons lead through a commit, a split and a lost write", async (t) => {
+  const { page, person, problems } = await meet(visit, t);
+  const hasHeard = await person.listen();
+
+  await person.button("Write").click();
+  assert.deepEqual(await person.story(), ["S1 gets 3 of 5 votes, a majority, so it leads term 1.", "C1 sends x=1 to S1."]);
+  await person.playUntilTold(/^x=1 is on 3 of 5 disks, a majority, so S1 commits it\.$/);
+  await eventually("a screen reader gets the finished sentence", () => hasHeard(/so S1 commits it/));
+  assert.equal(await hasHeard(/sends x=1|needs/), false);
+
+  await person.button("Split").click();
+  await person.playUntilTold(/The old leader S1 doesn’t know yet/);
+  await person.button("Write to old leader S1").click();
+  await person.playUntilTold(/^x=2 is on (only )?2 of 5 disks/);
+
+  await person.button("Heal").click();
+  await person.playUntilTold(/^x=2 is lost: S1 counted only 2 of 5 copies/);
+
+  const { id } = await person.leader();
+  await person.button("Crash the leader").click();
+  assert.equal((await person.story()).at(-1), `The leader ${id} crashes.`);
+
+  // "Why?" leaves the time alone. The causes and the moment are one more press away.
+  const [now, story] = [await person.now(), page.getByRole("region", { name: "Story" })];
+  const first = story.getByRole("listitem").first();
+  await first.getByRole("button", { name: /^Why\? / }).click();
+  assert.match(await first.innerText(), /S1, S\d and S\d voted for it/);
+  assert.equal(await person.now(), now);
+  await first.getByRole("button", { name: "Show the causes" }).click();
+  assert.equal((await person.answer()).question, "Why is S1 the leader?");
+  assert.equal((await person.story()).length, 1, "the story ends at the displayed moment");
+
+  await person.button("All events").click();
+  await person.events.waitFor();
+  assert.deepEqual(problems, []);
+});
+
+test("a fourth write goes through, although all three clients wait", async (t) => {
+  const { person, problems } = await meet(visit, t);
+  await person.say("Isolate the leader");
+  for (let writes = 0; writes < 3; writes++) await person.button("Write").click();
+  await person.button("Crash the leader").click();
+  await person.playUntilTold(/so it leads term [2-9]/);
+
+  await person.button("Write").click();
+
+  await person.playUntilTold(/^x=4 is on 3 of 5 disks, a majority/);
+  assert.deepEqual(problems, []);
+});
+
+test("on a phone, a card never hides its entry", async (t) => {
+  const { page, person } = await meet(visit, t, "#seed=42&servers=7&at=1000");
+  await page.setViewportSize({ width: 390, height: 844 });
+  const isInSight = (cell) =>
+    cell.evaluate((element) => {
+      const { x, top, bottom, width } = element.getBoundingClientRect();
+      return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(x + width / 2, y)));
+    });
+
+  for (const server of [1, 7]) {
+    const cell = page.locator(`#entry-${server}-1`);
+    await cell.click();
+    await person.inspector.getByRole("heading", { name: `Entry 1 on S${server}` }).waitFor();
+    await eventually(`the entry of S${server} is above its card`, () => isInSight(cell));
+    await person.selectNothing();
+  }
+});
+
+test("nothing covers the buttons and the safety rules", async (t) => {
+  const { page, person } = await meet(visit, t, "#seed=42&servers=7&at=1000");
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await person.showOptions();
+  await person.select("S2");
+
+  const rules = page.getByRole("region", { name: "Safety rules" });
+  const [buttons, checks, card] = await Promise.all([page.getByRole("group", { name: "Try this" }), rules, person.inspector].map(box));
+  const [form, story] = await Promise.all(["Clients", "Story"].map((name) => box(page.getByRole("region", { name, exact: true }))));
+  for (const above of [card, form, story]) assert.ok(above.y + above.height <= Math.min(buttons.y, checks.y), JSON.stringify(above));
+  assert.ok(buttons.x + buttons.width <= checks.x);
+  assert.ok(checks.y + checks.height <= (await box(page.getByRole("region", { name: "Time", exact: true }))).y);
+});

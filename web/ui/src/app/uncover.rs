@@ -1,0 +1,36 @@
+//! Keeps the selected object in sight when a card slides over the page, as it does on a phone.
+
+use gloo_timers::callback::Timeout;
+use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
+use yew::prelude::*;
+
+use crate::browser::element;
+
+use crate::browser::shape::shape;
+use crate::state::{Panels, Pointed, Selection};
+
+/// Scrolls when the selection or the kind of its card changes. The page's `scroll-padding` leaves room for the card.
+#[hook]
+pub(super) fn use_uncover(panels: &Panels) {
+    use_effect_with((panels.selection, panels.why.is_some(), panels.sheet.is_some()), |&(selection, ..)| {
+        let id = match selection {
+            Selection::Nothing => None,
+            _ if !shape().narrow => None,
+            Selection::Entry(entry) => Pointed::Entry(entry).ids().pop(),
+            Selection::Server(server) => Pointed::Server(server).ids().into_iter().next(),
+            Selection::Link(..) | Selection::Packet(_) => Some("cluster".to_owned()),
+        };
+
+        // The log may first have to scroll to the entry, and draw it.
+        let later = id.map(|id| Timeout::new(0, move || reveal(&id)));
+        move || drop(later)
+    });
+}
+
+fn reveal(id: &str) {
+    let nearest = ScrollIntoViewOptions::new();
+    nearest.set_block(ScrollLogicalPosition::Nearest);
+    if let Some(element) = element(id) {
+        element.scroll_into_view_with_scroll_into_view_options(&nearest);
+    }
+}
