@@ -3,21 +3,21 @@
 use raftarium_sim::core::{LogIndex, NodeId};
 use yew::prelude::*;
 
-use crate::logs::grid::{Cell, Shown};
+use crate::logs::grid::{Cell, Content, Shown};
 use crate::state::{Entry, Side};
-use crate::widgets::geometry::{px, px_hundredths};
+use crate::widgets::geometry::px_hundredths;
 use crate::widgets::term;
 
-/// Longer texts may need two lines.
-const LONG: usize = 14;
+/// The text of a no-op in a narrow cell.
+pub(crate) const NOTHING: &str = "–";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub(crate) side: Side,
     pub(crate) this: Entry,
     pub(crate) cell: Cell,
-    /// The position of its column, in pixels.
-    pub(crate) left: f64,
+    /// The number of letters that fit into it.
+    pub(crate) letters: usize,
     pub(crate) selected: bool,
     pub(crate) reachable: bool,
 }
@@ -25,65 +25,78 @@ pub(crate) struct Props {
 /// Shows the entry at an index, the leader's markers for it, and an entry that was just deleted there.
 #[component]
 pub(crate) fn Place(props: &Props) -> Html {
-    let Props { side, this, ref cell, left, selected, reachable } = *props;
-    let style = format!("left:{}px", px(left));
+    let cell = &props.cell;
     let gone = cell.gone.map(|(term, left)| {
         let class = classes!("gone", term.map_or("t0", term::class));
         let style = format!("--left:{}", px_hundredths(f64::from(left) / 8.0));
         html! { <span {class} {style} aria-hidden="true">{ term.map(|term| term.to_string()) }</span> }
     });
+    let is_marked = cell.matched || cell.next || gone.is_some();
+    let class = classes!("place", cell.commit.then_some("commit"), is_marked.then_some("marked"));
+
     html! {
-        <div class={classes!("place", cell.commit.then_some("commit"))} role="cell" aria-colindex={(cell.index + 1).to_string()} {style}>
-            { cell.entry.as_ref().map(|entry| button(side, this, entry, selected, reachable)) }
+        <div {class} role="cell" aria-colindex={(cell.index + 1).to_string()}>
+            if let Some(entry) = &cell.entry {
+                { button(props, entry) }
+            }
             if cell.matched {
                 <span class="match" aria-hidden="true" />
             }
             if cell.next {
                 <span class="next" aria-hidden="true" />
             }
-            { gone }
+            { gone.unwrap_or_default() }
         </div>
     }
 }
 
-fn button(side: Side, this: Entry, entry: &Shown, selected: bool, reachable: bool) -> Html {
+fn button(props: &Props, entry: &Shown) -> Html {
+    let (term, words) = (entry.term.to_string(), entry.words.as_str());
+    let fits = words.len() <= props.letters;
+    let (kind, text, title) = match &entry.content {
+        Content::Bare => (Some("bare"), term.as_str(), format!("term {term}")),
+        Content::NoOp => {
+            let title = "no-op: the empty entry with which a leader begins its term";
+            (Some("no-op"), if fits { words } else { NOTHING }, title.to_owned())
+        }
+        Content::Members(count) if !fits => (Some("members"), count.as_str(), words.to_owned()),
+        Content::Members(_) | Content::Command => ((!fits).then_some("long"), words, words.to_owned()),
+    };
+    let text = if text != words || fits && is_narrow(words) {
+        html! { text.to_owned() }
+    } else {
+        html! { <span class="cut">{ text.to_owned() }</span> }
+    };
+
     let class = classes!(
         "cell",
         term::class(entry.term),
+        kind,
         entry.committed.then_some("committed"),
         (!entry.durable).then_some("volatile"),
         entry.applied.then_some("applied"),
-        entry.membership.then_some("membership"),
-        (entry.words.chars().count() > LONG).then_some("long"),
-        (!is_narrow(&entry.words)).then_some("cut"),
-        selected.then_some("selected"),
-        entry.words.is_empty().then_some("bare"),
+        entry.doomed.then_some("doomed"),
+        props.selected.then_some("selected"),
     );
-    let term = entry.term.to_string();
     html! {
         <button
             type="button"
-            id={side.id(&id(this))}
+            id={props.side.id(&id(props.this))}
             {class}
-            data-term={term.clone()}
-            tabindex={if reachable { "0" } else { "-1" }}
-            title={if entry.words.is_empty() { format!("term {term}") } else { entry.words.clone() }}
-            aria-label={name(this, entry)}
+            data-term={term}
+            tabindex={if props.reachable { "0" } else { "-1" }}
+            {title}
+            aria-label={name(props.this, entry)}
+            aria-description={entry.doomed.then_some("can never commit")}
         >
-            <span class="words">{ if entry.words.is_empty() { term } else { breakable(&entry.words) } }</span>
+            { text }
         </button>
     }
 }
 
-/// Whether a text certainly fits into its column. The others are cut, which costs time in every frame.
+/// Whether a text has no wide letters. The others may need to be cut, which costs time in every frame.
 fn is_narrow(words: &str) -> bool {
-    let narrow = |byte: u8| matches!(byte, b'0'..=b'9' | b'a'..=b'l' | b'n'..=b'v' | b'x'..=b'z' | b'=' | b'-');
-    words.len() <= LONG && words.bytes().all(narrow)
-}
-
-/// Allows a line break after the equals sign.
-fn breakable(words: &str) -> String {
-    words.replacen('=', "=\u{200b}", 1)
+    words.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'l' | b'n'..=b'v' | b'x'..=b'z' | b'=' | b'-'))
 }
 
 /// Returns the id of an entry's cell.

@@ -6,7 +6,7 @@ use raftarium_sim::View;
 use yew::prelude::*;
 
 use crate::browser::shape::shape;
-use crate::logs::grid::Metrics;
+use crate::logs::grid::{Metrics, Setting};
 use crate::logs::machine::{Machine, Machines as Shown};
 use crate::widgets::geometry::px;
 use crate::widgets::keyed;
@@ -22,8 +22,8 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn Machines(props: &Props) -> Html {
     let Shown { keys, rows } = Shown::of(&props.view);
-    let metrics = Metrics::of(&props.view, shape().is_tall(), props.low);
-    let style = format!("--row:{}px", px(metrics.row));
+    let setting = if props.low { Setting::Crowded } else { Setting::Lab };
+    let style = format!("--row:{}px", px(Metrics::row(props.view.servers.len(), setting, shape())));
     let heads = keys.iter().map(|key| html! { <th key={key.clone()} scope="col">{ key }</th> });
     html! {
         <section class="panel log machines" aria-labelledby="machines-title">

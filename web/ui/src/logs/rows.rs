@@ -7,7 +7,9 @@ use raftarium_sim::core::LogIndex;
 use yew::prelude::*;
 
 use crate::logs::cell::Place;
-use crate::logs::grid::{Density, Grid, Metrics, Row, Snapshot};
+use crate::logs::grid::{Extent, Grid, Metrics, Row, Snapshot};
+use crate::logs::head::{Head, pips};
+use crate::logs::marks::Remark;
 use crate::state::{Entry, Side, use_side};
 use crate::widgets::geometry::px;
 use crate::widgets::{keyed, term};
@@ -19,61 +21,62 @@ pub(crate) struct Props {
     /// The only cell in the tab order.
     pub(crate) reachable: Option<Entry>,
     /// The last index that has scrolled out of sight, to the left.
-    pub(crate) hidden: LogIndex,
+    pub(crate) hidden: u64,
+    pub(crate) extent: Extent,
 }
 
 /// The visible part of the table. Empty space replaces the other rows.
 #[component]
 pub(crate) fn Rows(props: &Props) -> Html {
-    let side_of = use_side();
-    let Grid { metrics, window, count, rows } = &props.grid;
-    let width = metrics.left(window.last + 1);
-    let Metrics { row, column, side, .. } = *metrics;
-    let row_height = row;
-    let style = format!("width:{}px;--row:{}px;--column:{}px;--side:{}px", px(width), px(row), px(column), px(side));
+    let side = use_side();
+    let Grid { metrics, window, count, tallies, fresh, rows } = &props.grid;
+    let (metrics, first) = (*metrics, *window.columns.start());
+    let Metrics { column, row, head, side: names, text } = metrics;
+    let sizes = format!("--row:{row}px;--column:{column}px;--head:{head}px;--side:{names}px;font-size:{text}px");
+    // With this width, the first visible column is whole at the end of the scroll bar.
+    let style = format!("width:calc(100% + {}px);{sizes}", props.extent.overflow() as f64 * column);
+    let last = props.extent.last.max(props.extent.fitting);
+
     let gap = |rows: usize| {
         let style = format!("height:{}px", px(rows as f64 * row));
         html! { if rows > 0 { <div class="gap" {style} /> } }
     };
-    let density = match metrics.density {
-        Density::Comfortable => None,
-        Density::Dense => Some("dense"),
-        Density::Lowest => Some("dense lowest"),
-    };
-    let index = |index: u64| {
-        html! { <span key={index} role="columnheader" aria-colindex={(index + 1).to_string()} style={left(metrics, index)}>{ index }</span> }
-    };
     let of = |entry: Option<Entry>, row: &Row| entry.filter(|entry| entry.server == row.id).map(|entry| entry.index);
     let lines = rows.iter().map(|row| {
         let (selected, reachable) = (of(props.selected, row), of(props.reachable, row));
-        html! { <Line key={row.id.0} row={Rc::clone(row)} metrics={*metrics} first={*window.columns.start()} {selected} {reachable} /> }
+        html! { <Line key={row.id.0} row={Rc::clone(row)} {metrics} {first} {selected} {reachable} /> }
     });
+    let names = window.rows.clone().zip(rows).map(|(at, one)| name(side, one, at as f64 * row, props.hidden));
+    let band = (!fresh.is_empty()).then(|| {
+        let width = (fresh.end - fresh.start) as f64 * column;
+        format!("left:{}px;width:{}px", px(metrics.left(fresh.start)), px(width))
+    });
+
     html! {
-        <div class={classes!("table", density)} {style}>
-            <div class="names">
-                { for rows.iter().enumerate().map(|(at, row)| name(side_of, row, (window.rows.start + at) as f64 * row_height, props.hidden)) }
-            </div>
+        <div class="table" {style}>
+            if let Some(style) = band {
+                <div class="fresh" {style} />
+            }
+            <div class="names">{ for names }</div>
             <div
                 role="table"
                 aria-label="Logs: one row per server, one column per index"
                 aria-rowcount={(count + 1).to_string()}
-                aria-colcount={(window.last + 1).to_string()}
+                aria-colcount={(last + 1).to_string()}
             >
-                <div class="indexes" role="row" aria-rowindex="1">
-                    <span class="servers" role="columnheader" aria-colindex="1"><span class="unseen">{ "Server" }</span></span>
-                    { keyed(window.columns.clone().map(index)) }
-                </div>
+                <Head
+                    {metrics}
+                    {first}
+                    tallies={Rc::clone(tallies)}
+                    fresh={fresh.start.max(props.hidden + 1)..fresh.end}
+                    {last}
+                />
                 { gap(window.rows.start) }
                 { keyed(lines) }
                 { gap(count - window.rows.end) }
             </div>
         </div>
     }
-}
-
-/// Returns the position of an index's column, as CSS.
-fn left(metrics: &Metrics, index: u64) -> String {
-    format!("left:{}px", px(metrics.left(index)))
 }
 
 #[derive(Properties, PartialEq)]
@@ -91,17 +94,48 @@ struct LineProps {
 fn Line(props: &LineProps) -> Html {
     let side = use_side();
     let LineProps { row, metrics, first, selected, reachable } = props;
-    let cells = row.cells.iter().filter(|cell| !cell.is_empty()).map(|one| {
+    let letters = metrics.letters_in(metrics.column);
+    let cells = row.cells.iter().map(|one| {
         let this = Entry { server: row.id, index: LogIndex(one.index) };
         let (selected, reachable) = (*selected == Some(this.index), *reachable == Some(this.index));
-        html! { <Place key={one.index} {side} {this} cell={one.clone()} left={metrics.left(one.index)} {selected} {reachable} /> }
+        html! { <Place key={one.index} {side} {this} cell={one.clone()} {letters} {selected} {reachable} /> }
     });
+
     html! {
-        <div class="row" role="row" aria-rowindex={(row.id.0 + 1).to_string()} aria-owns={side.id(&header(row))}>
+        <div
+            class={classes!("row", row.chosen.then_some("chosen"))}
+            style={format!("padding-left:{}px", px(metrics.left(*first)))}
+            role="row"
+            aria-rowindex={(row.id.0 + 1).to_string()}
+            aria-owns={side.id(&header(row))}
+        >
             if let Some(snapshot) = &row.snapshot {
-                { block(row, snapshot, metrics, *first) }
+                { block(row, snapshot, *metrics, *first) }
             }
             { keyed(cells) }
+            if let Some(words) = &row.remark {
+                { remark(words, *metrics, row.spare) }
+            }
+        </div>
+    }
+}
+
+/// The words after a row: the longest form that fits into `spare` pixels. Screen readers always get the long one.
+fn remark(remark: &Remark, metrics: Metrics, spare: f64) -> Html {
+    /// The room for the pips, in letters.
+    const PIPS: usize = 6;
+
+    // Running text is narrower than the figures in a cell.
+    let letters = metrics.letters_in(spare * 1.12).saturating_sub(if remark.tally.is_some() { PIPS } else { 0 });
+    let visible = [&remark.long, &remark.short].into_iter().find(|words| words.chars().count() <= letters);
+    let kind = remark.tally.as_ref().map_or(Some("doomed"), |tally| tally.committed.then_some("committed"));
+
+    html! {
+        <div class={classes!("remark", kind)} role="cell" aria-label={remark.long.clone()}>
+            if let Some(words) = visible {
+                { remark.tally.as_ref().map(pips) }
+                { words.clone() }
+            }
         </div>
     }
 }
@@ -113,15 +147,23 @@ fn header(row: &Row) -> String {
 
 /// The name of a server, at a distance from the top. All names stay visible together while the logs scroll sideways. If
 /// each row kept its own name visible, the browser would need a layer for each.
-fn name(side: Side, row: &Row, top: f64, hidden: LogIndex) -> Html {
+fn name(side: Side, row: &Row, top: f64, hidden: u64) -> Html {
     let progress = row.progress.map(|(matched, next)| format!("match {matched}, next {next}"));
     html! {
-        <div key={row.id.0} class="whose" role="rowheader" aria-colindex="1" id={side.id(&header(row))} title={progress.clone()} style={format!("top:{}px", px(top))}>
+        <div
+            key={row.id.0}
+            class="whose"
+            role="rowheader"
+            aria-colindex="1"
+            id={side.id(&header(row))}
+            title={progress.clone()}
+            style={format!("top:{}px", px(top))}
+        >
             <span class="name">{ row.id.to_string() }</span>
             if row.role != "follower" {
-                { " " }<span class="role">{ row.role }</span>
+                { " " }<span class={classes!("role", row.role)}>{ row.role }</span>
             }
-            if (LogIndex(1)..=hidden).contains(&row.end) {
+            if (1..=hidden).contains(&row.end.0) {
                 { " " }<span class="behind">{ format!("ends at index {}", row.end) }</span>
             }
             if let Some(progress) = progress {
@@ -132,15 +174,25 @@ fn name(side: Side, row: &Row, top: f64, hidden: LogIndex) -> Html {
 }
 
 /// The block in place of the entries in a snapshot: `snapshot …8`, or `…8` in a narrow block.
-fn block(row: &Row, snapshot: &Snapshot, metrics: &Metrics, first: u64) -> Html {
+fn block(row: &Row, snapshot: &Snapshot, metrics: Metrics, first: u64) -> Html {
+    /// The length of the long form, with an index of three figures.
+    const LETTERS: usize = 13;
+
     let name = format!("{} snapshot up to index {}, term {}", row.id, snapshot.index, snapshot.term);
     let columns = snapshot.columns;
-    let style = format!("{};width:{}px", left(metrics, first), px(columns as f64 * metrics.column));
+    let width = columns as f64 * metrics.column;
+    let class = classes!("place", snapshot.commit.then_some("commit"));
     html! {
-        <div class={classes!("place", snapshot.commit.then_some("commit"))} role="cell" aria-colindex={(first + 1).to_string()} aria-colspan={columns.to_string()} {style}>
+        <div
+            {class}
+            role="cell"
+            aria-colindex={(first + 1).to_string()}
+            aria-colspan={columns.to_string()}
+            style={format!("width:{}px", px(width))}
+        >
             <div class={classes!("snapshot", term::class(snapshot.term))} title={name.clone()}>
                 <span aria-hidden="true">
-                    if snapshot.columns > 1 {
+                    if metrics.letters_in(width) >= LETTERS {
                         { "snapshot " }
                     }
                     { format!("…{}", snapshot.index) }

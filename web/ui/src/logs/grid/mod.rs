@@ -1,16 +1,29 @@
 //! The logs as a grid. The page draws a row again only if its data has changed.
 
-pub(crate) mod window;
+mod metrics;
+mod window;
 
+use std::ops::Range;
 use std::rc::Rc;
 
-use raftarium_sim::core::{LogIndex, NodeId, Term};
+use raftarium_sim::core::{LogIndex, Membership, NodeId, Term};
 use raftarium_sim::{EntryView, ServerView, View};
 
-pub(crate) use window::{Density, Metrics, Window, last_index};
+pub(crate) use metrics::{LAPTOP, Metrics, Setting, Widths};
+pub(crate) use window::{Extent, Scroll, Window};
 
 use crate::facts::names;
 use crate::facts::overwritten::Overwritten;
+use crate::logs::marks::{Marks, Remark, Tally};
+use crate::widgets::geometry::Size;
+
+/// The place in which the logs are visible.
+#[derive(Clone, Copy)]
+pub(crate) struct Frame {
+    pub(crate) metrics: Metrics,
+    pub(crate) scroll: Scroll,
+    pub(crate) size: Size,
+}
 
 /// The part of the logs that is drawn.
 #[derive(Clone, Debug, PartialEq)]
@@ -19,6 +32,10 @@ pub(crate) struct Grid {
     pub(crate) window: Window,
     /// The total number of logs.
     pub(crate) count: usize,
+    /// The tally above each column of the window.
+    pub(crate) tallies: Rc<[Option<Tally>]>,
+    /// The columns of the window that were committed a moment ago.
+    pub(crate) fresh: Range<u64>,
     pub(crate) rows: Vec<Rc<Row>>,
 }
 
@@ -27,13 +44,19 @@ pub(crate) struct Grid {
 pub(crate) struct Row {
     pub(crate) id: NodeId,
     pub(crate) role: &'static str,
+    /// Whether the server is selected.
+    pub(crate) chosen: bool,
     /// The snapshot at the start of the log, if it is in the window.
     pub(crate) snapshot: Option<Snapshot>,
+    /// The cells after the snapshot, up to the last one that shows something.
     pub(crate) cells: Vec<Cell>,
     /// The last index of the log.
     pub(crate) end: LogIndex,
     /// The leader's `matchIndex` and `nextIndex` for this server.
     pub(crate) progress: Option<(LogIndex, LogIndex)>,
+    pub(crate) remark: Option<Remark>,
+    /// The visible width after the cells, in pixels. Zero without a remark.
+    pub(crate) spare: f64,
 }
 
 /// A snapshot. It is drawn in the place of the entries that it contains.
@@ -65,31 +88,66 @@ pub(crate) struct Cell {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Shown {
     pub(crate) term: Term,
+    pub(crate) content: Content,
     /// Empty if the entry has no data.
     pub(crate) words: String,
     pub(crate) committed: bool,
     pub(crate) durable: bool,
     pub(crate) applied: bool,
-    /// Whether the entry changes the membership.
-    pub(crate) membership: bool,
+    /// Whether the entry can never commit.
+    pub(crate) doomed: bool,
+}
+
+/// The kind of an entry.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Content {
+    /// The setup has given only its term.
+    Bare,
+    NoOp,
+    /// A change of the membership, with a text for narrow cells.
+    Members(String),
+    Command,
 }
 
 impl Grid {
-    /// Returns the part of the logs that `window` shows. `gone` are the entries that were just deleted. If the `selected`
-    /// server is a leader, its `matchIndex` and `nextIndex` are marked.
+    /// Returns the part of the logs in and around a frame. `gone` are the entries that were just deleted. If the
+    /// `selected` server is a leader, its `matchIndex` and `nextIndex` are marked.
     pub(crate) fn new(
         view: &View,
-        metrics: Metrics,
-        window: Window,
+        frame: Frame,
+        marks: &Marks,
         gone: &[Overwritten],
         selected: Option<NodeId>,
     ) -> Self {
+        let Frame { metrics, scroll, size } = frame;
+        let window = scroll.window(metrics, size.height, view.servers.len());
+        let (first, last) = (*window.columns.start(), *window.columns.end());
+
         let leader = view.servers.iter().find(|server| Some(server.id) == selected);
-        let rows = view.servers.get(window.rows.clone()).unwrap_or_default().iter().map(|server| {
+        let rows = view.servers[window.rows.clone()].iter().map(|server| {
             let known = leader.and_then(|leader| leader.followers.iter().find(|follower| follower.id == server.id));
-            Rc::new(row(server, &window, known.map(|known| (known.matched, known.next)), gone))
+            let mut row = row(server, &window, known.map(|known| (known.matched, known.next)), gone, marks);
+            row.chosen = selected == Some(server.id);
+            row.remark = marks.after(view, server).filter(|_| (scroll.hidden + 1..=last).contains(&row.end.0));
+            if let (Some(_), Some(cell)) = (&row.remark, row.cells.last()) {
+                row.spare = size.width - metrics.left(cell.index + 1 - scroll.hidden);
+            }
+            Rc::new(row)
         });
-        Self { rows: rows.collect(), count: view.servers.len(), metrics, window }
+
+        Self {
+            rows: rows.collect(),
+            tallies: window.columns.clone().map(|index| marks.above(view, index)).collect(),
+            fresh: marks.fresh.start.max(first)..marks.fresh.end.min(last + 1),
+            count: view.servers.len(),
+            metrics,
+            window,
+        }
+    }
+
+    /// Returns the entries that are drawn.
+    pub(crate) fn entries(&self) -> impl Iterator<Item = &Shown> {
+        self.rows.iter().flat_map(|row| &row.cells).filter_map(|cell| cell.entry.as_ref())
     }
 
     /// Whether this entry exists and is drawn.
@@ -109,12 +167,18 @@ impl Grid {
 
 impl Cell {
     /// Whether the cell shows nothing.
-    pub(crate) const fn is_empty(&self) -> bool {
+    const fn is_empty(&self) -> bool {
         self.entry.is_none() && !self.matched && !self.next && self.gone.is_none()
     }
 }
 
-fn row(server: &ServerView, window: &Window, progress: Option<(LogIndex, LogIndex)>, gone: &[Overwritten]) -> Row {
+fn row(
+    server: &ServerView,
+    window: &Window,
+    progress: Option<(LogIndex, LogIndex)>,
+    gone: &[Overwritten],
+    marks: &Marks,
+) -> Row {
     let base = server.base;
     let compacted = window.columns.clone().take_while(|index| *index <= base.index.0).count();
     let snapshot = (compacted > 0).then(|| Snapshot {
@@ -123,36 +187,66 @@ fn row(server: &ServerView, window: &Window, progress: Option<(LogIndex, LogInde
         term: base.term,
         commit: server.commit == base.index && base.index.0 <= *window.columns.end(),
     });
+
+    let doomed = marks.doomed_from(server).unwrap_or(u64::MAX);
     let cells = window.columns.clone().skip(compacted).map(|index| {
         let entry = entry_at(server, index);
         let at = LogIndex(index);
         Cell {
             index,
             commit: server.commit == at && entry.is_some(),
-            entry: entry.map(shown),
+            entry: entry.map(|entry| Shown { doomed: index >= doomed, ..shown(entry) }),
             matched: progress.is_some_and(|(matched, _)| matched == at),
             next: progress.is_some_and(|(_, next)| next == at),
             gone: gone.iter().rev().find_map(|gone| gone.at(server.id, at)),
         }
     });
+    let mut cells = Vec::from_iter(cells);
+    cells.truncate(cells.iter().rposition(|cell| !cell.is_empty()).map_or(0, |last| last + 1));
+
     let end = server.log.last().map_or(base, |entry| entry.id).index;
-    Row { id: server.id, role: names::role(server), snapshot, cells: cells.collect(), end, progress }
+    let (id, role) = (server.id, names::role(server));
+    Row { id, role, chosen: false, snapshot, cells, end, progress, remark: None, spare: 0.0 }
 }
 
 /// Returns the entry at an index. A log has no gaps, so its position is known.
-fn entry_at(server: &ServerView, index: u64) -> Option<&EntryView> {
+pub(crate) fn entry_at(server: &ServerView, index: u64) -> Option<&EntryView> {
     let offset = index.checked_sub(server.log.first()?.id.index.0)?;
     server.log.get(usize::try_from(offset).ok()?)
 }
 
-fn shown(entry: &EntryView) -> Shown {
+/// Returns the last index of the longest log.
+pub(crate) fn last_index(view: &View) -> u64 {
+    let last = |server: &ServerView| server.log.last().map_or(server.base.index.0, |entry| entry.id.index.0);
+    view.servers.iter().map(last).max().unwrap_or(0)
+}
+
+/// Describes an entry, as if it were not doomed.
+pub(crate) fn shown(entry: &EntryView) -> Shown {
+    let content = match (&entry.op, &entry.membership, &entry.command) {
+        _ if names::is_bare(entry) => Content::Bare,
+        (None, Some(membership), _) => Content::Members(head_count(membership)),
+        (None, None, None) => Content::NoOp,
+        _ => Content::Command,
+    };
     Shown {
         term: entry.id.term,
-        words: if names::is_bare(entry) { String::new() } else { names::carried(entry) },
+        words: if content == Content::Bare { String::new() } else { names::carried(entry) },
+        content,
         committed: entry.committed,
         durable: entry.durable,
         applied: entry.applied,
-        membership: entry.membership.is_some(),
+        doomed: false,
+    }
+}
+
+/// Returns the number of voters: `5`, `5+1` with a learner, or `5›6` while joint.
+fn head_count(membership: &Membership) -> String {
+    let voters = membership.voters().len();
+    match (membership.outgoing().len(), membership.learners().len()) {
+        (0, 0) => voters.to_string(),
+        (0, learners) => format!("{voters}+{learners}"),
+        (outgoing, _) => format!("{outgoing}›{voters}"),
     }
 }
 
@@ -160,16 +254,16 @@ fn shown(entry: &EntryView) -> Shown {
 mod tests {
     use super::*;
     use crate::fixture;
-    use crate::widgets::geometry::Size;
     use raftarium_sim::{ClientId, Command, Op};
     use std::time::Duration;
 
-    const SIZE: Size = Size { width: 550.0, height: 400.0 };
-
     fn grid(view: &View) -> Grid {
-        let metrics = Metrics::of(view, false, false);
-        let window = Window::new(metrics, SIZE, (None, 0.0), view.servers.len(), last_index(view));
-        Grid::new(view, metrics, window, &[], names::leader(view).map(|leader| leader.id))
+        let widths = Widths { window: LAPTOP, frame: 420.0 };
+        let metrics = Metrics::of(view, Setting::Lab, widths, crate::browser::shape::shape());
+        let mut scroll = Scroll::default();
+        scroll.fit(Extent { fitting: 10, last: last_index(view), selected: None });
+        let frame = Frame { metrics, scroll, size: Size { width: 420.0, height: 260.0 } };
+        Grid::new(view, frame, &Marks::default(), &[], names::leader(view).map(|leader| leader.id))
     }
 
     fn put(value: &str) -> Command {
