@@ -9,7 +9,8 @@ use crate::browser::{theme, window};
 use crate::cluster::paint::Palette;
 use crate::state::State;
 use crate::time::space_time::Seen;
-use crate::time::space_time::paint::{Colours, Picture, paint};
+use crate::time::space_time::paint::{Colours, paint};
+use crate::time::space_time::picture::Picture;
 use crate::widgets::geometry::{Size, px};
 
 #[derive(Properties, PartialEq)]

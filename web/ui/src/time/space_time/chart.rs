@@ -118,6 +118,16 @@ impl Chart {
         (self.size.height - TOP - BOTTOM) / (self.servers + self.clients).max(1) as f64
     }
 
+    /// Whether the lanes are so close that their lines are thin, and have no words.
+    pub(crate) fn is_thin(&self) -> bool {
+        self.pitch() < 12.0
+    }
+
+    /// Returns the radius of the mark of an event on a lane.
+    pub(crate) fn mark(&self) -> f64 {
+        (self.pitch() * 0.24).clamp(2.5, 7.0)
+    }
+
     pub(crate) fn x(&self, at: Instant) -> f64 {
         SIDE + (at.as_micros() as f64 - self.stretch.from) / self.stretch.span * self.width()
     }

@@ -4,7 +4,9 @@ pub(crate) mod canvas;
 pub(crate) mod chart;
 pub(crate) mod grips;
 pub(crate) mod keys;
+mod labels;
 pub(crate) mod paint;
+mod picture;
 
 use std::rc::Rc;
 

@@ -2,35 +2,23 @@
 
 use std::f64::consts::PI;
 
-use raftarium_sim::core::{Instant, NodeId, Role, Term};
-use raftarium_sim::{Address, ClientId, PacketId, PacketKind, Request, RequestStatus};
+use raftarium_sim::core::{NodeId, Role, Term};
+use raftarium_sim::{Address, ClientId, PacketKind};
 use web_sys::CanvasRenderingContext2d;
 
-use crate::clients::request::{Standing, heard, standing};
+use crate::clients::request::{Standing, standing};
 use crate::cluster::packet::{Shape, glyph};
 use crate::cluster::paint::Palette;
-use crate::facts::diagram::{End, MomentKind, Scene};
-use crate::facts::lives::{Lives, Phase};
+use crate::facts::diagram::{End, MomentKind};
+use crate::facts::lives::Phase;
 use crate::time::space_time::chart::{Chart, SIDE, usual};
+use crate::time::space_time::labels::{Kind, placed};
+use crate::time::space_time::picture::{Call, Picture};
 use crate::widgets::geometry::Point;
 use crate::widgets::term;
 
 /// If more messages than this are visible, they have no arrowheads.
 const HEADS_MOST: usize = 500;
-
-/// The data to draw.
-pub(crate) struct Picture<'a> {
-    pub(crate) chart: Chart,
-    pub(crate) scene: &'a Scene,
-    pub(crate) lives: &'a Lives,
-    pub(crate) requests: &'a [Request],
-    pub(crate) wrong: Option<u32>,
-    pub(crate) now: Instant,
-    pub(crate) end: Instant,
-    /// The highlighted messages. The others are faded.
-    pub(crate) lit: &'a [PacketId],
-    pub(crate) lane: Option<Address>,
-}
 
 pub(crate) struct Colours<'a> {
     pub(crate) palette: &'a Palette,
@@ -41,37 +29,41 @@ pub(crate) struct Colours<'a> {
 pub(crate) fn paint(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &Picture<'_>) {
     let chart = &picture.chart;
     axis(context, colours, chart);
-    context.save();
-    context.begin_path();
-    context.rect(SIDE, 0.0, chart.width(), chart.size.height);
-    context.clip();
+
+    clip(context, chart);
     if let Some(lane) = picture.lane {
         context.set_global_alpha(0.12);
         context.set_fill_style_str(colours.palette.accent());
         context.fill_rect(SIDE, chart.y(lane) - chart.pitch() / 2.0, chart.width(), chart.pitch());
         context.set_global_alpha(1.0);
     }
-    for client in 1..=chart.clients {
-        calls(context, colours, picture, ClientId(client as u32));
-    }
+    calls(context, colours, picture);
     for server in chart.numbering.ids(chart.servers) {
         life(context, colours, picture, server);
     }
     writes(context, colours, picture);
     messages(context, colours, picture);
     moments(context, colours, picture);
+    context.restore();
+
+    labels(context, colours, picture);
+
+    clip(context, chart);
     veil(context, colours, picture);
     context.restore();
-    names(context, colours, picture);
 }
 
-/// Draws the times at the bottom, and thin vertical lines.
+/// Keeps the names of the lanes free, until the context is restored.
+fn clip(context: &CanvasRenderingContext2d, chart: &Chart) {
+    context.save();
+    context.begin_path();
+    context.rect(SIDE, 0.0, chart.width(), chart.size.height);
+    context.clip();
+}
+
+/// Draws a thin vertical line at each round time.
 fn axis(context: &CanvasRenderingContext2d, colours: &Colours<'_>, chart: &Chart) {
-    let (ticks, decimals) = chart.ticks();
-    context.set_font("11px ui-monospace, Menlo, Consolas, monospace");
-    context.set_text_align("center");
-    context.set_text_baseline("alphabetic");
-    context.set_fill_style_str(colours.ink);
+    let (ticks, _) = chart.ticks();
     context.set_stroke_style_str(colours.palette.line());
     context.set_line_width(1.0);
     context.set_global_alpha(0.28);
@@ -83,78 +75,27 @@ fn axis(context: &CanvasRenderingContext2d, colours: &Colours<'_>, chart: &Chart
     }
     context.stroke();
     context.set_global_alpha(1.0);
-    for at in &ticks {
-        let x = chart.x(*at);
-        // Leave out numbers that would be cut off.
-        if x > SIDE - 4.0 && x < chart.size.width - 18.0 {
-            let ms = at.as_micros() / 1_000;
-            let text = match decimals {
-                0 => format!("{} s", ms / 1_000),
-                1 => format!("{}.{} s", ms / 1_000, ms / 100 % 10),
-                2 => format!("{}.{:02} s", ms / 1_000, ms / 10 % 100),
-                _ => format!("{}.{:03} s", ms / 1_000, ms % 1_000),
-            };
-            let _ = context.fill_text(&text, x, chart.size.height - 4.0);
-        }
-    }
 }
 
 /// Draws a server's lane. The line is thick for a leader, dashed for a candidate, and dotted while the server is down.
 fn life(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &Picture<'_>, server: NodeId) {
     let chart = &picture.chart;
-    let (from, to) = chart.stretch.bounds();
-    let until = picture.end.min(to);
-    let phases = picture.lives.between(server, from, until);
     let y = chart.y(Address::Server(server));
-    let thin = chart.pitch() < 12.0;
-    for (at, phase) in phases.iter().enumerate() {
-        let start = chart.x(phase.at.max(from));
-        let end = chart.x(phases.get(at + 1).map_or(until, |next| next.at));
-        if end - start < 0.3 {
-            continue;
-        }
-        stroke_of(context, colours, phase, thin);
+    for span in picture.spans(server).iter().filter(|span| span.end - span.start >= 0.3) {
+        stroke_of(context, colours, &span.phase, chart);
         context.begin_path();
-        context.move_to(start, y);
-        context.line_to(end, y);
+        context.move_to(span.start, y);
+        context.line_to(span.end, y);
         context.stroke();
         dashes(context, &[]);
         context.set_global_alpha(1.0);
-        let before = at.checked_sub(1).and_then(|at| phases.get(at));
-        let new = before.is_some_and(|before| before.term != phase.term);
-        if !thin
-            && end - start > 34.0
-            && phase.role == Some(Role::Follower)
-            && (new || phase.at >= from && before.is_none())
-        {
-            context.set_font("10px ui-monospace, Menlo, Consolas, monospace");
-            context.set_text_align("left");
-            context.set_fill_style_str(colours.ink);
-            let _ = context.fill_text(&format!("t{}", phase.term), start + 8.0, y - 5.0);
-        }
-        if !thin && phase.paused && end - start > 20.0 {
-            words(context, colours, "paused", (start + end) / 2.0, y + 4.0, end - start);
-        }
-        if !thin && phase.role.is_none() {
-            words(context, colours, "down", (start + end) / 2.0, y + 4.0, end - start);
-        }
     }
 }
 
-/// Writes a text in the middle of a gap, if it fits.
-fn words(context: &CanvasRenderingContext2d, colours: &Colours<'_>, text: &str, x: f64, y: f64, room: f64) {
-    if room > 44.0 {
-        context.set_font("11px system-ui, sans-serif");
-        context.set_text_align("center");
-        context.set_fill_style_str(colours.ink);
-        let _ = context.fill_text(text, x, y);
-    }
-}
-
-fn stroke_of(context: &CanvasRenderingContext2d, colours: &Colours<'_>, phase: &Phase, thin: bool) {
+fn stroke_of(context: &CanvasRenderingContext2d, colours: &Colours<'_>, phase: &Phase, chart: &Chart) {
     context.set_line_cap("butt");
     context.set_stroke_style_str(colours.palette.term(Some(phase.term)));
-    let scale = if thin { 0.5 } else { 1.0 };
+    let scale = if chart.is_thin() { 0.5 } else { 1.0 };
     let (width, dash): (f64, &[f64]) = match phase.role {
         None => (1.0, &[1.0, 7.0]),
         Some(_) if phase.paused => (1.0, &[2.0, 6.0]),
@@ -328,18 +269,12 @@ fn cross(context: &CanvasRenderingContext2d, at: Point, size: f64, colour: &str,
 /// Marks elections, leaders, commits, crashes and starts on the lanes. A broken rule is a line across all lanes.
 fn moments(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &Picture<'_>) {
     let chart = &picture.chart;
-    let size = (chart.pitch() * 0.24).clamp(2.5, 7.0);
+    let size = chart.mark();
     for moment in &picture.scene.moments {
         let at = Point::new(chart.x(moment.at), chart.y(Address::Server(moment.server)));
         match moment.kind {
-            MomentKind::Election(of) => {
-                diamond(context, colours, at, size * 0.8, of, true);
-                label(context, colours, picture, at, size, of);
-            }
-            MomentKind::Leader(of) => {
-                diamond(context, colours, at, size, of, false);
-                label(context, colours, picture, at, size, of);
-            }
+            MomentKind::Election(of) => diamond(context, colours, at, size * 0.8, of, true),
+            MomentKind::Leader(of) => diamond(context, colours, at, size, of, false),
             MomentKind::Commit(through) => {
                 context.begin_path();
                 let _ = context.arc(at.x, at.y, size * 0.55, 0.0, 2.0 * PI);
@@ -393,70 +328,36 @@ fn diamond(context: &CanvasRenderingContext2d, colours: &Colours<'_>, at: Point,
     context.stroke();
 }
 
-/// Writes the term above the mark of an election.
-fn label(
-    context: &CanvasRenderingContext2d,
-    colours: &Colours<'_>,
-    picture: &Picture<'_>,
-    at: Point,
-    size: f64,
-    of: Term,
-) {
-    if picture.chart.pitch() >= 16.0 && picture.scene.moments.len() < 200 {
-        context.set_font("600 11px system-ui, sans-serif");
-        context.set_text_align("center");
-        let text = format!("term {of}");
-        context.set_line_width(3.0);
-        context.set_stroke_style_str(colours.palette.panel());
-        let _ = context.stroke_text(&text, at.x, at.y - size - 2.0);
-        context.set_fill_style_str(colours.ink);
-        let _ = context.fill_text(&text, at.x, at.y - size - 2.0);
-    }
-}
-
-/// Draws each request of a client as a bar, from the call to its return.
-fn calls(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &Picture<'_>, client: ClientId) {
+/// Draws the lanes of the clients, and each request as a bar.
+fn calls(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &Picture<'_>) {
     let chart = &picture.chart;
-    let (from, to) = chart.stretch.bounds();
-    let (y, half) = (chart.y(Address::Client(client)), (chart.pitch() * 0.3).clamp(2.0, 9.0));
     context.set_stroke_style_str(colours.palette.line());
     context.set_line_width(1.0);
     context.set_global_alpha(0.5);
     context.begin_path();
-    context.move_to(SIDE, y);
-    context.line_to(chart.x(picture.end.min(to)), y);
+    for client in 1..=chart.clients as u32 {
+        let y = chart.y(Address::Client(ClientId(client)));
+        context.move_to(SIDE, y);
+        context.line_to(chart.x(picture.end.min(chart.stretch.bounds().1)), y);
+    }
     context.stroke();
     context.set_global_alpha(1.0);
-    for request in picture.requests.iter().filter(|request| request.client == client && request.asked <= to) {
-        let until = match request.status {
-            RequestStatus::Waiting => picture.now,
-            RequestStatus::Unknown { at } | RequestStatus::Answered { at, .. } => at,
-        };
-        if until < from {
-            continue;
-        }
-        let (start, end) = (chart.x(request.asked), chart.x(until));
+
+    let half = (chart.pitch() * 0.3).clamp(2.0, 9.0);
+    for Call { request, start, end, y, is_wrong } in picture.calls() {
         let standing = standing(request);
-        let wrong = picture.wrong == Some(request.id.0);
         let colour = match standing {
             Standing::Waiting | Standing::Done => colours.palette.accent(),
             Standing::Refused | Standing::Unknown => colours.palette.bad(),
         };
-        let colour = if wrong { colours.palette.bad() } else { colour };
+        let colour = if is_wrong { colours.palette.bad() } else { colour };
         context.set_fill_style_str(colours.palette.panel());
         context.fill_rect(start, y - half, (end - start).max(2.0), half * 2.0);
         context.set_stroke_style_str(colour);
-        context.set_line_width(if wrong { 2.6 } else { 1.3 });
+        context.set_line_width(if is_wrong { 2.6 } else { 1.3 });
         dashes(context, if standing == Standing::Done { &[] } else { &[3.0, 3.0] });
         context.stroke_rect(start, y - half, (end - start).max(2.0), half * 2.0);
         dashes(context, &[]);
-        let text = format!("{}{}", if wrong { "not linearizable: " } else { "" }, heard(request));
-        if chart.pitch() >= 16.0 && end - start.max(SIDE) > text.len() as f64 * 5.8 + 8.0 {
-            context.set_font("11px system-ui, sans-serif");
-            context.set_text_align("left");
-            context.set_fill_style_str(colours.ink);
-            let _ = context.fill_text(&text, start.max(SIDE) + 5.0, y + 4.0);
-        }
     }
 }
 
@@ -476,23 +377,26 @@ fn veil(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &Pic
     context.stroke();
 }
 
-/// Writes the names of the lanes.
-fn names(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &Picture<'_>) {
-    let chart = &picture.chart;
-    let pitch = chart.pitch();
-    // If the names would overlap, write only some of them.
-    let every = (11.0 / pitch).ceil().max(1.0) as usize;
-    context.set_text_align("left");
+/// Writes all texts. A rim in the colour of the ground keeps them legible where lines cross them.
+fn labels(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &Picture<'_>) {
     context.set_text_baseline("middle");
-    let servers = chart.numbering.ids(chart.servers).map(Address::Server);
-    let clients = (1..=chart.clients as u32).map(|id| Address::Client(ClientId(id)));
-    for (at, lane) in servers.chain(clients).enumerate() {
-        let lit = picture.lane == Some(lane);
-        if at.is_multiple_of(every) || lit {
-            context.set_font(if lit { "700 12px system-ui, sans-serif" } else { "600 12px system-ui, sans-serif" });
-            context.set_fill_style_str(if lit { colours.palette.accent() } else { colours.ink });
-            let _ = context.fill_text(&lane.to_string(), 2.0, chart.y(lane));
+    context.set_line_join("round");
+    context.set_line_width(3.0);
+    context.set_stroke_style_str(colours.palette.panel());
+
+    for group in placed(picture).chunk_by(|one, other| one.kind == other.kind) {
+        let kind = group[0].kind;
+        let is_centred = matches!(kind, Kind::Time | Kind::Leader | Kind::Election | Kind::Outage);
+        context.set_font(kind.font().css);
+        context.set_text_align(if is_centred { "center" } else { "left" });
+        context.set_fill_style_str(if kind == Kind::LitName { colours.palette.accent() } else { colours.ink });
+
+        for label in group {
+            let x = label.left + if is_centred { label.width / 2.0 } else { 0.0 };
+            if kind > Kind::Time {
+                let _ = context.stroke_text_with_max_width(&label.text, x, label.y, label.width);
+            }
+            let _ = context.fill_text_with_max_width(&label.text, x, label.y, label.width);
         }
     }
-    context.set_text_baseline("alphabetic");
 }
