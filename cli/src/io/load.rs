@@ -56,7 +56,10 @@ impl Source {
     /// Returns the source that an argument names. A link is an address of the page, or its part after `#`.
     pub(crate) fn new(given: OsString) -> Self {
         let is_link = |text: &str| {
-            text.contains('#') || ["run=", "seed=", "servers="].iter().any(|start| text.starts_with(start))
+            let is_encoded = text.starts_with("http") && text.contains("%23");
+            text.contains('#')
+                || is_encoded
+                || ["run=", "seed=", "servers="].iter().any(|start| text.starts_with(start))
         };
         match given.to_str() {
             Some(text) if is_link(text) => Self::Link(text.to_owned()),

@@ -21,6 +21,7 @@ pub(crate) mod found;
 pub(crate) mod likeness;
 mod pack;
 pub(crate) mod plain;
+pub mod repair;
 pub mod text;
 pub mod trace;
 
@@ -82,7 +83,8 @@ impl From<Trial> for Shared {
 }
 
 impl Shared {
-    /// Reads a link. The text before a `#` is the address of a page and is ignored.
+    /// Reads a link. The text before a `#` is the address of a page and is ignored. The changes that chats and mail
+    /// programs make to a link are [repaired](repair).
     ///
     /// This function checks the setup, but not the commands. A replay checks these.
     ///
@@ -90,6 +92,10 @@ impl Shared {
     ///
     /// If the link is invalid. The error has the first invalid part and the allowed values.
     pub fn from_link(text: &str) -> Result<Self, ShareError> {
+        repair::read(text, Self::from_intact_link)
+    }
+
+    pub(crate) fn from_intact_link(text: &str) -> Result<Self, ShareError> {
         if text.len() > LINK_MAX {
             return Err(ShareError::TooLong { given: text.len(), max: LINK_MAX });
         }
@@ -158,10 +164,9 @@ pub(crate) fn packed(shared: &Shared, found: Option<&Found>) -> Result<String, S
 
 /// Returns the JSON text in the value of `run=`.
 fn unpacked_text(value: &str) -> Result<String, ShareError> {
-    let version = ShareError::Version { given: short(value.split('.').next().unwrap_or_default()) };
-    let (given, packed) = value.split_once('.').ok_or(version.clone())?;
+    let (given, packed) = value.split_once('.').unwrap_or((value, ""));
     if plain::number(given) != Some(VERSION.into()) {
-        return Err(version);
+        return Err(ShareError::Version { given: short(given) });
     }
     let bytes = pack::from_characters(packed)?;
     let (check_bytes, rest) = bytes.split_at_checked(CHECK_BYTES).ok_or(ShareError::Damaged)?;

@@ -1,7 +1,7 @@
 //! The answers of students, in links and files.
 
 use raftarium_sim::ShareError;
-use raftarium_sim::share::text;
+use raftarium_sim::share::{repair, text};
 use serde_json::{Value, json};
 
 /// The start of the address of a result.
@@ -26,6 +26,21 @@ pub(crate) struct Sent {
 impl Sent {
     pub(crate) fn to_link(&self) -> Result<String, ShareError> {
         Ok(format!("{RESULT}{}", text::to_link(&self.to_json())?))
+    }
+
+    /// Reads the link at the start of `text`. A mail program may have spread it over several lines, so the link ends at
+    /// the first gap before which it is complete.
+    fn at_start(text: &str) -> Option<Self> {
+        /// Each line of a mail adds up to five gaps, so this is enough for 40 lines.
+        const GAPS_MAX: usize = 200;
+        let of_link = |link: &str| {
+            let text = link.strip_prefix(RESULT).and_then(|packed| text::from_link(packed).ok());
+            text.as_deref().and_then(Self::read).ok_or(())
+        };
+
+        let gaps = text.match_indices(|letter: char| !letter.is_ascii_alphanumeric() && !"-_".contains(letter));
+        let mut ends = gaps.map(|(place, _)| place).take(GAPS_MAX).chain([text.len()]);
+        ends.find_map(|end| repair::read(&text[..end], of_link).ok())
     }
 
     /// Returns JSON in one line.
@@ -73,18 +88,18 @@ impl Class {
     /// Finds links anywhere in a text, such as an email, and lines with the JSON of an exam.
     pub(crate) fn read(text: &str) -> Self {
         let mut class = Self::default();
-        for (number, line) in (1..).zip(text.lines()) {
-            // Pasted links can follow each other without a space.
-            let line = &line.replace("http://", " ").replace("https://", " ");
+        // Pasted links can follow each other without a space.
+        let text = text.replace("http://", " ").replace("https://", " ");
+        let mut rest = text.as_str();
+        for (number, line) in (1..).zip(text.split_inclusive('\n')) {
             if !line.contains(RESULT) && line.contains('#') && line.contains('=') && !line.contains('{') {
                 class.unread.push(format!("Line {number} has a link without a result."));
             }
-            let is_part = |letter: char| letter.is_ascii_alphanumeric() || matches!(letter, '.' | '-' | '_');
-            let links =
-                line.split(RESULT).skip(1).map(|rest| rest.split(|letter| !is_part(letter)).next().unwrap_or_default());
-            let texts = links.map(|link| text::from_link(link.trim_end_matches('.')).ok());
-            let file = line.trim_start().starts_with('{').then(|| Some(line.to_owned()));
-            for sent in texts.chain(file).map(|text| Sent::read(&text?)) {
+            let links = Vec::from_iter(line.match_indices(RESULT).map(|(place, _)| Sent::at_start(&rest[place..])));
+            rest = &rest[line.len()..];
+
+            let file = line.trim_start().starts_with('{').then(|| Sent::read(line));
+            for sent in links.into_iter().chain(file) {
                 match sent {
                     None => class.unread.push(format!("Line {number} has a damaged or incomplete result.")),
                     Some(sent) if !sent.name.is_empty() && class.results.contains(&sent) => {
@@ -130,6 +145,19 @@ mod tests {
         Sent { name: name.into(), answers: ["Wer führt?", "Safe?"].into_iter().zip(answers).map(given).collect() }
             .to_link()
             .expect("a link")
+    }
+
+    #[test]
+    fn a_result_survives_a_wrapped_and_quoted_mail() {
+        let link = link("A", [("S1", true), ("Yes", false)]);
+        let (start, end) = link.split_at(40);
+        let quoted = format!("> {start}\r\n> {end}\r\n> Thanks");
+        let printable = format!("{}=\n{end}。", start.replace('=', "=3D"));
+
+        for mail in [quoted, printable] {
+            let class = Class::read(&mail);
+            assert_eq!((class.results.len(), class.unread), (1, Vec::new()), "{mail}");
+        }
     }
 
     #[test]

@@ -158,12 +158,16 @@ pub(crate) const YOURS: &str = "#your-cluster";
 /// The start of the address of an own lesson.
 pub(crate) const OWN: &str = "own=";
 
-/// Reads the part of a URL after `#`. Missing values get their defaults.
+/// Reads the part of a URL after `#`. Repairs the changes of chats and mail, and gives missing values their defaults.
 ///
 /// # Errors
 ///
 /// The first invalid value, with the allowed ones.
 pub(crate) fn parse(text: &str) -> Result<Asked, AddressError> {
+    share::repair::read(text, parse_intact)
+}
+
+fn parse_intact(text: &str) -> Result<Asked, AddressError> {
     if text == YOURS {
         return Ok(Asked::Yours);
     }
