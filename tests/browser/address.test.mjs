@@ -116,7 +116,7 @@ test("an invalid address is reported with the allowed values, and the run contin
       return text.includes(named) && text;
     });
     assert.match(said, allowed);
-    assert.equal(await hash(page), "#seed=7&servers=3&at=400");
+    assert.equal(await hash(page), `#${bad}`);
     assertSame(await person.words(), before);
   }
   const other = await meet(visit, t, "#servers=0");

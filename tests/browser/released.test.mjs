@@ -21,7 +21,8 @@ after(() => visit?.close());
 const ADDRESSES = {
   "#seed=7&servers=3&at=900": "#seed=7&servers=3",
   "#seed=9&servers=4&with=pre_vote:true": "#seed=9&servers=4&with=pre_vote:true",
-  [sample("page.json")["raftarium-last-run"]]: sample("page.json")["raftarium-last-run"].split("&")[0],
+  // The page adds a check to the run.
+  [sample("page.json")["raftarium-last-run"]]: "#run=1.",
   "#lesson=6&beat=5": "#lesson=06-when-is-an-entry-safe&beat=5",
   "#lesson=08-clients": "#lesson=08-clients",
   "#scenario=8": "#scenario=08-figure-8",
@@ -37,7 +38,8 @@ test("released addresses open", async (t) => {
     // The page shortens the address of a scenario or a mistake when it has loaded the file.
     const isFile = /^#(scenario|mistake)=/.test(opened);
     const hasOpened = async () => {
-      const hash = await page.evaluate(() => location.hash);
+      // The entry gets its state when the page has opened the address.
+      const hash = await page.evaluate(() => (history.state === null ? "" : location.hash));
       return isFile ? hash === opened : hash.startsWith(opened);
     };
     await eventually(`${address} opens`, hasOpened);

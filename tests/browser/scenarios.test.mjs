@@ -156,7 +156,8 @@ test("a link can contain only the number of a scenario, and the lab leads back t
   ]) {
     await page.evaluate((to) => (location.hash = to), link);
     await eventually(`the page shows ${says}`, async () => says.test((await person.alert.allInnerTexts()).join()));
-    await eventually("the address still names the scenario", async () => (await hash(page)) === "#scenario=07-fast-backup&beat=3");
+    await title(page, "7. Repairing logs faster (Figure 7)").waitFor();
+    assert.equal(await hash(page), link);
   }
   assert.deepEqual(problems, []);
 });
@@ -224,9 +225,8 @@ test("Back works while the next story still loads", async (t) => {
   await page.route(/02-leader-crash/, (route) => (held = route));
   await page.evaluate(() => (location.hash = "#scenario=2"));
   await eventually("the page asks for the next story", () => held !== undefined);
-  const again = page.waitForRequest(/01-first-election/);
   await page.goBack();
-  await again;
+  await painted(page);
   const late = page.waitForEvent("requestfinished", (request) => request === held.request());
   await held.continue();
   await late;

@@ -59,8 +59,8 @@ test("a copied link opens the same run at the same time", async (t) => {
   assertSame(await other.person.words(), await person.words());
 
   // An incomplete link is reported, and the run continues.
-  const address = await hash(page);
-  await page.evaluate((text) => (location.hash = text), address.replace(/..&at=/, "&at="));
+  const address = (await hash(page)).replace(/..&at=/, "&at=");
+  await page.evaluate((text) => (location.hash = text), address);
   await reported({ person }, /the link is incomplete or changed/);
   assert.equal(await hash(page), address);
   assert.equal(await person.now(), 700);

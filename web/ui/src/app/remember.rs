@@ -48,21 +48,18 @@ pub(crate) fn use_remember(settings: Settings, progress: &Option<Rc<Progress>>) 
     });
 }
 
-/// Returns the task that this tab had at this address before a reload, and the link to its moment.
-pub(crate) fn kept_task() -> Option<(Task, String)> {
+/// Returns the task that the release `202da6da` has saved for this address, and the link to its moment.
+pub(crate) fn take_released_task() -> Option<(Task, String)> {
     let text = storage::of_tab(TASK)?;
+    storage::remove_from_tab(TASK);
+
     let mut lines = text.split('\n');
     let (task, link) = (Task::read(lines.next()?)?, lines.next()?);
     (lines.next()? == location::text()).then(|| (task, link.to_owned()))
 }
 
 fn keep(_: Event) {
-    let state = latest();
-    // The address of a playing run lacks its moment, and perhaps its last command.
-    let text =
-        |task: Task| Some([task.to_text(), state.link(Some(state.playback.now)).ok()?, location::text()].join("\n"));
-    storage::set_for_tab(TASK, &state.place.task().and_then(text).unwrap_or_default());
-    if let Some(link) = state.link_to_keep() {
+    if let Some(link) = latest().link_to_keep() {
         storage::set(LAST, Some(&link));
     }
 }

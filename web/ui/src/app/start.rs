@@ -2,22 +2,24 @@
 
 use std::rc::Rc;
 
-use crate::app::remember::kept_task;
+use crate::app::remember::take_released_task;
 use crate::app::wishes;
-use crate::browser::{location, prefers_reduced_motion};
-use crate::state::address::{self, Address, Asked};
+use crate::browser::{location, prefers_reduced_motion, random};
+use crate::state::address::Address;
+use crate::state::history::{History, StopId};
 use crate::state::learning::Learning;
-use crate::state::{About, Extras, Place, Shelf, State, Wanted};
+use crate::state::{Place, Shelf, State, Wanted};
 
-/// Opens the run in the address bar and applies the saved preferences. For an invalid address, opens the default run
-/// and shows an error. Without an address, a first visit begins with a question, and the course continues at its last
-/// beat.
+/// Opens the address and applies the saved preferences. For an unreadable address, opens the default run and shows an
+/// error. Without an address, a first visit begins with a question, and the course continues at its last beat.
 pub(crate) fn first_state() -> State {
     let by_link = location::text().len() > 1;
-    let (task, link) = kept_task().unzip();
-    let mut state = first_run(&link.unwrap_or_else(location::text));
-    state.place.set_task(task);
-    state.playback.playing |= task.is_some() && !state.place.is_yours() && !prefers_reduced_motion();
+    let mut state = State::new(Address::default().setup(), !prefers_reduced_motion());
+    state.history = History::starting_at(StopId(random::id()));
+    if by_link {
+        open_address(&mut state);
+    }
+
     state.visitor.voice = wishes::voice();
     state.visitor.ease = wishes::ease();
     match wishes::progress() {
@@ -36,53 +38,26 @@ pub(crate) fn first_state() -> State {
             state.visitor.progress = Rc::new(progress);
         }
     }
+
     if state.opening.wanted.is_some() {
         state.playback.playing = false;
         state.place = Place::learn(Learning::Loading);
+        state.history.holds_address = true;
     }
     state
 }
 
-fn first_run(link: &str) -> State {
-    let playing = !prefers_reduced_motion();
-    let default = || State::new(Address::default().setup(), playing);
-    match address::parse(link) {
-        Ok(Asked::Lesson(wanted)) => {
-            // The run is paused until the lesson is loaded.
-            let mut state = State::new(Address::default().setup(), false);
-            state.opening.wanted = Some(Rc::new(wanted));
-            state
-        }
-        Ok(Asked::Result(link)) => {
-            let mut state = State::new(Address::default().setup(), false);
-            state.add_results(&link);
-            state
-        }
-        Ok(Asked::Yours) => {
-            let mut state = State::new(Address::default().setup(), false);
-            state.place.show_yours(Some(Vec::new()));
-            state
-        }
-        Ok(Asked::Whiteboard(draft)) => {
-            let mut state = State::new(Address::default().setup(), false);
-            state.open_whiteboard(draft);
-            state
-        }
-        Ok(Asked::Run(stored, Extras { schedule, viewpoint })) => match State::reopen(*stored, schedule, playing) {
-            Ok(mut state) => {
-                state.take_viewpoint(viewpoint);
-                state
-            }
-            Err(error) => {
-                let mut state = default();
-                state.complain(About::Address, format!("The run cannot be shown: {error}."));
-                state
-            }
-        },
-        Err(error) => {
-            let mut state = default();
-            state.complain(error.about(), error.to_string());
-            state
-        }
+/// Opens the stop that this tab had before a reload, or else the link in the address bar.
+fn open_address(state: &mut State) {
+    let before = state.clone();
+    let (task, link) = take_released_task().unzip();
+    state.arrive(location::entry().map(StopId), &link.unwrap_or_else(location::text));
+    state.notice_move(&before);
+
+    if task.is_some() {
+        state.place.set_task(task);
+        state.playback.playing = before.playback.playing && !state.place.is_yours();
     }
+    // The run behind the results of a class is only a background.
+    state.playback.playing &= state.panels.dialog.is_none();
 }

@@ -1,7 +1,5 @@
 //! The address bar.
 
-use wasm_bindgen::JsValue;
-
 use crate::browser::{IN_BROWSER, window};
 
 /// Returns the text of the address bar from `#` on.
@@ -9,34 +7,25 @@ pub(crate) fn text() -> String {
     if IN_BROWSER { window().location().hash().unwrap_or_default() } else { String::new() }
 }
 
-/// Returns the text from `#` on that a `hashchange` event announces. Restores it if the address bar has changed since then.
-pub(crate) fn accept(event: &web_sys::Event) -> String {
-    let address = js_sys::Reflect::get(event, &"newURL".into()).ok().and_then(|address| address.as_string());
-    if let (Some(address), Ok(history)) = (&address, window().history())
-        && window().location().href().as_ref() != Ok(address)
-    {
-        let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(address));
-    }
-    match address.as_deref().and_then(|address| address.split_once('#')) {
-        Some((_, text)) if !text.is_empty() => format!("#{text}"),
-        Some(_) | None => String::new(),
-    }
+/// Returns the number that the page has given to the current entry in the history. It survives a reload.
+pub(crate) fn entry() -> Option<u32> {
+    window().history().ok()?.state().ok()?.as_f64().map(|number| number as u32)
 }
 
-/// Writes `link` to the address bar, without a new entry in the history.
-pub(crate) fn write(link: &str) {
-    if text() == link {
+/// Writes a number and `link` to the current entry in the history.
+pub(crate) fn write(number: u32, link: &str) {
+    if text() == link && entry() == Some(number) {
         return;
     }
     if let Ok(history) = window().history() {
-        let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(link));
+        let _ = history.replace_state_with_url(&number.into(), "", Some(&(page() + link)));
     }
 }
 
-/// Writes `link` to the address bar as a new entry in the history. The browser's Back button then returns to the old one.
-pub(crate) fn push(link: &str) {
+/// Adds an entry with a number and `link` to the history. The browser's Back button then returns to the old one.
+pub(crate) fn push(number: u32, link: &str) {
     if let Ok(history) = window().history() {
-        let _ = history.push_state_with_url(&JsValue::NULL, "", Some(link));
+        let _ = history.push_state_with_url(&number.into(), "", Some(&(page() + link)));
     }
 }
 

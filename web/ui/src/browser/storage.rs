@@ -23,9 +23,13 @@ pub(crate) fn of_tab(key: &str) -> Option<String> {
     tab()?.get_item(key).ok()?
 }
 
-/// Stores `text` under `key`, for this tab.
-pub(crate) fn set_for_tab(key: &str, text: &str) {
-    _ = tab().map(|storage| storage.set_item(key, text));
+/// Stores `text` under `key`, for this tab. Returns `false` if the storage is full or blocked.
+pub(crate) fn set_for_tab(key: &str, text: &str) -> bool {
+    tab().is_some_and(|storage| storage.set_item(key, text).is_ok())
+}
+
+pub(crate) fn remove_from_tab(key: &str) {
+    _ = tab().map(|storage| storage.remove_item(key));
 }
 
 fn tab() -> Option<Storage> {

@@ -6,23 +6,18 @@ use yew::prelude::*;
 
 use raftarium_sim::whiteboard::read;
 
-use crate::browser::{document, location, on_event};
+use crate::browser::{document, on_event};
 use crate::state::whiteboard::{BoardAction, Draft};
-use crate::state::{Dispatch, Place, latest};
+use crate::state::{Dispatch, Place, latest, on};
 
-/// Changes the view. The address of the old view gets its last changes first, because Back returns to it.
+/// Changes between the run and the whiteboard.
 pub(crate) fn switch(dispatch: &Dispatch, action: BoardAction) {
-    let state = latest();
-    if let Ok(link) = state.link(state.time_of_link()) {
-        location::write(&link);
-    }
     dispatch.emit(action.into());
 }
 
-/// Returns an event listener that calls [`switch`].
+/// Returns an event listener that changes between the run and the whiteboard.
 pub(crate) fn on_switch(dispatch: &Dispatch, action: BoardAction) -> Callback<MouseEvent> {
-    let dispatch = dispatch.clone();
-    Callback::from(move |_| switch(&dispatch, action.clone()))
+    on(dispatch, action)
 }
 
 /// Returns the action that shows a pasted text after its last step.
@@ -52,7 +47,7 @@ pub(crate) fn use_paste(dispatch: &Dispatch) {
             let has_logs = |text: &String| read(text).err().is_none_or(|error| error.line.is_some());
             if let Some(text) = pasted(&event).filter(has_logs) {
                 event.prevent_default();
-                switch(&dispatch, open_pasted(&text));
+                dispatch.emit(open_pasted(&text).into());
             }
         });
         move || drop(listener)

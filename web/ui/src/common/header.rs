@@ -2,7 +2,6 @@
 
 use yew::prelude::*;
 
-use crate::common::by_hand::switch;
 use crate::state::learning::Turn;
 use crate::state::{BoardAction, Dispatch, PanelAction, PlaceAction, Shelf, latest, on};
 use crate::widgets::drop::{drop_down, drop_item};
@@ -73,7 +72,7 @@ pub(crate) fn to_lab(dispatch: &Dispatch) {
         dispatch.emit(PlaceAction::ShowYours(None).into());
     }
     if state.whiteboard().is_some() {
-        switch(dispatch, BoardAction::Close);
+        dispatch.emit(BoardAction::Close.into());
     }
     if state.place.of_run().is_learn() {
         dispatch.emit(PlaceAction::Learn(Turn::Lab).into());

@@ -13,11 +13,11 @@ use crate::widgets::sentence;
 /// The data of an inactive branch.
 #[derive(Clone)]
 pub(crate) struct Kept {
-    id: BranchId,
+    pub(super) id: BranchId,
     digest: Rc<Digest>,
     read: usize,
-    together: Rc<Vec<(Instant, Instant)>>,
-    turns: Rc<Vec<Instant>>,
+    pub(super) together: Rc<Vec<(Instant, Instant)>>,
+    pub(super) turns: Rc<Vec<Instant>>,
 }
 
 impl State {

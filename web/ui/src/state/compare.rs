@@ -96,7 +96,10 @@ impl State {
             Side::Only | Side::A => {}
             Side::B => {
                 let (playing, note) = (self.playback.playing, self.place.note());
-                self.replace_by(other.state.clone());
+                // Back returns to the comparison, which still needs its timeline.
+                let mut kept = other.state.clone();
+                kept.run.timeline = Rc::new(RefCell::clone(&kept.run.timeline));
+                self.replace_by(kept);
                 self.playback.playing = playing;
                 self.place.set_note(note);
                 last_run::begin(self.run.timeline.borrow().run());

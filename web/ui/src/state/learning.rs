@@ -8,7 +8,7 @@ use raftarium_sim::gallery::{Beat, Choice, Lesson, Path, Question};
 use raftarium_sim::scenario::Focus;
 use raftarium_sim::{Command, Op, Run, Shared, Timed};
 
-use crate::facts::progress::EXAM;
+use crate::facts::progress::{EXAM, Progress};
 use crate::facts::results::Given;
 use crate::state::attack::Attack;
 use crate::state::{About, Entry, Extras, Opened, Place, Pointed, Shelf, State, Wanted};
@@ -228,6 +228,13 @@ impl Taught {
         self.place.as_ref().filter(|(shelf, _)| *shelf == Shelf::Lessons).map(|(_, name)| &**name)
     }
 
+    /// Records that the student has reached this beat, if it belongs to the course.
+    pub(super) fn note_in(&self, progress: &mut Rc<Progress>) {
+        if let Some(name) = self.course() {
+            Rc::make_mut(progress).reached(name, self.beat, self.ends());
+        }
+    }
+
     /// Returns the number of the lesson, from 1. 0 outside of the course.
     pub(crate) fn number(&self) -> u32 {
         self.course().and_then(|name| name.split('-').next()?.parse().ok()).unwrap_or(0)
@@ -275,11 +282,7 @@ impl State {
                     Turn::Start | Turn::Next => self.opening.wanted = Some(Rc::new(Wanted::new(Shelf::Lessons, "1"))),
                     Turn::Lab if self.attack().is_some_and(|attack| attack.welcomes) => self.enter_lab(),
                     Turn::Lab => self.leave_course(None),
-                    Turn::Return => {
-                        if let Some(taught) = self.place.lab_mut().and_then(|lab| lab.told.take()) {
-                            self.show_beat(Taught::clone(&taught), true);
-                        }
-                    }
+                    Turn::Return => self.return_to_lesson(),
                     _ => {}
                 };
             }
@@ -403,9 +406,7 @@ impl State {
         self.go(|timeline| timeline.seek(at));
         self.playback.playing = from < until && !self.visitor.ease.still;
         self.run.version += 1;
-        if let Some(name) = taught.course() {
-            Rc::make_mut(&mut self.visitor.progress).reached(name, taught.beat, taught.ends());
-        }
+        taught.note_in(&mut self.visitor.progress);
         self.place = Place::learn(Learning::Lesson(taught));
     }
 

@@ -11,6 +11,7 @@ pub(crate) mod branches;
 pub(crate) mod compare;
 pub(crate) mod doing;
 pub(crate) mod foreign;
+pub(crate) mod history;
 pub(crate) mod hooks;
 pub(crate) mod kept;
 pub(crate) mod last_run;
@@ -88,6 +89,7 @@ pub(crate) struct State {
     pub(crate) panels: Panels,
     pub(crate) place: Place,
     pub(crate) opening: Opening,
+    pub(crate) history: history::History,
     pub(crate) visitor: Visitor,
     /// `None` until the whiteboard is first opened.
     editor: Option<Rc<whiteboard::Editor>>,
@@ -150,6 +152,7 @@ impl State {
             panels: Panels::with(table),
             place: Place::default(),
             opening: Opening::default(),
+            history: history::History::default(),
             visitor: Visitor::default(),
             editor: None,
             notice: None,

@@ -9,8 +9,9 @@ use web_sys::File;
 use crate::state::address::Address;
 use crate::state::attack::OpenedLevel;
 use crate::state::foreign::Request;
+use crate::state::history::StopId;
 use crate::state::learning::Learning;
-use crate::state::{About, Extras, Offer, Opened, Place, Playback, State, Wanted};
+use crate::state::{About, Extras, Lab, NoticeAction, Offer, Opened, Place, Playback, State, Wanted};
 
 /// The runs that may replace the displayed one. A new run cancels all of them.
 #[derive(Clone, Default)]
@@ -30,6 +31,8 @@ pub(crate) enum OpenAction {
     Begin(Address),
     /// Opens a shared run at the time in its link. Its repeated faults continue.
     Open(Box<Stored>, Extras),
+    /// Shows the entry of the browser's history that has this stop and this link.
+    Arrive(Option<StopId>, String),
     /// Opens the recordings of real servers: the names and the contents of the files.
     OpenRecordings(Vec<(String, Vec<u8>)>),
     /// Starts to read the recording of another Raft, or cancels that.
@@ -60,6 +63,7 @@ impl State {
                 self.opening.wanted = None;
                 self.open_run(*stored, extras, self.playback.playing);
             }
+            OpenAction::Arrive(stop, link) => self.arrive(stop, &link),
             OpenAction::OpenRecordings(files) => self.open_recordings(files),
             OpenAction::ReadRecording(request) => self.opening.reading = request,
             OpenAction::OpenForeign { name, file, checked } => self.open_foreign(&name, file, *checked),
@@ -75,8 +79,15 @@ impl State {
     fn begin(&mut self, address: Address) {
         let compared = self.run.other.as_ref().map(|other| other.difference().clone());
         self.open_in_lab(Self::new(address.setup(), self.playback.playing));
+        self.place = Place::Lab(Lab { replaced: Some(self.history.of_run()), ..Lab::default() });
         if let Some(difference) = compared {
             self.begin_comparing(difference);
+        }
+
+        if self.notice.is_none() {
+            self.reduce_notice(NoticeAction::Tell(
+                "This is a new run. Undo (z) returns to the previous one.".to_owned(),
+            ));
         }
     }
 

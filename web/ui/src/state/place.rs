@@ -2,12 +2,14 @@
 
 use std::rc::Rc;
 
+use serde::{Deserialize, Serialize};
 use web_sys::File;
 use yew::AttrValue;
 
 use crate::facts::tasks::Task;
 use crate::state::State;
 use crate::state::attack::{Attack, Ploy};
+use crate::state::history::{StopId, Undone};
 use crate::state::learning::{Learning, Taught, Turn};
 use crate::state::viewpoint::note_of;
 
@@ -24,12 +26,31 @@ pub(crate) enum Place {
 pub(crate) struct Lab {
     /// The task of a cluster that has come from a lesson.
     pub(crate) task: Option<Task>,
-    /// The lesson that was left for the lab.
-    pub(crate) told: Option<Rc<Taught>>,
+    pub(crate) told: Option<Rc<Told>>,
+    /// The run that "New run" has replaced by this one.
+    pub(super) replaced: Option<StopId>,
+    /// The new run that Undo has left for this one.
+    pub(super) undone: Option<Undone>,
     /// The note in the links to this run. Empty if there is none.
     pub(crate) note: AttrValue,
     /// Whether the whiteboard takes the place of the run.
     pub(crate) shows_whiteboard: bool,
+}
+
+/// The lesson or the attack that was left for the lab.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct Told {
+    pub(crate) lesson: Heading,
+    pub(super) stop: StopId,
+    /// Leads back after a reload.
+    pub(super) link: String,
+}
+
+/// The title of a lesson, and the chapter that it is about.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct Heading {
+    pub(crate) title: String,
+    pub(crate) source: String,
 }
 
 /// The data of "Your cluster".
@@ -146,17 +167,8 @@ impl Place {
     }
 
     /// Returns the lesson that was left for the lab.
-    pub(crate) fn told(&self) -> Option<&Rc<Taught>> {
+    pub(crate) fn told(&self) -> Option<&Rc<Told>> {
         self.lab()?.told.as_ref()
-    }
-
-    /// Opens "Your cluster" with these files. `None` closes it.
-    pub(crate) fn show_yours(&mut self, files: Option<Vec<File>>) {
-        let left = self.of_run().clone();
-        *self = match files {
-            Some(files) => Self::Yours(Yours { files: Rc::new(files), left: Box::new(left) }),
-            None => left,
-        };
     }
 }
 
@@ -165,14 +177,21 @@ impl State {
         match action {
             PlaceAction::Learn(turn) => self.turn(turn),
             PlaceAction::Attack(ploy) => self.plot(ploy),
-            PlaceAction::ShowYours(files) => {
-                self.place.show_yours(files);
-                self.playback.playing = false;
-                self.run.version += 1;
-            }
+            PlaceAction::ShowYours(files) => self.show_yours(files),
             PlaceAction::CloseTask => self.place.set_task(None),
             PlaceAction::SetNote(text) => self.place.set_note(note_of(&text)),
         }
+    }
+
+    /// Opens "Your cluster" with these files. `None` closes it.
+    pub(super) fn show_yours(&mut self, files: Option<Vec<File>>) {
+        let left = self.place.of_run().clone();
+        self.place = match files {
+            Some(files) => Place::Yours(Yours { files: Rc::new(files), left: Box::new(left) }),
+            None => left,
+        };
+        self.playback.playing = false;
+        self.run.version += 1;
     }
 }
 

@@ -24,6 +24,10 @@ impl Reducible for State {
         let mut state = Self::clone(&self);
         state.version += 1;
         state.apply(action);
+        if !is_frame {
+            state.release_address(&self);
+            state.notice_move(&self);
+        }
         state.place.set_task(state.place.task().map(|task| task.after(&state.run.view)));
 
         if !is_frame || !state.playback.playing || state.panels_age >= PANEL_INTERVAL {

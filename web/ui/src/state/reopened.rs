@@ -28,18 +28,21 @@ impl State {
     /// # Errors
     ///
     /// If a command of the run is invalid.
-    pub(crate) fn reopen(stored: Stored, schedule: Vec<Scheduled>, playing: bool) -> Result<Self, RunError> {
-        if !stored.has_results() {
-            let mut state = Self::open(stored.shared, playing)?;
-            state.run.schedule = Rc::new(schedule);
-            return Ok(state);
-        }
+    fn reopen(stored: Stored, schedule: Vec<Scheduled>, playing: bool) -> Result<Self, RunError> {
         let mut state = Self::open(stored.shared.clone(), playing)?;
-        let comparison = stored.compare(AHEAD_MAX)?;
-        state.run.warns = comparison.warns;
-        state.run.reopened = Some(Rc::new(Reopened { stored, comparison }));
+        state.compare_with_saved(stored)?;
         state.run.schedule = Rc::new(schedule);
         Ok(state)
+    }
+
+    /// Compares the displayed run with the results in `stored`, if it has any.
+    pub(super) fn compare_with_saved(&mut self, stored: Stored) -> Result<(), RunError> {
+        if stored.has_results() {
+            let comparison = stored.compare(AHEAD_MAX)?;
+            self.run.warns = comparison.warns;
+            self.run.reopened = Some(Rc::new(Reopened { stored, comparison }));
+        }
+        Ok(())
     }
 
     /// Opens a run in the lab.

@@ -145,8 +145,8 @@ impl State {
             RunAction::SetChaos(chaos) => self.set_chaos(chaos),
             RunAction::EndRepeat(fault) => self.end_repeat(fault),
             RunAction::Operate(order) => self.order(order),
-            RunAction::Undo => self.undo(),
-            RunAction::Redo => self.redo(),
+            RunAction::Undo => self.undo_action_or_run(),
+            RunAction::Redo => self.redo_action_or_run(),
             RunAction::SwitchBranch(id) => self.switch_branch(id),
             RunAction::RenameBranch(id, name) => self.rename_branch(id, &name),
             RunAction::DeleteBranch(id) => self.delete_branch(id),
@@ -220,6 +220,9 @@ impl State {
         self.notice = None;
         // The page now stores this run instead of the last one.
         self.opening.offer = None;
+        if let Some(lab) = self.place.lab_mut() {
+            lab.undone = None;
+        }
         self.look(before);
         if branched {
             self.look_at_branches();

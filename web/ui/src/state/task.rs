@@ -8,7 +8,8 @@ use raftarium_sim::{Command, LinkSettings, Request, RequestStatus, Run, Shared};
 
 use crate::facts::tasks::Task;
 use crate::state::address::Address;
-use crate::state::learning::Taught;
+use crate::state::learning::{Learning, Taught};
+use crate::state::place::{Heading, Told};
 use crate::state::{About, Extras, Lab, Place, State};
 
 /// Stories switch elections off with a timeout of at least this length.
@@ -20,6 +21,7 @@ impl State {
     /// Continues the run in the lab, from this moment on.
     pub(super) fn leave_course(&mut self, taught: Option<&Taught>) {
         let (now, run, was_attack) = (self.playback.now, self.run.timeline.borrow().run(), self.attack().is_some());
+        let told = self.told();
         // The rest of the lesson would disturb the student's own actions.
         let commands = run.commands.into_iter().filter(|timed| timed.at <= now).collect();
         self.open_run(Shared { at: Some(now), ..Run { commands, ..run }.into() }.into(), Extras::default(), false);
@@ -36,7 +38,18 @@ impl State {
         self.playback.playing = (is_course || now == Instant::ZERO) && !self.visitor.ease.still;
         let task = is_course.then(|| Task::new(0, &self.run.view));
         Rc::make_mut(&mut self.visitor.progress).left();
-        self.place = Place::Lab(Lab { task, told: taught.cloned().map(Rc::new), ..Lab::default() });
+        self.place = Place::Lab(Lab { task, told, ..Lab::default() });
+    }
+
+    /// Returns the way back to the displayed lesson or attack.
+    fn told(&self) -> Option<Rc<Told>> {
+        let (title, source) = match self.place.learning()?.as_ref() {
+            Learning::Lesson(taught) => (taught.lesson.title.clone(), taught.lesson.source.clone()),
+            Learning::Attack(attack) => (attack.level.title.clone(), String::new()),
+            Learning::Loading => return None,
+        };
+        let link = self.link(None).unwrap_or_default();
+        Some(Rc::new(Told { lesson: Heading { title, source }, stop: self.history.of_run(), link }))
     }
 
     /// Ends the settings with which a story prevents elections. In the course, these include very slow links.
@@ -63,12 +76,13 @@ impl State {
 
     /// Opens a healthy cluster with the task of a lesson.
     pub(super) fn begin_task(&mut self, taught: &Taught) {
+        let told = self.told();
         let run = Run { setup: Address::default().setup(), commands: Vec::new() };
         self.open_run(Shared { at: Some(SETTLED), ..run.into() }.into(), Extras::default(), false);
         self.playback.playing = !self.visitor.ease.still;
         let task = Some(Task::new(taught.number(), &self.run.view));
         Rc::make_mut(&mut self.visitor.progress).attacks(taught.number() + 1);
-        self.place = Place::Lab(Lab { task, told: Some(Rc::new(taught.clone())), ..Lab::default() });
+        self.place = Place::Lab(Lab { task, told, ..Lab::default() });
     }
 }
 

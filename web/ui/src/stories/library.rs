@@ -6,8 +6,8 @@ use raftarium_sim::gallery::Lesson;
 use raftarium_sim::levels::Level;
 use yew::prelude::*;
 
-use crate::browser::{fetch, location};
-use crate::state::address::{self, Asked, Parsed};
+use crate::browser::fetch;
+use crate::state::address::{self, Parsed};
 use crate::state::attack::OpenedLevel;
 use crate::state::{Action, Dispatch, OpenAction, Opened, PanelAction, Shelf, Wanted, latest, on, use_dispatch};
 use crate::stories::shelf::{Card, Cards};
@@ -228,7 +228,6 @@ fn open(wanted: &Rc<Wanted>, name: String, next: Option<String>, current: Weak<(
         };
         dispatch.emit(match text.map(|text| Lesson::read(&text)) {
             Some(Ok(lesson)) => {
-                push(&wanted, &name);
                 let place = Some((shelf, name.clone()));
                 let (at, beat, next) = (wanted.at, wanted.beat, next.clone());
                 OpenAction::OpenLesson(Box::new(Opened { lesson, place, at, beat, next, own: None })).into()
@@ -245,18 +244,9 @@ fn open(wanted: &Rc<Wanted>, name: String, next: Option<String>, current: Weak<(
     });
 }
 
-/// Adds a new entry to the history. A lesson from the address already has its place there.
-fn push(wanted: &Wanted, name: &str) {
-    let shown = location::text();
-    if shown.len() > 1 && address::parse(&shown) != Ok(Asked::Lesson(wanted.clone())) {
-        location::push(&format!("#{}={name}", wanted.shelf.one()));
-    }
-}
-
 fn open_level(wanted: &Wanted, name: String, next: Option<String>, text: &str, dispatch: &Dispatch) {
     dispatch.emit(match Level::read(text) {
         Ok(level) => {
-            push(wanted, &name);
             OpenAction::OpenLevel(Box::new(OpenedLevel { level, name: Some(name), next, moves: wanted.moves.clone() }))
                 .into()
         }

@@ -30,7 +30,7 @@ const LOOK_AHEAD: Duration = Duration::from_secs(10);
 pub(crate) struct Moment {
     pub(crate) at: Instant,
     /// The number of events at this time that have happened. `None` if all of them have.
-    event: Option<u64>,
+    pub(super) event: Option<u64>,
 }
 
 /// The parts of a link that describe the screen, and not the run.

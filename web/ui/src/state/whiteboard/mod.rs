@@ -8,6 +8,7 @@ mod edit;
 mod link;
 #[cfg(test)]
 mod tests;
+mod versions;
 
 use std::rc::Rc;
 
@@ -17,6 +18,8 @@ use raftarium_sim::whiteboard::{Board, EXAMPLES, ReadError, Whiteboard, read};
 pub(crate) use self::draft::{Chosen, Draft, Field, FieldLine, Paste, Question};
 pub(crate) use self::edit::Edit;
 pub(crate) use self::link::is_link;
+pub(crate) use self::versions::Versions;
+use crate::state::address::Address;
 use crate::state::viewpoint::note_of;
 use crate::state::{About, Extras, Place, State};
 use crate::widgets::{count, list};
@@ -259,12 +262,17 @@ impl State {
             None => self.editor = Some(Rc::new(Editor::new(draft))),
         }
 
+        // The cluster of a lesson stays with its lesson.
+        if self.place.of_run().is_learn() {
+            self.open_in_lab(Self::new(Address::default().setup(), false));
+        }
         let mut lab = self.place.lab().cloned().unwrap_or_default();
         lab.shows_whiteboard = true;
         self.place = Place::Lab(lab);
         self.opening.wanted = None;
         self.panels.menu = None;
         self.playback.playing = false;
+        self.run.version += 1;
     }
 
     fn take_moment(&mut self, entry: Option<EntryId>) {
