@@ -12,10 +12,10 @@ before(async () => {
 });
 after(() => visit?.close());
 
-/** Opens the panel for operators. */
-async function operate(person) {
-  await person.page.getByRole("button", { name: /^You can/ }).click();
-  return person.page.getByRole("complementary", { name: "Operate" });
+/** Opens a tool with the search, and returns its panel. */
+async function operate(person, name = "Quorum manager") {
+  await person.say(name);
+  return person.page.getByRole("complementary", { name });
 }
 
 test("a person replaces a dead server step by step", async (t) => {
@@ -31,9 +31,9 @@ test("a person replaces a dead server step by step", async (t) => {
   await panel.getByRole("button", { name: "Next step" }).click();
   await eventually("the first step has a time", async () => /\d s\s+remove S5/.test((await steps())[0]));
   await panel.getByRole("button", { name: "All steps" }).click();
-  await panel.getByText("The plan is complete.").waitFor();
+  await panel.getByText("S6 replaced S5.").waitFor();
   await panel.getByText("All servers have the same data.").waitFor();
-  await person.page.getByRole("button", { name: "You can lose any 2 servers." }).waitFor();
+  await panel.getByText("You can lose any 2 servers.").waitFor();
   assert.deepEqual(problems, []);
 });
 
@@ -65,11 +65,11 @@ test("a plan that would stop writes is refused", async (t) => {
 
 test("a measurement shows its progress, can be cancelled, and saves its charts", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#servers=3");
-  const panel = await operate(person);
-  await panel.getByRole("button", { name: "Writes" }).click();
+  const panel = await operate(person, "Performance benchmarker");
+  await panel.getByRole("button", { name: "Writes", exact: true }).click();
   await panel.getByRole("progressbar").waitFor();
   await panel.getByRole("button", { name: "Cancel" }).click();
-  await panel.getByRole("button", { name: "Writes" }).click();
+  await panel.getByRole("button", { name: "Writes", exact: true }).click();
   await panel.getByRole("img", { name: "Throughput and latency" }).waitFor();
   for (const [name, content] of [["Save as SVG", /^<svg.*batching/s], ["Save as CSV", /^line,writes per second/]]) {
     const saved = page.waitForEvent("download");
@@ -103,19 +103,19 @@ test("in a healthy run, nothing went wrong", async (t) => {
 
 test("a measurement can be cancelled while its worker still loads", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#servers=3");
-  const panel = await operate(person);
+  const panel = await operate(person, "Performance benchmarker");
   // The first worker never gets its task.
   await page.evaluate(() => {
     const { postMessage } = Worker.prototype;
     Worker.prototype.postMessage = () => (Worker.prototype.postMessage = postMessage);
   });
   const started = page.waitForEvent("worker");
-  await panel.getByRole("button", { name: "Writes" }).click();
+  await panel.getByRole("button", { name: "Writes", exact: true }).click();
   const worker = await started;
   const ended = new Promise((resolve) => worker.once("close", resolve));
   await panel.getByRole("button", { name: "Cancel" }).click();
   await ended;
-  await panel.getByRole("button", { name: "Writes" }).click();
+  await panel.getByRole("button", { name: "Writes", exact: true }).click();
   await panel.getByRole("img", { name: "Throughput and latency" }).waitFor();
   assert.deepEqual(problems, []);
 });

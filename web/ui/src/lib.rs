@@ -8,6 +8,7 @@
 //! - `actions`: the inspector, menus, forms and the search
 //! - `attack`: people attack a cluster in which a rule is off
 //! - `learn`: lessons, scenarios and broken rules, told in beats
+//! - `explore`: the tools around Raft, each with a first task
 //! - `operate`: plans, the autopilot and measurements
 //! - `stories`: the library
 //! - `teach`: own exercises, and the results of a class
@@ -27,6 +28,7 @@ mod clients;
 mod cluster;
 mod common;
 mod compare;
+mod explore;
 mod facts;
 #[cfg(test)]
 mod fixture;

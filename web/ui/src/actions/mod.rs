@@ -1,6 +1,7 @@
 //! Buttons, menus, search and forms for actions.
 
 pub(crate) mod buttons;
+pub(crate) mod faults;
 pub(crate) mod first;
 pub(crate) mod form;
 pub(crate) mod inspector;
@@ -11,6 +12,7 @@ pub(crate) mod repeats;
 pub(crate) mod verbs;
 
 pub(crate) use crate::actions::buttons::{buttons, open_menu};
+pub(crate) use crate::actions::faults::FaultsMenu;
 pub(crate) use crate::actions::form::{SheetForm, row};
 pub(crate) use crate::actions::menu::VerbMenu;
 pub(crate) use crate::actions::palette::Palette;

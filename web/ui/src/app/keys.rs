@@ -33,7 +33,7 @@ pub(crate) const KEYS: [(&str, &str); 15] = [
     ("d", "show or hide the space-time diagram"),
     ("m", "switch between logs and state machines"),
     (", .", "go to the previous or next mark"),
-    ("Esc", "clear the selection"),
+    ("Esc", "close the card or the tool"),
     ("Tab, then arrows", "move between servers or links"),
     ("?", "show this help"),
 ];
@@ -167,6 +167,7 @@ fn action(key: &str, focus: Focus, state: &State) -> Option<Action> {
         "n" => Some(PanelAction::NextMessage(true).into()),
         "N" => Some(PanelAction::NextMessage(false).into()),
         "Escape" if state.panels.sheet.is_some() => Some(PanelAction::CloseForm.into()),
+        "Escape" if state.panels.shows_tool() => Some(PanelAction::ShowTool(None).into()),
         "Escape" => Some(PanelAction::Select(Selection::Nothing).into()),
         "," if focus != Focus::Choice => Some(PlaybackAction::JumpBack.into()),
         "." if focus != Focus::Choice => Some(PlaybackAction::JumpForward.into()),

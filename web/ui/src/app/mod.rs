@@ -150,7 +150,7 @@ fn Page(PageProps { state }: &PageProps) -> Html {
                             {mistaken}
                             cargo={if is_lab { Cargo::default() } else { state.cargo() }}
                         />
-                        if state.panels.table == Table::Tickets {
+                        if state.panels.table == Table::Tickets && (!is_lab || shape.is_for_others()) {
                             <Tickets view={Rc::clone(&calm.run.view)} clients={state.run.setup.clients} />
                         } else if state.panels.table == Table::Machines && is_lab {
                             <Machines view={Rc::clone(&calm.run.view)} {low} />
@@ -278,7 +278,7 @@ fn classes(state: &State) -> Classes {
         ("comparing", is_lab && state.run.other.is_some()),
         ("learning", !is_lab),
         ("playing", state.playback.playing),
-        ("inspected", is_lab && (state.panels.panel.is_some() || state.panels.inspects())),
+        ("inspected", is_lab && state.panels.fills_side()),
         ("picking", picks),
         ("examining", question.is_some() && taught.is_some_and(|taught| taught.number() >= EXAM)),
     ];

@@ -6,18 +6,26 @@ use yew::prelude::*;
 
 use crate::actions::inspector::Inspector;
 use crate::compare::ChooseForm;
+use crate::explore::ToolPanel;
 use crate::facts::numbering::Numbering;
-use crate::operate::Operate;
 use crate::state::{Panel, State};
 use crate::time::events::Events;
 
-/// Returns the open panel of the lab, or the inspector. `calm` may be a few frames old.
+/// Returns the open panel of the lab, the inspector or the tool. `calm` may be a few frames old.
 pub(crate) fn side_panel(state: &State, calm: &State) -> Html {
+    html! {
+        <>
+            { above_tool(state, calm) }
+            if let Some(tool) = state.panels.tool {
+                <ToolPanel {tool} state={calm.clone()} hidden={state.panels.covers_tool()} />
+            }
+        </>
+    }
+}
+
+fn above_tool(state: &State, calm: &State) -> Html {
     match state.panels.panel {
         Some(Panel::Compare) => html! { <ChooseForm setup={Rc::clone(&state.run.setup)} /> },
-        Some(Panel::Operate) => html! {
-            <Operate status={calm.run.view.status()} operating={Rc::clone(&state.run.operating)} />
-        },
         Some(Panel::Events) => {
             let shown = calm.shown();
             html! {

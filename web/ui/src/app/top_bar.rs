@@ -7,19 +7,20 @@ use raftarium_sim::swarm::Chaos;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::actions::open_menu;
+use crate::actions::FaultsMenu;
 use crate::app::note::note_field;
 use crate::app::page_settings::PageSettings;
 use crate::browser::random;
 use crate::common::by_hand::on_switch;
 use crate::common::header::{Tab, places};
 use crate::common::share::share;
+use crate::explore::menu::explore_menu;
 use crate::state::address::{Address, SERVERS, parse_seed, parse_servers};
 use crate::state::learning::Turn;
 use crate::state::news::Voice;
 use crate::state::{
     About, Action, BoardAction, Dispatch, Ease, Notice, NoticeAction, Offer, OpenAction, PanelAction, PlaceAction,
-    Shelf, Subject, on, use_dispatch,
+    Shelf, on, use_dispatch,
 };
 use crate::widgets::choice::Choice;
 use crate::widgets::drop::{drop_down, drop_item};
@@ -52,7 +53,7 @@ pub(crate) fn TopBar(props: &Props) -> Html {
         html! { <><PageSettings voice={props.voice} ease={props.ease} /><div class="narrow-only">{ help }</div></> };
     let sharing = html! { <>{ note_field(&dispatch, &props.note) }{ share(&dispatch) }</> };
     html! {
-        <header class="bar">
+        <header class="bar lab-bar">
             { places(&dispatch, Tab::Lab) }
             if let Some(offer) = &props.offer {
                 <button type="button" class="button offer" title={format!("Your last run: {}", offer.words)} onclick={on(&dispatch, OpenAction::TakeOffer)}>
@@ -63,15 +64,7 @@ pub(crate) fn TopBar(props: &Props) -> Html {
                 <button type="button" class="button offer" {title} onclick={on(&dispatch, PlaceAction::Learn(Turn::Return))}>{ "Back to the lesson" }</button>
             }
             { drop_down(NEW_RUN, "New run", html! { "New run" }, new_run(&dispatch, Address::of(&props.setup), &props.notice)) }
-            <button
-                type="button"
-                class={classes!("button", "faults", props.chaos.map(|_| "on"))}
-                aria-haspopup="dialog"
-                title="Split the network, lose messages, break a rule …"
-                onclick={open_menu(&dispatch, Subject::Cluster)}
-            >
-                { props.chaos.map_or_else(|| "Faults".to_owned(), |chaos| format!("Chaos: {}", chaos.name())) }
-            </button>
+            <FaultsMenu chaos={props.chaos} />
             <button
                 type="button"
                 class="button"
@@ -79,11 +72,19 @@ pub(crate) fn TopBar(props: &Props) -> Html {
                 onclick={on_switch(&dispatch, BoardAction::TakeMoment(None))}
             >
                 <span class="narrow-only">{ icon(Picture::Pencil) }</span>
-                <span class="word">{ "By hand" }</span>
+                <span class="word">{ "Whiteboard" }</span>
             </button>
+            { explore_menu(&dispatch) }
             { drop_down("share", "Share", html! { "Share" }, sharing) }
-            <button type="button" class="button" aria-haspopup="dialog" aria-keyshortcuts="/ Control+K" title="Search all actions (/)" onclick={on(&dispatch, PanelAction::ShowPalette(true))}>
-                <span class="narrow-only">{ icon(Picture::Search) }</span><span class="word">{ "Actions" }</span>
+            <button
+                type="button"
+                class="button search"
+                aria-haspopup="dialog"
+                aria-keyshortcuts="/ Control+K"
+                title="Search all actions (/)"
+                onclick={on(&dispatch, PanelAction::ShowPalette(true))}
+            >
+                { icon(Picture::Search) }<span class="word">{ "Search" }</span>
             </button>
             { drop_down("page-settings", "Settings of this page", html! { <>{ icon(Picture::Sliders) }<span class="unseen">{ "Settings" }</span></> }, settings) }
             <button type="button" class="button square help-button" aria-label="Help" aria-keyshortcuts="?" title="Help (?)" onclick={on(&dispatch, PanelAction::ShowHelp(true))}>

@@ -1,4 +1,4 @@
-//! The panel for operators: plans, the autopilot and measurements.
+//! The controls for operators: plans, the autopilot, and long calculations.
 
 pub(crate) mod calculate;
 pub(crate) mod task;
@@ -16,8 +16,7 @@ use crate::common::time_link::time_link;
 use crate::operate::calculate::Calculate;
 use crate::operate::task::Kind;
 use crate::state::operating::{Order, Progress};
-use crate::state::{Dispatch, Operating, PanelAction, RunAction, on, use_dispatch};
-use crate::widgets::icon::{Picture, icon};
+use crate::state::{Dispatch, Operating, RunAction, on, use_dispatch};
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -25,26 +24,18 @@ pub(crate) struct Props {
     pub(crate) operating: Rc<Operating>,
 }
 
-/// The panel. It takes the place of the inspector.
+/// The choice of a goal, the steps towards it, and the autopilot.
 #[component]
-pub(crate) fn Operate(props: &Props) -> Html {
+pub(crate) fn Plans(Props { status, operating }: &Props) -> Html {
     let dispatch = use_dispatch();
-    let (status, operating) = (&props.status, &props.operating);
     html! {
-        <aside class="panel inspector operate open filled" aria-label="Operate">
-            <button type="button" class="inside close" aria-label="Close this panel" onclick={on(&dispatch, PanelAction::ShowOperate(false))}>
-                { icon(Picture::Close) }
-            </button>
-            <div class="head"><h2>{ "Operate: plans and timeouts" }</h2></div>
-            <h3>{ "Replace or restart servers" }</h3>
+        <>
+            <h3>{ "Your own plan" }</h3>
             { voters(&dispatch, status, operating) }
             { plan(&dispatch, status, operating) }
             <h3>{ "Autopilot" }</h3>
             { autopilot(&dispatch, status, operating) }
-            <h3>{ "Measure, in simulated time" }</h3>
-            <Calculate name="Elections" says="The time without a leader after a crash." kind={Kind::Elections} />
-            <Calculate name="Writes" says="Writes per second, and their latency." kind={Kind::Load} />
-        </aside>
+        </>
     }
 }
 
@@ -90,7 +81,7 @@ fn voters(dispatch: &Dispatch, status: &ClusterStatus, operating: &Operating) ->
 /// The steps of the plan, with buttons to carry it out.
 fn plan(dispatch: &Dispatch, status: &ClusterStatus, operating: &Operating) -> Html {
     let Some(rest) = operating.rest() else {
-        return html! { <p class="muted">{ "Choose other servers to see a safe order of steps." }</p> };
+        return Html::default();
     };
     let taken = operating.taken.iter().map(|(at, step)| {
         html! { <li class="taken">{ time_link(dispatch, *at) }{ " " }{ step.to_string() }</li> }
@@ -99,16 +90,11 @@ fn plan(dispatch: &Dispatch, status: &ClusterStatus, operating: &Operating) -> H
     let plan = rest.plan(&ClusterStatus { changes: false, ..status.clone() });
     let order = |order: Order| on(dispatch, RunAction::Operate(order));
     let end = match &operating.progress {
-        Progress::Done(agreement) => {
-            html! { <p role="status">{ format!("The plan is complete. {}", agreement) }</p> }
-        }
-        Progress::Refused(error) => {
-            html! { <p role="status" class="bad">{ format!("The operator waits: {error}.") }</p> }
-        }
+        Progress::Done(agreement) => html! { <p>{ agreement.to_string() }</p> },
         Progress::OneStep | Progress::AllSteps => {
             html! { <div class="actions"><button type="button" class="button small" onclick={order(Order::Pause)}>{ "Stop after this step" }</button></div> }
         }
-        Progress::Idle => match &plan {
+        Progress::Idle | Progress::Refused(_) => match &plan {
             Err(error) => html! { <p class="bad">{ format!("There is no safe plan now: {error}.") }</p> },
             Ok(plan) => html! {
                 <>

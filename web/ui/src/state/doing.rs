@@ -1,5 +1,6 @@
 //! Forms, undo and redo, and random faults.
 
+use std::cell::Ref;
 use std::collections::VecDeque;
 use std::rc::Rc;
 use std::time::Duration;
@@ -7,15 +8,32 @@ use std::time::Duration;
 use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::story::commanded;
 use raftarium_sim::swarm::Chaos;
-use raftarium_sim::{ClientId, Command, CommandError, Op, Retries, World};
+use raftarium_sim::{ClientId, Command, CommandError, Op, Retries, Timed, View, World};
 
+use crate::facts::clients::{first_free, waiting};
 use crate::facts::forms::{Field, Form, Sheet, repeat, settings};
 use crate::facts::names;
 use crate::state::{About, Selection, State};
 use crate::widgets::seconds;
 use crate::widgets::sentence;
 
+/// Returns the commands that let one of the `clients` send a request. If none is free, the one that has waited longest
+/// gives up.
+pub(crate) fn from_free_client(view: &View, clients: u32, request: impl FnOnce(ClientId) -> Command) -> Vec<Command> {
+    let waiting = waiting(view);
+    let client = first_free(&waiting, clients);
+    waiting.contains(&client).then_some(Command::GiveUp { client }).into_iter().chain([request(client)]).collect()
+}
+
 impl State {
+    /// Returns the commands up to the displayed moment, oldest first.
+    pub(crate) fn commands_so_far(&self) -> Ref<'_, [Timed]> {
+        Ref::map(self.run.timeline.borrow(), |timeline| {
+            let all = timeline.commands();
+            &all[..all.partition_point(|timed| timed.at <= self.playback.now)]
+        })
+    }
+
     pub(crate) fn fill(&mut self, form: Form) {
         let sheet = self.with_world(|world| Sheet::new(form, &self.run.view, world));
         self.panels.sheet = Some(Rc::new(sheet));
@@ -100,6 +118,7 @@ impl State {
     /// stays as it is.
     pub(crate) fn go_on(&mut self, by: Duration) {
         self.leave_undone();
+        self.run.operating = self.operating();
         let until = self.playback.now + by;
         let mut known = self.playback.now.max(self.playback.end);
         loop {
@@ -300,6 +319,17 @@ mod tests {
             ],
         );
         assert_eq!((commands(&again), again.run.branches.lanes.len()), (1, 0));
+    }
+
+    #[test]
+    fn with_the_papers_raft_a_new_leader_appends_nothing() {
+        let (state, paper) = (settled(), preset("paper").expect("a preset"));
+        let changes = state.with_world(|world| settings::apply(paper, &state.run.view, world));
+        let old = leader(&state.run.view).expect("a leader after a second");
+        let (crash, entries) = (Command::Crash { server: old.id }, old.log.len());
+
+        let state = after(state, [RunAction::DoAll(changes).into(), RunAction::Do(crash).into(), at(3_000)]);
+        assert_eq!(leader(&state.run.view).expect("a new leader").log.len(), entries);
     }
 
     #[test]

@@ -3,8 +3,9 @@
 use std::rc::Rc;
 use std::time::Duration;
 
+use raftarium_sim::Timed;
 use raftarium_sim::core::Instant;
-use raftarium_sim::ops::{Agreement, Autopilot, PlanError, Step};
+use raftarium_sim::ops::{Agreement, Autopilot, ClusterStatus, PlanError, Step};
 use raftarium_sim::swarm::operator::{Goal, Operator, Turn, commands};
 
 use crate::state::State;
@@ -12,7 +13,10 @@ use crate::state::State;
 /// The operator looks at the cluster this often.
 const LOOK: u64 = 20_000;
 /// In a simulation, nobody wants to wait for the usual 10 seconds.
-const PATIENCE: Duration = Duration::from_secs(2);
+pub(crate) const PATIENCE: Duration = Duration::from_secs(2);
+/// The steps in which the run skips to its first leader, and their largest number. Consul's elections take up to 10 s.
+const SKIP: Duration = Duration::from_millis(100);
+const SKIPS_MAX: u32 = 110;
 
 /// The state of the operator's work.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -21,9 +25,13 @@ pub(crate) struct Operating {
     pub(crate) goal: Option<Goal>,
     /// The steps that were taken, with their times.
     pub(crate) taken: Vec<(Instant, Step)>,
+    /// The cluster before the first step, when it passed the health check.
+    pub(crate) before: Option<ClusterStatus>,
     pub(crate) progress: Progress,
     pub(crate) autopilot: Option<Autopilot>,
     operator: Option<Operator>,
+    /// The latest command of the run when the operator last acted. The plan belongs to the branches that have it.
+    basis: Option<Timed>,
 }
 
 /// How far the operator may go on.
@@ -50,6 +58,8 @@ pub(crate) enum Order {
     NextStep,
     AllSteps,
     Pause,
+    /// Skips to a moment with a leader, if there is none and a majority can elect one.
+    AwaitLeader,
     /// Turns the autopilot on, with the smallest number of voters that it leaves, or off.
     Autopilot(Option<usize>),
 }
@@ -74,7 +84,17 @@ impl Progress {
 }
 
 impl State {
+    /// Returns the operator's work. It has no plan if Undo or another branch has taken the plan's steps away.
+    pub(crate) fn operating(&self) -> Rc<Operating> {
+        let (operating, timeline) = (&self.run.operating, self.run.timeline.borrow());
+        if operating.basis.as_ref().is_none_or(|basis| timeline.commands().iter().rev().any(|timed| timed == basis)) {
+            return Rc::clone(operating);
+        }
+        Rc::new(Operating { autopilot: operating.autopilot.clone(), ..Operating::default() })
+    }
+
     pub(crate) fn order(&mut self, order: Order) {
+        self.run.operating = self.operating();
         let operating = Rc::make_mut(&mut self.run.operating);
         let progress = match order {
             Order::Choose(goal) => {
@@ -91,12 +111,42 @@ impl State {
                 });
                 return;
             }
+            Order::AwaitLeader => return self.await_leader(),
             Order::NextStep => Progress::OneStep,
             Order::AllSteps => Progress::AllSteps,
+            // A server that restarts must not stay down.
+            Order::Pause if operating.operator.as_ref().is_some_and(Operator::is_restarting) => Progress::OneStep,
             Order::Pause => Progress::Idle,
         };
-        operating.progress = progress;
+
+        // Without a leader, the operator would wait instead of refusing.
+        let refusal = operating.rest().and_then(|goal| goal.plan(&self.run.view.status()).err());
+        operating.progress = match refusal {
+            Some(error) if operating.taken.is_empty() && error != PlanError::Changing => Progress::Refused(error),
+            Some(_) | None => progress,
+        };
         self.playback.playing |= self.run.operating.progress.is_running();
+        self.note_basis();
+    }
+
+    fn note_basis(&mut self) {
+        let last = self.commands_so_far().last().cloned();
+        Rc::make_mut(&mut self.run.operating).basis = last;
+    }
+
+    fn await_leader(&mut self) {
+        for _ in 0..SKIPS_MAX {
+            let status = self.run.view.status();
+            if status.leader.is_some() || !status.works_without(|_| false) {
+                return;
+            }
+            self.go_on(SKIP);
+
+            // The first entry of a new leader needs time to commit.
+            if self.run.view.status().leader.is_some() {
+                self.go_on(SKIP);
+            }
+        }
     }
 
     /// Returns the time of the operator's next look after `at`. `None` if there is no work.
@@ -122,6 +172,7 @@ impl State {
                 }
                 Turn::Refused(error) => operating.progress = Progress::Refused(error),
                 Turn::Take(step, commands) => {
+                    operating.before.get_or_insert_with(|| status.clone());
                     if operating.taken.last().is_none_or(|(_, last)| *last != step) {
                         operating.taken.push((now, step));
                     }
@@ -138,9 +189,13 @@ impl State {
         if operating != *self.run.operating {
             self.run.operating = Rc::new(operating);
         }
+        let is_of_plan = !orders.is_empty() && self.run.operating.before.is_some();
         for command in orders {
             // The cluster can change between the look and the command. The operator then looks again.
             let _ = self.try_dispatch(command);
+        }
+        if is_of_plan {
+            self.note_basis();
         }
     }
 }
@@ -187,6 +242,18 @@ mod tests {
             (&all.run.operating.progress, all.run.view.status().membership),
             (&Progress::Done(Agreement::Same), members)
         );
+    }
+
+    #[test]
+    fn a_plan_that_is_stopped_during_a_restart_still_starts_the_server() {
+        let orders = [Order::Choose(Some(Goal::Restarts(vec![NodeId(2), NodeId(3)]))), Order::AllSteps];
+        let begun = after(settled(), orders.map(|order| RunAction::Operate(order).into()));
+        let down = after(begun, [PlaybackAction::Frame(2_000_000).into()]);
+        assert_eq!(down.run.view.servers[1].role, None);
+
+        let stopped = play(after(down, [RunAction::Operate(Order::Pause).into()]), 2);
+        assert!(stopped.run.view.servers.iter().all(|server| server.role.is_some()));
+        assert_eq!((&stopped.run.operating.progress, stopped.run.operating.taken.len()), (&Progress::Idle, 1));
     }
 
     #[test]

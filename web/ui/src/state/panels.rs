@@ -25,6 +25,8 @@ pub(crate) struct Panels {
     pub(crate) sheet: Option<Rc<Sheet>>,
     pub(crate) menu: Option<Menu>,
     pub(crate) panel: Option<Panel>,
+    /// The open tool. A card or a panel hides it for a while.
+    pub(crate) tool: Option<Tool>,
     pub(crate) dialog: Option<Dialog>,
     pub(crate) space_time_open: bool,
     /// Whether the client form and the list of requests are open.
@@ -40,9 +42,30 @@ pub(crate) struct Panels {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Panel {
     Events,
-    Operate,
     /// The form for a new comparison.
     Compare,
+}
+
+/// A tool of the menu "Explore".
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Tool {
+    Quorum,
+    Benchmarker,
+    Crdts,
+    Security,
+    Checks,
+}
+
+impl Tool {
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Quorum => "Quorum manager",
+            Self::Benchmarker => "Performance benchmarker",
+            Self::Crdts => "CRDT synchroniser",
+            Self::Security => "Security manager",
+            Self::Checks => "Checks before and after",
+        }
+    }
 }
 
 /// A dialog above the page.
@@ -101,7 +124,9 @@ pub(crate) enum PanelAction {
     /// Opens or closes the form for a new comparison.
     Choose(bool),
     ShowEvents(bool),
-    /// Opens or closes the panel for operators.
+    /// Opens a tool, or closes the open one.
+    ShowTool(Option<Tool>),
+    /// Opens or closes the quorum manager.
     ShowOperate(bool),
     ShowSpaceTime(bool),
     ShowRequests(bool),
@@ -122,7 +147,7 @@ pub(crate) enum PanelAction {
 }
 
 impl Panels {
-    /// Returns the panels of a new run: only `table` is open.
+    /// Returns the panels of a new run: only `table` is open, or the tool that has the tickets.
     pub(super) const fn with(table: Table) -> Self {
         Self {
             selection: Selection::Nothing,
@@ -132,6 +157,7 @@ impl Panels {
             sheet: None,
             menu: None,
             panel: None,
+            tool: if matches!(table, Table::Tickets) { Some(Tool::Crdts) } else { None },
             dialog: None,
             space_time_open: false,
             requests_open: false,
@@ -144,13 +170,15 @@ impl Panels {
     /// Returns the panels for a new run with this number of servers and this table. They keep the layout, and the
     /// selection if it still exists.
     pub(super) fn for_new_run(&self, servers: u32, table: Table) -> Self {
+        let fresh = Self::with(self.table.or_tickets(table));
         Self {
+            tool: fresh.tool.or(self.tool.filter(|_| self.table != Table::Tickets)),
             selection: if self.selection.exists(servers) { self.selection } else { Selection::Nothing },
             panel: self.panel.filter(|panel| *panel == Panel::Events),
             space_time_open: self.space_time_open,
             requests_open: self.requests_open,
             propose_to: (None, self.propose_to.1),
-            ..Self::with(self.table.or_tickets(table))
+            ..fresh
         }
     }
 
@@ -173,11 +201,26 @@ impl Panels {
         self.requests_open = true;
     }
 
-    fn show_operate(&mut self, open: bool) {
-        self.show_panel(Panel::Operate, open);
-        if open {
-            (self.selection, self.sheet, self.why) = (Selection::Nothing, None, None);
+    fn show_tool(&mut self, tool: Option<Tool>) {
+        self.tool = tool;
+        if tool.is_some() {
+            (self.selection, self.sheet, self.why, self.panel) = (Selection::Nothing, None, None, None);
         }
+    }
+
+    /// Whether a card or a panel has the place of the tool.
+    pub(crate) fn covers_tool(&self) -> bool {
+        self.panel.is_some() || self.inspects()
+    }
+
+    /// Whether a tool is visible.
+    pub(crate) fn shows_tool(&self) -> bool {
+        self.tool.is_some() && !self.covers_tool()
+    }
+
+    /// Whether a card, a panel or a tool is open beside the logs.
+    pub(crate) fn fills_side(&self) -> bool {
+        self.tool.is_some() || self.covers_tool()
     }
 
     pub(crate) fn has_open(&self, panel: Panel) -> bool {
@@ -234,7 +277,8 @@ impl State {
             PanelAction::ShowMenu(menu) => panels.menu = menu,
             PanelAction::Choose(open) => panels.show_panel(Panel::Compare, open),
             PanelAction::ShowEvents(open) => panels.show_panel(Panel::Events, open),
-            PanelAction::ShowOperate(open) => panels.show_operate(open),
+            PanelAction::ShowTool(tool) => panels.show_tool(tool),
+            PanelAction::ShowOperate(open) => panels.show_tool(open.then_some(Tool::Quorum)),
             PanelAction::ShowSpaceTime(open) => panels.space_time_open = open,
             PanelAction::ShowRequests(open) => panels.requests_open = open,
             PanelAction::ShowTable(table) => panels.table = table,

@@ -9,7 +9,7 @@ pub(crate) enum Table {
     Logs,
     /// The state machines.
     Machines,
-    /// Tickets, sold with and without Raft.
+    /// Tickets, sold with and without Raft. The lab shows the logs instead, and has the tickets in a panel.
     Tickets,
 }
 

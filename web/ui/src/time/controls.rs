@@ -30,8 +30,8 @@ pub(crate) struct MoreProps {
     jump: Jump,
     /// Whether there is an earlier mark to jump to.
     has_previous: bool,
-    /// The views that are open: the events, the diagram, the state machines and the tickets.
-    open: [bool; 4],
+    /// The views that are open: the events, the diagram and the state machines.
+    open: [bool; 3],
 }
 
 impl Props {
@@ -43,7 +43,6 @@ impl Props {
                 state.panels.has_open(Panel::Events),
                 state.panels.space_time_open,
                 state.panels.table == Table::Machines,
-                state.panels.table == Table::Tickets,
             ],
         };
         let earlier = state.playback.now < state.playback.end;
@@ -118,7 +117,7 @@ fn Now(props: &NowProps) -> Html {
 #[component]
 fn More(props: &MoreProps) -> Html {
     let dispatch = &use_dispatch();
-    let [events, diagram, machines, tickets] = props.open;
+    let [events, diagram, machines] = props.open;
     let table = |table: Table, open| Action::from(PanelAction::ShowTable(if open { Table::Logs } else { table }));
     let view = |name: &'static str, key: &'static str, open: bool, action: Action| {
         html! {
@@ -137,7 +136,6 @@ fn More(props: &MoreProps) -> Html {
             { view("Events", "e", events, PanelAction::ShowEvents(!events).into()) }
             { view("Space–time diagram", "d", diagram, PanelAction::ShowSpaceTime(!diagram).into()) }
             { view("State machines", "m", machines, table(Table::Machines, machines)) }
-            { view("Tickets", "", tickets, table(Table::Tickets, tickets)) }
         </>
     }
 }

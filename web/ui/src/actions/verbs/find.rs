@@ -24,6 +24,7 @@ const MESSAGES: usize = 40;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Kind {
     Actions,
+    Tools,
     Questions,
     Settings,
     Views,
@@ -37,6 +38,7 @@ impl Kind {
     pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Actions => "Actions",
+            Self::Tools => "Explore",
             Self::Questions => "Questions",
             Self::Settings => "Settings",
             Self::Views => "Time and views",
@@ -49,6 +51,7 @@ impl Kind {
     const fn of_verb(verb: &Verb) -> Self {
         match (verb.does, verb.group) {
             (Does::Why(_), _) => Self::Questions,
+            (Does::Tool(_), _) => Self::Tools,
             (_, Group::Settings) => Self::Settings,
             (_, Group::Time | Group::Page) => Self::Views,
             _ => Self::Actions,
@@ -339,7 +342,17 @@ mod tests {
             ("consul", "Use Consul’s defaults"),
             ("newest", "Go to the newest moment"),
             ("what made it go wrong", "What made it go wrong?"),
-            ("good timeouts", "Find good timeouts for this network…"),
+            ("good timeouts", "Performance benchmarker"),
+            ("benchmark", "Performance benchmarker"),
+            ("throughput", "Performance benchmarker"),
+            ("quorum manager", "Quorum manager"),
+            ("operate", "Quorum manager"),
+            ("CRDTs", "CRDT synchroniser"),
+            ("crdt synchronizer", "CRDT synchroniser"),
+            ("sell tickets", "CRDT synchroniser"),
+            ("security", "Security manager"),
+            ("health check", "Checks before and after"),
+            ("consistency check", "Checks before and after"),
         ] {
             let found = names(text, Subject::Cluster);
             assert_eq!(found.first().map(String::as_str), Some(first), "{text}: {found:?}");
@@ -367,13 +380,13 @@ mod tests {
             ("postmortem", "What made it go wrong?"),
             ("heartbeat", "Heartbeat interval…"),
             ("dark", "Settings of this page…"),
-            ("replace a dead server", "Operate the cluster…"),
+            ("replace a dead server", "Quorum manager"),
             ("whiteboard", "Whiteboard"),
             ("edit log", "Whiteboard"),
             ("manual", "Whiteboard"),
             ("timers", "Whiteboard"),
             ("by hand", "Whiteboard"),
-            ("timeouts", "Find good timeouts for this network…"),
+            ("timeouts", "Performance benchmarker"),
             ("diagram", "Show or hide the messages over time"),
         ] {
             let found = names(text, Subject::Cluster);

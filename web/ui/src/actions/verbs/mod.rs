@@ -49,7 +49,7 @@ impl Subject {
 /// first group as buttons.
 pub(crate) fn menu(scene: &Scene<'_>, subject: Subject) -> Vec<(Group, Vec<Item>)> {
     let mut groups: Vec<(Group, Vec<Item>)> = Vec::new();
-    // The page has its own buttons for the last two groups.
+    // The page has its own buttons for the last groups.
     let fits = |verb: &&Verb| {
         let here = verb.on == subject.on() && verb.group < Group::Time;
         here && scene.fits(verb, subject) && scene.is_so(verb, subject)

@@ -71,6 +71,7 @@ impl Scene<'_> {
             (Does::Entry(does), Subject::Entry(entry)) => does(entry),
             (Does::Client(does), Subject::Client(client)) => does(client),
             (Does::Cluster(does), Subject::Cluster) => does(self),
+            (Does::Tool(tool), Subject::Cluster) => PanelAction::ShowTool(Some(tool)).into(),
             (Does::Why(asks), subject) => match questions::question(self.view, asks, subject) {
                 Some(question) => PanelAction::Why(question).into(),
                 None => cannot("This question does not apply now."),

@@ -14,8 +14,9 @@ use crate::actions::verbs::scene::{all, one};
 use crate::actions::verbs::verb::Group::{
     Attacks, Carries, Chaos as Faults, Clock, Crashes, Disk, First, Log, Members, Page, Settings, Time,
 };
-use crate::actions::verbs::verb::{On, Verb, client, cluster, entry, link, packet, server, why};
+use crate::actions::verbs::verb::{On, Verb, client, cluster, entry, link, packet, server, tool, why};
 use crate::facts::forms::{Fault, Form};
+use crate::state::panels::Tool;
 use crate::state::{Action, Entry, PanelAction, PlaceAction, PlaybackAction, RunAction, Shelf, Table};
 
 /// 10 %, in parts per million.
@@ -175,15 +176,17 @@ pub(crate) static VERBS: &[Verb] = &[
     cluster(Page, ("State machines", "Show or hide the state machines"), "The keys and values of each server take the place of the logs.", "view data keys values store content database", |scene| PanelAction::ShowTable(Table::Machines.toggled(scene.open.table)).into()).key("m"),
     cluster(Page, ("Compare with…", "Compare with…"), "Run a second cluster with other settings beside this one.", "two clusters side by side lockstep difference versus what if would have helped prevote pre-vote checkquorum stickiness", |_| PanelAction::Choose(true).into()),
     cluster(Page, ("Compare with PreVote", "Compare with PreVote"), "Would it have helped? A second cluster has PreVote and leader stickiness, as in etcd.", "pre-vote prevote what if would have helped disruptive server", |_| RunAction::Compare(with_pre_vote()).into()),
-    cluster(Page, ("Operate…", "Operate the cluster…"), "Replace or restart servers safely, and measure the cluster.", "autopilot quorum manager plan replace dead server node rolling restart upgrade maintenance rehearse ops", |_| PanelAction::ShowOperate(true).into()),
-    cluster(Page, ("Find good timeouts…", "Find good timeouts for this network…"), "Measure the time without a leader, and the speed of writes.", "election timeout heartbeat benchmark throughput latency performance measure tune downtime", |_| PanelAction::ShowOperate(true).into()),
-    cluster(Page, ("Sell tickets…", "Sell tickets with and without Raft…"), "Compare Raft with data that servers change alone and merge later.", "crdt counter merge eventual consistency available last", |_| PanelAction::ShowTable(Table::Tickets).into()),
     cluster(Page, ("Events", "Show or hide the events"), "List all events in words.", "list story log", |scene| PanelAction::ShowEvents(!scene.open.events).into()).key("e"),
     cluster(Page, ("Scenarios…", "Choose a scenario…"), "Stories from the Raft paper, the dissertation and real outages.", "lesson story example chapter open", |_| PanelAction::ShowLibrary(Some(Shelf::Scenarios)).into()).key("o"),
     cluster(Page, ("Broken rules…", "See a broken rule…"), "Mistakes from real implementations, and the harm that they cause.", "gallery mistake bug violation lab", |_| PanelAction::ShowLibrary(Some(Shelf::Mistakes)).into()).key("b"),
     cluster(Page, ("Save as…", "Save as…"), "Save the run, a scenario, all events or a picture.", "export download json trace svg png picture image screenshot post-mortem report", |_| PanelAction::ShowSaving(true).into()).key("s"),
     cluster(Page, ("Explain the logs of a real cluster", "Explain the logs of a real cluster"), "Tell why etcd, Consul, Vault, Nomad or rqlite had no leader, from their logs.", "log files outage incident your own kubernetes etcd consul vault nomad rqlite", |_| PlaceAction::ShowYours(Some(Vec::new())).into()),
     cluster(Page, ("Help", "Help"), "List all actions and their keys.", "keys shortcuts legend", |_| PanelAction::ShowHelp(true).into()).key("?"),
+    tool(Tool::Quorum, "Add, remove and replace servers safely.", "operate ops autopilot plan replace dead server node membership majority rolling restart upgrade maintenance rehearse"),
+    tool(Tool::Benchmarker, "Measure writes, and find good timeouts.", "find good timeouts election heartbeat benchmarks benchmarking throughput latency load speed measure tune downtime"),
+    tool(Tool::Crdts, "Sell tickets on both sides of a split.", "crdts synchronizer sync sell last tickets with without raft counter shares merge eventual consistency available"),
+    tool(Tool::Security, "Forge a message, and then encrypt.", "secure channel encryption encrypted tls noise authentication attacker hacker forged message protection"),
+    tool(Tool::Checks, "A health check and a consistency check around each operation.", "health healthcheck consistency check operation pre post preflight verify validate same data hooks"),
 ];
 
 #[cfg(test)]

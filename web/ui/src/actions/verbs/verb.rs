@@ -5,6 +5,7 @@ use raftarium_sim::why::Asks;
 use raftarium_sim::{ClientId, PacketAct};
 
 use crate::actions::verbs::scene::Scene;
+use crate::state::panels::Tool;
 use crate::state::{Action, Entry, Subject};
 
 /// The effect of a verb on its object.
@@ -18,6 +19,8 @@ pub(crate) enum Does {
     Cluster(fn(&Scene<'_>) -> Action),
     /// Asks a question.
     Why(Asks),
+    /// Opens a tool.
+    Tool(Tool),
 }
 
 /// The kind of object that a verb applies to.
@@ -61,6 +64,8 @@ pub(crate) enum Group {
     Chaos,
     Time,
     Page,
+    /// The tools. The header has their menu.
+    Explore,
 }
 
 impl Group {
@@ -80,6 +85,7 @@ impl Group {
             Self::Chaos => "Chaos",
             Self::Time => "Time",
             Self::Page => "Page",
+            Self::Explore => "Explore",
         }
     }
 }
@@ -131,6 +137,11 @@ verbs_on!(cluster, Cluster, fn(&Scene<'_>) -> Action);
 /// Creates a question.
 pub(crate) const fn why(on: On, asks: Asks, names: Names, says: Text, also: Text) -> Verb {
     verb(on, Group::Why, names, says, also, Does::Why(asks))
+}
+
+/// Creates the verb that opens a tool.
+pub(crate) const fn tool(tool: Tool, says: Text, also: Text) -> Verb {
+    verb(On::Cluster, Group::Explore, (tool.name(), tool.name()), says, also, Does::Tool(tool))
 }
 
 impl Verb {
