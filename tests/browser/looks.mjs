@@ -89,6 +89,22 @@ export function cutOff(page) {
   });
 }
 
+/** Returns the lines of a ring that cross a text, or the inside of a server. */
+export function crossings(ring) {
+  return ring.evaluate((svg) => {
+    const texts = [...svg.querySelectorAll("text")].map((text) => ({ name: text.textContent, box: text.getBBox() }));
+    const discs = [...svg.querySelectorAll(".rim")].map((rim) => ({ name: rim.parentElement.id, box: rim.getBBox() }));
+    const inText = ({ x, y }) => texts.find(({ box }) => x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height);
+    const inDisc = ({ x, y }) => discs.find(({ box }) => Math.hypot(x - box.x - box.width / 2, y - box.y - box.height / 2) < box.width / 2 - 1);
+
+    return [...svg.querySelectorAll(".wire, .link .line, .client .way, .cut-line")].flatMap((line) => {
+      const points = Array.from({ length: line.getTotalLength() / 4 }, (_, step) => line.getPointAtLength(4 * step));
+      const crossed = points.map((point) => inText(point) ?? inDisc(point)).find(Boolean);
+      return crossed ? [`${line.getAttribute("class")} crosses “${crossed.name}”`] : [];
+    });
+  });
+}
+
 /**
  * Returns controls that something else covers, or that are not on the screen. A page that scrolls may cover its content
  * with the time bar, and menus and dialogs may cover everything.

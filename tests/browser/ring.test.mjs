@@ -1,9 +1,11 @@
-// Many servers and long logs: everything can be seen, clicked and reached with the keyboard.
+// The ring, also with many servers and long logs: everything can be seen, clicked and reached with the keyboard.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { startVisit } from "./harness.mjs";
-import { eventually, meet } from "./person.mjs";
+import { crossings } from "./looks.mjs";
+import { box, eventually, meet } from "./person.mjs";
+import { painted } from "./picture.mjs";
 
 const MOST = 51;
 
@@ -12,6 +14,69 @@ before(async () => {
   visit = await startVisit({ viewport: { width: 1440, height: 900 } });
 });
 after(() => visit?.close());
+
+/** Returns the labels beside the servers, as one text. */
+const labels = async (person) => (await person.ring.locator(".label").allTextContents()).join(" ");
+
+test("votes add up, and a win and a commit stay in the picture for a while", async (t) => {
+  const { person, problems } = await meet(visit, t, "#seed=42&at=183");
+  assert.equal(await labels(person), "candidate 2 of 5 votes");
+  assert.equal(await person.ring.locator(".wire:not(.asking)").count(), 1, "the link to the voter");
+
+  await person.reach(270);
+  assert.equal(await labels(person), "wins with 3 of 5 votes");
+  await person.reach(500);
+  assert.equal(await labels(person), "leader");
+
+  await person.ask({ key: "x", value: "1" });
+  await person.reach(600);
+  assert.equal(await labels(person), "leader commits x=1");
+
+  await person.say("encrypt all messages");
+  await person.page.getByText("All links: encrypted").waitFor();
+  assert.equal(await person.ring.locator(".lock").count(), 5);
+  assert.deepEqual(problems, []);
+});
+
+test("an unused link appears under the pointer and with the focus", async (t) => {
+  const { page, person } = await meet(visit, t);
+  const drawn = () =>
+    person.ring.locator(".link .line").evaluateAll((lines) =>
+      lines.filter((line) => getComputedStyle(line).stroke !== "none").map((line) => line.parentElement.id),
+    );
+  assert.deepEqual([await drawn(), await person.ring.locator(".wire").count()], [[], 4]);
+
+  await person.link("S3", "S4").hover({ force: true });
+  assert.deepEqual(await drawn(), ["link-3-4"]);
+  await page.mouse.move(0, 0);
+  await person.link("S2", "S3").press("ArrowRight");
+  assert.deepEqual(await drawn(), ["link-2-4"]);
+
+  await person.drawAround(["S1", "S2"]);
+  await person.shortcut("Escape");
+  await page.mouse.move(0, 0);
+  assert.deepEqual([await drawn(), await person.ring.locator(".cut-line").count()], [[], 1]);
+});
+
+// The native tests of the layout try every link and partition. This one measures real text.
+for (const servers of [3, 5, 7, MOST]) {
+  test(`no line crosses a text or a server, with ${servers} servers, clients and a partition`, async (t) => {
+    const { page, person } = await meet(visit, t, `#seed=42&servers=${servers}&at=500`);
+    const { x, y, width, height } = await box(person.ring);
+    await person.draw({ x: x + 2, y: y + height * 0.45 }, { x: x + width - 2, y: y + height * 0.45 });
+    await person.heal.waitFor();
+    await person.wait(400);
+    for (const server of ["S1", "S2", `S${servers}`]) await person.ask({ server });
+    await eventually("three clients wait", async () => (await person.ring.locator(".way").count()) === 3);
+
+    for (const [width, height] of [[390, 844], [844, 390], [1280, 720], [1920, 1080]]) {
+      await page.setViewportSize({ width, height });
+      // The first picture after a change of the size measures the stage for the next one.
+      for (let picture = 0; picture < 2; picture++) await painted(page);
+      assert.deepEqual(await crossings(person.ring), [], `${width}×${height}`);
+    }
+  });
+}
 
 test("fifty-one servers elect a leader, and each can be reached and cut off", async (t) => {
   const { page, person, problems } = await meet(visit, t, `#seed=42&servers=${MOST}&at=1000`);
@@ -68,14 +133,14 @@ test("a large picture follows the size of its window, and all its layers stay to
   const { page, problems } = await meet(visit, t, `#seed=42&servers=${MOST}&at=600`);
   const heights = () =>
     page.locator(".stage, .stage > svg, .stage > canvas").evaluateAll((all) => all.map((one) => Math.floor(one.getBoundingClientRect().height)));
-  await page.locator(".mesh").waitFor();
+  await page.locator(".stage > canvas").waitFor();
   const [first] = await heights();
   await page.setViewportSize({ width: 1440, height: 760 });
   const layers = await eventually("the picture fits again", async () => {
     const [stage, ...inside] = await heights();
     return stage < first && inside.every((height) => height === stage) && inside.length;
   });
-  assert.deepEqual([layers, problems], [3, []]);
+  assert.deepEqual([layers, problems], [2, []]);
 });
 
 test("the links of a large cluster follow the selection while it plays", async (t) => {

@@ -114,6 +114,9 @@ test("menus of servers, links, clients and entries work by touch", async (t) => 
   await person.selectNothing();
 
   await finger.tap(await onLink(person, "S3", "S4"));
+  await person.ring.locator("#link-3-4.shown").waitFor({ state: "attached" });
+  assert.deepEqual(await person.cuts(), [], "the first tap only shows an unused link");
+  await finger.tap(await onLink(person, "S3", "S4"));
   await eventually("the link is cut", async () => (await person.cuts()).length === 1);
   await person.selectNothing();
   await finger.tap(await onLink(person, "S3", "S4"));
@@ -161,9 +164,9 @@ test("on a phone, a horizontal swipe cuts links, and a vertical one scrolls the 
   const { x, y, width, height } = await box(person.ring);
   const places = await Promise.all(["S1", "S2", "S3", "S4", "S5"].map((id) => person.place(id)));
   const upper = places.toSorted((one, other) => one.y - other.y);
-  const between = (upper[1].y + upper[2].y) / 2;
+  const between = (upper[2].y + upper[3].y) / 2;
   await finger.draw({ x: x + 4, y: between }, { x: x + width - 4, y: between });
-  await eventually("the upper two servers are separated from the others", async () => (await person.cuts()).length === 6);
+  await eventually("the upper three servers are separated from the others", async () => (await person.cuts()).length === 6);
   await finger.press(person.heal);
   await eventually("the links are healed", async () => (await person.cuts()).length === 0);
   await page.evaluate(() => scrollTo(0, 0));

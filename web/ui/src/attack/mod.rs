@@ -61,7 +61,6 @@ pub(crate) fn clusters(state: &State, attack: &Attack) -> Html {
                     pointed={Pointed::Nothing}
                     ease={state.visitor.ease}
                     mistaken={Rc::new(Vec::new())}
-                    cargo={of.cargo()}
                     is_attacked=true
                     has_hand={is_first_look}
                     {line}

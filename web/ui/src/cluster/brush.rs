@@ -1,5 +1,8 @@
 //! Draws paths, arcs and small texts on the cluster's canvas.
 
+use std::cell::Cell;
+use std::f64::consts::{FRAC_PI_2, TAU};
+
 use web_sys::{CanvasRenderingContext2d, Path2d};
 
 use crate::widgets::geometry::Point;
@@ -23,17 +26,24 @@ impl Pose {
     }
 }
 
-/// Draws figures. The canvas refuses only invalid numbers, and such a figure is then missing in one frame.
-pub(crate) struct Brush {
-    context: CanvasRenderingContext2d,
+/// The look of arcs and dots.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) struct Ink<'a> {
+    pub(crate) colour: &'a str,
+    pub(crate) width: f64,
+    pub(crate) opacity: f64,
 }
 
-impl Brush {
-    pub(crate) fn new(context: CanvasRenderingContext2d) -> Self {
-        context.set_font("700 10px system-ui, sans-serif");
-        context.set_text_align("center");
-        context.set_text_baseline("middle");
-        Self { context }
+/// Draws figures. The canvas refuses only invalid numbers, and such a figure is then missing in one frame.
+pub(crate) struct Brush<'a> {
+    context: CanvasRenderingContext2d,
+    /// The ink that the canvas has. Most arcs and dots look alike, and each change makes the browser parse a colour.
+    ink: Cell<Option<Ink<'a>>>,
+}
+
+impl<'a> Brush<'a> {
+    pub(crate) const fn new(context: CanvasRenderingContext2d) -> Self {
+        Self { context, ink: Cell::new(None) }
     }
 
     /// Draws a path in the syntax of SVG.
@@ -48,20 +58,35 @@ impl Brush {
         });
     }
 
-    /// Draws an arc, which begins on the right.
-    pub(crate) fn arc(&self, pose: &Pose, radius: f64, angle: f64, colour: &str, width: f64) {
-        self.posed(pose, |context| {
-            context.set_stroke_style_str(colour);
-            context.set_line_width(width);
-            context.begin_path();
-            let _ = context.arc(0.0, 0.0, radius, 0.0, angle);
-            context.stroke();
-        });
+    /// Chooses the look of the following arcs and dots.
+    pub(crate) fn dip(&self, ink: Ink<'a>) {
+        if self.ink.replace(Some(ink)) != Some(ink) {
+            self.context.set_fill_style_str(ink.colour);
+            self.context.set_stroke_style_str(ink.colour);
+            self.context.set_line_width(ink.width);
+            self.context.set_global_alpha(ink.opacity);
+        }
+    }
+
+    /// Draws this `part` of a circle, clockwise from the top.
+    pub(crate) fn arc(&self, centre: Point, radius: f64, part: f64) {
+        self.context.begin_path();
+        let _ = self.context.arc(centre.x, centre.y, radius, -FRAC_PI_2, TAU * part - FRAC_PI_2);
+        self.context.stroke();
+    }
+
+    pub(crate) fn dot(&self, centre: Point, radius: f64) {
+        self.context.begin_path();
+        let _ = self.context.arc(centre.x, centre.y, radius, 0.0, TAU);
+        self.context.fill();
     }
 
     /// Draws a small text in the middle, moved down by `y`.
     pub(crate) fn text(&self, pose: &Pose, text: &str, colour: &str, y: f64) {
         self.posed(pose, |context| {
+            context.set_font("700 10px Inter, system-ui, sans-serif");
+            context.set_text_align("center");
+            context.set_text_baseline("middle");
             context.set_fill_style_str(colour);
             let _ = context.fill_text(text, 0.0, y);
         });

@@ -47,7 +47,7 @@ pub(crate) fn Canvas(props: &Props) -> Html {
         let (node, Props { ring, view, selection, longest, cargo }) = (node.clone(), props.clone());
         move || {
             let Some(canvas) = node.cast() else { return };
-            let Some(context) = fit(&canvas, ring.size) else { return };
+            let Some(context) = fit(&canvas, ring.plan.size) else { return };
             let mut palette = palette.borrow_mut();
             let palette = palette.get_or_insert_with(|| Palette::read(&canvas));
             let picture = Picture { ring: &ring, view: &view, now, selection, longest, cargo: &cargo };
@@ -57,7 +57,7 @@ pub(crate) fn Canvas(props: &Props) -> Html {
 
     // The style sheet defines the colours. The palette reads them from these invisible elements.
     html! {
-        <canvas class="pulses" ref={node} style={props.ring.size.style()} aria-hidden="true">
+        <canvas class="pulses" ref={node} style={props.ring.plan.size.style()} aria-hidden="true">
             { for Palette::CLASSES.map(|class| html! { <i {class} /> }) }
         </canvas>
     }

@@ -2,7 +2,7 @@
 
 use raftarium_sim::core::NodeId;
 use raftarium_sim::story::packet;
-use raftarium_sim::{LinkSettings, LinkView, Spread};
+use raftarium_sim::{LinkSettings, LinkView, Protection, Spread};
 
 use crate::facts::forms::field::{MS, PERCENT, shown};
 use crate::widgets::list;
@@ -92,7 +92,7 @@ pub(crate) struct Odd {
 pub(crate) struct Odds {
     links: Vec<Odd>,
     /// The effects that all links have in both directions.
-    pub(crate) everywhere: Vec<Oddity>,
+    everywhere: Vec<Oddity>,
 }
 
 impl Odds {
@@ -125,10 +125,16 @@ impl Odds {
         Self { links: found, everywhere }
     }
 
-    /// Describes the effects that all links have: `All links: slow, messages lost`.
-    pub(crate) fn said_of_all(&self) -> String {
-        let words: Vec<&str> = self.everywhere.iter().map(|oddity| oddity.words()).collect();
-        format!("All links: {}", words.join(", "))
+    /// Describes the properties that all links have: `All links: encrypted, slow`. `None` if they have none.
+    pub(crate) fn said_of_all(&self, protection: Protection) -> Option<String> {
+        let protected = match protection {
+            Protection::None => None,
+            Protection::Checksum => Some("with checksums"),
+            Protection::Channel => Some("encrypted"),
+        };
+        let effects = self.everywhere.iter().map(|oddity| oddity.words());
+        let words: Vec<&str> = protected.into_iter().chain(effects).collect();
+        (!words.is_empty()).then(|| format!("All links: {}", words.join(", ")))
     }
 
     /// Returns the effects of a single link. `a` must have the lower number.
@@ -251,7 +257,8 @@ mod tests {
         let settings = LinkSettings { overtaking_ppm: 1_000_000, ..lossy };
         timeline.dispatch(Command::SetLink { from: A, to: B, both, settings }).expect("both servers exist");
         let both_odd = odds(&timeline);
-        assert_eq!(both_odd.everywhere, [Oddity::Loses]);
+        let said = both_odd.said_of_all(Protection::Channel);
+        assert_eq!(said.as_deref(), Some("All links: encrypted, messages lost"));
         assert_eq!(both_odd.of(A, B), [(Oddity::Jumbles, Way::Both)]);
         assert_eq!(both_odd.words(A, NodeId(2)), ", messages lost");
         timeline.dispatch(Command::SetAllLinks { settings: usual }).expect("the settings are valid");

@@ -4,29 +4,53 @@ use raftarium_sim::core::{Membership, NodeId, Role, Term};
 use raftarium_sim::{DiskSettings, ServerView, View};
 
 use crate::cluster::machinery::is_slow;
+use crate::cluster::tally::{Tally, tallies};
 use crate::facts::names;
-use crate::facts::reach::Reach;
 
 /// A server in the ring.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Disc {
     pub(crate) id: NodeId,
-    pub(crate) role: &'static str,
+    pub(crate) role: Option<Role>,
+    /// The role in one word.
+    word: &'static str,
+    /// The start of the accessible name.
+    title: String,
     pub(crate) term: Term,
-    pub(crate) leads: bool,
-    pub(crate) candidate: bool,
-    /// The text beside the disc. Followers need none.
-    pub(crate) label: Option<&'static str>,
-    /// For a candidate: whether each reply granted the vote.
-    pub(crate) votes: Vec<bool>,
+    /// Whether the server leads, although a later term has a leader.
+    pub(crate) is_old: bool,
+    pub(crate) tallies: Vec<Tally>,
     pub(crate) standing: Standing,
     pub(crate) badges: Vec<Badge>,
     /// The newest write in the server's log, if the picture shows it instead of the term. Empty if there is none.
     pub(crate) holds: Option<String>,
     /// The term of this write.
     pub(crate) written: Term,
-    /// The accessible name: `S1, leader, term 2, cut off`.
-    pub(crate) name: String,
+}
+
+impl Disc {
+    /// Returns the accessible name: `S1, leader, term 2, cut off`.
+    pub(crate) fn name(&self) -> String {
+        let standing = self.standing.words();
+        let badges = self.badges.iter().map(|badge| badge.words()).filter(|words| Some(*words) != standing);
+        let write = self.holds.as_deref().map(|write| if write.is_empty() { "empty" } else { write });
+
+        standing.into_iter().chain(badges).chain(write).fold(self.title.clone(), |name, words| name + ", " + words)
+    }
+
+    /// Returns the text beside the disc. Ordinary followers need none.
+    pub(crate) fn label(&self) -> Option<&'static str> {
+        match self.role {
+            Some(Role::Follower) => self.standing.words(),
+            _ if self.is_old => Some("old leader"),
+            _ => Some(self.word),
+        }
+    }
+
+    /// Returns the classes for the role and the standing.
+    pub(crate) fn classes(&self) -> Vec<&'static str> {
+        [Some(self.word), self.standing.class(), self.is_old.then_some("old")].into_iter().flatten().collect()
+    }
 }
 
 /// The part of a server in the membership (§6).
@@ -153,50 +177,36 @@ pub(crate) struct Besides<'a> {
     pub(crate) usual: &'a DiskSettings,
     /// The servers that make mistakes on purpose.
     pub(crate) mistaken: &'a [NodeId],
+    /// The servers that cannot reach a majority.
+    pub(crate) cut_off: &'a [NodeId],
 }
 
 /// Returns all servers, S1 first.
-pub(crate) fn discs(view: &View, reach: &Reach, besides: &Besides<'_>) -> Vec<Disc> {
-    // The leader knows the current membership. Without a leader, each server shows its own.
+pub(crate) fn discs(view: &View, besides: &Besides<'_>) -> Vec<Disc> {
     let leader = names::leader(view);
     let one = |server: &ServerView| {
-        let membership = leader.map_or(&server.membership, |leader| &leader.membership);
-        let old = leader.is_some_and(|leader| leader.id != server.id);
-        disc(server, membership, old, reach, besides)
+        // The leader knows the current membership. Without a leader, each server shows its own.
+        let standing = Standing::of(&leader.unwrap_or(server).membership, server.id);
+        Disc {
+            id: server.id,
+            role: server.role,
+            word: names::role(server),
+            title: names::server(server),
+            term: server.term,
+            is_old: server.role == Some(Role::Leader) && leader.is_some_and(|leader| leader.term > server.term),
+            tallies: tallies(server),
+            standing,
+            badges: badges(server, standing, besides),
+            holds: None,
+            written: Term(0),
+        }
     };
     view.servers.iter().map(one).collect()
 }
 
-/// Returns the disc of a server. `old` tells whether another server leads a later term, or the same one.
-fn disc(server: &ServerView, membership: &Membership, old: bool, reach: &Reach, besides: &Besides<'_>) -> Disc {
-    let standing = Standing::of(membership, server.id);
-    let label = match server.role {
-        Some(Role::Follower) => standing.words(),
-        Some(Role::Leader) if old => Some("old leader"),
-        _ => Some(names::role(server)),
-    };
-    let badges = badges(server, standing, reach.is_cut_off(server.id), besides);
-    let more = [standing.words()].into_iter().flatten();
-    let words = more.chain(badges.iter().map(|badge| badge.words()).filter(|words| Some(*words) != standing.words()));
-    Disc {
-        id: server.id,
-        role: names::role(server),
-        term: server.term,
-        leads: server.role == Some(Role::Leader),
-        candidate: names::is_candidate(server),
-        label,
-        votes: server.votes.iter().map(|vote| vote.granted).collect(),
-        standing,
-        name: words.fold(names::server(server), |name, words| format!("{name}, {words}")),
-        badges,
-        holds: None,
-        written: Term(0),
-    }
-}
-
-fn badges(server: &ServerView, standing: Standing, cut_off: bool, besides: &Besides<'_>) -> Vec<Badge> {
+fn badges(server: &ServerView, standing: Standing, besides: &Besides<'_>) -> Vec<Badge> {
     let all = [
-        (cut_off, Badge::CutOff),
+        (besides.cut_off.contains(&server.id), Badge::CutOff),
         (server.paused, Badge::Paused),
         (standing == Standing::Joining, Badge::Joining),
         (standing == Standing::Leaving, Badge::Leaving),
@@ -214,13 +224,16 @@ fn badges(server: &ServerView, standing: Standing, cut_off: bool, besides: &Besi
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::cluster::cut_off;
+    use crate::facts::reach::Reach;
     use crate::fixture;
     use raftarium_sim::Command;
     use raftarium_sim::core::Change;
     use raftarium_sim::core::Transition;
 
     fn all(view: &View) -> Vec<Disc> {
-        discs(view, &Reach::of(view), &Besides { usual: &DiskSettings::default(), mistaken: &[] })
+        let cut_off = &cut_off(&Reach::of(view), view.servers.len());
+        discs(view, &Besides { usual: &DiskSettings::default(), mistaken: &[], cut_off })
     }
 
     #[test]
@@ -228,13 +241,13 @@ mod tests {
         let mut timeline = fixture::settled(5);
         let leader = names::leader(&timeline.view()).expect("a leader after a second").clone();
         let at = leader.id.0 as usize - 1;
-        assert_eq!(all(&timeline.view())[at].name, format!("{}, leader, term {}", leader.id, leader.term));
+        assert_eq!(all(&timeline.view())[at].name(), format!("{}, leader, term {}", leader.id, leader.term));
         timeline.dispatch(Command::Partition { groups: vec![vec![leader.id]] }).expect("the partition is valid");
         let discs_cut = all(&timeline.view());
-        assert!(discs_cut[at].name.ends_with(", cut off"));
+        assert!(discs_cut[at].name().ends_with(", cut off"));
         assert_eq!(discs_cut[at].badges, [Badge::CutOff]);
         timeline.dispatch(Command::Crash { server: leader.id }).expect("the server is running");
-        assert!(all(&timeline.view())[at].name.contains(", crashed, "));
+        assert!(all(&timeline.view())[at].name().contains(", crashed, "));
     }
 
     #[test]
@@ -246,9 +259,9 @@ mod tests {
             timeline.dispatch(command).expect("S2 exists");
         }
         let view = timeline.view();
-        let disc = &discs(&view, &Reach::of(&view), &Besides { usual: &usual, mistaken: &[server] })[1];
+        let disc = &discs(&view, &Besides { usual: &usual, mistaken: &[server], cut_off: &[] })[1];
         assert_eq!(disc.badges, [Badge::BreaksRule, Badge::DiskLies, Badge::DiskSlow, Badge::ClockDrifts]);
-        assert!(disc.name.ends_with(", breaks a rule, disk unreliable, disk slow, clock drifts"), "{}", disc.name);
+        assert!(disc.name().ends_with(", breaks a rule, disk unreliable, disk slow, clock drifts"), "{}", disc.name());
     }
 
     #[test]

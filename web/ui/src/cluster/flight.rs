@@ -3,12 +3,23 @@
 use raftarium_sim::PacketView;
 use raftarium_sim::core::Instant;
 
-use crate::widgets::geometry::{Point, between_rims};
+use crate::cluster::route::{Route, Spot};
+use crate::widgets::geometry::Point;
 
 /// Every lost packet first travels at least this part of its way, so that it is visible.
 const SEEN_BEFORE_LOST: f64 = 0.2;
-/// Packets keep this distance to the right of the direct line, so that packets in opposite directions do not overlap.
-const ASIDE: f64 = 6.0;
+
+/// The way of a packet.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Lane<'a> {
+    pub(crate) route: &'a Route,
+    /// Whether the packet travels from the end of the route to its start.
+    pub(crate) is_back: bool,
+    /// The distance to the right of the route, so that packets in opposite directions do not overlap.
+    pub(crate) aside: f64,
+    /// Whether the packet does not travel, but appears first near its sender and then near its receiver.
+    pub(crate) is_still: bool,
+}
 
 /// The look of a packet at a moment.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -20,8 +31,6 @@ pub(crate) struct Flight {
     pub(crate) lost: bool,
     /// The opacity. A lost packet fades from 1 to 0.
     pub(crate) strength: f64,
-    /// The start and the end of the way.
-    pub(crate) way: (Point, Point),
 }
 
 /// The two positions of a packet with reduced motion: first near its sender, then near its receiver.
@@ -48,26 +57,18 @@ pub(crate) fn progress(packet: &PacketView, now: Instant) -> Option<(f64, bool, 
     Some((stop, true, 1.0 - fading))
 }
 
-/// Returns the look of `packet` at `now`, on its way between two discs. If `still` is true, the packet does not travel:
-/// it appears first near one disc and then near the other.
-pub(crate) fn flight(
-    packet: &PacketView,
-    now: Instant,
-    from: (Point, f64),
-    to: (Point, f64),
-    still: bool,
-) -> Option<Flight> {
+/// Returns the look of `packet` at `now`. `None` if it is not in flight.
+pub(crate) fn flight(packet: &PacketView, now: Instant, lane: Lane<'_>) -> Option<Flight> {
     let (along, lost, strength) = progress(packet, now)?;
-    let along = match (still && !lost, along < 0.5) {
+    let along = match (lane.is_still && !lost, along < 0.5) {
         (false, _) => along,
         (true, true) => LEFT,
         (true, false) => ARRIVES,
     };
-    let (start, end) = between_rims(from.0, from.1, to.0, to.1);
-    let heading = start.direction(end);
-    let aside = Point::new(-heading.y, heading.x);
-    let way = (start.along(aside, ASIDE), end.along(aside, ASIDE));
-    Some(Flight { place: way.0.toward(way.1, along), heading, lost, strength, way })
+
+    let Spot { place, heading } = lane.route.at(if lane.is_back { 1.0 - along } else { along });
+    let heading = if lane.is_back { Point::new(-heading.x, -heading.y) } else { heading };
+    Some(Flight { place: place.along(Point::new(-heading.y, heading.x), lane.aside), heading, lost, strength })
 }
 
 #[cfg(test)]
@@ -110,18 +111,20 @@ mod tests {
 
     #[test]
     fn opposite_packets_do_not_overlap() {
-        let (a, b) = ((Point::new(0.0, 0.0), 10.0), (Point::new(100.0, 0.0), 10.0));
+        let route = &Route::new(Point::new(10.0, 0.0)).line(Point::new(90.0, 0.0));
+        let lane = Lane { route, is_back: false, aside: 6.0, is_still: false };
         let now = Instant::from_micros(1_500);
-        let there = flight(&packet(None), now, a, b, false).expect("in flight");
-        let back = flight(&packet(None), now, b, a, false).expect("in flight");
-        assert_eq!(there.place, Point::new(50.0, ASIDE));
-        assert_eq!(back.place, Point::new(50.0, -ASIDE));
+        let there = flight(&packet(None), now, lane).expect("in flight");
+        let back = flight(&packet(None), now, Lane { is_back: true, ..lane }).expect("in flight");
+        assert_eq!(there.place, Point::new(50.0, 6.0));
+        assert_eq!(back.place, Point::new(50.0, -6.0));
     }
 
     #[test]
     fn with_reduced_motion_a_packet_has_two_positions() {
-        let (a, b) = ((Point::new(0.0, 0.0), 10.0), (Point::new(110.0, 0.0), 0.0));
-        let at = |lost, now| flight(&packet(lost), Instant::from_micros(now), a, b, true).expect("in flight").place.x;
+        let route = &Route::new(Point::new(10.0, 0.0)).line(Point::new(110.0, 0.0));
+        let lane = Lane { route, is_back: false, aside: 6.0, is_still: true };
+        let at = |lost, now| flight(&packet(lost), Instant::from_micros(now), lane).expect("in flight").place.x;
         let places: std::collections::BTreeSet<i64> = (1_000..2_000).map(|now| at(None, now) as i64).collect();
         assert_eq!(places.into_iter().collect::<Vec<_>>(), [24, 96]);
         // A lost packet moves once, to the place of its loss.

@@ -14,15 +14,17 @@ const SWEEP: f64 = 1.45;
 
 /// Draws the line that cuts the server at `place` off from the others.
 pub(super) fn hand(ring: &Ring, place: Point) -> Html {
-    let inward = place.direction(ring.centre);
-    let radius = (ring.radius * 2.2).min(place.distance(ring.centre) * 0.62);
+    let inward = place.direction(ring.oval.centre);
+    let radius = (ring.radius * 2.2).min(place.distance(ring.oval.centre) * 0.62);
     let [start, end] = [SWEEP, -SWEEP].map(|turn| place.on_ellipse(radius, radius, angle(inward.x, inward.y) + turn));
     let path = format!("M{}A{r} {r} 0 0 0 {}", xy(start), xy(end), r = px(radius));
+    let words = Point::new((end.x + 140.0).min(ring.plan.size.width - 4.0), end.y - 14.0);
+
     html! {
         <g class="hand" aria-hidden="true">
             <path class="way" d={path.clone()} pathLength="1" />
             <path class="finger" d={HAND} style={format!("offset-path:path('{path}')")} />
-            <text x={px((ring.centre.x * 2.0 - place.x + ring.radius).min(ring.size.width - 8.0))} y={px((place.y - ring.radius - 48.0).max(16.0))}>{ "Draw a line to cut" }</text>
+            <text x={px(words.x)} y={px(words.y)}>{ "Draw a line to cut" }</text>
         </g>
     }
 }

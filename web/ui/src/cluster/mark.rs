@@ -1,10 +1,10 @@
 //! The positions of messages, and the message under the pointer.
 
 use raftarium_sim::core::Instant;
-use raftarium_sim::{Address, PacketView, View};
+use raftarium_sim::{Address, ClientId, PacketView, View};
 
-use crate::cluster::flight::{Flight, flight};
-use crate::cluster::ring::{CLIENT_HALF, Ring};
+use crate::cluster::flight::{Flight, Lane, flight};
+use crate::cluster::ring::Ring;
 use crate::widgets::geometry::Point;
 
 /// A visible message.
@@ -16,10 +16,12 @@ pub(crate) struct Mark<'a> {
 
 /// Returns all visible messages at `now`: those in flight, and lost ones that still fade.
 pub(crate) fn marks<'a>(view: &'a View, ring: &'a Ring, now: Instant) -> impl Iterator<Item = Mark<'a>> {
-    view.packets.iter().filter_map(move |packet| {
-        let flight = flight(packet, now, end(ring, packet.from)?, end(ring, packet.to)?, ring.still)?;
-        Some(Mark { packet, flight })
-    })
+    view.packets.iter().filter_map(move |packet| mark(packet, ring, now))
+}
+
+/// Returns a message at `now`. `None` if it is not visible.
+pub(crate) fn mark<'a>(packet: &'a PacketView, ring: &Ring, now: Instant) -> Option<Mark<'a>> {
+    Some(Mark { packet, flight: flight(packet, now, lane(ring, packet)?)? })
 }
 
 /// Returns the message nearest to `point`. `None` if no message is within `reach`.
@@ -28,12 +30,17 @@ pub(crate) fn nearest<'a>(marks: impl Iterator<Item = Mark<'a>>, point: Point, r
     near.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, packet)| packet)
 }
 
-/// Returns the server or client at an end of a message: its centre and its radius.
-fn end(ring: &Ring, address: Address) -> Option<(Point, f64)> {
-    match address {
-        Address::Server(id) => Some((*ring.servers.get(ring.numbering.place(id))?, ring.radius + ring.arc() - 1.0)),
-        Address::Client(id) => Some((*ring.clients.get((id.0 as usize).checked_sub(1)?)?, CLIENT_HALF.1 + 4.0)),
-    }
+/// Returns the way of a message. `None` if the picture lacks one of its ends.
+fn lane<'a>(ring: &'a Ring, packet: &PacketView) -> Option<Lane<'a>> {
+    let server = |id| Some(ring.plan.numbering.place(id)).filter(|at| *at < ring.servers.len());
+    let client = |id: ClientId| (id.0 as usize).checked_sub(1).filter(|at| *at < ring.clients.len());
+    let (route, is_back) = match (packet.from, packet.to) {
+        (Address::Server(from), Address::Server(to)) => (ring.link(server(from)?, server(to)?), from > to),
+        (Address::Client(from), Address::Server(to)) => (ring.way(client(from)?, server(to)?), false),
+        (Address::Server(from), Address::Client(to)) => (ring.way(client(to)?, server(from)?), true),
+        (Address::Client(_), Address::Client(_)) => return None,
+    };
+    Some(Lane { route, is_back, aside: if ring.many { 1.5 } else { 5.0 }, is_still: ring.plan.ease.still })
 }
 
 #[cfg(test)]
@@ -48,7 +55,7 @@ mod tests {
         while timeline.view().packets.is_empty() {
             assert!(timeline.step_forward());
         }
-        let (view, ring) = (timeline.view(), Ring::new(Size { width: 545.0, height: 600.0 }, 51, 3));
+        let (view, ring) = (timeline.view(), Ring::sample(Size { width: 545.0, height: 600.0 }, 51));
         let all: Vec<Mark<'_>> = marks(&view, &ring, view.now).collect();
         assert!(!all.is_empty());
         for mark in &all {

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use crate::browser::{document, on_event_first, place_in};
 use crate::cluster::draw::SHORTEST;
-use crate::cluster::mark::{marks, nearest};
+use crate::cluster::mark::{mark, marks, nearest};
 use crate::cluster::ring::Ring;
 use crate::facts::names;
 use crate::state::{PanelAction, Pointed, Selection, use_dispatch, use_side};
@@ -119,7 +119,8 @@ pub(crate) fn Messages(props: &Props) -> Html {
         let selected = matches!(selection, Selection::Packet(chosen) if chosen.id == packet.id);
         selected || *pointed == Pointed::packet(side, packet.id)
     };
-    let shown = marks(view, ring, now).filter(|mark| is_shown(mark.packet)).map(|mark| {
+    let shown = view.packets.iter().filter(|packet| is_shown(packet)).filter_map(|packet| mark(packet, ring, now));
+    let shown = shown.map(|mark| {
         let (id, Point { x, y }) = (mark.packet.id.0, mark.flight.place);
         html! {
             <g key={id} id={side.id(&format!("packet-{id}"))} class="packet" transform={format!("translate({} {})", px(x), px(y))}>

@@ -1,50 +1,62 @@
 //! The picture of the cluster: servers, clients, links and messages.
+//!
+//! [`Ring`] has the layout. An SVG has everything that changes with an event, and a canvas in front of it has everything
+//! that moves. Each part of the SVG is a component that gets only its own data, so a heartbeat draws none of them again.
 
 pub(crate) mod brush;
 pub(crate) mod canvas;
 pub(crate) mod carries;
 pub(crate) mod client;
-pub(crate) mod cut;
 pub(crate) mod disc;
+pub(crate) mod divide;
 pub(crate) mod draw;
 pub(crate) mod flight;
 pub(crate) mod hand;
+pub(crate) mod labels;
 pub(crate) mod link;
 pub(crate) mod machinery;
 pub(crate) mod mark;
-pub(crate) mod mesh;
 pub(crate) mod messages;
+pub(crate) mod moment;
 pub(crate) mod packet;
 pub(crate) mod paint;
 pub(crate) mod partition;
 pub(crate) mod ring;
+pub(crate) mod room;
+pub(crate) mod route;
 pub(crate) mod server;
+pub(crate) mod tally;
+#[cfg(test)]
+mod tests;
 pub(crate) mod wait;
+mod ways;
+pub(crate) mod wires;
 
 use std::rc::Rc;
 
 use raftarium_sim::core::NodeId;
-use raftarium_sim::{Command, Setup, View, levels};
+use raftarium_sim::{Command, Protection, Setup, View, levels};
 use yew::prelude::*;
 
 use crate::browser::size::use_size;
 use crate::cluster::canvas::Canvas;
 use crate::cluster::carries::Odds;
-use crate::cluster::client::clients;
-use crate::cluster::cut::hulls;
-use crate::cluster::disc::{Besides, discs};
+use crate::cluster::client::{Clients, last_requests};
+use crate::cluster::disc::{Besides, Disc, discs};
+use crate::cluster::divide::Divide;
 use crate::cluster::draw::{Drawing, Drawn, use_drawing};
+use crate::cluster::labels::{Labels, labelled};
 use crate::cluster::link::Links;
-use crate::cluster::mesh::Mesh;
 use crate::cluster::messages::Messages;
-use crate::cluster::partition::{CutLine, Group, borders, cut_line};
-use crate::cluster::ring::Ring;
+use crate::cluster::moment::{Moment, moments};
+use crate::cluster::ring::{Plan, Ring};
 use crate::cluster::server::Servers;
+use crate::cluster::wires::{Wire, Wires, in_use};
 use crate::facts::names;
 use crate::facts::numbering::Numbering;
 use crate::facts::reach::Reach;
 use crate::state::{
-    Cargo, Dispatch, Ease, PanelAction, Pointed, RunAction, Selection, Side, on, use_dispatch, use_side,
+    Cargo, Dispatch, Ease, PanelAction, Pointed, RunAction, Selection, Side, latest, on, use_dispatch, use_side,
 };
 use crate::widgets::geometry::{Point, Size, px, px_hundredths};
 
@@ -65,7 +77,7 @@ pub(crate) struct Props {
     pub(crate) line: Line,
     #[prop_or_default]
     pub(crate) cargo: Cargo,
-    /// An attack shows only the links of the leader.
+    /// In an attack, only the links of the leader have buttons.
     #[prop_or_default]
     pub(crate) is_attacked: bool,
     /// Whether a hand shows how to cut S1 off.
@@ -85,63 +97,47 @@ pub(crate) enum Line {
 /// The ring of servers, with all clients, links and messages.
 #[component]
 pub(crate) fn Cluster(props: &Props) -> Html {
-    let dispatch = use_dispatch();
-    let side = use_side();
+    let (dispatch, side) = (use_dispatch(), use_side());
+    let Props { view, setup, selection, .. } = props;
     let node = use_node_ref();
     let size = use_size(node.clone()).unwrap_or(OPENING);
-    let drawn = use_state_eq(|| None::<Drawn>);
-    let servers = props.view.servers.len();
-    let shape = (size, servers, Numbering::of(&props.view), props.setup.clients, props.ease);
-    let ring = use_memo(shape, |&(size, servers, numbering, clients, ease)| Ring {
-        numbering,
-        ..Ring::new(size, servers, clients as usize).for_whom(ease.still, ease.large)
-    });
-    let cuts = use_memo((props.view.cuts.clone(), servers, Rc::clone(&ring)), |(cuts, servers, ring)| {
-        Rc::new(Cuts::new(Reach::new(*servers, cuts), ring))
-    });
-    let odds = use_memo((props.view.links.clone(), props.setup.link, servers), |(links, usual, servers)| {
+    let (servers, clients) = (view.servers.len(), setup.clients as usize);
+    let plan = Plan { size, servers, clients, numbering: Numbering::of(view), ease: props.ease };
+    let ring = use_memo(plan, |plan| Ring::new(*plan));
+
+    let cuts = use_memo((view.cuts.clone(), plan), |(cuts, _)| Cuts::new(Reach::new(servers, cuts), &ring));
+    let odds = use_memo((view.links.clone(), setup.link, servers), |(links, usual, servers)| {
         Odds::new(links, usual, *servers)
     });
+    let wires: Rc<[Wire]> = in_use(&ring, view, &cuts.reach, &cuts.divide.bridges).into();
+    let discs = shown_discs(props, &cuts);
+    let Unseen { cargo, moments, protection } = Unseen::of(side, &ring);
+
     let subject = use_mut_ref(|| NodeId(1));
+    let leader = names::leader(view).map(|leader| leader.id);
+    let of = (ring.many || props.is_attacked).then(|| links_of(*selection, leader, &mut subject.borrow_mut()));
+    let link = if matches!(selection, Selection::Link(..)) { *selection } else { Selection::Nothing };
+
+    let drawn = use_state_eq(|| None::<Drawn>);
     let onpress = on(&dispatch, PanelAction::Select(Selection::Nothing));
     let Drawing { onpointerdown, onpointermove, onpointerup, onpointercancel } =
-        use_drawing(&ring, &props.view, &drawn, onpress);
-    let picture = {
-        let ring = &ring;
-        let (view, selection) = (&props.view, props.selection);
-        let Cuts { reach, groups, line } = &**cuts;
-        let parted = line.is_some();
-        let handle =
-            line.as_ref().map_or(Point::new(ring.size.width - 44.0, ring.size.height - 24.0), |line| line.handle);
-        let longest = props.setup.raft.election_timeout_min;
-        let of = (ring.many || props.is_attacked)
-            .then(|| links_of(selection, names::leader(view).map(|leader| leader.id), &mut subject.borrow_mut()));
-        let besides = Besides { usual: &props.setup.disk, mistaken: &props.mistaken };
-        let mut shown = discs(view, reach, &besides);
-        if props.line == Line::Write {
-            for (disc, server) in shown.iter_mut().zip(&view.servers) {
-                let write = levels::holds(server);
-                disc.written = levels::written_in(server);
-                disc.name.extend([", ", if write.is_empty() { "empty" } else { &write }]);
-                disc.holds = Some(write);
-            }
-        }
-        let view_box = format!("0 0 {} {}", px(ring.size.width), px(ring.size.height));
-        let canvas = html! { <Canvas ring={Rc::clone(ring)} view={Rc::clone(view)} {selection} {longest} cargo={Rc::clone(&props.cargo)} /> };
-        let links = html! { <Links ring={Rc::clone(ring)} reach={Rc::clone(reach)} odds={Rc::clone(&odds)} {selection} {parted} {of} /> };
-        html! {
-            <>
-                if ring.many {
-                    if parted {
-                        <svg class="mesh" style={ring.size.style()} viewBox={view_box.clone()} aria-hidden="true">{ hulls(ring, view, groups) }</svg>
-                    }
-                    <Mesh ring={Rc::clone(ring)} reach={Rc::clone(reach)} {parted} />
-                    { canvas.clone() }
-                }
+        use_drawing(&ring, view, &drawn, onpress);
+
+    let (selection, longest) = (*selection, setup.raft.election_timeout_min);
+    let is_unnamed = side == Side::Only || props.is_attacked;
+    html! {
+        <section
+            class={classes!("panel", "cluster", side.class())}
+            id={side.id("cluster")}
+            tabindex="-1"
+            aria-labelledby={side.id("cluster-title")}
+        >
+            <h2 class={is_unnamed.then_some("unseen")} id={side.id("cluster-title")}>{ side.title("Cluster") }</h2>
+            <div class="stage" ref={node.clone()}>
                 <svg
-                    class={classes!("ring", ring.tight.then_some("tight"), ring.crowded.then_some("crowded"), ring.many.then_some("many"))}
-                    viewBox={view_box}
-                    style={format!("--scale:{};--label:{}", px_hundredths(ring.type_scale()), px_hundredths(ring.label_scale()))}
+                    class={classes!("ring", ring.many.then_some("many"))}
+                    viewBox={format!("0 0 {} {}", px(size.width), px(size.height))}
+                    style={format!("--scale:{};--label:{}px", px_hundredths(ring.type_scale()), px(plan.font()))}
                     role="group"
                     aria-label={side.name("Servers and links")}
                     {onpointerdown}
@@ -149,72 +145,124 @@ pub(crate) fn Cluster(props: &Props) -> Html {
                     {onpointerup}
                     {onpointercancel}
                 >
-                    <defs>
-                        <pattern id={side.id("hatch")} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-                            <rect class="stripe" width="2" height="6" />
-                        </pattern>
-                    </defs>
-                    <rect class="sheet" width="100%" height="100%" />
-                    if parted && !ring.many {
-                        { hulls(ring, view, groups) }
-                    }
-                    { cut::cut_line(line.as_ref()) }
-                    // Draw the lines of the clients first, so that they do not cover the labels of the servers.
-                    { clients(ring, view) }
-                    // In a large cluster, links cross the discs, so draw them below the discs.
-                    if ring.many {
-                        { links.clone() }
-                    }
-                    <Servers ring={Rc::clone(ring)} discs={shown} selected={selection.server()} />
-                    if !ring.many {
-                        { links.clone() }
-                    }
-                    <Messages stage={node.clone()} ring={Rc::clone(ring)} view={Rc::clone(view)} {selection} pointed={props.pointed} />
+                    <Ground cuts={Rc::clone(&cuts)} />
+                    <Wires ring={Rc::clone(&ring)} wires={Rc::clone(&wires)} />
+                    <Labels ring={Rc::clone(&ring)} discs={labelled(&discs, &ring)} {moments} />
+                    <Clients ring={Rc::clone(&ring)} requests={last_requests(&ring, view)} />
+                    <Servers ring={Rc::clone(&ring)} {discs} selected={selection.server()} {protection} />
+                    <Links ring={Rc::clone(&ring)} cuts={Rc::clone(&cuts)} odds={Rc::clone(&odds)} {wires} selection={link} {of} />
+                    <Messages stage={node} ring={Rc::clone(&ring)} view={Rc::clone(view)} {selection} pointed={props.pointed} />
                     if let Some(drawn) = &*drawn {
                         { draw::line(drawn) }
                     } else if let (true, Some(&first)) = (props.has_hand, ring.servers.first()) {
-                        { hand::hand(ring, first) }
+                        { hand::hand(&ring, first) }
                     }
                 </svg>
-                // The servers of a large cluster cover the messages. Otherwise, messages are in front.
-                if !ring.many {
-                    { canvas }
-                }
+                <Canvas ring={Rc::clone(&ring)} view={Rc::clone(view)} {selection} {longest} {cargo} />
                 if !view.cuts.is_empty() && side != Side::B {
-                    { heal_button(&dispatch, handle, ring.size.width) }
+                    { heal_button(&dispatch, cuts.divide.handle) }
                 }
-            </>
-        }
-    };
-    html! {
-        <section class={classes!("panel", "cluster", side.class())} id={side.id("cluster")} tabindex="-1" aria-labelledby={side.id("cluster-title")}>
-            <h2 class={(side == Side::Only || props.is_attacked).then_some("unseen")} id={side.id("cluster-title")}>{ side.title("Cluster") }</h2>
-            <div class="stage" ref={node}>{ picture }</div>
-            if odds.everywhere.is_empty() {
-                <p class="hint">{ "Click a server, or a link to cut it. Draw a line to split the network. Undo with z." }</p>
+            </div>
+            if let Some(words) = odds.said_of_all(protection) {
+                <p class="everywhere">{ words }</p>
             } else {
-                <p class="everywhere">{ odds.said_of_all() }</p>
+                <p class="hint">
+                    <span class="by-mouse">{ "Click a server or a link. Draw a line to split the network." }</span>
+                    <span class="by-finger">{ "Tap a server. Swipe sideways to split the network." }</span>
+                </p>
             }
         </section>
     }
 }
 
-/// The cut links and the shape of the cut. Computed only when a link is cut or healed.
+/// Returns the servers, with the second line that the picture asks for.
+fn shown_discs(props: &Props, cuts: &Cuts) -> Vec<Disc> {
+    let besides = Besides { usual: &props.setup.disk, mistaken: &props.mistaken, cut_off: &cuts.cut_off };
+    let mut shown = discs(&props.view, &besides);
+
+    if props.line == Line::Write {
+        for (disc, server) in shown.iter_mut().zip(&props.view.servers) {
+            disc.written = levels::written_in(server);
+            disc.holds = Some(levels::holds(server));
+        }
+    }
+    shown
+}
+
+/// The facts that a view lacks. They change only together with the view.
+struct Unseen {
+    cargo: Cargo,
+    moments: Vec<Moment>,
+    protection: Protection,
+}
+
+impl Unseen {
+    fn of(side: Side, ring: &Ring) -> Self {
+        let latest = latest();
+        let state = latest.run.other.as_ref().filter(|_| side == Side::B).map_or(&latest, |other| &other.state);
+        let (records, count) = (state.all_records(), state.record_count() as u64);
+        let past = &records[..records.partition_point(|record| record.id.0 < count)];
+
+        Self {
+            // The messages of many servers have no room for labels.
+            cargo: if ring.many { Cargo::default() } else { state.cargo() },
+            moments: moments(&state.run.view, past),
+            protection: state.with_world(|world| world.protection()),
+        }
+    }
+}
+
+/// The cut links and their shape. Computed only when a link is cut or healed.
 struct Cuts {
-    reach: Rc<Reach>,
-    groups: Vec<Group>,
-    line: Option<CutLine>,
+    reach: Reach,
+    cut_off: Vec<NodeId>,
+    divide: Divide,
 }
 
 impl Cuts {
     fn new(reach: Reach, ring: &Ring) -> Self {
-        let groups = reach.groups();
-        let line = borders(&groups, ring.servers.len()).and_then(|borders| cut_line(ring, &borders));
-        Self { reach: Rc::new(reach), groups, line }
+        Self { cut_off: cut_off(&reach, ring.servers.len()), divide: Divide::new(ring, &reach.groups()), reach }
     }
 }
 
-/// Returns the server whose links are shown: the selected server, one end of the selected link, or else the leader.
+/// Comparing all links of 51 servers would take longer than drawing a frame.
+impl PartialEq for Cuts {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+/// Returns the servers that cannot reach a majority.
+fn cut_off(reach: &Reach, servers: usize) -> Vec<NodeId> {
+    (1..=servers as u64).map(NodeId).filter(|id| reach.is_cut_off(*id)).collect()
+}
+
+#[derive(Properties, PartialEq)]
+struct GroundProps {
+    cuts: Rc<Cuts>,
+}
+
+/// The background, with the line of a partition.
+#[component]
+fn Ground(props: &GroundProps) -> Html {
+    let id = use_side().id("hatch");
+    let divide: String = props.cuts.divide.lines.iter().map(|line| line.path.as_str()).collect();
+    html! {
+        <>
+            <defs>
+                <pattern {id} width="4" height="4" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+                    <rect class="stripe" width="1.5" height="4" />
+                </pattern>
+            </defs>
+            <rect class="sheet" width="100%" height="100%" />
+            if !divide.is_empty() {
+                <path class="cut-line" d={divide} />
+            }
+        </>
+    }
+}
+
+/// Returns the server whose links have buttons: the selected server, one end of the selected link, or else the leader.
 /// `before` is the previous result. It stays if the selected link belongs to it.
 fn links_of(selection: Selection, leader: Option<NodeId>, before: &mut NodeId) -> NodeId {
     *before = match selection {
@@ -232,37 +280,11 @@ fn links_of(selection: Selection, leader: Option<NodeId>, before: &mut NodeId) -
 }
 
 /// Returns the button that heals all links. It is at one end of the cut.
-fn heal_button(dispatch: &Dispatch, at: Point, width: f64) -> Html {
-    // Keep the button inside a narrow window.
-    let x = at.x.min(width - 34.0).max(34.0);
-    let style = format!("left:{}px;top:{}px", px(x), px(at.y.max(16.0)));
+fn heal_button(dispatch: &Dispatch, at: Point) -> Html {
+    let style = format!("left:{}px;top:{}px", px(at.x), px(at.y));
     html! {
         <button type="button" class="heal" {style} aria-label="Heal all links" aria-keyshortcuts="h" onclick={on(dispatch, RunAction::Do(Command::HealAll))}>
             { "Heal" }
         </button>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::state::Entry;
-    use raftarium_sim::core::LogIndex;
-
-    #[test]
-    fn selecting_a_link_keeps_the_links_of_its_server_visible() {
-        let (leader, mut before) = (Some(NodeId(9)), NodeId(1));
-        let entry = Selection::Entry(Entry { server: NodeId(3), index: LogIndex(1) });
-        let cases = [
-            (Selection::Nothing, 9),
-            (Selection::Server(NodeId(30)), 30),
-            (Selection::link(NodeId(30), NodeId(2)), 30),
-            (Selection::link(NodeId(4), NodeId(7)), 4),
-            (entry, 9),
-        ];
-        for (selection, expected) in cases {
-            assert_eq!(links_of(selection, leader, &mut before), NodeId(expected), "{selection:?}");
-        }
-        assert_eq!(links_of(Selection::Nothing, None, &mut before), NodeId(9));
     }
 }

@@ -77,7 +77,7 @@ pub(crate) const fn glyph(kind: PacketKind) -> Glyph {
     Glyph { shape, hollow, crossed }
 }
 
-/// Whether an idle cluster also sends such messages. They are drawn faintly then.
+/// Whether an idle cluster also sends such messages. They are drawn faintly.
 pub(crate) const fn is_routine(kind: PacketKind) -> bool {
     matches!(kind, PacketKind::Heartbeat | PacketKind::AppendReply { accepted: true })
 }

@@ -1,22 +1,25 @@
 //! Draws the moving parts of the cluster. The shape shows the kind of a message, and the colour its term.
 
-use std::f64::consts::{FRAC_PI_2, PI};
+use std::f64::consts::FRAC_PI_2;
 use std::time::Duration;
 
 use raftarium_sim::core::{Instant, Term, Timer};
-use raftarium_sim::{PacketId, PacketKind, ServerView, View};
+use raftarium_sim::{Address, PacketId, PacketKind, PacketView, ServerView, View};
 use web_sys::HtmlCanvasElement;
 
 use crate::browser::window;
-use crate::cluster::brush::{Brush, CLEAR, Pose};
+use crate::cluster::brush::{Brush, CLEAR, Ink, Pose};
 use crate::cluster::mark::{Mark, marks};
 use crate::cluster::packet::{Shape, glyph, is_routine};
 use crate::cluster::ring::Ring;
-use crate::cluster::wait::{WHOLE, lease, wait};
+use crate::cluster::wait::{WHOLE, Wait, lease, wait};
 use crate::state::Selection;
-use crate::widgets::geometry::{Point, px};
+use crate::widgets::geometry::Point;
 use crate::widgets::term;
-use crate::widgets::trig::angle;
+use crate::widgets::trig::{angle, within};
+
+/// An election timer with less time left stands out. Heartbeats restart it earlier.
+const RUNS_LOW: u64 = WHOLE / 2;
 
 /// The colours of the current theme.
 pub(crate) struct Palette {
@@ -97,65 +100,71 @@ pub(crate) struct Picture<'a> {
 }
 
 /// Draws all countdowns, disk writes and messages.
-pub(crate) fn paint(brush: &Brush, palette: &Palette, picture: &Picture<'_>) {
+pub(crate) fn paint<'a>(brush: &Brush<'a>, palette: &'a Palette, picture: &Picture<'_>) {
     let Picture { ring, view, now, selection, .. } = picture;
     for (server, &place) in view.servers.iter().zip(&ring.servers) {
         countdowns(brush, palette, picture, server, place);
     }
-    // Heartbeats of an idle cluster are less important than everything else.
-    let idle = view.servers.iter().all(|server| server.log.last().is_none_or(|last| last.committed));
+
     let size = size(ring);
     for mark in marks(view, ring, *now) {
-        let (Mark { packet, flight }, (from, goal)) = (mark, mark.flight.way);
-        if ring.still {
-            let line = format!("M0 0L{} {}", px(goal.x - from.x), px(goal.y - from.y));
-            brush.shape(&Pose { opacity: 0.4, ..Pose::at(from) }, &line, CLEAR, palette.term(packet.what.term), 1.5);
+        let Mark { packet, flight } = mark;
+        let mut pose = Pose { scale: size, opacity: flight.strength, ..Pose::at(flight.place) };
+        let write = picture.cargo.iter().find(|(id, _)| *id == packet.id && !flight.lost);
+        if is_quiet(picture, packet) {
+            quiet(brush, palette, &pose, &mark);
+        } else if let Some((_, write)) = write {
+            pose.scale = within(ring.radius / 30.0, 1.0, 2.0);
+            labelled(brush, palette, &pose, &mark, write);
+        } else {
+            message(brush, palette, &pose, &mark);
         }
-        let opacity = flight.strength * if idle && is_routine(packet.what.kind) { 0.4 } else { 1.0 };
-        let mut pose = Pose { scale: size, opacity, ..Pose::at(flight.place) };
-        match picture.cargo.iter().find(|(id, _)| *id == packet.id && !flight.lost && !ring.crowded) {
-            Some((_, write)) => {
-                pose.scale *= if ring.tight { 1.0 } else { 1.25 };
-                labelled(brush, palette, &pose, &mark, write);
-            }
-            None => message(brush, palette, &pose, &mark),
-        }
+
         if matches!(selection, Selection::Packet(chosen) if chosen.id == packet.id) {
             brush.shape(&pose, "M14 0A14 14 0 0 0-14 0A14 14 0 0 0 14 0", CLEAR, palette.accent(), 2.0);
         }
     }
 }
 
+/// Whether a message is a heartbeat, or a reply that tells the leader of no new copy.
+fn is_quiet(Picture { ring, view, .. }: &Picture<'_>, packet: &PacketView) -> bool {
+    let reports_copy = || {
+        let (Address::Server(from), Address::Server(to)) = (packet.from, packet.to) else { return None };
+        let [follower, leader] = [from, to].map(|id| view.servers.get(ring.plan.numbering.place(id)));
+        let known = leader?.followers.iter().find(|known| known.id == from)?;
+        Some(follower?.log.iter().rfind(|entry| entry.durable)?.id.index > known.matched)
+    };
+    is_routine(packet.what.kind) && reports_copy() != Some(true)
+}
+
 /// Returns the size of the symbols, relative to their usual size.
-const fn size(ring: &Ring) -> f64 {
-    match (ring.many, ring.large) {
-        (true, _) => 0.6,
-        (false, true) => 1.35,
-        (false, false) => 1.0,
-    }
+fn size(ring: &Ring) -> f64 {
+    if ring.many { 0.6 } else { within(ring.radius / 36.0, if ring.plan.ease.large { 1.35 } else { 1.0 }, 1.7) }
 }
 
 /// Draws the arcs around a server, which start at the top and shrink, and its unfinished disk writes.
-fn countdowns(brush: &Brush, palette: &Palette, picture: &Picture<'_>, server: &ServerView, place: Point) {
+fn countdowns<'a>(brush: &Brush<'a>, palette: &'a Palette, picture: &Picture<'_>, server: &ServerView, place: Point) {
     let Picture { ring, now, longest, .. } = picture;
     let (colour, size) = (palette.term(Some(server.term)), size(ring));
-    let arc = |radius: f64, left: u64, colour: &str, width: f64| {
-        let pose = Pose { turn: -FRAC_PI_2, ..Pose::at(place) };
-        brush.arc(&pose, radius, 2.0 * PI * ring.steady(left) as f64 / WHOLE as f64, colour, width * size);
+    let arc = |radius: f64, left: u64, colour: &'a str, width: f64, opacity: f64| {
+        brush.dip(Ink { colour, width: width * size, opacity });
+        brush.arc(place, radius.max(1.0), ring.steady(left) as f64 / WHOLE as f64);
     };
-    if let Some(wait) = wait(server, *now) {
-        let (colour, width) = match wait.timer {
-            Timer::Election => (palette.line(), 3.5),
-            Timer::Heartbeat => (palette.line(), 1.8),
-            Timer::CheckQuorum => (colour, 1.8),
-            Timer::Read | Timer::Transfer | Timer::Forward => (palette.ink(), 1.8),
-        };
-        arc(ring.radius + ring.arc(), wait.left, colour, width);
+
+    if let Some(Wait { timer, left }) = wait(server, *now) {
+        let radius = ring.radius + ring.arc();
+        match timer {
+            Timer::Election if left < RUNS_LOW => arc(radius, left, palette.line(), 2.5, 1.0),
+            Timer::Election if server.leader.is_none() => arc(radius, left, palette.line(), 2.0, 0.55),
+            // Among many servers, only the timers that may expire are worth a look.
+            Timer::Election if ring.many => {}
+            Timer::Election | Timer::Heartbeat => arc(radius, left, palette.line(), 1.5, 0.35),
+            Timer::CheckQuorum => arc(radius, left, colour, 1.5, 1.0),
+            Timer::Read | Timer::Transfer | Timer::Forward => arc(radius, left, palette.ink(), 1.5, 1.0),
+        }
     }
     if let Some(left) = lease(server, *now, *longest) {
-        // In a large cluster, the servers cover the inside of this canvas.
-        let radius = if ring.many { ring.radius + ring.arc() + 3.0 } else { ring.radius - 5.5 };
-        arc(radius, left, palette.ink(), 2.0);
+        arc(ring.radius - if ring.many { 3.0 } else { 5.5 }, left, palette.ink(), 2.0, 1.0);
     }
     if server.writes > 0 {
         const DRUM: &str = "M-6 -4.5V4.5C-6 7.5 6 7.5 6 4.5V-4.5C6 -7.5 -6 -7.5 -6 -4.5C-6 -1.5 6 -1.5 6 -4.5";
@@ -168,8 +177,23 @@ fn countdowns(brush: &Brush, palette: &Palette, picture: &Picture<'_>, server: &
     }
 }
 
+/// Draws a heartbeat as a faint dot, and its reply as a faint ring.
+fn quiet<'a>(brush: &Brush<'a>, palette: &'a Palette, pose: &Pose, Mark { packet, flight }: &Mark<'_>) {
+    if flight.lost {
+        let pose = Pose { opacity: 0.6 * pose.opacity, ..*pose };
+        return brush.shape(&pose, "M-3.5 -3.5L3.5 3.5M3.5 -3.5L-3.5 3.5", CLEAR, palette.bad(), 1.8);
+    }
+
+    brush.dip(Ink { colour: palette.term(packet.what.term), width: 1.4 * pose.scale, opacity: 0.7 });
+    if glyph(packet.what.kind).hollow {
+        brush.arc(pose.place, 2.8 * pose.scale, 1.0);
+    } else {
+        brush.dot(pose.place, 3.2 * pose.scale);
+    }
+}
+
 /// Draws a message with its write.
-fn labelled(brush: &Brush, palette: &Palette, pose: &Pose, mark: &Mark<'_>, write: &str) {
+fn labelled(brush: &Brush<'_>, palette: &Palette, pose: &Pose, mark: &Mark<'_>, write: &str) {
     const SHORT: &str = "M-12 -8H12Q16 -8 16 -4V4Q16 8 12 8H-12Q-16 8 -16 4V-4Q-16 -8 -12 -8Z";
     const LONG: &str = "M-20 -8H20Q24 -8 24 -4V4Q24 8 20 8H-20Q-24 8 -24 4V-4Q-24 -8 -20 -8Z";
     let outline = if write.len() > 4 { LONG } else { SHORT };
@@ -178,12 +202,12 @@ fn labelled(brush: &Brush, palette: &Palette, pose: &Pose, mark: &Mark<'_>, writ
 }
 
 /// Draws a message.
-fn message(brush: &Brush, palette: &Palette, pose: &Pose, mark: &Mark<'_>) {
+fn message(brush: &Brush<'_>, palette: &Palette, pose: &Pose, mark: &Mark<'_>) {
     let Mark { packet, flight } = mark;
     let glyph = glyph(packet.what.kind);
     let colour = palette.term(packet.what.term);
-    // A thin block is at a right angle to the link, so that it looks like a pulse. A wedge points in its direction.
-    let turned = matches!(glyph.shape, Shape::ThinBlock | Shape::Wedge);
+    // A wedge points in its direction.
+    let turned = glyph.shape == Shape::Wedge;
     let turn = if turned { angle(flight.heading.x, flight.heading.y) + FRAC_PI_2 } else { 0.0 };
     let turned = &Pose { turn, ..*pose };
     if glyph.hollow || glyph.shape == Shape::DottedDiamond {

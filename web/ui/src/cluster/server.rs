@@ -2,122 +2,163 @@
 
 use std::rc::Rc;
 
-use raftarium_sim::core::NodeId;
+use raftarium_sim::Protection;
+use raftarium_sim::core::{NodeId, Role};
 use yew::prelude::*;
 
 use crate::cluster::disc::{Badge, Disc};
 use crate::cluster::ring::Ring;
+use crate::cluster::tally::gauges;
 use crate::common::focus;
 use crate::state::{PanelAction, Selection, use_dispatch, use_side};
 use crate::widgets::geometry::{Point, px, px_hundredths};
 use crate::widgets::term;
-use crate::widgets::trig::within;
+
+/// A padlock around the origin.
+const LOCK: &str = "M-4 -1H4V4.5H-4ZM-2.4 -1V-2.6A2.4 2.4 0 0 1 2.4 -2.6V-1";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub(crate) ring: Rc<Ring>,
     pub(crate) discs: Vec<Disc>,
     pub(crate) selected: Option<NodeId>,
+    pub(crate) protection: Protection,
 }
 
 /// All servers. Tab reaches one of them, and the arrow keys move to the others.
 #[component]
 pub(crate) fn Servers(props: &Props) -> Html {
-    let dispatch = use_dispatch();
-    let side = use_side();
     let current = use_state_eq(|| 0_usize);
-    let count = props.discs.len();
-    let numbering = props.ring.numbering;
-    let reachable = props.selected.map_or(*current, |id| numbering.place(id)).min(count.saturating_sub(1));
-    let servers = props.discs.iter().zip(&props.ring.servers).enumerate().map(|(at, (server, &place))| {
-        let id = server.id;
-        let select = {
-            let (dispatch, current) = (dispatch.clone(), current.setter());
-            move || {
-                current.set(at);
-                dispatch.emit(PanelAction::Select(Selection::Server(id)).into());
-            }
-        };
-        let onclick = {
-            let select = select.clone();
-            Callback::from(move |_: MouseEvent| select())
-        };
-        let current = current.setter();
-        let onkeydown = Callback::from(move |event: KeyboardEvent| {
-            let next = match event.key().as_str() {
-                " " if focus::is_clicked() => return,
-                "Enter" | " " => {
-                    event.prevent_default();
-                    return select();
-                }
-                "ArrowRight" | "ArrowDown" => (at + 1) % count,
-                "ArrowLeft" | "ArrowUp" => (at + count - 1) % count,
-                _ => return,
-            };
-            event.prevent_default();
+    let last = props.discs.len().saturating_sub(1);
+    let reachable = props.selected.map_or(*current, |id| props.ring.plan.numbering.place(id)).min(last);
+
+    let servers = props.discs.iter().enumerate().map(|(at, disc)| {
+        html! {
+            <Server
+                key={disc.id.0}
+                ring={Rc::clone(&props.ring)}
+                disc={disc.clone()}
+                protection={props.protection}
+                is_selected={props.selected == Some(disc.id)}
+                is_reachable={at == reachable}
+                current={current.setter()}
+            />
+        }
+    });
+    html! { <g>{ for servers }</g> }
+}
+
+#[derive(Properties, PartialEq)]
+struct ServerProps {
+    ring: Rc<Ring>,
+    disc: Disc,
+    protection: Protection,
+    is_selected: bool,
+    /// Whether Tab leads to this server.
+    is_reachable: bool,
+    /// Sets the server that Tab leads to.
+    current: UseStateSetter<usize>,
+}
+
+/// One server. As a component of its own, it isn't drawn again when another server changes.
+#[component]
+fn Server(props: &ServerProps) -> Html {
+    let (dispatch, side) = (use_dispatch(), use_side());
+    let ServerProps { ring, disc: server, .. } = props;
+    let (id, numbering, count) = (server.id, ring.plan.numbering, ring.servers.len());
+    let at = numbering.place(id);
+
+    let current = props.current.clone();
+    let select = Callback::from(move |()| {
+        current.set(at);
+        dispatch.emit(PanelAction::Select(Selection::Server(id)).into());
+    });
+    let onclick = select.reform(|_: MouseEvent| ());
+    let current = props.current.clone();
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        if let Some(next) = press_key(&event, at, count, &select) {
             current.set(next);
             focus::move_to(&side.id(&format!("server-{}", numbering.id(next).0)));
-        });
-        let selected = props.selected == Some(id);
-        let tabindex = if at == reachable { "0" } else { "-1" };
-        html! {
+        }
+    });
+
+    let place = ring.servers[at];
+    html! {
+        <>
             <g
-                key={id.0}
                 id={side.id(&format!("server-{}", id.0))}
                 data-server={id.0.to_string()}
-                class={classes!("server", server.role, server.standing.class(), term::class(server.term), selected.then_some("selected"))}
+                class={classes!("server", server.classes(), term::class(server.term), props.is_selected.then_some("selected"))}
                 role="button"
-                {tabindex}
-                aria-label={server.name.clone()}
-                aria-pressed={selected.to_string()}
+                tabindex={if props.is_reachable { "0" } else { "-1" }}
+                aria-label={server.name()}
+                aria-pressed={props.is_selected.to_string()}
                 {onclick}
                 {onkeydown}
             >
-                { disc(server, place, &props.ring) }
+                { disc(server, place, ring) }
+                if props.protection == Protection::Channel {
+                    { badge("lock", LOCK, place, -2.36, ring) }
+                }
             </g>
+            // The words are outside the button, because the button has a more detailed name.
+            <g class={classes!("words", server.classes())} aria-hidden="true">{ words(server, place, ring) }</g>
+        </>
+    }
+}
+
+/// Handles a key on the button `at` in a group of `count`. Enter and the space bar call `press`. For an arrow key,
+/// returns the next button.
+pub(super) fn press_key(event: &KeyboardEvent, at: usize, count: usize, press: &Callback<()>) -> Option<usize> {
+    let next = match event.key().as_str() {
+        " " if focus::is_clicked() => return None,
+        "Enter" | " " => {
+            press.emit(());
+            None
         }
-    });
-    // The labels are outside the buttons, because each button already has a more detailed name.
-    let words = props.discs.iter().zip(&props.ring.servers).map(|(server, &place)| {
-        html! {
-            <g key={server.id.0} class={classes!("words", server.role, server.standing.class())}>
-                { words(server, place, &props.ring) }
-                { label(server, place, &props.ring) }
-            </g>
-        }
-    });
-    html! { <><g>{ for servers }</g><g aria-hidden="true">{ for words }</g></> }
+        "ArrowRight" | "ArrowDown" => Some((at + 1) % count),
+        "ArrowLeft" | "ArrowUp" => Some((at + count - 1) % count),
+        _ => return None,
+    };
+    event.prevent_default();
+    next
 }
 
 fn disc(server: &Disc, place: Point, ring: &Ring) -> Html {
     let radius = ring.radius * server.standing.scale();
     let (x, y) = (px(place.x), px(place.y));
     let circle = |class: &'static str, r: f64| html! { <circle {class} cx={x.clone()} cy={y.clone()} r={px(r)} /> };
-    let heart = match (server.leads, ring.many) {
-        (true, true) => (radius - 4.0).max(radius / 2.0),
-        (true, false) => radius - 8.0,
-        (false, _) => radius,
-    };
-    let (reach, halo) = if ring.many { (5.0, 5.0) } else { (16.0, 12.0) };
+    let (reach, halo) = if ring.many { (5.0, 5.0) } else { (16.0, 11.0) };
+    // The pattern is a band along the rim, so that it leaves the words free.
+    let band = if ring.many { 1.5 } else { 2.5 } * if server.role == Some(Role::Leader) { 1.8 } else { 1.0 };
+
+    let badges = server.badges.iter().take(if ring.many { 2 } else { 4 }).zip(0..).map(|(it, at): (&Badge, u8)| {
+        badge(if it.is_bad() { "badge bad" } else { "badge" }, it.path(), place, -0.78 + 0.55 * f64::from(at), ring)
+    });
     html! {
         <>
-            <title>{ server.name.clone() }</title>
+            <title>{ server.name() }</title>
             { circle("reach", ring.radius + reach) }
             { circle("halo", ring.radius + halo) }
-            { circle("ground", radius) }
-            { circle("heart", heart) }
-            if term::is_hatched(server.term) {
-                { circle("hatch", heart) }
-            }
             { circle("rim", radius) }
-            if server.candidate && !ring.many {
-                { votes(server, place, radius) }
+            if term::is_hatched(server.term) {
+                { circle("hatch", (radius - band).max(1.0)) }
             }
-            if server.candidate && ring.many {
-                { share(server, place, ring) }
-            }
-            { badges(&server.badges, place, ring) }
+            { gauges(&server.tallies, place, ring) }
+            { for badges }
         </>
+    }
+}
+
+/// Draws an icon on the rim, at `angle` radians clockwise from the right.
+fn badge(class: &'static str, icon: &'static str, place: Point, angle: f64, ring: &Ring) -> Html {
+    let size = (ring.radius / 32.0).max(if ring.many { 0.4 } else { 0.8 }).min(1.2);
+    let spot = place.on_ellipse(ring.radius, ring.radius, angle);
+    html! {
+        <g {class} transform={format!("translate({} {}) scale({})", px(spot.x), px(spot.y), px_hundredths(size))}>
+            <circle r="9" />
+            <path d={icon} />
+        </g>
     }
 }
 
@@ -143,16 +184,15 @@ fn words(server: &Disc, place: Point, ring: &Ring) -> Html {
         };
     }
     // A small disc has space for a short form only. The button's name has the full text.
-    let term = if radius < 28.0 { format!("t{}", server.term) } else { format!("term {}", server.term) };
+    let term = if radius < 23.0 { format!("t{}", server.term) } else { format!("term {}", server.term) };
     if let Some(write) = &server.holds {
         return holds(server, place, radius, write);
     }
-    let up = if server.candidate { radius * 0.17 } else { 0.0 };
     html! {
         <>
-            { text("name", radius * -0.02 - up, server.id.to_string()) }
+            { text("name", if radius >= TWO_LINES { radius * -0.02 } else { 5.0 }, server.id.to_string()) }
             if radius >= TWO_LINES {
-                { text("term", radius * 0.4 - up, term) }
+                { text("term", (radius * 0.4).max(11.0), term) }
             }
         </>
     }
@@ -174,68 +214,4 @@ fn holds(server: &Disc, place: Point, radius: f64, write: &str) -> Html {
             <text {class} {x} y={px(y)}>{ if write.is_empty() { "empty" } else { write } }</text>
         </>
     }
-}
-
-/// Draws a dot for each reply to a candidate. The dot of a granted vote is filled.
-fn votes(server: &Disc, place: Point, radius: f64) -> Html {
-    let step = (radius * 1.3 / server.votes.len().max(3) as f64).min(11.0);
-    let width = step * server.votes.len().saturating_sub(1) as f64;
-    let dots = server.votes.iter().enumerate().map(|(at, granted)| {
-        let (x, y) = (place.x - width / 2.0 + step * at as f64, place.y + radius * 0.56);
-        let class = if *granted { "vote granted" } else { "vote" };
-        html! { <circle {class} cx={px(x)} cy={px(y)} r={px((step * 0.36).min(4.0))} /> }
-    });
-    html! { <>{ for dots }</> }
-}
-
-/// Draws the share of granted votes as an arc. A large cluster has too many votes for dots.
-fn share(server: &Disc, place: Point, ring: &Ring) -> Html {
-    let granted = server.votes.iter().filter(|granted| **granted).count();
-    let (x, y) = (px(place.x), px(place.y));
-    html! {
-        <circle
-            class="share"
-            cx={x.clone()}
-            cy={y.clone()}
-            r={px((ring.radius - 3.0).max(1.0))}
-            pathLength={ring.servers.len().to_string()}
-            stroke-dasharray={format!("{granted} {}", ring.servers.len())}
-            transform={format!("rotate(-90 {x} {y})")}
-        />
-    }
-}
-
-/// Draws badges around the rim, clockwise from the upper right.
-fn badges(badges: &[Badge], place: Point, ring: &Ring) -> Html {
-    const STEP: f64 = 0.55;
-    let (size, most) = if ring.many {
-        (ring.radius / 30.0, 2)
-    } else if ring.crowded {
-        (0.85, 4)
-    } else {
-        (1.0, 4)
-    };
-    let badges = badges.iter().take(most).enumerate().map(|(at, badge)| {
-        let spot = place.on_ellipse(ring.radius, ring.radius, -0.78 + STEP * at as f64);
-        let class = if badge.is_bad() { "badge bad" } else { "badge" };
-        html! {
-            <g {class} transform={format!("translate({} {}) scale({})", px(spot.x), px(spot.y), px_hundredths(size))}>
-                <circle r="9" />
-                <path d={badge.path()} />
-            </g>
-        }
-    });
-    html! { <>{ for badges }</> }
-}
-
-/// Draws the label: above the disc in the upper half of the ring, and below it in the lower half.
-fn label(server: &Disc, place: Point, ring: &Ring) -> Html {
-    let Some(label) = server.label.filter(|_| !ring.many) else { return Html::default() };
-    let scale = ring.label_scale();
-    let away = ring.radius + 17.0;
-    let y = if ring.is_upper(place) { place.y - away } else { place.y + away + 9.0 * scale };
-    // The whole label stays inside the picture.
-    let half = label.len() as f64 * 3.4 * scale + 4.0;
-    let x = within(place.x, half, ring.size.width - half);
-    html! { <text class="label" x={px(x)} y={px(y)}>{ label }</text> }
 }
