@@ -1,0 +1,216 @@
+// No work disappears: Back and Forward, the Undo of a new run, reloads, and links that chats have changed.
+
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { after, before, test } from "node:test";
+import { startVisit } from "./harness.mjs";
+import { eventually, meet } from "./person.mjs";
+import { painted } from "./picture.mjs";
+
+let visit;
+before(async () => {
+  visit = await startVisit();
+});
+after(() => visit?.close());
+
+const STILL = { media: { reducedMotion: "reduce" } };
+
+const hash = (page) => page.evaluate(() => location.hash);
+const entries = (page) => page.evaluate(() => history.length);
+const go = (page, address) => page.evaluate((to) => (location.hash = to), address);
+const otherBranches = (page) => page.getByRole("list", { name: "Other branches" }).getByRole("listitem");
+const shows = (person, count) => eventually(`${count} servers`, async () => (await person.servers()).length === count);
+const reported = (person, words) => eventually(String(words), async () => words.test(await person.alert.innerText()));
+
+async function reload(page) {
+  await page.reload();
+  await page.waitForFunction(() => globalThis.raftariumStarted);
+  await painted(page);
+}
+
+/** Crashes S2, takes that back, and crashes S3 in a second branch. */
+const branchOff = (person) => person.shortcut("2", "c", "z", "3", "c");
+
+/** Waits for the run of {@link branchOff}, with both branches. */
+async function isBranched({ page, person }) {
+  await eventually("S3 is down", async () => (await person.see("S3"))?.role === "crashed");
+  assert.equal((await person.see("S2")).role, "follower");
+  assert.equal(await person.now(), 1_000);
+  assert.match(await otherBranches(page).innerText(), /S2 loses power/);
+}
+
+async function chooseServers(person, count) {
+  await person.open("New run");
+  await person.choice("Servers").selectOption(String(count));
+  await shows(person, count);
+}
+
+test("Back and Forward move between runs and places, also after a reload and a visit to Build", async (t) => {
+  const met = await meet(visit, t, "#seed=42&at=1000", STILL);
+  const { page, person, problems } = met;
+  const first = await entries(page);
+  await branchOff(person);
+  assert.equal(await entries(page), first, "work within a run adds no entry");
+
+  await chooseServers(person, 3);
+  await go(page, "#lesson=4&beat=2");
+  await person.lesson.waitFor();
+  await person.goTo("Your cluster");
+  await page.waitForURL(/#your-cluster$/);
+  await page.getByRole("navigation", { name: "Places" }).getByRole("link", { name: "Build" }).first().click();
+  await page.waitForURL(/build\/$/);
+
+  await page.goBack();
+  await person.button("Show an example").waitFor();
+  await page.goBack();
+  await person.lesson.waitFor();
+  await page.goBack();
+  await shows(person, 3);
+  await page.goBack();
+  await isBranched(met);
+  assert.equal(await entries(page), first + 4, "Forward has all its entries");
+
+  // Forward comes before the delayed write of the address.
+  await person.shortcut("4");
+  await page.evaluate(() => {
+    document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "c", bubbles: true }));
+    history.forward();
+  });
+  await shows(person, 3);
+  await reload(page);
+  await page.goBack();
+  await isBranched(met);
+  assert.equal((await person.see("S4")).role, "crashed");
+  assert.deepEqual(problems, []);
+
+  await page.goBack();
+  assert.equal(page.url(), "about:blank", "the first entry is no trap");
+});
+
+test("Undo takes a new run back, also after a reload", async (t) => {
+  const met = await meet(visit, t);
+  const { page, person, problems } = met;
+  await branchOff(person);
+  await person.pick("New run", "Start from the beginning");
+  await reported(person, /new run\. Undo \(z\)/);
+  assert.equal(await person.now(), 0);
+  await person.shortcut("z");
+  await isBranched(met);
+
+  await chooseServers(person, 3);
+  await reload(page);
+  await person.shortcut("z");
+  await isBranched(met);
+  assert.deepEqual(problems, []);
+});
+
+test("a reload keeps the way back to a lesson and to an attack, and each tab has its own", async (t) => {
+  const tabs = [];
+  for (const link of ["#lesson=04-the-leader-crashes&beat=2", "#attack=04-who-may-win"]) {
+    const met = await meet(visit, t, link, STILL);
+    await met.person.server("S1").waitFor();
+    await eventually("the file is loaded", () => met.page.evaluate(() => history.state !== null));
+    await met.person.enterLab();
+    tabs.push({ ...met, link });
+  }
+
+  for (const { page, problems, link } of tabs) {
+    await reload(page);
+    await page.getByRole("button", { name: /^Back to the / }).click();
+    await eventually(`the page returns to ${link}`, async () => (await hash(page)) === link);
+    assert.deepEqual(problems, []);
+  }
+});
+
+test("without storage, the page warns, Back still works, and a reload keeps the displayed branch", async (t) => {
+  const met = await meet(visit, t);
+  const { page, person, problems } = met;
+  await page.evaluate(() => {
+    for (let size = 1 << 22, key = 0; size >= 1; ) {
+      try {
+        sessionStorage.setItem(`filler-${key++}`, "x".repeat(size));
+      } catch {
+        size >>= 1;
+      }
+    }
+  });
+  await branchOff(person);
+  await reported(person, /storage is full or blocked/);
+
+  await chooseServers(person, 3);
+  await page.goBack();
+  await isBranched(met);
+  await reload(page);
+  assert.equal((await person.see("S3")).role, "crashed");
+  assert.deepEqual(problems, []);
+});
+
+test("the stored sample of a tab opens whole, and a later version falls back to the address", async (t) => {
+  const file = new URL("baca02b0/stops.json", new URL("../released/", import.meta.url));
+  const sample = JSON.parse(await readFile(file, "utf8"));
+  const open = async (change) => {
+    const storage = Object.entries(sample.storage).map(([key, value]) => [key, change(value)]);
+    const met = await meet(visit, t, "#seed=1", STILL);
+    await met.page.evaluate(({ entries: all, storage }) => {
+      for (const [key, value] of storage) sessionStorage.setItem(key, value);
+      for (const { state, address } of all) history.pushState(state, "", address);
+      // The page must not write its own address in the meantime.
+      history.replaceState = history.pushState = () => {};
+    }, { entries: sample.entries, storage });
+    await reload(met.page);
+    return met;
+  };
+
+  const { page, person, problems } = await open((value) => value);
+  await page.getByRole("region", { name: "Task" }).waitFor();
+  await person.button("Back to the lesson").waitFor();
+  assert.equal((await person.see("S3")).role, "crashed");
+  assert.match(await otherBranches(page).innerText(), /S2 loses power/);
+  await page.evaluate(() => history.go(-2));
+  const logs = page.getByRole("textbox", { name: /^Logs/ });
+  assert.equal(await logs.inputValue(), "S1: 1 1\nS2: 1\nS3: 1 2");
+  await person.shortcut("Control+z");
+  assert.match(await logs.inputValue(), /^Can entry 2 of term 2 still be lost/);
+
+  const later = await open((value) => value.replace('"version":1', '"version":2'));
+  await reported(later.person, /damaged, or from a later version/);
+  assert.equal((await later.person.see("S3")).role, "crashed");
+  assert.deepEqual([...problems, ...later.problems], []);
+});
+
+test("a link opens after a chat has changed it", async (t) => {
+  const run = "#run=1.ryGo7ZpLbsIwEEBvFNnxjD-9S1WpqrroojtWXJ7xB7CIJwwKQkSaLRkZSF4Qec9HDVuvDltGWlSsqKg0rzBuKr4e1KpSqkq7WoOscj3Cd5XLi8Wtfv3T7UIf4a9VlnZUkl3MMLu0BZ7XXeqtsam8JIBowAX6R-wSPcBVyTRuMX11yYjPz4uGirgi_o6IOwniThFXxHeLOEgQB0VcEd8t4ihBHBVxRXy3iHvWhHYqpfhk3Gg8eqHoKfGCF0lYXGyLYFW24-RxXiPJ1oCVNYRGHdeWsA-fxZn3RtYvXPbQb5U5_nT3fg9g8lGSXeqkEwnL_us4Xlh6M6UI931lmUOJrCuTfjXp1JmwjY66SJQAbQNVlZv3Y0bnkCbEwF2MxWQUWen-YsCSrc_8I3Y47yfLO_0IQUKXeu-H-f5BZ3_zNp0T";
+  const link = `${run}&at=295.573`;
+  const { page, person, problems } = await meet(visit, t, `${link}.`);
+  assert.equal(await person.now(), 295);
+
+  const wrapped = link.replace(/.{70}/g, "$&\n> ");
+  for (const changed of [`${link})`, `${link}?utm_source=x`, `${run}&amp;at=295.573`, `${link}。`, wrapped]) {
+    await go(page, "#seed=7&at=1");
+    await eventually("another run is open", async () => (await person.now()) === 1);
+    await go(page, changed);
+    await eventually(`${changed.slice(-20)} opens`, async () => (await person.now()) === 295);
+    assert.equal((await person.alert.innerText()).trim(), "");
+  }
+  assert.deepEqual(problems, []);
+});
+
+test("an unreadable link stays in the address bar until the user begins to work", async (t) => {
+  const { page, person, problems } = await meet(visit, t, "#run=1.cutOff");
+  // The test lets the delay of the address pass. A new clock can't cancel older timers, so the page starts again.
+  await page.clock.install();
+  await reload(page);
+  await reported(person, /incomplete or changed.*still in the address bar/);
+  await person.shortcut("1");
+  await page.clock.runFor(1_100);
+  assert.equal(await hash(page), "#run=1.cutOff");
+
+  await go(page, "#lesson=nope");
+  await reported(person, /There is no lesson “nope”/);
+  await page.clock.runFor(1_100);
+  assert.equal(await hash(page), "#lesson=nope");
+
+  await person.shortcut("c");
+  await eventually("the address has the run", async () => /^#run=1\.[\w-]{30}/.test(await hash(page)));
+  assert.deepEqual(problems, []);
+});
