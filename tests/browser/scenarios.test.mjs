@@ -110,7 +110,7 @@ test("Forward works after a late write of the address has met Back", async (t) =
   await person.button("Next: If a majority were enough (Figure 8)").click();
   const next = title(page, "8. If a majority were enough (Figure 8)");
   await next.waitFor();
-  // On a busy machine, the timer of the page can write the address between `popstate` and `hashchange`.
+  // The entry loses its address and its ID just after the page has read them.
   await page.evaluate(() => {
     const address = location.href;
     addEventListener("popstate", () => history.replaceState(null, "", address), { once: true });
