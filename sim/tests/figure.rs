@@ -113,7 +113,7 @@ fn a_message_in_flight_has_its_fields_and_no_verdict() {
     timeline.seek(reply.arrives);
     let rules = figure(&timeline, reply.id).expect("a reply").rules;
     assert!(
-        rules[1].decides && rules[1].finds.as_ref().is_some_and(|finds| finds.contains("of the 3 votes")),
+        rules[3].decides && rules[3].finds.as_ref().is_some_and(|finds| finds.contains("of the 3 votes")),
         "{rules:?}"
     );
 }

@@ -45,7 +45,7 @@ pub(crate) fn call(message: &Message) -> String {
 
 impl Arrow {
     pub(super) fn of(message: &Message) -> Option<Self> {
-        let is_reply = matches!(message.body, Body::VoteReply(_) | Body::AppendReply(_));
+        let is_reply = matches!(message.body, Body::VoteReply(_) | Body::AppendReply(_) | Body::SnapshotReply(_));
         figure::describe(message).map(|_| Self {
             from: message.from,
             to: message.to,

@@ -1,16 +1,19 @@
-//! Figure 2 of the paper for one message: its fields, and the receiver's rules with the real values in them.
+//! Figure 2 or 13 of the paper for one message: its fields, and the receiver's rules with the real values in them.
 //!
 //! A copy of the receiver's node handles the message, and its events say which rule has decided.
 
-mod rules;
+mod call;
+mod replies;
+mod requests;
 
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use alloc::{format, vec};
 use core::time::Duration;
 
-use raftarium_core::{AppendReply, Ballot, Body, Entry, Instant, Message, Output};
+use raftarium_core::{AppendReply, Ballot, Body, Entry, Instant, Message, Node};
 
+use self::call::Call;
 use crate::model::packet::PacketId;
 use crate::model::trace::{Record, TraceEvent};
 use crate::timeline::Timeline;
@@ -55,36 +58,54 @@ pub fn figure(timeline: &Timeline, packet: PacketId) -> Option<Figure> {
     let is_it = |record: &&Record| matches!(record.what, TraceEvent::Delivered { packet: id, .. } if id == packet);
     let arrival = timeline.records().iter().rev().find(is_it)?;
     let world = timeline.world_before(arrival.id)?;
-    let (mut figure, reply) = on_arrival(&world, world.message(packet)?, arrival.at)?;
+    let message = world.message(packet)?;
+    let (mut node, now) = receiver(&world, message, arrival.at)?;
+
+    // A server that resumes takes all waiting inputs in one step.
+    for earlier in timeline.recall(world.record_count()..arrival.id.0) {
+        repeat(&mut node, now, &world, &earlier);
+    }
+
+    let (mut figure, reply) = judge(&node, now, message)?;
     figure.reply = reply.and_then(|reply| sent_after(timeline, arrival, &reply));
     Some(figure)
 }
 
 /// Describes a message with the rules of its receiver, as if it arrived at `at`. Also returns the reply.
 pub(crate) fn on_arrival(world: &World, message: &Message, at: Instant) -> Option<(Figure, Option<Message>)> {
-    let mut figure = describe(message)?;
-    let server = world.servers().iter().find(|server| server.id == message.to)?;
-    let (before, mut events, mut reply) = (server.node()?, Vec::new(), None);
-    let mut node = before.clone();
-    while node.poll().is_some() {}
-    let result = node.receive(server.time(at), message.clone());
-    while let Some(output) = node.poll() {
-        match output {
-            Output::Event(event) => events.push(event),
-            // A slow disk sends an early reply first.
-            Output::Send { message: sent, .. } if sent.to == message.from && is_reply(&sent) => reply = Some(sent),
-            _ => {}
-        }
-    }
-    figure.rules = match result {
-        Ok(()) => rules::of(message, before, &events),
-        Err(why) => vec![Ruling { asks: "Is the message valid?", finds: Some(format!("No: {why}.")), decides: true }],
-    };
-    Some((figure, reply))
+    let (node, now) = receiver(world, message, at)?;
+    judge(&node, now, message)
 }
 
-const fn is_reply(message: &Message) -> bool {
-    matches!(message.body, Body::VoteReply(_) | Body::AppendReply(_) | Body::SnapshotReply(_))
+/// Returns a copy of the receiver's node without pending outputs, and the reading of its clock at `at`.
+fn receiver(world: &World, message: &Message, at: Instant) -> Option<(Node, Instant)> {
+    let server = world.servers().iter().find(|server| server.id == message.to)?;
+    let mut node = server.node()?.clone();
+    while node.poll().is_some() {}
+    Some((node, server.time(at)))
+}
+
+/// Gives a node the input in a record. The original node has already refused the same invalid inputs.
+fn repeat(node: &mut Node, now: Instant, world: &World, record: &Record) {
+    match record.what {
+        _ if record.what.server() != Some(node.id()) => {}
+        TraceEvent::Delivered { packet, .. } => _ = world.message(packet).map(|it| node.receive(now, it.clone())),
+        TraceEvent::WriteDurable { write, .. } => _ = node.persisted(now, write),
+        TraceEvent::TimerFired { .. } => node.wake(now),
+        _ => {}
+    }
+    while node.poll().is_some() {}
+}
+
+fn judge(before: &Node, now: Instant, message: &Message) -> Option<(Figure, Option<Message>)> {
+    let figure = describe(message)?;
+    let (rules, reply) = match Call::make(before, now, message) {
+        Ok(call) => (call.rulings(), call.reply),
+        Err(why) => {
+            (vec![Ruling { asks: "Is the message valid?", finds: Some(format!("No: {why}.")), decides: true }], None)
+        }
+    };
+    Some((Figure { rules, ..figure }, reply))
 }
 
 /// Finds the packet with `message`. It can leave after the current moment.
@@ -130,7 +151,17 @@ pub(crate) fn describe(message: &Message) -> Option<Figure> {
                 field("lastLogTerm", &request.last.term),
             ],
         ),
-        Body::VoteReply(reply) => ("RequestVote reply", vec![field("voteGranted", &reply.granted)]),
+        Body::VoteReply(reply) => (
+            if reply.pre_vote { "RequestVote reply, as a pre-vote" } else { "RequestVote reply" },
+            vec![field("voteGranted", &reply.granted)],
+        ),
+        Body::SnapshotReply(reply) => (
+            "InstallSnapshot reply",
+            vec![
+                field("lastIncludedIndex", &reply.last.index),
+                field("received", &format!("{} bytes", reply.received)),
+            ],
+        ),
         Body::SnapshotChunk(chunk) => (
             "InstallSnapshot",
             vec![

@@ -1,5 +1,7 @@
 //! Describes events and commands in sentences.
 
+mod late;
+
 use alloc::borrow::ToOwned;
 use alloc::format;
 use alloc::string::String;
@@ -12,6 +14,7 @@ use raftarium_core::{
     TransferEnd, VoteRefusal,
 };
 
+use self::late::Past;
 use super::{asked, changes, count, is_restart, list, packet};
 use crate::model::address::Address;
 use crate::model::attack::{Attack, Protection};
@@ -48,6 +51,17 @@ fn told(record: &Record, records: &[Record], setup: Option<&Setup>) -> String {
             if is_caught_up(record, records) =>
         {
             format!("{server} has caught up by snapshot, which also names the members: {}.", voting(membership))
+        }
+        TraceEvent::Node { server, event: event @ Event::StaleIgnored { from, term } } => {
+            Past::of(*server, record, records).ignored(*from, *term).unwrap_or_else(|| node(*server, event))
+        }
+        TraceEvent::Node {
+            server,
+            event: Event::VoteCounted { from, votes, needed, .. } | Event::PreVoteCounted { from, votes, needed, .. },
+        } if Past::of(*server, record, records).has_counted(*from) => {
+            format!(
+                "{server} has already counted the reply of {from}, and stays at {votes} of the {needed} that it needs."
+            )
         }
         TraceEvent::CommandRefused { error, .. } => format!("The command failed: {error}."),
         TraceEvent::Started { server, .. } if is_new(record, records) => format!("{server} starts with an empty disk."),
@@ -422,7 +436,7 @@ fn node(server: NodeId, event: &Event) -> String {
                 "{server} finds that {peer} has lost data: it had entries up to {acknowledged}, and now up to {has}."
             )
         }
-        Event::StaleIgnored { from, term } => format!("{server} ignores an old message from {from}, of term {term}."),
+        Event::StaleIgnored { from, term } => format!("{server} ignores a late message from {from}, of term {term}."),
     }
 }
 

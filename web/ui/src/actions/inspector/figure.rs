@@ -1,4 +1,4 @@
-//! A message as Figure 2 of the paper has it: its fields, and the rules of its receiver.
+//! A message as Figure 2 or 13 of the paper has it: its fields, and the rules of its receiver.
 
 use raftarium_sim::PacketView;
 use raftarium_sim::figure::{Figure, Ruling, figure};
@@ -41,7 +41,7 @@ pub(super) fn FigureCard(props: &Props) -> Html {
     });
     let can_arrive = props.is_in_flight && packet.lost.is_none() && packet.held.is_none();
     html! {
-        <section class="figure" aria-label="Figure 2">
+        <section class="figure" aria-label={if name.starts_with("InstallSnapshot") { "Figure 13" } else { "Figure 2" }}>
             <h3>{ *name }</h3>
             if !rules.is_empty() {
                 <ol aria-label={format!("The rules of {}", packet.to)} aria-live="polite">

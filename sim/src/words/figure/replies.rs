@@ -1,0 +1,143 @@
+//! The rules for replies. A reply of the current term can still be late, or a repetition, and each case has its own
+//! rule.
+
+use alloc::{format, vec};
+
+use raftarium_core::{AppendReply, Event, LogIndex, Progress, ProgressState, Role, SnapshotReply, VoteReply};
+
+use super::call::Finding::{self, Accepts, Ends, Passes};
+use super::call::{Call, Findings, TERM, find};
+
+const ACCEPTED: &str = "Has the follower accepted?";
+
+impl Call<'_> {
+    fn term_of_reply(&self) -> Finding {
+        let (theirs, ours) = (self.message.term, self.before.hard_state().term);
+        if find!(self.events, Event::TermAdvanced { .. } => ()).is_some() {
+            return Ends(format!("term {theirs} is newer than currentTerm {ours}: adopt it as a follower."));
+        }
+        if theirs < ours && self.is_ignored() { self.older("ignore the reply") } else { self.term_passes() }
+    }
+
+    /// Returns the rules for a reply to a leader. `rest` has those that need the leader's record of the sender.
+    fn as_leader(&self, rest: impl FnOnce(&Progress) -> Findings) -> Findings {
+        let (from, to) = (self.message.from, self.message.to);
+        let mut rules = vec![(TERM, self.term_of_reply())];
+        match self.before.followers().iter().find(|follower| follower.id() == from) {
+            Some(known) => rules.extend(rest(known)),
+            None if self.before.is_leader() => {
+                rules.push(("Is the sender a member?", Ends(format!("No: {to} ignores the reply of {from}."))));
+            }
+            None => rules.push(("Does this server lead?", Ends(format!("No: {to} ignores the reply.")))),
+        }
+        rules
+    }
+
+    pub(super) fn append_reply(&self, reply: &AppendReply) -> Findings {
+        self.as_leader(|known| match reply {
+            AppendReply::Accepted { .. } => self.acceptance(known),
+            AppendReply::Rejected { prev, .. } => self.rejection(known, *prev),
+        })
+    }
+
+    fn acceptance(&self, known: &Progress) -> Findings {
+        let (from, before) = (known.id(), known.matched());
+        let accepted = match find!(self.events, Event::Matched { matched, .. } => matched) {
+            Some(matched) => format!("Yes: matchIndex of {from} goes from {before} to {matched}."),
+            None => format!("Yes, and that is no news: matchIndex of {from} stays {before}."),
+        };
+        let commit = self.commit(|index| format!("Index {index} has enough copies"));
+        vec![(ACCEPTED, Accepts(accepted)), ("Does a majority have an entry of this term?", commit)]
+    }
+
+    fn rejection(&self, known: &Progress, prev: LogIndex) -> Findings {
+        let (from, matched) = (known.id(), known.matched());
+        let stays = format!("nextIndex of {from} stays {}.", known.next());
+        let current = match known.state() {
+            _ if !self.is_ignored() => Passes("Yes.".into()),
+            ProgressState::Snapshot { .. } => Ends(format!("No: the leader now sends a snapshot to {from}.")),
+            _ if prev <= matched => {
+                Ends(format!("No, it answers an earlier request: {from} has acknowledged index {matched}. {stays}"))
+            }
+            _ => Ends(format!(
+                "No, it answers an earlier request, with prevLogIndex {prev}, which the leader has left: {stays}"
+            )),
+        };
+
+        let outcome = match find!(self.events, Event::Backtracked { from, to, .. } => (from, to)) {
+            Some((before, to)) => format!("No: nextIndex of {from} goes from {before} to {to}. Try again."),
+            None => {
+                format!("No, although it had acknowledged index {matched}: {from} has lost data, and no longer counts.")
+            }
+        };
+        vec![("Does it answer the current request?", current), (ACCEPTED, Ends(outcome))]
+    }
+
+    pub(super) fn snapshot_reply(&self, reply: &SnapshotReply) -> Findings {
+        self.as_leader(|known| {
+            let is_current = known.pending_snapshot() == Some(reply.last);
+            let current = if is_current {
+                Passes("Yes.".into())
+            } else {
+                Ends(format!("No: the leader no longer sends this snapshot to {}.", known.id()))
+            };
+
+            let next = match self.next_part {
+                Some(offset) => Accepts(format!("Yes: send the part at offset {offset}.")),
+                None => Ends(format!("No: the leader already knows of these {} bytes.", reply.received)),
+            };
+            vec![("Is it about the current snapshot?", current), ("Does the follower need another part?", next)]
+        })
+    }
+
+    pub(super) fn vote_reply(&self, reply: &VoteReply) -> Findings {
+        let from = self.message.from;
+        let ballots = if reply.pre_vote { "pre-votes" } else { "votes" };
+        let counted = find!(
+            self.events,
+            Event::VoteCounted { votes, needed, .. } | Event::PreVoteCounted { votes, needed, .. }
+                => format!("{votes} of the {needed} {ballots} that it needs.")
+        );
+
+        let term = match self.term_of_reply() {
+            _ if reply.pre_vote && find!(self.events, Event::TermAdvanced { .. } => ()).is_none() => {
+                Passes(format!("A pre-vote leaves currentTerm at {}.", self.before.hard_state().term))
+            }
+            term => term,
+        };
+        let waits = if counted.is_some() { Passes("Yes.".into()) } else { self.needs_no_vote(reply) };
+
+        let counted = counted.unwrap_or_default();
+        let first = if self.before.votes().any(|(voter, _)| voter == from) {
+            Ends(format!("No: {from} is already counted, and each server counts once: still {counted}"))
+        } else {
+            Passes("Yes.".into())
+        };
+        let granted = Accepts(format!("{}: {counted}", if reply.granted { "Yes" } else { "No" }));
+
+        let won = self.events.iter().rev().find_map(|event| match event {
+            Event::BecameLeader { term } => Some(format!("Yes: lead term {term}.")),
+            Event::ElectionStarted { term, .. } => Some(format!("Yes: start the election of term {term}.")),
+            _ => None,
+        });
+        vec![
+            (TERM, term),
+            ("Does this server still wait for it?", waits),
+            ("Is it the first reply of this voter?", first),
+            ("Is the vote granted?", granted),
+            ("Has it won?", Passes(won.unwrap_or_else(|| "It does not lead so far.".into()))),
+        ]
+    }
+
+    fn needs_no_vote(&self, reply: &VoteReply) -> Finding {
+        let (from, to) = (self.message.from, self.message.to);
+        let asking = if reply.pre_vote { Role::PreCandidate } else { Role::Candidate };
+        Ends(match self.before.role() {
+            Role::Leader => format!("No: {to} has already won term {}.", self.before.hard_state().term),
+            role if role != asking && reply.pre_vote => "No: the pre-vote is over.".into(),
+            role if role != asking => "No: the election is over.".into(),
+            _ if !self.before.membership().is_voter(from) => format!("No: {from} is no voter."),
+            _ => "No: it answers an earlier request.".into(),
+        })
+    }
+}
