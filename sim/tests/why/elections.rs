@@ -83,7 +83,24 @@ pub(super) const KINDS: &[Kind] = &[
     ("{s} has started as a follower, and waits for a leader (§5.2).", |case, found| {
         let server = case.facts.server(found.s(0));
         (server.role, server.leader) == (Some(Role::Follower), None)
+            && case.record.is_some_and(|started| !has_stood(case, server.id, started.id))
             && case.shows(|what| matches!(what, TraceEvent::Started { server: of, .. } if *of == server.id))
+    }),
+    ("{s} started the election for term {n}, and lost it (§5.2).", |case, found| {
+        let term = Term(found.n(0));
+        case.shows_event(found.s(0), |event| matches!(event, Event::ElectionStarted { term: of, .. } if *of == term))
+            && has_lost_round(case, found.s(0))
+    }),
+    ("{s} started the pre-vote for term {n}, and lost it (§5.2).", |case, found| {
+        let term = Term(found.n(0));
+        case.shows_event(found.s(0), |event| matches!(event, Event::PreVoteStarted { term: of, .. } if *of == term))
+            && has_lost_round(case, found.s(0))
+    }),
+    ("{s} has lost this election: without {S}, it gets no majority (§5.2).", |case, found| {
+        case.facts.role(found.s(0)) == Some(Role::Candidate) && is_outvoted(case, found)
+    }),
+    ("{s} has lost this pre-vote: without {S}, it gets no majority (§5.2).", |case, found| {
+        case.facts.role(found.s(0)) == Some(Role::PreCandidate) && is_outvoted(case, found)
     }),
     // The votes of a round.
     (VOTES, |case, found| counts(case, found, Role::Candidate)),
@@ -573,4 +590,28 @@ fn replied(facts: &Facts<'_>, from: NodeId, to: NodeId, until: RecordId) -> bool
                 TraceEvent::Sent { from: Address::Server(sender), what, .. }
                     if *sender == from && matches!(what.kind, PacketKind::AppendReply { .. } | PacketKind::SnapshotReply))
     })
+}
+
+/// Whether a server has started an election or a pre-vote after a record.
+fn has_stood(case: &Case<'_>, id: NodeId, after: RecordId) -> bool {
+    let stands = |event: &Event| matches!(event, Event::ElectionStarted { .. } | Event::PreVoteStarted { .. });
+    case.facts.event_before(id, case.facts.end(), stands).is_some_and(|stood| stood.id > after)
+}
+
+/// Whether the round in the sentence is the last one of a follower, and has not made it the leader.
+fn has_lost_round(case: &Case<'_>, id: NodeId) -> bool {
+    let began = case.record.expect("it leads to the round").id;
+    let won = case.facts.event_before(id, case.facts.end(), |event| matches!(event, Event::BecameLeader { .. }));
+    case.facts.role(id) == Some(Role::Follower) && !has_stood(case, id, began) && won.is_none_or(|won| won.id < began)
+}
+
+/// Whether the named servers have refused, and leave no majority of the old or of the new voters.
+fn is_outvoted(case: &Case<'_>, found: &Found) -> bool {
+    let (candidate, refusers) = (case.facts.server(found.s(0)), found.all(1));
+    let has_refused = |id: &NodeId| candidate.votes.iter().any(|vote| vote.from == *id && !vote.granted);
+    let too_few = |voters: &[NodeId]| {
+        !voters.is_empty() && voters.iter().filter(|id| !refusers.contains(id)).count() <= voters.len() / 2
+    };
+    refusers.iter().all(has_refused)
+        && (too_few(candidate.membership.voters()) || too_few(candidate.membership.outgoing()))
 }

@@ -164,3 +164,30 @@ fn figure_7_has_a_log_that_is_too_old_and_entries_of_each_fate() {
     says(&about(1, 10), "The entry can still be lost: S2 can become leader without it (§5.4.1).");
     says(&about(7, 4), "The entry can never be committed: no server with it can win an election (§5.4.1).");
 }
+
+#[test]
+fn a_server_that_lost_an_election_is_not_just_starting() {
+    let mut timeline = scenario(include_str!("../../../static/scenarios/06-figure-7.json"), 1);
+    act(&mut timeline, Command::TimeOut { server: NodeId(7) });
+    timeline.advance(ms(40));
+
+    let explanation = ask(&timeline, Asks::NotLeader, s(7));
+    assert!(explanation.causes[0].words.ends_with("and lost it (§5.2)."), "{explanation:?}");
+    assert!(explanation.causes[1].words.starts_with("S7 can't win an election now"), "{explanation:?}");
+    never_says(&explanation, "has started as a follower");
+}
+
+#[test]
+fn a_candidate_that_a_majority_refuses_has_lost() {
+    let mut timeline = page();
+    act(&mut timeline, Command::Crash { server: NodeId(5) });
+    put(&mut timeline, NodeId(1), "1");
+    timeline.advance(ms(100));
+    act(&mut timeline, Command::Restart { server: NodeId(5) });
+    act(&mut timeline, Command::TimeOut { server: NodeId(5) });
+    timeline.advance(ms(45));
+
+    let explanation = ask(&timeline, Asks::NotLeader, s(5));
+    says(&explanation, "S5 has lost this election: without S1, S2, S3 and S4, it gets no majority (§5.2).");
+    says(&explanation, "S5 can't win an election now");
+}

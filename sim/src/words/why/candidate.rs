@@ -94,6 +94,17 @@ pub(super) fn waits(look: &Look<'_>, server: &ServerView) -> Vec<Cause> {
     causes
 }
 
+/// Returns the start of the server's last election or pre-vote. `None` if it has won or restarted since.
+pub(super) fn last_round(look: &Look<'_>, id: NodeId) -> Option<Record> {
+    let is_start = |record: &Record| match &record.what {
+        TraceEvent::Node { event: Event::ElectionStarted { .. } | Event::PreVoteStarted { .. }, .. } => Some(true),
+        TraceEvent::Started { .. } | TraceEvent::Node { event: Event::BecameLeader { .. }, .. } => Some(false),
+        _ => None,
+    };
+    let last = look.last(&|record| record.what.server() == Some(id) && is_start(record).is_some());
+    last.filter(|record| is_start(record) == Some(true))
+}
+
 /// Explains the last reset of a follower's election timer.
 fn last_sign(look: &Look<'_>, server: &ServerView) -> Option<Cause> {
     let (id, since) = (server.id, election_timer(server)?.since);
@@ -118,7 +129,7 @@ fn last_sign(look: &Look<'_>, server: &ServerView) -> Option<Cause> {
         } else {
             format!("{id} last restarted its election timer when it voted for {to} in term {term} (§5.2).")
         }
-    } else if let TraceEvent::Started { .. } = record.what {
+    } else if matches!(record.what, TraceEvent::Started { .. }) && last_round(look, id).is_none() {
         format!("{id} has started as a follower, and waits for a leader (§5.2).")
     } else {
         return None;

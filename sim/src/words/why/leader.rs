@@ -3,6 +3,7 @@
 use alloc::format;
 use alloc::vec::Vec;
 
+use raftarium_core::quorum::VoteResult;
 use raftarium_core::{Event, Role};
 
 use super::look::Look;
@@ -73,8 +74,10 @@ fn next_to_stand<'a>(look: &Look<'a>) -> Option<(&'a ServerView, raftarium_core:
 /// The most direct cause comes first, and then a log that would lose any election.
 pub(super) fn is_not(look: &Look<'_>, server: &ServerView) -> Result<Vec<Cause>, NotSo> {
     let mut causes = obstacles(look, server)?;
-    let lost =
-        outlook::election(look.timeline, server.id).filter(|election| !election.can_win && !is_candidate(server));
+
+    // A candidate can still win with votes that were granted before the logs changed.
+    let may_win = is_candidate(server) && !is_outvoted(server);
+    let lost = outlook::election(look.timeline, server.id).filter(|election| !election.can_win && !may_win);
     let too_old = lost.map(|election| {
         let (id, have) = (server.id, subject(&election.newer, "has a newer log", "have newer logs"));
         Cause::new(
@@ -92,10 +95,13 @@ fn obstacles(look: &Look<'_>, server: &ServerView) -> Result<Vec<Cause>, NotSo> 
     match server.role {
         Some(Role::Leader) => otherwise(format!("{} is the leader of term {}.", server.id, server.term)),
         None => Ok(server::stopped(look, server)),
-        Some(Role::PreCandidate | Role::Candidate) => Ok(round::missing(look, server)),
+        Some(Role::PreCandidate | Role::Candidate) => {
+            Ok(outvoted(server).into_iter().chain(round::missing(look, server)).collect())
+        }
         Some(Role::Follower) => {
             let mut causes: Vec<Cause> = server::paused(look, server).into_iter().collect();
             if let Some(leader) = look.leader().filter(|leader| leader.term >= server.term) {
+                causes.extend(defeat(look, server));
                 causes.push(elected(look, leader));
                 let voted = look.last_event(server.id, &|event| {
                     matches!(event, Event::VoteGranted { to, term } if *to == leader.id && *term == leader.term)
@@ -107,12 +113,47 @@ fn obstacles(look: &Look<'_>, server: &ServerView) -> Result<Vec<Cause>, NotSo> 
                     matches!(event, Event::SteppedDown { was: Role::Leader, term, .. } if *term == server.term)
                 });
                 causes.extend(quorum::out_of_reach(look, Some(server)));
+                causes.extend(defeat(look, server));
                 causes.extend(gave_up.map(|record| look.told(&record)));
             }
             causes.extend(candidate::waits(look, server));
             Ok(causes)
         }
     }
+}
+
+/// Whether so many voters have refused a candidate that the others are too few.
+fn is_outvoted(server: &ServerView) -> bool {
+    let vote = |id| server.votes.iter().find(|vote| vote.from == id).map(|vote| vote.granted);
+    server.membership.vote_result(vote) == VoteResult::Lost
+}
+
+fn outvoted(server: &ServerView) -> Option<Cause> {
+    let id = server.id;
+    let refusers = Vec::from_iter(server.votes.iter().filter(|vote| !vote.granted).map(|vote| vote.from));
+    let round = if server.role == Some(Role::Candidate) { "election" } else { "pre-vote" };
+    let words = format!("{id} has lost this {round}: without {}, it gets no majority (§5.2).", list(&refusers));
+    (is_outvoted(server) && !refusers.is_empty()).then(|| Cause::new(words, Thing::Server(id)))
+}
+
+/// Explains that a follower has lost its last election, and how it ended. Empty if it has followed a later leader
+/// since.
+fn defeat(look: &Look<'_>, server: &ServerView) -> Vec<Cause> {
+    let id = server.id;
+    let Some(stood) = candidate::last_round(look, id) else { return Vec::new() };
+    let (round, term) = match stood.what {
+        TraceEvent::Node { event: Event::ElectionStarted { term, .. }, .. } => ("election", term),
+        TraceEvent::Node { event: Event::PreVoteStarted { term, .. }, .. } => ("pre-vote", term),
+        _ => return Vec::new(),
+    };
+    if server.leader.is_some() && server.term != term {
+        return Vec::new();
+    }
+
+    let words = format!("{id} started the {round} for term {term}, and lost it (§5.2).");
+    let ended = look.last_event(id, &|event| matches!(event, Event::SteppedDown { .. }));
+    let ended = ended.filter(|ended| ended.id > stood.id).map(|ended| look.told(&ended));
+    [Cause::new(words, Thing::Server(id)).when(Some(&stood))].into_iter().chain(ended).collect()
 }
 
 /// Explains an election, as in `S2 was elected leader of term 3 (§5.2).`
