@@ -243,6 +243,11 @@ impl Checks {
         self.committed.is(id)
     }
 
+    /// Returns the last entry that any server has committed.
+    pub(crate) fn last_committed(&self) -> EntryId {
+        self.committed.last()
+    }
+
     /// Returns the entries that any server has committed, in their order.
     pub(crate) fn committed(&self) -> impl Iterator<Item = EntryId> {
         self.committed.all()

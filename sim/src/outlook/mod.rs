@@ -12,6 +12,7 @@ pub(crate) mod plan;
 pub(crate) mod reasons;
 #[cfg(test)]
 mod tests;
+pub mod writes;
 
 use alloc::format;
 use alloc::string::{String, ToString};

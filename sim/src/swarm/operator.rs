@@ -8,6 +8,8 @@ use raftarium_core::{Instant, Membership, NodeId, Transition};
 use raftarium_ops::{ClusterStatus, Plan, PlanError, Step};
 
 use crate::model::command::Command;
+use crate::outlook::writes::{self, Weakness};
+use crate::world::World;
 
 /// The time for which a server is down when it restarts.
 const DOWN: Duration = Duration::from_millis(500);
@@ -34,6 +36,15 @@ impl Goal {
             Self::Members(wanted) => status.plan(wanted),
             Self::Restarts(servers) => status.restarts(servers),
         }
+    }
+
+    /// Returns the fault because of which the plan could wait forever for the log of a restarted server.
+    #[must_use]
+    pub fn obstacle(&self, world: &World) -> Option<Weakness> {
+        let Self::Restarts(servers) = self else { return None };
+        let status = writes::status(world);
+        let is_stuck = |id: &NodeId| servers.contains(id) && !status.reaches(*id);
+        writes::weaknesses(world).into_iter().find(|it| it.blocks() && it.servers.iter().any(is_stuck))
     }
 }
 

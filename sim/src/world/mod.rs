@@ -59,6 +59,8 @@ pub struct World {
     entered: bool,
     steps: u64,
     last_event_at: Instant,
+    /// The hash of the trace at the last command that was not for a client. It identifies the faults so far.
+    pub(crate) disturbed: TraceHash,
     /// The initial membership.
     pub(crate) membership: Membership,
     pub(crate) servers: Vec<Server>,
@@ -109,6 +111,7 @@ impl World {
             entered: false,
             steps: 0,
             last_event_at: Instant::ZERO,
+            disturbed: TraceHash::default(),
             servers,
             membership,
             clients: Clients::new(&setup),

@@ -3,10 +3,11 @@
 use core::time::Duration;
 
 use raftarium_sim::ops::PlanError;
+use raftarium_sim::outlook::writes::{self, Search};
 use raftarium_sim::swarm::bench::{Bench, CLIENTS, Tuning};
 use raftarium_sim::swarm::hindsight::Moment;
 use raftarium_sim::swarm::operator::{self, Operator, Turn};
-use raftarium_sim::{RUN_END, SetupError, hindsight};
+use raftarium_sim::{RUN_END, SetupError, World, hindsight};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -26,20 +27,22 @@ const CRASHES: u64 = 100;
 
 #[wasm_bindgen]
 impl Simulation {
-    /// Returns the losses that the cluster survives now.
+    /// Returns the losses that the cluster survives now. It crashes servers in copies of the run, and writes there.
     #[wasm_bindgen(unchecked_return_type = "Losses")]
     pub fn losses(&self) -> JsValue {
-        let losses = self.timeline.view().status().losses();
-        to_js(&Losses { spare: losses.spare(), words: losses.to_string() })
+        let margin = Search::new(self.timeline.world()).finish();
+        to_js(&Losses { spare: margin.spare(), words: margin.to_string() })
     }
 
     /// Returns the safest order of steps that replaces or restarts servers.
     ///
-    /// @throws {RaftariumError} `malformed-options`, or `unsafe-plan` if the steps would stop writes.
+    /// @throws {RaftariumError} `malformed-options`, or `unsafe-plan` if the steps would stop writes, or would wait for
+    /// a server that can't get the log.
     #[wasm_bindgen(unchecked_return_type = "Plan")]
     pub fn plan(&self, #[wasm_bindgen(unchecked_param_type = "Goal")] goal: &JsValue) -> Result<JsValue, Failure> {
         let goal: operator::Goal = from_js(goal, ErrorCode::MalformedOptions)?;
-        let plan = goal.plan(&self.timeline.view().status())?;
+        refuse_obstacle(&goal, self.timeline.world())?;
+        let plan = goal.plan(&writes::status(self.timeline.world()))?;
         let steps = plan.steps.iter().map(ToString::to_string).collect();
         Ok(to_js(&Plan { steps, spare: plan.spare }))
     }
@@ -55,12 +58,13 @@ impl Simulation {
         #[wasm_bindgen(unchecked_param_type = "Goal")] goal: &JsValue,
     ) -> Result<JsValue, Failure> {
         let mut operator = Operator::new(from_js(goal, ErrorCode::MalformedOptions)?);
+        refuse_obstacle(operator.goal(), self.timeline.world())?;
         let end = (self.timeline.now() + PLAN_MAX).min(RUN_END);
         let mut taken: Vec<TakenStep> = Vec::new();
         self.reproduction.watch();
         while self.timeline.now() < end {
             let now = self.timeline.now();
-            match operator.next(now, &self.timeline.view().status()) {
+            match operator.next(now, &writes::status(self.timeline.world())) {
                 Turn::Done => return Ok(to_js(&taken)),
                 Turn::Refused(error) => return Err(error.into()),
                 Turn::Wait => {}
@@ -134,6 +138,11 @@ impl Simulation {
         let measure = |(tuning, clients)| bench.load(tuning, clients);
         Ok(to_js(&all.map(measure).collect::<Result<Vec<_>, SetupError>>()?))
     }
+}
+
+fn refuse_obstacle(goal: &operator::Goal, world: &World) -> Result<(), Failure> {
+    let Some(obstacle) = goal.obstacle(world) else { return Ok(()) };
+    Err(Failure::new(ErrorCode::UnsafePlan, format!("there is no safe plan: {}", obstacle.words)))
 }
 
 fn bench(options: &JsValue) -> Result<Bench, Failure> {

@@ -31,6 +31,9 @@ impl World {
             return self.end_step(None);
         }
         let cause = self.environment.record(None, TraceEvent::Commanded(command.clone()));
+        if !command.is_of_client() {
+            self.disturbed = self.hash();
+        }
         let changed = self.carry_out(command, cause);
         self.end_step(changed);
     }
