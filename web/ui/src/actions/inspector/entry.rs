@@ -33,52 +33,65 @@ pub(crate) fn entry_facts(dispatch: &Dispatch, state: &State, entry: Entry) -> H
             </>
         };
     };
-    let committed = entry.committed;
-    let known = found.is_some_and(|server| server.knows_committed(index));
-    let copies: Vec<NodeId> = holders(view, entry, committed, |_| true);
-    let durable = holders(view, entry, committed, |copy| copy.durable);
+    let durable = holders(view, entry, entry.committed, |copy| copy.durable);
+    let mut unsaved = holders(view, entry, entry.committed, |_| true);
+    unsaved.retain(|id| !durable.contains(id));
+
+    let stage = match entry {
+        EntryView { applied: true, .. } => "applied",
+        _ if found.is_some_and(|server| server.knows_committed(index)) => "known as committed",
+        EntryView { committed: true, .. } => "not known as committed yet",
+        EntryView { durable: true, .. } => "on disk",
+        _ => "in memory",
+    };
+    let Future { verdict, reason } = future(state, entry, &durable);
     let to_whiteboard = on_switch(dispatch, BoardAction::TakeMoment(Some(entry.id)));
-    let words = names::carried(entry);
-    let yes_no = |yes: bool| if yes { "yes" } else { "not yet" };
     html! {
         <>
             <div class="head">
                 <h2>{ format!("Entry {index} on {server}") }</h2>
                 <span class={classes!("tag", term::class(entry.id.term))}>{ format!("term {}", entry.id.term) }</span>
             </div>
+            <p class="verdict">{ verdict }</p>
+            <p class="reason">{ reason }</p>
             { buttons(dispatch, state, subject, &subject.name(view)) }
             <dl class="facts">
-                { fact("Content", words) }
-                { fact("On disk here", yes_no(entry.durable)) }
-                { fact("Committed", yes_no(entry.committed)) }
-                { fact("Known here", yes_no(known)) }
-                { fact("Applied here", yes_no(entry.applied)) }
-                { fact("Copies", list(&copies)) }
-                { fact("Copies on disk", if durable.is_empty() { "none".to_owned() } else { list(&durable) }) }
+                { fact("Content", names::carried(entry)) }
+                { fact(&format!("At {server}"), stage) }
+                { fact("On disk", if durable.is_empty() { "nowhere".to_owned() } else { list(&durable) }) }
+                if !unsaved.is_empty() {
+                    { fact("Only in memory", list(&unsaved)) }
+                }
             </dl>
-            <p class="why">{ future(state, entry, &durable) }</p>
             <button type="button" class="ask-why" onclick={to_whiteboard}>{ "Show it on the whiteboard" }</button>
         </>
     }
 }
 
+/// The future of an entry, in whole sentences.
+struct Future {
+    verdict: &'static str,
+    reason: String,
+}
+
 /// Tells whether the entry can still be lost. Without evidence, it claims nothing.
-fn future(state: &State, entry: &EntryView, durable: &[NodeId]) -> String {
+fn future(state: &State, entry: &EntryView, durable: &[NodeId]) -> Future {
     let Prospect { fate, reason, .. } = state.prospect(entry.id);
     if entry.committed {
         let promise = "All later leaders have it, and no server will ever apply another entry at this index.";
-        return format!("This entry is committed. {}", if fate == Fate::Safe { promise } else { &reason });
+        let reason = if fate == Fate::Safe { promise.to_owned() } else { reason };
+        return Future { verdict: "This entry is committed.", reason };
     }
 
     let is_empty = entry.op.is_none() && entry.membership.is_none() && entry.command.is_none();
-    let purpose = if is_empty { "A new leader starts its term with an empty entry. " } else { "" };
+    let purpose = if is_empty { " A new leader starts its term with an empty entry." } else { "" };
     let verdict = match fate {
         Fate::Safe => "It is safe: no leader can replace it, although no leader has committed it yet.",
         Fate::Open => "It is not committed, and can still be lost.",
         Fate::Doomed => "It is doomed: no later leader has it, so it can never be committed.",
         Fate::Unknown => "It is not committed, and the page can’t tell whether it can be lost.",
     };
-    format!("{purpose}{} {verdict} {reason}", copies_on_disk(&state.run.view, durable))
+    Future { verdict, reason: format!("{} {reason}{purpose}", copies_on_disk(&state.run.view, durable)) }
 }
 
 /// Counts the voters that have saved the entry. The leader's membership counts, or else that of the newest log.
@@ -111,7 +124,8 @@ mod tests {
     /// Returns the sentences about the last entry of S1, if it has one.
     fn last_card(state: &State) -> Option<String> {
         let entry = state.run.view.servers[0].log.last()?;
-        Some(future(state, entry, &holders(&state.run.view, entry, entry.committed, |copy| copy.durable)))
+        let future = future(state, entry, &holders(&state.run.view, entry, entry.committed, |copy| copy.durable));
+        Some(format!("{} {}", future.verdict, future.reason))
     }
 
     #[test]
