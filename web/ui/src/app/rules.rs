@@ -1,19 +1,26 @@
 //! The rules that the simulation checks after every event.
 
 use raftarium_sim::core::Instant;
-use raftarium_sim::{Check, Rule, View};
+use raftarium_sim::{Check, Rule, TraceHash, View};
 use yew::prelude::*;
 
+use crate::common::margin::MarginButton;
 use crate::common::time_link::time_link;
 use crate::operate::calculate::Calculate;
 use crate::operate::task::Kind;
-use crate::state::{PanelAction, on, use_dispatch};
+use crate::state::use_dispatch;
 use crate::widgets::count;
 use crate::widgets::drop::drop_down;
 
-/// The result of the checks for a rule.
-#[derive(Clone, Copy, PartialEq)]
+/// The results of the checks at one moment.
+#[derive(PartialEq)]
 pub(crate) struct Checked {
+    moment: TraceHash,
+    rules: Vec<RuleResult>,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+struct RuleResult {
     rule: Rule,
     /// When the rule was first broken.
     broken: Option<Instant>,
@@ -23,40 +30,59 @@ pub(crate) struct Checked {
 
 impl Checked {
     /// Returns the results up to now.
-    pub(crate) fn all(view: &View) -> Vec<Self> {
+    pub(crate) fn all(view: &View) -> Self {
         let broken = |rule: Rule| view.violations.iter().find(|found| found.rule == rule).map(|found| found.at);
-        let one = |check: &Check| Self { rule: check.rule, broken: broken(check.rule), undecided: check.undecided };
-        view.checks.iter().map(one).collect()
+        let one =
+            |check: &Check| RuleResult { rule: check.rule, broken: broken(check.rule), undecided: check.undecided };
+        Self { moment: view.hash, rules: view.checks.iter().map(one).collect() }
     }
 }
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) rules: Vec<Checked>,
+    pub(crate) rules: Checked,
     /// The losses that the cluster can survive.
     pub(crate) losses: String,
     /// Increases with every change of the run.
     pub(crate) run: u64,
 }
 
-/// A line with the overall result. A click on it lists the rules.
+/// A line with the safety rules, and the losses that the cluster survives.
 #[component]
-pub(crate) fn Rules(props: &Props) -> Html {
+pub(crate) fn Rules(Props { rules: checked, run, .. }: &Props) -> Html {
+    let is_broken = checked.rules.iter().any(|result| result.broken.is_some());
+    html! {
+        <section class={classes!("rules", if is_broken { "broken" } else { "holds" })} aria-label="Safety rules">
+            <Results rules={checked.rules.clone()} run={*run} />
+            <MarginButton moment={checked.moment} />
+        </section>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ResultsProps {
+    rules: Vec<RuleResult>,
+    run: u64,
+}
+
+/// The overall result. A click on it lists the rules.
+#[component]
+fn Results(props: &ResultsProps) -> Html {
     let dispatch = use_dispatch();
     let all = props.rules.len();
     let broken = props.rules.iter().filter(|checked| checked.broken.is_some()).count();
     let undecided = props.rules.iter().filter(|checked| checked.broken.is_none() && checked.undecided > 0).count();
-    let (class, mark, words) = match (broken, undecided) {
-        (0, 0) => ("holds", "✓", format!("All {all} safety rules hold")),
-        (0, open) => ("holds", "?", format!("{} of {all} safety rules hold, {open} undecided", all - open)),
-        (1, _) => ("broken", "✗", format!("1 of {all} safety rules is broken")),
-        (broken, _) => ("broken", "✗", format!("{broken} of {all} safety rules are broken")),
+    let (mark, words) = match (broken, undecided) {
+        (0, 0) => ("✓", format!("All {all} safety rules hold")),
+        (0, open) => ("?", format!("{} of {all} safety rules hold, {open} undecided", all - open)),
+        (1, _) => ("✗", format!("1 of {all} safety rules is broken")),
+        (broken, _) => ("✗", format!("{broken} of {all} safety rules are broken")),
     };
     let rules = props.rules.iter().map(|checked| {
         let (class, mark) = match checked {
-            Checked { broken: Some(_), .. } => ("broken", "✗"),
-            Checked { undecided: 0, .. } => ("holds", "✓"),
-            Checked { .. } => ("holds", "?"),
+            RuleResult { broken: Some(_), .. } => ("broken", "✗"),
+            RuleResult { undecided: 0, .. } => ("holds", "✓"),
+            RuleResult { .. } => ("holds", "?"),
         };
         html! {
             <li {class} key={checked.rule.name()}>
@@ -84,12 +110,10 @@ pub(crate) fn Rules(props: &Props) -> Html {
     let hindsight = html! {
         <Calculate key={props.run} name="Find the causes" says="Which events led to the broken rule, or to a time without a leader? The search takes up to half a minute." kind={Kind::Hindsight} />
     };
-    let operate = on(&dispatch, PanelAction::ShowOperate(true));
     html! {
-        <section class={classes!("rules", class)} aria-label="Safety rules">
+        <>
             { drop_down("rules", "Safety rules", face, list) }
             { drop_down("hindsight", "What went wrong", html! { "What went wrong?" }, hindsight) }
-            <button type="button" class="button" title="Check the margin for failures, replace servers safely, and find good timeouts" onclick={operate}>{ &props.losses }</button>
-        </section>
+        </>
     }
 }

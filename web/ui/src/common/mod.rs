@@ -3,9 +3,11 @@
 pub(crate) mod by_hand;
 pub(crate) mod focus;
 pub(crate) mod header;
+pub(crate) mod margin;
 pub(crate) mod pointing;
 pub(crate) mod questions;
 pub(crate) mod send;
 pub(crate) mod share;
 pub(crate) mod time_link;
+pub(crate) mod tried;
 pub(crate) mod words;

@@ -1,15 +1,21 @@
 //! Who led a cluster and for how long, and what went wrong. The time bar shows it.
 //!
-//! Names, times and words are plain data, so the same time bar can show clusters that were not simulated.
+//! A leader isn't always able to commit. So each fault divides a reign into stretches, and each stretch later gets a
+//! verdict from copies of the run. All copies of a chronicle share the verdicts, and a new branch forgets them with
+//! their stretches.
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
-use raftarium_sim::core::{Instant, Term};
+use raftarium_sim::RecordId;
+use raftarium_sim::core::{Instant, NodeId, Term};
+use raftarium_sim::outlook::writes::Outcome;
 
 /// The history of a cluster, oldest first.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub(crate) struct Chronicle {
     reigns: Vec<Reign>,
+    stretches: Vec<Stretch>,
     notes: Vec<Note>,
 }
 
@@ -25,8 +31,60 @@ pub(crate) struct Reign {
 /// A leader in one term.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Leader {
+    pub(crate) server: NodeId,
     pub(crate) name: Rc<str>,
     pub(crate) term: Term,
+}
+
+/// A part of a reign without a new fault or repair. It lasts until the next one begins.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Stretch {
+    pub(crate) event: u64,
+    pub(crate) from: Instant,
+    pub(crate) leader: Option<Leader>,
+    verdict: Rc<OnceCell<Verdict>>,
+}
+
+/// The fate of writes in copies of the run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Verdict {
+    pub(crate) outcome: Outcome,
+    /// The gravest fault, if writes don't go on.
+    pub(crate) cause: Option<String>,
+}
+
+/// Stretches with the same leader and the same verdict.
+pub(crate) struct Part<'a> {
+    pub(crate) first: &'a Stretch,
+    pub(crate) until: Instant,
+}
+
+impl Stretch {
+    pub(crate) const fn record(&self) -> RecordId {
+        RecordId(self.event)
+    }
+
+    /// Tells whether the leader can commit. `None` until that is tried.
+    pub(crate) fn verdict(&self) -> Option<&Verdict> {
+        self.verdict.get()
+    }
+
+    /// Stores the verdict, unless there is one.
+    pub(crate) fn judge(&self, verdict: Verdict) {
+        self.verdict.get_or_init(|| verdict);
+    }
+}
+
+impl Part<'_> {
+    /// Returns the length in microseconds.
+    pub(crate) const fn length(&self) -> u64 {
+        self.until.as_micros() - self.first.from.as_micros()
+    }
+
+    /// Whether there is a leader that can't commit.
+    pub(crate) fn is_stuck(&self) -> bool {
+        self.first.verdict().is_some_and(|verdict| verdict.outcome == Outcome::Stops)
+    }
 }
 
 /// An event that the time bar names.
@@ -61,6 +119,41 @@ impl Chronicle {
             self.reigns.pop();
         }
         self.reigns.push(Reign { event, from, leader });
+        self.begin_stretch(event, from);
+    }
+
+    /// Records that the leader's ability to commit may have changed.
+    pub(crate) fn begin_stretch(&mut self, event: u64, from: Instant) {
+        self.stretches.push(Stretch { event, from, leader: self.leader().cloned(), verdict: Rc::default() });
+    }
+
+    /// Returns the stretches that last for some time, the last one, and their ends.
+    fn lasting(&self) -> impl DoubleEndedIterator<Item = Part<'_>> {
+        let part = |(place, first)| {
+            let until = self.stretches.get(place + 1).map_or(Instant::MAX, |next: &Stretch| next.from);
+            Part { first, until }
+        };
+        self.stretches.iter().enumerate().map(part).filter(|part| part.first.from < part.until)
+    }
+
+    /// Returns the latest stretch with a leader and without a verdict.
+    pub(crate) fn untried(&self) -> Option<&Stretch> {
+        self.lasting().map(|part| part.first).rfind(|stretch| stretch.leader.is_some() && stretch.verdict().is_none())
+    }
+
+    /// Returns the parts of the time up to `end`.
+    pub(crate) fn parts(&self, end: Instant) -> Vec<Part<'_>> {
+        let mut parts: Vec<Part<'_>> = Vec::new();
+        for Part { first, until } in self.lasting().take_while(|part| part.first.from <= end) {
+            let until = until.min(end);
+            match parts.last_mut() {
+                Some(last) if (&last.first.leader, last.first.verdict()) == (&first.leader, first.verdict()) => {
+                    last.until = until;
+                }
+                _ => parts.push(Part { first, until }),
+            }
+        }
+        parts
     }
 
     pub(crate) const fn is_empty(&self) -> bool {
@@ -79,6 +172,7 @@ impl Chronicle {
     /// Forgets everything from the event `limit` on.
     pub(crate) fn forget_from(&mut self, limit: u64) {
         self.reigns.truncate(self.reigns.partition_point(|reign| reign.event < limit));
+        self.stretches.truncate(self.stretches.partition_point(|stretch| stretch.event < limit));
         self.notes.truncate(self.notes.partition_point(|note| note.event < limit));
     }
 
@@ -132,7 +226,7 @@ mod tests {
     }
 
     fn leads(name: &str, term: u64) -> Option<Leader> {
-        Some(Leader { name: name.into(), term: Term(term) })
+        Some(Leader { server: NodeId(term), name: name.into(), term: Term(term) })
     }
 
     #[test]

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use raftarium_sim::core::{Event, Instant, LogIndex, NodeId, Role, Term};
+use raftarium_sim::outlook::writes;
 use raftarium_sim::story::{is_restart, sentence_in};
 use raftarium_sim::why::Asks;
 use raftarium_sim::{Command, PacketAct, Record, RecordId, Setup, TraceEvent};
@@ -114,11 +115,15 @@ impl Digest {
         let (event, at) = (record.id.0, record.at);
         if Lives::cares(record) {
             let leader = self.lives.leader();
-            let leader = leader.map(|(server, term)| Leader { name: server.to_string().into(), term });
+            let leader = leader.map(|(server, term)| Leader { server, name: server.to_string().into(), term });
             if self.chronicle.is_empty() || self.chronicle.leader() != leader.as_ref() {
                 Rc::make_mut(&mut self.chronicle).led_by(event, at, leader);
             }
         }
+        if self.chronicle.leader().is_some_and(|leader| writes::affects(record, leader.server)) {
+            Rc::make_mut(&mut self.chronicle).begin_stretch(event, at);
+        }
+
         let tone = match kind {
             Some(MarkKind::Violation) => Tone::Broken,
             Some(MarkKind::Crash | MarkKind::Fault) => Tone::Fault,

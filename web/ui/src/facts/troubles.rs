@@ -1,11 +1,13 @@
-//! Troubles that are too small for a search: short times without a leader, and faults that last.
+//! Troubles that are too small for a search: short times without a leader or without commits, and faults that last.
 
+use raftarium_sim::World;
 use raftarium_sim::core::Instant;
-use raftarium_sim::{Command, World};
+use raftarium_sim::outlook::writes::weaknesses;
 
-use crate::facts::chronicle::{Chronicle, Tone, lasted};
+use crate::facts::chronicle::{Chronicle, Part, Tone, lasted};
+use crate::widgets::sentence;
 
-/// The number of times without a leader that are named.
+/// The number of times without a leader that are named, and that of the times without commits.
 const LONGEST: usize = 3;
 
 /// Returns a sentence for each trouble up to `now`, with its time in microseconds.
@@ -20,23 +22,29 @@ pub(crate) fn troubles(chronicle: &Chronicle, world: &World, now: Instant) -> Ve
         (from.as_micros(), format!("No leader for {}.{fault}", lasted(until.as_micros() - from.as_micros())))
     };
     let mut all: Vec<_> = gaps.iter().take(LONGEST).map(|(reign, until)| gap((reign.from, *until))).collect();
+
+    let mut stuck = chronicle.parts(now);
+    stuck.retain(Part::is_stuck);
+    stuck.sort_by_key(|part| std::cmp::Reverse(part.length()));
+    all.extend(stuck.iter().take(LONGEST).filter_map(|part| Some((part.first.from.as_micros(), standstill(part)?))));
     all.sort();
-    all.extend(world.mends().iter().map(|mend| (now.as_micros(), lasting(mend))));
-    all.dedup();
+
+    all.extend(lasting(world).into_iter().map(|words| (now.as_micros(), words)));
     all
 }
 
-/// Names the fault that a command would end.
-fn lasting(mend: &Command) -> String {
-    match mend {
-        Command::HealAll => "Links are still cut.".to_owned(),
-        Command::SetDisk { server, .. } => format!("The disk of {server} is still slow or faulty."),
-        Command::SetClock { server, .. } | Command::JumpClock { server, .. } => {
-            format!("The clock of {server} is still wrong.")
-        }
-        Command::Restart { server } | Command::Wipe { server } => format!("{server} is still down."),
-        Command::Resume { server } => format!("{server} is still paused."),
-        Command::MakeMistakes { server, .. } => format!("{server} still breaks a rule."),
-        _ => "Links are still slow, or hold or lose messages.".to_owned(),
+/// Describes a time in which a leader could not commit.
+fn standstill(part: &Part<'_>) -> Option<String> {
+    let cause = part.first.verdict()?.cause.as_ref().map_or(String::new(), |cause| format!(": {cause}"));
+    let (name, time) = (&part.first.leader.as_ref()?.name, lasted(part.length()));
+    Some(format!("{name} leads, but can’t commit for {time}{cause}."))
+}
+
+/// Describes the current faults, with their repairs.
+fn lasting(world: &World) -> Vec<String> {
+    let all = Vec::from_iter(weaknesses(world).iter().map(|it| format!("{} {}", sentence(&it.words), it.repair)));
+    if all.is_empty() && !world.mends().is_empty() {
+        return vec!["A smaller fault lasts, such as a held message or a crashed server without a vote.".to_owned()];
     }
+    all
 }

@@ -254,9 +254,12 @@ fn us(time: Duration) -> u64 {
 
 #[cfg(test)]
 mod tests {
+    use std::rc::Rc;
+
     use raftarium_sim::{Command, DiskSettings};
 
     use super::*;
+    use crate::common::tried::try_stretch;
     use crate::facts::names::leader;
     use crate::fixture::{after, at, start};
     use crate::state::RunAction;
@@ -296,9 +299,25 @@ mod tests {
             after(state, [RunAction::Do(Command::Crash { server }).into(), RunAction::Do(slow).into(), at(3_000)]);
         let words: Vec<String> = of(&state).into_iter().map(|(_, words)| words).collect();
         assert!(words[0].starts_with("No leader for 0.") && words[0].contains(&format!("{server}")), "{words:?}");
-        assert_eq!(
-            words[1..],
-            [format!("The disk of {server} is still slow or faulty."), format!("{server} is still down.")]
-        );
+        assert_eq!(words[1..], [format!("{server} has a stalled disk. Let the disk write again.")]);
+    }
+
+    #[test]
+    fn a_wiped_follower_is_the_cause_of_a_leader_that_cannot_commit() {
+        let (server, other) = (NodeId(3), NodeId(2));
+        let wipe = vec![Command::Crash { server }, Command::Wipe { server }, Command::Restart { server }];
+        let state = Rc::new(State::new(Setup { servers: 3, ..Setup::default() }, false));
+        let crash = RunAction::Do(Command::Crash { server: other });
+        let state = after(state, [at(1_000), RunAction::DoAll(wipe).into(), at(2_000), crash.into(), at(4_000)]);
+
+        while let Some(mut advance) = try_stretch(&state) {
+            while advance() {}
+        }
+        let parts = state.run.digest.chronicle.parts(state.playback.now);
+        assert_eq!(Vec::from_iter(parts.iter().map(|part| part.is_stuck())), [false, false, true]);
+
+        let events = answer(&Task::new(Kind::Hindsight, &state)).events;
+        assert_eq!(events[0].1, "S1 leads, but can’t commit for 2 s: S3 has lost its log.");
+        assert!(events[1].1.starts_with("S3 has lost its log. Replace"), "{events:?}");
     }
 }

@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use raftarium_sim::core::Instant;
+use raftarium_sim::core::{Instant, NodeId};
+use raftarium_sim::outlook::writes::Attempt;
 use raftarium_sim::why::{Cause, Explanation, NotSo, Question, Thing, why};
 use raftarium_sim::{RecordId, View};
 
@@ -28,6 +29,12 @@ impl State {
         if let Err(not_so) = self.answer_why(question, event) {
             self.complain(About::Command, not_so.to_string());
         }
+    }
+
+    /// Asks whether `leader` can commit right after a record. `None` in a recording, which takes no write.
+    pub(crate) fn attempt_through(&self, record: RecordId, leader: NodeId) -> Option<Attempt> {
+        let timeline = self.run.timeline.borrow();
+        if timeline.world().is_recorded() { None } else { Attempt::through(&timeline, record, leader) }
     }
 
     /// Opens the answer to a question.

@@ -1,12 +1,16 @@
-//! The band of the time bar: who led, and for how long. Below it, words name what went wrong.
+//! The band of the time bar: who led, for how long, and whether it could commit. Below it, words name what went wrong.
 
+use std::ops::Range;
 use std::rc::Rc;
 
+use raftarium_sim::World;
 use raftarium_sim::core::Instant;
+use raftarium_sim::outlook::writes::Outcome;
 use yew::prelude::*;
 
-use crate::facts::chronicle::{Chronicle, Note, Reign, Tone, lasted};
-use crate::state::{PlaybackAction, on, use_dispatch};
+use crate::common::tried::use_tried_chronicle;
+use crate::facts::chronicle::{Chronicle, Note, Part, Tone, lasted};
+use crate::state::{PlaybackAction, latest, on, use_dispatch};
 use crate::time::axis::Axis;
 use crate::time::slider::px_percent;
 use crate::widgets::{keyed, seconds, term};
@@ -36,51 +40,92 @@ pub(crate) const fn rounded(end: Instant) -> Instant {
     Instant::from_micros(end.as_micros() / STEP * STEP)
 }
 
-/// One coloured part for each leader, and a hatched one for each time without a leader.
+/// One coloured part for each leader that can commit. Times without a leader or without commits are hatched.
 #[component]
 pub(crate) fn Band(props: &Props) -> Html {
-    let Props { axis, chronicle, end, width } = props;
-    let last = chronicle.reigns(*end).count();
-    let parts = chronicle.reigns(*end).enumerate().filter_map(|(number, (reign, until))| {
-        let (from, to) = (axis.percent(reign.from), axis.percent(until));
-        let open = number + 1 == last;
+    let Props { axis, end, width, .. } = props;
+    let chronicle = use_tried_chronicle();
+    let is_recorded = latest().with_world(World::is_recorded);
+
+    let all = chronicle.parts(*end);
+    let parts = all.iter().enumerate().filter_map(|(number, part)| {
+        let (from, to) = (axis.percent(part.first.from), axis.percent(part.until));
         // The slider covers the end of the last part, which is not known yet.
-        let drawn = if open && axis.has(until) { 100.0 } else { to };
-        (drawn - from >= LEAST).then(|| part(reign, until, (from, drawn), (to - from) / 100.0 * width))
+        let drawn = if number + 1 == all.len() && axis.has(part.until) { 100.0 } else { to };
+        let look = || if is_recorded { Look::of_reign(part) } else { Look::of(part) };
+        (drawn - from >= LEAST).then(|| look().draw(part, from..drawn, (to - from) / 100.0 * width))
     });
+
     let (without, leaders) = chronicle.summary(*end);
-    let summary = match leaders {
+    let mut summary = match leaders {
         0 => "No leader yet".to_owned(),
         1 => format!("One leader, {} without a leader", lasted(without)),
         _ => format!("{leaders} leaders, {} without a leader", lasted(without)),
     };
+    if let stuck @ 1.. = all.iter().filter(|part| part.is_stuck()).map(Part::length).sum() {
+        summary += &format!(", {} with a leader that can’t commit", lasted(stuck));
+    }
     html! { <ol class="reigns" aria-label={summary}>{ for parts }</ol> }
 }
 
-fn part(reign: &Reign, until: Instant, (from, to): (f64, f64), room: f64) -> Html {
-    let time = lasted(until.as_micros() - reign.from.as_micros());
-    let (class, name, rest) = match &reign.leader {
-        Some(leader) => {
-            let rest = [format!(" leads term {} · {time}", leader.term), format!(" · {time}"), String::new()];
-            (term::class(leader.term), &*leader.name, rest)
+/// The colour and the words of a part.
+struct Look {
+    class: Classes,
+    /// The words after the leader's name, the longest first.
+    labels: Vec<String>,
+    title: String,
+}
+
+impl Look {
+    /// Tells only who leads.
+    fn of_reign(part: &Part<'_>) -> Self {
+        let (time, since) = (lasted(part.length()), seconds(part.first.from));
+        let Some(leader) = &part.first.leader else {
+            let title = format!("No leader for {time}, since {since}");
+            return Self { class: "vacant".into(), labels: vec![format!("no leader {time}"), time], title };
+        };
+        Self {
+            class: term::class(leader.term).into(),
+            labels: vec![format!(" leads term {} · {time}", leader.term), format!(" · {time}"), String::new()],
+            title: format!("{} leads term {} for {time}, since {since}", leader.name, leader.term),
         }
-        None => ("vacant", "", [format!("no leader {time}"), time.clone(), String::new()]),
-    };
-    let fits = |rest: &&String| (name.len() + rest.chars().count()) as f64 * CHARACTER + SPACE <= room;
-    let shown = rest.iter().find(fits);
-    let since = seconds(reign.from);
-    let title = match &reign.leader {
-        Some(leader) => format!("{name} leads term {} for {time}, since {since}", leader.term),
-        None => format!("No leader for {time}, since {since}"),
-    };
-    let style = format!("left:{}%;width:{}%", px_percent(from), px_percent(to - from));
-    html! {
-        <li key={reign.event} class={classes!("reign", class)} {style} title={title.clone()}>
-            <span class="unseen">{ title }</span>
-            if let Some(rest) = shown {
-                <span class="words" aria-hidden="true"><strong>{ name }</strong>{ rest }</span>
+    }
+
+    /// Also tells whether the leader can commit.
+    fn of(part: &Part<'_>) -> Self {
+        let (mut look, verdict) = (Self::of_reign(part), part.first.verdict());
+        let trouble = match verdict.map(|verdict| verdict.outcome) {
+            Some(Outcome::Stops) => "can’t commit",
+            Some(Outcome::Falters) => "hardly commits",
+            Some(Outcome::GoesOn) => return look,
+            Some(Outcome::Unknown) | None => {
+                look.class.push(part.first.leader.as_ref().map(|_| "untried"));
+                return look;
             }
-        </li>
+        };
+
+        let cause = verdict.and_then(|it| it.cause.as_ref()).map_or(String::new(), |cause| format!(": {cause}"));
+        let leads = format!(" leads, but {trouble}");
+        Self {
+            class: "stuck".into(),
+            labels: vec![format!("{leads}{cause}"), leads, format!(" {trouble}"), " stuck".to_owned()],
+            title: format!("{}, but {trouble}{cause}", look.title),
+        }
+    }
+
+    /// Draws a part. `span` is in percent of the axis, and `room` is the width for words.
+    fn draw(self, part: &Part<'_>, span: Range<f64>, room: f64) -> Html {
+        let name = part.first.leader.as_ref().map_or("", |leader| &leader.name);
+        let fits = |rest: &&String| (name.len() + rest.chars().count()) as f64 * CHARACTER + SPACE <= room;
+        let style = format!("left:{}%;width:{}%", px_percent(span.start), px_percent(span.end - span.start));
+        html! {
+            <li key={part.first.event} class={classes!("reign", self.class)} {style} title={self.title.clone()}>
+                <span class="unseen">{ self.title }</span>
+                if let Some(rest) = self.labels.iter().find(fits) {
+                    <span class="words" aria-hidden="true"><strong>{ name }</strong>{ rest }</span>
+                }
+            </li>
+        }
     }
 }
 

@@ -1,8 +1,8 @@
 //! The details of a server.
 
-use raftarium_sim::ServerView;
 use raftarium_sim::core::{EntryId, NodeId, ProgressState, Role, Timer};
-use raftarium_sim::ops::ClusterStatus;
+use raftarium_sim::outlook::writes::Outcome;
+use raftarium_sim::{ServerView, TraceHash, World};
 use yew::prelude::*;
 
 use crate::actions::buttons;
@@ -10,6 +10,8 @@ use crate::actions::inspector::{fact, variable};
 use crate::cluster::disc::Standing;
 use crate::cluster::machinery;
 use crate::common::time_link::time_link;
+use crate::common::tried::use_loss;
+use crate::facts::chronicle::Verdict;
 use crate::facts::names;
 use crate::state::{Dispatch, State, Subject};
 use crate::widgets::term;
@@ -45,7 +47,9 @@ pub(crate) fn server_facts(dispatch: &Dispatch, state: &State, id: NodeId) -> Ht
                 { fact("Disk", machinery::disk(server, &state.run.setup.disk)) }
                 { maybe("Clock", machinery::clock(server, view.now)) }
                 { maybe("Membership", standing.map(str::to_owned)) }
-                { maybe("If it fails", after_loss(&view.status(), id).map(str::to_owned)) }
+                if server.role.is_some() && !state.with_world(World::is_recorded) {
+                    <AfterLoss server={id} moment={view.hash} />
+                }
                 { fact("Settings", machinery::runs_with(&settings)) }
                 { maybe("Mistakes", machinery::breaks(&settings)) }
                 { fact("Times started", server.boots.to_string()) }
@@ -58,16 +62,24 @@ pub(crate) fn server_facts(dispatch: &Dispatch, state: &State, id: NodeId) -> Ht
     }
 }
 
-/// Describes the cluster without the server. `None` if it is down, or has no vote.
-fn after_loss(status: &ClusterStatus, id: NodeId) -> Option<&'static str> {
-    let counts =
-        status.servers.iter().any(|server| server.id == id && server.reachable) && status.membership.is_voter(id);
-    let goes_on = status.works_without(|lost| lost.id == id);
-    counts.then_some(match (goes_on, status.leader == Some(id)) {
-        (true, true) => "another server leads",
-        (true, false) => "writes go on",
-        (false, _) => "writes stop",
-    })
+#[derive(Properties, PartialEq)]
+struct LossProps {
+    server: NodeId,
+    /// The hash of the view. It only makes the component follow the run.
+    moment: TraceHash,
+}
+
+/// A row with the fate of writes without the server.
+#[component]
+fn AfterLoss(props: &LossProps) -> Html {
+    let Some(Verdict { outcome, cause }) = use_loss(props.server) else { return fact("If it fails", "trying…") };
+    let words = match outcome {
+        Outcome::GoesOn => "writes go on",
+        Outcome::Falters => "writes are slow or need luck",
+        Outcome::Stops => "writes stop",
+        Outcome::Unknown => "can’t tell",
+    };
+    fact("If it fails", cause.map_or_else(|| words.to_owned(), |cause| format!("{words}: {cause}")))
 }
 
 /// A row in a list of facts, if there is a value.

@@ -1,0 +1,83 @@
+//! "You can lose …": a short form for a button, and a long one with causes and repairs.
+
+use raftarium_sim::TraceHash;
+use raftarium_sim::outlook::writes::{Claim, HORIZON, Margin};
+use yew::prelude::*;
+
+use crate::common::tried::use_margin;
+use crate::state::{PanelAction, on, use_dispatch};
+use crate::widgets::sentence;
+
+const TRYING: &str = "Trying which servers you can lose…";
+/// A button with more characters would wrap in its row.
+const FACE_MAX: usize = 44;
+/// Further causes would hide the first ones.
+const CAUSES_MAX: usize = 3;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    /// The hash of the view. It only makes the component follow the run.
+    pub(crate) moment: TraceHash,
+}
+
+/// The claim as a button, which opens the panel for operators.
+#[component]
+pub(crate) fn MarginButton(_: &Props) -> Html {
+    let (dispatch, margin) = (use_dispatch(), use_margin());
+    let (face, title) = match &margin {
+        Some(margin) => (face(margin), format!("{} {}", margin, advice(margin).join(" "))),
+        None => ("Trying losses…".to_owned(), TRYING.to_owned()),
+    };
+
+    let class = classes!("button", "margin", tone(margin.as_deref()));
+    let onclick = on(&dispatch, PanelAction::ShowOperate(true));
+    html! { <button type="button" {class} {title} {onclick}>{ face }</button> }
+}
+
+/// The claim, the way in which it was tried, and the repairs.
+#[component]
+pub(crate) fn MarginAdvice(_: &Props) -> Html {
+    let margin = use_margin();
+    html! {
+        <div class={classes!("why", "margin", tone(margin.as_deref()))}>
+            if let Some(margin) = margin {
+                <p><strong>{ format!("{}.", margin.claim) }</strong></p>
+                { for advice(&margin).into_iter().map(|words| html! { <p>{ words }</p> }) }
+            } else {
+                <p>{ TRYING }</p>
+            }
+        </div>
+    }
+}
+
+fn tone(margin: Option<&Margin>) -> Option<&'static str> {
+    match margin.map(|margin| &margin.claim) {
+        None => Some("trying"),
+        Some(Claim::Stopped | Claim::Falters) => Some("stopped"),
+        Some(_) => None,
+    }
+}
+
+/// Returns the claim, with its cause if there is room.
+fn face(margin: &Margin) -> String {
+    let whole = margin.to_string();
+    if whole.len() <= FACE_MAX { whole } else { format!("{}.", margin.claim) }
+}
+
+/// Returns the causes with their repairs, and then the evidence.
+fn advice(margin: &Margin) -> Vec<String> {
+    let evidence = match margin.claim {
+        Claim::Stopped => format!("In a copy of this run, no write committed in {} s.", HORIZON.as_secs()),
+        Claim::Needs(_) | Claim::Spare(0) => {
+            format!("After such a loss in a copy of this run, no write committed in {} s.", HORIZON.as_secs())
+        }
+        Claim::Spare(_) => "After such losses in copies of this run, writes went on.".to_owned(),
+        Claim::Falters | Claim::Misses(_) => {
+            "In copies of this run, writes then committed only slowly, by luck, or for a short time.".to_owned()
+        }
+        _ => "The copies of this run gave no answer.".to_owned(),
+    };
+
+    let causes = margin.causes.iter().take(CAUSES_MAX);
+    causes.map(|cause| format!("{} {}", sentence(&cause.words), cause.repair)).chain([evidence]).collect()
+}
