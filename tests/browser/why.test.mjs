@@ -103,6 +103,7 @@ test("a question with a false premise is refused, and changes nothing", async (t
   await eventually("the page shows the reason", async () => (await person.alert.innerText()).includes("S2 has not stepped down"));
   await person.shortcut("w");
   await eventually("there is a leader", async () => (await person.alert.innerText()).includes("S1 is the leader of term"));
+  await person.button("Dismiss").click();
   assert.deepEqual(await person.picture(), before);
   assert.deepEqual(problems, []);
 });
