@@ -9,7 +9,7 @@ use crate::widgets::geometry::px_hundredths;
 use crate::widgets::term;
 
 /// The text of a no-op in a narrow cell.
-pub(crate) const NOTHING: &str = "–";
+const NOTHING: &str = "–";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -59,7 +59,7 @@ fn button(props: &Props, entry: &Shown) -> Html {
             let title = "no-op: the empty entry with which a leader begins its term";
             (Some("no-op"), if fits { words } else { NOTHING }, title.to_owned())
         }
-        Content::Members(count) if !fits => (Some("members"), count.as_str(), words.to_owned()),
+        Content::Members(_) if !fits => (Some("members"), "", words.to_owned()),
         Content::Members(_) | Content::Command => ((!fits).then_some("long"), words, words.to_owned()),
     };
     let text = if text != words || fits && is_narrow(words) {
@@ -68,6 +68,8 @@ fn button(props: &Props, entry: &Shown) -> Html {
         html! { <span class="cut">{ text.to_owned() }</span> }
     };
 
+    // Like the term, the number of voters is drawn by the style sheet. The name of the cell lists the members.
+    let count = if let Content::Members(count) = &entry.content { Some(count.clone()) } else { None };
     let class = classes!(
         "cell",
         term::class(entry.term),
@@ -84,6 +86,7 @@ fn button(props: &Props, entry: &Shown) -> Html {
             id={props.side.id(&id(props.this))}
             {class}
             data-term={term}
+            data-count={count}
             tabindex={if props.reachable { "0" } else { "-1" }}
             {title}
             aria-label={name(props.this, entry)}

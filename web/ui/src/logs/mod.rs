@@ -1,7 +1,7 @@
 //! The logs of all servers, one above the other.
 //!
-//! [`Log`] finds the marks of the moment, [`table`] scrolls and takes input, and [`grid`] selects the data that [`rows`]
-//! draws.
+//! [`Log`] finds the marks of the moment, [`table`] scrolls and takes input, and [`grid`] selects the data that
+//! [`rows`] draws.
 
 pub(crate) mod cell;
 pub(crate) mod grid;
@@ -27,7 +27,7 @@ use crate::logs::marks::{Marks, Strays, doomed, just_committed};
 use crate::logs::table::Table;
 use crate::state::{Selection, Side, State, latest, use_side};
 
-/// While time runs, the outlook is asked again after so many frames, or when the entries in question change.
+/// The frames between two questions to the outlook while time runs. A change of the stray entries asks at once.
 const OUTLOOK_FRAMES: u64 = 30;
 
 #[derive(Properties, PartialEq)]

@@ -122,7 +122,7 @@ fn Line(props: &LineProps) -> Html {
 
 /// The words after a row: the longest form that fits into `spare` pixels. Screen readers always get the long one.
 fn remark(remark: &Remark, metrics: Metrics, spare: f64) -> Html {
-    /// The room for the pips, in letters.
+    /// The width of the pips, in letters.
     const PIPS: usize = 6;
 
     // Running text is narrower than the figures in a cell.

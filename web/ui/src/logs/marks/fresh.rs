@@ -18,8 +18,8 @@ struct Commit {
     through: EntryId,
 }
 
-/// Returns the indexes that the cluster has committed shortly before now. A server that only learns of a commit does not
-/// count.
+/// Returns the indexes that the cluster has committed shortly before now. A server that only learns of a commit does
+/// not count.
 pub(crate) fn just_committed(state: &State) -> Range<u64> {
     let (stored, happened, now) = (state.all_records(), state.record_count() as u64, state.playback.now);
     let records = &stored[..stored.partition_point(|record| record.id.0 < happened)];

@@ -1,7 +1,7 @@
 //! All texts of the space-time diagram, and the choice of those that fit.
 //!
-//! Each text asks for a box. The boxes are granted in the order of their [`Kind`], and a text whose box is taken is left
-//! out. The painter squeezes a text that is wider than its box, so no font can make two of them overlap.
+//! Each text asks for a box. The boxes are granted in the order of their [`Kind`], and a text whose box is taken is
+//! left out. The painter squeezes a text that is wider than its box, so no font can make two of them overlap.
 
 use raftarium_sim::core::{Instant, NodeId, Role};
 use raftarium_sim::{Address, ClientId};
