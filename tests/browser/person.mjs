@@ -555,7 +555,8 @@ export class Person {
 
   /** Returns all text of this moment, line by line. */
   async words() {
-    const places = ["Cluster", "Log", "Safety rules", "Story"].map((name) => this.page.getByRole("region", { name, exact: true }));
+    const places = ["Cluster", "Log", "Safety rules"].map((name) => this.page.getByRole("region", { name, exact: true }));
+    places.push(this.page.getByRole("group", { name: "Sentences" }));
     if ((await this.inspector.count()) > 0) places.push(this.inspector);
     const texts = await Promise.all(places.map((place) => place.ariaSnapshot()));
     return texts.flatMap((text) => text.split("\n"));
