@@ -44,9 +44,10 @@ test("Tab reaches everything once, in reading order", async (t) => {
     /^Skip to the cluster/,
     /^New run$/,
     /^Faults$/,
-    /^By hand$/,
+    /^Whiteboard$/,
+    /^Explore$/,
     /^Share$/,
-    /^Actions$/,
+    /^Search$/,
     /^Settings$/,
     /^Help$/,
     /^S1, /,
@@ -197,7 +198,7 @@ test("on a phone, every control is as large as a finger", async (t) => {
   await person.shortcut("?");
   await check("help");
   await page.keyboard.press("Escape");
-  await person.button("By hand").click();
+  await person.button("Whiteboard").click();
   await page.getByRole("button", { name: /^S2 term/ }).click();
   await page.getByText("Assumed:").waitFor();
   await check("whiteboard");

@@ -126,8 +126,6 @@ pub(crate) enum PanelAction {
     ShowEvents(bool),
     /// Opens a tool, or closes the open one.
     ShowTool(Option<Tool>),
-    /// Opens or closes the quorum manager.
-    ShowOperate(bool),
     ShowSpaceTime(bool),
     ShowRequests(bool),
     ShowTable(Table),
@@ -278,7 +276,6 @@ impl State {
             PanelAction::Choose(open) => panels.show_panel(Panel::Compare, open),
             PanelAction::ShowEvents(open) => panels.show_panel(Panel::Events, open),
             PanelAction::ShowTool(tool) => panels.show_tool(tool),
-            PanelAction::ShowOperate(open) => panels.show_tool(open.then_some(Tool::Quorum)),
             PanelAction::ShowSpaceTime(open) => panels.space_time_open = open,
             PanelAction::ShowRequests(open) => panels.requests_open = open,
             PanelAction::ShowTable(table) => panels.table = table,

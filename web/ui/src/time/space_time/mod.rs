@@ -69,7 +69,7 @@ pub(crate) fn SpaceTime(props: &Props) -> Html {
     let shape = shape();
     let unit = shape.type_scale;
     // Beside an open panel, other lines need more height.
-    let narrowed = state.panels.inspects() || state.panels.panel.is_some();
+    let narrowed = state.panels.fills_side();
     let room = if shape.high && !shape.large && !narrowed {
         Room::Much
     } else if shape.low && shape.has_columns() {
