@@ -49,7 +49,7 @@ fn the_check_of_a_run_never_changes() {
 fn links_and_files_keep_their_check() {
     let stored = played(run("1"), END);
     let (link, json) = (stored.to_link().expect("it is short"), stored.to_json());
-    for again in [Stored::from_link(&link), Stored::from_json(&json)] {
+    for again in [Stored::from_link(&link), Stored::from_link(&format!("<{link}>.")), Stored::from_json(&json)] {
         let comparison = again.expect("just written").compare(RUN_END).expect("a valid run");
         assert_eq!((comparison.likeness, comparison.warns), (Likeness::Same, false));
     }

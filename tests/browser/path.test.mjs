@@ -141,11 +141,8 @@ test("a log that ends before the visible entries names its end", async (t) => {
   await person.shortcut("3", "c");
   const end = person.logGrid.getByRole("rowheader", { name: /ends at index/ });
   assert.equal(await end.count(), 0);
-  await person.play();
-  for (let value = 1; value <= 9; value++) {
-    await person.ask({ key: "x", value: `${value}` });
-    await eventually("the write is committed", async () => (await person.request(`put x=${value}`))?.outcome.startsWith("committed"));
-  }
+  await person.say("send 20 requests");
+  await person.playUntil("the first entries are out of sight", () => end.count());
   assert.equal(await end.textContent(), "S3 crashed ends at index 1");
 });
 

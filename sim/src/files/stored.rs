@@ -8,7 +8,7 @@ use raftarium_core::Instant;
 use crate::files::share::found::{Found, Moment};
 use crate::files::share::likeness::{self, Comparison, Likeness};
 use crate::files::share::trace::{self, Saved};
-use crate::files::share::{ShareError, Shared, file, packed, plain};
+use crate::files::share::{ShareError, Shared, file, packed, plain, repair};
 use crate::model::run::{RUN_END, RunError};
 use crate::model::run_check::RunCheck;
 use crate::model::trace::Record;
@@ -67,7 +67,11 @@ impl Stored {
     ///
     /// If the link is invalid.
     pub fn from_link(text: &str) -> Result<Self, ShareError> {
-        let shared = Shared::from_link(text)?;
+        repair::read(text, Self::from_intact_link)
+    }
+
+    fn from_intact_link(text: &str) -> Result<Self, ShareError> {
+        let shared = Shared::from_intact_link(text)?;
         let packed = plain::parts(text).find_map(|part| part.strip_prefix("run="));
         let found = packed.map_or(Ok(None), Found::in_packed)?;
         Ok(Self { shared, found, trace: None, is_link: true })
