@@ -43,7 +43,6 @@ test("Tab reaches everything once, in reading order", async (t) => {
   const expected = [
     /^Skip to the cluster/,
     /^New run$/,
-    /^Faults$/,
     /^Whiteboard$/,
     /^Explore$/,
     /^Share$/,
@@ -58,6 +57,7 @@ test("Tab reaches everything once, in reading order", async (t) => {
     /^Crash the leader$/,
     /^Split$/,
     /^Heal$/,
+    /^More faults$/,
     /safety rules hold$/,
     /^Sentences$/,
     /^Why\? S1 gets 3 of 5 votes/,

@@ -354,7 +354,7 @@ test("a link flaps and a disk stalls on a schedule, until they are ended", async
 
 test("a menu opens beside its button, and possible actions come first", async (t) => {
   const { page, person, problems } = await meet(visit, t);
-  const faults = person.button("Faults");
+  const faults = person.button("More faults");
   await faults.click();
   const [menu, button] = [await person.menu.boundingBox(), await faults.boundingBox()];
   assert.ok(menu.y >= button.y + button.height, "the menu is below the button");
@@ -373,7 +373,7 @@ test("a menu opens beside its button, and possible actions come first", async (t
 
 test("a form splits the network, with a bridge between the sides", async (t) => {
   const { person, problems } = await meet(visit, t);
-  await person.button("Faults").click();
+  await person.button("More faults").click();
   await person.menu.getByRole("menuitem", { name: "Split the network…" }).click();
   const form = person.form("Split the network");
   const sides = { S1: "group 1", S2: "group 1", S3: "bridge", S4: "group 2", S5: "group 2" };
@@ -394,13 +394,13 @@ test("chaos continues until it is turned off, and then everything is healed", as
     await person.menu.getByRole("menuitem", { name: item, exact: true }).click();
     await person.menu.waitFor({ state: "detached" });
   };
-  await chaos("Faults", "Wild chaos");
+  await chaos("More faults", "Wild chaos");
   await person.button("Chaos: wild").waitFor();
   await person.reach(2_500);
   const faults = (await person.told()).filter((words) => / loses power\.$|^The link|^A partition|^The disk| is paused\.$| is cut off|^A message is/.test(words));
   assert.ok(faults.length >= 3, faults.join("\n"));
   await chaos("Chaos: wild", "End chaos");
-  await person.button("Faults").waitFor();
+  await person.button("More faults").waitFor();
   assert.deepEqual(await person.cuts(), []);
   assert.ok((await person.servers()).every(({ role }) => role !== "crashed"));
   await person.playUntil("there is a leader", () => person.leader());

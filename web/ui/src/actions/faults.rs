@@ -24,7 +24,7 @@ pub(crate) fn FaultsMenu(Props { chaos }: &Props) -> Html {
             title="Split the network, lose messages, break a rule …"
             onclick={open_menu(&dispatch, Subject::Cluster)}
         >
-            { chaos.map_or_else(|| "Faults".to_owned(), |chaos| format!("Chaos: {}", chaos.name())) }
+            { chaos.map_or_else(|| "More faults".to_owned(), |chaos| format!("Chaos: {}", chaos.name())) }
         </button>
     }
 }

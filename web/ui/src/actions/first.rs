@@ -1,9 +1,11 @@
 //! The buttons for the first things that people try: write, crash the leader, split, and heal.
 
 use raftarium_sim::core::{NodeId, Role};
+use raftarium_sim::swarm::Chaos;
 use raftarium_sim::{Command, Op, View};
 use yew::prelude::*;
 
+use crate::actions::FaultsMenu;
 use crate::browser::shape::shape;
 use crate::facts::clients::{first_free, waiting};
 use crate::facts::names;
@@ -15,14 +17,21 @@ pub(crate) struct Props {
     needs_healing: bool,
     /// A server that still leads an earlier term than another one.
     old_leader: Option<NodeId>,
+    chaos: Option<Chaos>,
 }
 
 impl Props {
-    pub(crate) fn of(view: &View) -> Self {
+    pub(crate) fn of(state: &State) -> Self {
+        let view = &state.run.view;
         let leader = names::leader(view);
         let leaders = view.servers.iter().filter(|server| server.role == Some(Role::Leader));
         let old_leader = leaders.map(|server| server.id).find(|id| leader.is_some_and(|leader| leader.id != *id));
-        Self { has_leader: leader.is_some(), needs_healing: !repairs(view).is_empty(), old_leader }
+        Self {
+            has_leader: leader.is_some(),
+            needs_healing: !repairs(view).is_empty(),
+            old_leader,
+            chaos: state.run.chaos,
+        }
     }
 }
 
@@ -77,6 +86,7 @@ pub(crate) fn FirstButtons(props: &Props) -> Html {
             >
                 { "Heal" }
             </button>
+            <FaultsMenu chaos={props.chaos} />
             if let Some(old) = props.old_leader {
                 <button type="button" class="button old" onclick={press(Box::new(move |state| write(state, Some(old))))}>
                     { format!("Write to old leader {old}") }
@@ -179,7 +189,7 @@ mod tests {
     fn heal_repairs_links_and_servers() {
         let state = pressed(after(start(), [at(1_000)]), |state| split(&state.run.view));
         let state = pressed(state, |state| crash_leader(&state.run.view));
-        assert!(Props::of(&state.run.view).needs_healing);
+        assert!(Props::of(&state).needs_healing);
 
         let state = pressed(state, |state| heal(&state.run.view));
 

@@ -107,7 +107,7 @@ fn Page(PageProps { state }: &PageProps) -> Html {
     let mistaken = use_memo(Rc::clone(&state.run.view), |_| state.mistaken());
     let losses = use_memo(Rc::clone(&calm.run.view), |_| calm.run.view.status().losses().to_string());
     let told = use_memo(state.panel_version, |_| (!calm.place.is_learn()).then(|| story::Props::of(&calm)));
-    let first = use_memo(state.panel_version, |_| first::Props::of(&calm.shown().run.view));
+    let first = use_memo(state.panel_version, |_| first::Props::of(&calm.shown()));
     let shape = use_shape();
     use_uncover(&state.panels);
 
@@ -238,7 +238,6 @@ fn header(dispatch: &Dispatch, state: &State) -> Html {
             <TopBar
                 setup={Rc::clone(&state.run.setup)}
                 notice={state.notice.clone()}
-                chaos={state.run.chaos}
                 offer={state.opening.offer.clone()}
                 told={state.place.told().map(|told| AttrValue::from(told.lesson.title.clone()))}
                 note={state.place.note()}

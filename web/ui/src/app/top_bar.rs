@@ -3,11 +3,9 @@
 use std::rc::Rc;
 
 use raftarium_sim::Setup;
-use raftarium_sim::swarm::Chaos;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::actions::FaultsMenu;
 use crate::app::note::note_field;
 use crate::app::page_settings::PageSettings;
 use crate::browser::random;
@@ -33,7 +31,6 @@ const NEW_RUN: &str = "new-run";
 pub(crate) struct Props {
     pub(crate) setup: Rc<Setup>,
     pub(crate) notice: Option<Rc<Notice>>,
-    pub(crate) chaos: Option<Chaos>,
     /// The run of the last visit.
     pub(crate) offer: Option<Rc<Offer>>,
     /// The title of the lesson that was left for the lab.
@@ -64,7 +61,6 @@ pub(crate) fn TopBar(props: &Props) -> Html {
                 <button type="button" class="button offer" {title} onclick={on(&dispatch, PlaceAction::Learn(Turn::Return))}>{ "Back to the lesson" }</button>
             }
             { drop_down(NEW_RUN, "New run", html! { "New run" }, new_run(&dispatch, Address::of(&props.setup), &props.notice)) }
-            <FaultsMenu chaos={props.chaos} />
             <button
                 type="button"
                 class="button"
