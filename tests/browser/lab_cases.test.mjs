@@ -46,6 +46,17 @@ test("wiped-follower: the sentence, the card and the time bar know that S3 doesn
   assert.deepEqual(problems, []);
 });
 
+test("wiped-follower: the quorum manager names the repair, and has no plan that waits forever", async (t) => {
+  const { page, person, problems } = await meet(visit, t, LINKS["wiped-follower"]);
+  await claim(page, /^You can't lose S2/).click();
+  await page.getByText(/^S3 has lost its log\. Replace a wiped server/).waitFor();
+
+  await person.button("Restart all").click();
+  await page.getByText("There is no safe plan now: S3 has lost its log.").waitFor();
+  assert.equal(await page.getByText("wait until S3 has the log").count(), 0);
+  assert.deepEqual(problems, []);
+});
+
 test("full-disk: the server with the full disk is no reserve", async (t) => {
   const { page, problems } = await meet(visit, t, LINKS["full-disk"]);
   assert.match(await claim(page, /^You can't lose/).getAttribute("title"), /has a full disk\. Make room/);

@@ -105,7 +105,6 @@ fn Page(PageProps { state }: &PageProps) -> Html {
     let calm = use_memo(state.panel_version, |_| State::clone(state));
     let gone = use_memo(state.panel_version, |_| calm.overwritten());
     let mistaken = use_memo(Rc::clone(&state.run.view), |_| state.mistaken());
-    let losses = use_memo(Rc::clone(&calm.run.view), |_| calm.run.view.status().losses().to_string());
     let told = use_memo(state.panel_version, |_| (!calm.place.is_learn()).then(|| story::Props::of(&calm)));
     let first = use_memo(state.panel_version, |_| first::Props::of(&calm.shown()));
     let shape = use_shape();
@@ -170,11 +169,7 @@ fn Page(PageProps { state }: &PageProps) -> Html {
                                 <FirstButtons ..first::Props::clone(&first) />
                             }
                             if state.run.other.is_none() && state.run.foreign.is_none() {
-                                <Rules
-                                    rules={Checked::all(&calm.run.view)}
-                                    losses={String::clone(&losses)}
-                                    run={calm.run.version}
-                                />
+                                <Rules rules={Checked::all(&calm.run.view)} run={calm.run.version} />
                             }
                         </div>
                     }

@@ -41,15 +41,13 @@ impl Checked {
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub(crate) rules: Checked,
-    /// The losses that the cluster can survive.
-    pub(crate) losses: String,
     /// Increases with every change of the run.
     pub(crate) run: u64,
 }
 
 /// A line with the safety rules, and the losses that the cluster survives.
 #[component]
-pub(crate) fn Rules(Props { rules: checked, run, .. }: &Props) -> Html {
+pub(crate) fn Rules(Props { rules: checked, run }: &Props) -> Html {
     let is_broken = checked.rules.iter().any(|result| result.broken.is_some());
     html! {
         <section class={classes!("rules", if is_broken { "broken" } else { "holds" })} aria-label="Safety rules">

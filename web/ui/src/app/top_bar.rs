@@ -9,7 +9,6 @@ use yew::prelude::*;
 use crate::app::note::note_field;
 use crate::app::page_settings::PageSettings;
 use crate::browser::random;
-use crate::common::by_hand::on_switch;
 use crate::common::header::{Tab, places};
 use crate::common::share::share;
 use crate::explore::menu::explore_menu;
@@ -65,7 +64,7 @@ pub(crate) fn TopBar(props: &Props) -> Html {
                 type="button"
                 class="button"
                 title="Open this moment on the whiteboard: edit the logs, and take each step yourself"
-                onclick={on_switch(&dispatch, BoardAction::TakeMoment(None))}
+                onclick={on(&dispatch, BoardAction::TakeMoment(None))}
             >
                 <span class="narrow-only">{ icon(Picture::Pencil) }</span>
                 <span class="word">{ "Whiteboard" }</span>
@@ -107,7 +106,7 @@ fn new_run(dispatch: &Dispatch, address: Address, notice: &Option<Rc<Notice>>) -
             { item("Lessons…", None, PanelAction::ShowLibrary(Some(Shelf::Lessons)).into()) }
             { item("Scenarios…", Some("o"), PanelAction::ShowLibrary(Some(Shelf::Scenarios)).into()) }
             { item("Broken rules…", Some("b"), PanelAction::ShowLibrary(Some(Shelf::Mistakes)).into()) }
-            { drop_item(NEW_RUN, "Type or paste logs…", None, on_switch(dispatch, BoardAction::Resume)) }
+            { drop_item(NEW_RUN, "Type or paste logs…", None, on(dispatch, BoardAction::Resume)) }
             { item("Compare two clusters…", None, PanelAction::Choose(true).into()) }
             { item("Explain the logs of a real cluster…", None, PlaceAction::ShowYours(Some(Vec::new())).into()) }
         </>

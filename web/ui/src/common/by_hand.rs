@@ -1,4 +1,4 @@
-//! The ways between the run and the whiteboard.
+//! The way from pasted logs to the whiteboard.
 
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, Element};
@@ -8,17 +8,7 @@ use raftarium_sim::whiteboard::read;
 
 use crate::browser::{document, on_event};
 use crate::state::whiteboard::{BoardAction, Draft};
-use crate::state::{Dispatch, Place, latest, on};
-
-/// Changes between the run and the whiteboard.
-pub(crate) fn switch(dispatch: &Dispatch, action: BoardAction) {
-    dispatch.emit(action.into());
-}
-
-/// Returns an event listener that changes between the run and the whiteboard.
-pub(crate) fn on_switch(dispatch: &Dispatch, action: BoardAction) -> Callback<MouseEvent> {
-    on(dispatch, action)
-}
+use crate::state::{Dispatch, Place, latest};
 
 /// Returns the action that shows a pasted text after its last step.
 pub(crate) fn open_pasted(text: &str) -> BoardAction {

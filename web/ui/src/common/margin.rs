@@ -5,6 +5,7 @@ use raftarium_sim::outlook::writes::{Claim, HORIZON, Margin};
 use yew::prelude::*;
 
 use crate::common::tried::use_margin;
+use crate::state::panels::Tool;
 use crate::state::{PanelAction, on, use_dispatch};
 use crate::widgets::sentence;
 
@@ -20,7 +21,7 @@ pub(crate) struct Props {
     pub(crate) moment: TraceHash,
 }
 
-/// The claim as a button, which opens the panel for operators.
+/// The claim as a button, which opens the quorum manager.
 #[component]
 pub(crate) fn MarginButton(_: &Props) -> Html {
     let (dispatch, margin) = (use_dispatch(), use_margin());
@@ -30,7 +31,7 @@ pub(crate) fn MarginButton(_: &Props) -> Html {
     };
 
     let class = classes!("button", "margin", tone(margin.as_deref()));
-    let onclick = on(&dispatch, PanelAction::ShowOperate(true));
+    let onclick = on(&dispatch, PanelAction::ShowTool(Some(Tool::Quorum)));
     html! { <button type="button" {class} {title} {onclick}>{ face }</button> }
 }
 

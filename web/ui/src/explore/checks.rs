@@ -55,7 +55,7 @@ fn restart(state: &State) -> Actions {
 
 /// Crashes followers until a bare majority is left, and then asks for the restart of another server.
 fn weaken(state: &State) -> Actions {
-    let (status, orders) = (state.run.view.status(), order_restart(state)?);
+    let (status, orders) = (state.status(), order_restart(state)?);
     let voters = status.membership.voters();
     let spare = voters.iter().filter(|id| status.reaches(**id)).count().saturating_sub(majority(voters.len()));
 
@@ -66,7 +66,7 @@ fn weaken(state: &State) -> Actions {
 /// Returns the orders that restart the first follower, or the leader if it is alone.
 fn order_restart(state: &State) -> Result<Vec<Action>, &'static str> {
     operator_is_free(state)?;
-    let status = state.run.view.status();
+    let status = state.status();
     let server = followers(&status).first().copied().or(status.leader).ok_or("No voter is running.")?;
 
     let orders = [Order::Choose(Some(Goal::Restarts(vec![server]))), Order::AllSteps];

@@ -5,6 +5,7 @@ use raftarium_sim::swarm::operator::Goal;
 use raftarium_sim::{Command, SERVERS_MAX};
 use yew::prelude::*;
 
+use crate::common::margin::MarginAdvice;
 use crate::explore::task::{Actions, Outcome, Task, current_step, followers, leader, operator_is_free};
 use crate::operate::Plans;
 use crate::state::operating::{Order, Progress};
@@ -14,15 +15,15 @@ use crate::widgets::{count, list};
 const REPLACE: Task = Task { name: "Replace a server", actions: replace };
 
 pub(super) fn panel(dispatch: &Dispatch, state: &State) -> Html {
-    let (status, operating) = (state.run.view.status(), state.operating());
-    let losses = status.losses().to_string();
+    let (status, operating) = (state.status(), state.operating());
+    let obstacle = operating.rest().and_then(|goal| state.with_world(|world| goal.obstacle(world)));
     html! {
         <>
             <p>{ "It adds and removes servers in an order that always keeps a majority, the quorum." }</p>
             { REPLACE.first_button(dispatch) }
             { outcome(state).view() }
-            <p class="losses">{ losses }</p>
-            <Plans {status} {operating} />
+            <MarginAdvice moment={state.run.view.hash} />
+            <Plans {status} {operating} {obstacle} />
         </>
     }
 }
@@ -30,7 +31,7 @@ pub(super) fn panel(dispatch: &Dispatch, state: &State) -> Html {
 /// Replaces an unreachable voter, or else the last follower.
 fn replace(state: &State) -> Actions {
     operator_is_free(state)?;
-    let status = state.run.view.status();
+    let status = state.status();
     let leader = leader(&status)?;
     if state.run.view.servers.len() >= SERVERS_MAX as usize {
         return Err("The simulator allows no further server. Start a run with fewer servers.");

@@ -18,6 +18,8 @@ pub(crate) struct Props {
     pub(crate) cell: Cell,
     /// The number of letters that fit into it.
     pub(crate) letters: usize,
+    /// Whether its entry was committed a moment ago.
+    pub(crate) fresh: bool,
     pub(crate) selected: bool,
     pub(crate) reachable: bool,
 }
@@ -32,7 +34,12 @@ pub(crate) fn Place(props: &Props) -> Html {
         html! { <span {class} {style} aria-hidden="true">{ term.map(|term| term.to_string()) }</span> }
     });
     let is_marked = cell.matched || cell.next || gone.is_some();
-    let class = classes!("place", cell.commit.then_some("commit"), is_marked.then_some("marked"));
+    let class = classes!(
+        "place",
+        cell.commit.then_some("commit"),
+        is_marked.then_some("marked"),
+        props.fresh.then_some("fresh")
+    );
 
     html! {
         <div {class} role="cell" aria-colindex={(cell.index + 1).to_string()}>

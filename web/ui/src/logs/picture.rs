@@ -9,6 +9,7 @@ use raftarium_sim::{EntryView, ServerView, View};
 
 use crate::browser::picture::Drawing;
 use crate::facts::names;
+use crate::logs::grid::entry_at;
 use crate::logs::head::PIPS_MAX;
 use crate::logs::marks::{Copies, Marks, Tally};
 use crate::state::latest;
@@ -82,9 +83,11 @@ fn block(svg: &mut String, view: &View, marks: &Marks, indexes: Range<u64>, colu
         if let Some(copies) = marks.above(view, index).as_ref().map(copies) {
             _ = write!(svg, r#"<text x="{x}" y="28" font-size="10" text-anchor="middle">{copies}</text>"#);
         }
-        if marks.fresh.contains(&index) {
-            let (x, height) = (left(index), INDEXES + view.servers.len() as u64 * ROW);
-            _ = write!(svg, r#"<rect x="{x}" width="{column}" height="{height}" rx="6" opacity="0.14"/>"#);
+        for (y, server) in (INDEXES..).step_by(ROW as usize).zip(&view.servers) {
+            if marks.fresh.contains(&index) && entry_at(server, index).is_some_and(|entry| entry.committed) {
+                let x = left(index);
+                _ = write!(svg, r#"<rect x="{x}" y="{y}" width="{column}" height="{ROW}" rx="6" opacity="0.3"/>"#);
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 //! The table of the logs. Each row has its own layout, and is rendered only if it changes. In an HTML table, every new
 //! entry would change the layout of all rows.
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use raftarium_sim::core::LogIndex;
@@ -44,19 +45,13 @@ pub(crate) fn Rows(props: &Props) -> Html {
     let of = |entry: Option<Entry>, row: &Row| entry.filter(|entry| entry.server == row.id).map(|entry| entry.index);
     let lines = rows.iter().map(|row| {
         let (selected, reachable) = (of(props.selected, row), of(props.reachable, row));
-        html! { <Line key={row.id.0} row={Rc::clone(row)} {metrics} {first} {selected} {reachable} /> }
+        let fresh = fresh.clone();
+        html! { <Line key={row.id.0} row={Rc::clone(row)} {metrics} {first} {fresh} {selected} {reachable} /> }
     });
     let names = window.rows.clone().zip(rows).map(|(at, one)| name(side, one, at as f64 * row, props.hidden));
-    let band = (!fresh.is_empty()).then(|| {
-        let width = (fresh.end - fresh.start) as f64 * column;
-        format!("left:{}px;width:{}px", px(metrics.left(fresh.start)), px(width))
-    });
 
     html! {
         <div class="table" {style}>
-            if let Some(style) = band {
-                <div class="fresh" {style} />
-            }
             <div class="names">{ for names }</div>
             <div
                 role="table"
@@ -85,6 +80,8 @@ struct LineProps {
     metrics: Metrics,
     /// The first index in the table.
     first: u64,
+    /// The indexes that were committed a moment ago.
+    fresh: Range<u64>,
     selected: Option<LogIndex>,
     reachable: Option<LogIndex>,
 }
@@ -93,12 +90,13 @@ struct LineProps {
 #[component]
 fn Line(props: &LineProps) -> Html {
     let side = use_side();
-    let LineProps { row, metrics, first, selected, reachable } = props;
+    let LineProps { row, metrics, first, fresh, selected, reachable } = props;
     let letters = metrics.letters_in(metrics.column);
     let cells = row.cells.iter().map(|one| {
         let this = Entry { server: row.id, index: LogIndex(one.index) };
         let (selected, reachable) = (*selected == Some(this.index), *reachable == Some(this.index));
-        html! { <Place key={one.index} {side} {this} cell={one.clone()} {letters} {selected} {reachable} /> }
+        let fresh = fresh.contains(&one.index) && one.entry.as_ref().is_some_and(|entry| entry.committed);
+        html! { <Place key={one.index} {side} {this} cell={one.clone()} {letters} {fresh} {selected} {reachable} /> }
     });
 
     html! {

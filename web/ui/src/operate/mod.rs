@@ -8,6 +8,7 @@ use std::rc::Rc;
 use raftarium_sim::Command;
 use raftarium_sim::core::{Membership, NodeId};
 use raftarium_sim::ops::ClusterStatus;
+use raftarium_sim::outlook::writes::Weakness;
 use raftarium_sim::swarm::operator::Goal;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -22,17 +23,24 @@ use crate::state::{Dispatch, Operating, RunAction, on, use_dispatch};
 pub(crate) struct Props {
     pub(crate) status: ClusterStatus,
     pub(crate) operating: Rc<Operating>,
+    /// The fault because of which the plan would never end.
+    pub(crate) obstacle: Option<Weakness>,
 }
 
 /// The choice of a goal, the steps towards it, and the autopilot.
 #[component]
-pub(crate) fn Plans(Props { status, operating }: &Props) -> Html {
+pub(crate) fn Plans(Props { status, operating, obstacle }: &Props) -> Html {
     let dispatch = use_dispatch();
     html! {
         <>
             <h3>{ "Your own plan" }</h3>
             { voters(&dispatch, status, operating) }
-            { plan(&dispatch, status, operating) }
+            if let Some(Weakness { words, repair, .. }) = obstacle {
+                <p class="bad">{ format!("There is no safe plan now: {words}. {repair}") }</p>
+            }
+            if obstacle.is_none() || operating.progress.is_running() {
+                { plan(&dispatch, status, operating) }
+            }
             <h3>{ "Autopilot" }</h3>
             { autopilot(&dispatch, status, operating) }
         </>

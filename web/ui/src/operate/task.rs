@@ -125,7 +125,7 @@ impl Task {
             Kind::Elections => Self::Elections { cluster },
             Kind::Load => Self::Load { cluster },
             Kind::Rehearsal => {
-                let status = state.run.view.status();
+                let status = state.status();
                 let wanted = match &state.run.operating.goal {
                     Some(Goal::Members(wanted)) => Some(wanted.voters().to_vec()),
                     Some(Goal::Restarts(_)) | None => None,

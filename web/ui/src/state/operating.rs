@@ -6,6 +6,7 @@ use std::time::Duration;
 use raftarium_sim::Timed;
 use raftarium_sim::core::Instant;
 use raftarium_sim::ops::{Agreement, Autopilot, ClusterStatus, PlanError, Step};
+use raftarium_sim::outlook::writes;
 use raftarium_sim::swarm::operator::{Goal, Operator, Turn, commands};
 
 use crate::state::State;
@@ -84,6 +85,11 @@ impl Progress {
 }
 
 impl State {
+    /// Returns the status of the cluster for a plan. A server that can't get or store entries doesn't count.
+    pub(crate) fn status(&self) -> ClusterStatus {
+        self.with_world(writes::status)
+    }
+
     /// Returns the operator's work. It has no plan if Undo or another branch has taken the plan's steps away.
     pub(crate) fn operating(&self) -> Rc<Operating> {
         let (operating, timeline) = (&self.run.operating, self.run.timeline.borrow());
@@ -95,6 +101,7 @@ impl State {
 
     pub(crate) fn order(&mut self, order: Order) {
         self.run.operating = self.operating();
+        let status = self.status();
         let operating = Rc::make_mut(&mut self.run.operating);
         let progress = match order {
             Order::Choose(goal) => {
@@ -120,7 +127,7 @@ impl State {
         };
 
         // Without a leader, the operator would wait instead of refusing.
-        let refusal = operating.rest().and_then(|goal| goal.plan(&self.run.view.status()).err());
+        let refusal = operating.rest().and_then(|goal| goal.plan(&status).err());
         operating.progress = match refusal {
             Some(error) if operating.taken.is_empty() && error != PlanError::Changing => Progress::Refused(error),
             Some(_) | None => progress,
@@ -156,7 +163,7 @@ impl State {
 
     /// Lets the operator and the autopilot look at the cluster, and take the next step.
     pub(crate) fn operate(&mut self) {
-        let (now, status) = (self.playback.now, self.run.view.status());
+        let (now, status) = (self.playback.now, self.status());
         let mut operating = (*self.run.operating).clone();
         let mut orders = Vec::new();
         if let Some(operator) = operating.operator.as_mut().filter(|_| operating.progress.is_running()) {

@@ -4,7 +4,6 @@ use raftarium_sim::whiteboard::EXAMPLES;
 use yew::prelude::*;
 
 use super::shown::Shown;
-use crate::common::by_hand::on_switch;
 use crate::common::header::{Tab, places};
 use crate::state::whiteboard::{BoardAction, Draft};
 use crate::state::{About, Dispatch, Notice, NoticeAction, PanelAction, on};
@@ -47,7 +46,7 @@ pub(super) fn bar(Shown { editor, dispatch, .. }: &Shown, notice: Option<&Notice
                 class="button"
                 title="Continue from this step in the lab, with timers and messages"
                 disabled={is_unreadable}
-                onclick={on_switch(dispatch, BoardAction::LetItRun)}
+                onclick={on(dispatch, BoardAction::LetItRun)}
             >
                 { "Let it run" }
             </button>

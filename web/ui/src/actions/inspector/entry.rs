@@ -7,9 +7,8 @@ use yew::prelude::*;
 
 use crate::actions::buttons;
 use crate::actions::inspector::fact;
-use crate::common::by_hand::on_switch;
 use crate::facts::names;
-use crate::state::{BoardAction, Dispatch, Entry, State, Subject};
+use crate::state::{BoardAction, Dispatch, Entry, State, Subject, on};
 use crate::widgets::{count, list, term};
 
 /// Shows the content of an entry, its progress, and the servers that have it.
@@ -45,7 +44,7 @@ pub(crate) fn entry_facts(dispatch: &Dispatch, state: &State, entry: Entry) -> H
         _ => "in memory",
     };
     let Future { verdict, reason } = future(state, entry, &durable);
-    let to_whiteboard = on_switch(dispatch, BoardAction::TakeMoment(Some(entry.id)));
+    let to_whiteboard = on(dispatch, BoardAction::TakeMoment(Some(entry.id)));
     html! {
         <>
             <div class="head">

@@ -4,7 +4,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use crate::browser::document;
-use crate::common::{by_hand, share};
+use crate::common::share;
 use crate::state::{BoardAction, Dispatch};
 
 /// A panel, a tool or another view of the page.
@@ -98,7 +98,7 @@ impl Place {
             }
             Go::Follow(link) => press(link),
             Go::Link(act) => share::with_link(dispatch, act),
-            Go::Whiteboard => by_hand::switch(dispatch, BoardAction::Resume),
+            Go::Whiteboard => dispatch.emit(BoardAction::Resume.into()),
         }
     }
 }
