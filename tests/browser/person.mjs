@@ -555,10 +555,9 @@ export class Person {
 
   /** Returns all text of this moment, line by line. */
   async words() {
+    await this.page.locator(".margin.trying").first().waitFor({ state: "detached" });
     const places = ["Cluster", "Log", "Safety rules"].map((name) => this.page.getByRole("region", { name, exact: true }));
     places.push(this.page.getByRole("group", { name: "Sentences" }));
-    await this.page.locator(".margin.trying").first().waitFor({ state: "detached" });
-    const places = ["Cluster", "Log", "Safety rules", "Story"].map((name) => this.page.getByRole("region", { name, exact: true }));
     if ((await this.inspector.count()) > 0) places.push(this.inspector);
     const texts = await Promise.all(places.map((place) => place.ariaSnapshot()));
     return texts.flatMap((text) => text.split("\n"));
