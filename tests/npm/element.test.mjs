@@ -11,7 +11,7 @@ import { record, start } from "./element/browser.mjs";
 import { importInstalled, installed, repository } from "./harness.mjs";
 
 /** The size limit of the element without the simulation, in bytes. */
-const SIZE_MAX = 17_700;
+const SIZE_MAX = 18_500;
 
 let browser;
 before(async () => {
@@ -61,6 +61,20 @@ test("the element moves and has colours in browsers without `checkVisibility`", 
     elements.map(({ shadowRoot }) => getComputedStyle(shadowRoot.querySelector(".disc")).fill));
   assert.deepEqual(colours, ["rgb(255, 255, 255)", "rgb(32, 38, 45)"]);
   assert.deepEqual(page.errors, []);
+});
+
+test("only links in use are drawn, and votes add up at the candidate", async () => {
+  const page = await browser.open("plain.html", { body: '<raft-cluster seed="42" paused></raft-cluster>' });
+  const drawn = () =>
+    page.locator(".wire").evaluateAll((all) => all.filter((wire) => getComputedStyle(wire).stroke !== "none").length);
+  assert.equal(await drawn(), 0);
+
+  await first(page, ({ simulation }) => {
+    while (!simulation.view().servers.some(({ votes }) => votes.length === 2)) simulation.stepForward();
+  });
+  await page.locator('.candidate .votes[stroke-dasharray="11 1 11 1 0 60"]').waitFor({ state: "attached" });
+  assert.equal(await page.locator(".candidate .majority").getAttribute("transform"), "rotate(216)");
+  assert.equal(await drawn(), 4);
 });
 
 test("a written value is committed", async () => {

@@ -20,8 +20,6 @@ const OWN_STYLE = `
 svg{display:block;height:var(--ring);max-height:none;overflow:visible}
 text{font-size:19px}
 text+text{font-size:14px}
-.wire{stroke:color-mix(in srgb,var(--dim) 70%,var(--back))}
-.follower .disc{stroke:var(--dim)}
 .live svg{cursor:crosshair;touch-action:none}
 .drawn{fill:none;stroke:var(--blue);stroke-width:2.5;stroke-dasharray:9 7;stroke-linecap:round;pointer-events:none}
 .logs{font-size:clamp(.85em,1.9cqw,1.2em)}
@@ -54,6 +52,18 @@ function serverOf(look, place, all) {
   return { id: place + 1, role: role === "down" ? null : role, term, commitIndex, base: { index: 0 }, log: entries, deadline };
 }
 
+/**
+ * Returns the votes that have reached a server in its term, with its own. A program need not show how it counts them.
+ *
+ * @param {Run} run @param {number} place @param {{ id: number, term: number }} server
+ */
+function votesOf({ steps, packets }, place, { id, term }) {
+  const now = steps[place]?.at ?? 0;
+  const replies = packets.filter((packet) => packet.type === "RequestVoteReply" && packet.to === id && packet.term === term);
+  const granted = replies.filter(({ refuses, lost, arrives }) => !refuses && lost === null && arrives <= now);
+  return [...new Set([id, ...granted.map(({ from }) => from)])].map((from) => ({ from, granted: true }));
+}
+
 /** @param {HTMLElement} host @param {(move: Move) => void} act */
 export function createPicture(host, act) {
   const svg = /** @type {SVGSVGElement} */ (make("svg", { role: "group", "aria-label": "Cluster" }));
@@ -77,7 +87,9 @@ export function createPicture(host, act) {
     /** Draws the servers after a step, and returns words about them. @param {Run} run @param {number} place */
     show(run, place) {
       view = { servers: looksAt(run, place).map(serverOf), cuts: run.steps[place]?.cuts ?? [] };
-      ring.update(view);
+      const membership = { voters: view.servers.map(({ id }) => id) };
+      const servers = view.servers.map((server) => ({ ...server, membership, votes: server.role === "candidate" ? votesOf(run, place, server) : [] }));
+      ring.update({ ...view, servers });
       // Voice control needs the visible words of a server in its name, in their order.
       for (const [at, { parentElement }] of svg.querySelectorAll(".disc").entries()) {
         const { id, role, term } = view.servers[at] ?? {};

@@ -1,4 +1,4 @@
-// Draws the servers on a ring, the links between them, and the messages on their way.
+// Draws the servers on a ring, the links in use, the votes, and the messages on their way.
 
 import { make, set, termClass } from "./dom.js";
 
@@ -7,12 +7,27 @@ const WIDTH = 360;
 const ASIDE = 6;
 const LOST = "M-7 -7L7 7M7 -7L-7 7";
 const REFUSED = "M-3 -3L3 3M3 -3L-3 3";
+const QUIET = "M3 0A3 3 0 1 1 3 -.01Z";
 
-// Returns the outline of a message: a diamond for votes, a block for entries, a small block for heartbeats, or a disc.
+// Returns the outline of a message: a diamond for votes, a block for entries, or a disc.
 function shape(type) {
   if (/vote/i.test(type)) return "M0 -8L8 0L0 8L-8 0Z";
-  if (/^(append|snapshot)$/.test(type)) return "M-7 -6H7V6H-7Z";
-  return type === "heartbeat" ? "M-3 -4H3V4H-3Z" : "M5 0A5 5 0 1 1 5 -.01Z";
+  return /^(append|snapshot)$/.test(type) ? "M-7 -6H7V6H-7Z" : "M5 0A5 5 0 1 1 5 -.01Z";
+}
+
+/**
+ * Returns the votes of a candidate. Of the two majorities of a joint membership, it returns the one that lacks more.
+ *
+ * @param {{ votes: { from: number, granted: boolean }[], membership: { voters: number[], outgoing?: number[] } }} server
+ * @returns {{ granted: number, needed: number, all: number }}
+ */
+function tally({ votes, membership: { voters, outgoing } }) {
+  const halves = (outgoing?.length ? [voters, outgoing] : [voters]).map((half) => ({
+    granted: votes.filter(({ from, granted }) => granted && half.includes(from)).length,
+    needed: (half.length >> 1) + 1,
+    all: half.length,
+  }));
+  return halves.sort((one, other) => one.granted - one.needed - other.granted + other.needed)[0];
 }
 
 // Draws into `picture`. `act` receives the commands for the simulation.
@@ -33,17 +48,21 @@ export function createRing(picture, act) {
       const angle = (2 * Math.PI * place) / count;
       const at = [WIDTH / 2 + around * Math.sin(angle), edge + around * (1 - Math.cos(angle))];
       const timer = make("circle", { class: "timer", r: radius + 6, pathLength: 1, transform: "rotate(-90)" });
+      const votes = make("circle", { class: "votes", r: radius, transform: "rotate(-90)" });
+      const majority = make("path", { class: "majority", d: `M0 ${7 - radius}v-14` });
       const label = make("text", { y: 14 });
       const group = button(
         () => ({ type: servers[place].down ? "restart" : "crash", server: place + 1 }),
         timer,
         make("circle", { class: "disc", r: radius }),
         make("circle", { class: "core", r: radius - 6 }),
+        votes,
+        majority,
         make("text", { y: -2 }, `S${place + 1}`),
         label,
       );
       set(group, { transform: `translate(${at})` });
-      return { group, at, timer, label };
+      return { group, at, timer, votes, majority, label };
     });
     links = servers.flatMap(({ at: [x1, y1] }, from) =>
       servers.slice(from + 1).map(({ at: [x2, y2] }, more) => {
@@ -64,7 +83,7 @@ export function createRing(picture, act) {
   }
 
   // Returns the attributes of a message at a time, or `undefined` if it is not between two servers.
-  function flight({ from, to, sent, arrives, lost, held, kind, term }, now) {
+  function flight({ from, to, sent, arrives, lost, held, kind, term }, view, now) {
     const part = (time) => (time - sent) / (arrives - sent);
     const passed = part(held ?? now);
     if (from.type + to.type !== "serverserver" || passed < 0 || passed >= 1) return undefined;
@@ -76,11 +95,14 @@ export function createRing(picture, act) {
     const [x, y] = [(x2 - x1) / length, (y2 - y1) / length];
     const way = radius + Math.min(passed, stop) * (length - 2 * radius);
     const refused = kind.granted === false || kind.accepted === false;
+    // A reply matters only while the leader waits for copies.
+    const isIdle = view.servers[to.id - 1].log.at(-1)?.committed !== false;
+    const isQuiet = kind.type === "heartbeat" || (/^append.*Reply/i.test(kind.type) && !refused && isIdle);
     return {
-      d: isLost ? LOST : shape(kind.type) + (refused ? REFUSED : ""),
+      d: isLost ? LOST : isQuiet ? QUIET : shape(kind.type) + (refused ? REFUSED : ""),
       class: `packet ${termClass(term)} ${isLost ? "lost" : /Reply/.test(kind.type) ? "hollow" : ""}`,
       transform: `translate(${x1 + x * way - y * ASIDE} ${y1 + y * way + x * ASIDE})`,
-      opacity: isLost ? (1 - passed) / (1 - stop) : 1,
+      opacity: (isLost ? (1 - passed) / (1 - stop) : 1) * (isQuiet ? 0.6 : 1),
     };
   }
 
@@ -97,13 +119,22 @@ export function createRing(picture, act) {
           "aria-label": role ? `Crash S${id}, a ${kind} in term ${term}` : `Restart S${id}`,
         });
         server.label.textContent = role ? `term ${term}` : "crashed";
+        if (kind !== "candidate") return;
+
+        // The votes fill the rim, towards the mark for the majority.
+        const { granted, needed, all } = tally(view.servers[place]);
+        set(server.votes, { pathLength: 12 * all, "stroke-dasharray": `${"11 1 ".repeat(granted)}0 ${12 * all}` });
+        set(server.majority, { transform: `rotate(${(360 * needed) / (all || 1)})` });
       });
       for (const link of links) {
         const { from, to, group } = link;
         const ends = [from, to];
         link.cut = view.cuts.some((cut) => ends.includes(cut.from) && ends.includes(cut.to));
+        // A leader or a candidate uses its links to all running servers that haven't left its term behind.
+        const both = ends.map((id) => view.servers[id - 1]);
+        const user = both.find(({ role, term }) => role !== "follower" && both.every((it) => it.role && it.term <= term));
         set(group, {
-          class: link.cut ? "cut" : "",
+          class: link.cut ? "cut" : user ? `used ${termClass(user.term)}` : "",
           "aria-label": `${link.cut ? "Heal" : "Cut"} the link between S${from} and S${to}`,
         });
       }
@@ -115,7 +146,7 @@ export function createRing(picture, act) {
         const left = deadline?.timer === "election" ? (deadline.at - now) / (deadline.at - deadline.since) : 0;
         set(servers[place].timer, { "stroke-dasharray": `${Math.max(left, 0)} 2` });
       });
-      const flights = view.packets.map((packet) => flight(packet, now)).filter(Boolean);
+      const flights = view.packets.map((packet) => flight(packet, view, now)).filter(Boolean);
       while (messages.childElementCount > flights.length) messages.lastChild.remove();
       flights.forEach((look, place) => set(messages.children[place] ?? messages.appendChild(make("path")), look));
     },

@@ -29,15 +29,17 @@ text+text{fill:var(--dim);font-size:12px;font-weight:400}
 button,[role=button]{cursor:pointer;outline:0}
 .touch{stroke:#0000;stroke-width:18}
 circle{fill:none}
-.disc{fill:var(--disc);stroke:var(--line);stroke-width:1.5}
-.leader .disc{stroke:var(--edge);stroke-width:5}
+.disc{fill:var(--disc);stroke:var(--edge);stroke-width:1.5}
+.leader .disc{stroke-width:5}
 .leader .core{fill:var(--tint)}
 .leader.hatched .core{stroke:var(--edge);stroke-dasharray:4}
-.candidate .disc{stroke:var(--edge);stroke-width:3;stroke-dasharray:7 5}
+.candidate .disc{stroke-width:2;stroke-dasharray:6 4}
+.candidate .votes{stroke:var(--edge);stroke-width:7}
+.candidate .majority{stroke:var(--ink);stroke-width:3}
 .down .disc{fill:var(--back);stroke:var(--dim);stroke-dasharray:1 5;stroke-width:2.5}
 .down text{fill:var(--dim)}
-.timer{stroke:var(--dim);stroke-width:3}
-.wire{stroke:var(--line);stroke-width:1.5}
+.timer{stroke:var(--dim);stroke-width:2;opacity:.45}
+.used .wire{stroke:var(--edge);stroke-width:1.5}
 .cut .wire{stroke:var(--bad);stroke-width:2;stroke-dasharray:3 7}
 :is(:hover,:focus-visible)>:is(.wire,.disc){stroke:var(--blue);stroke-width:4}
 .packet{pointer-events:none;fill:var(--edge);stroke:var(--back);stroke-width:1.5}
