@@ -10,9 +10,10 @@ use yew::prelude::*;
 use crate::browser::canvas::fit;
 use crate::browser::theme;
 use crate::cluster::brush::Brush;
-use crate::cluster::paint::{Palette, Picture, paint};
+use crate::cluster::paint::{Palette, Picture, is_blank, paint};
 use crate::cluster::ring::Ring;
 use crate::state::{Cargo, Selection};
+use crate::widgets::geometry::Size;
 
 #[derive(Clone, Properties, PartialEq)]
 pub(crate) struct Props {
@@ -30,6 +31,8 @@ pub(crate) fn Canvas(props: &Props) -> Html {
     let node = use_node_ref();
     let now = use_context::<Instant>().unwrap_or_default();
     let palette = use_mut_ref(|| None::<Palette>);
+    // The size at which the canvas was last left empty.
+    let blank = use_mut_ref(|| None::<Size>);
 
     let again = use_force_update();
     use_effect_with((), {
@@ -47,11 +50,19 @@ pub(crate) fn Canvas(props: &Props) -> Html {
         let (node, Props { ring, view, selection, longest, cargo }) = (node.clone(), props.clone());
         move || {
             let Some(canvas) = node.cast() else { return };
-            let Some(context) = fit(&canvas, ring.plan.size) else { return };
             let mut palette = palette.borrow_mut();
             let palette = palette.get_or_insert_with(|| Palette::read(&canvas));
             let picture = Picture { ring: &ring, view: &view, now, selection, longest, cargo: &cargo };
-            paint(&Brush::new(context), palette, &picture);
+
+            // Even clearing an empty canvas would make the browser compose the whole stage again.
+            let empty = is_blank(palette, &picture).then_some(ring.plan.size);
+            if blank.replace(empty) == empty && empty.is_some() {
+                return;
+            }
+
+            if let Some(context) = fit(&canvas, ring.plan.size) {
+                paint(&Brush::new(context), palette, &picture);
+            }
         }
     });
 

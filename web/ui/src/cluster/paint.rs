@@ -142,29 +142,50 @@ fn size(ring: &Ring) -> f64 {
     if ring.many { 0.6 } else { within(ring.radius / 36.0, if ring.plan.ease.large { 1.35 } else { 1.0 }, 1.7) }
 }
 
+/// Whether there is nothing to draw. Among many servers, this is so between two rounds of heartbeats.
+pub(crate) fn is_blank(palette: &Palette, picture: &Picture<'_>) -> bool {
+    let is_idle = |server: &ServerView| {
+        server.writes == 0 && server.lease.is_none() && countdown(palette, picture, server).is_none()
+    };
+    picture.view.packets.is_empty() && picture.view.servers.iter().all(is_idle)
+}
+
+/// A visible timer.
+struct Countdown<'a> {
+    ink: Ink<'a>,
+    /// The remaining part of [`WHOLE`].
+    left: u64,
+}
+
+/// Returns the timer of a server. Among many servers, the timers that belong to every heartbeat aren't drawn.
+fn countdown<'a>(palette: &'a Palette, picture: &Picture<'_>, server: &ServerView) -> Option<Countdown<'a>> {
+    let Wait { timer, left } = wait(server, picture.now)?;
+    let (colour, width, opacity) = match timer {
+        Timer::Election if left < RUNS_LOW => (palette.line(), 2.5, 1.0),
+        Timer::Election if server.leader.is_none() => (palette.line(), 2.0, 0.55),
+        Timer::Election | Timer::Heartbeat if picture.ring.many => return None,
+        Timer::Election | Timer::Heartbeat => (palette.line(), 1.5, 0.35),
+        Timer::CheckQuorum => (palette.term(Some(server.term)), 1.5, 1.0),
+        Timer::Read | Timer::Transfer | Timer::Forward => (palette.ink(), 1.5, 1.0),
+    };
+    Some(Countdown { ink: Ink { colour, width: width * size(picture.ring), opacity }, left })
+}
+
 /// Draws the arcs around a server, which start at the top and shrink, and its unfinished disk writes.
 fn countdowns<'a>(brush: &Brush<'a>, palette: &'a Palette, picture: &Picture<'_>, server: &ServerView, place: Point) {
     let Picture { ring, now, longest, .. } = picture;
     let (colour, size) = (palette.term(Some(server.term)), size(ring));
-    let arc = |radius: f64, left: u64, colour: &'a str, width: f64, opacity: f64| {
-        brush.dip(Ink { colour, width: width * size, opacity });
+    let arc = |radius: f64, Countdown { ink, left }: Countdown<'a>| {
+        brush.dip(ink);
         brush.arc(place, radius.max(1.0), ring.steady(left) as f64 / WHOLE as f64);
     };
 
-    if let Some(Wait { timer, left }) = wait(server, *now) {
-        let radius = ring.radius + ring.arc();
-        match timer {
-            Timer::Election if left < RUNS_LOW => arc(radius, left, palette.line(), 2.5, 1.0),
-            Timer::Election if server.leader.is_none() => arc(radius, left, palette.line(), 2.0, 0.55),
-            // Among many servers, only the timers that may expire are worth a look.
-            Timer::Election if ring.many => {}
-            Timer::Election | Timer::Heartbeat => arc(radius, left, palette.line(), 1.5, 0.35),
-            Timer::CheckQuorum => arc(radius, left, colour, 1.5, 1.0),
-            Timer::Read | Timer::Transfer | Timer::Forward => arc(radius, left, palette.ink(), 1.5, 1.0),
-        }
+    if let Some(timer) = countdown(palette, picture, server) {
+        arc(ring.radius + ring.arc(), timer);
     }
     if let Some(left) = lease(server, *now, *longest) {
-        arc(ring.radius - if ring.many { 3.0 } else { 5.5 }, left, palette.ink(), 2.0, 1.0);
+        let ink = Ink { colour: palette.ink(), width: 2.0 * size, opacity: 1.0 };
+        arc(ring.radius - if ring.many { 3.0 } else { 5.5 }, Countdown { ink, left });
     }
     if server.writes > 0 {
         const DRUM: &str = "M-6 -4.5V4.5C-6 7.5 6 7.5 6 4.5V-4.5C6 -7.5 -6 -7.5 -6 -4.5C-6 -1.5 6 -1.5 6 -4.5";
