@@ -61,7 +61,7 @@ pub(crate) fn Clients(Props { ring, requests }: &Props) -> Html {
 
 /// Returns a caption such as `put y=7 …`. Shortens a long request.
 fn words(request: &Request) -> String {
-    const MOST: usize = 15;
+    const MOST: usize = 12;
     let asked = asked(&request.op);
     let asked =
         if asked.chars().count() > MOST { asked.chars().take(MOST - 1).chain(['…']).collect() } else { asked };

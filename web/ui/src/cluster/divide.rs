@@ -82,8 +82,8 @@ fn fence(ring: &Ring, room: &Room, before: usize, last: usize) -> Route {
     best((0..=14).map(bent), cost).expect("there are curves")
 }
 
-/// Returns the line that leaves the ring after the server `at`. It continues a fence that comes from `inside`, and turns
-/// away from labels.
+/// Returns the line that leaves the ring after the server `at`. It continues a fence that comes from `inside`, and
+/// turns away from labels.
 fn tail(ring: &Ring, room: &Room, at: usize, inside: Point) -> Route {
     let mut passage = ring.passage(at);
     passage.reverse();
@@ -107,7 +107,7 @@ fn tail(ring: &Ring, room: &Room, at: usize, inside: Point) -> Route {
     Route::new(gap).line(best((0..8).map(turned), cost).map_or(gap, |(_, end)| end))
 }
 
-/// Returns a free place for the button: at an end of the line, or else on the line, or else in a corner.
+/// Returns a free place for the button: at an end of the line, on the line, in a corner, or else in the middle.
 fn handle(ring: &Ring, room: &Room, tails: &[Route], fences: &[Route]) -> Point {
     let along = |lines: &[Route], parts: &[f64]| -> Vec<Point> {
         parts.iter().flat_map(|part| lines.iter().map(|line| line.at(*part).place)).collect()
@@ -118,6 +118,6 @@ fn handle(ring: &Ring, room: &Room, tails: &[Route], fences: &[Route]) -> Point 
     let places = on_line.into_iter().flat_map(shifted).map(|place| Area::frame(place, HANDLE).inside(ring.plan.size));
     // A finger that aims at a client must not get the button beside it.
     let corners = [Point::new(HANDLE.x + 10.0, HANDLE.y + 10.0), HANDLE].map(|half| ring.corners(half));
-    let places = places.chain(corners.into_iter().flatten());
+    let places = places.chain(corners.into_iter().flatten()).chain([Area::frame(ring.oval.centre, HANDLE)]);
     best(places, |place| -room.gap(place)).map_or(ring.oval.centre, |place| place.centre)
 }

@@ -1,7 +1,7 @@
 //! The labels beside the servers: roles, votes, and the moments of a leader.
 //!
-//! A label has a role and a detail. If the ring has room for one line only, the more important one is shown. Many servers
-//! share one label, which is about the leader or the best candidate.
+//! A label has a role and a detail. If the ring has room for one line only, the more important one is shown. Many
+//! servers share one label, which is about the leader or the best candidate.
 
 use std::rc::Rc;
 

@@ -1,7 +1,7 @@
 //! The buttons of the links between servers.
 //!
-//! A button is invisible until the pointer or the focus reaches it, unless its link is cut, selected or unusual. The links
-//! in use are drawn by [`Wires`](crate::cluster::wires::Wires).
+//! A button is invisible until the pointer or the focus reaches it, unless its link is cut, selected or unusual. The
+//! links in use are drawn by [`Wires`](crate::cluster::wires::Wires).
 
 use std::rc::Rc;
 

@@ -1,7 +1,8 @@
 //! The picture of the cluster: servers, clients, links and messages.
 //!
-//! [`Ring`] has the layout. An SVG has everything that changes with an event, and a canvas in front of it has everything
-//! that moves. Each part of the SVG is a component that gets only its own data, so a heartbeat draws none of them again.
+//! [`Ring`] has the layout. An SVG has everything that changes with an event, and a canvas in front of it has
+//! everything that moves. Each part of the SVG is a component that gets only its own data, so a heartbeat draws none of
+//! them again.
 
 pub(crate) mod brush;
 pub(crate) mod canvas;
@@ -150,8 +151,21 @@ pub(crate) fn Cluster(props: &Props) -> Html {
                     <Labels ring={Rc::clone(&ring)} discs={labelled(&discs, &ring)} {moments} />
                     <Clients ring={Rc::clone(&ring)} requests={last_requests(&ring, view)} />
                     <Servers ring={Rc::clone(&ring)} {discs} selected={selection.server()} {protection} />
-                    <Links ring={Rc::clone(&ring)} cuts={Rc::clone(&cuts)} odds={Rc::clone(&odds)} {wires} selection={link} {of} />
-                    <Messages stage={node} ring={Rc::clone(&ring)} view={Rc::clone(view)} {selection} pointed={props.pointed} />
+                    <Links
+                        ring={Rc::clone(&ring)}
+                        cuts={Rc::clone(&cuts)}
+                        odds={Rc::clone(&odds)}
+                        {wires}
+                        selection={link}
+                        {of}
+                    />
+                    <Messages
+                        stage={node}
+                        ring={Rc::clone(&ring)}
+                        view={Rc::clone(view)}
+                        {selection}
+                        pointed={props.pointed}
+                    />
                     if let Some(drawn) = &*drawn {
                         { draw::line(drawn) }
                     } else if let (true, Some(&first)) = (props.has_hand, ring.servers.first()) {

@@ -1,8 +1,8 @@
 //! The layout of the picture: the places of servers, labels and clients.
 //!
 //! The layout depends on the size of the picture and on the numbers of servers and clients, but never on the moment.
-//! Every server has room for its longest label, so nothing moves when a role changes. S1 is on top, and the others follow
-//! clockwise. Links stay inside the ring, and labels and clients outside.
+//! Every server has room for its longest label, so nothing moves when a role changes. S1 is on top, and the others
+//! follow clockwise. Links stay inside the ring, and labels and clients outside.
 
 use std::cell::OnceCell;
 use std::f64::consts::{FRAC_PI_2, PI};
@@ -31,7 +31,7 @@ const LARGEST_OF_MANY: f64 = 26.0;
 /// The sizes of texts, relative to the size of their type.
 pub(crate) const LINE_HEIGHT: f64 = 1.3;
 const LABEL_WIDTH: f64 = 7.8;
-const CAPTION_WIDTH: f64 = 8.6;
+const CAPTION_WIDTH: f64 = 7.0;
 
 /// The ring gets narrower to make room for this number of clients. Further ones may overlap in a small picture.
 const USUAL_CLIENTS: usize = 4;
@@ -126,12 +126,10 @@ impl Plan {
 
 impl Ring {
     pub(crate) fn new(plan: Plan) -> Self {
-        if plan.servers > FEW {
-            return of_many(plan);
-        }
+        let arrange = if plan.servers > FEW { of_many } else { of_few };
 
         // A narrower ring leaves more room for labels.
-        let rings = (0..12).map(|step| of_few(plan, 1.0 - 0.04 * f64::from(step)));
+        let rings = (0..12).map(|step| arrange(plan, 1.0 - 0.04 * f64::from(step)));
         best(rings, |ring| ring.overlap).expect("there are twelve rings")
     }
 
@@ -188,15 +186,16 @@ impl Ring {
         Room(taken)
     }
 
-    /// Returns boxes in the corners, and then further and further along the edges.
+    /// Returns boxes in the corners, then further and further along the sides, and at last along the top and the
+    /// bottom, where they take the room of captions.
     pub(crate) fn corners(&self, half: Point) -> impl Iterator<Item = Area> {
         let size = self.plan.size;
         (0..80_u32).map(move |number| {
-            let (corner, steps) = (number % 4, f64::from((number / 4).div_ceil(2)));
-            let (across, down) = if number / 4 % 2 == 0 { (steps, 0.0) } else { (0.0, steps) };
+            let (corner, steps) = (number % 4, f64::from(number / 4));
+            let (across, down) = if steps < 10.0 { (0.0, steps) } else { (steps - 9.0, 0.0) };
             let (x, y) = (half.x + 6.0 + across * (half.x + 3.0), half.y + 6.0 + down * (half.y + 3.0));
             let x = if corner % 2 == 0 { x } else { size.width - x };
-            Area::frame(Point::new(x, if corner < 2 { y } else { size.height - y }), half)
+            Area::frame(Point::new(x, if corner < 2 { y } else { size.height - y }), half).inside(size)
         })
     }
 
@@ -211,7 +210,9 @@ impl Ring {
     fn place_labels(&mut self) {
         let (size, half, centre) = (self.plan.size, self.plan.label(), self.oval.centre);
         if self.many {
-            return self.labels.push(Area::frame(Point::new(size.width, size.height), half).inside(size));
+            let label = Area::frame(Point::new(size.width, size.height), half).inside(size);
+            self.overlap += self.overlap_of(&label, &self.room());
+            return self.labels.push(label);
         }
 
         for place in self.servers.clone() {
@@ -302,10 +303,10 @@ fn of_few(plan: Plan, part: f64) -> Ring {
 
 /// Arranges many servers in one ring, or in two rings with the inner servers in the gaps of the outer ones. Chooses the
 /// arrangement with the larger discs.
-fn of_many(plan: Plan) -> Ring {
+fn of_many(plan: Plan, part: f64) -> Ring {
     for radius in (2..=2 * LARGEST_OF_MANY as u32).rev().map(|half| f64::from(half) / 2.0) {
-        for depth in [0.0, 2.0 * radius + AROUND_MANY] {
-            let oval = oval_of_many(plan, radius, depth);
+        for depth in [0.0, 2.0 * radius + AROUND_MANY, 2.0 * radius + 1.5 * AROUND_MANY] {
+            let oval = oval_of_many(plan, part, radius, depth);
             let has_inside = oval.rx.min(oval.ry) > depth + 3.0 * radius;
             if has_inside && nearest_neighbours(&oval.places(plan.servers)) >= 2.0 * (radius + AROUND_MANY) {
                 return Ring::around(plan, oval, radius);
@@ -314,14 +315,14 @@ fn of_many(plan: Plan) -> Ring {
     }
 
     // In a tiny window, the discs overlap.
-    Ring::around(plan, oval_of_many(plan, 1.0, 0.0), 1.0)
+    Ring::around(plan, oval_of_many(plan, part, 1.0, 0.0), 1.0)
 }
 
-fn oval_of_many(Plan { size, servers, .. }: Plan, radius: f64, depth: f64) -> Oval {
+fn oval_of_many(Plan { size, servers, .. }: Plan, part: f64, radius: f64, depth: f64) -> Oval {
     let edge = radius + AROUND_MANY + 5.0;
     let ry = (size.height / 2.0 - edge).max(radius);
     // A wider ring would leave no room in the corners.
-    let rx = (size.width / 2.0 - edge).max(radius).min(ry * 1.15);
+    let rx = (size.width / 2.0 - edge).max(radius).min(ry * 1.15) * part;
 
     // With an odd number, the last server would be next to the first one in the same ring.
     let slots = if depth > 0.0 { servers.next_multiple_of(2) } else { servers };

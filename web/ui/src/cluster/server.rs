@@ -60,7 +60,7 @@ struct ServerProps {
     current: UseStateSetter<usize>,
 }
 
-/// One server. As a component of its own, it isn't drawn again when another server changes.
+/// One server. It is a separate component, so a change of another server doesn't draw it again.
 #[component]
 fn Server(props: &ServerProps) -> Html {
     let (dispatch, side) = (use_dispatch(), use_side());
@@ -82,13 +82,13 @@ fn Server(props: &ServerProps) -> Html {
         }
     });
 
-    let place = ring.servers[at];
+    let (place, selected) = (ring.servers[at], props.is_selected.then_some("selected"));
     html! {
         <>
             <g
                 id={side.id(&format!("server-{}", id.0))}
                 data-server={id.0.to_string()}
-                class={classes!("server", server.classes(), term::class(server.term), props.is_selected.then_some("selected"))}
+                class={classes!("server", server.classes(), term::class(server.term), selected)}
                 role="button"
                 tabindex={if props.is_reachable { "0" } else { "-1" }}
                 aria-label={server.name()}
@@ -174,9 +174,10 @@ fn words(server: &Disc, place: Point, ring: &Ring) -> Html {
     if ring.many {
         // A tiny disc has no space for the term, but its colour and the button's name still show it.
         let room = radius >= 13.0;
+        let name = if radius >= 9.0 { server.id.to_string() } else { server.id.0.to_string() };
         return html! {
             <>
-                { text("name", if room { 0.0 } else { radius * 0.25 }, server.id.to_string()) }
+                { text("name", if room { 0.0 } else { 2.5 }, name) }
                 if room {
                     { text("term", radius * 0.55, format!("t{}", server.term)) }
                 }

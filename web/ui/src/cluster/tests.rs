@@ -12,11 +12,11 @@ use crate::cluster::route::Route;
 use crate::state::{Entry, Selection};
 use crate::widgets::geometry::{Point, Size};
 
-/// The stages of windows with 390×844, 844×390 (scrolling or not), 1280×720 and 1920×1080 pixels.
+/// The stages of windows with 390×844 (in the lab and in a lesson), 844×390, 1280×720 and 1920×1080 pixels.
 const STAGES: [Size; 5] = [
-    Size { width: 390.0, height: 330.0 },
-    Size { width: 402.0, height: 400.0 },
-    Size { width: 400.0, height: 250.0 },
+    Size { width: 390.0, height: 274.0 },
+    Size { width: 390.0, height: 344.0 },
+    Size { width: 296.0, height: 286.0 },
     Size { width: 470.0, height: 520.0 },
     Size { width: 720.0, height: 850.0 },
 ];

@@ -1,7 +1,7 @@
 //! The links in use, in the colour of their term.
 //!
-//! Roles decide, so a link stays between two heartbeats: a leader uses the links to its followers, and a candidate those
-//! to the voters. Any other link is in use while it carries a message that an idle cluster wouldn't send.
+//! Roles decide, so a link stays between two heartbeats: a leader uses the links to its followers, and a candidate
+//! those to the voters. Any other link is in use while it carries a message that an idle cluster wouldn't send.
 
 use std::rc::Rc;
 
