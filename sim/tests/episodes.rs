@@ -66,7 +66,7 @@ fn an_election_and_a_write_grow_and_then_remain() {
         [
             "S1 wants to lead term 1, and has 1 of 5 votes. It needs 2 more.",
             "S1 wants to lead term 1, and has 2 of 5 votes. It needs one more.",
-            "C1 sends x=1 to S1.",
+            "The client C1 sends x=1 to S1.",
             "S1 adds x=1 to its log, and sends copies to the others.",
             "x=1 is on 1 of 5 disks. S1 needs 2 more.",
             "x=1 is on 2 of 5 disks. S1 needs one more.",
@@ -77,7 +77,7 @@ fn an_election_and_a_write_grow_and_then_remain() {
         watched.finished(),
         [
             "S1 gets 3 of 5 votes, a majority, so it leads term 1.",
-            "x=1 is on 3 of 5 disks, a majority, so S1 commits it."
+            "x=1 is confirmed on 3 of 5 disks, a majority, so S1 commits it."
         ]
     );
     assert!(watched.running().is_empty());
@@ -103,7 +103,7 @@ fn the_write_of_a_minority_waits_and_is_then_lost() {
     assert!(finished.iter().any(|text| text.ends_with("The old leader S1 doesn’t know yet.")), "{finished:#?}");
     assert_eq!(
         finished[finished.len() - 1],
-        format!("y=1 is lost: S1 counted only 2 of 5 copies, and {new} led without it.")
+        format!("y=1 never committed: S1 counted only 2 of 5 copies. So {new} may drop it.")
     );
     assert!(watched.running().is_empty());
 }
@@ -125,7 +125,7 @@ fn the_entry_that_opens_a_session_is_not_the_write() {
 
     watched.write(1, 1, "x");
 
-    assert_eq!(watched.finished()[1..], ["x=1 is on 3 of 5 disks, a majority, so S1 commits it."]);
+    assert_eq!(watched.finished()[1..], ["x=1 is confirmed on 3 of 5 disks, a majority, so S1 commits it."]);
 }
 
 #[test]
@@ -231,8 +231,8 @@ fn check(line: &Line, timeline: &Timeline) -> Result<&'static str, String> {
         return holds("won", leads && voters.iter().all(has_voted) && is_majority(share, &voters, leader));
     }
 
-    let is_later = line.text.contains(" and a later entry are on ");
-    if let Some(share) = between(&line.text, if is_later { " are on " } else { " is on " }, " disks, a majority") {
+    let is_later = line.text.contains(" and a later entry are ");
+    if let Some(share) = between(&line.text, " confirmed on ", " disks, a majority") {
         let (leader, name) = (first.expect("the leader"), line.text.split(' ').next().expect("the write"));
         let is_it = |op: &Op| !matches!(op, Op::Put { .. }) || op.to_string() == name || name.contains('…');
         let copies = named(between(&line.reason, "the disks of ", ". ").expect("the disks"), view);
@@ -251,7 +251,7 @@ fn check(line: &Line, timeline: &Timeline) -> Result<&'static str, String> {
         );
     }
 
-    Ok(if line.text.contains(" is lost: ") && line.topic == Topic::Failed { "lost" } else { "other" })
+    Ok(if line.text.contains(" never committed") && line.topic == Topic::Failed { "lost" } else { "other" })
 }
 
 /// Checks the sentences of a whole run against the answers of its clients.
@@ -269,7 +269,7 @@ fn check_answers(lines: &[Line], view: &View, seed: u64) {
             assert!(is_done, "seed {seed}: no sentence tells that {name} is committed");
         }
 
-        let is_lost = lines.iter().any(|line| line.text.starts_with(&format!("{name} is lost")));
+        let is_lost = lines.iter().any(|line| line.text.starts_with(&format!("{name} never committed")));
         if is_lost && request.tries == 1 && !is_done {
             let mut entries = view.servers.iter().flat_map(|server| &server.log);
             let is_committed = entries.any(|entry| entry.committed && entry.op.as_ref() == Some(&request.op));

@@ -89,7 +89,7 @@ test("a screen reader announces leaders and commits, but not the time, and can b
   await person.play("1/10×");
   await eventually("the leader is announced", () => listen(/^S\d gets 3 of 5 votes, a majority, so it leads term \d\.$/));
   await person.ask({ key: "x", value: "1" });
-  await eventually("the commit is announced", () => listen(/x=1 is on 3 of 5 disks, a majority, so S\d commits it/));
+  await eventually("the commit is announced", () => listen(/x=1 is confirmed on 3 of 5 disks, a majority, so S\d commits it/));
   await person.pause();
   // Any other live region would be read out at every change, and the time changes constantly.
   const others = await page.getByRole("status").evaluateAll((all) =>

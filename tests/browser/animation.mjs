@@ -124,7 +124,7 @@ async function record(colorScheme) {
     await film.hold();
 
     await press("Heal");
-    await film.until("x=2 is lost", 2);
+    await film.until("x=2 never committed", 2);
     await film.hold(2);
 
     assert.deepEqual(problems, []);

@@ -197,7 +197,7 @@ const PARTITION = "#run=1.QzjbpVkxCoAwDPyQi8biY0oHBZ2cxK34d71S8NCGBrp2uKbpJRdysW
 for (const [width, height] of [[1920, 1080], [1280, 720], [1280, 800]]) {
   test(`a lesson, a story and a run fill a projector with ${width}×${height}`, async (t) => {
     const scale = Math.min(width / 1920, height / 1080);
-    for (const [suffix, words] of [["#lesson=4&beat=2", "S1 gets two more writes"], ["#scenario=5&beat=6", "S3 commits b"], [PARTITION, /^C2 sends /]]) {
+    for (const [suffix, words] of [["#lesson=4&beat=2", "S1 gets two more writes"], ["#scenario=5&beat=6", "S3 commits b"], [PARTITION, /^The client C2 sends /]]) {
       const { page, person, problems } = await meet(visit, t, `?view=present${suffix}`, { size: { width, height }, ...STILL });
       const sentence = page.getByRole("region", { name: /^(Lesson|Story)$/ }).getByText(words).first();
       await sentence.waitFor();

@@ -13,8 +13,8 @@ test("four buttons lead through a commit, a split and a lost write", async (t) =
   const hasHeard = await person.listen();
 
   await person.button("Write").click();
-  assert.deepEqual(await person.story(), ["S1 gets 3 of 5 votes, a majority, so it leads term 1.", "C1 sends x=1 to S1."]);
-  await person.playUntilTold(/^x=1 is on 3 of 5 disks, a majority, so S1 commits it\.$/);
+  assert.deepEqual(await person.story(), ["S1 gets 3 of 5 votes, a majority, so it leads term 1.", "The client C1 sends x=1 to S1."]);
+  await person.playUntilTold(/^x=1 is confirmed on 3 of 5 disks, a majority, so S1 commits it\.$/);
   await eventually("a screen reader gets the finished sentence", () => hasHeard(/so S1 commits it/));
   assert.equal(await hasHeard(/sends x=1|needs/), false);
 
@@ -24,7 +24,7 @@ test("four buttons lead through a commit, a split and a lost write", async (t) =
   await person.playUntilTold(/^x=2 is on (only )?2 of 5 disks/);
 
   await person.button("Heal").click();
-  await person.playUntilTold(/^x=2 is lost: S1 counted only 2 of 5 copies/);
+  await person.playUntilTold(/^x=2 never committed: S1 counted only 2 of 5 copies/);
 
   const { id } = await person.leader();
   await person.button("Crash the leader").click();
@@ -54,7 +54,7 @@ test("a fourth write goes through, although all three clients wait", async (t) =
 
   await person.button("Write").click();
 
-  await person.playUntilTold(/^x=4 is on 3 of 5 disks, a majority/);
+  await person.playUntilTold(/^x=4 is confirmed on 3 of 5 disks, a majority/);
   assert.deepEqual(problems, []);
 });
 

@@ -70,7 +70,7 @@ test("the logs of seven servers show ten columns beside a card, and eight on a p
 
 test("a commit is marked for a while, also after a jump in time", async (t) => {
   const { person, problems } = await meet(visit, t, "#seed=42&at=1000");
-  const mark = person.logGrid.getByText("committed", { exact: true });
+  const mark = person.logGrid.locator(".place.fresh").first();
   await person.say("send 20 requests");
   await person.reach(1_060);
   await mark.waitFor();

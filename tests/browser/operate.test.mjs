@@ -95,7 +95,7 @@ test("the page finds the event that caused an outage", async (t) => {
 
 test("in a healthy run, nothing went wrong", async (t) => {
   const { page, person, problems } = await meet(visit, t);
-  await person.button("What went wrong?").click();
+  await person.button("Diagnose").click();
   await person.button("Find the causes").click();
   await page.getByRole("status").getByText("So far, no rule is broken").waitFor();
   assert.deepEqual(problems, []);

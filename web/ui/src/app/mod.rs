@@ -169,7 +169,11 @@ fn Page(PageProps { state }: &PageProps) -> Html {
                                 <FirstButtons ..first::Props::clone(&first) />
                             }
                             if state.run.other.is_none() && state.run.foreign.is_none() {
-                                <Rules rules={Checked::all(&calm.run.view)} run={calm.run.version} />
+                                <Rules
+                                    rules={Checked::all(&calm.run.view)}
+                                    run={calm.run.version}
+                                    has_faults={!calm.run.digest.chronicle.notes().is_empty()}
+                                />
                             }
                         </div>
                     }

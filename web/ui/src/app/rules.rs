@@ -43,15 +43,17 @@ pub(crate) struct Props {
     pub(crate) rules: Checked,
     /// Increases with every change of the run.
     pub(crate) run: u64,
+    /// Whether the run has a fault or a broken rule.
+    pub(crate) has_faults: bool,
 }
 
 /// A line with the safety rules, and the losses that the cluster survives.
 #[component]
-pub(crate) fn Rules(Props { rules: checked, run }: &Props) -> Html {
+pub(crate) fn Rules(Props { rules: checked, run, has_faults }: &Props) -> Html {
     let is_broken = checked.rules.iter().any(|result| result.broken.is_some());
     html! {
         <section class={classes!("rules", if is_broken { "broken" } else { "holds" })} aria-label="Safety rules">
-            <Results rules={checked.rules.clone()} run={*run} />
+            <Results rules={checked.rules.clone()} run={*run} has_faults={*has_faults} />
             <MarginButton moment={checked.moment} />
         </section>
     }
@@ -61,6 +63,7 @@ pub(crate) fn Rules(Props { rules: checked, run }: &Props) -> Html {
 struct ResultsProps {
     rules: Vec<RuleResult>,
     run: u64,
+    has_faults: bool,
 }
 
 /// The overall result. A click on it lists the rules.
@@ -105,13 +108,14 @@ fn Results(props: &ResultsProps) -> Html {
             <ul>{ for rules }</ul>
         </>
     };
+    let question = if props.has_faults { "What went wrong?" } else { "Diagnose" };
     let hindsight = html! {
         <Calculate key={props.run} name="Find the causes" says="Which events led to the broken rule, or to a time without a leader? The search takes up to half a minute." kind={Kind::Hindsight} />
     };
     html! {
         <>
             { drop_down("rules", "Safety rules", face, list) }
-            { drop_down("hindsight", "What went wrong", html! { "What went wrong?" }, hindsight) }
+            { drop_down("hindsight", "What went wrong", html! { question }, hindsight) }
         </>
     }
 }

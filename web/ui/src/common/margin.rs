@@ -27,7 +27,7 @@ pub(crate) fn MarginButton(_: &Props) -> Html {
     let (dispatch, margin) = (use_dispatch(), use_margin());
     let (face, title) = match &margin {
         Some(margin) => (face(margin), format!("{} {}", margin, advice(margin).join(" "))),
-        None => ("Trying losses…".to_owned(), TRYING.to_owned()),
+        None => ("Checking…".to_owned(), TRYING.to_owned()),
     };
 
     let class = classes!("button", "margin", tone(margin.as_deref()));

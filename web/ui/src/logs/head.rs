@@ -1,4 +1,4 @@
-//! The row of indexes. The copies of an entry add up below its index, and a label there marks its commit.
+//! The row of indexes. The copies of an entry add up below its index, and the index lights up at its commit.
 
 use std::ops::Range;
 use std::rc::Rc;
@@ -7,13 +7,10 @@ use yew::prelude::*;
 
 use crate::logs::grid::Metrics;
 use crate::logs::marks::{Copies, Tally};
-use crate::widgets::geometry::px;
 use crate::widgets::{keyed, term};
 
 /// The most pips that fit above a column. A larger majority is a bar.
 pub(super) const PIPS_MAX: usize = 4;
-/// The width of the label "committed", as a multiple of the size of the type.
-const LABEL: f64 = 5.2;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
@@ -35,7 +32,7 @@ pub(super) fn Head(props: &Props) -> Html {
         let waits = tally.as_ref().is_some_and(|tally| tally.majorities.is_empty() && !tally.committed);
         html! {
             <span key={index} role="columnheader" aria-colindex={(index + 1).to_string()} {title}>
-                { index }
+                <span class={props.fresh.contains(&index).then_some("just")}>{ index }</span>
                 if waits {
                     <span class="waits">{ "waits" }</span>
                 } else {
@@ -49,23 +46,11 @@ pub(super) fn Head(props: &Props) -> Html {
     html! {
         <div class="indexes" role="row" aria-rowindex="1" style={format!("--skipped:{skipped}px")}>
             <span class="servers" role="columnheader" aria-colindex="1">
-                <span class="unseen">{ "Server" }</span>
+                <span class="unseen">{ "Server" }</span><span aria-hidden="true">{ "Logs" }</span>
             </span>
             { keyed(indexes) }
-            if !props.fresh.is_empty() {
-                <b class="just" aria-hidden="true" style={label_place(props)}>{ "committed" }</b>
-            }
         </div>
     }
-}
-
-/// Centres the label above its columns. At the end of the table, it covers the index before them as a whole.
-fn label_place(Props { metrics, fresh, last, .. }: &Props) -> String {
-    let (start, end) = (metrics.left(fresh.start), metrics.left(fresh.end));
-    let beyond = (LABEL * metrics.text - (end - start)).max(0.0) / 2.0;
-    let (left, right) =
-        if fresh.end > *last && beyond > 0.0 { (start - metrics.column, end) } else { (start - beyond, end + beyond) };
-    format!("left:{}px;width:{}px", px(left), px(right - left))
 }
 
 /// Shows one pip for each copy that an entry needs, and fills those that it has.

@@ -27,7 +27,7 @@ pub(super) fn legend(grid: &Grid) -> Html {
     } else if has(|entry| matches!(entry.content, Content::Members(_))) {
         Some(key("members", "number of voters"))
     } else {
-        has(|entry| entry.content == Content::NoOp).then_some(key("no-op", "empty (no-op)"))
+        has(|entry| entry.content == Content::NoOp).then_some(key("no-op", "opens a term"))
     };
 
     let keys: Vec<Key> = if grid.rows.iter().any(|row| row.progress.is_some()) {

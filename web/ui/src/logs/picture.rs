@@ -199,7 +199,7 @@ mod tests {
         assert!(open.contains(">●●○<") && open.contains(">S1, entry 2: 2 of the 3 copies that it needs<"), "{open}");
 
         let doomed = draw_with(&view, &Marks { fresh: 0..0, doomed: vec![view.servers[0].log[1].id] }).svg;
-        assert!(doomed.contains("no future leader will have x=&lt;1<") && !doomed.contains('●'), "{doomed}");
+        assert!(doomed.contains("x=&lt;1 can never commit") && !doomed.contains('●'), "{doomed}");
         assert_eq!(doomed.matches(&format!(r#"stroke="{BAD}""#)).count(), 2);
     }
 }

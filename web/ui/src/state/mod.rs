@@ -101,6 +101,8 @@ pub(crate) struct State {
     pub(crate) panel_version: u64,
     /// The real time for which the run has played since the panels last followed it.
     panels_age: Duration,
+    /// Whether their last update came before its time.
+    panels_hurried: bool,
 }
 
 /// The labels of messages.
@@ -160,6 +162,7 @@ impl State {
             version: 0,
             panel_version: 0,
             panels_age: Duration::ZERO,
+            panels_hurried: false,
         }
     }
 

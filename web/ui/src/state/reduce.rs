@@ -30,7 +30,11 @@ impl Reducible for State {
         }
         state.place.set_task(state.place.task().map(|task| task.after(&state.run.view)));
 
-        if !is_frame || !state.playback.playing || state.panels_age >= PANEL_INTERVAL {
+        // The ring shows a win or a commit at once, and the panels must not contradict it. Under load, every other
+        // update still waits.
+        let is_due = !is_frame || !state.playback.playing || state.panels_age >= PANEL_INTERVAL;
+        if is_due || !state.panels_hurried && state.passes_a_mark_since(&self) {
+            state.panels_hurried = !is_due;
             state.panel_version = state.version;
             state.panels_age = Duration::ZERO;
         }
@@ -40,6 +44,12 @@ impl Reducible for State {
 }
 
 impl State {
+    fn passes_a_mark_since(&self, before: &Self) -> bool {
+        let marks_until =
+            |state: &Self| self.run.digest.marks.partition_point(|mark| mark.record.0 < state.run.view.records);
+        marks_until(before) < marks_until(self)
+    }
+
     /// Whether the action changes nothing, so that the page need not be drawn again.
     fn ignores(&self, action: &Action) -> bool {
         match action {
@@ -81,6 +91,7 @@ impl State {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::facts::digest::MarkKind;
     use crate::facts::jump::Jump;
     use crate::facts::names::leader;
     use crate::fixture::{after, at, start};
@@ -103,6 +114,20 @@ mod tests {
             }
             assert_eq!(updates, 10, "frames of {frame} µs");
         }
+    }
+
+    #[test]
+    fn panels_follow_a_win_and_a_commit_at_once() {
+        let mut state = after(start(), [PlaybackAction::PlayOrPause.into()]);
+        let mut seen = Vec::new();
+        while seen.len() < 2 {
+            state = after(state, [PlaybackAction::Frame(16_000).into()]);
+            let moments = state.run.digest.marks.iter().filter(|mark| !matches!(mark.kind, MarkKind::Election(_)));
+            if moments.count() > seen.len() {
+                seen.push(state.panel_version == state.version);
+            }
+        }
+        assert_eq!(seen, [true, true]);
     }
 
     #[test]

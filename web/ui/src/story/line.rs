@@ -37,12 +37,14 @@ pub(super) fn Sentence(Props { line, colours }: &Props) -> Html {
         Callback::from(move |_: MouseEvent| open.set(!*open))
     };
     let time = seconds(line.at);
+    let when = if line.topic == Topic::Running { "ongoing".to_owned() } else { time.clone() };
+    let name = if line.topic == Topic::Running { format!("Go to {time}, ongoing") } else { format!("Go to {time}") };
     let go = on(dispatch, PanelAction::GoTo(line.record, line.at));
     let text = colours.as_ref().map_or_else(|| line.text.as_str().into(), |view| coloured(&line.text, view));
 
     html! {
         <li ref={row} class={classes!(class(line.topic), colours.is_some().then_some("latest"))}>
-            <button type="button" class="time-link" aria-label={format!("Go to {time}")} onclick={go}>{ time }</button>
+            <button type="button" class="time-link" aria-label={name} onclick={go}>{ when }</button>
             <p>
                 <span class="text">{ text }</span>{ " " }
                 <button

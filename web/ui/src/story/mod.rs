@@ -8,7 +8,7 @@ mod line;
 use std::rc::Rc;
 
 use raftarium_sim::View;
-use raftarium_sim::story::{Line, Topic};
+use raftarium_sim::story::{LINES_KEPT, Line, Topic};
 use yew::prelude::*;
 
 use crate::state::{Notice, Panel, PanelAction, State, on, use_dispatch};
@@ -18,7 +18,9 @@ use crate::widgets::keyed;
 
 /// Under load, more growing sentences would cost frames, and nobody could read them.
 const RUNNING_MAX: usize = 8;
-const BEGINNING: &str = "No leader yet. The first timer to run out starts an election.";
+/// The words for a newcomer, above the first sentence.
+const BEGINNING: &str = "The arc around each server is a timer. The first to run out starts an election for a leader. \
+     Each election begins a new term, with its own number and colour.";
 
 /// The sentences for the current moment.
 #[derive(Clone, PartialEq)]
@@ -55,7 +57,7 @@ pub(crate) struct Props {
     view: Rc<View>,
     said: Option<Said>,
     notice: Option<Rc<Notice>>,
-    /// Whether the run has just begun, and nobody leads.
+    /// Whether the story still has its first sentence.
     begins: bool,
     events_open: bool,
     /// `None` if the run takes no requests.
@@ -68,7 +70,7 @@ impl Props {
         let told = Told::of(&shown);
         let is_simulated = state.is_simulated();
         Self {
-            begins: is_simulated && told.lines.is_empty() && shown.with_world(|world| world.leader().is_none()),
+            begins: is_simulated && shown.story().finished().count() < LINES_KEPT,
             told,
             view: Rc::clone(&shown.run.view),
             said: foot::said(state),
@@ -96,11 +98,12 @@ pub(crate) fn Story(props: &Props) -> Html {
     html! {
         <section class="panel story" aria-label="Story">
             <div class="lines" role="group" aria-label="Sentences" tabindex="0">
-                if props.begins {
-                    <p class="latest">{ BEGINNING }</p>
-                } else {
+                <div>
+                    if props.begins {
+                        <p class={classes!("beginning", latest.is_none().then_some("latest"))}>{ BEGINNING }</p>
+                    }
                     <ol>{ keyed(lines) }</ol>
-                }
+                </div>
             </div>
             <Foot notice={props.notice.clone()} said={props.said.clone()} />
             <div class="further">
@@ -108,6 +111,9 @@ pub(crate) fn Story(props: &Props) -> Html {
                     { switch("Send a request", open, PanelAction::ShowRequests) }
                 }
                 { switch("All events", props.events_open, PanelAction::ShowEvents) }
+                <button type="button" class="ask-why wide-only" onclick={on(dispatch, PanelAction::ShowHelp(true))}>
+                    { "Symbols" }
+                </button>
             </div>
         </section>
     }

@@ -82,7 +82,11 @@ impl Look {
         let (time, since) = (lasted(part.length()), seconds(part.first.from));
         let Some(leader) = &part.first.leader else {
             let title = format!("No leader for {time}, since {since}");
-            return Self { class: "vacant".into(), labels: vec![format!("no leader {time}"), time], title };
+            return Self {
+                class: "vacant".into(),
+                labels: vec![format!("no leader {time}"), "no leader".to_owned(), time],
+                title,
+            };
         };
         Self {
             class: term::class(leader.term).into(),

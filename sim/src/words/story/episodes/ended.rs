@@ -98,10 +98,10 @@ fn committed(write: &Write, by: NodeId, through: EntryId, copies: Option<&Share>
 
     let counted = format!("{by} had confirmations from the disks of {}.", names(&copies.voters));
     let (text, rule) = if through == write.entry {
-        (format!("{name} is on {copies} disks, a majority, so {by} commits it."), MAJORITIES_OVERLAP)
+        (format!("{name} is confirmed on {copies} disks, a majority, so {by} commits it."), MAJORITIES_OVERLAP)
     } else {
         (
-            format!("{name} and a later entry are on {copies} disks, a majority, so {by} commits both."),
+            format!("{name} and a later entry are confirmed on {copies} disks, a majority, so {by} commits both."),
             "A leader counts only the copies of entries from its own term. Each commit includes all entries before it.",
         )
     };
@@ -112,13 +112,13 @@ fn lost(write: &Write, by: NodeId) -> Words {
     let (name, leader) = (name(&write.op), write.leader);
     let text = match write.confirmed.as_ref().filter(|confirmed| !confirmed.is_majority()) {
         Some(confirmed) => {
-            format!("{name} is lost: {leader} counted only {confirmed} copies, and {by} led without it.")
+            format!("{name} never committed: {leader} counted only {confirmed} copies. So {by} may drop it.")
         }
-        None => format!("{name} is lost: {by} led without it."),
+        None => format!("{name} never committed, so {by} may drop it."),
     };
     let reason = format!(
-        "{name} was never committed, so a server without it could win an election. {by} has committed other entries, and \
-         each server that follows a later leader deletes {name}."
+        "Only a commit is a promise. {by} won an election without {name}, and has committed other entries. Each server \
+         that follows it deletes {name}."
     );
     Words { topic: Topic::Failed, text, reason, question: None }
 }

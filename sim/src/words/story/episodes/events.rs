@@ -25,7 +25,7 @@ const LEADER_CRASH: &str = "Nobody is told about a crash. The heartbeats of the 
 const RESTART: &str = "A server reads its term, its vote and its log from its disk. It starts as a follower, and gets the \
      entries that it has missed from the leader.";
 const SPLIT: &str = "No message crosses a cut link, and nobody is told. Elections and commits need a majority of all voters, \
-     so at most one side can go on.";
+     so at most one side can go on. Clients still reach both sides.";
 const HEAL: &str =
     "Messages flow again. A server that meets a higher term adopts it and follows, even if it was a leader.";
 const NETWORK: &str = "Raft expects lost, late and repeated messages. They can slow it down, but never make it wrong.";

@@ -74,9 +74,9 @@ fn request(waiting: &Waiting, view: &View) -> Option<Words> {
     let has_leader = view.servers.iter().any(|server| server.role == Some(Role::Leader));
 
     let text = if has_leader {
-        format!("{client} sends {name} to {}.", request.server)
+        format!("The client {client} sends {name} to {}.", request.server)
     } else {
-        format!("{client} looks for a leader to take {name}, but there is none.")
+        format!("The client {client} looks for a leader to take {name}, but there is none.")
     };
     let question = Question { asks: Asks::Unanswered, about: Thing::Request(request.id) };
     Some(words(text, ONLY_LEADERS.into(), Some(question)))

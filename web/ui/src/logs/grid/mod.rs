@@ -123,10 +123,14 @@ impl Grid {
         let window = scroll.window(metrics, size.height, view.servers.len());
         let (first, last) = (*window.columns.start(), *window.columns.end());
 
+        let newest = names::leader(view).map(|leader| leader.id);
         let leader = view.servers.iter().find(|server| Some(server.id) == selected);
         let rows = view.servers[window.rows.clone()].iter().map(|server| {
             let known = leader.and_then(|leader| leader.followers.iter().find(|follower| follower.id == server.id));
             let mut row = row(server, &window, known.map(|known| (known.matched, known.next)), gone, marks);
+            if row.role == "leader" && newest != Some(server.id) {
+                row.role = "old leader";
+            }
             row.chosen = selected == Some(server.id);
             row.remark = marks.after(view, server).filter(|_| (scroll.hidden + 1..=last).contains(&row.end.0));
             if let (Some(_), Some(cell)) = (&row.remark, row.cells.last()) {

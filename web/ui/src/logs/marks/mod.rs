@@ -73,7 +73,7 @@ impl Marks {
         };
         (speaker.id == server.id).then(|| Remark {
             tally: None,
-            long: format!("can never commit: no future leader will have {what}"),
+            long: format!("{what} can never commit: too many logs are newer"),
             short: "can never commit".to_owned(),
         })
     }

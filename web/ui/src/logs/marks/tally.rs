@@ -49,7 +49,7 @@ impl Tally {
         match self.majorities[..] {
             [] if self.committed => self.short(),
             [] => "from an older term: copies alone don’t commit it".to_owned(),
-            _ if self.committed && self.has_enough() => "committed: a majority has it on disk".to_owned(),
+            _ if self.committed && self.has_enough() => "committed: a majority has confirmed it".to_owned(),
             _ if self.committed => self.short(),
             _ if self.has_enough() => format!("enough copies, but {leader} doesn’t know yet"),
             [only] => format!("{} of the {} copies that it needs", only.saved, only.needed),

@@ -58,7 +58,7 @@ fn copies_add_up_to_a_commit_that_stays_marked_for_a_while() {
     }
     seen.dedup();
     let copies = (0..3).map(|saved| format!("S1: {saved} of the 3 copies that it needs"));
-    let end = ["S1: enough copies, but S1 doesn’t know yet", "S1: committed: a majority has it on disk"];
+    let end = ["S1: enough copies, but S1 doesn’t know yet", "S1: committed: a majority has confirmed it"];
     assert_eq!(seen, Vec::from_iter(copies.chain(end.map(str::to_owned))));
 
     // The followers learn of the commit later, which must not prolong the mark.
@@ -119,7 +119,7 @@ fn the_write_of_a_minority_is_doomed_after_the_majority_has_moved_on() {
 
     play(&mut state, [], 1_500);
     assert_eq!(state.run.view.servers.iter().filter(|server| is_leader(server)).count(), 2);
-    assert_eq!(remarks(&state), ["S1: can never commit: no future leader will have x=1"]);
+    assert_eq!(remarks(&state), ["S1: x=1 can never commit: too many logs are newer"]);
     assert_eq!(Marks::of(&state).doomed, [EntryId::new(LogIndex(2), Term(1))]);
     assert_eq!(above(&state, 2), None);
 }
