@@ -65,7 +65,7 @@ pub(crate) fn Help() -> Html {
                     <ul>
                         <li>{ "Right-click or long-press a server, a link, a message or an entry to see its actions." }</li>
                         <li>{ "Click a server to see its state, crash it or start an election." }</li>
-                        <li>{ "Click a link to cut it. Click it again to heal it." }</li>
+                        <li>{ "Click a link to cut it, and again to heal it. Point between two servers to see an unused link." }</li>
                         <li>{ "Draw a line across the ring to split the network." }</li>
                         <li>{ "Click a message or a log entry to see its contents." }</li>
                         <li>{ "Drag the time bar to go back. If you change the past, a new branch starts there." }</li>
@@ -75,10 +75,10 @@ pub(crate) fn Help() -> Html {
                     <h3>{ "Symbols" }</h3>
                     <ul>
                         <li>{ "Each term has a colour. Its number is always next to it." }</li>
-                        <li>{ "A leader has a thick ring, a follower a thin one, and a candidate a dashed one. A dotted ring means that the server asks for pre-votes. A grey server is down." }</li>
+                        <li>{ "A leader has a thick ring, a follower a thin one, and a candidate a dashed one. Votes fill that ring up to the mark of the majority. A dotted ring means that the server asks for pre-votes. A grey server is down." }</li>
                         <li>{ "The arc around a server counts down to its next action, such as an election. The thin arc inside a leader is its lease. A small drum is an unfinished disk write." }</li>
                         <li>{ "A small disc is a learner: it gets the log, but does not vote. Badges on servers and links show faults and other changes, such as a slow disk or lost messages. Select the server or link to read more." }</li>
-                        <li>{ "Messages: blocks carry log entries, thin blocks are heartbeats, diamonds are votes, dotted diamonds are pre-votes, and stacks are snapshots. Replies are hollow, and refusals have a cross. A lost message ends in a red cross." }</li>
+                        <li>{ "Messages: blocks carry log entries, faint dots are heartbeats, diamonds are votes, dotted diamonds are pre-votes, and stacks are snapshots. Replies are hollow, and refusals have a cross. A lost message ends in a red cross." }</li>
                         <li>{ "Solid entries are committed, dashed ones are not, and dotted ones are not on disk." }</li>
                         <li>{ "The dots below an index count the copies that its entry has and needs." }</li>
                         <li>{ "Red entries can never commit. A block such as …8 is a snapshot up to entry 8." }</li>

@@ -61,7 +61,7 @@ use crate::logs::machines::Machines;
 use crate::logs::tickets::Tickets;
 use crate::state::attack::Attack;
 use crate::state::{
-    Cargo, Dialog, Dispatch, News, PanelAction, Place, PlaybackAction, Pointed, Settings, State, Table, Viewpoint,
+    Dialog, Dispatch, News, PanelAction, Place, PlaybackAction, Pointed, Settings, State, Table, Viewpoint,
     VisitorAction, Wanted, latest, set_latest, use_dispatch,
 };
 use crate::stories::library::{Library, use_wanted};
@@ -147,7 +147,6 @@ fn Page(PageProps { state }: &PageProps) -> Html {
                             pointed={state.panels.pointed}
                             ease={state.visitor.ease}
                             {mistaken}
-                            cargo={if is_lab { Cargo::default() } else { state.cargo() }}
                         />
                         if state.panels.table == Table::Tickets && (!is_lab || shape.is_for_others()) {
                             <Tickets view={Rc::clone(&calm.run.view)} clients={state.run.setup.clients} />

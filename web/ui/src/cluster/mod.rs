@@ -76,8 +76,6 @@ pub(crate) struct Props {
     pub(crate) mistaken: Rc<Vec<NodeId>>,
     #[prop_or_default]
     pub(crate) line: Line,
-    #[prop_or_default]
-    pub(crate) cargo: Cargo,
     /// In an attack, only the links of the leader have buttons.
     #[prop_or_default]
     pub(crate) is_attacked: bool,
