@@ -357,7 +357,7 @@ test("a menu opens beside its button, and possible actions come first", async (t
   const faults = person.button("More faults");
   await faults.click();
   const [menu, button] = [await person.menu.boundingBox(), await faults.boundingBox()];
-  assert.ok(menu.y >= button.y + button.height, "the menu is below the button");
+  assert.ok(menu.y + menu.height <= button.y || menu.x >= button.x + button.width, "the menu leaves the button visible");
   assert.deepEqual((await person.menuItems())[0], { name: "Crash the leader", refused: false });
   await person.menu.getByRole("menuitem", { name: "Crash the leader" }).click();
   assert.equal((await person.see("S1")).role, "crashed");

@@ -17,7 +17,7 @@ const hash = (page) => page.evaluate(() => location.hash);
 const library = (page) => page.getByRole("dialog", { name: "Lessons, scenarios and broken rules" });
 const options = (page) => library(page).getByRole("option");
 const title = (page, name) => page.getByRole("banner").getByText(name, { exact: true });
-const broken = (page) => page.getByRole("region", { name: "Time", exact: true }).getByText(/ is broken: /);
+const broken = (page) => page.getByRole("region", { name: "Story" }).getByText(/ is broken: /);
 
 /** Without motion, each beat shows its end at once. */
 const STILL = { media: { reducedMotion: "reduce" } };
