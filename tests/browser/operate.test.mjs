@@ -27,7 +27,7 @@ test("a person replaces a dead server step by step", async (t) => {
   await panel.getByRole("checkbox", { name: "S6" }).check();
   const steps = () => panel.getByRole("listitem").allInnerTexts();
   assert.deepEqual(await steps(), ["remove S5", "add S6 as a learner", "wait until S6 has the log", "make S6 a voter"]);
-  await panel.getByText("During this plan, any one server may fail.").waitFor();
+  await panel.getByText("By count, any one server may fail during this plan.").waitFor();
   await panel.getByRole("button", { name: "Next step" }).click();
   await eventually("the first step has a time", async () => /\d s\s+remove S5/.test((await steps())[0]));
   await panel.getByRole("button", { name: "All steps" }).click();

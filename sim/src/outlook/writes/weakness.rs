@@ -80,7 +80,7 @@ const OF_SERVERS: [OfServers; 13] = [
         gravity: Gravity::Blocks,
         one: "has a full disk",
         many: "have full disks",
-        repair: "Make room on the disk. Restart the server if it has stopped.",
+        repair: "Free some space on the disk. Restart the server if it has stopped.",
         has: |_, server| server.disk.settings().full,
     },
     OfServers {

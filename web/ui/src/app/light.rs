@@ -3,11 +3,15 @@
 use std::rc::Rc;
 
 use raftarium_sim::View;
+use web_sys::Element;
 use yew::prelude::*;
 
+use crate::browser::element;
 use crate::common::pointing;
 use crate::state::learning::Learning;
 use crate::state::{PanelAction, Pointed, latest, use_dispatch};
+
+const LIT: &str = "data-lit";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -18,7 +22,8 @@ pub(crate) struct Props {
     pub(crate) views: Vec<Rc<View>>,
 }
 
-/// Highlights elements with a style rule, so that they need not be drawn again.
+/// Highlights elements with an attribute, so that they need not be drawn again. A new style rule would make the browser
+/// sort all rules again.
 #[component]
 pub(crate) fn Light(_: &Props) -> Html {
     let dispatch = use_dispatch();
@@ -26,8 +31,14 @@ pub(crate) fn Light(_: &Props) -> Html {
         let listeners = pointing::listen(move |pointed| dispatch.emit(PanelAction::Point(pointed).into()));
         move || drop(listeners)
     });
+
     let state = latest();
-    let ids: Vec<String> = state.lit().iter().map(|id| format!("#{id}")).collect();
-    let lit = if ids.is_empty() { String::new() } else { format!("{}{{--lit:var(--accent)}}", ids.join(",")) };
-    html! { <style>{ lit }{ state.marked() }</style> }
+    let ids = state.lit();
+    use_effect(move || {
+        let elements: Vec<Element> = ids.iter().filter_map(|id| element(id)).collect();
+        elements.iter().for_each(|element| _ = element.set_attribute(LIT, ""));
+        move || elements.iter().for_each(|element| _ = element.remove_attribute(LIT))
+    });
+
+    html! { <style>{ state.marked() }</style> }
 }

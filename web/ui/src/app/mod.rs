@@ -51,7 +51,7 @@ use crate::cluster::Cluster;
 use crate::common::by_hand::use_paste;
 use crate::common::share::use_drop;
 use crate::compare::{halves, versus};
-use crate::facts::progress::{EXAM, Progress};
+use crate::facts::progress::Progress;
 use crate::learn::data::data;
 use crate::learn::result::ExamResult;
 use crate::learn::task::task_bar;
@@ -268,8 +268,7 @@ fn footer(state: &State, calm: &State) -> Html {
 /// Returns the classes of the main part of the page.
 fn classes(state: &State) -> Classes {
     let is_lab = !state.place.is_learn();
-    let taught = state.place.lesson();
-    let question = taught.and_then(|taught| taught.question());
+    let question = state.place.lesson().and_then(|taught| taught.question());
     let picks = question.is_some_and(|it| it.mark.is_some() || it.choices.iter().any(|choice| choice.server.is_some()));
     let flags = [
         ("comparing", is_lab && state.run.other.is_some()),
@@ -277,7 +276,7 @@ fn classes(state: &State) -> Classes {
         ("playing", state.playback.playing),
         ("inspected", is_lab && state.panels.fills_side()),
         ("picking", picks),
-        ("examining", question.is_some() && taught.is_some_and(|taught| taught.number() >= EXAM)),
+        ("examining", state.is_examining()),
     ];
     let set = flags.into_iter().filter_map(|(name, is_set)| is_set.then_some(name));
     classes!("places", set.collect::<Classes>(), state.attack().map(Attack::class))

@@ -55,7 +55,7 @@ fn Shown(Props { ring, discs, moments }: &Props) -> Html {
         let (place, room) = (ring.servers[at], &ring.labels[if ring.many { 0 } else { at }]);
         let lines = if ring.many { vec![headline(disc, feat)] } else { lines(disc, feat, ring.plan.lines()) };
 
-        let kind = feat.map(|feat| if matches!(feat, Feat::Won { .. }) { "moment" } else { "moment commits" });
+        let kind = feat.map(|_| "moment");
         let glow = if ring.many { 2.2 * ring.radius + 6.0 } else { ring.radius + 13.0 };
         html! {
             <g key={disc.id.0} class={classes!("words", disc.classes(), term::class(disc.term), kind)}>

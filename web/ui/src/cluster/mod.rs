@@ -218,7 +218,7 @@ impl Unseen {
         Self {
             // The messages of many servers have no room for labels.
             cargo: if ring.many { Cargo::default() } else { state.cargo() },
-            moments: moments(&state.run.view, past),
+            moments: if state.is_examining() { Vec::new() } else { moments(&state.run.view, past) },
             protection: state.with_world(|world| world.protection()),
         }
     }

@@ -4,7 +4,7 @@ use gloo_events::EventListener;
 use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, PointerEvent};
+use web_sys::{Element, Event, FocusEvent, PointerEvent};
 
 use crate::browser::{document, on_event};
 use crate::state::Pointed;
@@ -23,12 +23,7 @@ pub(crate) fn listen(hear: impl Fn(Pointed) + 'static) -> [EventListener; 4] {
             }
         })
     };
-    [
-        on("pointerover", target),
-        on("focusin", target),
-        on("focusout", |_| Some(Pointed::Nothing)),
-        on("pointerout", left),
-    ]
+    [on("pointerover", target), on("focusin", target), on("focusout", left), on("pointerout", left)]
 }
 
 fn target(event: &Event) -> Option<Pointed> {
@@ -41,8 +36,14 @@ fn target(event: &Event) -> Option<Pointed> {
     (id != SPEAKS_FOR_ITSELF).then(|| Pointed::from_id(&id))
 }
 
-/// Handles a pointer that leaves the page, or a finger that is lifted.
+/// Handles a pointer or a focus that goes to no other element, or a finger that is lifted.
 fn left(event: &Event) -> Option<Pointed> {
-    let pointer = event.dyn_ref::<PointerEvent>()?;
-    pointer.related_target().is_none().then_some(Pointed::Nothing)
+    let next = match event.dyn_ref::<PointerEvent>() {
+        Some(pointer) => pointer.related_target(),
+        None => event.dyn_ref::<FocusEvent>()?.related_target(),
+    };
+    // The diagram reports no object when it gets the focus.
+    let is_silent =
+        next.as_ref().and_then(JsCast::dyn_ref::<Element>).is_some_and(|next| next.id() == SPEAKS_FOR_ITSELF);
+    (next.is_none() || is_silent && event.type_() == "focusout").then_some(Pointed::Nothing)
 }

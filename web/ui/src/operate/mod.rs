@@ -129,9 +129,9 @@ fn plan(dispatch: &Dispatch, status: &ClusterStatus, operating: &Operating) -> H
 
 fn safe(spare: usize) -> String {
     match spare {
-        0 => "During this plan, no other server may fail.".to_owned(),
-        1 => "During this plan, any one server may fail.".to_owned(),
-        spare => format!("During this plan, any {spare} servers may fail."),
+        0 => "By count, no other server may fail during this plan.".to_owned(),
+        1 => "By count, any one server may fail during this plan.".to_owned(),
+        spare => format!("By count, any {spare} servers may fail during this plan."),
     }
 }
 

@@ -9,6 +9,7 @@ use raftarium_sim::scenario::{Scenario, Untold};
 use raftarium_sim::share::text;
 use raftarium_sim::{ShareError, Stored, World};
 
+use crate::facts::progress::EXAM;
 use crate::state::State;
 use crate::state::address::{OWN, YOURS};
 use crate::state::learning::{Learning, Taught};
@@ -94,6 +95,11 @@ pub(crate) struct Opened {
 }
 
 impl State {
+    /// Whether a question of the exam waits for its answer. The picture must not give it away.
+    pub(crate) fn is_examining(&self) -> bool {
+        self.place.lesson().is_some_and(|taught| taught.question().is_some() && taught.number() >= EXAM)
+    }
+
     /// Returns the link to the displayed run, with the time `at`. During a lesson of the page, this is the link to the
     /// beat.
     pub(crate) fn link(&self, at: Option<Instant>) -> Result<String, ShareError> {

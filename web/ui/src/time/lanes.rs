@@ -141,7 +141,7 @@ pub(crate) fn Lanes(props: &Props) -> Html {
             <div class="here words">
                 <span class="muted">{ "Branch:" }</span>
                 { here }
-                <span class="muted wide-only">{ "Other branches start where you made a different choice. Click one to open it." }</span>
+                <span class="muted wide-only">{ "Click another branch to open it." }</span>
             </div>
             <div class="scroll">
                 <div class="all" style={format!("--height:{height}px")}>

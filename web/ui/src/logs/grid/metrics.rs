@@ -66,7 +66,12 @@ impl Metrics {
             Setting::Lesson => (frame, if shape.narrow { 1.2 } else { 2.1 }),
             Setting::Lab | Setting::Crowded => {
                 let room = if shape.narrow { window - 20.0 } else { ROOM + (window - LAPTOP).max(0.0) * SHARE };
-                (room, within(room / ROOM, if shape.is_tall() { 1.25 } else { 1.0 }, 1.7))
+                let least = match shape {
+                    _ if shape.is_for_others() && !shape.narrow => 1.42,
+                    _ if shape.is_tall() => 1.25,
+                    _ => 1.0,
+                };
+                (room, within(room / ROOM, least, 1.7))
             }
         };
 
