@@ -7,7 +7,9 @@ use raftarium_sim::core::{Change, Instant, Mistake, NodeId, Role, Transition};
 use raftarium_sim::story::{Line, Story, Topic};
 use raftarium_sim::swarm::{self, Profile};
 use raftarium_sim::why::why;
-use raftarium_sim::{Answer, ClientId, Command, Op, RequestStatus, Retries, Run, ServerView, Setup, Timeline, View};
+use raftarium_sim::{
+    Answer, ClientId, Command, DiskSettings, Op, RequestStatus, Retries, Run, ServerView, Setup, Timeline, View,
+};
 
 const FAULTS: Duration = Duration::from_millis(1_500);
 
@@ -116,7 +118,54 @@ fn one_sentence_counts_the_elections_of_a_lonely_server() {
 
     let attempts = watched.timeline.view().servers[3].term.0 - 2;
     assert_eq!(watched.finished().len(), 3);
-    assert!(watched.finished()[2].ends_with(&format!(" {attempts} attempts in a row have failed.")));
+    assert!(watched.finished()[2].ends_with(&format!(" {attempts} such failures in a row.")));
+    assert_eq!(
+        watched.story.finished().last().and_then(|line| line.question),
+        None,
+        "it would explain the next election"
+    );
+}
+
+#[test]
+fn one_sentence_tells_an_action_for_all_servers_but_not_its_opposite() {
+    let mut watched = Watched::new(Setup::default());
+    let slow = DiskSettings { stalled: true, ..DiskSettings::default() };
+
+    let faults = (1..=5).map(|id| Command::SetDisk { server: NodeId(id), settings: slow });
+    for command in faults.chain([Command::SetDisk { server: NodeId(1), settings: DiskSettings::default() }]) {
+        watched.timeline.dispatch(command).expect("the server exists");
+    }
+    watched.wait(1);
+
+    let finished = watched.finished();
+    assert!(matches!(finished[..], [_, all, _repair] if all.ends_with("The same goes for 4 more.")), "{finished:?}");
+}
+
+#[test]
+fn a_read_tells_its_obstacle_and_its_value() {
+    let mut watched = Watched::new(Setup::default());
+    let get = || Command::Request { client: ClientId(1), server: Some(NodeId(1)), op: Op::Get { key: "x".into() } };
+
+    watched.act(get(), 100);
+    assert!(watched.finished().last().is_some_and(|text| text.starts_with("C1 gets its answer to “get x”: ")));
+
+    watched.act(Command::Isolate { server: NodeId(1) }, 1);
+    watched.act(get(), 50);
+    assert!(watched.running()[0].ends_with("but can’t reach S2, S3, S4 and S5."), "{:?}", watched.running());
+}
+
+#[test]
+fn a_full_disk_and_its_stop_are_one_sentence() {
+    let mut watched = Watched::new(Setup::default());
+
+    watched.act(
+        Command::SetDisk { server: NodeId(2), settings: DiskSettings { full: true, ..DiskSettings::default() } },
+        1,
+    );
+    watched.write(1, 1, "x");
+
+    assert!(watched.finished().contains(&"S2 stops, because its disk is full."));
+    assert!(!watched.finished().iter().any(|text| text.contains("crashes")));
 }
 
 #[test]

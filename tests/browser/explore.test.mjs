@@ -72,7 +72,7 @@ test("CRDTs sell on both sides of a split, beside the logs", async (t) => {
   const panel = await explore(person, "CRDT synchroniser");
 
   await person.button("Split, and sell on both sides").click();
-  await outcome(panel, /The counter sold 12 of 10 tickets.*Raft’s buyer still waits/).waitFor();
+  await outcome(panel, /The counter sold 12 of 10 tickets.*Raft’s buyer waits/).waitFor();
   await eventually("Raft's sale is stuck on one side", async () => {
     const open = (await person.entries()).filter((entry) => entry.what.includes("tickets") && !entry.committed);
     return open.map((entry) => entry.server).join() === "S1,S2";

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { startVisit } from "./harness.mjs";
 import { box, eventually, meet } from "./person.mjs";
+import { painted } from "./picture.mjs";
 
 const visit = await startVisit();
 after(() => visit.close());
@@ -74,6 +75,17 @@ test("on a phone, a card never hides its entry", async (t) => {
     await eventually(`the entry of S${server} is above its card`, () => isInSight(cell));
     await person.selectNothing();
   }
+});
+
+test("on a phone, the card of a link leaves the ring in its place", async (t) => {
+  const { page, person } = await meet(visit, t);
+  await page.setViewportSize({ width: 390, height: 844 });
+
+  await person.link("S1", "S3").dispatchEvent("click");
+  await person.inspector.waitFor();
+  await painted(page);
+
+  assert.equal(await page.evaluate(() => scrollY), 0);
 });
 
 test("nothing covers the buttons and the safety rules", async (t) => {

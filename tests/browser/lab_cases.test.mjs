@@ -59,7 +59,7 @@ test("wiped-follower: the quorum manager names the repair, and has no plan that 
 
 test("full-disk: the server with the full disk is no reserve", async (t) => {
   const { page, problems } = await meet(visit, t, LINKS["full-disk"]);
-  assert.match(await claim(page, /^You can't lose/).getAttribute("title"), /has a full disk\. Make room/);
+  assert.match(await claim(page, /^You can't lose/).getAttribute("title"), /has a full disk\. Free some space/);
   assert.deepEqual(problems, []);
 });
 

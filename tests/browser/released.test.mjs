@@ -44,6 +44,9 @@ test("released addresses open", async (t) => {
     };
     await eventually(`${address} opens`, hasOpened);
     assert.equal((await person.alert.allInnerTexts()).join(""), "", address);
+    if (opened === "#run=1.") {
+      await eventually("the run has its two actions", async () => /The leader S2 crashes\. S3 crashes\./.test((await person.story()).join(" ")));
+    }
   }
   assert.deepEqual(problems, []);
 });

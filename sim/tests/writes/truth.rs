@@ -160,7 +160,7 @@ impl Check<'_> {
         });
         let outcome = Attempt::through(&self.later, begins?.id, leader)?.finish();
 
-        let counting_holds = self.confirms(&[], Outcome::GoesOn);
+        let counting_holds = commits_through(&self.later, leader, HORIZON);
         let holds = match outcome {
             Outcome::GoesOn => counting_holds,
             Outcome::Stops => !commits_through(&self.later, leader, PROMPT),

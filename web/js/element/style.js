@@ -28,6 +28,7 @@ text{fill:var(--ink);font-size:16px;font-weight:600;text-anchor:middle}
 text+text{fill:var(--dim);font-size:12px;font-weight:400}
 button,[role=button]{cursor:pointer;outline:0}
 .touch{stroke:#0000;stroke-width:18}
+@media(hover:none){.wire{stroke:#8884}}
 circle{fill:none}
 .disc{fill:var(--disc);stroke:var(--edge);stroke-width:1.5}
 .leader .disc{stroke-width:5}

@@ -128,14 +128,21 @@ fn split(view: &View) -> Action {
 fn heal(view: &View) -> Action {
     let repairs = repairs(view);
     if repairs.is_empty() {
-        return cannot("No link is cut, and no server is down. “More faults” clears the other faults.");
+        return cannot("No link is cut, and no member is down. “More faults” clears the other faults.");
     }
     RunAction::DoAll(repairs).into()
 }
 
 fn repairs(view: &View) -> Vec<Command> {
     let links = (!view.cuts.is_empty()).then_some(Command::HealAll);
-    let down = view.servers.iter().filter(|server| server.role.is_none());
+    // A removed server doesn't know that it has left, and would disturb the others.
+    let newest = view.servers.iter().max_by_key(|server| {
+        let last = server.log.last().map_or(server.base, |entry| entry.id);
+        (last.term, last.index)
+    });
+    let members = names::leader(view).or(newest).map(|server| &server.membership);
+    let is_member = |id| members.is_none_or(|members| members.has(id));
+    let down = view.servers.iter().filter(|server| server.role.is_none() && is_member(server.id));
     links.into_iter().chain(down.map(|server| Command::Restart { server: server.id })).collect()
 }
 
@@ -148,6 +155,7 @@ mod tests {
     use std::rc::Rc;
 
     use raftarium_sim::RequestStatus;
+    use raftarium_sim::core::{Change, Transition};
 
     use super::*;
     use crate::fixture::{after, at, settled, start};
@@ -183,6 +191,20 @@ mod tests {
         let statuses: Vec<&RequestStatus> = state.run.view.requests.iter().map(|request| &request.status).collect();
         use RequestStatus::{Answered, Unknown, Waiting};
         assert!(matches!(statuses[..], [Unknown { .. }, Waiting, Waiting, Answered { .. }]), "{statuses:?}");
+    }
+
+    #[test]
+    fn heal_leaves_a_removed_server_down() {
+        let gone = NodeId(2);
+        let removal =
+            Command::ChangeMembership { server: NodeId(1), changes: vec![Change::Remove(gone)], how: Transition::Auto };
+
+        let state = after(
+            start(),
+            [at(1_000), RunAction::DoAll(vec![Command::Crash { server: gone }, removal]).into(), at(1_200)],
+        );
+
+        assert_eq!(repairs(&state.run.view), []);
     }
 
     #[test]

@@ -48,7 +48,7 @@ use crate::browser::shape::use_shape;
 use crate::browser::{document, on_event};
 use crate::clients::Clients;
 use crate::cluster::Cluster;
-use crate::common::by_hand::use_paste;
+use crate::common::paste::use_paste;
 use crate::common::share::use_drop;
 use crate::compare::{halves, versus};
 use crate::facts::progress::Progress;

@@ -7,18 +7,22 @@ use yew::prelude::*;
 use crate::browser::element;
 
 use crate::browser::shape::shape;
+use crate::state::panels::Tool;
 use crate::state::{Panels, Pointed, Selection};
 
 /// Scrolls when the selection or the kind of its card changes. The page's `scroll-padding` leaves room for the card.
 #[hook]
 pub(super) fn use_uncover(panels: &Panels) {
-    use_effect_with((panels.selection, panels.why.is_some(), panels.sheet.is_some()), |&(selection, ..)| {
-        let id = match selection {
-            Selection::Nothing => None,
+    let shown = (panels.selection, panels.tool, panels.why.is_some(), panels.sheet.is_some());
+    use_effect_with(shown, |&(selection, tool, ..)| {
+        let id = match (selection, tool) {
             _ if !shape().narrow => None,
-            Selection::Entry(entry) => Pointed::Entry(entry).ids().pop(),
-            Selection::Server(server) => Pointed::Server(server).ids().into_iter().next(),
-            Selection::Link(..) | Selection::Packet(_) => Some("cluster".to_owned()),
+            (Selection::Entry(entry), _) => Pointed::Entry(entry).ids().pop(),
+            (Selection::Server(server), _) => Pointed::Server(server).ids().into_iter().next(),
+            // The effects of these tools are in the logs.
+            (Selection::Nothing, Some(Tool::Benchmarker | Tool::Security)) => Some("log".to_owned()),
+            // A link stays below the finger, because a second tap cuts it.
+            _ => None,
         };
 
         // The log may first have to scroll to the entry, and draw it.

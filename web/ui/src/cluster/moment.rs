@@ -9,7 +9,7 @@ use raftarium_sim::levels::entry_at;
 use raftarium_sim::{Record, ServerView, TraceEvent, View};
 
 /// The length of a moment: two seconds at the default speed.
-const LASTS: Duration = Duration::from_millis(100);
+pub(crate) const LASTS: Duration = Duration::from_millis(100);
 /// The longest write that fits into a label.
 const WRITE_MAX: usize = 5;
 

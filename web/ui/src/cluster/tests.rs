@@ -85,8 +85,7 @@ fn misplaced(ring: &Ring) -> Option<String> {
 
 #[test]
 fn servers_labels_and_clients_fit_and_do_not_overlap() {
-    let counts = (1..=12).chain([20, 33, 50, 51]);
-    check(counts.flat_map(|servers| STAGES.map(|size| Ring::sample(size, servers))), misplaced);
+    check((1..=51).flat_map(|servers| STAGES.map(|size| Ring::sample(size, servers))), misplaced);
 
     let plan = Ring::sample(STAGES[3], 5).plan;
     check((1..=9).map(|clients| Ring::new(Plan { clients, ..plan })), misplaced);

@@ -1,7 +1,7 @@
 //! "You can lose …": a short form for a button, and a long one with causes and repairs.
 
 use raftarium_sim::TraceHash;
-use raftarium_sim::outlook::writes::{Claim, HORIZON, Margin};
+use raftarium_sim::outlook::writes::{Claim, Margin};
 use yew::prelude::*;
 
 use crate::common::tried::use_margin;
@@ -68,10 +68,8 @@ fn face(margin: &Margin) -> String {
 /// Returns the causes with their repairs, and then the evidence.
 fn advice(margin: &Margin) -> Vec<String> {
     let evidence = match margin.claim {
-        Claim::Stopped => format!("In a copy of this run, no write committed in {} s.", HORIZON.as_secs()),
-        Claim::Needs(_) | Claim::Spare(0) => {
-            format!("After such a loss in a copy of this run, no write committed in {} s.", HORIZON.as_secs())
-        }
+        Claim::Stopped => "In a copy of this run, no write committed.".to_owned(),
+        Claim::Needs(_) | Claim::Spare(0) => "After such a loss in a copy of this run, no write committed.".to_owned(),
         Claim::Spare(_) => "After such losses in copies of this run, writes went on.".to_owned(),
         Claim::Falters | Claim::Misses(_) => {
             "In copies of this run, writes then committed only slowly, by luck, or for a short time.".to_owned()

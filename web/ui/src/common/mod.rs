@@ -1,9 +1,9 @@
 //! The parts that several panels use. They know the state, but no panel.
 
-pub(crate) mod by_hand;
 pub(crate) mod focus;
 pub(crate) mod header;
 pub(crate) mod margin;
+pub(crate) mod paste;
 pub(crate) mod pointing;
 pub(crate) mod questions;
 pub(crate) mod send;

@@ -9,9 +9,9 @@ use raftarium_sim::{Answer, Command, Op, Pace, Request, RequestStatus};
 use yew::prelude::*;
 
 use crate::explore::task::{Actions, Outcome, Task, leader};
+use crate::facts::clients::from_free_client;
 use crate::operate::calculate::Calculate;
 use crate::operate::task::Kind;
-use crate::state::doing::from_free_client;
 use crate::state::{Dispatch, RunAction, State};
 
 /// The number of writes in a load. At the default speed, they take some seconds.
@@ -47,7 +47,7 @@ fn load(state: &State, pace: Pace) -> Actions {
     let ops = ('a'..).zip(1..=WRITES).map(put).collect();
 
     let requests = |client| Command::Requests { client, server, ops, pace };
-    Ok(vec![RunAction::DoAll(from_free_client(&state.run.view, state.run.setup.clients, requests)).into()])
+    Ok(vec![RunAction::Do(from_free_client(&state.run.view, state.run.setup.clients, requests)).into()])
 }
 
 /// Measures the last load with this pace. `None` if the run has none so far.

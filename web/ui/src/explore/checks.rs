@@ -7,7 +7,7 @@ use raftarium_sim::{Command, Op};
 use yew::prelude::*;
 
 use crate::explore::task::{Actions, Outcome, Task, current_step, followers, operator_is_free};
-use crate::state::doing::from_free_client;
+use crate::facts::clients::from_free_client;
 use crate::state::operating::{Order, Progress};
 use crate::state::{Action, Dispatch, Operating, PanelAction, RunAction, State, Table, latest, on};
 
@@ -49,7 +49,7 @@ fn restart(state: &State) -> Actions {
 
     let op = Op::Put { key: "x".to_owned(), value: (view.requests.len() + 1).to_string() };
     let request = |client| Command::Request { client, server: Some(leader), op };
-    let write = RunAction::DoAll(from_free_client(view, state.run.setup.clients, request));
+    let write = RunAction::Do(from_free_client(view, state.run.setup.clients, request));
     Ok([vec![write.into()], orders].concat())
 }
 

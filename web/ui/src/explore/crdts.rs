@@ -69,7 +69,7 @@ fn outcome(view: &View) -> Outcome {
     };
     let (informed, all) = (view.servers.iter().filter(knows_all).count(), view.servers.len());
     let sold = format!("The counter sold {counter} of {TICKETS} tickets, and the shares sold {shares}.");
-    let raft = if waiting(view).next().is_some() { " Raft’s buyer still waits." } else { "" };
+    let raft = if waiting(view).next().is_some() { " Raft’s buyer waits: only a majority may sell." } else { "" };
 
     let says = match informed {
         0 => format!("{sold} No server knows all sales.{raft}"),
@@ -90,7 +90,7 @@ mod tests {
             let sold = format!("The counter sold 12 of 10 tickets, and the shares sold {shares}.");
 
             let split = done(cluster(servers), SELL);
-            let apart = format!("{sold} No server knows all sales. Raft’s buyer still waits.");
+            let apart = format!("{sold} No server knows all sales. Raft’s buyer waits: only a majority may sell.");
             assert_eq!(outcome(&split.run.view), Outcome::Bad(apart));
 
             let merged = done(split, MERGE);

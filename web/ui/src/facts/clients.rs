@@ -1,6 +1,6 @@
 //! Finds a client for a new request.
 
-use raftarium_sim::{ClientId, RequestStatus, View};
+use raftarium_sim::{ClientId, Command, RequestStatus, View};
 
 /// Returns the clients that are waiting for an answer, the longest wait first.
 pub(crate) fn waiting(view: &View) -> Vec<ClientId> {
@@ -13,4 +13,9 @@ pub(crate) fn waiting(view: &View) -> Vec<ClientId> {
 pub(crate) fn first_free(waiting: &[ClientId], clients: u32) -> ClientId {
     let free = (1..=clients).map(ClientId).find(|client| !waiting.contains(client));
     free.or(waiting.first().copied()).unwrap_or(ClientId(1))
+}
+
+/// Returns the request of the client that [`first_free`] chooses.
+pub(crate) fn from_free_client(view: &View, clients: u32, request: impl FnOnce(ClientId) -> Command) -> Command {
+    request(first_free(&waiting(view), clients))
 }

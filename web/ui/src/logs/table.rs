@@ -133,7 +133,11 @@ pub(super) fn Table(props: &Props) -> Html {
 
     let legend = legend(&grid);
     html! {
-        <section class={classes!("panel", "log", side.class())} aria-labelledby={side.id("log-title")}>
+        <section
+            class={classes!("panel", "log", side.class())}
+            id={side.id("log")}
+            aria-labelledby={side.id("log-title")}
+        >
             <h2 class={(side == Side::Only).then_some("unseen")} id={side.id("log-title")}>{ side.title("Log") }</h2>
             <div
                 class={classes!("scroll", (extent.overflow() == 0).then_some("whole"))}

@@ -8,7 +8,7 @@ use raftarium_sim::{
 };
 use yew::prelude::*;
 
-use crate::state::doing::from_free_client;
+use crate::facts::clients::from_free_client;
 use crate::state::{Dispatch, RunAction, on, use_dispatch};
 
 /// The key of the tickets that Raft has not sold. Without a value, all of them are left.
@@ -135,7 +135,7 @@ pub(crate) fn by_raft(view: &View, clients: u32, server: &ServerView) -> Vec<Com
     let now = left(server);
     let expected = server.state.iter().any(|pair| pair.key == KEY).then(|| now.to_string());
     let op = Op::CompareAndSet { key: KEY.into(), expected, value: (now - 1).to_string() };
-    from_free_client(view, clients, |client| Command::Request { client, server: server.leader, op })
+    vec![from_free_client(view, clients, |client| Command::Request { client, server: server.leader, op })]
 }
 
 /// Describes the set and the map.

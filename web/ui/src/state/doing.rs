@@ -8,22 +8,13 @@ use std::time::Duration;
 use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::story::commanded;
 use raftarium_sim::swarm::Chaos;
-use raftarium_sim::{ClientId, Command, CommandError, Op, Retries, Timed, View, World};
+use raftarium_sim::{ClientId, Command, CommandError, Op, Retries, Timed, World};
 
-use crate::facts::clients::{first_free, waiting};
 use crate::facts::forms::{Field, Form, Sheet, repeat, settings};
 use crate::facts::names;
 use crate::state::{About, Selection, State};
 use crate::widgets::seconds;
 use crate::widgets::sentence;
-
-/// Returns the commands that let one of the `clients` send a request. If none is free, the one that has waited longest
-/// gives up.
-pub(crate) fn from_free_client(view: &View, clients: u32, request: impl FnOnce(ClientId) -> Command) -> Vec<Command> {
-    let waiting = waiting(view);
-    let client = first_free(&waiting, clients);
-    waiting.contains(&client).then_some(Command::GiveUp { client }).into_iter().chain([request(client)]).collect()
-}
 
 impl State {
     /// Returns the commands up to the displayed moment, oldest first.
@@ -63,29 +54,29 @@ impl State {
     }
 
     /// Sends a request. Without a `server`, it goes to the latest leader. A client that retries finds the leader
-    /// itself. A client that still waits for an earlier request gives that one up.
+    /// itself.
     pub(crate) fn ask(&mut self, client: ClientId, server: Option<NodeId>, op: Op, retries: Option<Retries>) {
         let before = self.run.timeline.borrow().world().retries(client);
         let gives_up = retries.or(before) == Some(Retries::Never);
         let server = server.or_else(|| names::leader(&self.run.view).filter(|_| gives_up).map(|leader| leader.id));
         let changed = retries.filter(|retries| before.is_some_and(|before| before != *retries));
         let changed = changed.map(|retries| Command::SetRetries { client, retries });
-        let request = Command::Request { client, server, op };
-
-        let is_busy = self.with_world(|world| world.check(&request) == Err(CommandError::ClientBusy { client }));
-        let give_up = is_busy.then_some(Command::GiveUp { client });
-        if self.dispatch_all(give_up.into_iter().chain(changed).chain([request]).collect()) && is_busy {
-            self.complain(About::Success, format!("{client} gives up its earlier request, and sends this one."));
-        }
+        self.dispatch_all(changed.into_iter().chain([Command::Request { client, server, op }]).collect());
     }
 
     /// Executes all commands in order, or none of them. Returns whether it did. A new server gets the settings of the
-    /// others.
+    /// others. A busy client gives up its earlier requests before it sends a new one.
     pub(crate) fn dispatch_all(&mut self, commands: Vec<Command>) -> bool {
         let before = (commands.len() > 1).then(|| (self.clone(), self.run.timeline.borrow().clone()));
         let first = self.with_world(World::earliest_command);
         let (mut todo, mut count) = (VecDeque::from(commands), 0);
-        while let Some(command) = todo.pop_front() {
+        let mut gave_up = None;
+        while let Some(mut command) = todo.pop_front() {
+            if let Err(CommandError::ClientBusy { client }) = self.with_world(|world| world.check(&command)) {
+                todo.push_front(std::mem::replace(&mut command, Command::GiveUp { client }));
+                gave_up = Some(client);
+            }
+
             count += 1;
             let adds = command == Command::AddServer;
             let Err(error) = self.try_dispatch(command) else {
@@ -110,6 +101,10 @@ impl State {
         together.retain(|(_, last)| *last < first);
         if count > 1 {
             together.push((first, self.playback.now));
+        }
+
+        if let Some(client) = gave_up {
+            self.complain(About::Success, format!("{client} gives up its earlier request, and sends this one."));
         }
         true
     }

@@ -121,11 +121,17 @@ impl State {
         self.leave_undone();
         let start = self.playback.now;
         let limit = (start + JUMP_MAX).min(RUN_END);
+        let before = self.run.other.is_none().then(|| (self.clone(), self.run.timeline.borrow().clone()));
         while self.playback.jump.next(&self.run.digest.marks, start).is_none() && self.playback.now < limit {
             let ahead = self.playback.now + JUMP_STEP;
             self.go(|timeline| timeline.seek(ahead));
         }
         let found = self.playback.jump.next(&self.run.digest.marks, start);
+        // The search has looked beyond the mark. If that time stayed known, the next command would start a branch.
+        if let Some((state, timeline)) = before {
+            *self = state;
+            *self.run.timeline.borrow_mut() = timeline;
+        }
         self.go(|timeline| timeline.seek(found.unwrap_or(start)));
         if found.is_none() {
             let text = format!("No {} in the next {} seconds.", self.playback.jump.name(), JUMP_MAX.as_secs());

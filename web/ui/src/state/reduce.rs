@@ -322,6 +322,12 @@ mod tests {
     }
 
     #[test]
+    fn a_command_after_a_jump_starts_no_branch() {
+        let state = after(start(), [PlaybackAction::JumpForward.into(), crash(NodeId(3))]);
+        assert!(state.run.branches.lanes.is_empty());
+    }
+
+    #[test]
     fn a_new_run_starts_at_zero_and_keeps_the_speed() {
         let state = after(
             start(),

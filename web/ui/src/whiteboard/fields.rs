@@ -10,7 +10,7 @@ use yew::prelude::*;
 use super::return_to_board;
 use super::shown::Shown;
 use crate::browser::reveal;
-use crate::common::by_hand::{open_pasted, pasted};
+use crate::common::paste::{open_pasted, pasted};
 use crate::state::on;
 use crate::state::whiteboard::{BoardAction, Field, FieldLine, Paste};
 

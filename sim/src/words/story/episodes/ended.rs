@@ -33,7 +33,11 @@ pub(super) struct Words {
 pub(super) fn line(episode: &Episode, timeline: &Timeline) -> Option<Line> {
     let Words { topic, text, reason, question } = match &episode.end {
         End::Won { campaign, votes, old_leader } => won(campaign, votes.as_ref(), *old_leader),
-        End::NotWon { campaign, votes, in_a_row } => not_won(campaign, votes.as_ref(), *in_a_row),
+        End::NotWon { campaign, votes, in_a_row, tries_again } => {
+            let words = not_won(campaign, votes.as_ref(), *in_a_row);
+            // The answer would be about the next election.
+            Words { question: words.question.filter(|_| !tries_again), ..words }
+        }
         End::Committed { write, by, through, copies } => committed(write, *by, *through, copies.as_ref()),
         End::Lost { write, by } => lost(write, *by),
         End::Answered { request, answer } => outcome(find(timeline.world(), *request)?, answer.as_ref()),
@@ -81,7 +85,7 @@ fn not_won(campaign: &Campaign, votes: Option<&Share>, in_a_row: u32) -> Words {
         None => format!("{candidate} doesn’t become the leader of term {term}."),
     };
     if in_a_row > 1 {
-        text += &format!(" {in_a_row} attempts in a row have failed.");
+        text += &format!(" The cluster has had {in_a_row} such failures in a row.");
     }
 
     let reason = format!("{} It needed the votes of a majority before its election ended. {ONE_VOTE}", cause(campaign));

@@ -3,7 +3,7 @@
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-use core::mem::discriminant;
+use core::time::Duration;
 
 use raftarium_core::{Event, NodeId, Role, StepDownReason};
 
@@ -12,7 +12,6 @@ use super::ended::Words;
 use super::servers::Servers;
 use super::share::{Share, names};
 use crate::model::command::Command;
-use crate::model::text::count;
 use crate::model::trace::{LossReason, Record, TraceEvent};
 use crate::timeline::Timeline;
 use crate::words::story::{is_restart, sentence_in};
@@ -20,7 +19,7 @@ use crate::words::why::{Asks, Question, Thing};
 
 const CRASH: &str = "A crashed server loses its memory, but keeps its disk. Nobody is told. The cluster goes on as long as \
      a majority runs and is connected.";
-const LEADER_CRASH: &str = "Nobody is told about a crash. The heartbeats of the leader stop, so the timers of the others run \
+const LEADER_CRASH: &str = "Nobody is told about a crash. The heartbeats of the leader stop, so the timers of any followers run \
      down. The first one to run out starts an election.";
 const RESTART: &str = "A server reads its term, its vote and its log from its disk. It starts as a follower, and gets the \
      entries that it has missed from the leader.";
@@ -30,6 +29,9 @@ const HEAL: &str =
     "Messages flow again. A server that meets a higher term adopts it and follows, even if it was a leader.";
 const NETWORK: &str = "Raft expects lost, late and repeated messages. They can slow it down, but never make it wrong.";
 const DISK: &str = "Raft relies on the disks: a server must remember its vote, and each entry that it has confirmed.";
+const WIPE: &str = "Raft assumes that a disk keeps its data. This server has forgotten its vote and its entries, so it should \
+     be replaced.";
+const FULL: &str = "A server may answer only after it has saved its state. If it can’t save, it stops.";
 const CLOCK: &str = "A server can’t tell a slow server from a dead one. It only notices that its own timer runs out.";
 const MEMBERS: &str = "The list of members is an entry of the log. Majorities are counted among its voters.";
 const SNAPSHOT: &str = "A snapshot replaces the start of a log. A follower that needs those entries gets the snapshot.";
@@ -43,7 +45,7 @@ pub(super) struct Happening {
     leader: Option<NodeId>,
     /// For a partition: the voters on the side of that leader.
     side: Option<Share>,
-    /// The number of further commands of the same kind and moment.
+    /// The number of further commands that do the same in the same action.
     repeats: u32,
 }
 
@@ -63,14 +65,23 @@ impl Happening {
         Some(Self { record: record.clone(), leader, side, repeats: 0 })
     }
 
-    /// Counts `next` as a repeat if it is a command of the same kind and moment. Returns whether it did.
+    /// Whether `next` needs no sentence of its own: it is the stop after a full disk, or it does the same to another
+    /// server or link. Counts such repeats.
     pub(super) fn absorbs(&mut self, next: &Self) -> bool {
+        if let (TraceEvent::DiskFull { server }, TraceEvent::Crashed { server: crashed, .. }) =
+            (&self.record.what, &next.record.what)
+        {
+            return server == crashed && self.record.at == next.record.at;
+        }
+
         let (TraceEvent::Commanded(first), TraceEvent::Commanded(second)) = (&self.record.what, &next.record.what)
         else {
             return false;
         };
-        let is_repeat = self.record.at == next.record.at && discriminant(first) == discriminant(second);
-        let absorbs = is_repeat && !matches!(first, Command::Partition { .. } | Command::Protect { .. });
+
+        // A timeline puts each command of an action one microsecond after the previous one.
+        let is_right_away = next.record.at.since(self.record.at) <= Duration::from_micros(u64::from(self.repeats) + 1);
+        let absorbs = is_right_away && does_the_same(first, second);
         self.repeats += u32::from(absorbs);
         absorbs
     }
@@ -89,7 +100,7 @@ impl Happening {
             text += &format!(" The side of the leader {leader} has only {side} servers.");
         }
         if self.repeats > 0 {
-            text += &format!(" The same happens {} more.", count(self.repeats.into(), "time", "times"));
+            text += &format!(" The same goes for {} more.", self.repeats);
         }
 
         let topic = match what {
@@ -140,6 +151,18 @@ fn is_episode(record: &Record, servers: &Servers) -> bool {
     }
 }
 
+fn does_the_same(first: &Command, second: &Command) -> bool {
+    match (first, second) {
+        (Command::Configure { settings: one, .. }, Command::Configure { settings: other, .. }) => one == other,
+        (Command::SetLink { settings: one, .. }, Command::SetLink { settings: other, .. }) => one == other,
+        (Command::SetDisk { settings: one, .. }, Command::SetDisk { settings: other, .. }) => one == other,
+        (Command::MakeMistakes { mistakes: one, .. }, Command::MakeMistakes { mistakes: other, .. }) => one == other,
+        (Command::ChangeLocally { change: one, .. }, Command::ChangeLocally { change: other, .. }) => one == other,
+        (Command::Cut { .. }, Command::Cut { .. }) | (Command::Heal { .. }, Command::Heal { .. }) => true,
+        _ => false,
+    }
+}
+
 fn groups(what: &TraceEvent) -> Option<Vec<Vec<NodeId>>> {
     match what {
         TraceEvent::Commanded(Command::Partition { groups }) => Some(groups.clone()),
@@ -154,7 +177,8 @@ fn reason(what: &TraceEvent) -> String {
         TraceEvent::Commanded(command) => reason_of_command(command),
         TraceEvent::Crashed { .. } => CRASH,
         TraceEvent::Started { .. } => RESTART,
-        TraceEvent::StartRefused { .. } | TraceEvent::StartImpossible { .. } | TraceEvent::DiskFull { .. } => DISK,
+        TraceEvent::StartRefused { .. } | TraceEvent::StartImpossible { .. } => DISK,
+        TraceEvent::DiskFull { .. } => FULL,
         TraceEvent::Lost { .. } | TraceEvent::Overheard { .. } => ATTACK,
         TraceEvent::Node { event: Event::SteppedDown { reason, .. }, .. } => match reason {
             StepDownReason::HigherTerm { .. } | StepDownReason::LeaderFound { .. } => {
@@ -182,7 +206,8 @@ const fn reason_of_command(command: &Command) -> &'static str {
         | Command::Filter { .. }
         | Command::Delay { .. }
         | Command::Packet { .. } => NETWORK,
-        Command::Wipe { .. } | Command::SetDisk { .. } | Command::FlipBit { .. } => DISK,
+        Command::Wipe { .. } => WIPE,
+        Command::SetDisk { .. } | Command::FlipBit { .. } => DISK,
         Command::Pause { .. } | Command::Resume { .. } | Command::SetClock { .. } | Command::JumpClock { .. } => CLOCK,
         Command::ChangeMembership { .. } | Command::LeaveJoint { .. } => MEMBERS,
         Command::Compact { .. } | Command::RequestSnapshot { .. } => SNAPSHOT,

@@ -7,7 +7,7 @@ use raftarium_core::sorted::SortedSet;
 use raftarium_core::{ElectionReason, EntryId, Event, Instant, NodeId, Role, Term};
 
 use super::events::Happening;
-use super::requests::Requests;
+use super::requests::{Requests, is_read};
 use super::servers::Servers;
 use super::share::Share;
 use super::{LINES_KEPT, Line, ended};
@@ -24,8 +24,8 @@ pub(super) struct Reader {
     pub(super) campaigns: Vec<Campaign>,
     /// The writes that are in a log, but neither committed nor lost.
     pub(super) writes: Vec<Write>,
-    /// The requests whose last sentence is bad news. A retry or a late answer can still make them succeed.
-    failed: SortedSet<RequestId>,
+    /// The requests whose answer would be news: a retry or a late answer can undo a failure, and a read has a value.
+    untold: SortedSet<RequestId>,
     episodes: VecDeque<Episode>,
     /// Whether a safety rule is broken. Then equal indexes no longer prove equal entries.
     is_broken: bool,
@@ -84,6 +84,8 @@ pub(super) enum End {
         campaign: Campaign,
         votes: Option<Share>,
         in_a_row: u32,
+        /// Whether the candidate has begun its next election in the same step.
+        tries_again: bool,
     },
     /// `through` is the entry whose copies the leader has counted.
     Committed {
@@ -185,7 +187,15 @@ impl Reader {
         }
 
         let votes = self.votes(&campaign).filter(|votes| !votes.is_majority());
-        self.finish(campaign.began, record, End::NotWon { campaign, votes, in_a_row: before.saturating_add(1) });
+        let tries_again = matches!(
+            record.what,
+            TraceEvent::Node { event: Event::ElectionStarted { .. } | Event::PreVoteStarted { .. }, .. }
+        );
+        self.finish(
+            campaign.began,
+            record,
+            End::NotWon { campaign, votes, in_a_row: before.saturating_add(1), tries_again },
+        );
     }
 
     fn take_campaign(&mut self, candidate: NodeId) -> Option<Campaign> {
@@ -235,7 +245,11 @@ impl Reader {
                 let through = if through.term == write.entry.term { write.entry } else { through };
                 let is_proof = |copies: &Share| copies.is_majority() && !self.is_broken;
                 let copies = self.servers.copies(by, through.index).filter(is_proof);
-                self.failed.remove(&write.request);
+                if is_read(&write.op) {
+                    self.untold.insert(write.request);
+                } else {
+                    self.untold.remove(&write.request);
+                }
                 self.finish(write.began, record, End::Committed { write, by, through, copies });
                 continue;
             }
@@ -254,7 +268,7 @@ impl Reader {
         for write in core::mem::take(&mut self.writes) {
             match write.replaced_by {
                 Some(by) if self.servers.leads(write.leader) != Some(write.entry.term) => {
-                    self.failed.insert(write.request);
+                    self.untold.insert(write.request);
                     self.finish(write.began, record, End::Lost { write, by });
                 }
                 _ => self.writes.push(write),
@@ -263,7 +277,7 @@ impl Reader {
     }
 
     fn end_request(&mut self, request: RequestId, answer: Option<&Answer>, record: &Record) {
-        let succeeds_after_all = answer.is_some_and(|answer| self.failed.remove(&request) && answer.is_success());
+        let succeeds_after_all = answer.is_some_and(|answer| self.untold.remove(&request) && answer.is_success());
         let began = match self.requests.take(request) {
             Some(waiting) => waiting.began,
             None if succeeds_after_all => record.id,
@@ -271,7 +285,7 @@ impl Reader {
         };
 
         if answer.is_none() {
-            self.failed.insert(request);
+            self.untold.insert(request);
         }
         self.finish(began, record, End::Answered { request, answer: answer.cloned() });
     }

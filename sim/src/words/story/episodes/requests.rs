@@ -109,7 +109,7 @@ impl Requests {
     /// Whether the next entry that the request causes is known to be its write.
     fn gets_an_entry(&self, request: &Request) -> bool {
         let opens_session = request.sequence.is_some() && !self.in_session.contains(&request.client);
-        !self.batches && !opens_session && !is_read(&request.op)
+        !self.batches && !opens_session && !matches!(request.op, Op::Read { .. })
     }
 }
 

@@ -74,7 +74,10 @@ fn request(waiting: &Waiting, view: &View) -> Option<Words> {
     let has_leader = view.servers.iter().any(|server| server.role == Some(Role::Leader));
 
     let text = if has_leader {
-        format!("The client {client} sends {name} to {}.", request.server)
+        let receiver = server(view, request.server)?;
+        let obstacle = if receiver.role == Some(Role::Leader) { obstacle(view, receiver) } else { String::new() };
+        let trouble = if obstacle.is_empty() { obstacle } else { format!(", which leads{obstacle}") };
+        format!("The client {client} sends {name} to {}{trouble}.", receiver.id)
     } else {
         format!("The client {client} looks for a leader to take {name}, but there is none.")
     };

@@ -130,6 +130,12 @@ mod tests {
     }
 
     #[test]
+    fn an_empty_frame_still_has_a_window() {
+        let window = fitted(METRICS.columns_in(0.0), 0).window(METRICS, 0.0, 5);
+        assert!(window.columns.contains(&1) && window.rows.contains(&0));
+    }
+
+    #[test]
     fn the_position_of_the_user_stays() {
         let mut scroll = fitted(10, 30);
         scroll.fit(Extent { fitting: 10, last: 30, selected: Some(30) });

@@ -1,16 +1,13 @@
 //! Finds the entries that were committed a moment ago.
 
 use std::ops::Range;
-use std::time::Duration;
 
 use raftarium_sim::core::{EntryId, Event, NodeId};
 use raftarium_sim::{Record, TraceEvent};
 
+use crate::cluster::moment::LASTS;
 use crate::facts::names;
 use crate::state::State;
-
-/// The simulated time for which a commit is marked: two seconds at the default speed.
-pub(super) const MARKED: Duration = Duration::from_millis(100);
 
 /// A server's commit index has advanced.
 struct Commit {
@@ -23,7 +20,7 @@ struct Commit {
 pub(crate) fn just_committed(state: &State) -> Range<u64> {
     let (stored, happened, now) = (state.all_records(), state.record_count() as u64, state.playback.now);
     let records = &stored[..stored.partition_point(|record| record.id.0 < happened)];
-    let (earlier, recent) = records.split_at(records.partition_point(|record| now.since(record.at) >= MARKED));
+    let (earlier, recent) = records.split_at(records.partition_point(|record| now.since(record.at) >= LASTS));
     let Some(newest) = recent.iter().filter_map(commit).map(|commit| commit.through.index.0).max() else { return 0..0 };
 
     // When a leader commits an entry of its term, nobody has committed more. So the search can end there.

@@ -6,8 +6,8 @@ use raftarium_sim::outlook::Fate;
 use raftarium_sim::swarm::Chaos;
 use raftarium_sim::{ClientId, Command, Op, Setup, Timeline};
 
-use super::fresh::MARKED;
 use super::*;
+use crate::cluster::moment::LASTS;
 use crate::fixture::{request_to, settled};
 
 const S1: NodeId = NodeId(1);
@@ -63,7 +63,7 @@ fn copies_add_up_to_a_commit_that_stays_marked_for_a_while() {
 
     // The followers learn of the commit later, which must not prolong the mark.
     let at = committed.expect("the loop has ended").as_micros();
-    let end = at + MARKED.as_micros() as u64;
+    let end = at + LASTS.as_micros() as u64;
     for (micros, fresh) in [(end + 20_000, 0..0), (end, 0..0), (end - 1, 2..3), (at - 1, 0..0), (at, 2..3)] {
         state.go(|timeline| timeline.seek(Instant::from_micros(micros)));
         assert_eq!(Marks::of(&state).fresh, fresh, "at {micros} µs");
@@ -151,7 +151,7 @@ fn the_shortcuts_agree_with_the_outlook_and_with_the_commit_indexes() {
             let before = known;
             state.go(|timeline| {
                 for _ in 0..10 {
-                    timeline.advance(MARKED / 10);
+                    timeline.advance(LASTS / 10);
                     known = known.max(last_committed(timeline));
                 }
             });
