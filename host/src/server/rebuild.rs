@@ -36,6 +36,8 @@ pub(super) struct Rebuilds {
     blocked_since: Option<Instant>,
     /// The term in which this server hands over. If all servers rebuild, the leadership must not go round.
     led_in: Option<Term>,
+    /// Whether the node was told to request a snapshot, and the request wasn't withdrawn.
+    has_asked: bool,
     /// Whether the first chunk of a snapshot has arrived.
     pub(super) is_receiving: bool,
 }
@@ -90,14 +92,16 @@ impl<M: StateMachine> Server<M> {
         if self.rebuilds.calls.is_empty() && !self.node.waits_for_snapshot() {
             return self.rebuilds = Rebuilds::default();
         }
-        // While the state machine takes the snapshot, the node no longer waits for it.
-        let readiness = if self.audit.is_replacing() { Readiness::Unknown } else { self.readiness() };
+        // The node stops waiting with the last chunk. That can be in this turn, before the server has seen its outputs.
+        let has_arrived = self.audit.is_replacing() || self.rebuilds.has_asked && !self.node.waits_for_snapshot();
+        let readiness = if has_arrived { Readiness::Unknown } else { self.readiness() };
         if !matches!(readiness, Readiness::Blocked(_)) {
             self.rebuilds.blocked_since = None;
         }
 
         match readiness {
             Readiness::Ready if self.node.request_snapshot(now).is_ok() => {
+                self.rebuilds.has_asked = true;
                 self.shared.notify(Event::SnapshotRequested);
             }
             Readiness::Blocked(why) => self.meet_obstacle(now, &why),
@@ -123,6 +127,7 @@ impl<M: StateMachine> Server<M> {
         let may_withdraw = self.node.waits_for_snapshot() && self.shared.condition() == Condition::Rebuilding(None);
         if may_withdraw {
             self.node.withdraw_snapshot_request(now);
+            self.rebuilds.has_asked = false;
             self.shared.notify(Event::RequestWithdrawn);
         }
         may_withdraw
