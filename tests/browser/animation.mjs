@@ -31,7 +31,7 @@ const HOLD_MS = 1_400;
 /** The number of frames after which a scene has missed its end. */
 const SCENE_FRAMES_MAX = 80;
 /** The factor by which a frame skips ahead while the servers only wait for their election timers. */
-const WAITING = 4;
+const WAITING = 8;
 
 /** The frames of an animation, taken from a page whose clock is paused. */
 class Film {
@@ -56,6 +56,15 @@ class Film {
       assert.ok(count < SCENE_FRAMES_MAX, `the page never said: ${words}`);
       await this.#take(STEP_MS * factor, FRAME_MS);
     }
+  }
+
+  /**
+   * Takes some frames at the speed of waiting.
+   *
+   * @param {number} count
+   */
+  async skip(count) {
+    for (let taken = 0; taken < count; taken += 1) await this.#take(STEP_MS * WAITING, FRAME_MS);
   }
 
   /** Takes a long frame. The page pauses for it, because the logs lag behind while it plays. */
@@ -125,6 +134,7 @@ async function record(colorScheme) {
 
     await press("Heal");
     await film.until("x=2 never committed", 2);
+    await film.skip(4);
     await film.hold(2);
 
     assert.deepEqual(problems, []);

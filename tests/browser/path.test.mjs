@@ -17,9 +17,9 @@ test("a lesson leads to a task on a running cluster, and from there to the next 
   const { page, person, problems } = await meet(visit, t, "#lesson=2&beat=99");
   await person.button("Try it in the lab").click();
   const task = page.getByRole("region", { name: "Task" });
-  await task.getByText("Click the leader, and crash it.").waitFor();
+  await task.getByText("Crash the leader.").waitFor();
   await page.reload();
-  await task.getByText("Click the leader, and crash it.").waitFor();
+  await task.getByText("Crash the leader.").waitFor();
   assert.ok(await person.isPlaying());
   await person.select("S1");
   await person.inspector.getByRole("button", { name: /^Crash/ }).first().click();

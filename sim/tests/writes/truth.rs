@@ -81,6 +81,9 @@ fn add_fault(timeline: &mut Timeline, kind: usize, seed: u64) {
     }
 }
 
+/// The time of a write on the usual links, with the client's request and answer.
+const ROUND_TRIP: Duration = ms(80);
+
 impl Check<'_> {
     fn running_voters(&self) -> Vec<NodeId> {
         let view = self.later.view();
@@ -160,7 +163,12 @@ impl Check<'_> {
         });
         let outcome = Attempt::through(&self.later, begins?.id, leader)?.finish();
 
-        let counting_holds = commits_through(&self.later, leader, HORIZON);
+        // Even a healthy leader can be deposed before its next write is through. Then its successor must commit.
+        let mut soon = self.later.clone();
+        soon.advance(ROUND_TRIP);
+        let is_deposed = !leaders(&soon).contains(&leader);
+        let counting_holds =
+            commits_through(&self.later, leader, HORIZON) || is_deposed && self.confirms(&[], Outcome::GoesOn);
         let holds = match outcome {
             Outcome::GoesOn => counting_holds,
             Outcome::Stops => !commits_through(&self.later, leader, PROMPT),

@@ -26,7 +26,7 @@ pub(crate) struct Props {
 pub(crate) fn MarginButton(_: &Props) -> Html {
     let (dispatch, margin) = (use_dispatch(), use_margin());
     let (face, title) = match &margin {
-        Some(margin) => (face(margin), format!("{} {}", margin, advice(margin).join(" "))),
+        Some(margin) => (face(margin), format!("{}. {}", margin.claim, advice(margin).join(" "))),
         None => ("Checking…".to_owned(), TRYING.to_owned()),
     };
 

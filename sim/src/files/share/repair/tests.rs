@@ -3,7 +3,10 @@ use alloc::string::ToString;
 use raftarium_core::{Instant, NodeId};
 
 use super::*;
-use crate::{Command, Run, Setup, ShareError, Shared, Timed};
+use crate::files::share::{ShareError, Shared};
+use crate::model::command::{Command, Timed};
+use crate::model::run::Run;
+use crate::model::setup::Setup;
 
 /// One link of each kind.
 const INTACT: [&str; 9] = [
