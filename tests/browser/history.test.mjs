@@ -214,3 +214,22 @@ test("an unreadable link stays in the address bar until the user begins to work"
   await eventually("the address has the run", async () => /^#run=1\.[\w-]{30}/.test(await hash(page)));
   assert.deepEqual(problems, []);
 });
+
+test("the page follows an address that changes while it starts", async (t) => {
+  const { page, person, problems } = await meet(visit, t);
+  // Like a Back just before the page listens for it.
+  await page.addInitScript(() => {
+    EventTarget.prototype.addEventListener = new Proxy(EventTarget.prototype.addEventListener, {
+      apply(add, target, [kind, ...rest]) {
+        if (kind === "popstate") history.replaceState(null, "", "#seed=7&servers=3&at=500");
+        return add.call(target, kind, ...rest);
+      },
+    });
+  });
+
+  await page.reload();
+
+  await eventually("the page shows the other run", async () => (await person.servers()).length === 3);
+  assert.match(page.url(), /#seed=7&servers=3/);
+  assert.deepEqual(problems, []);
+});

@@ -176,7 +176,7 @@ test("the card of an entry on all disks says that it is safe, and leads to the w
   const { page, person, problems } = await open(t, "#scenario=06-figure-7", { media: { reducedMotion: "reduce" } });
   await person.enterLab();
   await person.logGrid.getByRole("button", { name: /^S1 index 1,/ }).click();
-  await person.inspector.getByText(/Saved by 7 of 7 voters\. It is safe/).waitFor();
+  await person.inspector.getByText(/^It is safe: no leader can replace it/).waitFor();
 
   await person.button("Show it on the whiteboard").click();
   await page.getByText(/^Entry 1 of term 1 is safe/).waitFor();

@@ -32,18 +32,30 @@ struct Written {
 #[hook]
 pub(super) fn use_address(props: &UnseenProps, dispatch: &Dispatch) {
     let written = use_mut_ref(Written::default);
+    use_arriving(&written, dispatch);
     use_writing(props, &written, dispatch);
+}
 
-    let dispatch = dispatch.clone();
+#[hook]
+fn use_arriving(written: &Rc<RefCell<Written>>, dispatch: &Dispatch) {
+    let (written, dispatch) = (Rc::clone(written), dispatch.clone());
     use_effect_with((), move |()| {
-        // Unlike `hashchange`, this event leaves no time for a delayed write to overwrite the new entry.
-        let arriving = on_event(window(), "popstate", move |_| {
+        let arrive = move || {
             save_latest();
-            let (link, written) = (location::text(), written.borrow());
+            let link = location::text();
+            let written_stop = written.borrow().stop.filter(|_| written.borrow().link == link);
             // Enter in the address bar takes the ID from the entry.
-            let stop = location::entry().map(StopId).or(written.stop.filter(|_| written.link == link));
-            dispatch.emit(OpenAction::Arrive(stop, link).into());
-        });
+            dispatch.emit(OpenAction::Arrive(location::entry().map(StopId).or(written_stop), link).into());
+        };
+
+        // Unlike `hashchange`, this event leaves no time for a delayed write to overwrite the new entry.
+        let on_arrival = arrive.clone();
+        let arriving = on_event(window(), "popstate", move |_| on_arrival());
+        // The browser gets turns during the first drawing. A Back in that time had no listener.
+        if location::has_changed_since_start() {
+            arrive();
+        }
+
         // A phone may close a hidden page without a `pagehide` event.
         let leaving = ["pagehide", "visibilitychange"].map(|kind| on_event(window(), kind, |_| save_latest()));
         move || drop((arriving, leaving))

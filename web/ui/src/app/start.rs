@@ -13,7 +13,7 @@ use crate::state::{Place, Shelf, State, Wanted};
 /// Opens the address and applies the saved preferences. For an unreadable address, opens the default run and shows an
 /// error. Without an address, a first visit begins with a question, and the course continues at its last beat.
 pub(crate) fn first_state() -> State {
-    let by_link = location::text().len() > 1;
+    let by_link = location::text_at_start().len() > 1;
     let mut state = State::new(Address::default().setup(), !prefers_reduced_motion());
     state.history = History::starting_at(StopId(random::id()));
     if by_link {

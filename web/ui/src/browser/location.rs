@@ -1,6 +1,24 @@
 //! The address bar.
 
+use std::cell::Cell;
+
 use crate::browser::{IN_BROWSER, window};
+
+thread_local! {
+    /// The text with which the page has started, until the page listens for changes.
+    static FIRST: Cell<Option<String>> = const { Cell::new(None) };
+}
+
+/// Returns the text of the address bar, and remembers it for [`has_changed_since_start`].
+pub(crate) fn text_at_start() -> String {
+    FIRST.set(Some(text()));
+    text()
+}
+
+/// Whether the address has changed while the page was drawn for the first time.
+pub(crate) fn has_changed_since_start() -> bool {
+    FIRST.take().is_some_and(|first| first != text())
+}
 
 /// Returns the text of the address bar from `#` on.
 pub(crate) fn text() -> String {
