@@ -19,7 +19,8 @@ export function drawnIn(root) {
     if (node.nodeType === Node.TEXT_NODE) {
       if (node.data.trim()) lines.push(" ".repeat(depth) + node.data.trim());
     } else if (node.nodeType === Node.ELEMENT_NODE) {
-      const attributes = [...node.attributes].filter(({ name }) => name !== "tabindex");
+      // These two follow the person, and not the moment.
+      const attributes = [...node.attributes].filter(({ name }) => name !== "tabindex" && name !== "data-lit");
       const words = attributes.map(({ name, value }) => `${name}=${value}`).sort();
       lines.push(" ".repeat(depth) + [node.localName, ...words].join(" "));
       node.childNodes.forEach((child) => visit(child, depth + 1));
