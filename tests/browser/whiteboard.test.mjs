@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { startVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
+import { painted } from "./picture.mjs";
 import { Whiteboard } from "./whiteboard.mjs";
 
 let visit;
@@ -99,6 +100,8 @@ test("cells change by keyboard and by touch, and Undo restores the typed text", 
   await board.cell("a", 1).focus();
   for (const key of ["ArrowDown", "ArrowRight", "2", "2", "Backspace", "ArrowUp", "ArrowLeft", "Delete"]) {
     await page.keyboard.press(key);
+    // The next key goes to the cell that this one has focused.
+    await painted(page);
   }
   assert.equal(await board.logs.inputValue(), "a: 1\nb: 1 2\nc: 1");
 
