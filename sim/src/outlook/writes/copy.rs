@@ -61,7 +61,7 @@ impl Reign {
 /// The reason why a result needs more or fewer copies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Course {
-    /// No server can reach a majority, whatever the random numbers are.
+    /// No server can reach a majority, with any random numbers.
     Hopeless,
     /// The copy had no election.
     Steady,

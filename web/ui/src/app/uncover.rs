@@ -10,7 +10,7 @@ use crate::browser::shape::shape;
 use crate::state::panels::Tool;
 use crate::state::{Panels, Pointed, Selection};
 
-/// Scrolls when the selection or the kind of its card changes. The page's `scroll-padding` leaves room for the card.
+/// Scrolls when the selection or the kind of its card changes. The page's `scroll-padding` leaves space for the card.
 #[hook]
 pub(super) fn use_uncover(panels: &Panels) {
     let shown = (panels.selection, panels.tool, panels.why.is_some(), panels.sheet.is_some());

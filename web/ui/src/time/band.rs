@@ -1,4 +1,4 @@
-//! The band of the time bar: who led, for how long, and whether it could commit. Below it, words name what went wrong.
+//! The band of the time bar: who led, for how long, and whether it could commit. Below it, words name the faults.
 
 use std::ops::Range;
 use std::rc::Rc;

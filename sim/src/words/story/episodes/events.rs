@@ -50,7 +50,7 @@ pub(super) struct Happening {
 }
 
 impl Happening {
-    /// `None` if the record is no episode of its own.
+    /// `None` if the record gets no sentence.
     pub(super) fn of(record: &Record, servers: &Servers) -> Option<Self> {
         if !is_episode(record, servers) {
             return None;
@@ -65,7 +65,7 @@ impl Happening {
         Some(Self { record: record.clone(), leader, side, repeats: 0 })
     }
 
-    /// Whether `next` needs no sentence of its own: it is the stop after a full disk, or it does the same to another
+    /// Whether this sentence also tells `next`: it is the stop after a full disk, or it does the same to another
     /// server or link. Counts such repeats.
     pub(super) fn absorbs(&mut self, next: &Self) -> bool {
         if let (TraceEvent::DiskFull { server }, TraceEvent::Crashed { server: crashed, .. }) =
