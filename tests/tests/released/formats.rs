@@ -1,36 +1,80 @@
 //! Each stored format has a sample, and a test that opens it.
+//!
+//! `docs/formats.md` names a sample for each format, and `tests/released/README.md` names the tests of each sample.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::PathBuf;
 
 use super::{sample, text};
 
-/// Returns the cells of the table whose first heading is `data`.
-fn rows(markdown: &str) -> Vec<Vec<&str>> {
-    let table = markdown.lines().skip_while(|line| !line.starts_with("| data |")).skip(2);
-    let rows = table.take_while(|line| line.starts_with('|'));
-    rows.map(|row| row.trim_matches('|').split('|').map(str::trim).collect()).collect()
+const MANUAL: &str = "../../docs/formats.md";
+
+/// The cells of a row, by the headings of their columns.
+type Row<'a> = BTreeMap<&'a str, &'a str>;
+
+/// Returns the rows of the first table that starts with this heading.
+fn table<'a>(markdown: &'a str, first_heading: &str) -> Vec<Row<'a>> {
+    let start = format!("| {first_heading} |");
+    let mut lines = markdown.lines().skip_while(|line| !line.starts_with(&start));
+    let headings = lines.next().unwrap_or_else(|| panic!("no table starts with {start}"));
+
+    let rows = lines.skip(1).take_while(|line| line.starts_with('|'));
+    rows.map(|row| cells(headings).zip(cells(row)).collect()).collect()
 }
 
-/// Returns the names in backticks.
+fn cells(line: &str) -> impl Iterator<Item = &str> {
+    line.trim_matches('|').split('|').map(str::trim)
+}
+
+/// Returns the names in backticks, of which the cell must have at least one.
 fn names(cell: &str) -> Vec<&str> {
-    cell.split('`').skip(1).step_by(2).collect()
+    let names: Vec<_> = cell.split('`').skip(1).step_by(2).collect();
+    assert!(!names.is_empty(), "the cell “{cell}” names no file");
+    names
+}
+
+/// Returns the samples with this name, from the top folder and from the folders directly in it.
+fn samples_called(name: &str) -> Vec<PathBuf> {
+    let entries = fs::read_dir(sample("")).expect("the folder of the samples");
+    let in_folders = entries.map(|entry| entry.expect("readable").path().join(name));
+    in_folders.chain([sample(name)]).filter(|path| path.exists()).collect()
 }
 
 #[test]
-fn each_stored_format_has_a_sample_and_a_test() {
-    let (formats, samples) = (text("../../docs/formats.md"), text("README.md"));
-    let (formats, samples) = (rows(&formats), rows(&samples));
-    assert!(formats.len() >= 26, "docs/formats.md has lost formats, or its table has another form");
-    for format in formats {
-        let (data, version, release) = (format[0], format[2], format[3]);
-        let row = samples.iter().find(|row| row[..2] == [data, version]);
-        let row =
-            row.unwrap_or_else(|| panic!("tests/released/README.md has no sample of “{data}”, version {version}"));
-        assert_eq!(row[2], release, "the release of “{data}”, version {version}");
+fn each_stored_format_has_a_listed_sample() {
+    let (manual, readme) = (text(MANUAL), text("README.md"));
+    let formats = table(&manual, "data");
+    assert!(formats.len() >= 43, "docs/formats.md has lost formats");
 
-        let tests: String = names(row[4]).into_iter().map(|test| text(&format!("../{test}"))).collect();
-        assert!(!names(row[3]).is_empty(), "“{data}” has no sample");
-        for name in names(row[3]) {
+    let rows = table(&readme, "samples");
+    let listed: Vec<_> = rows.iter().flat_map(|row| names(row["samples"])).map(sample).collect();
+    for name in formats.iter().flat_map(|format| names(format["sample"])) {
+        // The README can list a whole folder, such as `cluster` for `cluster/keys`.
+        let is_listed = samples_called(name).iter().any(|path| listed.iter().any(|entry| path.starts_with(entry)));
+        assert!(is_listed, "the sample {name} is missing, or tests/released/README.md does not list it");
+    }
+}
+
+#[test]
+fn a_test_opens_each_listed_sample() {
+    for row in table(&text("README.md"), "samples") {
+        let tests: String = names(row["opened by"]).into_iter().map(|test| text(&format!("../{test}"))).collect();
+
+        for name in names(row["samples"]) {
             assert!(sample(name).exists(), "the sample {name} is missing");
-            assert!(tests.contains(&format!("\"{name}")), "{} does not open {name}", row[4]);
+            assert!(tests.contains(&format!("\"{name}")), "{} does not open {name}", row["opened by"]);
         }
+    }
+}
+
+#[test]
+fn each_stored_format_belongs_to_a_release_or_to_this_version() {
+    let manual = text(MANUAL);
+    let mut known: Vec<_> = table(&manual, "release").iter().map(|row| row["release"]).collect();
+    known.push(env!("CARGO_PKG_VERSION"));
+
+    for format in table(&manual, "data") {
+        assert!(known.contains(&format["since"]), "“{}” has the unknown release {}", format["data"], format["since"]);
     }
 }
