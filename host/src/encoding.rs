@@ -22,7 +22,7 @@ pub(crate) enum Encoding {
     /// It is compact because it stores no names. So it can't read tagged enums, omitted fields or `serde_json::Value`.
     #[default]
     Postcard,
-    /// It comes before the last one, which the release 202da6da can't read.
+    /// It comes before the last one, which release 0.1.2 can't read.
     Cbor,
     Exact,
 }

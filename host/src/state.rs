@@ -67,7 +67,7 @@ impl<M: StateMachine> Default for State<M> {
 /// The way in which an entry is skipped. Links and files store it, so new variants come last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Skip {
-    /// The release 202da6da has skipped a panic, and has ended the session.
+    /// Release 0.1.2 has skipped a panic, and has ended the session.
     Panicked,
     /// That release has skipped an unreadable command, and the session has continued.
     Unreadable,

@@ -48,7 +48,7 @@ pub(crate) enum Load {
     Sealed(Vec<SealedMembership>),
     /// The entries that any server has skipped, with their fate on the sender.
     Skips(Vec<(LogIndex, Fate)>),
-    /// The hashes of the release 202da6da. They have another meaning of "equal", so they are ignored.
+    /// The hashes of release 0.1.2. They have another meaning of "equal", so they are ignored.
     Hashes(Vec<(LogIndex, u64)>),
     Digests(Digests),
 }
@@ -78,7 +78,7 @@ pub(crate) struct About {
     pub(crate) wall: Instant,
     /// Whether the autopilot may give it a vote.
     pub(crate) is_spare: bool,
-    /// False for the release 202da6da, which also lacks all further fields.
+    /// False for release 0.1.2, which also lacks all further fields.
     pub(crate) is_current_release: bool,
     /// Whether others may rebuild their state from it.
     pub(crate) is_healthy: bool,

@@ -58,7 +58,7 @@ pub(crate) enum Reply<A> {
     Applied(Result<Applied<A>, Error>),
     /// The members are as wanted. These are the voters.
     Voters(Vec<NodeId>),
-    /// The hash of the release 202da6da, which has another meaning of "equal". `None` if there is no hash.
+    /// The hash of release 0.1.2, which has another meaning of "equal". `None` if there is no hash.
     Hash(Option<(LogIndex, u64)>),
     /// The server cannot answer now, or cannot tell the outcome. Ask again, here or elsewhere.
     Again(String),

@@ -83,7 +83,7 @@ impl<M: StateMachine> Server<M> {
         }
     }
 
-    /// Returns a member that was last seen with the release 202da6da.
+    /// Returns a member that was last seen with release 0.1.2.
     fn earlier_release(&self) -> Option<NodeId> {
         let is_earlier =
             |id: &NodeId| self.links.about(*id, Duration::MAX).is_some_and(|about| !about.is_current_release);

@@ -56,7 +56,7 @@ impl<M: StateMachine> Server<M> {
         self.advance_rebuild(self.clock.now());
     }
 
-    /// Whether another server can give its state to this one. The release 202da6da doesn't tell of disputes.
+    /// Whether another server can give its state to this one. Release 0.1.2 doesn't tell of disputes.
     pub(super) fn is_source(&self, about: About) -> bool {
         about.is_healthy || !about.is_current_release && !about.is_halted && about.version <= self.shared.version()
     }

@@ -118,7 +118,7 @@ impl<M: StateMachine> Server<M> {
                         self.halt_as_different(index);
                     }
                 }
-                // One operator's word has skipped it, in the release 202da6da. That server halts when it hears of this.
+                // One operator's word has skipped it, in release 0.1.2. That server halts when it hears of this.
                 Fate::Skipped(_) => new.push((index, Fate::Applied)),
             }
         }
