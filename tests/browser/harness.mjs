@@ -101,20 +101,31 @@ function fileFor(folder, pathname) {
  *
  * `open()` returns a new page that is loaded and started. `close()` ends everything.
  *
+ * To save processor time, the browser installs no service worker, and its tabs share one process with its compiled code.
+ * `realistic` switches both savings off. Use it to test offline use, races between tabs or the sandbox, and to measure.
+ * It is the default for tests of a deployment, which serve their own `folder` or set `installs`.
+ *
  * @example
  * const visit = await startVisit();
  * after(() => visit.close());
  * const { page, problems } = await visit.open("#seed=7", { media: { colorScheme: "dark" } });
  *
- * @param {import("playwright-core").BrowserContextOptions & { folder?: string, installs?: boolean }} [options]
+ * @param {import("playwright-core").BrowserContextOptions & { folder?: string, installs?: boolean, realistic?: boolean }} [options]
  */
-export async function startVisit({ viewport = { width: 1280, height: 800 }, folder, installs, ...contextOptions } = {}) {
+export async function startVisit({
+  viewport = { width: 1280, height: 800 },
+  folder,
+  installs,
+  realistic = Boolean(folder || installs),
+  ...contextOptions
+} = {}) {
   const host = await serveDist(folder);
   const profile = await mkdtemp(path.join(tmpdir(), "raftarium-browser-"));
   const context = await chromium.launchPersistentContext(profile, {
     executablePath: !installs && existsSync(headlessShell) ? headlessShell : executablePath,
     headless: true,
     viewport,
+    serviceWorkers: realistic ? "allow" : "block",
     // The browser only visits our own site, and the sandbox does not start for root or in most containers.
     args: [
       "--no-sandbox",
@@ -124,6 +135,7 @@ export async function startVisit({ viewport = { width: 1280, height: 800 }, fold
       "--disable-background-networking",
       "--disable-component-update",
       "--disable-sync",
+      ...(realistic ? [] : ["--renderer-process-limit=1"]),
     ],
     ...contextOptions,
   });
@@ -175,10 +187,14 @@ export async function startVisit({ viewport = { width: 1280, height: 800 }, fold
   };
 }
 
+/** Playwright writes this warning to the page's console when `serviceWorkers` is "block". */
+const WORKER_BLOCKED = "Service Worker registration blocked by Playwright";
+
 /** Returns a list that collects every console error, warning, uncaught exception and failed request of `page`. */
 export function watchProblems(page) {
   const problems = [];
   page.on("console", (message) => {
+    if (message.text() === WORKER_BLOCKED) return;
     if (message.type() === "error" || message.type() === "warning") {
       problems.push(`${message.type()}: ${message.text()}`);
     }

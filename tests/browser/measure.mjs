@@ -58,7 +58,7 @@ function part(values, which) {
 }
 
 async function withPage(suffix, script, body) {
-  const visit = await startVisit({ viewport: SIZE });
+  const visit = await startVisit({ viewport: SIZE, realistic: true });
   try {
     if (script) await visit.context.addInitScript(script);
     const { page } = await visit.open(suffix);

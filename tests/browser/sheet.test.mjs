@@ -6,7 +6,7 @@ import { startVisit } from "./harness.mjs";
 
 let visit;
 before(async () => {
-  visit = await startVisit();
+  visit = await startVisit({ realistic: true });
 });
 after(() => visit?.close());
 
