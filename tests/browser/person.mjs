@@ -492,7 +492,9 @@ export class Person {
     await this.page.keyboard.press("Control+k");
     const field = this.page.getByRole("combobox", { name: "Search all actions" });
     await field.waitFor();
-    await this.page.keyboard.type(words);
+    // Each key searches and draws the list again, so only the last letter gets a key of its own.
+    await this.page.keyboard.insertText(words.slice(0, -1));
+    await this.page.keyboard.type(words.slice(-1));
     // The list is updated one frame after the last letter.
     await painted(this.page);
     const first = this.page.getByRole("listbox", { name: "Matching actions" }).getByRole("option", { selected: true });
