@@ -72,19 +72,25 @@ test("a beat plays at once, repeats on demand, and waits for the student", async
   assert.deepEqual(problems, []);
 });
 
-for (const [way, turns] of Object.entries(WAYS)) {
-  test(`every lesson leads to its end: ${way}`, async (t) => {
-    const { page, problems } = await meet(visit, t, "#lesson=1", STILL);
-    const { scenarios } = await (await fetch(`${visit.url}lessons/index.json`)).json();
-    for (const { title, group } of scenarios) {
-      // The exercises all have the same form, so one way is enough.
-      if (group === "exam" && way !== "keyboard") break;
-      await page.getByText(title, { exact: true }).waitFor();
-      await follow(page, turns);
-      await end(page).click();
-    }
-    assert.deepEqual(problems, []);
-  });
+/** Lessons 1 and 2 have each kind of question: a choice, a server, a message, marks and a slider. */
+const LESSONS_WITH_EACH_QUESTION = 2;
+
+/** Follows the course from its start, through `count` lessons or through all lessons and exercises. */
+async function followCourse(t, way, count = Infinity) {
+  const { page, problems } = await meet(visit, t, "#lesson=1", STILL);
+  const { scenarios } = await (await fetch(`${visit.url}lessons/index.json`)).json();
+  for (const { title } of scenarios.slice(0, count)) {
+    await page.getByText(title, { exact: true }).waitFor();
+    await follow(page, way);
+    await end(page).click();
+  }
+  assert.deepEqual(problems, []);
+}
+
+test("every lesson leads to its end: keyboard", (t) => followCourse(t, WAYS.keyboard));
+
+for (const way of ["mouse", "touch"]) {
+  test(`each kind of question takes an answer: ${way}`, (t) => followCourse(t, WAYS[way], LESSONS_WITH_EACH_QUESTION));
 }
 
 test("an own exercise travels whole in its link, also to the presenter view", async (t) => {

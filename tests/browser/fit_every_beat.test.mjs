@@ -1,4 +1,4 @@
-// On every beat and in every window, all servers and the entries in question are visible without scrolling.
+// On every beat and in every layout, all servers and the entries in question are visible without scrolling.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -29,11 +29,26 @@ async function assertFit(t, all, { view = "", ...options }) {
   assert.deepEqual(problems, []);
 }
 
-for (const [name, size] of Object.entries(SIZES)) {
+// A lesson has three layouts: low, upright and wide. These are the smallest windows with each layout.
+for (const name of ["200 % zoom", "an upright phone", "a laptop"]) {
   test(`every beat of the course and the exam fits ${name}`, async (t) => {
-    await assertFit(t, [...(await stories(visit, "lessons")), ownExercise()], { size });
+    await assertFit(t, [...(await stories(visit, "lessons")), ownExercise()], { size: SIZES[name] });
   });
+}
 
+/** Lesson 1 has marks and a slider, and lesson 3 has cards and variables. */
+const CROWDED_LESSONS = [1, 3];
+
+// These windows give the low and the wide layout more room.
+for (const name of ["a phone on its side", "a large screen"]) {
+  test(`crowded lessons and a long question fit ${name}`, async (t) => {
+    const crowded = (await stories(visit, "lessons")).filter(({ file }) => CROWDED_LESSONS.includes(file.number));
+    assert.equal(crowded.length, CROWDED_LESSONS.length);
+    await assertFit(t, [...crowded, ownExercise()], { size: SIZES[name] });
+  });
+}
+
+for (const [name, size] of Object.entries(SIZES)) {
   test(`every attack fits ${name}, at its start and with all hints`, async (t) => {
     const { page, person, problems } = await meet(visit, t, "#seed=42&at=1", { size, media: STILL });
     const { scenarios } = await (await fetch(`${visit.url}attacks/index.json`)).json();
