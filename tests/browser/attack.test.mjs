@@ -1,5 +1,5 @@
 // @ts-check
-// "Make it lie": a first visit, and an attack on every level with the mouse, by touch and with the keyboard.
+// "Make it lie": a first visit, an attack on every level, and each kind of move with the mouse, by touch and by keyboard.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -10,6 +10,7 @@ import { eventually, meet } from "./person.mjs";
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {import("./person.mjs").Person} Person */
 /** @typedef {{ after: number, what: string, ids: number[] }} Move */
+/** @typedef {{ number: number, title: string, solution: string }} Level */
 /** @typedef {{ cut: (ids: number[]) => Promise<void>, press: (id: number) => Promise<void>, button: (name: string | RegExp) => Promise<void> }} Hands */
 
 /** @type {Awaited<ReturnType<typeof startVisit>>} */
@@ -90,32 +91,79 @@ async function attack(/** @type {Page} */ page, /** @type {Hands} */ hands, /** 
   assert.equal(await stop.count(), 1, `${page.url()}: ${await panel(page).innerText()}`);
 }
 
-for (const [way, begin] of Object.entries(WAYS)) {
-  test(`every level can be solved: ${way}`, async (t) => {
-    // With reduced motion, each stage after the attack shows its end at once.
-    const { page, person, problems } = await meet(visit, t, "#attack=1", STILL);
-    /** @type {{ scenarios: { file: string, title: string }[] }} */
-    const { scenarios } = await (await fetch(`${visit.url}attacks/index.json`)).json();
-    for (const { file, title } of scenarios) {
-      const level = await (await fetch(`${visit.url}attacks/${file}`)).json();
-      await page.getByRole("banner").getByText(title, { exact: true }).waitFor();
-      if (!level.solution) break;
-      const hands = begin(page, person);
-      await attack(page, hands, moves(level.solution));
-      await hands.button(TRIGGER);
-      await panel(page).getByText(/It lied! You needed \d/).waitFor();
-      await page.locator(".close-up .broken").waitFor();
-      await hands.button("Switch the rule on");
-      await panel(page).getByText(`Rule ${level.number} on your sheet`).waitFor();
-      await hands.button("Back");
-      await hands.button("Switch the rule on");
-      await hands.button("Next");
-      await panel(page).getByText("The promise holds.").waitFor();
-      assert.match(await page.getByRole("region", { name: "The promise" }).innerText(), /✓|no promise so far/, file);
-      await hands.button("Next attack");
+/** Returns the levels that have a solution, and the final level, which nobody can win. */
+async function readLevels() {
+  const read = async (/** @type {string} */ file) => (await fetch(`${visit.url}attacks/${file}`)).json();
+  /** @type {{ scenarios: { file: string }[] }} */
+  const { scenarios } = await read("index.json");
+  /** @type {Level[]} */
+  const levels = await Promise.all(scenarios.map(({ file }) => read(file)));
+  return { solvable: levels.slice(0, -1), final: levels[levels.length - 1] };
+}
+
+/** Waits until the page shows a level. */
+function opened(/** @type {Page} */ page, /** @type {Level} */ { title }) {
+  return page.getByRole("banner").getByText(title, { exact: true }).waitFor();
+}
+
+/** Wins a level, and goes through all its stages to the next level. With reduced motion, each stage shows its end at once. */
+async function solve(/** @type {Page} */ page, /** @type {Hands} */ hands, /** @type {Level} */ level) {
+  await opened(page, level);
+  await attack(page, hands, moves(level.solution));
+  await hands.button(TRIGGER);
+  await panel(page).getByText(/It lied! You needed \d/).waitFor();
+  await page.locator(".close-up .broken").waitFor();
+
+  await hands.button("Switch the rule on");
+  await panel(page).getByText(`Rule ${level.number} on your sheet`).waitFor();
+  await hands.button("Back");
+  await hands.button("Switch the rule on");
+  await hands.button("Next");
+  await panel(page).getByText("The promise holds.").waitFor();
+  assert.match(await page.getByRole("region", { name: "The promise" }).innerText(), /✓|no promise so far/, level.title);
+
+  await hands.button("Next attack");
+  await page.waitForURL(new RegExp(`#attack=0?${level.number + 1}-`));
+}
+
+test("every level can be solved: mouse", async (t) => {
+  const { page, person, problems } = await meet(visit, t, "#attack=1", STILL);
+  const hands = WAYS.mouse(page, person);
+  const { solvable, final } = await readLevels();
+  for (const level of solvable) await solve(page, hands, level);
+
+  await opened(page, final);
+  await hands.button("I give up");
+  await page.getByText(/9 of 9 attacks, with 15 moves/).waitFor();
+  assert.deepEqual(problems, []);
+});
+
+const LEVELS_WITH_EACH_MOVE = [4, 7, 8];
+
+/** Returns the kinds of moves that solve these levels. */
+function kindsOfMoves(/** @type {Level[]} */ levels) {
+  return new Set(levels.flatMap(({ solution }) => moves(solution)).map(({ what }) => what));
+}
+
+for (const way of ["touch", "keyboard"]) {
+  test(`each kind of move can be made: ${way}`, async (t) => {
+    const { solvable, final } = await readLevels();
+    const levels = solvable.filter(({ number }) => LEVELS_WITH_EACH_MOVE.includes(number));
+    assert.deepEqual(kindsOfMoves(levels), kindsOfMoves(solvable));
+
+    const { page, person, problems } = await meet(visit, t, "#learn", STILL);
+    const hands = WAYS[way](page, person);
+    for (const level of levels) {
+      // The previous level may have led here already.
+      const address = `#attack=0${level.number}`;
+      if (!page.url().includes(address)) await page.goto(visit.url + address);
+      await solve(page, hands, level);
     }
-    await begin(page, person).button("I give up");
-    await page.getByText(/9 of 9 attacks, with 15 moves/).waitFor();
+
+    await page.goto(`${visit.url}#attack=${final.number}`);
+    await opened(page, final);
+    await hands.button("I give up");
+    await page.getByText(/3 of 9 attacks, with 6 moves/).waitFor();
     assert.deepEqual(problems, []);
   });
 }
