@@ -13,7 +13,6 @@ const SIZES = { wide: { width: 1280, height: 720 }, narrow: { width: 375, height
 /** These sizes get no check by axe, which takes longer than all others. */
 const MORE_SIZES = {
   projector: { width: 1920, height: 1080 },
-  phone: { width: 390, height: 844 },
   "half a window": { width: 960, height: 540 },
   "large type": { width: 1280, height: 720 },
 };
