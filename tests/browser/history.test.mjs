@@ -169,8 +169,10 @@ test("the stored sample of a tab opens whole, and a later version falls back to 
   await page.evaluate(() => history.go(-2));
   const logs = page.getByRole("textbox", { name: /^Logs/ });
   assert.equal(await logs.inputValue(), "S1: 1 1\nS2: 1\nS3: 1 2");
+  // After a long drawing, the page handles the next change in a later task.
+  await painted(page);
   await person.shortcut("Control+z");
-  assert.match(await logs.inputValue(), /^Can entry 2 of term 2 still be lost/);
+  await eventually("the earlier text is back", async () => (await logs.inputValue()).startsWith("Can entry 2 of term 2 still be lost"));
 
   const later = await open((value) => value.replace('"version":1', '"version":2'));
   await reported(later.person, /damaged, or from a later version/);
