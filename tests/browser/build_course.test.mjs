@@ -10,6 +10,9 @@ import { after, before, test } from "node:test";
 
 import { solutionOf } from "../../web/build/solutions.js";
 import { START, STEPS } from "../../web/build/steps.js";
+import { Judge } from "../../web/js/testing/raft/judge.js";
+import { scopeOfStep } from "../../web/js/testing/raft/scope.js";
+import { Server } from "../../web/js/testing/server.js";
 import { PLANTED, plant } from "../npm/planted.mjs";
 import { build, linkOn, released } from "./builder.mjs";
 import { shot, startVisit } from "./harness.mjs";
@@ -25,12 +28,18 @@ after(() => visit?.close());
 
 const planted = ([, step, , ...changes]) => ({ step, code: plant(solutionOf(step), changes) });
 
+/** The options of axe for each theme. A theme changes only colours, so the other rules run once. */
+const AXE_OPTIONS = {
+  dark: { iframes: false, runOnly: ["color-contrast", "link-in-text-block"] },
+  light: { iframes: false },
+};
+
 /** Takes a picture in both themes, and lets axe judge them. */
 async function look(page, name) {
-  for (const colorScheme of ["dark", "light"]) {
+  for (const [colorScheme, options] of Object.entries(AXE_OPTIONS)) {
     await page.emulateMedia({ colorScheme });
     await shot(page, `build-${name}-${colorScheme}`);
-    assert.deepEqual(await violations(page, { iframes: false }), [], `${name}, ${colorScheme}`);
+    assert.deepEqual(await violations(page, options), [], `${name}, ${colorScheme}`);
   }
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), name);
 }
@@ -52,8 +61,20 @@ for (const [place, { name }] of STEPS.entries()) {
   });
 }
 
-test("the page finds each planted mistake in its step", async (t) => {
+// This needs no browser. `tests/npm/testing.test.mjs` checks the harm of each mistake.
+test("the page's judge blames a sentence of the tasks for each planted mistake", () => {
   for (const mistake of PLANTED) {
+    const { step, code } = planted(mistake);
+    const Raft = new Function("Server", `"use strict"; ${code}\nreturn Raft;`)(Server);
+    const { cause } = new Judge(Raft).direct(scopeOfStep(step));
+    assert.ok(cause?.scene.sentence, mistake[0]);
+  }
+});
+
+test("the page reports a planted mistake for each kind of harm", async (t) => {
+  for (const kind of new Set(PLANTED.map(([, , harm]) => harm))) {
+    // The tests of the steps use the first mistakes, so this test uses the last ones.
+    const mistake = PLANTED.findLast(([, , harm]) => harm === kind);
     const [name] = mistake;
     const { page, run } = await build(visit, t, planted(mistake));
     const start = performance.now();
