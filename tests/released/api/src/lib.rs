@@ -18,7 +18,7 @@ mod secure;
 #[rustfmt::skip]
 mod sim;
 
-/// The items that the second release has added.
+/// The items that 0.1.1 has added.
 #[rustfmt::skip]
 mod d300d15e {
     mod core;
@@ -36,7 +36,7 @@ mod d300d15e {
     mod sim;
 }
 
-/// The items that the third release has added. The name of a module can't begin with a digit.
+/// The items that 0.1.2 has added. The name of a module can't begin with a digit.
 #[cfg(feature = "all")]
 #[path = "202da6da"]
 #[rustfmt::skip]
@@ -45,6 +45,16 @@ mod release_202da6da {
     mod observe;
     mod ops;
     mod secure;
+    mod sim;
+}
+
+/// The items that 0.1.3 has added.
+#[cfg(feature = "all")]
+#[path = "70059bb6"]
+#[rustfmt::skip]
+mod release_70059bb6 {
+    mod host;
+    mod observe;
     mod sim;
 }
 

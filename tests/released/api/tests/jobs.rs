@@ -27,17 +27,20 @@ fn jobs_in(folder: &Path) -> Vec<(u64, Option<Value>)> {
 /// The second skip needs the files `skip-request` and `applied`.
 #[test]
 fn a_folder_with_a_skip_and_a_request_opens_whole() {
-    let folder = Folder::new("jobs");
-    copy(&sample("1d65f555/S1"), &folder);
-    assert_eq!(jobs_in(&folder), [(1, Some(Value::Null)), (2, None), (3, Some(Value::Null))]);
-    assert_eq!(fs::read_to_string(folder.join("skipped")).expect("a list").matches(" agreed").count(), 2);
+    for name in ["1d65f555/S1", "70059bb6/jobs/S1"] {
+        let folder = Folder::new("jobs");
+        copy(&sample(name), &folder);
+        assert_eq!(jobs_in(&folder), [(1, Some(Value::Null)), (2, None), (3, Some(Value::Null))], "{name}");
+        assert_eq!(fs::read_to_string(folder.join("skipped")).expect("a list").matches(" agreed").count(), 2);
+    }
 }
 
 #[test]
 fn a_backup_in_the_exact_encoding_opens_whole() {
-    let folder = Folder::new("jobs-backup");
-    let line = raftarium::key(&folder, 1, free_address().into(), "").expect("a new folder");
-    raftarium::restore::<Jobs>(&folder, &line, &fs::read(sample("1d65f555/backup")).expect("the sample"))
-        .expect("it opens");
-    assert_eq!(jobs_in(&folder), [(1, Some(Value::Null)), (2, None)]);
+    for name in ["1d65f555/backup", "70059bb6/jobs/backup"] {
+        let folder = Folder::new("jobs-backup");
+        let line = raftarium::key(&folder, 1, free_address().into(), "").expect("a new folder");
+        raftarium::restore::<Jobs>(&folder, &line, &fs::read(sample(name)).expect("the sample")).expect("it opens");
+        assert_eq!(jobs_in(&folder), [(1, Some(Value::Null)), (2, None)], "{name}");
+    }
 }
