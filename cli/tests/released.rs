@@ -10,12 +10,13 @@ use serde_json::Value;
 use crate::program::{here, raftarium, raftarium_with, sample};
 
 /// The folders of the samples, from the oldest release on. A call can use the inputs of all of them.
-const SAMPLES: [&str; 2] = ["tests/released/d300d15e/raftarium", "tests/released/202da6da/raftarium"];
+const SAMPLES: [&str; 3] =
+    ["tests/released/d300d15e/raftarium", "tests/released/202da6da/raftarium", "tests/released/70059bb6/raftarium"];
 
 /// The fields that name a kind of result, or repeat an option. Other fields keep only their type, because a later
 /// version may correct a result or its wording.
 const SAME_VALUE: &str = "type verdict shard shards seeds seeds_from seeds_to profile mistake runs crashes latency write \
-                          processor bandwidth value election_timeout_min_us election_timeout_max_us likeness";
+                          processor bandwidth value election_timeout_min_us election_timeout_max_us likeness outcome";
 /// The names in this object are sentences.
 const PROSE: &str = "met";
 

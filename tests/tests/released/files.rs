@@ -43,6 +43,9 @@ fn released_files_open_whole_and_play() {
         ("202da6da/replay.json", run),
         ("202da6da/scenario.json", scenario),
         ("202da6da/lesson.json", scenario),
+        ("70059bb6/scenario.json", scenario),
+        ("70059bb6/short-scenario.json", scenario),
+        ("70059bb6/lesson.json", scenario),
     ] {
         // A scenario keeps the text of `tell` as that of `say`.
         let mut then: Value = from_str(&text(name).replace("\"tell\":", "\"say\":")).expect(name);
@@ -123,7 +126,7 @@ fn released_results_join() {
 /// Links to the page name these files.
 #[test]
 fn all_released_lessons_still_have_their_names() {
-    for line in ["names.txt", "d300d15e/names.txt"].map(text).concat().lines() {
+    for line in ["names.txt", "d300d15e/names.txt", "70059bb6/names.txt"].map(text).concat().lines() {
         let (kind, name) = line.split_once('=').expect("a kind and a name");
         let path = sample("../..").join(format!("static/{kind}s/{name}.json"));
         assert!(path.is_file(), "the page no longer opens #{line}");

@@ -95,7 +95,7 @@ fn line_of(scenes: &[&Scene], names: &[String]) -> Value {
 
 #[test]
 fn released_messages_break_the_same_rule() {
-    for name in ["d300d15e/messages/receivers", "202da6da/messages/exact"] {
+    for name in ["d300d15e/messages/receivers", "202da6da/messages/exact", "70059bb6/messages/failed-test"] {
         let mut then: Value = from_str(&text(&format!("{name}.json"))).expect("JSON");
         remove(&mut then, &["file", "notes", "unchecked"]);
         remove(&mut then["broken"][0], &["story", "harm", "calls"]);
