@@ -56,7 +56,7 @@ for (const [file, links] of /** @type {const} */ ([
 
 test("released scenarios play", () => {
   // The package leaves out the questions of lessons.
-  for (const file of ["scenario.json", "d300d15e/scenario.json", "202da6da/scenario.json"]) {
+  for (const file of ["scenario.json", "d300d15e/scenario.json", "202da6da/scenario.json", "70059bb6/scenario.json"]) {
     const sim = Simulation.fromScenario(text(file));
     assert.equal(sim.outcome?.failure, null, file);
     sim.free();
@@ -68,12 +68,12 @@ test("released scenarios play", () => {
 /** @param {string[]} stored */
 const decode = (stored) => stored.map((record) => new Uint8Array(Buffer.from(record, "base64")));
 
-for (const file of ["node.json", "d300d15e/node.json", "node-with-cluster.json", "202da6da/node.json"]) {
+for (const file of ["node.json", "d300d15e/node.json", "node-with-cluster.json", "202da6da/node.json", "70059bb6/node.json"]) {
   test(`the records in ${file} open whole`, (t) =>
     assertClusterOpens(t, JSON.parse(text(file)), (_, stored) => ({ load: async () => decode(stored), save: async () => {} })));
 }
 
-for (const file of ["node-with-cluster.json", "202da6da/node.json"]) {
+for (const file of ["node-with-cluster.json", "202da6da/node.json", "70059bb6/node.json"]) {
   test(`the records in ${file} keep the ID of their cluster`, async () => {
     const storage = { load: async () => decode(JSON.parse(text(file)).servers[1]), save: async () => {} };
     const machine = { apply: () => {}, snapshot: () => new Uint8Array(), restore: () => {} };
@@ -82,14 +82,16 @@ for (const file of ["node-with-cluster.json", "202da6da/node.json"]) {
   });
 }
 
-test("released files of raftarium/node open whole", async (t) => {
-  /** @type {Stored} */
-  const cluster = JSON.parse(text("d300d15e/node.json"));
-  const copy = path.join(import.meta.dirname, "released-files");
-  rmSync(copy, { recursive: true, force: true });
-  cpSync(path.join(samples, "d300d15e/node-files"), copy, { recursive: true });
-  await assertClusterOpens(t, cluster, (id) => fileStorage(path.join(copy, `${id}`)));
-});
+for (const folder of ["d300d15e/node-files", "70059bb6/node-files"]) {
+  test(`the files in ${folder} open whole`, async (t) => {
+    /** @type {Stored} */
+    const cluster = JSON.parse(text(`${folder}/../node.json`));
+    const copy = path.join(import.meta.dirname, "released-files", folder);
+    rmSync(copy, { recursive: true, force: true });
+    cpSync(path.join(samples, folder), copy, { recursive: true });
+    await assertClusterOpens(t, cluster, (id) => fileStorage(path.join(copy, `${id}`)));
+  });
+}
 
 test("a stored file `end` accepts its records, and notices a cut", async (t) => {
   const copyOf = (/** @type {string} */ name) => {
@@ -162,7 +164,7 @@ test("<raft-cluster> still reads all released attributes", async () => {
   // Only the style sheet reads some attributes.
   const styled = readFileSync(path.join(installed, "element/style.js"), "utf8").matchAll(/:host\(\[([\w-]+)\]/g);
   const known = new Set([...Reflect.get(RaftCluster, "observedAttributes"), ...[...styled].map(([, name]) => name)]);
-  const counts = { "types/element.d.ts": 8, "d300d15e/types/element.d.ts": 9, "202da6da/types/element.d.ts": 9 };
+  const counts = { "types/element.d.ts": 8, "d300d15e/types/element.d.ts": 9, "202da6da/types/element.d.ts": 9, "70059bb6/types/element.d.ts": 10 };
   for (const [file, count] of Object.entries(counts)) {
     const [, attributes = ""] = text(file).match(/interface RaftClusterAttributes \{(.*?)\n\}/s) ?? [];
     const names = [...attributes.matchAll(/^ {2}"?([\w-]+)"?\?:/gm)].map(([, name]) => name);
@@ -171,7 +173,7 @@ test("<raft-cluster> still reads all released attributes", async () => {
   }
 });
 
-for (const sample of ["d300d15e/exports.json", "202da6da/exports.json"]) {
+for (const sample of ["d300d15e/exports.json", "202da6da/exports.json", "70059bb6/exports.json"]) {
   test(`each entry in ${sample} still has its exports`, async () => {
     const require = createRequire(import.meta.url);
     /** @type {Record<"import" | "require", Record<string, string[]>> & { files: string[] }} */
@@ -192,16 +194,18 @@ for (const sample of ["d300d15e/exports.json", "202da6da/exports.json"]) {
  * @param {string} folder
  * @param {string[]} entries The entries besides `raftarium` itself.
  * @param {string[]} programs
+ * @param {string} [base] The types of an earlier release, if `folder` has only the files that differ from them.
  */
-function breaks(folder, entries, programs) {
+function breaks(folder, entries, programs, base) {
   // The programs must find the installed package.
   const copy = path.join(import.meta.dirname, "released", folder);
+  if (base) cpSync(path.join(samples, base), copy, { recursive: true });
   cpSync(path.join(samples, folder), copy, { recursive: true });
   const modules = Object.fromEntries([["raftarium", "index.d.ts"], ...entries.map((entry) => [`raftarium/${entry}`, `${entry}.d.ts`])]);
   return [...missing(copy, modules), ...errors(programs.map((program) => path.join(copy, program)))];
 }
 
-test("programs that use the types of the first release still compile", () => {
+test("programs that use the types of 0.1.0 still compile", () => {
   // The release had these values, too, but its types denied them.
   const corrected = /(\(compareAndSet\)\.expected|branches\[\]\.(name|parent)|initial\[\]\.(log\[\]\.)?(vote|membership|op)) can be null$/;
   const found = breaks("types", ["element", "node"], ["program.ts", "node_program.ts"]);
@@ -210,9 +214,13 @@ test("programs that use the types of the first release still compile", () => {
 
 const ENTRIES = ["inline", "element", "explain", "node", "node/files", "node/indexeddb", "node/websocket"];
 
-for (const [release, entries] of Object.entries({ d300d15e: ENTRIES, "202da6da": [...ENTRIES, "check", "testing"] })) {
+for (const { release, folder, entries, base } of [
+  { release: "0.1.1", folder: "d300d15e/types", entries: ENTRIES },
+  { release: "0.1.2", folder: "202da6da/types", entries: [...ENTRIES, "check", "testing"] },
+  { release: "0.1.3", folder: "70059bb6/types", entries: [...ENTRIES, "check", "testing"], base: "202da6da/types" },
+]) {
   test(`programs that use the types of ${release} still compile`, () => {
-    assert.deepEqual(breaks(`${release}/types`, entries, ["program.ts", "required.cts"]), []);
+    assert.deepEqual(breaks(folder, entries, ["program.ts", "required.cts"], base), []);
   });
 }
 

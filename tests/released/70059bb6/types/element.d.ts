@@ -1,0 +1,105 @@
+import type { Milliseconds, Op, ServerId, Simulation } from "./index.js";
+
+/** The attributes of `<raft-cluster>`. All of them are optional. */
+export interface RaftClusterAttributes {
+  /** The number of servers: 1 to 9. Default: 5. */
+  servers?: number | string;
+  /** The random seed. The same seed always produces the same run. Default: a random one. */
+  seed?: number | string;
+  /** The simulated time per real time, such as `0.1` or `1/10`. Default: `1/20`. */
+  speed?: number | string;
+  /** The cluster starts paused. Later, this attribute pauses it, and without it, the cluster continues. */
+  paused?: boolean | "";
+  /** Shows only the servers, without their logs. */
+  "hide-logs"?: boolean | "";
+  /** The colours. Default: `auto`, which follows the system. */
+  theme?: "auto" | "light" | "dark";
+  /** Shows buttons to pause, to step back, to start again, and to write a value. */
+  controls?: boolean | "";
+  /**
+   * A lesson instead of a live cluster: a name such as `figure-8`, or the URL of a scenario. The README of this
+   * package lists the names.
+   */
+  lesson?: string;
+  /**
+   * A whiteboard instead of a live cluster: logs and steps as for `ask`, or the name of one of `whiteboardExamples`. Without
+   * a value, the text is the content of the element. Each step and each note is a beat. `lesson` takes precedence.
+   */
+  whiteboard?: string | boolean;
+  /** The beat at which the lesson or the whiteboard starts. 0 is the title, or the first logs. Default: 0. */
+  beat?: number | string;
+}
+
+/** The events of `<raft-cluster>`. They do not bubble. */
+export interface RaftClusterEventMap {
+  /** The simulation is loaded. */
+  ready: CustomEvent<{ simulation: Simulation }>;
+  /** A server became the leader, or the leader is lost. Then both fields are `null`. */
+  leaderchange: CustomEvent<{ leader: ServerId | null; term: number | null }>;
+  /** An entry was committed. `op` is `null` if it has no effect on the stored values. */
+  commit: CustomEvent<{ index: number; term: number; op: Op | null }>;
+  /** The lesson has reached another beat, out of `count`. */
+  beatchange: CustomEvent<{ beat: number; count: number; text: string }>;
+  /**
+   * An attribute is invalid, the lesson is missing, the whiteboard is unreadable, or a command is impossible. The element
+   * shows the message, too.
+   */
+  error: CustomEvent<{ error: Error }>;
+}
+
+/** The element `<raft-cluster>`: a live Raft cluster, a lesson or a whiteboard in a web page. */
+export class RaftCluster extends HTMLElement {
+  /** The simulation, or `undefined` before the event `ready`. The element frees it when it leaves the document. */
+  readonly simulation: Simulation | undefined;
+  /** Whether time passes. A lesson plays until its next beat. Setting this starts or pauses the element. */
+  playing: boolean;
+  /** The simulated time. Setting it goes forward or back, and draws the current state. */
+  now: Milliseconds;
+
+  addEventListener<Type extends keyof RaftClusterEventMap>(
+    type: Type,
+    listener: (this: RaftCluster, event: RaftClusterEventMap[Type]) => unknown,
+    options?: boolean | AddEventListenerOptions,
+  ): void;
+  addEventListener<Type extends keyof HTMLElementEventMap>(
+    type: Type,
+    listener: (this: HTMLElement, event: HTMLElementEventMap[Type]) => unknown,
+    options?: boolean | AddEventListenerOptions,
+  ): void;
+  addEventListener(
+    type: string,
+    listener: EventListenerOrEventListenerObject,
+    options?: boolean | AddEventListenerOptions,
+  ): void;
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    "raft-cluster": RaftCluster;
+  }
+}
+
+/** The attributes and events of `<raft-cluster>` in JSX. React 18 ignores the events. */
+export type RaftClusterProps = RaftClusterAttributes & {
+  [Type in keyof RaftClusterEventMap as `on${Type}`]?: (event: RaftClusterEventMap[Type]) => void;
+};
+
+// The compiler ignores these types if React or Preact is not installed.
+// @ts-ignore
+declare module "react" {
+  namespace JSX {
+    interface IntrinsicElements {
+      // @ts-ignore
+      "raft-cluster": RaftClusterProps & Omit<IntrinsicElements["b"], "ref"> & { ref?: Ref<RaftCluster> };
+    }
+  }
+}
+// @ts-ignore
+declare module "preact" {
+  namespace JSX {
+    interface IntrinsicElements {
+      // @ts-ignore
+      "raft-cluster": RaftClusterProps & Omit<IntrinsicElements["b"], "ref"> & { ref?: Ref<RaftCluster> };
+    }
+  }
+}
