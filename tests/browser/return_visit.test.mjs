@@ -123,21 +123,23 @@ test("after the host got a new version, everything opens in that version, and la
   await open("#lesson=2", lesson, isNext);
 });
 
-/** Puts the service worker of the release 202da6da on the host. A small page stands for the real one. */
-async function publishRelease(folder) {
+/** Puts the service worker of a released commit on the host. A small page stands for the real one. */
+async function publishRelease(folder, commit) {
   const started = 'addEventListener("load", () => dispatchEvent(new Event("TrunkApplicationStarted")))';
-  const page = `<!doctype html><script>${await read("released/202da6da/offline.js")}</script><script>${started}</script><h1>Released</h1>`;
+  const template = await read(`released/${commit}/offline.js`);
+  const register = template.replace('"ROOT"', '"./"').replace('"STARTED"', '"TrunkApplicationStarted"');
+  const page = `<!doctype html><script>${register}</script><script>${started}</script><h1>Released</h1>`;
   await rm(folder, { recursive: true });
   await mkdir(folder);
   await writeFile(path.join(folder, "index.html"), page);
-  await writeFile(path.join(folder, "worker.js"), (await read("released/202da6da/worker.js")).replace('"FILES"', '"./"'));
+  await writeFile(path.join(folder, "worker.js"), (await read(`released/${commit}/worker.js`)).replace('"FILES"', '"./"'));
 }
 
-test("people with the service worker of 202da6da get this page, with their progress and their code", async (t) => {
+test("people with the service worker of 0.1.2 get this page, with their progress and their code", async (t) => {
   const { folder, visit, open } = await start(t);
   const { code, progress } = JSON.parse(await sample("build.json"));
   const saved = { ...JSON.parse(await sample("202da6da/page.json")), "raftarium-build-code": code, "raftarium-build": progress };
-  await publishRelease(folder);
+  await publishRelease(folder, "202da6da");
   await open("", text("Released"), async (page) => {
     await page.evaluate((saved) => Object.assign(localStorage, saved), saved);
     await isStored(page);
@@ -162,6 +164,22 @@ test("people with the service worker of 202da6da get this page, with their progr
   await server(old).waitFor();
 });
 
+test("people with the service worker of 0.1.3 get this page at once, and an open window gets it offline", async (t) => {
+  const { folder, visit, open } = await start(t);
+  await publishRelease(folder, "70059bb6");
+  const old = await visit.context.newPage();
+  await old.goto(visit.url);
+  await isStored(old);
+
+  await cp(dist, folder, { recursive: true });
+  await open("#lesson=2", lesson, () => old.getByText("A new version of Raftarium is available.").waitFor());
+  await takenOver(old);
+
+  await visit.stopHost();
+  await old.getByRole("button", { name: "Reload", exact: true }).click();
+  await server(old).waitFor();
+});
+
 /** Puts a page on the host that stands for the one of `trunk serve`. */
 async function publishServed(folder) {
   await writeFile(path.join(folder, "index.html"), "<!doctype html><h1>Served</h1>");
@@ -176,9 +194,9 @@ test("a served page appears at once in place of a stored release", async (t) => 
   assert.match(await response.text(), /Served/);
 });
 
-test("a served page removes the stored release 202da6da", async (t) => {
+test("a served page removes the stored release 0.1.2", async (t) => {
   const { folder, open } = await start(t);
-  await publishRelease(folder);
+  await publishRelease(folder, "202da6da");
   await open("", text("Released"), isStored);
   await publishServed(folder);
   await open("#seed=7", text("Served"), async (page) => {
