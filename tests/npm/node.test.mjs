@@ -17,6 +17,13 @@ class World {
   timers = [];
   servers = new Map();
   disks = new Map(IDS.map((id) => [id, []]));
+  /** The ids of the servers whose lists survive a crash, as in a database. */
+  durable = [];
+  /** The lists of these servers at their last crash. */
+  databases = new Map();
+  /** The number of starts that have found commands in a database. */
+  restarts = { withSnapshot: 0, withoutSnapshot: 0 };
+  usesFirstStart = false;
   loss = 0;
   #state;
 
@@ -40,7 +47,7 @@ class World {
   }
 
   async start(id) {
-    const server = { list: [] };
+    const server = { list: [...(this.databases.get(id) ?? [])] };
     this.servers.set(id, server);
     const alive = () => this.servers.get(id) === server;
     const disk = this.disks.get(id);
@@ -48,6 +55,7 @@ class World {
       id,
       voters: IDS,
       seed: 1,
+      firstStart: this.usesFirstStart ? disk.length === 0 : undefined,
       storage: {
         load: async () => [...disk],
         save: ({ records, replace }) =>
@@ -80,11 +88,13 @@ class World {
       },
       ...this.options,
     });
+    if (this.databases.get(id)?.length > 0) this.restarts[server.node.applied > 0 ? "withSnapshot" : "withoutSnapshot"] += 1;
     return server.node;
   }
 
   async crash(id) {
-    const { node, write } = this.servers.get(id);
+    const { node, write, list } = this.servers.get(id);
+    if (this.durable.includes(id)) this.databases.set(id, list);
     this.servers.delete(id);
     node.close();
     // The disk contains all of the last write or none of it.
@@ -138,9 +148,13 @@ class World {
 
 const settle = () => new Promise(setImmediate);
 
-test("confirmed commands survive lost messages and crashes", async () => {
+test("confirmed commands survive lost messages and crashes, in memory and in a database", async () => {
+  const restarts = [];
   for (let seed = 1; seed <= 20; seed += 1) {
-    const world = new World(seed, { snapshotAfterEntries: 10 });
+    const world = new World(seed, { snapshotAfterEntries: [10, 25, 10_000][seed % 3] });
+    world.durable = IDS.filter(() => world.random() < 0.6);
+    world.usesFirstStart = seed % 2 === 0;
+    restarts.push(world.restarts);
     for (const id of IDS) await world.start(id);
     world.loss = 0.1;
     const confirmed = [];
@@ -174,6 +188,7 @@ test("confirmed commands survive lost messages and crashes", async () => {
     }
     assert.equal(new Set(list).size, list.length, "no command was applied twice");
   }
+  for (const kind of ["withSnapshot", "withoutSnapshot"]) assert.ok(restarts.filter((counts) => counts[kind] > 0).length >= 5, kind);
 });
 
 test("a snapshot brings an empty server up to date, and shortens the log", async () => {
@@ -229,6 +244,13 @@ test("a new server replaces one that has lost its storage", async () => {
   await world.crash(other);
   await world.write("y");
   await world.agreement(2);
+
+  // The new server has stored its initial state, too.
+  world.durable = [4];
+  await world.crash(4);
+  await world.start(4);
+  await world.write("z");
+  assert.deepEqual(await world.agreement(3), ["x", "y", "z"]);
 });
 
 test("a read waits until the server has applied all confirmed commands", async () => {

@@ -2,7 +2,7 @@
 export interface Write {
   /** The records to append, in this order. */
   records: Uint8Array[];
-  /** Whether the records replace all earlier ones. */
+  /** Whether the records replace all earlier ones. A first start that is refused undoes its write with an empty list. */
   replace: boolean;
 }
 
@@ -87,10 +87,15 @@ export interface RaftNodeOptions<Answer = unknown> {
   apply(command: Uint8Array, index: number): Answer;
   /**
    * Returns your state machine as bytes. They replace the log up to now, so that it does not grow without limit.
-   * {@link RaftNode.start} tries this function before it resolves.
+   * The first start calls this function to store the initial state, which must be the same on all servers.
    */
   snapshot(): Uint8Array | PromiseLike<Uint8Array>;
-  /** Replaces your state machine with the one in the snapshot. With `firstStart`, each start calls it. */
+  /**
+   * Replaces your whole state machine with the one in the snapshot. Each start calls it and then replays the log, so a state
+   * in a file or a database contains each command once. It must also repair a state that a crash has left half written.
+   *
+   * Without `firstStart`, a start skips this call if it would restore the initial state, and `snapshot` already returns it.
+   */
   restore(snapshot: Uint8Array): void;
   /** Is called after a change of `role`, `term`, `leader` or `applied`. */
   changed?(): void;

@@ -4,10 +4,10 @@ import * as generated from "./node-pkg/raftarium_node.js";
 import { wasm } from "./node-pkg/raftarium_node_inline.js";
 import { checked, timeOf, toBytes, toIds, toLimits } from "./node/arguments.js";
 import { clusterOf, withCluster } from "./node/cluster.js";
-import { claim, Disk, loadRecords, storageFailed } from "./node/disk.js";
+import { claim, Disk, loadRecords, replaceRecords } from "./node/disk.js";
 import { checkFirstStart, confirmLoss, damaged, noticeIn, noticeOfLoss } from "./node/loss.js";
 import { Queue } from "./node/queue.js";
-import { snapshotBytes, trySnapshots } from "./node/snapshots.js";
+import { prepareState, snapshotBytes } from "./node/snapshots.js";
 import { RaftariumError } from "./shell/error.js";
 import { load } from "./shell/load.js";
 import { unpack } from "./shell/unpack.js";
@@ -79,22 +79,22 @@ export class RaftNode {
   }
 
   static async #open(valid) {
-    const [cluster, records] = clusterOf(valid.cluster, await loadRecords(valid.storage));
+    const loaded = await loadRecords(valid.storage);
+    const [cluster, records] = clusterOf(valid.cluster, loaded);
     const now = timeOf(valid.clock);
     const core = call(() => new generated.Core({ ...valid, cluster }, records, now));
     checkFirstStart(valid, records);
 
-    // A refused start leaves the storage as it was.
-    const stored = call(() => core.snapshot());
-    if (stored) await valid.restore(stored.slice());
-    await trySnapshots(valid, stored);
-
-    const first = withCluster(cluster, call(() => core.firstRecord()));
-    try {
-      await valid.storage.save({ records: [first], replace: true });
-    } catch (cause) {
-      throw storageFailed(cause);
-    }
+    await prepareState(valid, {
+      snapshot: call(() => core.snapshot()),
+      initialState: call(() => core.initialState()),
+      hasCommands: call(() => core.hasCommands()),
+      save(initialState) {
+        if (initialState) call(() => core.setInitialState(initialState));
+        return replaceRecords(valid.storage, [withCluster(cluster, call(() => core.firstRecord()))]);
+      },
+      undo: () => replaceRecords(valid.storage, loaded),
+    });
     return new RaftNode(core, { ...valid, cluster });
   }
 

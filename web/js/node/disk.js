@@ -3,7 +3,7 @@
 import { RaftariumError } from "../shell/error.js";
 import { toBytes } from "./arguments.js";
 
-export function storageFailed(cause) {
+function storageFailed(cause) {
   const message = `the storage failed, so the server has stopped: ${cause?.message ?? String(cause)}`;
   return new RaftariumError({ code: "storage-failed", message }, { cause });
 }
@@ -39,6 +39,14 @@ export async function loadRecords(storage) {
     const given = Array.isArray(records) ? `a list with a value of type ${typeof records.find((one) => !ArrayBuffer.isView(one))}` : `a value of type ${typeof records}`;
     const message = `storage.load() returns ${given}, but must return ${allowed}. If you store text, convert it back to bytes`;
     throw new RaftariumError({ code: "invalid-argument", message, given: records, allowed });
+  }
+}
+
+export async function replaceRecords(storage, records) {
+  try {
+    await storage.save({ records, replace: true });
+  } catch (cause) {
+    throw storageFailed(cause);
   }
 }
 

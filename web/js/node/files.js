@@ -5,7 +5,7 @@
 // completed write. It needs no sync: after a power cut, it is older or unreadable, and never demands too much.
 
 import { createHash } from "node:crypto";
-import { constants, mkdir, open, readFile, rename, truncate, writeFile } from "node:fs/promises";
+import { constants, mkdir, open, readFile, rename, rm, truncate, writeFile } from "node:fs/promises";
 import path from "node:path";
 
 import { warn } from "../shell/warn.js";
@@ -135,7 +135,12 @@ export function fileStorage(folder) {
 
     async save({ records, replace }) {
       const bytes = frame(records);
-      if (replace) {
+      if (replace && records.length === 0) {
+        await create(path.dirname(file));
+        for (const name of [endFile, file]) await rm(name, { force: true });
+        await syncFolder(path.dirname(file));
+        end = undefined;
+      } else if (replace) {
         await create(path.dirname(file));
         await sync(`${file}.new`, "w", bytes);
         await rename(`${file}.new`, file);

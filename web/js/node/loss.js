@@ -22,7 +22,8 @@ const MARK = new TextEncoder().encode("RFL1");
 
 export const REMEDY =
   "A server that has lost data must not vote again. Stop it, and keep its storage. Start a server with a new id, another " +
-  "storage, `voters: []` and `firstStart: true`. Give its address to all servers. Then replace the old id with `setVoters` on the leader";
+  "storage, a state machine in its initial state, `voters: []` and `firstStart: true`. Give its address to all servers. Then " +
+  "replace the old id with `setVoters` on the leader";
 
 /** @param {string} code @param {string} message */
 const refusal = (code, message) => new RaftariumError({ code, message, given: undefined, allowed: undefined }, undefined);

@@ -18,7 +18,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 pub use panic::{on_panic, panic_on_purpose};
-use records::{Checksum, Start};
+use records::{Checksum, INITIAL_STATE_MARK, Start};
 pub use values::Options;
 use values::{Refusal, bytes_to_js, list, number, object};
 
@@ -30,7 +30,8 @@ const CHUNK_BYTES: usize = 32 << 10;
 #[derive(Debug)]
 pub struct Core {
     node: Node,
-    /// The newest snapshot, for followers. The log starts after it.
+    /// The newest snapshot, for followers. The log starts after it. While the log is complete, these bytes contain the
+    /// initial state, as [`records`] describes.
     snapshot: Bytes,
     /// A snapshot that is not durable yet, and the last index that it covers.
     taken: Option<(LogIndex, Bytes)>,
@@ -76,6 +77,29 @@ impl Core {
     /// Returns the snapshot from which the state machine starts. `undefined` if the log is complete.
     pub fn snapshot(&self) -> Option<Uint8Array> {
         (self.node.log().snapshot() != EntryId::ZERO).then(|| bytes_to_js(&self.snapshot))
+    }
+
+    /// Returns the state before the first command. `undefined` if the storage lacks it, or if a snapshot has replaced it.
+    #[wasm_bindgen(js_name = initialState)]
+    pub fn initial_state(&self) -> Option<Uint8Array> {
+        if self.node.log().snapshot() != EntryId::ZERO {
+            return None;
+        }
+        self.snapshot.strip_prefix(INITIAL_STATE_MARK).map(bytes_to_js)
+    }
+
+    /// Keeps the state before the first command, for the next first record. The server must have no snapshot.
+    #[wasm_bindgen(js_name = setInitialState)]
+    pub fn set_initial_state(&mut self, state: &[u8]) {
+        self.snapshot = [INITIAL_STATE_MARK, state].concat().into();
+    }
+
+    /// Returns whether the log contains a command.
+    #[wasm_bindgen(js_name = hasCommands)]
+    pub fn has_commands(&self) -> bool {
+        let log = self.node.log();
+        let entries = log.between(log.snapshot().index, log.last().index);
+        entries.iter().any(|entry| matches!(entry.payload, Payload::Command(_)))
     }
 
     /// Handles a message from another server.

@@ -3,6 +3,9 @@
 //! The first record contains the complete state: the log, and the snapshot before it. Each later record contains one write
 //! of the node. When the server takes or receives a snapshot, a new first record replaces all others. Each record ends
 //! with a checksum of itself and of all records before it, so a changed, missing or repeated record is noticed.
+//!
+//! Until the first snapshot, the place of the snapshot contains a mark and the initial state of the state machine. Versions
+//! before 0.1.4 leave this place empty in a new storage. They ignore but keep its content, so it survives a downgrade.
 
 use bytes::Bytes;
 use js_sys::{Array, Uint8Array};
@@ -11,6 +14,9 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::values::{Refusal, bytes_to_js};
+
+/// Precedes the initial state, so that a state of zero bytes differs from a missing state.
+pub(crate) const INITIAL_STATE_MARK: &[u8] = b"RFI1";
 
 /// The first record.
 #[derive(Serialize, Deserialize)]
