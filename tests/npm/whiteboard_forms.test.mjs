@@ -98,6 +98,24 @@ test("Mermaid accepts the examples, and the proofs and histories of some", async
   }
 });
 
+test("Mermaid's type stays readable in a column as wide as a README", async () => {
+  // In pixels. Even without any text, five servers shrink the type to 11.
+  const [COLUMN, TYPE_MIN] = [830, 10];
+  const withMessages = examples.map((answer) => answer.toMermaid()).filter((diagram) => diagram.includes(">>"));
+  assert.ok(withMessages.length > 0);
+
+  for (const [place, diagram] of withMessages.entries()) {
+    const { width, type } = await page.evaluate(async ([id, source]) => {
+      document.body.innerHTML = (await globalThis.mermaid.render(id, source)).svg;
+      const { fontSize } = getComputedStyle(document.querySelector(".messageText"));
+      return { width: document.querySelector("svg").viewBox.baseVal.width, type: Number.parseFloat(fontSize) };
+    }, [`example${place}`, diagram]);
+
+    const shown = type * Math.min(1, COLUMN / width);
+    assert.ok(shown >= TYPE_MIN, `the type has ${shown} px in\n${diagram}`);
+  }
+});
+
 test("Mermaid draws names, commands and notes as text", async () => {
   for (const [place, { word, answer }] of hostile.entries()) {
     const diagram = answer.toMermaid();

@@ -38,6 +38,7 @@ fn the_answer_about_an_entry_has_both_runs() {
 #[test]
 fn a_diagram_has_only_the_messages_that_matter() {
     let mermaid = whiteboard("A: 1 1 1\nB: 1\nC: 1\nA wins with B\nA replicates to B").to_mermaid();
+    let mermaid = mermaid.replace("<br/>", " ");
     let arrows = Vec::from_iter(mermaid.lines().map(str::trim).filter(|line| line.contains(">>")));
     assert_eq!(
         arrows,
@@ -76,7 +77,7 @@ fn names_commands_and_notes_stay_text() {
     );
     assert_eq!(read(&markdown).expect("a board").to_string(), board.board().to_string());
 
-    assert!(!board.to_mermaid().contains(['<', '"', '%', '`']));
+    assert!(!board.to_mermaid().replace("<br/>", " ").contains(['<', '"', '%', '`']));
     assert!(board.to_svg().contains("a&lt;i&gt;&amp;x") && !board.to_svg().contains("<u>"));
     assert!(!board.to_text(Topic::All).contains(['\u{1b}', '\u{202e}']));
 }

@@ -1,11 +1,20 @@
 //! A sequence diagram in the language of Mermaid.
+//!
+//! Mermaid moves the servers apart until each text fits on its line, and then shrinks the diagram to the width of the page.
+//! So long texts get line breaks, which keep the type readable.
 
 use alloc::format;
 use alloc::string::String;
+use alloc::vec::Vec;
 use core::fmt::Write;
 
+use super::wrap::{LETTER, width_of, wrapped};
+use crate::model::address::position;
 use crate::whiteboard::Whiteboard;
 use crate::whiteboard::board::id_of;
+
+/// The text that fits between two neighbouring servers at Mermaid's default distance of 200 pixels.
+const GAP: usize = 24 * LETTER;
 
 impl Whiteboard {
     /// Returns a diagram of the steps up to the current one. A large step shows only the votes that count, and for each follower
@@ -21,20 +30,45 @@ impl Whiteboard {
             1 => "S1".into(),
             servers => format!("S1,S{servers}"),
         };
+        let note_width = GAP * names.all().len().saturating_sub(1).max(1);
         for (line, frame) in self.board.lines.iter().zip(&self.frames).take(self.step) {
             if !line.text.is_empty() && (frame.report.arrows.len() != 1 || !line.text.contains("->")) {
-                _ = writeln!(text, "    Note over {all}: {}", escaped(&line.text.replace("->", "→")));
+                _ = writeln!(text, "    Note over {all}: {}", paragraph(&line.text.replace("->", "→"), note_width));
             }
             for arrow in &frame.report.arrows {
                 let (shaft, head) = (if arrow.is_reply { "--" } else { "-" }, if arrow.is_lost { "x" } else { ">>" });
-                _ = writeln!(text, "    {}{shaft}{head}{}: {}", arrow.from, arrow.to, escaped(&arrow.text));
+                let gaps = position(arrow.from).abs_diff(position(arrow.to)).max(1);
+                _ = writeln!(text, "    {}{shaft}{head}{}: {}", arrow.from, arrow.to, label(&arrow.text, gaps * GAP));
             }
             if !line.note.is_empty() {
-                _ = writeln!(text, "    Note over {all}: {}", escaped(&line.note));
+                _ = writeln!(text, "    Note over {all}: {}", paragraph(&line.note, note_width));
             }
         }
         text
     }
+}
+
+/// Breaks the text of a message between its fields, so that "prevLogIndex 1" stays on one line.
+fn label(text: &str, width: usize) -> String {
+    let (kind, fields) = text.split_at(text.find('(').unwrap_or(text.len()));
+
+    let (mut lines, mut line) = (Vec::new(), String::from(kind));
+    for field in fields.split_inclusive(", ") {
+        if width_of(&line) + width_of(field.trim_end()) > width {
+            lines.push(paragraph(&line, width));
+            line.clear();
+        }
+        line.push_str(field);
+    }
+
+    lines.push(paragraph(&line, width));
+    lines.join("<br/>")
+}
+
+/// Breaks a text between its words, and escapes each line.
+fn paragraph(text: &str, width: usize) -> String {
+    let lines: Vec<_> = wrapped(text.trim_end(), width).iter().map(|line| escaped(line.trim())).collect();
+    lines.join("<br/>")
 }
 
 /// Writes all characters that Mermaid or HTML could take for syntax as numbers.

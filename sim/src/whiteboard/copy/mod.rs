@@ -4,5 +4,6 @@ mod markdown;
 mod mermaid;
 mod scenario;
 mod strip;
+mod wrap;
 
 pub use markdown::Topic;

@@ -5,6 +5,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt::Write;
 
+use super::wrap::{width_of, wrapped};
 use crate::whiteboard::Whiteboard;
 use crate::whiteboard::answer::{Cell, Role, State};
 use crate::whiteboard::board::Line;
@@ -15,8 +16,6 @@ const ROW: usize = 30;
 const CELL_MIN: usize = 28;
 const MARGIN: usize = 16;
 const TEXT_LINE: usize = 17;
-/// The width of a Latin letter, rounded up. Other letters can be twice as wide.
-const LETTER: usize = 7;
 /// The width of "leads term 12" after a log.
 const ROLE_WIDTH: usize = 92;
 const PICTURE_MIN: usize = 200;
@@ -186,28 +185,6 @@ fn paragraph(svg: &mut String, lines: &[String], [x, top]: [usize; 2]) -> usize 
         _ = write!(svg, r#"<text x="{x}" y="{}">{}</text>"#, top + 12 + row * TEXT_LINE, escaped(line));
     }
     lines.len().max(1) * TEXT_LINE
-}
-
-fn width_of(text: &str) -> usize {
-    text.chars().map(|letter| if letter < '\u{2e80}' { LETTER } else { 2 * LETTER }).sum()
-}
-
-/// Breaks a text at spaces, and a word that is too long anywhere.
-fn wrapped(text: &str, width: usize) -> Vec<String> {
-    let (mut lines, mut line) = (Vec::new(), String::new());
-    for word in text.split_inclusive(' ') {
-        if !line.is_empty() && width_of(&line) + width_of(word.trim_end()) > width {
-            lines.push(core::mem::take(&mut line));
-        }
-        for letter in word.chars() {
-            if width_of(&line) > width {
-                lines.push(core::mem::take(&mut line));
-            }
-            line.push(letter);
-        }
-    }
-    lines.push(line);
-    lines
 }
 
 fn escaped(text: &str) -> String {
