@@ -59,6 +59,8 @@ pub use trial::shrink::{Shrunk, shrink, shrink_by};
 pub use trial::{Broken, Finding, Missing, Trial, Verdict};
 pub use words::{figure, hindsight, story, why};
 pub use world::World;
+#[doc(hidden)]
+pub use world::backlog::QueueStatus;
 pub use world::clock::DRIFT_PPM_MAX;
 pub use world::driver::Driver;
 pub use world::recorded::RecordingsError;

@@ -192,6 +192,8 @@ fn every_command_can_appear_in_a_scenario() {
         Command::MakeMistakes { server, mistakes },
         Command::Requests { client, server: None, ops: ops.to_vec(), pace: Pace::Every(Duration::from_millis(3)) },
         Command::Requests { client, server: None, ops: ops.to_vec(), pace: Pace::Answered },
+        Command::Enqueue { client: Some(client), server: Some(server), op: Op::Get { key: key() } },
+        Command::Enqueue { client: None, server: None, op: Op::Get { key: key() } },
         Command::GiveUp { client },
         Command::SetRetries { client, retries: Retries::Session },
     ];

@@ -80,7 +80,6 @@ test("dispatch returns the time, or the things that it has created", () => {
   assert.equal(sim.dispatch({ type: "addServer" }), sim.now);
   assert.deepEqual(sim.dispatch({ type: "addServer" }, { created: true }), { at: sim.now, server: 7, request: null });
   const writes = ["a", "b", "c"].map((key) => sim.write(key, "1"));
-  assert.throws(() => sim.write("d", "1"), { code: "client-busy" });
   assert.throws(() => sim.rejoin(9), { code: "unknown-server" });
   sim.advance(500);
   assert.deepEqual(writes.map(({ id, client, ok }) => [id, client, ok]), [[0, 1, true], [1, 2, true], [2, 3, true]]);

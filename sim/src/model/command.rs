@@ -300,7 +300,7 @@ pub enum Command {
         pace: Pace,
     },
     /// Makes a client stop waiting for answers and drop its remaining operations. The outcome of its pending requests
-    /// is unknown.
+    /// is unknown. The client takes no queued request, and those that no other busy client may send are dropped.
     GiveUp {
         /// The client.
         client: ClientId,
@@ -353,6 +353,18 @@ pub enum Command {
         #[serde(with = "raftarium_core::milliseconds")]
         by: Duration,
     },
+    /// Makes a client send a request as soon as it is free. A client that finishes its work takes the oldest request that it
+    /// may send.
+    Enqueue {
+        /// The client. With `None`, the first client that is free.
+        #[serde(default)]
+        client: Option<ClientId>,
+        /// The server to ask, regardless of its answers. With `None`, the client looks for the leader.
+        #[serde(default, with = "name")]
+        server: Option<NodeId>,
+        /// The operation to request.
+        op: Op,
+    },
 }
 
 impl Command {
@@ -362,6 +374,7 @@ impl Command {
             self,
             Self::Request { .. }
                 | Self::Requests { .. }
+                | Self::Enqueue { .. }
                 | Self::GiveUp { .. }
                 | Self::SetRetries { .. }
                 | Self::ChangeLocally { .. }

@@ -20,6 +20,7 @@ use crate::model::op::Op;
 use crate::model::request::{Answer, Request, RequestId, RequestStatus, Retries};
 use crate::model::setup::Setup;
 use crate::model::trace::{RecordId, TraceEvent};
+use crate::world::backlog::{Backlog, QueueStatus, QueuedRequest};
 use crate::world::environment::Environment;
 use crate::world::packet::{Ask, Content};
 use crate::world::queue::Due;
@@ -34,6 +35,7 @@ pub(crate) struct Clients {
     pub(crate) requests: History<Request>,
     /// The state of each client, starting with C1.
     minds: Vec<Mind>,
+    backlog: Backlog,
     servers: u32,
     /// How long a client waits before it retries or gives up.
     patience: Duration,
@@ -83,14 +85,23 @@ impl Clients {
         };
         let minds = (0..setup.clients).map(|_| mind.clone()).collect();
         let (servers, patience) = (setup.servers, setup.request_timeout);
-        Self { requests: History::default(), minds, servers, patience, latest: None, deposed: SortedSet::new() }
+        Self {
+            requests: History::default(),
+            minds,
+            backlog: Backlog::default(),
+            servers,
+            patience,
+            latest: None,
+            deposed: SortedSet::new(),
+        }
     }
 
     /// Returns the approximate number of bytes that a copy does not share with the original.
     pub(crate) fn copy_bytes(&self) -> usize {
         // Requests that are not shared have strings of their own.
         let waiting: usize = self.minds.iter().map(|mind| mind.waiting.len()).sum();
-        2 * self.requests.copy_bytes() + waiting * TEXT + self.minds.len() * (size_of::<Mind>() + TEXT)
+        let requests = self.requests.copy_bytes() + self.backlog.copy_bytes();
+        2 * requests + waiting * TEXT + self.minds.len() * (size_of::<Mind>() + TEXT)
     }
 
     /// Adds a server to the search for the leader.
@@ -102,6 +113,42 @@ impl Clients {
     pub(crate) fn is_busy(&self, client: ClientId) -> bool {
         let mind = &self.minds[position(client)];
         !mind.waiting.is_empty() || mind.list.is_some()
+    }
+
+    fn ids(&self) -> impl Iterator<Item = ClientId> {
+        (1..).map(ClientId).take(self.minds.len())
+    }
+
+    /// Adds a request to the backlog, and lets free clients send the requests that wait for them.
+    pub(crate) fn enqueue(
+        &mut self,
+        environment: &mut Environment,
+        checks: &mut Checks,
+        request: QueuedRequest,
+        cause: RecordId,
+    ) {
+        self.backlog.push(request);
+        self.send_queued(environment, checks, cause);
+    }
+
+    pub(crate) fn queue_status(&self, at: Instant) -> Option<QueueStatus> {
+        self.backlog.status(at)
+    }
+
+    /// Lets each free client send the oldest queued request that it may send.
+    fn send_queued(&mut self, environment: &mut Environment, checks: &mut Checks, cause: RecordId) {
+        if self.backlog.is_empty() {
+            return;
+        }
+
+        let free: Vec<_> = self.ids().filter(|&client| !self.is_busy(client)).collect();
+        for client in free {
+            let request = self.next_id();
+            let Some(QueuedRequest { server, op, .. }) = self.backlog.take(client, request) else { continue };
+
+            let asked = environment.record(Some(cause), TraceEvent::Asked { client, request, op: op.clone() });
+            self.ask(environment, checks, client, server, op, asked);
+        }
     }
 
     /// Starts to send the operations of `list`.
@@ -149,7 +196,7 @@ impl Clients {
         }
     }
 
-    /// Marks a request as finished. In a closed loop, the client then sends the next one.
+    /// Marks a request as finished. The client then sends the next request of its closed loop, or of the backlog.
     fn done(
         &mut self,
         environment: &mut Environment,
@@ -162,6 +209,7 @@ impl Clients {
         if waited && mind.list.as_ref().is_some_and(|list| list.pace == Pace::Answered) {
             self.ask_next(environment, checks, client, Some(cause));
         }
+        self.send_queued(environment, checks, cause);
     }
 
     fn next_id(&self) -> RequestId {
@@ -288,6 +336,10 @@ impl Clients {
             checks.answered(id, None, &KeyOutcome::Unknown, None);
             environment.record(Some(cause), TraceEvent::TimedOut { client, request: id });
         }
+
+        // The client takes no queued request, because callers make it give up in order to give it other work.
+        let busy: Vec<_> = self.ids().filter(|&other| self.is_busy(other)).collect();
+        self.backlog.drop_stranded(&busy, at);
     }
 
     /// Handles an answer that arrives at a client.

@@ -1,6 +1,7 @@
 //! A world: servers, clients and the network between them. It only runs forward. [`Timeline`](crate::Timeline) can go
 //! back.
 
+pub(crate) mod backlog;
 pub(crate) mod clients;
 pub(crate) mod clock;
 mod crdt;
@@ -37,6 +38,7 @@ use crate::model::rule::{Check, Violation};
 use crate::model::run_check::RunCheck;
 use crate::model::setup::{Setup, SetupError};
 use crate::model::trace::{Record, RecordId, TraceEvent, TraceHash};
+use crate::world::backlog::QueueStatus;
 use crate::world::clients::Clients;
 use crate::world::crdt::Copies;
 use crate::world::disk::Disk;
@@ -214,6 +216,13 @@ impl World {
     #[must_use]
     pub const fn requests(&self) -> &History<Request> {
         &self.clients.requests
+    }
+
+    /// Returns the state of the last request that was queued at this time. The npm package follows its requests with it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn queue_status(&self, at: Instant) -> Option<QueueStatus> {
+        self.clients.queue_status(at)
     }
 
     /// Returns the settings of a server, or `None` if the server does not exist. The latest changes may apply only

@@ -6,13 +6,47 @@ import { warnOfUnknownOptions } from "./warn.js";
 
 /** @import { ClientRequest, Command, Op, ReadBy, RequestOptions, Simulation } from "../index.js" */
 
-/** Returns a request whose fields follow the simulation. @param {Simulation} sim @param {ClientRequest} first */
-function live(sim, first) {
-  const now = () => {
+/** @typedef {{ id?: number, droppedAt?: number }} QueueStatus A request that still waits has neither field. */
+
+/** Follows a request that a client has sent. @param {Simulation} sim @param {ClientRequest} first */
+function followSent(sim, first) {
+  return live(() => {
     const found = sim.request(first.id);
     // In the past, and in other branches, the request is not sent yet.
     return found?.asked === first.asked ? found : first;
+  });
+}
+
+/**
+ * Follows a request that was queued at the time `at`.
+ *
+ * @param {Simulation} sim
+ * @param {Extract<Command, { type: "enqueue" }>} command
+ * @param {number} at
+ */
+function followQueued(sim, { client, server, op }, at) {
+  /** @type {ClientRequest} */
+  const unsent = {
+    id: -1,
+    client: client ?? 0,
+    op: { ...op },
+    server: server ?? 0,
+    direct: Boolean(server),
+    tries: 0,
+    asked: at,
+    status: { type: "waiting" },
   };
+
+  return live(() => {
+    /** @type {QueueStatus} */
+    const { id, droppedAt } = Reflect.get(sim, "_queueStatus").call(sim, at) ?? {};
+    if (droppedAt !== undefined) return { ...unsent, status: { type: "unknown", at: droppedAt } };
+    return id === undefined ? unsent : (sim.request(id) ?? unsent);
+  });
+}
+
+/** Returns a request whose fields follow the simulation. @param {() => ClientRequest} now */
+function live(now) {
   const request = {
     get done() {
       return now().status.type !== "waiting";
@@ -25,7 +59,7 @@ function live(sim, first) {
       return "result" in status && status.result.type === "value" ? status.result.value : null;
     },
   };
-  for (const name of Object.keys(first)) {
+  for (const name of Object.keys(now())) {
     Object.defineProperty(request, name, { enumerable: true, get: () => Reflect.get(now(), name) });
   }
   return Object.defineProperty(request, Symbol.for("nodejs.util.inspect.custom"), { value: () => ({ ...request }) });
@@ -45,29 +79,40 @@ export function creating(dispatch) {
     warnOfUnknownOptions("dispatch", options, ["created"]);
     const at = dispatch.call(this, command);
     if (!options?.created) return at;
+    if (command.type === "enqueue") return { at, request: followQueued(this, command, at), server: null };
+
     let request = null;
     if (command.type === "request" || command.type === "requests") {
       // Other clients can send requests at the same moment.
       for (let id = countRequests(this) - 1; id >= 0 && request?.client !== command.client; id -= 1) request = this.request(id);
     }
     const server = command.type === "addServer" ? this.view({ last: 0 }).servers.length : null;
-    return { at, request: request && live(this, request), server };
+    return { at, request: request && followSent(this, request), server };
   };
 }
 
-/** @param {Simulation} sim @param {Op} op @param {RequestOptions} [options] */
+/**
+ * Sends a request, or queues it if no client is free. A run in which no request waits has no command `enqueue`, so that earlier
+ * versions open it and compute the same hash.
+ *
+ * @param {Simulation} sim
+ * @param {Op} op
+ * @param {RequestOptions} [options]
+ */
 function ask(sim, op, options) {
-  let busy;
-  for (let client = options?.client ?? 1; ; client += 1) {
+  const first = options?.client ?? 1;
+  for (let client = first; ; client += 1) {
     try {
       return sim.dispatch({ ...options, type: "request", client, op }, { created: true }).request;
     } catch (error) {
       const code = error instanceof RaftariumError && error.code;
-      if (busy && code === "unknown-client") throw busy;
-      if (code !== "client-busy" || options?.client !== undefined) throw error;
-      busy = error;
+      if (code === "unknown-client" && client > first) break;
+      if (code !== "client-busy") throw error;
+      if (client === options?.client) break;
     }
   }
+
+  return sim.dispatch({ ...options, type: "enqueue", op }, { created: true }).request;
 }
 
 export const short = {

@@ -223,9 +223,13 @@ impl From<CommandError> for Failure {
             CommandError::CannotCampaign { server, .. } => {
                 about(ErrorCode::CannotCampaign, server).allowed("a server that can start an election")
             }
-            CommandError::ClientBusy { client } => failure(ErrorCode::ClientBusy)
-                .given(u64::from(client.0))
-                .allowed("a client that is not waiting for an answer"),
+            CommandError::ClientBusy { client } => {
+                let message =
+                    format!("{message}. Use `write`, `read` or the command `enqueue`, which wait for the client");
+                Self::new(ErrorCode::ClientBusy, message)
+                    .given(u64::from(client.0))
+                    .allowed("a client that is not waiting for an answer")
+            }
             CommandError::Paused { server } => {
                 about(ErrorCode::ServerPaused, server).allowed("a server that is not paused")
             }

@@ -215,6 +215,13 @@ impl Simulation {
         Ok(self.timeline.world().requests().get(id).map_or(JsValue::NULL, to_js))
     }
 
+    /// Returns the state of the request that was queued at this time, for `shell/short.js`.
+    #[wasm_bindgen(js_name = _queueStatus, skip_typescript)]
+    pub fn queue_status(&self, at: &JsValue) -> Result<JsValue, Failure> {
+        let at = sim::core::Instant::from_micros(time(at, "the time")?);
+        Ok(to_js(&self.timeline.world().queue_status(at)))
+    }
+
     /// Schedules a command for a later time. If the simulation has already gone beyond that time, this creates a new
     /// branch.
     ///

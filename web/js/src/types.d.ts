@@ -105,13 +105,18 @@ export interface Goal {
 export interface Created {
   /** The new time. */
   at: Milliseconds;
-  /** The request of the command `request`, or the first one of `requests`. */
+  /** The request of the command `request` or `enqueue`, or the first one of `requests`. */
   request: LiveRequest | null;
   /** The server of the command `addServer`. */
   server: ServerId | null;
 }
 
-/** A request. Its fields follow the time of the simulation, within the branch that has the request. */
+/**
+ * A request. Its fields follow the time of the simulation, within the branch that has the request.
+ *
+ * While a request waits for a free client, `tries` is 0, `id` is -1, and a `client` or `server` that you have not chosen is 0.
+ * It appears in views, and its timeout begins, when a client sends it.
+ */
 export interface LiveRequest extends Readonly<ClientRequest> {
   /** Whether the client has an answer, or has stopped waiting. */
   readonly done: boolean;
@@ -123,7 +128,7 @@ export interface LiveRequest extends Readonly<ClientRequest> {
 
 /** The sender and the receiver of a request. */
 export interface RequestOptions {
-  /** By default, the first client that is not waiting. */
+  /** The request waits until this client is free. By default, the first free client sends it. */
   client?: ClientId;
   /** By default, the client looks for the leader. */
   server?: ServerId;
@@ -191,14 +196,15 @@ export interface Simulation {
   dispatch(command: Command, options: { created: true }): Created;
 
   /**
-   * Lets a client write a value, and returns the request. No time passes.
+   * Lets a client write a value, and returns the request. No time passes. If all clients are busy, the request waits
+   * for the next free client.
    *
    * ```js
    * const write = sim.write("x", "1");
    * sim.runUntil(() => write.done);
    * ```
    *
-   * @throws {RaftariumError} `client-busy` if all clients are waiting, and the errors of `dispatch`.
+   * @throws {RaftariumError} The errors of `dispatch`, except `client-busy`.
    */
   write(key: string, value: string, options?: RequestOptions): LiveRequest;
 

@@ -2,7 +2,7 @@
 
 use core::fmt::{self, Write};
 
-use raftarium_sim::PairView;
+use raftarium_sim::{PairView, QueueStatus};
 
 /// Data that JavaScript receives. An object writes its `fields`, and other data implements `write`.
 pub trait ToJs {
@@ -125,6 +125,16 @@ impl<T: ToJs> ToJs for [T] {
 impl<T: ToJs> ToJs for Vec<T> {
     fn write(&self, to: &mut Json) {
         self.as_slice().write(to);
+    }
+}
+
+impl ToJs for QueueStatus {
+    fn fields(&self, to: &mut Json) {
+        match self {
+            Self::Waiting => {}
+            Self::Sent(id) => to.field("id", id),
+            Self::Dropped(at) => to.field("droppedAt", at),
+        }
     }
 }
 

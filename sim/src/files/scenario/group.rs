@@ -133,6 +133,7 @@ const fn about(command: &Command) -> Group {
         | Command::Configure { .. }
         | Command::MakeMistakes { .. }
         | Command::Request { .. }
+        | Command::Enqueue { .. }
         | Command::Requests { .. } => Group::Basics,
     }
 }

@@ -36,6 +36,7 @@ pub(super) fn only_clients(commands: &[Timed], clients: u32) -> Vec<Timed> {
     let of = |command: &Command| match command {
         Command::Request { client, .. }
         | Command::Requests { client, .. }
+        | Command::Enqueue { client: Some(client), .. }
         | Command::GiveUp { client }
         | Command::SetRetries { client, .. } => Some(client.0),
         _ => None,

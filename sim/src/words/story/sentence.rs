@@ -193,6 +193,12 @@ pub fn commanded(command: &Command) -> String {
         Command::Request { client, server: None, op } => {
             format!("{client} sends a request to the leader: {}.", asked(op))
         }
+        Command::Enqueue { client: Some(client), op, .. } => {
+            format!("A request is queued for {client}: {}.", asked(op))
+        }
+        Command::Enqueue { client: None, op, .. } => {
+            format!("A request is queued for the next free client: {}.", asked(op))
+        }
         Command::GiveUp { client } => format!("{client} stops waiting for answers."),
         Command::Requests { client, server, ops, pace } => {
             let whom = server.map_or("the leader".to_owned(), |server| format!("{server}"));

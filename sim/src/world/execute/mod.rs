@@ -16,6 +16,7 @@ use crate::model::command_error::Refusal;
 use crate::model::packet::PacketId;
 use crate::model::trace::{LossReason, RecordId, TraceEvent};
 use crate::world::World;
+use crate::world::backlog::QueuedRequest;
 use crate::world::clients::List;
 use crate::world::environment::Environment;
 use crate::world::server::{Server, Stop};
@@ -177,6 +178,11 @@ impl World {
             Command::Requests { client, server, ops, pace } => {
                 let list = List { ops: ops.iter().cloned().collect(), server: *server, pace: *pace, next_at: None };
                 self.clients.ask_all(&mut self.environment, &mut self.checks, *client, list, cause);
+                None
+            }
+            Command::Enqueue { client, server, op } => {
+                let request = QueuedRequest { at: self.now(), client: *client, server: *server, op: op.clone() };
+                self.clients.enqueue(&mut self.environment, &mut self.checks, request, cause);
                 None
             }
             Command::GiveUp { client } => {

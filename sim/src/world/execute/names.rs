@@ -76,6 +76,11 @@ impl Names {
                 self.known_client(*client, *server)?;
                 Ok(op.check()?)
             }
+            Command::Enqueue { client, server, op } => {
+                // Every world has a first client.
+                self.known_client(client.unwrap_or(ClientId(1)), *server)?;
+                Ok(op.check()?)
+            }
             Command::GiveUp { client } => self.known_client(*client, None),
             Command::Requests { client, server, ops, pace } => {
                 self.known_client(*client, *server)?;

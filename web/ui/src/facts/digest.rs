@@ -200,6 +200,7 @@ impl Digest {
             | Command::TimeOut { .. }
             | Command::Request { .. }
             | Command::Requests { .. }
+            | Command::Enqueue { .. }
             | Command::GiveUp { .. }
             | Command::Kill { .. }
             | Command::CrashAfter { .. }

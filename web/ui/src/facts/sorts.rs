@@ -37,7 +37,9 @@ impl Sort {
     pub(crate) fn of(record: &Record) -> Self {
         match &record.what {
             TraceEvent::Node { event, .. } => of_event(event),
-            TraceEvent::Commanded(Command::Request { .. } | Command::Requests { .. } | Command::GiveUp { .. })
+            TraceEvent::Commanded(
+                Command::Request { .. } | Command::Requests { .. } | Command::Enqueue { .. } | Command::GiveUp { .. },
+            )
             | TraceEvent::TimedOut { .. }
             | TraceEvent::Retried { .. }
             | TraceEvent::SessionOpened { .. }

@@ -127,6 +127,7 @@ fn is_episode(record: &Record, servers: &Servers) -> bool {
                 | Command::AddServer
                 | Command::TimeOut { .. }
                 | Command::Request { .. }
+                | Command::Enqueue { .. }
                 | Command::GiveUp { .. }
                 | Command::SetRetries { .. }
         ),

@@ -39,6 +39,12 @@ fn ask_many(client: ClientId) -> Action {
     one(Command::Requests { client, server: None, ops: (1..=20).map(put).collect(), pace: Pace::Answered })
 }
 
+/// Queues a write behind the client's current requests.
+fn queue_write(client: ClientId) -> Action {
+    let op = Op::Increment { key: "n".into(), by: 1 };
+    one(Command::Enqueue { client: Some(client), server: None, op })
+}
+
 /// All verbs, in display order.
 #[rustfmt::skip]
 pub(crate) static VERBS: &[Verb] = &[
@@ -133,6 +139,7 @@ pub(crate) static VERBS: &[Verb] = &[
     why(On::Entry, Asks::Gone, ("Why is it gone?", "Why is {} gone?"), "Show how the entry was deleted.", "reason cause explain overwritten truncated lost"),
     client(First, ("Send a request…", "Send a request as {}…"), "Choose an operation and a server.", "ask put get", |client| PanelAction::AskAs(client).into()),
     client(First, ("Send 20 requests", "Send 20 requests as {}"), "The client writes 20 values, one after the other.", "ask many twenty workload load traffic", ask_many),
+    client(First, ("Queue a request", "Queue a request for {}"), "The client adds 1 to n when its earlier requests have ended.", "enqueue backlog", queue_write),
     client(First, ("Give up", "Make {} give up"), "The client stops waiting. The outcome of its request is unknown.", "stop cancel request", |client| one(Command::GiveUp { client })),
     why(On::Client, Asks::Unanswered, ("Why no answer?", "Why did {} get no answer?"), "Show how far the last request got.", "reason cause explain waiting unknown timeout"),
     why(On::Client, Asks::Refused, ("Why did it fail?", "Why did the request of {} fail?"), "Show the reason for the failure.", "reason cause explain refused error"),
