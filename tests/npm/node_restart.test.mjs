@@ -133,17 +133,16 @@ test("an earlier storage without commands becomes safe without a warning", async
   assert.deepEqual(servers.warnings, []);
 });
 
-for (const sample of ["node-initial-state.json", "node-after-downgrade.json"]) {
+for (const sample of ["0.1.4/node-initial-state.json", "0.1.4/node-after-downgrade.json"]) {
   test(`the records in ${sample} have the initial state`, async (t) => {
     const [servers, journal] = [new Servers(t, [1]), new Journal("start abab")];
 
-    await run(servers, { ...journal.machine, storage: storageOf(`0.1.4/${sample}`), firstStart: false });
+    await run(servers, { ...journal.machine, storage: storageOf(sample), firstStart: false });
 
     assert.equal(journal.text, "start ab");
   });
 }
 
-// This test is the last, because a warning appears only once.
 test("an earlier storage with commands gets a warning, whose remedy works", async (t) => {
   const [servers, journal] = [new Servers(t, [1]), new Journal("start ab")];
   const options = { ...journal.machine, storage: storageOf("0.1.4/node-from-0.1.3.json"), firstStart: false };
