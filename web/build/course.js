@@ -1,6 +1,8 @@
 // @ts-check
 // The steps: their tasks, hints and solutions, and people's own work on them.
 
+import { showWork, store } from "../store/index.js";
+import { VERSION } from "../store/kinds/build.js";
 import { attack } from "./attack.js";
 import { button, download, make, part, rich, tell } from "./dom.js";
 import { showEnding } from "./ending.js";
@@ -14,7 +16,7 @@ import { solutionOf, stepOfSolution } from "./solutions.js";
 import { ALL, FINAL, STEPS } from "./steps.js";
 import { celebrate, runTests } from "./trial.js";
 import { openVersions } from "./version_list.js";
-import { keepVersion, listVersions, VERSION } from "./versions.js";
+import { keepVersion, listVersions } from "./versions.js";
 import { Work } from "./work.js";
 
 /** An earlier release has kept texts only in the progress. @param {import("./saved.js").Progress} progress */
@@ -22,6 +24,12 @@ function keepTextsOf({ own, proven }) {
   for (const [step, code] of Object.entries(own))
     keepVersion({ code, at: 0, step: isStep(Number(step)) ? Number(step) : 1, passed: [] });
   keepVersion({ code: proven, at: 0, step: ALL.length, passed: [ALL.length] });
+}
+
+function showAllWork() {
+  // A loaded file can add versions, which the open list would lack.
+  /** @type {HTMLDialogElement} */ (part("versions")).close();
+  showWork();
 }
 
 /**
@@ -38,7 +46,8 @@ export function startCourse(bench, copy) {
 
   /** @param {Partial<import("./saved.js").Progress>} changes */
   function update(changes) {
-    saveProgress((progress = { ...progress, ...changes }));
+    saveProgress(progress, { ...progress, ...changes });
+    progress = { ...loadProgress(), step: changes.step ?? progress.step };
     drawProgress();
   }
 
@@ -185,6 +194,7 @@ export function startCourse(bench, copy) {
     restore,
     "open-versions": versions,
     "open-file": () => chooseFile(work),
+    "all-work": showAllWork,
     download: save,
     dare,
     end,
@@ -192,13 +202,13 @@ export function startCourse(bench, copy) {
   for (const [id, act] of Object.entries(actions)) part(id).onclick = () => act();
   watchFiles((files) => openFiles(work, files));
   // Another tab has the same work.
-  addEventListener("storage", ({ key }) => {
-    if (key === PROGRESS) {
+  store.follow((key) => {
+    if (key === null || key === PROGRESS) {
       progress = { ...loadProgress(), step: progress.step };
       keepTextsOf(progress);
       drawProgress();
     }
-    if (key === PROGRESS || key?.startsWith(VERSION)) drawVersions();
+    if (key === null || key === PROGRESS || key.startsWith(VERSION)) drawVersions();
   });
   keepTextsOf(progress);
   drawVersions();

@@ -2,6 +2,7 @@
 // Small helpers for the document. Texts only ever become text nodes.
 
 export { make } from "../js/element/dom.js";
+export { download } from "../store/dom.js";
 
 import { make } from "../js/element/dom.js";
 
@@ -22,11 +23,4 @@ export function button(face, act, looks = "button") {
 /** Shows a short message, which screen readers announce. @param {string} words */
 export function tell(words) {
   part("notice").textContent = words;
-}
-
-/** Offers a file for saving. @param {string} name @param {BlobPart} content */
-export function download(name, content) {
-  const href = URL.createObjectURL(new Blob([content]));
-  Object.assign(document.createElement("a"), { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }

@@ -3,8 +3,8 @@
 //
 // All places share the settings through the storage. Without storage, a choice lasts until the page closes.
 
+import { showWork, store } from "../store/index.js";
 import { make, part } from "./dom.js";
-import { keys, read, tryWrite } from "./saved.js";
 
 const [THEME, TYPE, KEYS] = ["raftarium-theme", "raftarium-type", "raftarium-keys"];
 
@@ -34,25 +34,19 @@ function showTheme(theme) {
 }
 
 function showStored() {
-  showTheme(read(THEME));
-  large.checked = root.toggleAttribute("data-large", read(TYPE) === "large");
-  letters.checked = read(KEYS) === null;
-}
-
-/** @param {string} key @param {string | null} value `null` is the default, which needs no key. */
-function store(key, value) {
-  if (value !== null) tryWrite(key, value);
-  else if (keys().includes(key)) localStorage.removeItem(key);
+  showTheme(store.read(THEME));
+  large.checked = root.toggleAttribute("data-large", store.read(TYPE) === "large");
+  letters.checked = store.read(KEYS) === null;
 }
 
 function startSettings() {
   dark.onchange = () => {
     const theme = dark.checked ? "dark" : "light";
     showTheme(theme);
-    store(THEME, theme);
+    store.replace(THEME, theme);
   };
-  large.onchange = () => store(TYPE, root.toggleAttribute("data-large", large.checked) ? "large" : null);
-  letters.onchange = () => store(KEYS, letters.checked ? null : "off");
+  large.onchange = () => store.replace(TYPE, root.toggleAttribute("data-large", large.checked) ? "large" : null);
+  letters.onchange = () => store.replace(KEYS, letters.checked ? null : "off");
   system.onchange = () => showTheme(root.dataset.theme ?? null);
 
   // Back can show this page from the memory, after another place has changed a setting.
@@ -62,8 +56,9 @@ function startSettings() {
 
 export function startHeader() {
   startSettings();
+  document.querySelector("#page-settings [name=work]")?.addEventListener("click", () => showWork());
 
-  for (const button of document.querySelectorAll(".help-button, #page-settings .item")) {
+  for (const button of document.querySelectorAll(".help-button, #page-settings .narrow-only .item")) {
     button.addEventListener("click", showHelp);
   }
   help.querySelector("button")?.addEventListener("click", () => help.close());

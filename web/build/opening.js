@@ -1,6 +1,7 @@
 // @ts-check
 // Opens a file that people drop, paste or choose. It replaces their program only through `Work.replace`.
 
+import { isWorkFile, showWork } from "../store/index.js";
 import { part, tell } from "./dom.js";
 import { readProgram } from "./program_file.js";
 
@@ -50,6 +51,7 @@ export async function openFiles(work, files) {
 
   const file = files.length === 1 ? files[0] : files.find(({ name }) => name === "raft.js");
   if (!file) return tell(`These are ${files.length} files, and none is raft.js. Choose one file.`);
+  if (isWorkFile(file)) return showWork(file);
 
   const name = `“${file.name}”`;
   try {

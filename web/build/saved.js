@@ -1,8 +1,8 @@
 // @ts-check
-// People's work in the storage of the browser. `docs/formats.md` describes the keys.
+// The progress of "Build" in the store. `docs/formats.md` describes the keys.
 
-import { tell } from "./dom.js";
-import { ALL, START } from "./steps.js";
+import { store } from "../store/index.js";
+import { ALL } from "./steps.js";
 
 export const [CODE, PROGRESS] = ["raftarium-build-code", "raftarium-build"];
 
@@ -14,51 +14,18 @@ export const [CODE, PROGRESS] = ["raftarium-build-code", "raftarium-build"];
  * @property {string} proven The last code that has passed the final test.
  */
 
-/** @param {string} key */
-export function read(key) {
-  try {
-    return localStorage.getItem(key);
-  } catch {
-    return null;
-  }
-}
-
-export function keys() {
-  try {
-    return Object.keys(localStorage);
-  } catch {
-    return [];
-  }
-}
-
-/** Returns whether the storage has taken the value. @param {string} key @param {string} value */
-export function tryWrite(key, value) {
-  try {
-    localStorage.setItem(key, value);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-/** Like `tryWrite`, but also tells people of a failure. @param {string} key @param {string} value */
-function write(key, value) {
-  const isSaved = tryWrite(key, value);
-  if (!isSaved) tell("This browser can't save your work. Download it before you leave.");
-  return isSaved;
-}
-
 export const isStep = (/** @type {any} */ step) => Number.isInteger(step) && step >= 1 && step <= ALL.length;
-export const loadCode = () => read(CODE) ?? START;
-export const saveCode = (/** @type {string} */ code) => write(CODE, code);
-export const saveProgress = (/** @type {Progress} */ progress) =>
-  write(PROGRESS, JSON.stringify({ version: 1, ...progress }));
+
+/** Saves a change of the progress. @param {Progress} before @param {Progress} after */
+export function saveProgress(before, after) {
+  store.save(PROGRESS, JSON.stringify(before), JSON.stringify(after));
+}
 
 /** @returns {Progress} */
 export function loadProgress() {
   let saved;
   try {
-    saved = JSON.parse(read(PROGRESS) ?? "{}");
+    saved = JSON.parse(store.read(PROGRESS) ?? "{}");
   } catch {
     // The code has its own key, so it survives.
   }

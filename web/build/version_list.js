@@ -20,7 +20,7 @@ function describe({ code, at, step, passed }, current) {
   const owner = code === START ? "The empty class" : solved ? "Our solution" : "Your code";
   const state = best
     ? [", ", make("span", { class: "good" }, `passed ${nameOf(best)}`)]
-    : [` for ${nameOf(solved || step)}`];
+    : [solved || step ? ` for ${nameOf(solved || step)}` : ""];
 
   const lines = code.trimEnd().split("\n").length;
   const facts = [

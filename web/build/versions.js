@@ -4,33 +4,31 @@
 // Each version has its own key in the storage. So two tabs can't overwrite each other's list, and a damaged value costs only
 // one version.
 
-import { isStep, keys, read, tryWrite } from "./saved.js";
-
-export const VERSION = "raftarium-build-version:";
+import { store } from "../store/index.js";
+import { VERSION } from "../store/kinds/build.js";
+import { randomId } from "../store/kinds/common.js";
+import { isStep } from "./saved.js";
 
 /**
  * @typedef {object} Version
  * @property {string} code
  * @property {number} at The time at which it was last kept, in milliseconds since 1970. 0 if it is unknown.
- * @property {number} step The step that was open at that time.
+ * @property {number} step The step that was open at that time. 0 if it is unknown.
  * @property {number[]} passed The steps whose tests it has passed.
  */
 
-/** The versions for which the storage had no room, by their keys. @type {Map<string, Version>} */
-const unsaved = new Map();
-
 /** Whether a reload would lose a version. */
-export const hasUnsavedVersions = () => unsaved.size > 0;
+export const hasUnsavedVersions = () => store.keys(VERSION).some((key) => !store.isSaved(key));
 
 /** @param {string} key @returns {Version | undefined} */
 function load(key) {
   try {
-    const { code, at, step, passed } = JSON.parse(read(key) ?? "");
+    const { code, at, step, passed } = JSON.parse(store.read(key) ?? "");
     if (typeof code !== "string") return undefined;
     return {
       code,
       at: Number.isFinite(at) ? at : 0,
-      step: isStep(step) ? step : 1,
+      step: isStep(step) ? step : 0,
       passed: Array.isArray(passed) ? passed.filter(isStep) : [],
     };
   } catch {
@@ -42,17 +40,26 @@ function load(key) {
 function byKey() {
   /** @type {Map<string, Version>} */
   const all = new Map();
-  for (const key of keys().filter((one) => one.startsWith(VERSION))) {
+  for (const key of store.keys(VERSION)) {
     const version = load(key);
     if (version) all.set(key, version);
   }
-  return new Map([...all, ...unsaved]);
+  return all;
 }
 
-/** Returns the versions, with the newest first. Two tabs can keep the same text at once, but the list has it only once. */
+/** Combines two versions with the same text. @param {Version} old @param {Version} version */
+function combine(old, version) {
+  const passed = [...new Set([...old.passed, ...version.passed])].sort((a, b) => a - b);
+  return { ...(old.at >= version.at ? old : version), passed };
+}
+
+/** Returns the versions, with the newest first. Two tabs or browsers can keep the same text, but the list has it only once. */
 export function listVersions() {
-  const newestFirst = [...byKey().values()].sort((a, b) => b.at - a.at);
-  return newestFirst.filter(({ code }, place) => newestFirst.findIndex((other) => other.code === code) === place);
+  /** @type {Map<string, Version>} */
+  const byCode = new Map();
+  for (const version of byKey().values())
+    byCode.set(version.code, combine(byCode.get(version.code) ?? version, version));
+  return [...byCode.values()].sort((a, b) => b.at - a.at);
 }
 
 /** Adds a version, or updates the one with the same text. Returns whether the storage has the text. @param {Version} version */
@@ -60,15 +67,9 @@ export function keepVersion(version) {
   if (version.code.trim() === "") return true;
 
   const all = byKey();
-  const key =
-    [...all.keys()].find((one) => all.get(one)?.code === version.code) ??
-    VERSION + crypto.getRandomValues(new Uint32Array(2)).join("-");
-  const old = all.get(key) ?? version;
-  const passed = [...new Set([...old.passed, ...version.passed])].sort((a, b) => a - b);
-  const merged = { ...(old.at > version.at ? old : version), passed };
+  const key = [...all.keys()].find((one) => all.get(one)?.code === version.code) ?? VERSION + randomId();
+  const wasSaved = all.has(key) && store.isSaved(key);
 
-  const isSaved = tryWrite(key, JSON.stringify({ version: 1, ...merged })) || load(key) !== undefined;
-  if (isSaved) unsaved.delete(key);
-  else unsaved.set(key, merged);
-  return isSaved;
+  store.replace(key, JSON.stringify(combine(all.get(key) ?? version, version)));
+  return wasSaved || store.isSaved(key);
 }

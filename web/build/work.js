@@ -1,10 +1,12 @@
 // @ts-check
 // The program in the editor and in the storage. A text leaves both only after it has become a version.
 
+import { store } from "../store/index.js";
 import { button, download, part, tell } from "./dom.js";
 import { createEditor } from "./editor.js";
-import { CODE, loadCode, read, saveCode } from "./saved.js";
-import { hasUnsavedVersions, keepVersion } from "./versions.js";
+import { CODE } from "./saved.js";
+import { START } from "./steps.js";
+import { keepVersion } from "./versions.js";
 
 /** An edit that removes this many characters at once keeps a version. That is a short handler. Less would fill the list. */
 const LARGE = 100;
@@ -22,10 +24,10 @@ function removedLength(before, after) {
 export const downloadCode = (code) => download("my-raft.txt", code);
 
 export class Work {
-  /** The program in the storage, as this tab has last seen it. */
-  #stored = loadCode();
-  /** Whether the storage has refused the text in the editor. */
-  #isUnsaved = false;
+  /** The stored program on which the text in the editor builds. */
+  #base = store.read(CODE);
+  /** Whether somebody has cleared the storage, so that only the editor has the program. */
+  #isOnlyCopy = false;
   /** Whether the editor takes over the text of another tab. */
   #isFollowing = false;
   #before;
@@ -35,7 +37,7 @@ export class Work {
   constructor(options) {
     this.#options = options;
     this.editor = createEditor(part("editor"), {
-      code: this.#stored,
+      code: this.#base ?? START,
       isReadOnly: false,
       changed: () => this.#changed(),
       run: options.run,
@@ -43,16 +45,13 @@ export class Work {
     });
     this.#before = this.editor.code;
 
-    addEventListener("storage", ({ key }) => (key === CODE || key === null) && this.#follow());
-    // A page in the browser's history gets no events of the storage.
-    addEventListener("pageshow", () => this.#follow());
-    addEventListener("beforeunload", (event) => (this.#isUnsaved || hasUnsavedVersions()) && event.preventDefault());
+    store.follow((key) => (key === CODE || key === null) && this.#follow());
+    addEventListener("beforeunload", (event) => this.#isOnlyCopy && event.preventDefault());
   }
 
   /** Keeps a text as a version. Returns whether the storage has it. @param {string} code @param {number[]} passed */
   keep(code, passed = []) {
     const isSaved = keepVersion({ code, at: Date.now(), step: this.#options.step(), passed });
-    if (!isSaved) tell("This browser can't save more versions. Download them from “Versions” before you leave.");
     this.#options.kept();
     return isSaved;
   }
@@ -93,32 +92,23 @@ export class Work {
     if (removedLength(before, code) >= LARGE) this.keep(before);
     if (this.#isFollowing) return;
 
-    // This tab may have missed the work of another one.
-    const stored = loadCode();
-    if (stored !== this.#stored) this.keep(stored);
-
-    this.#isUnsaved = !saveCode(code);
-    this.#stored = this.#isUnsaved ? stored : code;
+    store.save(CODE, this.#base, code);
+    this.#isOnlyCopy = false;
+    this.#base = code;
   }
 
-  /** Shows the program that another tab has saved. */
+  /** Shows the program that has come from another tab or from a file. */
   #follow() {
-    const stored = loadCode();
-    if (stored === this.#stored) return;
+    const stored = store.read(CODE);
+    const wasOnlyCopy = this.#isOnlyCopy;
+    this.#isOnlyCopy = stored === null && this.#base !== null;
+    if (stored === null || stored === this.#base) return;
 
-    // Somebody has cleared the storage, so only the editor has the program.
-    if (read(CODE) === null) {
-      this.#isUnsaved = true;
-      this.#stored = stored;
-      return;
-    }
-
-    if (this.#isUnsaved) this.keep(this.editor.code);
+    if (wasOnlyCopy) this.keep(this.editor.code);
     this.#isFollowing = true;
     this.#show(stored);
     this.#isFollowing = false;
-    this.#isUnsaved = false;
-    // If the editor has refused the text, the next edit keeps it as a version.
-    this.#stored = this.editor.code;
+    // If the editor has refused the text, the next edit is a conflict, which keeps that text as a version.
+    this.#base = this.editor.code;
   }
 }

@@ -5,6 +5,7 @@ mod library;
 mod offline;
 mod place;
 mod readers;
+mod store;
 
 use std::io;
 use std::path::Path;
@@ -28,6 +29,7 @@ pub enum Profile {
 pub fn finish(folder: &Path, profile: Profile) -> io::Result<()> {
     place::add_build(folder, profile)?;
     readers::move_readers(folder)?;
+    store::add_store(folder)?;
     library::add_lists(folder)?;
     offline::add_service_worker(folder)
 }

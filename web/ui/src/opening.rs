@@ -10,7 +10,7 @@ use yew::LocalServerRenderer;
 use yew::prelude::*;
 
 use crate::app::App;
-use crate::app::page_settings::{DARK, LARGE, LETTERS};
+use crate::app::page_settings::{DARK, LARGE, LETTERS, work_item};
 use crate::common::header::{BUILD, Way, navigation, settings_and_help};
 use crate::state::page::{MAP, YOURS};
 use crate::widgets::dialog::close_button;
@@ -18,14 +18,15 @@ use crate::widgets::dialog::close_button;
 /// `web/build/bundle.mjs` puts the buttons of "Build" into the slot, and `header.js` adds the behaviour.
 #[component]
 fn HeaderOfBuild() -> Html {
-    let addresses = [format!("../{MAP}"), "../#servers=5".to_owned(), "./".to_owned(), format!("../{YOURS}")];
-    let switches = [DARK, LARGE, LETTERS].iter().map(|switch| switch.checkbox(false, Callback::noop())).collect();
+    let addresses = [format!("../{MAP}"), "../#lab".to_owned(), "./".to_owned(), format!("../{YOURS}")];
+    let switches = [DARK, LARGE, LETTERS].iter().map(|switch| switch.checkbox(false, Callback::noop()));
+    let settings = switches.chain([work_item()]).collect();
     html! {
         <>
             <header class="bar lab-bar">
                 { navigation(BUILD, addresses.map(|address| Way::Link(address.into()))) }
                 <slot />
-                { settings_and_help(switches, Callback::noop()) }
+                { settings_and_help(settings, Callback::noop()) }
             </header>
             <dialog id="help" class="help brief" aria-labelledby="help-title">
                 <div class="head">

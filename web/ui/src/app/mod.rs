@@ -209,7 +209,7 @@ fn Page(PageProps { state }: &PageProps) -> Html {
                 {viewpoint}
                 wanted={state.opening.wanted.clone()}
                 settings={state.settings()}
-                progress={progress(state)}
+                progress={state.progress_to_save()}
                 news={Rc::clone(&state.news)}
             />
             <Light
@@ -315,12 +315,6 @@ fn dialog(state: &State, open: Dialog) -> Html {
         Dialog::Teaching(open) => html! { <Teach {open} results={state.visitor.results.clone()} /> },
         Dialog::Help => html! { <Help /> },
     }
-}
-
-/// Returns the progress to store. `None` until a first visitor has decided how to begin.
-fn progress(state: &State) -> Option<Rc<Progress>> {
-    let decided = !state.place.of_run().attack().is_some_and(|attack| attack.welcomes);
-    decided.then(|| Rc::clone(&state.visitor.progress))
 }
 
 fn clients(state: &State) -> Html {

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::app::wishes;
-use crate::browser::theme;
+use crate::browser::{storage, theme};
 use crate::state::news::Voice;
 use crate::state::{Ease, VisitorAction, use_dispatch};
 use crate::widgets::choice::Choice;
@@ -23,6 +23,20 @@ impl Switch {
         html! {
             <label class="check"><input type="checkbox" name={self.name} {checked} {onchange} />{ self.label }</label>
         }
+    }
+}
+
+/// Returns the item that opens the dialog "Your work". "Build" has it, too, and finds it by its name.
+pub(crate) fn work_item() -> Html {
+    html! {
+        <button
+            type="button"
+            class="item"
+            name="work"
+            onclick={|_| storage::show_work(None)}
+        >
+            <span>{ "Save or load all work…" }</span>
+        </button>
     }
 }
 
@@ -69,6 +83,7 @@ pub(crate) fn PageSettings(props: &Props) -> Html {
                 <label for="voice">{ "Screen readers say" }</label>
                 <Choice id="voice" value={props.voice.name()} options={voices} onchoose={choose_voice} />
             </div>
+            { work_item() }
         </>
     }
 }

@@ -1,4 +1,4 @@
-//! Saves the settings and the last run in the browser.
+//! Saves the progress, the settings and the last run in the browser, and follows the work of other tabs.
 
 use std::rc::Rc;
 
@@ -8,7 +8,7 @@ use crate::app::wishes;
 use crate::browser::{location, on_event, storage, window};
 use crate::facts::progress::Progress;
 use crate::facts::tasks::Task;
-use crate::state::{Offer, Settings, State, latest};
+use crate::state::{Offer, Settings, State, VisitorAction, latest, use_dispatch};
 
 const SETTINGS: &str = "raftarium-settings";
 const LAST: &str = "raftarium-last-run";
@@ -16,6 +16,7 @@ const TASK: &str = "raftarium-task";
 
 /// Applies the saved settings to `state`. Also offers the last run, unless the address contains a run.
 pub(crate) fn last_visit(mut state: State) -> State {
+    state.visitor.stored_progress = wishes::progress().map(Rc::new);
     if location::text().len() <= 1 && state.opening.wanted.is_none() {
         state.opening.offer = storage::get(LAST).as_deref().and_then(Offer::read).map(Rc::new);
     }
@@ -29,11 +30,18 @@ pub(crate) fn last_visit(mut state: State) -> State {
 /// `progress` is `None` until a first visitor has decided how to begin.
 #[hook]
 pub(crate) fn use_remember(settings: Settings, progress: &Option<Rc<Progress>>) {
-    use_effect_with(progress.clone(), |progress| {
-        if let Some(progress) = progress {
-            wishes::set_progress(progress);
+    let sync = use_dispatch().reform(|()| VisitorAction::SyncWork.into());
+    let save = sync.clone();
+    use_effect_with(progress.clone(), move |progress| {
+        if progress.is_some() && *progress != latest().visitor.stored_progress {
+            save.emit(());
         }
     });
+    use_effect_with((), move |()| {
+        let follower = storage::follow(move || sync.emit(()));
+        move || drop(follower)
+    });
+
     use_effect_with(settings, |settings| {
         let same = storage::get(SETTINGS).is_some_and(|text| Settings::read(&text) == *settings);
         if !same {
@@ -48,7 +56,7 @@ pub(crate) fn use_remember(settings: Settings, progress: &Option<Rc<Progress>>) 
     });
 }
 
-/// Returns the task that the release `202da6da` has saved for this address, and the link to its moment.
+/// Returns the task that release 0.1.2 has saved for this address, and the link to its moment.
 pub(crate) fn take_released_task() -> Option<(Task, String)> {
     let text = storage::of_tab(TASK)?;
     storage::remove_from_tab(TASK);

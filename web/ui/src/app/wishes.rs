@@ -4,10 +4,10 @@ use crate::browser::{REDUCED_MOTION, document, on_event, prefers_reduced_motion,
 use crate::facts::progress::Progress;
 use crate::state::Ease;
 use crate::state::news::Voice;
+use crate::state::visitor::COURSE;
 use gloo_events::EventListener;
 
 const VOICE: &str = "raftarium-voice";
-const COURSE: &str = "raftarium-course";
 const TYPE: &str = "raftarium-type";
 const KEYS: &str = "raftarium-keys";
 
@@ -24,11 +24,6 @@ pub(crate) fn set_voice(voice: Voice) {
 /// Returns the stored progress in the course. `None` on the first visit.
 pub(crate) fn progress() -> Option<Progress> {
     storage::get(COURSE).map(|text| Progress::read(&text))
-}
-
-/// Stores the progress in the course.
-pub(crate) fn set_progress(progress: &Progress) {
-    storage::set(COURSE, Some(&progress.to_text()));
 }
 
 /// Returns the current accessibility settings.

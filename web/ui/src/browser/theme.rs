@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use web_sys::Event;
 
-use crate::browser::{IN_BROWSER, document, on_event, window};
+use crate::browser::{IN_BROWSER, document, on_event, storage, window};
 
 const KEY: &str = "raftarium-theme";
 /// The event that reports a choice to parts that draw on a canvas.
@@ -34,10 +34,7 @@ pub(crate) fn set_dark(dark: bool) {
     if let Some(root) = document().document_element() {
         let _ = root.set_attribute("data-theme", name);
     }
-    // The page also works without storage.
-    if let Ok(Some(storage)) = window().local_storage() {
-        let _ = storage.set_item(KEY, name);
-    }
+    storage::set(KEY, Some(name));
     if let Ok(event) = Event::new(CHOSEN) {
         let _ = window().dispatch_event(&event);
     }

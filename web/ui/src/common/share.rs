@@ -12,7 +12,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::browser::{clipboard, document, element, files, folders, location, on_event, window};
+use crate::browser::{clipboard, document, element, files, folders, location, on_event, storage, window};
 use crate::state::address::{Parsed, parse_file};
 use crate::state::attack::OpenedLevel;
 use crate::state::foreign::Request;
@@ -182,6 +182,11 @@ pub(crate) fn tell(dispatch: &Dispatch, what: &str, name: &str, done: bool) {
 
 /// Opens the recordings of real servers, the run or the logs in `files`.
 fn take_all(dispatch: &Dispatch, files: Vec<File>) {
+    if let [file] = &files[..]
+        && storage::is_work_file(file)
+    {
+        return storage::show_work(Some(file));
+    }
     if latest().panels.dialog == Some(Dialog::Teaching(Teaching::Class))
         || files.iter().any(|file| file.name().starts_with("raftarium-exam"))
     {

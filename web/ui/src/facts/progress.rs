@@ -1,4 +1,4 @@
-//! The progress of a student. The browser stores it as text.
+//! The progress of a student. The browser stores it as text, whose words `web/store/kinds/course.js` merges.
 
 /// The lessons that a student has finished, the answers in the exam, and the place to continue.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]

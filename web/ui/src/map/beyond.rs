@@ -1,7 +1,8 @@
-//! The places beside the path: the rules, the exam, the practice, Build, the library, and lectures.
+//! The places beside the path: the rules, the exam, the practice, Build, the saved work, the library, and lectures.
 
 use yew::prelude::*;
 
+use crate::browser::storage;
 use crate::common::header::to_build;
 use crate::facts::path::QUESTION_MINUTES;
 use crate::facts::progress::{EXAM, LESSONS};
@@ -24,6 +25,14 @@ impl Course<'_> {
                     <p>
                         { self.link("Result of the exam", PanelAction::ShowResult(true)) }
                         { to_build(Some("more"), "Build your own Raft") }
+                    </p>
+                </section>
+                <section aria-labelledby="map-work">
+                    <h3 id="map-work">{ "Your work is only in this browser" }</h3>
+                    <p>
+                        <button type="button" class="more" onclick={|_| storage::show_work(None)}>
+                            { "Save or load all work…" }
+                        </button>
                     </p>
                 </section>
                 <section aria-labelledby="map-library">

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::add::AddPart;
 use super::row::{Row, typing};
-use crate::browser::{on_event, window};
+use crate::browser::storage;
 use crate::common::header::{Tab, places};
 use crate::common::share::{copy_start, open_file, present, save_text};
 use crate::lecture;
@@ -71,14 +71,14 @@ pub(super) fn Editor(Props { desk, notice }: &Props) -> Html {
     }
 }
 
-/// Takes the stored draft now, and whenever another tab changes it.
+/// Takes the stored draft now, and whenever another tab or a loaded file changes it.
 #[hook]
 fn use_stored_draft(dispatch: &Dispatch) {
     let dispatch = dispatch.clone();
     use_effect_with((), move |()| {
         dispatch.emit(Edit::Refresh.into());
-        let listener = on_event(window(), "storage", move |_| dispatch.emit(Edit::Refresh.into()));
-        move || drop(listener)
+        let follower = storage::follow(move || dispatch.emit(Edit::Refresh.into()));
+        move || drop(follower)
     });
 }
 
@@ -100,6 +100,7 @@ fn bar(dispatch: &Dispatch, desk: &Desk) -> Html {
             { drop_item(FILE, COPY_INCLUDED, None, copy_included(dispatch)) }
             { open_file(dispatch, FILE) }
             { drop_item(FILE, "Save as a file", None, save.into()) }
+            { drop_item(FILE, "Save or load all work…", None, Callback::from(|_| storage::show_work(None))) }
         </>
     };
 
@@ -162,12 +163,36 @@ fn ways(dispatch: &Dispatch, desk: &Desk) -> Html {
             { button("Print the questions…", publish(dispatch, |it, own| it.emit(own.at(Spot::Questions).into()))) }
             { button("Results of a class…", on(dispatch, PanelAction::Teach(Some(Teaching::Class)))) }
             if desk.is_unsaved {
-                <p class="wrong" role="alert">{ "This browser can't store your draft. Save it as a file." }</p>
+                <p class="wrong">{ "This browser can't store your draft. Save it as a file." }</p>
             } else {
                 <p class="muted">
                     { "This browser keeps your draft. The link contains the lecture, so each change gives a new one." }
                 </p>
             }
+            { other_drafts(dispatch, desk) }
         </aside>
+    }
+}
+
+/// Returns a button for each draft that a merge has kept beside the draft in the editor.
+fn other_drafts(dispatch: &Dispatch, desk: &Desk) -> Html {
+    let mut items = Vec::new();
+    for other in &desk.others {
+        let Some(lecture) = &other.lecture else {
+            items.push(html! { <p class="muted">{ "A draft is damaged, or needs a newer version of this page." }</p> });
+            continue;
+        };
+
+        let name =
+            format!("Switch to “{}” ({})", lecture.heading(), count(lecture.parts.len() as u64, "part", "parts"));
+        let onclick = on(dispatch, Edit::SwitchTo(other.key.clone()));
+        items.push(html! { <button type="button" class="button other-draft" {onclick}>{ name }</button> });
+    }
+
+    html! {
+        if !items.is_empty() {
+            <p><strong>{ "Other drafts" }</strong></p>
+            { for items }
+        }
     }
 }

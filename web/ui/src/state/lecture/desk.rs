@@ -11,8 +11,8 @@ use crate::widgets::unnumbered;
 const DRAFT: &str = "raftarium-lecture";
 /// The key of the draft that another lecture has replaced. Undo restores it even after a reload.
 const REPLACED: &str = "raftarium-lecture-replaced";
-/// The key of a draft that this version can't read. The next change of the draft would overwrite it.
-const UNREADABLE: &str = "raftarium-lecture-unreadable";
+/// The prefix of the keys of other drafts. The store puts a draft there when it conflicts with the draft in the editor.
+const OTHER: &str = "raftarium-lecture-draft:";
 /// The most versions that Undo can restore.
 const VERSIONS_MAX: usize = 100;
 
@@ -24,12 +24,21 @@ pub(crate) struct Desk {
     pub(crate) open: Option<usize>,
     /// Whether the browser has refused to store the draft.
     pub(crate) is_unsaved: bool,
+    pub(crate) others: Vec<OtherDraft>,
     earlier: Vec<Lecture>,
     later: Vec<Lecture>,
     /// The field of the last change, if that was typed. Undo removes all typing in one field together.
     typed: Option<Field>,
     /// The stored text, as this tab has last seen it.
     stored: Option<String>,
+}
+
+/// A draft from a loaded file or from another tab, which is not in the editor.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct OtherDraft {
+    pub(crate) key: String,
+    /// `None` if this version can't read the draft.
+    pub(crate) lecture: Option<Lecture>,
 }
 
 /// A text field of the editor. Each number is the index of a part.
@@ -49,6 +58,8 @@ pub(crate) enum Edit {
     Refresh,
     /// Takes another lecture, and shows the editor.
     Replace(Lecture),
+    /// Exchanges the draft and the other draft with this key.
+    SwitchTo(String),
     /// Adds a part at the end, and shows the editor.
     Add(Part),
     /// Adds the displayed lesson, attack or whiteboard. In the lab, adds a question about the displayed moment.
@@ -84,6 +95,7 @@ impl Desk {
     }
 
     fn refresh(&mut self) {
+        self.is_unsaved &= !storage::is_saved(DRAFT);
         let stored = storage::get(DRAFT);
         if stored == self.stored {
             return;
@@ -92,8 +104,6 @@ impl Desk {
         let is_first_look = self.stored.is_none();
         if let Some(draft) = read(stored.as_deref()) {
             self.change(None, |own| *own = draft);
-        } else if stored.is_some() {
-            storage::set(UNREADABLE, stored.as_deref());
         }
         if is_first_look {
             self.earlier = Vec::from_iter(read(storage::get(REPLACED).as_deref()));
@@ -101,11 +111,40 @@ impl Desk {
         self.stored = stored;
     }
 
+    fn refresh_others(&mut self) {
+        self.others.clear();
+        for key in storage::keys(OTHER) {
+            let lecture = read(storage::get(&key).as_deref());
+            if self.others.iter().all(|other| other.lecture != lecture) {
+                self.others.push(OtherDraft { key, lecture });
+            }
+        }
+    }
+
     fn store(&mut self) {
-        let text = self.draft.to_json();
-        storage::set(DRAFT, Some(&text));
-        self.stored = storage::get(DRAFT);
-        self.is_unsaved = self.stored != Some(text);
+        if let Some(stored) = &self.stored
+            && Lecture::read(stored).is_err()
+        {
+            storage::set_aside(DRAFT, stored);
+        }
+
+        self.stored = Some(storage::save(DRAFT, self.stored.as_deref(), &self.draft.to_json()));
+        self.is_unsaved = !storage::is_saved(DRAFT);
+    }
+
+    fn switch_to(&mut self, key: &str) {
+        let Some(other) = read(storage::get(key).as_deref()) else { return };
+        if self.draft != other && self.draft != Lecture::default() {
+            storage::keep_copy(DRAFT, OTHER, &self.draft.to_json());
+        }
+
+        // Undo would replace the opened draft, which has no other copy.
+        *self = Self { draft: other, stored: self.stored.take(), ..Self::default() };
+        self.store();
+        if !self.is_unsaved {
+            storage::set(key, None);
+        }
+        self.refresh_others();
     }
 
     /// Changes the draft, and keeps the previous one for Undo.
@@ -180,13 +219,14 @@ impl State {
         let desk = Rc::make_mut(&mut self.lectures.desk);
         desk.refresh();
         match edit {
-            Edit::Refresh => return,
+            Edit::Refresh => return desk.refresh_others(),
             Edit::Open(index) => return desk.open = index,
             _ => self.notice = None,
         }
 
         match edit {
             Edit::Replace(lecture) => self.replace_draft(lecture),
+            Edit::SwitchTo(key) => desk.switch_to(&key),
             Edit::Add(part) => self.add_part(part),
             Edit::AddShown => match self.shown_part() {
                 Ok(part) => self.add_part(part),

@@ -178,14 +178,21 @@ impl Practice {
 }
 
 impl State {
+    /// Shows the stored results, which another tab may have changed.
+    pub(super) fn refresh_practice(&mut self) {
+        let Some(Page::Practice(shown)) = self.place.page() else { return };
+        let record = Record::load();
+        if record != shown.record {
+            let practice = Practice { record, ..Practice::clone(shown) };
+            self.show_page(Some(Page::Practice(Rc::new(practice))));
+        }
+    }
+
     pub(super) fn reduce_practice(&mut self, action: PracticeAction) {
         let shown = if let Some(Page::Practice(shown)) = self.place.page() { Some(shown) } else { None };
-        // Without a storage, only the displayed page has the record.
-        let record = shown.map_or_else(Record::load, |shown| shown.record);
-
         let practice = match (action, shown) {
-            (PracticeAction::Start, _) => Practice::mixed(record, None),
-            (PracticeAction::Only(kind), _) => Practice { record, ..Practice::only(kind) },
+            (PracticeAction::Start, _) => Practice::mixed(Record::load(), None),
+            (PracticeAction::Only(kind), _) => Practice::only(kind),
             (action, Some(shown)) => {
                 let mut practice = Practice::clone(shown);
                 practice.apply(&action);

@@ -65,8 +65,8 @@ impl Record {
 
     /// Counts a first answer, and stores the record. The answers of other tabs stay.
     pub(super) fn note(&mut self, kind: Kind, verdict: Verdict) {
-        let stored = storage::get(KEY);
-        *self = stored.as_deref().and_then(Self::read).unwrap_or(*self);
+        let stored = storage::get(KEY).as_deref().and_then(Self::read);
+        *self = stored.unwrap_or(*self);
 
         let Some((_, tally)) = Kind::ALL.iter().zip(&mut self.0).find(|(other, _)| **other == kind) else { return };
         let Tally { right, asked, owed } = *tally;
@@ -78,11 +78,7 @@ impl Record {
             Verdict::Revealed => return,
         };
 
-        let version = stored.and_then(|text| text.split(' ').next()?.parse::<u32>().ok());
-        let is_from_later_page = version > VERSION.parse().ok();
-        if !is_from_later_page {
-            storage::set(KEY, Some(&self.to_text()));
-        }
+        storage::save(KEY, stored.map(Self::to_text).as_deref(), &self.to_text());
     }
 
     /// Returns the kind for a random number. It differs from the `last` one.
