@@ -11,7 +11,7 @@ import { violations } from "./looks.mjs";
 
 let visit;
 before(async () => {
-  visit = await startVisit({ viewport: { width: 1280, height: 720 } });
+  visit = await startVisit({ viewport: { width: 1280, height: 720 }, realistic: true });
 });
 after(() => visit?.close());
 

@@ -1,0 +1,170 @@
+// All work moves to another browser in one file, and every place says so when the browser can't save.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { released } from "./builder.mjs";
+import { shot, startVisit } from "./harness.mjs";
+import { violations } from "./looks.mjs";
+import { eventually } from "./person.mjs";
+import { Learner, LECTURE } from "./work_learner.mjs";
+
+const ALL_WORK = "Save or load all work…";
+
+async function newBrowser(t) {
+  const visit = await startVisit({ viewport: { width: 1280, height: 720 } });
+  t.after(() => visit.close());
+  return Learner.inNewTab(visit);
+}
+
+test("a file merges the work of two browsers, and loading it again changes nothing", async (t) => {
+  const [home, school] = [await newBrowser(t), await newBrowser(t)];
+  await home.answerExercise("16-a-lost-vote", "Nobody can win");
+  await home.answerQuestion(`${LECTURE}&part=5`);
+  await home.addToTitle("<b>Home</b>");
+  await home.addToProgram("// at home");
+  await home.pick("Settings", ALL_WORK);
+  const file = await home.download("Save to a file");
+
+  await school.addToProgram("// at school");
+  await school.answerExercise("18-a-late-commit", "No");
+  await school.answerQuestion("#practice=1.winners.1");
+  await school.addToTitle("School");
+  await school.showMap();
+  await school.button(ALL_WORK).click();
+  assert.match(await school.load(file), /^Added the work .*“Versions”.*“Other drafts”/);
+  await school.sees("10 of 12 exercises are left");
+  await shot(school.page, "work-loaded");
+  assert.deepEqual(await violations(school.page), []);
+
+  const stored = await school.stored();
+  assert.match(await school.load(file, "again.json"), /has nothing new/);
+  assert.match(await school.load(file.slice(0, -9), "<i>.json"), /was not loaded. It is damaged or incomplete/);
+  assert.deepEqual(await school.stored(), stored);
+  await school.button("Close").press("Space");
+
+  await school.visit("#practice=1.safe.1");
+  await school.button(/^Who can win\? \d of 2 right/).waitFor();
+  await school.visit(`${LECTURE}&part=end`);
+  await school.button("Delete my 1 answer").waitFor();
+  await school.visit("#teach");
+  await school.button("Switch to “<b>Home</b>” (0 parts)").click();
+  await school.button("Switch to “School” (0 parts)").waitFor();
+  assert.equal(await school.title.inputValue(), "<b>Home</b>");
+
+  await school.visit("build/");
+  await school.sees("// at school");
+  await school.button("Versions (1)").click();
+  await school.sees("// at home");
+  assert.deepEqual([...home.problems, ...school.problems], []);
+});
+
+test("a stored file of work opens on a first visit, when it is dropped on the page", async (t) => {
+  const learner = await newBrowser(t);
+  await learner.visit("");
+  await learner.goTo("Learn");
+  await learner.sees("Learn Raft");
+  await drop(learner, released("0.1.4/raftarium-work.json"));
+  await learner.sees("10 of 12 exercises are left");
+  await learner.button("Close").click();
+
+  await learner.visit("#teach");
+  await learner.button("Switch to “School” (0 parts)").waitFor();
+  await learner.visit("#practice=1.safe.1");
+  await learner.button(/^Who can win\? \d of 2 right/).waitFor();
+  assert.deepEqual(learner.problems, []);
+});
+
+async function drop({ page }, text) {
+  await page.evaluate((content) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([content], "raftarium-work (1).json"));
+    document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+  }, text);
+}
+
+test("code from a file replaces the empty class, and runs only in the sandbox", async (t) => {
+  const code = 'localStorage.setItem("escaped", "yes");\nclass Raft extends Server {}';
+  const learner = await newBrowser(t);
+  await learner.visit("build/");
+  await learner.program.waitFor();
+  await drop(
+    learner,
+    JSON.stringify({ format: "raftarium-work", version: 1, items: { "raftarium-build-code": code } }),
+  );
+  await learner.sees("escaped");
+  await learner.button("Close").click();
+
+  await learner.button("Run the tests").click();
+  await learner.page
+    .getByRole("group", { name: "Verdict" })
+    .getByText(/localStorage/)
+    .first()
+    .waitFor();
+  assert.equal((await learner.stored()).escaped, undefined);
+});
+
+test("the first work asks for persistent storage, and a visit doesn't", async (t) => {
+  const learner = await newBrowser(t);
+  await learner.page.addInitScript(() => {
+    globalThis.requests = 0;
+    navigator.storage.persist = async () => void (globalThis.requests += 1);
+  });
+  const requests = () => learner.page.evaluate(() => globalThis.requests);
+
+  await learner.visit("#lesson=1");
+  await eventually("the place is saved", async () => (await learner.stored())["raftarium-course"]);
+  assert.equal(await requests(), 0);
+  await learner.finishLesson("02-choosing-a-leader");
+  await learner.addToTitle("Votes");
+  assert.equal(await requests(), 1);
+
+  await learner.visit("build/");
+  await learner.button("2. Votes").click();
+  assert.equal(await requests(), 0);
+  await learner.addToProgram("// mine");
+  await eventually("Build has asked", async () => (await requests()) === 1);
+});
+
+test("an unreadable draft survives the next edit", async (t) => {
+  const draft = '{"version":9,"title":"From the future"}';
+  const learner = await newBrowser(t);
+  await learner.showMap();
+  await learner.page.evaluate((text) => localStorage.setItem("raftarium-lecture", text), draft);
+  await learner.addToTitle("Today");
+
+  await learner.button("File").click();
+  await learner.button(ALL_WORK).click();
+  const { items } = JSON.parse(await learner.download("Save to a file"));
+  assert.match(items["raftarium-lecture"], /Today/);
+  assert.ok(Object.values(items).includes(draft));
+});
+
+test("with a blocked storage, the page and Build warn, and the file has the work", async (t) => {
+  const learner = await newBrowser(t);
+  await learner.page.addInitScript(() => {
+    Object.defineProperty(globalThis, "localStorage", {
+      get() {
+        throw new DOMException("Access is denied.", "SecurityError");
+      },
+    });
+  });
+  const warning = learner.alert.filter({ hasText: "can't save your work, because it blocks" });
+
+  await learner.showMap();
+  assert.equal(await warning.count(), 0);
+  await learner.answerExercise("16-a-lost-vote", "Nobody can win");
+  await warning.waitFor();
+  await learner.addToTitle("Votes");
+  assert.match(await learner.download("Save my work to a file"), /16-a-lost-vote!.*Votes/s);
+
+  const asked = learner.page.waitForEvent("dialog").then((dialog) => dialog.accept().then(() => dialog.type()));
+  await learner.addToProgram("// mine");
+  assert.equal(await asked, "beforeunload");
+  assert.match(await learner.download("Save my work to a file"), /\/\/ mine/);
+
+  await learner.button("Dismiss").click();
+  await learner.addToProgram(" and more");
+  assert.equal(await warning.count(), 0);
+  assert.deepEqual(learner.problems, []);
+});
