@@ -14,7 +14,10 @@ use super::LINK_MAX;
 const ESCAPES: [(&str, &str); 7] =
     [("&amp;", "&"), ("&amp;", "&"), ("&#38;", "&"), ("&gt;", ">"), ("&quot;", "\""), ("¬", "&not"), ("\\", "")];
 /// The starts of the parameters that websites add.
-const TRACKING: [&str; 7] = ["utm_", "fbclid=", "gclid=", "msclkid=", "igshid=", "mc_cid=", "mc_eid="];
+const TRACKING: [&str; 14] = [
+    "utm_", "fbclid=", "gclid=", "msclkid=", "igshid=", "mc_cid=", "mc_eid=", "ref=", "ref_src=", "source=", "si=",
+    "trk=", "_ga=", "_gl=",
+];
 /// The parameters whose value is compressed text.
 const PACKED: [&str; 4] = ["run", "own", "result", "whiteboard"];
 /// The hyphens that an en dash and an em dash can stand for. Editors disagree.
