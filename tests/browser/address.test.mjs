@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { build, released } from "./builder.mjs";
 import { startVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
 import { assertSame } from "./picture.mjs";
@@ -134,5 +135,36 @@ test("a new address opens even if the page writes its old one at the same moment
     history.replaceState(null, "", old);
   });
   await eventually("the new run opens", async () => (await person.servers()).length === 3);
+  assert.deepEqual(problems, []);
+});
+
+test("each way back from Build returns to the run", async (t) => {
+  const { page, person, problems } = await meet(visit, t, "#seed=7&servers=3&at=400");
+  const follow = (name) => page.getByRole("link", { name, exact: true }).click();
+  await person.pressLink("S1", "S3");
+
+  const throughLearn = async () => {
+    await follow("Learn");
+    await person.button("Lab").click();
+  };
+  for (const comeBack of [() => follow("Lab"), () => page.goBack(), throughLearn]) {
+    await follow("Build");
+    await person.field("Program").waitFor();
+    await comeBack();
+    await person.slider.waitFor();
+    assert.deepEqual([await person.cuts(), await person.now()], [["S1–S3"], 400]);
+    await eventually("the address has the run", async () => (await hash(page)).startsWith("#run="));
+  }
+  assert.deepEqual(problems, []);
+});
+
+test("a link to Build is repaired, or reported as damaged", async (t) => {
+  const link = released("build-link.txt").trim();
+  const { page, button, problems } = await build(visit, t, { link: `${link.replace("=", "%3D")}).` });
+  await button("Start an attack").waitFor();
+  assert.equal(page.url(), `${visit.url}build/${link}`);
+
+  await go(page, `${link.slice(0, 50)}).`);
+  await page.getByRole("alert").getByText("The link to “Build” is damaged or incomplete.").waitFor();
   assert.deepEqual(problems, []);
 });

@@ -193,3 +193,17 @@ test("a teacher drops a file with results on the open dialog", async (t) => {
   await page.getByRole("row", { name: "Student 1 0 of 1 wrong" }).waitFor();
   assert.deepEqual(problems, []);
 });
+
+test("a dropped mail is counted, and a file without a result is named", async (t) => {
+  const { page, person, problems } = await meet(visit, t, "#teach");
+  await person.button("Results of a class…").click();
+  const body = btoa(`https://example.org/${await sample("result-link.txt")}`);
+  const mail = `From: student@example.org\r\nContent-Transfer-Encoding: base64\r\n\r\n${body}\r\n`;
+  await page.getByLabel("File to open").setInputFiles([
+    { name: "result.eml", mimeType: "message/rfc822", buffer: Buffer.from(mail) },
+    { name: "notes.txt", mimeType: "text/plain", buffer: Buffer.from("I forgot the link.") },
+  ]);
+  await page.getByText("1 result", { exact: true }).waitFor();
+  await page.getByText("The file “notes.txt” has no result.").waitFor();
+  assert.deepEqual(problems, []);
+});

@@ -18,7 +18,7 @@ import { ALL } from "./steps.js";
  * @property {import("./recorder.js").Script | undefined} [attack]
  */
 
-export const LINK = "#raft=";
+const LINK = "#raft=";
 /** A piece of this size unpacks to at most 300 kB. */
 const PIECE = 256;
 /** JSON needs up to six characters for one of the program, and an attack needs less than four times its limit. */
@@ -34,6 +34,12 @@ export function pack(content) {
 
 /** @param {Shared} shared */
 export const toLink = (shared) => LINK + (shared.step ? `2.${pack(JSON.stringify(shared))}` : `1.${pack(shared.code)}`);
+
+/** Whether a link has the form that `toLink` writes. @param {string} link */
+export const isIntact = (link) => /^#raft=\d+\.[\w-]*$/.test(link);
+
+/** Whether a link is meant for "Build", even if it has become `#raft%3D…` or `#ra%20ft=…`. @param {string} link */
+export const namesProgram = (link) => link.replaceAll(/%\w\w|\W/g, "").includes("raft");
 
 /** Returns the work in a link, or throws the reason. @param {string} link @returns {Promise<Shared>} */
 export async function fromLink(link) {

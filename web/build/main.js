@@ -8,7 +8,7 @@ import { make, part } from "./dom.js";
 import { startGuest } from "./guest.js";
 import { startHeader } from "./header.js";
 import { listenToKeys } from "./keys.js";
-import { LINK } from "./link.js";
+import { isIntact, namesProgram } from "./link.js";
 
 const reference = [
   ...MEMBERS.map(([form, words]) => [`this.${form}`, words]),
@@ -28,5 +28,11 @@ addEventListener("hashchange", () => location.reload());
 
 const bench = new Bench();
 listenToKeys(bench);
-if (location.hash.startsWith(LINK)) await startGuest(bench, location.hash);
-else startCourse(bench);
+if (isIntact(location.hash)) {
+  await startGuest(bench, location.hash);
+} else if (namesProgram(location.hash)) {
+  // The main page has the parser of addresses. It comes back with the repaired link, or says that it is damaged.
+  location.replace(`../${location.hash}`);
+} else {
+  startCourse(bench);
+}

@@ -64,6 +64,9 @@ pub fn start() {
     if let Some(task) = browser::worker::task() {
         return if task == whiteboard::solver::TASK { whiteboard::solver::serve() } else { operate::task::run(&task) };
     }
+    if common::header::forward_to_build() {
+        return;
+    }
     browser::black_box::install(state::last_run::recall);
     let root = browser::element("app").expect("index.html has an element with the id app");
     yew::Renderer::<app::App>::with_root(root).render();

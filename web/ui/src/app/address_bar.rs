@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use crate::app::UnseenProps;
 use crate::browser::{black_box, location, on_event, window};
+use crate::common::header::forward_to_build;
 use crate::state::history::{StopId, saved};
 use crate::state::{About, Dispatch, NoticeAction, OpenAction, State, latest};
 
@@ -42,6 +43,9 @@ fn use_arriving(written: &Rc<RefCell<Written>>, dispatch: &Dispatch) {
     use_effect_with((), move |()| {
         let arrive = move || {
             save_latest();
+            if forward_to_build() {
+                return;
+            }
             let link = location::text();
             let written_stop = written.borrow().stop.filter(|_| written.borrow().link == link);
             // Enter in the address bar takes the ID from the entry.

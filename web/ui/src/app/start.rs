@@ -5,9 +5,10 @@ use std::rc::Rc;
 use crate::app::remember::take_released_task;
 use crate::app::wishes;
 use crate::browser::{location, prefers_reduced_motion, random};
-use crate::state::address::Address;
+use crate::state::address::{Address, LAB};
 use crate::state::history::{History, StopId};
 use crate::state::learning::Learning;
+use crate::state::page::{MAP, YOURS};
 use crate::state::{Place, Shelf, State, Wanted};
 
 /// Opens the address and applies the saved preferences. For an unreadable address, opens the default run and shows an
@@ -49,6 +50,12 @@ pub(crate) fn first_state() -> State {
 
 /// Opens the stop that this tab had before a reload, or else the link in the address bar.
 fn open_address(state: &mut State) {
+    // The header of "Build" has these links. Like the buttons in this page's header, they keep the run.
+    let places = [&format!("#{LAB}"), MAP, YOURS];
+    if location::entry().is_none() && places.contains(&location::text().as_str()) {
+        state.resume_last_run();
+    }
+
     let before = state.clone();
     let (task, link) = take_released_task().unzip();
     state.arrive(location::entry().map(StopId), &link.unwrap_or_else(location::text));

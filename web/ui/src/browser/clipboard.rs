@@ -15,10 +15,13 @@ pub(crate) fn copy(text: &str, told: impl Fn(bool) + 'static) {
         return told(copy_by_command(text.to_owned()));
     }
     let copied = JsFuture::from(navigator.clipboard().write_text(text));
-    spawn_local(async move { told(copied.await.is_ok()) });
+
+    // A frame in another site has the clipboard, but may not write to it.
+    let text = text.to_owned();
+    spawn_local(async move { told(copied.await.is_ok() || copy_by_command(text)) });
 }
 
-/// Runs the browser's command "Copy", which also works over plain HTTP, with `text` in place of the selection.
+/// Runs the browser's command "Copy", which also works over plain HTTP and in frames, with `text` as the selection.
 fn copy_by_command(text: String) -> bool {
     let _listener = on_event(document(), "copy", move |event| {
         event.prevent_default();

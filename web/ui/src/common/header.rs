@@ -4,8 +4,9 @@
 
 use yew::prelude::*;
 
-use crate::state::learning::Turn;
-use crate::state::{BoardAction, Dispatch, Page, PlaceAction, latest, on};
+use crate::browser::location;
+use crate::state::from_build::repaired_program_link;
+use crate::state::{Dispatch, Page, PlaceAction, latest, on};
 use crate::widgets::drop::{drop_down, drop_item};
 use crate::widgets::icon::{Picture, icon};
 
@@ -131,16 +132,15 @@ pub(crate) fn to_build(class: Option<&'static str>, words: &'static str) -> Html
     html! { <a {class} href={BUILD_ADDRESS} title={BUILD.title}>{ words }</a> }
 }
 
-/// Goes to the lab. The cluster of a lesson or an attack comes along. The whiteboard gives way to the run.
+/// Goes to "Build" if the address bar has a link to a program. Returns whether the page is leaving.
+pub(crate) fn forward_to_build() -> bool {
+    let Some(link) = repaired_program_link(&location::text()) else { return false };
+    location::replace(&format!("{BUILD_ADDRESS}{link}"))
+}
+
+/// Goes to the lab.
 pub(crate) fn to_lab(dispatch: &Dispatch) {
-    let state = latest();
-    if state.place.page().is_some() {
-        dispatch.emit(PlaceAction::ShowPage(None).into());
-    }
-    if state.whiteboard().is_some() {
-        dispatch.emit(BoardAction::Close.into());
-    }
-    if state.place.of_run().is_learn() {
-        dispatch.emit(PlaceAction::Learn(Turn::Lab).into());
+    for step in latest().steps_to_lab() {
+        dispatch.emit(step);
     }
 }

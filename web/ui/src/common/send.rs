@@ -4,7 +4,8 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::browser::clipboard;
-use crate::common::share::for_others;
+use crate::browser::location::for_others;
+use crate::common::share::with_local_warning;
 use crate::facts::results::{Given, Sent};
 
 const CONTAINS: &str = "The link contains your name, and the first answers that this page remembers. \
@@ -43,8 +44,10 @@ pub(crate) fn SendForm(props: &FormProps) -> Html {
     let says = match (&link, *copied) {
         (Err(error), _) => format!("The result has no link: {error}."),
         (Ok(_), None) => CONTAINS.to_owned(),
-        (Ok(_), Some(true)) => "The link is copied. Send it to your teacher.".to_owned(),
-        (Ok(link), Some(false)) => format!("The browser could not copy the link. Here it is: {link}"),
+        (Ok(_), Some(true)) => with_local_warning("The link is copied. Send it to your teacher."),
+        (Ok(link), Some(false)) => {
+            with_local_warning(&format!("The browser could not copy the link. Here it is: {link}"))
+        }
     };
     let onsubmit = Callback::from(move |event: SubmitEvent| {
         event.prevent_default();

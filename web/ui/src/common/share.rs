@@ -12,11 +12,14 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
+use crate::browser::location::for_others;
 use crate::browser::{clipboard, document, element, files, folders, location, on_event, storage, window};
+use crate::facts::results::class::file_as_text;
+use crate::facts::route::Route;
 use crate::state::address::{Parsed, parse_file};
 use crate::state::attack::OpenedLevel;
 use crate::state::foreign::Request;
-use crate::state::lecture::{self, Edit};
+use crate::state::lecture::Edit;
 use crate::state::teaching::Teaching;
 use crate::state::{
     About, Dialog, Dispatch, Extras, NoticeAction, OpenAction, Opened, Page, PanelAction, PlaceAction, PlaybackAction,
@@ -94,12 +97,21 @@ pub(crate) fn with_link(dispatch: &Dispatch, act: fn(&Dispatch, &str)) {
     }
 }
 
-/// Copies `text`, and reports `done` or `missed`.
+/// The warning for a link or a QR code that leads to this computer.
+pub(crate) const ONLY_HERE: &str =
+    "The link works only on this computer. To share it, publish the page: see docs/hosting.md.";
+
+/// Returns `text`, followed by a warning if other people can't open the links of this page.
+pub(crate) fn with_local_warning(text: &str) -> String {
+    if location::is_local(&for_others("")) { format!("{text} {ONLY_HERE}") } else { text.to_owned() }
+}
+
+/// Copies a text with a link, and reports `done` or `missed`.
 fn copy(dispatch: &Dispatch, text: &str, done: &'static str, missed: &'static str) {
     let dispatch = dispatch.clone();
     clipboard::copy(text, move |copied| {
         dispatch.emit(if copied {
-            NoticeAction::Tell(done.to_owned()).into()
+            NoticeAction::Tell(with_local_warning(done)).into()
         } else {
             NoticeAction::Complain(About::Command, missed.to_owned()).into()
         });
@@ -107,17 +119,12 @@ fn copy(dispatch: &Dispatch, text: &str, done: &'static str, missed: &'static st
 }
 
 fn copy_link(dispatch: &Dispatch, link: &str) {
-    copy(dispatch, &format!("{}{link}", location::page()), "Link copied.", MISSED);
+    copy(dispatch, &for_others(link), "Link copied.", MISSED);
 }
 
 /// Copies the link to the start of a lesson or a lecture. A later place would give the answer away.
 pub(crate) fn copy_start(dispatch: &Dispatch, link: &str) {
-    copy(dispatch, &for_others(lecture::split(link).0), "Link copied.", MISSED);
-}
-
-/// Returns the whole address of `link`, without the view of this window.
-pub(crate) fn for_others(link: &str) -> String {
-    format!("{}{link}", location::page().split('?').next().unwrap_or_default())
+    copy(dispatch, &for_others(&Route::of_intact(link).start()), "Link copied.", MISSED);
 }
 
 /// Copies the link to the displayed attack. Its page has a picture for previews, and leads here.
@@ -125,24 +132,22 @@ pub(crate) fn copy_attack(dispatch: &Dispatch) {
     let state = latest();
     let Some(attack) = state.attack() else { return };
     let Some(name) = &attack.name else { return };
-    let page = location::page();
-    let folder = page.split('?').next().and_then(|page| page.rsplit_once('/')).map_or("", |(folder, _)| folder);
-    let link = format!("{folder}/{}/{name}.html#moves={}", Shelf::Attacks.folder(), attack.moves);
+    let link = for_others(&format!("{}/{name}.html#moves={}", Shelf::Attacks.folder(), attack.moves));
     copy(dispatch, &link, "Link copied. It shows your attack, and asks for a better one.", MISSED);
 }
 
 /// Copies a text about the own attacks, with the link to the first one.
 pub(crate) fn copy_score(dispatch: &Dispatch, text: &str) {
-    let text = format!("{text} {}#{}=1", location::page(), Shelf::Attacks.one());
+    let text = format!("{text} {}", for_others(&format!("#{}=1", Shelf::Attacks.one())));
     copy(dispatch, &text, "Your score and a link are copied.", MISSED);
 }
 
 /// The error message if a link cannot be copied.
-const MISSED: &str = "The link could not be copied. Copy the address of this page instead.";
+const MISSED: &str = "The link could not be copied. Allow this page to use the clipboard.";
 
 /// Opens the view for projectors in its own window, so that it can go to another screen.
 pub(crate) fn present(dispatch: &Dispatch, link: &str) {
-    let opened = window().open_with_url_and_target(&location::viewed("present", link), "_blank");
+    let opened = window().open_with_url_and_target(&format!("?view=present{link}"), "_blank");
     if !matches!(opened, Ok(Some(_))) {
         let text = "The browser has blocked the new window. Allow pop-up windows for this page.";
         dispatch.emit(NoticeAction::Complain(About::Command, text.to_owned()).into());
@@ -151,7 +156,7 @@ pub(crate) fn present(dispatch: &Dispatch, link: &str) {
 
 /// Copies the HTML of a frame that shows this moment. It fits into a slide with the proportions 16:9.
 pub(crate) fn embed(dispatch: &Dispatch, link: &str) {
-    let address = chart::escape(&location::viewed("embed", link));
+    let address = chart::escape(&for_others(&format!("?view=embed{link}")));
     let frame = format!(
         "<iframe src=\"{address}\" title=\"Raftarium\" width=\"960\" height=\"540\" style=\"border:0\"></iframe>"
     );
@@ -214,10 +219,11 @@ fn take_all(dispatch: &Dispatch, files: Vec<File>) {
 
 fn take_results(dispatch: &Dispatch, file: &File) {
     let dispatch = dispatch.clone();
+    let name = file.name();
     files::read(file, move |text| {
         dispatch.emit(text.map_or_else(
             |why| NoticeAction::Complain(About::Address, why).into(),
-            |text| VisitorAction::AddResults(text).into(),
+            |text| VisitorAction::AddResults(file_as_text(&name, &text)).into(),
         ))
     });
 }

@@ -16,6 +16,7 @@ pub(crate) mod path;
 pub(crate) mod progress;
 pub(crate) mod reach;
 pub(crate) mod results;
+pub(crate) mod route;
 pub(crate) mod script;
 pub(crate) mod slip;
 pub(crate) mod sorts;

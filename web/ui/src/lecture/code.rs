@@ -10,14 +10,14 @@ use qrcodegen::{QrCode, QrCodeEcc};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::browser::storage;
-use crate::common::share::for_others;
+use crate::browser::{location, storage};
+use crate::common::share::ONLY_HERE;
 use crate::state::lecture::Published;
 use crate::state::{PanelAction, latest, on, use_dispatch};
 use crate::widgets::dialog::use_modal;
 
-/// The longest link in a code: 137 squares in a row. Each is 4 pixels wide on a projector with 720 lines.
-const LINK_MAX: usize = 1_732;
+/// The longest link in a code: the largest QR code has 177 squares in a row.
+const LINK_MAX: usize = 2_953;
 /// A longer link needs more than 77 squares in a row.
 const DENSE_FROM: usize = 520;
 /// The longest address that people can type from a slide.
@@ -38,7 +38,7 @@ pub(super) fn Code(Props { published }: &Props) -> Html {
     let own = typed.as_ref().filter(|(id, _)| *id == published.id).map(|(_, address)| address.clone());
     let short = own.or_else(|| storage::get(&key)).unwrap_or_default();
 
-    let link = for_others(&published.link);
+    let link = location::for_others(&published.link);
     let address = if is_address(&short) { short.trim().to_owned() } else { link.clone() };
     let picture = use_memo(address.clone(), |address| picture(address));
 
@@ -55,6 +55,9 @@ pub(super) fn Code(Props { published }: &Props) -> Html {
             <figcaption>
                 if address.len() <= TYPED_MAX {
                     <p class="address" translate="no">{ &address }</p>
+                }
+                if location::is_local(&address) {
+                    <p class="wrong only-here">{ ONLY_HERE }</p>
                 }
                 if picture.is_none() {
                     <p class="wrong">{ too_long(address.len()) }</p>
@@ -78,7 +81,7 @@ const SHORTEN: &str = "Put the link for students on your course page, or into a 
                        Paste that address here, with https://, and the code leads there.";
 
 fn too_long(length: usize) -> String {
-    format!("The link has {length} characters, but a code for a projector can have only {LINK_MAX}.")
+    format!("The link has {length} characters, but a QR code can have only {LINK_MAX}.")
 }
 
 fn is_address(text: &str) -> bool {
@@ -87,9 +90,6 @@ fn is_address(text: &str) -> bool {
 
 /// Returns the code of an address. `None` if the address is too long.
 fn picture(address: &str) -> Option<Html> {
-    if address.len() > LINK_MAX {
-        return None;
-    }
     // A projector loses no squares, so larger squares help more than a higher level of error correction.
     let code = QrCode::encode_binary(address.as_bytes(), QrCodeEcc::Low).ok()?;
 
@@ -138,7 +138,7 @@ mod tests {
     #[test]
     fn the_limits_are_those_of_two_sizes() {
         let squares = |length| QrCode::encode_binary(&vec![b'a'; length], QrCodeEcc::Low).expect("it fits").size();
-        assert_eq!([DENSE_FROM, DENSE_FROM + 1, LINK_MAX, LINK_MAX + 1].map(squares), [77, 81, 137, 141]);
+        assert_eq!([DENSE_FROM, DENSE_FROM + 1, LINK_MAX].map(squares), [77, 81, 177]);
         assert!(picture(&"a".repeat(LINK_MAX + 1)).is_none());
     }
 }

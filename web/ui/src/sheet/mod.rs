@@ -11,7 +11,7 @@ use yew::prelude::*;
 use self::rule::Rule;
 use crate::browser::{focus, location, window};
 use crate::common::header::{Tab, places, to_build};
-use crate::common::share::copy_score;
+use crate::common::share::{copy_score, with_local_warning};
 use crate::facts::progress::{LESSONS, Progress};
 use crate::state::{About, Dispatch, Notice, Page, PlaceAction, Shelf, State, on, use_dispatch};
 use crate::stories::library::use_list;
@@ -86,7 +86,7 @@ fn Sheet(Props { progress, notice }: &Props) -> Html {
                 } }
                 <div class="sheet-foot">
                     <p>{ "Can you keep all nine rules? Write your own Raft, and watch the simulator attack it." }</p>
-                    <p class="on-paper" translate="no">{ location::page() }</p>
+                    <p class="on-paper" translate="no">{ with_local_warning(&location::for_others("")) }</p>
                     <div class="sheet-tools">
                         { to_build(Some(build), "Build your own Raft") }
                         <button type="button" class={go_on} onclick={to_map}>{ "Go on learning" }</button>

@@ -1,3 +1,5 @@
+//! Decides what a [`Route`] opens.
+//!
 //! The address bar contains the whole run. The address of a new run is short: `#seed=42&servers=5`.
 
 use std::fmt;
@@ -9,9 +11,10 @@ use raftarium_sim::levels::{Level, MovesError};
 use raftarium_sim::{SERVERS_MAX, Setup, ShareError, Shared, Stored, share};
 
 use crate::facts::results::RESULT;
-use crate::state::from_build::FROM_BUILD;
+use crate::facts::route::{self, Route};
+use crate::state::from_build::{FROM_BUILD, PROGRAM};
 use crate::state::lecture::{self, Bookmark, Errand, Lecture};
-use crate::state::whiteboard::{self, Draft};
+use crate::state::whiteboard::{Draft, WHITEBOARD};
 use crate::state::{About, Page, Scheduled, Shelf, Viewpoint, Wanted, schedule};
 
 /// The allowed numbers of servers.
@@ -60,6 +63,8 @@ pub(crate) enum AddressError {
     Practice(String),
     /// A lecture is invalid, for this reason.
     Lecture(String),
+    /// A link to a program in "Build" is beyond repair.
+    Program,
     /// Any other error in a link or a file.
     Link(ShareError),
 }
@@ -75,6 +80,7 @@ impl AddressError {
             | Self::Example { .. }
             | Self::Practice(_)
             | Self::Lecture(_)
+            | Self::Program
             | Self::Repeat { .. }
             | Self::Lesson { .. }
             | Self::Beat { .. }
@@ -122,6 +128,7 @@ impl fmt::Display for AddressError {
             Self::Example { given } => write!(f, "The whiteboard has no example “{given}”."),
             Self::Whiteboard(error) => write!(f, "The whiteboard cannot be shown: {error}."),
             Self::Practice(why) | Self::Lecture(why) => f.write_str(why),
+            Self::Program => f.write_str("The link to “Build” is damaged or incomplete. Ask for it again."),
             Self::Link(error) => write!(f, "The run cannot be shown: {error}."),
         }
     }
@@ -161,10 +168,15 @@ pub(crate) enum Asked {
     Lecture(Bookmark),
     /// The ID of a run that "Build" has left in this tab.
     FromBuild(String),
+    /// The lab, with the run that this tab has.
+    Lab,
 }
 
-/// The start of the address of an own lesson.
-pub(crate) const OWN: &str = "own=";
+/// The name of the route of an own lesson or lecture.
+pub(crate) const OWN: &str = "own";
+pub(crate) const LAB: &str = "lab";
+/// The parameters of a run that the simulator reads.
+const OF_SIMULATOR: [&str; 6] = ["seed", "servers", "run", "with", "at", "repeat"];
 
 /// Reads the part of a URL after `#`. Repairs the changes of chats and mail, and gives missing values their defaults.
 ///
@@ -172,70 +184,98 @@ pub(crate) const OWN: &str = "own=";
 ///
 /// The first invalid value, with the allowed ones.
 pub(crate) fn parse(text: &str) -> Result<Asked, AddressError> {
-    share::repair::read(text, parse_intact)
+    Route::read(text, open)
 }
 
-fn parse_intact(text: &str) -> Result<Asked, AddressError> {
-    if let Some(page) = Page::from_link(text) {
+fn open(route: Route) -> Result<Asked, AddressError> {
+    if let Some(page) = Page::from_route(&route) {
         return page.map(Asked::Page);
     }
-    if whiteboard::is_link(text) {
-        return Draft::from_link(text).map(Asked::Whiteboard);
-    }
-    if let Some(id) = text.strip_prefix(FROM_BUILD) {
-        return Ok(Asked::FromBuild(id.to_owned()));
-    }
-    if text.starts_with(RESULT) {
-        return Ok(Asked::Result(text.to_owned()));
-    }
-    if let Some(own) = text.trim_start_matches('#').strip_prefix(OWN) {
-        return parse_own(own);
-    }
-    if let Some((name, _)) = text.strip_prefix(lecture::NAMED).map(lecture::split) {
-        if !is_name(name) {
-            let why = format!("“{}” is not a valid lecture. Use its file name.", short(name));
-            return Err(AddressError::Lecture(why));
-        }
-        let errand = Some(Errand::Lecture(text.to_owned()));
-        return Ok(Asked::Lesson(Wanted { errand, ..Wanted::new(Shelf::Lessons, name) }));
-    }
-    for shelf in [Shelf::Lessons, Shelf::Scenarios, Shelf::Mistakes, Shelf::Attacks] {
-        let named = text.trim_start_matches('#').strip_prefix(shelf.one());
-        let Some(said) = named.and_then(|said| said.strip_prefix('=')) else { continue };
-        let (name, rest) = said.split_once('&').unwrap_or((said, ""));
-        if !is_name(name) {
-            return Err(AddressError::Lesson { shelf, given: short(name) });
-        }
-        let mut wanted = Wanted::new(shelf, name);
-        if let Some(given) = rest.strip_prefix("moves=") {
-            wanted.moves = given.parse().map_err(AddressError::Moves)?;
-        } else if let Some(given) = rest.strip_prefix("beat=") {
-            wanted.beat = parse_beat(given)?;
-        } else {
-            wanted.at = Shared::from_link(rest)?.at;
-        }
-        return Ok(Asked::Lesson(wanted));
+    let shelves = [Shelf::Lessons, Shelf::Scenarios, Shelf::Mistakes, Shelf::Attacks];
+    if let Some(shelf) = shelves.into_iter().find(|shelf| shelf.one() == route.head.name) {
+        return open_lesson(shelf, &route);
     }
 
-    let mut link = text.to_owned();
-    let viewpoint = Viewpoint::take_from(&mut link);
-    let stored = Stored::from_link(&link)?;
-    let run = &stored.shared.run;
-    can_show(&run.setup)?;
-    let schedule = schedule::from_link(&link, run).map_err(|given| AddressError::Repeat { given: short(&given) })?;
-    Ok(Asked::Run(Box::new(stored), Extras { schedule, viewpoint }))
+    match route.head.name.as_str() {
+        LAB => Ok(Asked::Lab),
+        WHITEBOARD => Draft::from_route(&route).map(Asked::Whiteboard),
+        FROM_BUILD => Ok(Asked::FromBuild(route.head.text().to_owned())),
+        RESULT => Ok(Asked::Result(route.start())),
+        OWN => open_own(&route),
+        lecture::NAMED => open_lecture(route),
+        // The address bar has already sent every readable program to "Build".
+        PROGRAM => Err(AddressError::Program),
+        _ => open_run(&route),
+    }
 }
 
-/// Reads the address of an own lesson or lecture, after [`OWN`].
-fn parse_own(own: &str) -> Result<Asked, AddressError> {
-    let (packed, parameters) = lecture::split(own);
-    let file = share::text::from_link(packed)?;
-    if lecture::is_lecture(&file) {
-        return Bookmark::read(&file, &format!("#{OWN}{own}")).map(Asked::Lecture).map_err(AddressError::Lecture);
+/// Reads the address of a lesson, a scenario, a mistake or an attack that comes with the page.
+fn open_lesson(shelf: Shelf, route: &Route) -> Result<Asked, AddressError> {
+    let name = route.head.text();
+    if !is_name(name) {
+        return Err(AddressError::Lesson { shelf, given: short(name) });
     }
 
-    let beat = if parameters.is_empty() { 0 } else { parse_beat(parameters.trim_start_matches("&beat="))? };
+    let mut wanted = Wanted::new(shelf, name);
+    if let Some(moves) = route.get("moves") {
+        wanted.moves = moves.parse().map_err(AddressError::Moves)?;
+    } else if let Some(beat) = route.get("beat") {
+        wanted.beat = parse_beat(beat)?;
+    } else if let Some(at) = route.get("at") {
+        wanted.at = Shared::from_link(&format!("#at={at}"))?.at;
+    }
+    Ok(Asked::Lesson(wanted))
+}
+
+/// Reads the address of a lecture that comes with the page.
+fn open_lecture(route: Route) -> Result<Asked, AddressError> {
+    let name = route.head.text();
+    if !is_name(name) {
+        let why = format!("“{}” is not a valid lecture. Use its file name.", short(name));
+        return Err(AddressError::Lecture(why));
+    }
+
+    let wanted = Wanted::new(Shelf::Lessons, name);
+    Ok(Asked::Lesson(Wanted { errand: Some(Errand::Lecture(Box::new(route))), ..wanted }))
+}
+
+/// Reads an address that contains a whole lesson or lecture.
+fn open_own(route: &Route) -> Result<Asked, AddressError> {
+    let file = share::text::from_link(route.head.text())?;
+    if lecture::is_lecture(&file) {
+        return Bookmark::read(&file, route).map(Asked::Lecture).map_err(AddressError::Lecture);
+    }
+
+    let beat = route.get("beat").map_or(Ok(0), parse_beat)?;
     Ok(Asked::Lesson(Wanted { own: Some(file.into()), beat, ..Wanted::new(Shelf::Lessons, "") }))
+}
+
+/// Reads the address of a run. Its parameters can have any order, so its head is one of them.
+fn open_run(route: &Route) -> Result<Asked, AddressError> {
+    let mut viewpoint = Viewpoint::default();
+    let mut of_run = Vec::new();
+
+    // The simulator refuses an unknown head, and names the allowed ones.
+    if !viewpoint.read(&route.head) {
+        of_run.push(&route.head);
+    }
+    for parameter in &route.parameters {
+        if OF_SIMULATOR.contains(&parameter.name.as_str()) {
+            of_run.push(parameter);
+        } else if !viewpoint.read(parameter) {
+            // People type these addresses, and a slip such as `server=3` would silently show another run.
+            viewpoint.report_unknown(parameter);
+        }
+    }
+
+    let repeat = of_run.iter().copied().find(|parameter| parameter.name == "repeat");
+    let stored = Stored::from_link(&format!("#{}", route::join(of_run).trim_start_matches('&')))?;
+    let run = &stored.shared.run;
+    can_show(&run.setup)?;
+
+    let schedule = repeat.map_or(Ok(Vec::new()), |repeat| schedule::read(repeat.text(), run));
+    let schedule = schedule.map_err(|given| AddressError::Repeat { given: short(&given) })?;
+    Ok(Asked::Run(Box::new(stored), Extras { schedule, viewpoint }))
 }
 
 /// Whether a text can be the name of a file that comes with the page.
@@ -352,7 +392,25 @@ mod tests {
         assert_eq!(parse("#mistake=3&at=12.5"), lesson(Shelf::Mistakes, "3", Some(Instant::from_micros(12_500))));
         let message = "“../README” is not a valid scenario. Use its number or its file name.";
         assert_eq!(parse("#scenario=../README").map_err(|error| error.to_string()), Err(message.to_owned()));
-        assert!(parse("#scenario=7&speed=3").is_err());
+    }
+
+    #[test]
+    fn every_route_ignores_tracking_parameters() {
+        let links = "#lab #learn #rules #teach #your-cluster #lesson=4&beat=3 #mistake=3&at=5 #attack=1&moves=600-heal \
+            #practice=1.safe.42&only #whiteboard&step=1 #build-run=17 #result=1.abc #lecture=x&part=2 #seed=7&note=Hi";
+        for link in links.split(' ') {
+            let intact = parse(link).expect(link);
+            for changed in [format!("{link}&ref=x"), link.replace('&', "&si=1&"), format!("{link}&#38;utm_id=1")] {
+                assert_eq!(parse(&changed).as_ref(), Ok(&intact), "{changed}");
+            }
+        }
+    }
+
+    #[test]
+    fn an_unknown_parameter_breaks_no_link() {
+        assert_eq!(parse("#lesson=4&new=1&beat=3&other"), parse("#lesson=4&beat=3"));
+        assert_eq!(parse("#learn?new=1"), Ok(Asked::Page(Page::Map)));
+        assert_eq!(run("#seed=7&new=1&servers=3"), run("#seed=7&servers=3"));
     }
 
     #[test]

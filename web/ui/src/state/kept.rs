@@ -61,7 +61,7 @@ impl Offer {
     pub(crate) fn read(link: &str) -> Option<Self> {
         let asked = address::parse(link).ok()?;
         let words = match &asked {
-            Asked::Page(_) | Asked::Result(_) | Asked::FromBuild(_) => return None,
+            Asked::Page(_) | Asked::Result(_) | Asked::FromBuild(_) | Asked::Lab => return None,
             Asked::Whiteboard(_) => "the whiteboard".to_owned(),
             Asked::Lecture(bookmark) => bookmark.seat.lecture().heading().to_owned(),
             Asked::Lesson(wanted) if wanted.errand.is_some() => format!("the lecture {}", wanted.name),
@@ -118,7 +118,7 @@ impl State {
             Asked::Lesson(wanted) => self.opening.wanted = Some(Rc::new(wanted)),
             Asked::Whiteboard(draft) => self.reduce_whiteboard(BoardAction::Open(draft)),
             Asked::Lecture(bookmark) => self.enter_lecture(bookmark),
-            Asked::Page(_) | Asked::Result(_) | Asked::FromBuild(_) => {}
+            Asked::Page(_) | Asked::Result(_) | Asked::FromBuild(_) | Asked::Lab => {}
             Asked::Run(stored, extras) => self.open_run(*stored, extras, self.playback.playing),
         }
     }

@@ -148,7 +148,7 @@ impl State {
                 None => None,
             },
             Some(Learning::Lesson(Taught { own: Some(own), beat, .. })) => {
-                return Ok(format!("#{OWN}{}&beat={}", text::to_link(own)?, beat + 1));
+                return Ok(format!("#{OWN}={}&beat={}", text::to_link(own)?, beat + 1));
             }
             Some(Learning::Lesson(taught)) => taught.place.as_ref().map(|place| (place, taught.beat)),
             None => None,

@@ -12,7 +12,7 @@ mod checkpoint;
 pub(crate) mod compare;
 pub(crate) mod doing;
 pub(crate) mod foreign;
-mod from_build;
+pub(crate) mod from_build;
 pub(crate) mod history;
 pub(crate) mod hooks;
 pub(crate) mod kept;

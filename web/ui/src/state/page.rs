@@ -5,6 +5,7 @@ use std::rc::Rc;
 use raftarium_sim::ShareError;
 use web_sys::File;
 
+use crate::facts::route::Route;
 use crate::state::address::AddressError;
 use crate::state::lecture::Seat;
 use crate::state::practice::Practice;
@@ -38,13 +39,13 @@ impl Page {
     }
 
     /// Reads an address. `None` if it is not the address of a page.
-    pub(crate) fn from_link(link: &str) -> Option<Result<Self, AddressError>> {
-        match link {
+    pub(crate) fn from_route(route: &Route) -> Option<Result<Self, AddressError>> {
+        match route.start().as_str() {
             YOURS => Some(Ok(Self::yours())),
             MAP => Some(Ok(Self::Map)),
             SHEET => Some(Ok(Self::Sheet)),
             TEACH => Some(Ok(Self::Teach)),
-            _ => Practice::from_link(link)
+            _ => Practice::from_route(route)
                 .map(|practice| practice.map(Rc::new).map(Self::Practice).map_err(AddressError::Practice)),
         }
     }

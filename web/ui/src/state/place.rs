@@ -7,12 +7,12 @@ use serde::{Deserialize, Serialize};
 use yew::AttrValue;
 
 use crate::facts::tasks::Task;
-use crate::state::State;
 use crate::state::attack::{Attack, Ploy};
 use crate::state::history::{StopId, Undone};
 use crate::state::learning::{Learning, Taught, Turn};
 use crate::state::page::Page;
 use crate::state::viewpoint::note_of;
+use crate::state::{Action, BoardAction, State};
 
 /// A place of the page, with the data that exists only there.
 #[derive(Clone)]
@@ -178,6 +178,22 @@ impl Place {
 }
 
 impl State {
+    /// Returns the actions that lead to the lab. The cluster of a lesson or an attack comes along, and the whiteboard
+    /// gives way to the run.
+    pub(crate) fn steps_to_lab(&self) -> Vec<Action> {
+        let mut steps = Vec::new();
+        if self.place.page().is_some() {
+            steps.push(PlaceAction::ShowPage(None).into());
+        }
+        if self.whiteboard().is_some() {
+            steps.push(BoardAction::Close.into());
+        }
+        if self.place.of_run().is_learn() {
+            steps.push(PlaceAction::Learn(Turn::Lab).into());
+        }
+        steps
+    }
+
     pub(super) fn reduce_place(&mut self, action: PlaceAction) {
         match action {
             PlaceAction::Learn(turn) => self.turn(turn),

@@ -63,19 +63,12 @@ fn written(schedule: &[Scheduled]) -> String {
     format!("&repeat={}", all.join(","))
 }
 
-/// Reads the repeated faults in a link to `run`.
+/// Reads the value of `repeat=` in a link to `run`.
 ///
 /// # Errors
 ///
 /// The first invalid one.
-pub(crate) fn from_link(link: &str, run: &Run) -> Result<Vec<Scheduled>, String> {
-    match link.split(['#', '&']).find_map(|part| part.strip_prefix("repeat=")) {
-        Some(all) => read(all, run),
-        None => Ok(Vec::new()),
-    }
-}
-
-fn read(all: &str, run: &Run) -> Result<Vec<Scheduled>, String> {
+pub(crate) fn read(all: &str, run: &Run) -> Result<Vec<Scheduled>, String> {
     const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
     let added = run.commands.iter().filter(|timed| timed.command == Command::AddServer).count() as u64;
     let known = |id: NodeId| (1..=u64::from(run.setup.servers) + added).contains(&id.0);

@@ -7,6 +7,7 @@ use raftarium_sim::levels::Level;
 use yew::prelude::*;
 
 use crate::browser::fetch;
+use crate::facts::route::Route;
 use crate::state::address::{self, Parsed};
 use crate::state::attack::OpenedLevel;
 use crate::state::lecture::{self, Bookmark, Errand, LectureAction};
@@ -181,7 +182,7 @@ pub(crate) fn use_wanted(wanted: &Option<Rc<Wanted>>, dispatch: &Dispatch) {
             match (&wanted.own, &wanted.errand) {
                 (Some(own), _) => dispatch.emit(open_own(Rc::clone(own), wanted.beat)),
                 (None, Some(Errand::Lecture(address))) => {
-                    open_lecture(&wanted.name, address.clone(), Rc::downgrade(&current), dispatch);
+                    open_lecture(&wanted.name, Route::clone(address), Rc::downgrade(&current), dispatch);
                 }
                 (None, _) => find(Rc::clone(wanted), Rc::downgrade(&current), dispatch),
             }
@@ -234,7 +235,7 @@ fn not_loaded(shelf: Shelf, name: &str) -> String {
     format!("The {} “{name}” could not be loaded. Check your connection.", shelf.one())
 }
 
-fn open_lecture(name: &str, address: String, current: Weak<()>, dispatch: Dispatch) {
+fn open_lecture(name: &str, address: Route, current: Weak<()>, dispatch: Dispatch) {
     fetch_lecture(name, move |file| {
         if current.upgrade().is_some() {
             dispatch.emit(match file.and_then(|file| Bookmark::read(&file, &address)) {

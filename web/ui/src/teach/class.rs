@@ -6,8 +6,9 @@ use yew::prelude::*;
 
 use crate::browser::files;
 use crate::common::share::tell;
+use crate::facts::results::class::{Class, Reason, Unread};
 use crate::facts::results::table::{Column, Missed, Table};
-use crate::facts::results::{Class, Given, Sent};
+use crate::facts::results::{Given, Sent};
 use crate::state::{Dispatch, VisitorAction};
 use crate::widgets::count;
 
@@ -43,12 +44,32 @@ pub(super) fn class(dispatch: &Dispatch, text: &AttrValue) -> Html {
                     <button type="button" class="button primary" onclick={save}>{ "Save as CSV" }</button>
                 }
             </div>
-            { for class.unread.iter().map(|why| html! { <p class="wrong">{ why }</p> }) }
+            { for class.unread.iter().map(|unread| html! { <p class="wrong">{ warning(unread) }</p> }) }
             if !class.results.is_empty() {
                 { students(&table) }
                 { questions(&table) }
             }
         </>
+    }
+}
+
+/// Says what is not counted, and where the teacher finds it.
+fn warning(Unread { file, sender, line, reason }: &Unread) -> String {
+    let subject = match (sender, file, reason) {
+        (Some(sender), Some(file), _) => format!("The mail from {sender} in “{file}”"),
+        (Some(sender), None, _) => format!("The mail from {sender} at line {line}"),
+        (None, Some(file), Reason::NoResult) if *line == 1 => format!("The file “{file}”"),
+        (None, Some(file), Reason::NoResult) => format!("The text at line {line} of “{file}”"),
+        (None, None, Reason::NoResult) => format!("The text at line {line}"),
+        (None, Some(file), _) => format!("Line {line} of “{file}”"),
+        (None, None, _) => format!("Line {line}"),
+    };
+    match reason {
+        Reason::NoResult => format!("{subject} has no result."),
+        Reason::OtherLink if sender.is_some() => format!("{subject} also has a link without a result."),
+        Reason::OtherLink => format!("{subject} has a link without a result."),
+        Reason::Damaged => format!("{subject} has a damaged or incomplete result."),
+        Reason::Repeats(name) => format!("{subject} repeats the result of {name}."),
     }
 }
 

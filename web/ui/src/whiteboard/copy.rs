@@ -7,6 +7,7 @@ use raftarium_sim::whiteboard::{Board, Topic, Whiteboard};
 use yew::prelude::*;
 
 use crate::browser::{clipboard, files, location, picture};
+use crate::common::share::with_local_warning;
 use crate::state::whiteboard::{BoardAction, Chosen, Editor, Question};
 use crate::state::{PanelAction, on, use_dispatch};
 use crate::widgets::dialog::use_modal;
@@ -77,6 +78,10 @@ pub(crate) fn CopyAnswer(Props { editor }: &Props) -> Html {
         let takes_all = takes_all.clone();
         move |_| takes_all.set(!*takes_all)
     };
+    let purpose = match *form {
+        Form::Markdown | Form::Link => with_local_warning(form.purpose()),
+        Form::Mermaid | Form::Pictures => form.purpose().to_owned(),
+    };
     let (step, steps) = (editor.draft.step, editor.board.lines.len());
 
     html! {
@@ -91,7 +96,7 @@ pub(crate) fn CopyAnswer(Props { editor }: &Props) -> Html {
                 { modal.close_button() }
             </div>
             <div class="segments">{ for Form::ALL.map(choice) }</div>
-            <p class="muted">{ form.purpose() }</p>
+            <p class="muted">{ purpose }</p>
             <div class="preview" role="group" aria-label="Preview" tabindex="0">
                 if *form == Form::Pictures {
                     // An image runs no scripts, so names and notes can do no harm.
@@ -129,7 +134,7 @@ const fn topic(chosen: Chosen) -> Topic {
 }
 
 fn text(editor: &Editor, form: Form, topic: Topic) -> String {
-    let link = editor.draft.to_link().ok().map(|link| format!("{}{link}", location::page()));
+    let link = editor.draft.to_link().ok().map(|link| location::for_others(&link));
     let whiteboard = || Whiteboard::at(Board::clone(&editor.board), editor.draft.step);
     match form {
         Form::Markdown => whiteboard().to_markdown(topic, link.as_deref()),

@@ -179,6 +179,7 @@ impl State {
             Ok(Asked::Lesson(wanted)) => self.opening.wanted = Some(Rc::new(wanted)),
             Ok(Asked::Lecture(bookmark)) => self.enter_lecture(bookmark),
             Ok(Asked::FromBuild(id)) => self.open_from_build(&id),
+            Ok(Asked::Lab) => self.open_lab(),
             Ok(Asked::Result(link)) => {
                 self.add_results(&link);
                 self.history.holds_address = false;
@@ -194,6 +195,25 @@ impl State {
                 self.begin_stop(&before);
             }
             Err(error) => self.complain(error.about(), format!("{error} The link is still in the address bar.")),
+        }
+    }
+
+    /// Does what the button "Lab" does, and replaces `#lab` by the address of the run.
+    fn open_lab(&mut self) {
+        for step in self.steps_to_lab() {
+            let before = self.clone();
+            self.apply(step);
+            self.notice_move(&before);
+        }
+        self.history.holds_address = false;
+        self.run.version += 1;
+    }
+
+    /// Continues the last run that this tab had in the lab before the page was loaded, if there is one.
+    pub(crate) fn resume_last_run(&mut self) {
+        // The run gets a new ID. Back can revive the earlier page, which would save its older state over this one.
+        if let Some(run) = saved::load_last_run() {
+            self.take_run(Self { history: History::starting_at(self.history.of_run), ..run });
         }
     }
 

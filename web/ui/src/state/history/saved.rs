@@ -75,6 +75,17 @@ pub(super) fn load(id: StopId) -> Result<State, Unread> {
     State::of_saved(id, &text).ok_or(Unread::Damaged)
 }
 
+/// Returns the run of the lab that was saved last.
+pub(super) fn load_last_run() -> Option<State> {
+    saved_ids().into_iter().rev().filter_map(|id| load(id).ok()).find(|stop| stop.cover().is_none())
+}
+
+/// Returns the IDs of the saved stops, oldest first.
+fn saved_ids() -> Vec<StopId> {
+    let listed = storage::of_tab(STOPS).unwrap_or_default();
+    listed.split(' ').filter_map(|id| id.parse().ok().map(StopId)).collect()
+}
+
 /// Saves the stop of `state`, whose address is `link`. In a full storage, deletes the oldest stops.
 ///
 /// # Errors
@@ -89,8 +100,7 @@ pub(crate) fn save(state: &State, link: &str) -> Result<(), Unsaved> {
     storage::remove_from_tab(&own);
     let text = state.to_saved(link)?;
 
-    let listed = storage::of_tab(STOPS).unwrap_or_default();
-    let ids = listed.split(' ').filter_map(|id| id.parse().ok().map(StopId));
+    let ids = saved_ids().into_iter();
     let mut ids = Vec::from_iter(ids.filter(|id| *id != state.history.here).chain([state.history.here]));
     loop {
         let list = Vec::from_iter(ids.iter().map(|id| id.0.to_string())).join(" ");
@@ -172,7 +182,12 @@ impl State {
         match address::parse(&saved.link).ok()? {
             Asked::Whiteboard(draft) => state.open_whiteboard_with(draft, saved.versions),
             Asked::Page(page) => state.show_page(Some(page)),
-            Asked::Run(..) | Asked::Lesson(_) | Asked::Result(_) | Asked::Lecture(_) | Asked::FromBuild(_) => {
+            Asked::Run(..)
+            | Asked::Lesson(_)
+            | Asked::Result(_)
+            | Asked::Lecture(_)
+            | Asked::FromBuild(_)
+            | Asked::Lab => {
                 return None;
             }
         }

@@ -259,3 +259,14 @@ fn each_kind_of_link_survives_a_chat() {
         assert_eq!(address::parse(&changed), Ok(address::parse(&link).expect("a valid link")), "{changed}");
     }
 }
+
+#[test]
+fn the_address_of_the_lab_returns_to_the_run() {
+    for place in ["#lab", "#learn", "#whiteboard"] {
+        let state = after(worked(), [typed(place), typed("#lab")]);
+        assert_eq!(work(&state), work(&worked()), "{place}");
+        assert!(state.notice.as_ref().is_none_or(|notice| notice.about != About::Address), "{place}");
+        assert!(!state.history.holds_address, "{place}");
+    }
+    assert!(after(start(), [lesson(), typed("#learn"), typed("#lab")]).place.told().is_some());
+}

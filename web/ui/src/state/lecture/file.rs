@@ -206,7 +206,7 @@ impl Part {
             Content::Whiteboard(text) => Draft::of(text).to_link(),
             Content::Generated(question) => Ok(format!("#practice={}", question.to_text())),
             Content::Own(own) => {
-                raftarium_sim::share::text::to_link(&own.to_lesson(&self.heading())?).map(|own| format!("#{OWN}{own}"))
+                raftarium_sim::share::text::to_link(&own.to_lesson(&self.heading())?).map(|own| format!("#{OWN}={own}"))
             }
         };
         link.map_err(|error| format!("This part has no link: {error}."))

@@ -20,9 +20,10 @@ use self::answers::Answers;
 pub(crate) use self::desk::{Desk, Edit, Field};
 pub(crate) use self::file::{Content, Flaw, Generated, Lecture, MINUTES_MAX, Part, TITLE_MAX, is_lecture};
 pub(crate) use self::own::{ANSWERS, FIRST_LOGS, Own, Text};
-pub(crate) use self::seat::{Bookmark, FOLDER, INCLUDED, NAMED, Published, Seat, Spot, split};
+pub(crate) use self::seat::{Bookmark, FOLDER, INCLUDED, NAMED, Published, Seat, Spot};
 use crate::facts::progress::is_exercise;
 use crate::facts::results::Answer;
+use crate::facts::route::{self, Route};
 use crate::state::address::{self, Asked};
 use crate::state::attack::{Ploy, Stage};
 use crate::state::learning::{Learning, Turn};
@@ -56,7 +57,7 @@ pub(crate) enum Errand {
     /// The file is the part at this seat.
     Part(Rc<Seat>),
     /// The file is the lecture with this address.
-    Lecture(String),
+    Lecture(Box<Route>),
 }
 
 /// A step in a lecture.
@@ -209,7 +210,14 @@ impl State {
                 self.show_in_lecture(Page::Practice(practice));
             }
             Some(Err(why)) => return self.show_failure(seat, why),
-            Some(Ok(Asked::Run(..) | Asked::Page(_) | Asked::Result(_) | Asked::Lecture(_) | Asked::FromBuild(_)))
+            Some(Ok(
+                Asked::Run(..)
+                | Asked::Page(_)
+                | Asked::Result(_)
+                | Asked::Lecture(_)
+                | Asked::FromBuild(_)
+                | Asked::Lab,
+            ))
             | None => {
                 self.show_in_lecture(Page::Slide(Rc::clone(&seat)));
             }
@@ -275,7 +283,7 @@ impl State {
     pub(super) fn bookmark(&self) -> Option<Bookmark> {
         let seat = Seat::clone(self.lectures.seat.as_ref()?);
         let own_link = if self.place.page().is_some() { None } else { self.link_of_place(None, Stored::to_link).ok() };
-        Some(Bookmark { seat, within: split(&own_link.unwrap_or_default()).1.to_owned() })
+        Some(Bookmark { seat, within: route::join(&Route::of_intact(&own_link.unwrap_or_default()).parameters) })
     }
 
     fn try_part(&mut self, index: usize) {

@@ -6,15 +6,16 @@ use raftarium_sim::ShareError;
 use raftarium_sim::share::text;
 
 use super::file::{Flaw, Lecture, Part};
+use crate::facts::route::{self, Route};
 use crate::state::address::{OWN, number, short};
 
-/// The start of the address of a lecture in the folder [`FOLDER`] of the page.
-pub(crate) const NAMED: &str = "#lecture=";
+/// The name of the route of a lecture in the folder [`FOLDER`] of the page.
+pub(crate) const NAMED: &str = "lecture";
 pub(crate) const FOLDER: &str = "lectures";
 /// The name of the lecture that comes with the page.
 pub(crate) const INCLUDED: &str = "raft-in-50-minutes";
 
-const PART: &str = "&part=";
+const PART: &str = "part";
 const WORDS: [(&str, Spot); 3] = [("end", Spot::End), ("questions", Spot::Questions), ("key", Spot::Key)];
 
 /// A complete lecture, with the link to its first slide.
@@ -64,7 +65,7 @@ impl Published {
                 error => format!("The lecture has no link: {error}."),
             })
         })?;
-        Self::with_link(lecture, format!("#{OWN}{packed}"))
+        Self::with_link(lecture, format!("#{OWN}={packed}"))
     }
 
     /// Checks a lecture that has come from this link.
@@ -113,34 +114,29 @@ impl Seat {
     pub(crate) fn to_link(&self) -> String {
         let (link, word) = (&self.published.link, WORDS.iter().find(|(_, spot)| *spot == self.spot));
         match (self.spot, word) {
-            (Spot::Part(index), _) => format!("{link}{PART}{}", index + 1),
-            (_, Some((word, _))) => format!("{link}{PART}{word}"),
+            (Spot::Part(index), _) => format!("{link}&{PART}={}", index + 1),
+            (_, Some((word, _))) => format!("{link}&{PART}={word}"),
             (_, None) => link.clone(),
         }
     }
 }
 
-/// Divides an address before its first parameter.
-pub(crate) fn split(link: &str) -> (&str, &str) {
-    link.split_at(link.find('&').unwrap_or(link.len()))
-}
-
 impl Bookmark {
     /// Reads the file of a lecture, and the parameters of the address from which it has come. An error is a sentence.
-    pub(crate) fn read(file: &str, address: &str) -> Result<Self, String> {
-        let (link, parameters) = split(address);
-        let published = Lecture::read(file).and_then(|lecture| Published::with_link(lecture, link.to_owned()));
+    pub(crate) fn read(file: &str, route: &Route) -> Result<Self, String> {
+        let published = Lecture::read(file).and_then(|lecture| Published::with_link(lecture, route.start()));
         let published = Rc::new(published.map_err(|flaw| format!("The lecture cannot be shown. {}", flaw.says))?);
 
-        let Some((given, within)) = parameters.strip_prefix(PART).map(split) else {
+        let Some(given) = route.get(PART) else {
             return Ok(published.at(Spot::Title).into());
         };
         let count = published.lecture.parts.len();
         let index = number(given).and_then(|number| usize::try_from(number).ok()?.checked_sub(1));
         let word = WORDS.iter().find(|(word, _)| *word == given).map(|(_, spot)| *spot);
 
+        let within = route::join(route.parameters.iter().filter(|parameter| parameter.name != PART));
         match word.or(index.filter(|index| *index < count).map(Spot::Part)) {
-            Some(spot) => Ok(Self { seat: published.at(spot), within: within.to_owned() }),
+            Some(spot) => Ok(Self { seat: published.at(spot), within }),
             None => Err(format!("The lecture has no part “{}”. Use a number from 1 to {count}.", short(given))),
         }
     }

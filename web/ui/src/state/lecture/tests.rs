@@ -8,6 +8,7 @@ use serde_json::json;
 
 use super::*;
 use crate::facts::results::Given;
+use crate::facts::route::Route;
 use crate::fixture::{after, at, start};
 use crate::state::attack::OpenedLevel;
 use crate::state::{Opened, PlaybackAction, RunAction};
@@ -65,7 +66,7 @@ fn opened(parts: &serde_json::Value) -> Rc<State> {
 #[test]
 fn the_included_lecture_takes_50_minutes_and_each_part_opens() {
     let text = file(&format!("{FOLDER}/{INCLUDED}.json")).expect("the file");
-    let bookmark = Bookmark::read(&text, &format!("{NAMED}{INCLUDED}")).expect("a lecture");
+    let bookmark = Bookmark::read(&text, &Route::of_intact(&format!("#{NAMED}={INCLUDED}"))).expect("a lecture");
     let lecture = bookmark.seat.lecture().clone();
     assert_eq!((lecture.minutes(), Lecture::read(&lecture.to_json())), (50, Ok(lecture.clone())));
 
@@ -74,7 +75,7 @@ fn the_included_lecture_takes_50_minutes_and_each_part_opens() {
         state = act(state, LectureAction::Next);
         assert_eq!((spot(&state), &state.notice), (Some(Spot::Part(index)), &None));
     }
-    assert_eq!(act(state, LectureAction::Next).link(None), Ok(format!("{NAMED}{INCLUDED}&part=end")));
+    assert_eq!(act(state, LectureAction::Next).link(None), Ok(format!("#{NAMED}={INCLUDED}&part=end")));
 }
 
 #[test]
@@ -101,7 +102,7 @@ fn an_invalid_file_names_the_value_and_the_cause() {
         (of_part(json!({ "whiteboard": "figure-7", "title": "&" })), "no part “3”. Use a number from 1 to 2."),
     ];
     for (text, expected) in cases {
-        let error = Bookmark::read(&text, "#lecture=x&part=3").expect_err(&text);
+        let error = Bookmark::read(&text, &Route::of_intact("#lecture=x&part=3")).expect_err(&text);
         assert!(error.contains(expected), "{error}");
     }
 }
@@ -124,7 +125,7 @@ fn equal_questions_in_two_parts_each_keep_their_first_answer() {
 #[test]
 fn the_steps_of_a_presenter_lead_through_the_included_lecture() {
     let text = file(&format!("{FOLDER}/{INCLUDED}.json")).expect("the file");
-    let first = Bookmark::read(&text, "").expect("a lecture");
+    let first = Bookmark::read(&text, &Route::of_intact("")).expect("a lecture");
     let count = first.seat.lecture().parts.len();
 
     let forward = |state: &State| match state.place.lesson() {

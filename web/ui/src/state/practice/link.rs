@@ -5,9 +5,10 @@ use raftarium_sim::practice::{Kind, VERSION};
 
 use super::record::Record;
 use super::{Practice, Scope};
+use crate::facts::route::Route;
 use crate::state::address::{number, short};
 
-const PRACTICE: &str = "#practice";
+const PRACTICE: &str = "practice";
 /// The parameter by which the next questions have the same kind.
 const ONLY: &str = "only";
 
@@ -15,14 +16,13 @@ impl Practice {
     /// Reads an address. `None` if it is not the address of a question. An error is a sentence.
     ///
     /// `#practice` and `#practice=safe` give a fresh question.
-    pub(crate) fn from_link(link: &str) -> Option<Result<Self, String>> {
-        let mut parts = link.strip_prefix(PRACTICE)?.split('&');
-        let given = match parts.next()? {
-            "" => return Some(Ok(Self::mixed(Record::load(), None))),
-            rest => rest.strip_prefix('=')?,
-        };
+    pub(crate) fn from_route(route: &Route) -> Option<Result<Self, String>> {
+        if route.head.name != PRACTICE {
+            return None;
+        }
+        let Some(given) = &route.head.value else { return Some(Ok(Self::mixed(Record::load(), None))) };
 
-        let scope = if parts.any(|part| part == ONLY) { Scope::Kind } else { Scope::Mix };
+        let scope = if route.get(ONLY).is_some() { Scope::Kind } else { Scope::Mix };
         let question = match *Vec::from_iter(given.split('.')) {
             [kind] => Kind::of(kind).map(Self::only),
             [version, ..] if number(version).is_some_and(|version| version > VERSION.into()) => {
@@ -34,12 +34,12 @@ impl Practice {
             _ => None,
         };
         Some(question.ok_or_else(|| {
-            format!("“{}” is no practice question. Its address looks like {PRACTICE}={VERSION}.safe.42.", short(given))
+            format!("“{}” is no practice question. Its address looks like #{PRACTICE}={VERSION}.safe.42.", short(given))
         }))
     }
 
     pub(crate) fn to_link(&self) -> Result<String, ShareError> {
-        let link = format!("{PRACTICE}={VERSION}.{}.{}", self.question.kind.name(), self.seed);
+        let link = format!("#{PRACTICE}={VERSION}.{}.{}", self.question.kind.name(), self.seed);
         Ok(if self.scope == Scope::Kind { format!("{link}&{ONLY}") } else { link })
     }
 }

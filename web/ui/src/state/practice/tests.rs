@@ -1,5 +1,6 @@
 use super::PracticeAction::{Back, Check, Next, Pick};
 use super::*;
+use crate::facts::route::Route;
 
 fn marked(kind: Kind, picks: impl Fn(&Question) -> Picks) -> Practice {
     let mut practice = Practice::of(kind, 1);
@@ -64,7 +65,9 @@ fn a_damaged_record_keeps_its_valid_words() {
 
 #[test]
 fn the_address_has_the_question() {
-    let open = |link: &str| Practice::from_link(link).map(|it| it.map(|it| it.to_link().expect("it is short")));
+    let open = |link: &str| {
+        Practice::from_route(&Route::of_intact(link)).map(|it| it.map(|it| it.to_link().expect("it is short")))
+    };
 
     for link in ["#practice=1.safe.42", "#practice=1.restart.18446744073709551615&only"] {
         assert_eq!(open(link), Some(Ok(link.to_owned())));

@@ -8,6 +8,7 @@ use raftarium_sim::{PacketId, RequestId, Shared};
 use serde_json::Value;
 
 use super::{Moment, NOTE_MAX, Viewpoint, note_of};
+use crate::facts::route::{Parameter, escapes};
 use crate::state::address::{number, short};
 
 impl Viewpoint {
@@ -24,18 +25,10 @@ impl Viewpoint {
         parameters.into_iter().filter_map(|(name, value)| Some(format!("&{name}={}", value?))).collect()
     }
 
-    /// Reads the viewpoint of a link, and removes its parameters from `link`.
-    pub(crate) fn take_from(link: &mut String) -> Self {
-        let mut viewpoint = Self::default();
-        let parts = link.split_once('#').map_or(link.as_str(), |(_, parts)| parts).split('&');
-        *link = parts.filter(|part| !viewpoint.read(part)).collect::<Vec<_>>().join("&");
-        viewpoint
-    }
-
     /// Reads one parameter. Returns whether it belongs to a viewpoint.
-    fn read(&mut self, part: &str) -> bool {
-        let Some((name, value)) = part.split_once('=') else { return false };
-        let is_valid = match name {
+    pub(crate) fn read(&mut self, parameter: &Parameter) -> bool {
+        let Some(value) = parameter.value.as_deref() else { return false };
+        let is_valid = match parameter.name.as_str() {
             "event" => store(&mut self.event, number(value)),
             "side" => {
                 self.inspects_b = value == "b";
@@ -52,13 +45,20 @@ impl Viewpoint {
         };
 
         if !is_valid {
-            self.report(format!("The page ignores “{}” in this link, because it is invalid.", short(part)));
+            let given = short(&parameter.to_string());
+            self.report(format!("The page ignores “{given}” in this link, because it is invalid."));
         }
         true
     }
 
+    /// Tells the reader that the run opens without this parameter.
+    pub(crate) fn report_unknown(&mut self, parameter: &Parameter) {
+        let given = short(&parameter.to_string());
+        self.report(format!("The page ignores “{given}” in this link, because a run has no such parameter."));
+    }
+
     fn read_note(&mut self, value: &str) {
-        let text = decode(value);
+        let text = escapes::decode_hex(&value.replace('+', " "), b'%');
         self.note = note_of(&text);
         if text.chars().count() > NOTE_MAX {
             self.report(format!("The note is too long. The page shows its first {NOTE_MAX} characters."));
@@ -149,21 +149,4 @@ fn encode(text: &str) -> String {
         }
     }
     encoded
-}
-
-/// Reverses [`encode`]. An incomplete escape stays as text, and invalid UTF-8 becomes U+FFFD.
-fn decode(text: &str) -> String {
-    let (mut rest, mut bytes) = (text.as_bytes(), Vec::new());
-    while let [first, after @ ..] = rest {
-        let escaped = if *first == b'%' { hex_byte(after) } else { None };
-        bytes.push(escaped.unwrap_or(if *first == b'+' { b' ' } else { *first }));
-        rest = if escaped.is_some() { &after[2..] } else { after };
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
-}
-
-/// Reads the two hexadecimal digits at the start of `text`.
-fn hex_byte(text: &[u8]) -> Option<u8> {
-    let digit = |place: usize| char::from(*text.get(place)?).to_digit(16);
-    u8::try_from(digit(0)? * 16 + digit(1)?).ok()
 }

@@ -7,6 +7,7 @@ use raftarium_sim::why::Asks;
 use raftarium_sim::{ClientId, Command, Op, Timed};
 
 use super::*;
+use crate::facts::route::Route;
 use crate::fixture::{after, at, request_to, start};
 use crate::state::address::{Address, Asked, parse};
 use crate::state::{Action, Entry, OpenAction, Panel, PanelAction, PlaceAction, PlaybackAction, RunAction, Settings};
@@ -194,6 +195,7 @@ fn a_bad_value_gets_a_notice_and_the_run_still_opens() {
         ("select=link-1-1", "The page ignores “select=link-1-1” in this link, because it is invalid."),
         ("select=entry-1-0", "The page ignores “select=entry-1-0” in this link, because it is invalid."),
         ("event=18446744073709551615", "This run has no event 18446744073709551615 at 1.000 s."),
+        ("server=3", "The page ignores “server=3” in this link, because a run has no such parameter."),
         ("event=0", "This run has no event 0 at 1.000 s."),
         ("event=-1&side=c&asked=", "The page ignores “event=-1” in this link, because it is invalid."),
         ("why=Sad-server-1", "The page ignores “why=Sad-server-1” in this link, because it is invalid."),
@@ -227,7 +229,8 @@ fn no_question_about_a_strange_object_panics() {
 
     for asks in kinds.split(' ') {
         for thing in things.split(' ') {
-            let viewpoint = Viewpoint::take_from(&mut format!("why={asks}-{thing}"));
+            let mut viewpoint = Viewpoint::default();
+            viewpoint.read(&Route::of_intact(&format!("why={asks}-{thing}")).head);
             assert_eq!(viewpoint.to_link(), format!("&why={asks}-{thing}"));
 
             let mut reader = State::clone(&state);

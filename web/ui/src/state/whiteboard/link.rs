@@ -8,17 +8,13 @@ use raftarium_sim::share::text;
 use raftarium_sim::whiteboard::EXAMPLES;
 
 use super::{Chosen, Draft, Question};
+use crate::facts::route::Route;
 use crate::state::address::{AddressError, number, short};
 
-/// The start of the address.
-const WHITEBOARD: &str = "#whiteboard";
+/// The name of the route.
+pub(crate) const WHITEBOARD: &str = "whiteboard";
 const QUESTIONS: [(&str, Question); 3] =
     [("election", Question::Election), ("entry", Question::Entry), ("origin", Question::Origin)];
-
-/// Whether an address leads to a whiteboard.
-pub(crate) fn is_link(link: &str) -> bool {
-    link.strip_prefix(WHITEBOARD).is_some_and(|rest| rest.is_empty() || rest.starts_with(['=', '&']))
-}
 
 impl Draft {
     /// Returns the address, from `#` on.
@@ -28,9 +24,9 @@ impl Draft {
     /// If the text is too long.
     pub(crate) fn to_link(&self) -> Result<String, ShareError> {
         let mut link = match self.example() {
-            Some(example) if *example == EXAMPLES[0] => WHITEBOARD.to_owned(),
-            Some(example) => format!("{WHITEBOARD}={}", example.name),
-            None => format!("{WHITEBOARD}={}", text::to_link(&self.text())?),
+            Some(example) if *example == EXAMPLES[0] => format!("#{WHITEBOARD}"),
+            Some(example) => format!("#{WHITEBOARD}={}", example.name),
+            None => format!("#{WHITEBOARD}={}", text::to_link(&self.text())?),
         };
 
         let Chosen { entry, server, voter, question } = self.chosen;
@@ -48,14 +44,13 @@ impl Draft {
         Ok(link)
     }
 
-    /// Reads an address for which [`is_link`] is true. Ignores unknown and invalid parameters.
+    /// Reads the route [`WHITEBOARD`]. Ignores unknown and invalid parameters.
     ///
     /// # Errors
     ///
     /// If the text is damaged, or if no example has the name.
-    pub(crate) fn from_link(link: &str) -> Result<Self, AddressError> {
-        let mut parts = link.split('&');
-        let given = parts.next().and_then(|first| first.split_once('=')).map_or(EXAMPLES[0].name, |(_, given)| given);
+    pub(crate) fn from_route(route: &Route) -> Result<Self, AddressError> {
+        let given = route.head.value.as_deref().unwrap_or(EXAMPLES[0].name);
         let mut draft = match EXAMPLES.iter().find(|example| example.name == given) {
             Some(example) => Self::of(example.text),
             None if given.contains('.') => Self::of(&text::from_link(given).map_err(AddressError::Whiteboard)?),
@@ -64,9 +59,10 @@ impl Draft {
 
         let count = |value: &str| usize::try_from(number(value)?).ok();
         let position = |value: &str| count(value)?.checked_sub(1);
-        for (name, value) in parts.filter_map(|part| part.split_once('=')) {
+        for parameter in &route.parameters {
+            let value = parameter.text();
             let chosen = &mut draft.chosen;
-            match name {
+            match parameter.name.as_str() {
                 "step" => draft.step = count(value).unwrap_or(0),
                 "entry" => chosen.entry = entry(value),
                 "server" => chosen.server = position(value),

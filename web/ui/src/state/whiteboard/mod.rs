@@ -17,7 +17,7 @@ use raftarium_sim::whiteboard::{Board, EXAMPLES, ReadError, Whiteboard, read};
 
 pub(crate) use self::draft::{Chosen, Draft, Field, FieldLine, Paste, Question};
 pub(crate) use self::edit::Edit;
-pub(crate) use self::link::is_link;
+pub(crate) use self::link::WHITEBOARD;
 pub(crate) use self::versions::Versions;
 use crate::state::address::Address;
 use crate::state::viewpoint::note_of;
