@@ -12,7 +12,7 @@ import { startVisit } from "./harness.mjs";
 
 let visit;
 before(async () => {
-  visit = await startVisit({ viewport: { width: 1280, height: 720 } });
+  visit = await startVisit({ viewport: { width: 1280, height: 720 }, realistic: true });
 });
 after(() => visit?.close());
 

@@ -8,7 +8,7 @@ import jsQR from "jsqr";
 import UPNG from "upng-js";
 
 import { build } from "./builder.mjs";
-import { serveDist, startVisit } from "./harness.mjs";
+import { dist, serveDist, startVisit } from "./harness.mjs";
 import { Person, meet } from "./person.mjs";
 
 const SITE = "https://example.org/raft/";
@@ -105,7 +105,7 @@ test("a link can be copied in the frame of another site", async (t) => {
 });
 
 test("the included lecture with five more questions has a QR code that decodes", async (t) => {
-  const read = async (name) => JSON.parse(await readFile(new URL(`../../static/${name}`, import.meta.url), "utf8"));
+  const read = async (name) => JSON.parse(await readFile(`${dist}/${name}`, "utf8"));
   const lecture = await read("lectures/raft-in-50-minutes.json");
   const { scenarios } = await read("lessons/index.json");
   for (const { file } of scenarios.slice(1, 6)) {
@@ -118,9 +118,11 @@ test("the included lecture with five more questions has a QR code that decodes",
   const link = `#own=1.${deflateRawSync(JSON.stringify(lecture)).toString("base64url")}`;
   assert.ok(link.length > 1_780, `the link has only ${link.length} characters`);
 
-  const { page } = await meet(visit, t, `?view=present${link}`);
-  assert.equal(await scan(page), visit.url + link);
+  const { page } = await meet(visit, t, "?view=present#learn");
+  await publish(page);
+  await go(page, link);
+  assert.equal(await scan(page), SITE + link);
   await page.keyboard.press("q");
   await page.getByRole("dialog", { name: "QR code" }).waitFor();
-  assert.equal(await scan(page), visit.url + link);
+  assert.equal(await scan(page), SITE + link);
 });
