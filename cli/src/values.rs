@@ -15,7 +15,7 @@ pub(crate) const TRIES: u32 = 2_000;
 /// The option for links to the page.
 #[derive(Clone, Debug, clap::Args)]
 pub(crate) struct Page {
-    /// The address of the page, for links to it [default: the variable RAFTARIUM_PAGE]
+    /// The address of the page, for links to it [default: the variable RAFTARIUM_PAGE or RAFTARIUM_ADDRESS, or the public address]
     #[arg(long, value_name = "ADDRESS")]
     page: Option<String>,
 }
@@ -23,7 +23,8 @@ pub(crate) struct Page {
 impl Page {
     /// Returns the address of the page. It may be empty.
     pub(crate) fn address(&self) -> String {
-        self.page.clone().or_else(|| std::env::var("RAFTARIUM_PAGE").ok()).unwrap_or_default()
+        let variable = ["RAFTARIUM_PAGE", "RAFTARIUM_ADDRESS"].into_iter().find_map(|name| std::env::var(name).ok());
+        self.page.clone().or(variable).unwrap_or_else(|| env!("CARGO_PKG_HOMEPAGE").to_owned())
     }
 }
 

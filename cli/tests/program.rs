@@ -44,7 +44,7 @@ pub(crate) fn command(folder: &Path, arguments: &[&str]) -> Command {
     for variable in ["RAFTARIUM_PAGE", "CI", "NO_COLOR", "CLICOLOR", "CLICOLOR_FORCE", "COLUMNS"] {
         command.env_remove(variable);
     }
-    command.current_dir(folder).args(arguments);
+    command.env("RAFTARIUM_ADDRESS", "").current_dir(folder).args(arguments);
     command
 }
 

@@ -137,8 +137,8 @@ test("after one visit, the whole page works offline", async () => {
     await page.getByRole("heading", { level: 1 }).first().waitFor();
     await page.keyboard.press("?");
     await page.getByRole("dialog").waitFor();
-    // The last one is for services that show links.
-    const online = ["worker.js", "index.html", "preview.png"];
+    // The pictures and the downloads are for other sites and programs.
+    const online = ["worker.js", "index.html", "preview.png", "element.png", "raftarium.tgz", "raft-cluster.js"];
     const missing = (await readdir(folder, { recursive: true, withFileTypes: true }))
       .filter((entry) => entry.isFile() && !online.includes(entry.name))
       .map((entry) => path.relative(folder, path.join(entry.parentPath, entry.name)).replaceAll(path.sep, "/"));

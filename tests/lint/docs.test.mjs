@@ -70,3 +70,9 @@ test("missing files, missing headings and links out of the folder are found, als
 
   assert.deepEqual(brokenLinks(page, root), ["gone.md", "#comment", "../outside.md", "gone.png", "page.md#twice-2"]);
 });
+
+test("the index of the manual lists each of its pages", () => {
+  const index = read("docs/README.md");
+  const pages = readdirSync(path.join(repository, "docs")).filter((name) => name.endsWith(".md") && name !== "README.md");
+  assert.deepEqual(pages.filter((name) => !index.includes(`](${name})`)), []);
+});

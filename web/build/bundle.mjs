@@ -14,10 +14,10 @@ const page = path.resolve(process.argv[2] ?? "dist");
 const outdir = path.join(page, "build");
 const read = (/** @type {string} */ file) => readFileSync(path.resolve(here, file), "utf8");
 
-const stamp = path.join(here, "node_modules/.installed-from");
-if (!existsSync(stamp) || read(stamp) !== read("package-lock.json")) {
-  execSync("npm ci --silent --no-audit --no-fund", { cwd: here, stdio: "inherit" });
-  writeFileSync(stamp, read("package-lock.json"));
+const stamp = path.join(here, "../node_modules/.installed-from");
+if (!existsSync(stamp) || read(stamp) !== read("../package-lock.json")) {
+  execSync("npm ci --silent --no-audit --no-fund", { cwd: path.dirname(here), stdio: "inherit" });
+  writeFileSync(stamp, read("../package-lock.json"));
 }
 const { build } = await import("esbuild");
 
@@ -47,7 +47,7 @@ async function bundle(file, options = {}) {
   };
   const { metafile } = await build({ ...common, format: "esm", metafile: true, ...options });
   const packages = Object.keys(metafile?.inputs ?? {}).flatMap(
-    (input) => input.match(/^node_modules\/(@[^/]+\/)?[^/]+/)?.[0] ?? [],
+    (input) => input.match(/^\.\.\/node_modules\/(@[^/]+\/)?[^/]+/)?.[0] ?? [],
   );
   for (const folder of packages) used.add(folder);
   return path.basename(Object.keys(metafile?.outputs ?? {})[0] ?? "");
@@ -75,5 +75,5 @@ writeFileSync(
 );
 const licences = [...used]
   .sort()
-  .map((folder) => `${folder.replace("node_modules/", "")}\n\n${read(`${folder}/LICENSE`)}`);
+  .map((folder) => `${folder.replace("../node_modules/", "")}\n\n${read(`${folder}/LICENSE`)}`);
 writeFileSync(path.join(outdir, "LICENSES.txt"), licences.join("\n\n"));

@@ -27,7 +27,7 @@ pub(crate) struct CommandLine {
 pub(crate) enum Command {
     /// Build the page, serve it on this machine and open it in a browser
     Serve(ServeOptions),
-    /// Build a static site in dist/, for any host and any path
+    /// Build a static site in dist/, with the npm package, for any host and any path
     Build(BuildOptions),
     /// Run `cargo test`, and also check the code, the npm package and the page
     Test(TestOptions),
@@ -169,8 +169,8 @@ mod tests {
     }
 
     #[test]
-    fn the_samples_of_the_last_release_are_valid() {
-        let samples = crate::workspace::read("tests/released/202da6da/commands.txt").unwrap();
+    fn the_samples_of_the_releases_are_valid() {
+        let samples = ["202da6da", "70059bb6"].map(|release| crate::workspace::read(&format!("tests/released/{release}/commands.txt")).unwrap()).concat();
         let lines = Vec::from_iter(samples.lines().filter_map(|line| line.strip_prefix("cargo xtask ")));
         assert!(!lines.is_empty());
 

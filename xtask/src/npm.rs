@@ -62,7 +62,7 @@ pub(crate) fn pack(tools: &mut Tools, profile: Profile) -> Result<PathBuf> {
     version.args(["--print", "require('./package.json').version"]).current_dir(PACKAGE);
     let tarball = format!("{}/raftarium-{}.tgz", tarballs(profile), process::output(&mut version)?.trim());
     let results = [&tarball, "web/js/pkg", "web/js/node-pkg", "web/js/explain-pkg", "web/js/check-pkg"];
-    fresh::unless_fresh("package", profile, &results, || build(tools, profile))?;
+    fresh::unless_fresh("package", (profile, tools.omits_public_address()), &results, || build(tools, profile))?;
     Ok(workspace::root().join(tarball))
 }
 
@@ -75,19 +75,18 @@ const fn tarballs(profile: Profile) -> &'static str {
 }
 
 fn build(tools: &Tools, profile: Profile) -> Result<()> {
+    let mut finish = tools.wasm_command("cargo")?;
+    process::run(finish.args("run --quiet --profile serve --package raftarium-finish -- package".split(' ')))?;
+
     generate(tools, profile, GENERATED, "web/js/pkg/raftarium")?;
     generate(tools, profile, "raftarium-node-js", "web/js/node-pkg/raftarium_node")?;
     generate(tools, profile, "raftarium-explain-js", "web/js/explain-pkg/raftarium_explain")?;
     generate(tools, profile, "raftarium-check-js", "web/js/check-pkg/raftarium_check")?;
     run_script(WRITE_LESSONS, "static/scenarios", "web/js/pkg/lessons.js")?;
-    steps::install_locked(&workspace::root().join("web/js/commonjs"))?;
-    process::run(Command::new("node").arg("web/js/commonjs/build.mjs"))?;
 
-    let place = workspace::root().join(tarballs(profile));
-    fs::create_dir_all(&place).map_err(Error::file("creating a folder for the package"))?;
-    let mut npm = Command::new(process::NPM);
-    npm.args(["pack", "--silent", "--pack-destination"]).arg(&place).current_dir(PACKAGE);
-    process::output(&mut npm).map(drop)
+    steps::install_locked(&workspace::root().join("web"))?;
+    process::run(Command::new("node").arg("web/pack/commonjs.mjs"))?;
+    process::run(Command::new("node").args(["web/pack/pack.mjs", tarballs(profile)]))
 }
 
 /// Compiles the crate `package`, and writes `output.js`, `output.d.ts`, `output_bg.wasm` and `output_inline.js`, which

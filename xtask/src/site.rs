@@ -1,13 +1,15 @@
 //! Builds the page into `dist/`, or serves it on this machine.
 
 use std::env;
+use std::ffi::OsString;
 use std::net::{Ipv4Addr, TcpListener};
+use std::process::Command;
 
 use crate::cli::{BuildOptions, ServeOptions};
 use crate::error::{Error, Result};
 use crate::tools::Tools;
 use crate::workspace::Profile;
-use crate::{fresh, process, say, steps, workspace};
+use crate::{fresh, npm, process, say, workspace};
 
 /// The ports to try if the user names none. The first one is Trunk's default.
 const PORTS: std::ops::Range<u16> = 8080..8100;
@@ -30,11 +32,6 @@ pub(crate) fn serve(options: &ServeOptions) -> Result<()> {
             remedy: "Choose a free port with --port.".to_owned(),
         })?,
     };
-    // Trunk watches this folder, so an installation during its first build would reload the page. That build repeats
-    // a failed installation, and reports it.
-    if tools.need_node().is_ok() {
-        _ = steps::install_locked(&workspace::root().join("web/build"));
-    }
     // Without `--release`, the build skips wasm-opt and link-time optimization. The page is still fast enough.
     let mut trunk = tools.wasm_command("trunk")?;
     trunk.args(["serve", "--skip-version-check", "--port"]);
@@ -51,10 +48,11 @@ pub(crate) fn serve(options: &ServeOptions) -> Result<()> {
     process::become_program(&mut trunk)
 }
 
-/// Builds a static site in `dist/`.
+/// Builds a static site in `dist/`: the page, the npm package, and `<raft-cluster>` as one script.
 pub(crate) fn build(options: &BuildOptions) -> Result<()> {
     build_with(&mut Tools::open()?, options)?;
-    say::note("the site is in dist/. Copy it to any static host, under any path");
+    let folder = output_folder(&options.trunk_arguments);
+    say::note(format_args!("the site is in {folder}/. Copy it to any static host, under any path"));
     Ok(())
 }
 
@@ -67,15 +65,33 @@ pub(crate) fn build_with(tools: &mut Tools, options: &BuildOptions) -> Result<()
         trunk.arg("--public-url").arg(url);
     }
     trunk.args(&options.trunk_arguments);
+
+    let settings = (&options.public_url, tools.omits_public_address());
     let mut build = || {
-        say::note("building the page, a few minutes");
-        process::run(&mut trunk)
+        say::note("building the page and the npm package, some minutes");
+        process::run(&mut trunk)?;
+        let tarball = npm::pack(tools, Profile::Release)?;
+        let site = output_folder(&options.trunk_arguments);
+        process::run(Command::new("node").arg("web/pack/downloads.mjs").arg(tarball).arg(site))
     };
     // Arguments for Trunk can name other sources and results.
     if !options.trunk_arguments.is_empty() {
         return build();
     }
-    fresh::unless_fresh("page", &options.public_url, &[folder(Profile::Release)], build)
+    fresh::unless_fresh("page", settings, &[folder(Profile::Release)], build)
+}
+
+/// Returns the folder into which Trunk builds a release if it gets these arguments.
+fn output_folder(trunk_arguments: &[OsString]) -> String {
+    let mut arguments = trunk_arguments.iter().map(|argument| argument.to_string_lossy());
+    while let Some(argument) = arguments.next() {
+        match argument.strip_prefix("--dist").or_else(|| argument.strip_prefix("-d")) {
+            Some("") => return arguments.next().unwrap_or_default().into_owned(),
+            Some(value) => return value.trim_start_matches('=').to_owned(),
+            None => {}
+        }
+    }
+    env::var("TRUNK_BUILD_DIST").unwrap_or_else(|_| folder(Profile::Release).to_owned())
 }
 
 /// Builds the page with the profile of [`serve`], but with its service worker and without the script that reloads it.
@@ -101,4 +117,16 @@ fn is_free(port: u16) -> bool {
 fn has_desktop() -> bool {
     let is_set = |name| env::var_os(name).is_some_and(|value| !value.is_empty());
     cfg!(any(target_os = "macos", windows)) || is_set("DISPLAY") || is_set("WAYLAND_DISPLAY")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_downloads_follow_the_page_into_another_folder() {
+        for line in ["--dist out", "--verbose --dist=out", "-d out --locked", "-dout"] {
+            assert_eq!(output_folder(&Vec::from_iter(line.split(' ').map(OsString::from))), "out", "{line}");
+        }
+    }
 }

@@ -1,12 +1,35 @@
 //! Reads and lists the files of the page, and tells their versions apart.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::{fs, io};
+
+/// Returns the root of the repository.
+pub(crate) fn repository() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
+}
+
+/// Copies a folder of `static` into the page in `folder`.
+///
+/// Trunk's `copy-dir` uses `fs::copy`, which macOS can report as a change of the source. Trunk would then build without end.
+pub(crate) fn copy_from_static(name: &str, folder: &Path) -> io::Result<()> {
+    let source = repository().join("static").join(name);
+    for file in files(&source)? {
+        let copy = folder.join(name).join(&file);
+        fs::create_dir_all(copy.with_file_name(""))?;
+        fs::write(copy, fs::read(source.join(file))?)?;
+    }
+    Ok(())
+}
+
+/// Returns `text` for an element or a quoted attribute.
+pub(crate) fn escape_html(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
+}
 
 /// Returns the text of a file in the repository's folder `static`.
 pub(crate) fn source(file: &str) -> io::Result<String> {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static").join(file);
+    let path = repository().join("static").join(file);
     fs::read_to_string(&path).map_err(|error| io::Error::other(format!("{}: {error}", path.display())))
 }
 

@@ -1,16 +1,29 @@
-//! Finishes the page that Trunk has built: adds "Build" and the lists of the library, and makes the page work offline.
+//! Finishes the page that Trunk has built: adds "Build", the library, the public address and the licence notices, and makes the
+//! page work offline. The npm package gets its address and its notices here, too.
 
+mod address;
 mod files;
 mod library;
+mod notices;
 mod offline;
 mod place;
 mod readers;
 mod store;
 
-use std::io;
 use std::path::Path;
+use std::{fs, io};
 
 pub use library::list;
+
+/// Rust's target for the page and the npm package.
+pub const TARGET: &str = "wasm32-unknown-unknown";
+
+/// The folders of `static` that the page loads on demand.
+const FOLDERS: [&str; 7] = ["attacks", "icons", "lectures", "lessons", "mistakes", "outages", "scenarios"];
+/// The crates of the wasm modules in the npm package.
+const PACKAGE_MODULES: [&str; 4] = ["raftarium-js", "raftarium-node-js", "raftarium-explain-js", "raftarium-check-js"];
+const OTHER_NOTICES: &str =
+    "The notices of Build's editor are in build/LICENSES.txt, and the typeface's licence is fonts/LICENSE.txt.";
 
 /// The kind of build.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,11 +38,45 @@ pub enum Profile {
 ///
 /// # Errors
 ///
-/// If a file cannot be read or written, or if a release can't get "Build".
+/// If a file cannot be read or written, if the public address is invalid, or if a release can't get "Build".
 pub fn finish(folder: &Path, profile: Profile) -> io::Result<()> {
+    let address = address::public_address()?;
+
+    for name in FOLDERS {
+        files::copy_from_static(name, folder)?;
+    }
     place::add_build(folder, profile)?;
     readers::move_readers(folder)?;
     store::add_store(folder)?;
-    library::add_lists(folder)?;
+    library::add_lists(folder, &address)?;
+    address::add_to_pages(folder, &address)?;
+
+    // A published site also offers the modules of the npm package.
+    let notices = notices::notices(&[&["raftarium-ui"][..], &PACKAGE_MODULES].concat())?;
+    fs::write(folder.join("LICENSES.txt"), format!("{OTHER_NOTICES}\n\n{notices}"))?;
+
     offline::add_service_worker(folder)
+}
+
+/// Checks the public address, so that a mistake in it stops a build at its start.
+///
+/// # Errors
+///
+/// If the address is invalid.
+pub fn check_address() -> io::Result<()> {
+    address::public_address().map(drop)
+}
+
+/// Writes the public address and the licence notices of the npm package into `web/js`.
+///
+/// # Errors
+///
+/// If a file cannot be read or written, or if the public address is invalid.
+pub fn finish_package() -> io::Result<()> {
+    let folder = files::repository().join("web/js");
+    let address = serde_json::to_string(&address::public_address()?)?;
+
+    fs::create_dir_all(folder.join("pkg"))?;
+    fs::write(folder.join("pkg/address.js"), format!("/** @type {{string}} */\nexport const address = {address};\n"))?;
+    fs::write(folder.join("LICENSES.txt"), notices::notices(&PACKAGE_MODULES)?)
 }

@@ -5,19 +5,18 @@ use std::{fs, io};
 
 use serde_json::{Value, json};
 
-use crate::files::{files, source};
+use crate::files::{escape_html, files, source};
 
 /// The page of an attack, for links in chats.
 const PREVIEW: &str = "attacks/preview.html";
 
 /// Completes the library of the page in `folder`.
-pub(crate) fn add_lists(folder: &Path) -> io::Result<()> {
+pub(crate) fn add_lists(folder: &Path, address: &str) -> io::Result<()> {
     for shelf in ["lessons", "scenarios", "mistakes", "attacks"].map(|shelf| folder.join(shelf)) {
         fs::write(shelf.join("index.json"), list(&shelf)?)?;
     }
 
-    let address = std::env::var("RAFTARIUM_ADDRESS").unwrap_or_default();
-    write_previews(&folder.join("attacks"), &address)
+    write_previews(&folder.join("attacks"), address)
 }
 
 /// Writes a small page for each attack. Its links lead to the attack, and other programs show its picture. These programs
@@ -28,15 +27,13 @@ fn write_previews(folder: &Path, address: &str) -> io::Result<()> {
         let Some(name) = file.strip_suffix(".json").filter(|name| *name != "index") else { continue };
         let level: Value = serde_json::from_str(&fs::read_to_string(folder.join(&file))?)?;
         let title = level["title"].as_str().unwrap_or_default();
-        let page =
-            preview.replace("NAME", name).replace("TITLE", &escaped(title)).replace("ADDRESS", &escaped(address));
+        let page = preview
+            .replace("NAME", name)
+            .replace("TITLE", &escape_html(title))
+            .replace("ADDRESS", &escape_html(address));
         fs::write(folder.join(format!("{name}.html")), page)?;
     }
     Ok(())
-}
-
-fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
 }
 
 /// Returns the list of the scenarios in `folder`. The page shows it before it loads any of them.

@@ -1,20 +1,21 @@
 //! Trunk runs this program with `check-target` before it builds the page, and without arguments afterwards.
+//! `cargo xtask pack` runs it with `package`.
 
 use std::path::Path;
 use std::process::{Command, ExitCode};
 use std::{env, io};
 
-use raftarium_finish::{Profile, finish};
-
-const TARGET: &str = "wasm32-unknown-unknown";
+use raftarium_finish::{Profile, TARGET, check_address, finish, finish_package};
 
 fn main() -> ExitCode {
-    let result = if env::args().nth(1).is_some_and(|task| task == "check-target") {
-        check_target()
-    } else {
-        let folder = env::var_os("TRUNK_STAGING_DIR").unwrap_or_else(|| "dist".into());
-        let is_debug = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "debug");
-        finish(folder.as_ref(), if is_debug { Profile::Debug } else { Profile::Release })
+    let result = match env::args().nth(1).as_deref() {
+        Some("check-target") => check_target().and_then(|()| check_address()),
+        Some("package") => finish_package(),
+        _ => {
+            let folder = env::var_os("TRUNK_STAGING_DIR").unwrap_or_else(|| "dist".into());
+            let is_debug = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "debug");
+            finish(folder.as_ref(), if is_debug { Profile::Debug } else { Profile::Release })
+        }
     };
 
     match result {

@@ -16,7 +16,7 @@ use crate::{npm, process, site, workspace};
 const NPM_TESTS: &str = "tests/npm";
 const ENVIRONMENTS: &str = "tests/npm/environments";
 const BROWSER_TESTS: &str = "tests/browser";
-const BUILD: &str = "web/build";
+const WEB: &str = "web";
 const LINT: &str = "tests/lint";
 const LIGHTHOUSE: &str = "tests/lighthouse";
 /// The file in a folder of tests that lists the files for `--slow`.
@@ -54,7 +54,7 @@ pub(super) fn lint(tools: &mut Tools) -> Result<()> {
     npm::pack(tools, Profile::Debug)?;
     let folder = workspace::root().join(LINT);
     install_locked(&folder)?;
-    install_locked(&workspace::root().join(BUILD))?;
+    install_locked(&workspace::root().join(WEB))?;
     process::run(&mut node_tests(&folder, Part::Default)?)
 }
 
@@ -77,6 +77,21 @@ pub(super) fn browser(part: Part, tools: &Tools) -> Result<()> {
     let mut node = node_tests(&install_browser_tests()?, part)?;
     node.env("RAFTARIUM_DIST", workspace::root().join(site::folder(part.profile())))
         .env("RAFTARIUM_SCREENSHOTS", workspace::scratch().join("screenshots"));
+    if add_browser(&mut node, tools)? { process::run(&mut node) } else { Ok(()) }
+}
+
+/// Starts `cargo xtask serve`, and opens its page.
+pub(super) fn serve(tools: &mut Tools) -> Result<()> {
+    tools.need_node()?;
+    tools.need_site_tools(Profile::Debug)?;
+    let mut node = node_tests(&install_browser_tests()?.join("serve"), Part::Default)?;
+    if add_browser(&mut node, tools)? { process::run(&mut node) } else { Ok(()) }
+}
+
+/// Tests the site of the last `cargo xtask build` without changing it, so that the same files can be published.
+pub(super) fn built_site(tools: &Tools) -> Result<()> {
+    tools.need_node()?;
+    let mut node = node_tests(&install_browser_tests()?.join("site"), Part::Default)?;
     if add_browser(&mut node, tools)? { process::run(&mut node) } else { Ok(()) }
 }
 

@@ -48,7 +48,7 @@ pub(crate) fn run(options: &TestOptions) -> Result<()> {
     let plan = plan(options);
     let lanes = [Lane::Rust, Lane::Web].map(|lane| plan.iter().filter(|(step, _)| step.lane() == lane).collect());
     let echo = if lanes.iter().any(Vec::is_empty) { Echo::On } else { Echo::Off };
-    let tools = Tools::open()?;
+    let tools = Tools::open()?.without_public_address();
     fs::create_dir_all(workspace::scratch().join("logs")).map_err(Error::file("creating target/logs"))?;
     let outcomes: Vec<_> = thread::scope(|scope| {
         let threads = lanes.map(|lane| scope.spawn(|| run_lane(lane, options, tools.clone(), echo)));

@@ -36,6 +36,10 @@ pub(crate) enum Step {
     Scripts,
     /// The build of the page: as for `serve`, and with --slow as a release
     Page,
+    /// `cargo xtask serve` builds once, and its page works
+    Serve,
+    /// The site in dist/: its four places, its npm package and its element
+    Site,
     /// The download size of the page
     Weight,
     /// The packed npm package in Node
@@ -81,22 +85,22 @@ impl Step {
 
     pub(super) fn parts(self) -> &'static [Part] {
         match self {
-            Self::Fmt | Self::NoStd | Self::Scripts => &[Part::Default],
-            Self::Doc | Self::Msrv | Self::Peers | Self::Swarm | Self::Weight | Self::Environments => &[Part::Slow],
+            Self::Fmt | Self::NoStd | Self::Scripts | Self::Serve => &[Part::Default],
+            Self::Doc | Self::Msrv | Self::Peers | Self::Swarm | Self::Site | Self::Weight | Self::Environments => &[Part::Slow],
             Self::Clippy | Self::Native | Self::Page | Self::Npm | Self::Browser => &[Part::Default, Part::Slow],
         }
     }
 
     pub(super) fn lane(self) -> Lane {
         match self {
-            Self::Page | Self::Weight | Self::Npm | Self::Scripts | Self::Environments | Self::Browser => Lane::Web,
+            Self::Page | Self::Serve | Self::Site | Self::Weight | Self::Npm | Self::Scripts | Self::Environments | Self::Browser => Lane::Web,
             _ => Lane::Rust,
         }
     }
 
     /// Returns the step whose result this step tests.
     pub(super) fn needs(self) -> Option<Self> {
-        matches!(self, Self::Weight | Self::Browser).then_some(Self::Page)
+        matches!(self, Self::Site | Self::Weight | Self::Browser).then_some(Self::Page)
     }
 
     /// Installs the tools of this step, and runs it.
@@ -118,6 +122,8 @@ impl Step {
                 Part::Default => site::build_for_tests(tools),
                 Part::Slow => site::build_with(tools, &BuildOptions::default()),
             },
+            Self::Serve => javascript::serve(tools),
+            Self::Site => javascript::built_site(tools),
             Self::Weight => weight::check(tools),
             Self::Npm => javascript::npm(part, tools),
             Self::Scripts => javascript::lint(tools),

@@ -74,8 +74,8 @@ failed in native: a
 skipped in native: 1 slow tests
 skipped in msrv: Rust 1.89, because it is missing
 skipped: browser, because page failed
-left for `cargo xtask test`: fmt, clippy, no-std, scripts, npm
-left for `cargo xtask test --slow`: clippy, native, doc, peers, swarm, page, weight, npm, environments, browser
+left for `cargo xtask test`: fmt, clippy, no-std, scripts, serve, npm
+left for `cargo xtask test --slow`: clippy, native, doc, peers, swarm, page, site, weight, npm, environments, browser
 3 passed, 2 failed
 ";
         assert_eq!(of(&plan_of("--only native,msrv,page,browser"), &outcomes), expected);

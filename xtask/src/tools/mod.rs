@@ -33,12 +33,27 @@ pub(crate) struct Tools {
     /// The folders to put in front of PATH for every program that runs with these tools.
     path: Vec<PathBuf>,
     release_pages_answer: OnceLock<bool>,
+    omits_public_address: bool,
 }
 
 impl Tools {
     /// Opens the tools' folder, and installs nothing yet.
     pub(crate) fn open() -> Result<Self> {
-        Ok(Self { folder: Folder::open()?, path: Vec::new(), release_pages_answer: OnceLock::new() })
+        Ok(Self {
+            folder: Folder::open()?,
+            path: Vec::new(),
+            release_pages_answer: OnceLock::new(),
+            omits_public_address: false,
+        })
+    }
+
+    /// Makes builds leave the public address out, because tests follow links and must stay on this machine.
+    pub(crate) fn without_public_address(self) -> Self {
+        Self { omits_public_address: true, ..self }
+    }
+
+    pub(crate) fn omits_public_address(&self) -> bool {
+        self.omits_public_address
     }
 
     /// Provides the tools that Trunk needs to build the page.
@@ -111,6 +126,9 @@ impl Tools {
             Some(value) if !value.is_empty() => command.env("NO_COLOR", "true"),
             _ => command.env_remove("NO_COLOR"),
         };
+        if self.omits_public_address {
+            command.env("RAFTARIUM_ADDRESS", "");
+        }
         // Only for wasm: Trunk also runs native programs, which should not be compiled again.
         command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", self.without_our_paths());
         Ok(command)

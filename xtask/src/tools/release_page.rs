@@ -1,8 +1,9 @@
 //! Downloads programs from the release pages of their projects.
 
-use std::fs;
-use std::path::Path;
+use std::ffi::OsString;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::{env, fs};
 
 use sha2::{Digest, Sha256};
 
@@ -38,11 +39,17 @@ impl Archive {
         let published = process::output(&mut curl(&format!("{url}{}", self.checksum)))?;
         verify(&url, &fs::read(&file).map_err(Error::file("reading a download"))?, &published)?;
 
-        let mut tar = Command::new("tar");
+        let mut tar = Command::new(tar_program(env::var_os("SystemRoot")));
         tar.arg("-xf").arg(&file).arg("-C").arg(place).arg(format!("--strip-components={}", self.levels));
         process::run(&mut tar)?;
         fs::remove_file(&file).map_err(Error::file("removing an unpacked archive"))
     }
+}
+
+/// Returns Windows' own tar if `system_root` has it. Git Bash puts GNU tar first on PATH, which can't unpack Trunk's zip file.
+fn tar_program(system_root: Option<OsString>) -> PathBuf {
+    let of_windows = system_root.map(|root| Path::new(&root).join("System32/tar.exe"));
+    of_windows.filter(|program| program.is_file()).unwrap_or_else(|| "tar".into())
 }
 
 fn curl(url: &str) -> Command {
@@ -77,6 +84,17 @@ mod tests {
 
     /// The checksum of `abc`, from FIPS 180-2.
     const ABC: &str = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
+
+    #[test]
+    fn the_tar_of_windows_comes_before_the_path() {
+        let root = tempfile::tempdir().unwrap();
+        assert_eq!(tar_program(Some(root.path().into())), Path::new("tar"));
+
+        let program = root.path().join("System32/tar.exe");
+        fs::create_dir(root.path().join("System32")).unwrap();
+        fs::write(&program, "").unwrap();
+        assert_eq!(tar_program(Some(root.path().into())), program);
+    }
 
     #[test]
     fn only_a_download_with_the_published_checksum_is_accepted() {

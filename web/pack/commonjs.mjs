@@ -12,7 +12,7 @@ const contents = `
   export { Simulation } from "./shell/start.js";
   export { ask, whiteboardExamples } from "./shell/whiteboard.js";
   export const init = (source) => start(source, () => readFileSync(__dirname + "/raftarium_bg.wasm"));`;
-const folder = fileURLToPath(new URL("..", import.meta.url));
+const folder = fileURLToPath(new URL("../js", import.meta.url));
 
 /** @type {import("esbuild").BuildOptions} */
 const options = {
