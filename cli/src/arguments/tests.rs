@@ -7,7 +7,7 @@ const INTRODUCTION: &str = "\
 # The program `raftarium`
 
 Install it with `cargo install --locked --path cli`. Arguments after `--` are never options. If you repeat an option, the
-last value counts. Only `--zone`, `--address` and `--replace` add up.
+last value counts. The options that list servers, such as `--voters`, `--down`, `--zone` and `--address`, add up instead.
 
 This page has the help of each command. `RAFTARIUM_WRITE_CLI=1 cargo test -p raftarium-cli --bins` writes it.
 ";
