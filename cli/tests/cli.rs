@@ -9,7 +9,7 @@ use std::process::Command;
 use raftarium_kit::{Folder, Part, test_in_two_parts};
 use serde_json::Value;
 
-use crate::program::{Ended, raftarium, sample};
+use crate::program::{Ended, command, raftarium, sample};
 
 fn fuzz(folder: &Path, arguments: &[&str]) -> (Option<i32>, Vec<Value>) {
     let output = raftarium(folder, &[&["fuzz", "--json"], arguments].concat());
@@ -221,6 +221,11 @@ fn a_failure_report_ends_with_a_replay_command_and_a_link() {
     let link = last("See it:      ");
     assert!(link.starts_with("https://example.org/raft/#run=1.") && link.contains("&at="), "{link}");
     assert_eq!(last("Replay it:   "), format!("raftarium replay '{link}'"));
+    for variable in ["RAFTARIUM_PAGE", "RAFTARIUM_ADDRESS"] {
+        let mut replay = command(&folder, &["replay", link]);
+        let text = Ended::of(replay.env(variable, "https://example.org/other/")).stdout;
+        assert!(text.contains("https://example.org/other/#run=1."), "{variable}: {text}");
+    }
     let small = shlex::split(last("From a file: raftarium replay ")).expect("all quotes end").concat();
     let from_file = raftarium(&folder, &["replay", &small, "--json"]);
     let (_, bare) = link.split_once('#').expect("there is one");

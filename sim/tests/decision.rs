@@ -272,6 +272,7 @@ fn each_solution_has_a_decision_of_its_own_kind() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_winning_attacks_have_true_decisions() {
     let attacks = std::env::var("RAFTARIUM_DECISIONS").map_or(ATTACKS, |count| count.parse().expect("a number"));
 

@@ -370,6 +370,7 @@ fn check_runs(seeds: std::ops::Range<u64>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_world_confirms_the_sentences_of_random_runs() {
     check_runs(0..60);
 }

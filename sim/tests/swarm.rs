@@ -183,6 +183,7 @@ fn the_ending_leaves_a_working_majority(part: Part) {
 test_in_two_parts!(the_ending_leaves_a_working_majority);
 
 #[test]
+#[ignore = "slow"]
 fn a_liveness_finding_names_the_missing_condition() {
     use raftarium_sim::Missing;
     // The core has a majority even without one of its servers.

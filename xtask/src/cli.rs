@@ -89,6 +89,9 @@ pub(crate) struct TestOptions {
     /// Run the other checks instead: release builds, many seeds, chaos, all environments, all screens
     #[arg(long)]
     pub(crate) slow: bool,
+    /// Run the usual and the slow checks together. They then share the release builds of the page and the npm package
+    #[arg(long, conflicts_with = "slow")]
+    pub(crate) all: bool,
     /// Leave out the tests that `cargo test` runs
     #[arg(long)]
     pub(crate) after_cargo_test: bool,
@@ -170,7 +173,9 @@ mod tests {
 
     #[test]
     fn the_samples_of_the_releases_are_valid() {
-        let samples = ["202da6da", "70059bb6"].map(|release| crate::workspace::read(&format!("tests/released/{release}/commands.txt")).unwrap()).concat();
+        let samples = ["202da6da", "70059bb6"]
+            .map(|release| crate::workspace::read(&format!("tests/released/{release}/commands.txt")).unwrap())
+            .concat();
         let lines = Vec::from_iter(samples.lines().filter_map(|line| line.strip_prefix("cargo xtask ")));
         assert!(!lines.is_empty());
 

@@ -3,6 +3,8 @@
 mod halted;
 mod operating;
 mod repairs;
+mod start;
+mod values;
 
 use std::collections::BTreeMap;
 use std::future::Future;

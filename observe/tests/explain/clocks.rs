@@ -30,9 +30,14 @@ fn stamps(bytes: &[u8]) -> impl Iterator<Item = Stamp> {
         b'T' => b"T ".contains(byte),
         _ => byte == form,
     };
-    let starts = bytes.windows(FORM.len()).enumerate().filter(move |(_, text)| text.iter().zip(FORM).all(fits));
 
-    starts.map(|(start, _)| {
+    // Comparing the form at every byte would take longer than explaining the log.
+    let first_colon = memchr::memchr(b':', FORM).expect("a time has a colon");
+    let starts = memchr::memchr_iter(b':', bytes)
+        .filter_map(move |colon| colon.checked_sub(first_colon))
+        .filter(move |&start| bytes.get(start..start + FORM.len()).is_some_and(|text| text.iter().zip(FORM).all(fits)));
+
+    starts.map(|start| {
         let fraction = bytes[start + FORM.len()..].strip_prefix(b".").unwrap_or_default();
         let digits = fraction.iter().take(6).take_while(|byte| byte.is_ascii_digit()).count();
         Stamp { start, length: FORM.len() + digits + usize::from(digits > 0) }

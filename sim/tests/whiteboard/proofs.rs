@@ -108,7 +108,7 @@ fn the_runs_of_random_boards_end_as_promised(part: Part) {
 test_in_two_parts!(the_runs_of_random_boards_end_as_promised);
 
 fn random_steps_keep_each_answer(part: Part) {
-    for seed in part.seeds(SEEDS, 0..200, 12) {
+    for seed in part.seeds(SEEDS, 0..200, 3) {
         let mut random = Random::new(seed);
         let mut board = random_board(&mut random);
         let mut answer = played(&board);

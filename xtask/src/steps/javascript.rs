@@ -28,8 +28,8 @@ const TEST_LIMIT_MS: &str = "1800000";
 const FILES_AT_ONCE_MAX: usize = 4;
 
 /// Packs the package, installs the tarball into an empty project, and runs the tests inside it.
-pub(super) fn npm(part: Part, tools: &mut Tools) -> Result<()> {
-    let tarball = npm::pack(tools, part.profile())?;
+pub(super) fn npm(part: Part, profile: Profile, tools: &mut Tools) -> Result<()> {
+    let tarball = npm::pack(tools, profile)?;
     let project = workspace::scratch().join("npm/consumer");
     if project.is_dir() {
         fs::remove_dir_all(&project).map_err(Error::file("emptying the consumer's project"))?;
@@ -50,8 +50,8 @@ pub(super) fn npm(part: Part, tools: &mut Tools) -> Result<()> {
 }
 
 /// Checks the JavaScript with oxlint and `tsc`. The sources import the generated parts of the package.
-pub(super) fn lint(tools: &mut Tools) -> Result<()> {
-    npm::pack(tools, Profile::Debug)?;
+pub(super) fn lint(profile: Profile, tools: &mut Tools) -> Result<()> {
+    npm::pack(tools, profile)?;
     let folder = workspace::root().join(LINT);
     install_locked(&folder)?;
     install_locked(&workspace::root().join(WEB))?;
@@ -72,10 +72,10 @@ pub(super) fn environments(tools: &mut Tools) -> Result<()> {
 }
 
 /// Tests the built page with a browser.
-pub(super) fn browser(part: Part, tools: &Tools) -> Result<()> {
+pub(super) fn browser(part: Part, profile: Profile, tools: &Tools) -> Result<()> {
     tools.need_node()?;
     let mut node = node_tests(&install_browser_tests()?, part)?;
-    node.env("RAFTARIUM_DIST", workspace::root().join(site::folder(part.profile())))
+    node.env("RAFTARIUM_DIST", workspace::root().join(site::folder(profile)))
         .env("RAFTARIUM_SCREENSHOTS", workspace::scratch().join("screenshots"));
     if add_browser(&mut node, tools)? { process::run(&mut node) } else { Ok(()) }
 }

@@ -77,15 +77,23 @@ fn list() {
 /// Returns the steps to run, in their order. A step that `--only` names runs even if it belongs to the other part.
 fn plan(options: &TestOptions) -> Vec<(Step, Part)> {
     let wanted = if options.slow { Part::Slow } else { Part::Default };
-    let choose = |&step: &Step| {
+
+    let mut plan = Vec::new();
+    for &step in Step::value_variants() {
         let is_named = options.only.contains(&step);
-        if step.parts().contains(&wanted) {
-            (is_named || options.only.is_empty()).then_some((step, wanted))
-        } else {
-            is_named.then_some((step, step.parts()[0]))
+        if !is_named && !options.only.is_empty() {
+            continue;
         }
-    };
-    Step::value_variants().iter().filter_map(choose).collect()
+
+        if options.all {
+            plan.extend(step.parts().iter().map(|&part| (step, part)));
+        } else if step.parts().contains(&wanted) {
+            plan.push((step, wanted));
+        } else if is_named {
+            plan.push((step, step.parts()[0]));
+        }
+    }
+    plan
 }
 
 fn run_lane(lane: Vec<&(Step, Part)>, options: &TestOptions, mut tools: Tools, echo: Echo) -> Vec<Outcome> {
@@ -139,6 +147,9 @@ mod tests {
             let parts: Vec<_> = both.iter().filter(|(planned, _)| *planned == step).map(|(_, part)| *part).collect();
             assert_eq!(parts, step.parts());
         }
+
+        let all = plan_of("--all");
+        assert!(all.len() == both.len() && both.iter().all(|planned| all.contains(planned)));
     }
 
     #[test]

@@ -59,16 +59,6 @@ pub(super) enum Part {
     Slow,
 }
 
-impl Part {
-    /// Returns the builds of the page and the npm package that this part tests.
-    pub(super) const fn profile(self) -> Profile {
-        match self {
-            Self::Default => Profile::Debug,
-            Self::Slow => Profile::Release,
-        }
-    }
-}
-
 /// Steps that run one after the other.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Lane {
@@ -86,14 +76,23 @@ impl Step {
     pub(super) fn parts(self) -> &'static [Part] {
         match self {
             Self::Fmt | Self::NoStd | Self::Scripts | Self::Serve => &[Part::Default],
-            Self::Doc | Self::Msrv | Self::Peers | Self::Swarm | Self::Site | Self::Weight | Self::Environments => &[Part::Slow],
+            Self::Doc | Self::Msrv | Self::Peers | Self::Swarm | Self::Site | Self::Weight | Self::Environments => {
+                &[Part::Slow]
+            }
             Self::Clippy | Self::Native | Self::Page | Self::Npm | Self::Browser => &[Part::Default, Part::Slow],
         }
     }
 
     pub(super) fn lane(self) -> Lane {
         match self {
-            Self::Page | Self::Serve | Self::Site | Self::Weight | Self::Npm | Self::Scripts | Self::Environments | Self::Browser => Lane::Web,
+            Self::Page
+            | Self::Serve
+            | Self::Site
+            | Self::Weight
+            | Self::Npm
+            | Self::Scripts
+            | Self::Environments
+            | Self::Browser => Lane::Web,
             _ => Lane::Rust,
         }
     }
@@ -105,6 +104,8 @@ impl Step {
 
     /// Installs the tools of this step, and runs it.
     pub(super) fn run(self, part: Part, options: &TestOptions, tools: &mut Tools) -> Result<()> {
+        let profile = if options.all || part == Part::Slow { Profile::Release } else { Profile::Debug };
+
         match self {
             Self::Fmt => rust::format(),
             Self::Clippy => rust::lint(part, tools),
@@ -118,17 +119,17 @@ impl Step {
             Self::Msrv => rust::oldest(tools),
             Self::Peers => rust::peers(tools),
             Self::Swarm => rust::swarm(),
-            Self::Page => match part {
-                Part::Default => site::build_for_tests(tools),
-                Part::Slow => site::build_with(tools, &BuildOptions::default()),
+            Self::Page => match profile {
+                Profile::Debug => site::build_for_tests(tools),
+                Profile::Release => site::build_with(tools, &BuildOptions::default()),
             },
             Self::Serve => javascript::serve(tools),
             Self::Site => javascript::built_site(tools),
             Self::Weight => weight::check(tools),
-            Self::Npm => javascript::npm(part, tools),
-            Self::Scripts => javascript::lint(tools),
+            Self::Npm => javascript::npm(part, profile, tools),
+            Self::Scripts => javascript::lint(profile, tools),
             Self::Environments => javascript::environments(tools),
-            Self::Browser => javascript::browser(part, tools),
+            Self::Browser => javascript::browser(part, profile, tools),
         }
     }
 

@@ -1,7 +1,7 @@
 //! Measures the start of a server with a million log entries and a snapshot of 100 MB:
 //!
 //! ```sh
-//! cargo test --release -p raftarium --test start -- --ignored --nocapture
+//! cargo test --release -p raftarium --test service start:: -- --ignored --nocapture
 //! ```
 
 #![expect(clippy::disallowed_types, reason = "it measures real time")]
