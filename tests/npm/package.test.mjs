@@ -69,6 +69,7 @@ test("the package contains exactly the necessary files", () => {
     "node/websocket.d.ts",
     "node/websocket.js",
     "package.json",
+    "pkg/address.js",
     "pkg/lessons.js",
     "pkg/raftarium.cjs",
     "pkg/raftarium.d.ts",

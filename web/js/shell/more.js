@@ -1,5 +1,6 @@
 // The methods of `Simulation` that are written in JavaScript.
 
+import { address } from "../pkg/address.js";
 import { RaftariumError } from "./error.js";
 import { notifying, subscribe } from "./listeners.js";
 import { creating, short } from "./short.js";
@@ -65,7 +66,9 @@ function holds(condition, sim) {
 
 function linkOf(sim) {
   try {
-    return (globalThis.process?.env?.RAFTARIUM_PAGE ?? "") + sim.toURL();
+    const variables = globalThis.process?.env;
+    // A workflow sets a missing variable to the empty text.
+    return (variables?.RAFTARIUM_PAGE || variables?.RAFTARIUM_ADDRESS || address) + sim.toURL();
   } catch {
     return `seed ${sim.seed}. \`toJSON()\` returns all of it`;
   }
