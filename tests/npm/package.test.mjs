@@ -16,6 +16,7 @@ test("the package contains exactly the necessary files", () => {
   assert.deepEqual(files.sort(), [
     "LICENSE-APACHE",
     "LICENSE-MIT",
+    "LICENSES.txt",
     "README.md",
     "check-pkg/raftarium_check.js",
     "check-pkg/raftarium_check_inline.js",
