@@ -25,5 +25,7 @@ buildSync({
   minify: true,
   format: "iife",
   define: { "import.meta.url": "document.baseURI" },
-  banner: { js: `/*! <raft-cluster> of Raftarium, MIT OR Apache-2.0. Notices: ${address}LICENSES.txt */ "use strict";` },
+  banner: {
+    js: `/*! <raft-cluster> of Raftarium, MIT OR Apache-2.0. Notices: ${address}LICENSES.txt */ "use strict";`,
+  },
 });
