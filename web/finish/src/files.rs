@@ -9,13 +9,12 @@ pub(crate) fn repository() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
 }
 
-/// Copies a folder of `static` into the page in `folder`.
+/// Copies the files of the folder `source` into the folder `target`.
 ///
 /// Trunk's `copy-dir` uses `fs::copy`, which macOS can report as a change of the source. Trunk would then build without end.
-pub(crate) fn copy_from_static(name: &str, folder: &Path) -> io::Result<()> {
-    let source = repository().join("static").join(name);
-    for file in files(&source)? {
-        let copy = folder.join(name).join(&file);
+pub(crate) fn copy_folder(source: &Path, target: &Path) -> io::Result<()> {
+    for file in files(source)? {
+        let copy = target.join(&file);
         fs::create_dir_all(copy.with_file_name(""))?;
         fs::write(copy, fs::read(source.join(file))?)?;
     }

@@ -43,7 +43,7 @@ pub fn finish(folder: &Path, profile: Profile) -> io::Result<()> {
     let address = address::public_address()?;
 
     for name in FOLDERS {
-        files::copy_from_static(name, folder)?;
+        files::copy_folder(&files::repository().join("static").join(name), &folder.join(name))?;
     }
     place::add_build(folder, profile)?;
     readers::move_readers(folder)?;
