@@ -194,12 +194,13 @@ test("a teacher drops a file with results on the open dialog", async (t) => {
   assert.deepEqual(problems, []);
 });
 
-test("a dropped mail is counted, and a file without a result is named", async (t) => {
+test("a saved mail is counted, and a file without a result is named", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#teach");
   await person.button("Results of a class…").click();
   const body = btoa(`https://example.org/${await sample("result-link.txt")}`);
   const mail = `From: student@example.org\r\nContent-Transfer-Encoding: base64\r\n\r\n${body}\r\n`;
-  await page.getByLabel("File to open").setInputFiles([
+  const [picker] = await Promise.all([page.waitForEvent("filechooser"), person.button("Choose files…").click()]);
+  await picker.setFiles([
     { name: "result.eml", mimeType: "message/rfc822", buffer: Buffer.from(mail) },
     { name: "notes.txt", mimeType: "text/plain", buffer: Buffer.from("I forgot the link.") },
   ]);

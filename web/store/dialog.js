@@ -89,7 +89,12 @@ async function load(store, dialog, file) {
   }
 
   const news = describe(name, store.load(items));
-  tell(dialog, { news, problem: store.failure ? `${FAILURES[store.failure]} Keep the file.` : "" });
+  tell(dialog, {
+    news,
+    problem: store.failure
+      ? `${FAILURES[store.failure]} The added work stays only until you leave, so keep the file.`
+      : "",
+  });
 }
 
 /** @param {string} name @param {ReturnType<Store["load"]>} outcome */

@@ -30,7 +30,7 @@ export function updateWarning(store) {
   if (warning) return;
 
   warning = addToPage(HTML);
-  find(warning, "p").textContent = `${FAILURES[failure]} Your latest work will be lost when you leave.`;
+  find(warning, "p").textContent = `${FAILURES[failure]} To keep your latest work, save it to a file before you leave.`;
   find(warning, "[name=save]").onclick = () => download(FILE_NAME, writeWorkFile(store));
   find(warning, "[name=dismiss]").onclick = () => warning?.remove();
 }

@@ -61,13 +61,30 @@ pub(crate) fn share(dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Returns the item "Open a file…" for the panel with this id.
-pub(crate) fn open_file(dispatch: &Dispatch, panel: &'static str) -> Html {
-    let open = Callback::from(|_: MouseEvent| {
-        if let Some(input) = element("run-file") {
+/// Returns a handler that opens the picker of the hidden file field with this id.
+fn open_picker(id: &'static str) -> Callback<MouseEvent> {
+    Callback::from(move |_| {
+        if let Some(input) = element(id) {
             wasm_bindgen::JsCast::unchecked_into::<HtmlInputElement>(input).click();
         }
-    });
+    })
+}
+
+/// Returns a button that does the same as dropping files of any type, for people without a mouse.
+pub(crate) fn choose_files(dispatch: &Dispatch) -> Html {
+    let dispatch = dispatch.clone();
+    let onchange = move |event: Event| take_all(&dispatch, files::all_chosen(&event.target_unchecked_into()));
+    html! {
+        <div>
+            <button type="button" class="button" onclick={open_picker("any-files")}>{ "Choose files…" }</button>
+            <input id="any-files" type="file" multiple=true hidden=true {onchange} />
+        </div>
+    }
+}
+
+/// Returns the item "Open a file…" for the panel with this id.
+pub(crate) fn open_file(dispatch: &Dispatch, panel: &'static str) -> Html {
+    let open = open_picker("run-file");
     let dispatch = dispatch.clone();
     let onchange = move |event: Event| take_all(&dispatch, files::all_chosen(&event.target_unchecked_into()));
     let accept = ".json,application/json,.flight,.jsonl,.ndjson";

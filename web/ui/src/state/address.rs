@@ -407,6 +407,18 @@ mod tests {
     }
 
     #[test]
+    fn a_link_opens_after_markdown_has_moved_its_end() {
+        let lecture = parse("#lecture=week-1").expect("a lecture");
+        for changed in ["#lecture=week-1_", "#lecture=week-1/"] {
+            assert_eq!(parse(changed).as_ref(), Ok(&lecture), "{changed}");
+        }
+
+        let open_only_whole = |route: Route| if route.head.text() == "1.abc_" { Ok(()) } else { Err(route.start()) };
+        assert_eq!(Route::read("#own=1.abc", open_only_whole), Ok(()));
+        assert_eq!(Route::read("#own=1.ab", open_only_whole), Err("#own=1.ab".to_owned()));
+    }
+
+    #[test]
     fn an_unknown_parameter_breaks_no_link() {
         assert_eq!(parse("#lesson=4&new=1&beat=3&other"), parse("#lesson=4&beat=3"));
         assert_eq!(parse("#learn?new=1"), Ok(Asked::Page(Page::Map)));

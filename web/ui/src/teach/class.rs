@@ -5,7 +5,7 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::browser::files;
-use crate::common::share::tell;
+use crate::common::share::{choose_files, tell};
 use crate::facts::results::class::{Class, Reason, Unread};
 use crate::facts::results::table::{Column, Missed, Table};
 use crate::facts::results::{Given, Sent};
@@ -19,6 +19,7 @@ pub(super) fn class(dispatch: &Dispatch, text: &AttrValue) -> Html {
     let oninput = dispatch.reform(|event: InputEvent| {
         VisitorAction::SetResults(event.target_unchecked_into::<HtmlTextAreaElement>().value()).into()
     });
+    let picker = choose_files(dispatch);
     let class = Class::read(text);
     let table = Table::of(&class.results);
 
@@ -35,6 +36,7 @@ pub(super) fn class(dispatch: &Dispatch, text: &AttrValue) -> Html {
                 { "Paste the links of your students, or drop files with them" }
                 <textarea rows="4" spellcheck="false" value={text} {oninput} />
             </label>
+            { picker }
             <p class="muted">
                 { "Results are self-reported: a student can change a link. They stay in this tab until you reload it." }
             </p>

@@ -42,7 +42,14 @@ impl Route {
     /// The error of `open`.
     pub(crate) fn read<T, E>(link: &str, open: impl Fn(Self) -> Result<T, E>) -> Result<T, E> {
         let link = wrappers::unwrap(escapes::decode_html(link));
-        repair::read(&link, |repaired| open(Self::of_intact(repaired)))
+        let attempt = |link: &str| repair::read(link, |repaired| open(Self::of_intact(repaired)));
+
+        attempt(&link).or_else(|error| {
+            // Markdown takes a final `_` for emphasis. So a link can lose the `_` that ends its compressed text, or gain the
+            // `_` that ends the emphasis around it. Some programs also add a slash.
+            let other_end = link.strip_suffix(['_', '/']).map_or_else(|| format!("{link}_"), str::to_owned);
+            attempt(&other_end).map_err(|_| error)
+        })
     }
 
     /// Splits a link that needs no repair, such as a link that the page has just written.
