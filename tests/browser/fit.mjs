@@ -3,6 +3,8 @@
 // An element is hidden if it isn't drawn, leaves the window, is clipped by a parent, lies under another element, or is
 // too small. Each function measures in one call into the page, so a test can afford it on every beat.
 
+import { painted } from "./picture.mjs";
+
 /** The windows that every screen of "Learn" must fit. The first one is 1280×720 at a zoom of 200 %. */
 export const SIZES = {
   "200 % zoom": { width: 640, height: 360 },
@@ -38,8 +40,14 @@ const LEAST = { type: 11, disc: 28, crowded: 20, box: 14 };
  * @param {{entries?: string[], also?: string[]}} [wanted] `also` has selectors of more elements that must be visible.
  * @returns {Promise<string[]>}
  */
-export function hidden(page, { entries, also = [] } = {}) {
-  return page.evaluate(measure, { entries, also, least: LEAST });
+export async function hidden(page, { entries, also = [] } = {}) {
+  const wanted = { entries, also, least: LEAST };
+  const flaws = await page.evaluate(measure, wanted);
+  if (flaws.length === 0) return flaws;
+
+  // Yew postpones a part of a long drawing, so the logs can need two frames to fit a new size. Only a flaw that stays counts.
+  await painted(page);
+  return page.evaluate(measure, wanted);
 }
 
 /** Runs in the page. @param {{ entries?: string[], also: string[], least: typeof LEAST }} wanted */
