@@ -195,7 +195,9 @@ test("on a phone, every control is as large as a finger", async (t) => {
   await person.menu.waitFor();
   await check("menu");
   await page.keyboard.press("Escape");
+  await person.menu.waitFor({ state: "detached" });
   await person.shortcut("?");
+  await page.getByRole("dialog").waitFor();
   await check("help");
   await page.keyboard.press("Escape");
   await person.button("Whiteboard").click();
