@@ -1,5 +1,5 @@
 // @ts-check
-// A teacher's drafts and a student's answers in a lecture, which `web/ui/src/state/lecture` writes.
+// A teacher's drafts and a student's answers in a lecture, which `web/ui/src/state/learn/lecture` writes.
 
 import { keepFirstAnswer, objectIn, writtenText } from "./common.js";
 

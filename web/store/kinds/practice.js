@@ -1,7 +1,7 @@
 // @ts-check
 // The results of the practice, such as `1 safe=7/9/2 safe@OTHER=3/4/0 id=OWN`.
 //
-// `web/ui/src/state/practice/record.rs` reads only the totals, such as `safe`. Loading a file must add its answers to the
+// `web/ui/src/state/learn/practice/record.rs` reads only the totals, such as `safe`. Loading a file must add its answers to the
 // totals exactly once, even if they return through a third browser. So each record has an ID, and lists the share of each
 // other record in its totals. A share only grows, which makes the record a grow-only counter (G-Counter).
 

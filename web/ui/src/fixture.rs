@@ -8,7 +8,7 @@ use raftarium_sim::{ClientId, Command, Op, Setup, Timeline, View};
 use yew::LocalServerRenderer;
 use yew::prelude::*;
 
-use crate::attack::{attack_panel, clusters};
+use crate::learn::attack::{attack_panel, clusters};
 
 use crate::state::address::Address;
 use crate::state::{Action, Dispatch, PlaybackAction, State, set_latest};

@@ -23,34 +23,18 @@
 //!
 //! The page contains no protocol code. It only shows the simulation, through a `View`.
 
-mod actions;
 mod app;
-mod attack;
 mod browser;
-mod clients;
-mod cluster;
 mod common;
-mod compare;
-mod decision;
-mod explore;
 mod facts;
 #[cfg(test)]
 mod fixture;
+mod lab;
 mod learn;
-mod lecture;
-mod logs;
-mod map;
 #[cfg(test)]
 mod opening;
-mod operate;
-mod practice;
-mod sheet;
+mod picture;
 mod state;
-mod stories;
-mod story;
-mod teach;
-mod time;
-mod whiteboard;
 mod widgets;
 mod yours;
 
@@ -62,7 +46,11 @@ mod yours;
 /// If the document has no such element.
 pub fn start() {
     if let Some(task) = browser::worker::task() {
-        return if task == whiteboard::solver::TASK { whiteboard::solver::serve() } else { operate::task::run(&task) };
+        return if task == lab::whiteboard::solver::TASK {
+            lab::whiteboard::solver::serve()
+        } else {
+            lab::tools::operate::task::run(&task)
+        };
     }
     if common::header::forward_to_build() {
         return;

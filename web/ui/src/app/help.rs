@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use crate::actions::verbs::{On, VERBS};
 use crate::app::keys::KEYS;
+use crate::lab::actions::verbs::{On, VERBS};
 use crate::state::{Page, PanelAction, PlaceAction, on, use_dispatch};
 use crate::widgets::dialog::use_modal;
 

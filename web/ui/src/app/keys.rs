@@ -5,16 +5,16 @@ use web_sys::KeyboardEvent;
 use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::why::{Asks, Question, Thing};
 
-use crate::actions::press;
-use crate::actions::verbs::by_key;
 use crate::app::wishes;
-use crate::attack::keys::in_attack;
 use crate::browser::document;
 use crate::common::key_focus::Focus;
-use crate::learn::keys::in_lesson;
-use crate::lecture;
-use crate::practice;
-use crate::state::lecture::Edit;
+use crate::lab::actions::press;
+use crate::lab::actions::verbs::by_key;
+use crate::learn::attack::keys::in_attack;
+use crate::learn::lecture;
+use crate::learn::lesson::keys::in_lesson;
+use crate::learn::practice;
+use crate::state::learn::lecture::Edit;
 use crate::state::{
     Action, BoardAction, Menu, Page, Panel, PanelAction, PlaceAction, PlaybackAction, RunAction, Selection, State,
     Subject, Table,

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::browser::element;
 use crate::common::pointing;
-use crate::state::learning::Learning;
+use crate::state::learn::lesson::Learning;
 use crate::state::{PanelAction, Pointed, latest, use_dispatch};
 
 const LIT: &str = "data-lit";

@@ -4,13 +4,13 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::lecture;
-use crate::map;
-use crate::practice;
-use crate::sheet;
+use crate::learn::lecture;
+use crate::learn::lecture::editor;
+use crate::learn::map;
+use crate::learn::practice;
+use crate::learn::sheet;
 use crate::state::State;
 use crate::state::page::Page;
-use crate::teach;
 use crate::yours::YourCluster;
 
 pub(super) fn page(state: &State, page: &Page) -> Html {
@@ -19,7 +19,7 @@ pub(super) fn page(state: &State, page: &Page) -> Html {
         Page::Map => map::page(state),
         Page::Sheet => sheet::page(state),
         Page::Practice(practice) => practice::page(state, practice),
-        Page::Teach => teach::page(state),
+        Page::Teach => editor::page(state),
         Page::Slide(seat) => lecture::page(state, seat),
     }
 }

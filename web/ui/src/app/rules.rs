@@ -6,8 +6,8 @@ use yew::prelude::*;
 
 use crate::common::margin::MarginButton;
 use crate::common::time_link::time_link;
-use crate::operate::calculate::Calculate;
-use crate::operate::task::Kind;
+use crate::lab::tools::operate::calculate::Calculate;
+use crate::lab::tools::operate::task::Kind;
 use crate::state::use_dispatch;
 use crate::widgets::count;
 use crate::widgets::drop::drop_down;

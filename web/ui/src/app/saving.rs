@@ -7,10 +7,10 @@ use yew::prelude::*;
 use crate::browser::picture::Drawing;
 use crate::browser::{document, files, picture};
 use crate::common::share::{JSON, save_run, save_text, tell};
-use crate::logs;
+use crate::lab::story::Told;
+use crate::lab::story::foot::said;
+use crate::picture::logs;
 use crate::state::{About, Dispatch, NoticeAction, PanelAction, State, latest, on, use_dispatch};
-use crate::story::Told;
-use crate::story::foot::said;
 use crate::widgets::dialog::use_modal;
 use crate::widgets::seconds;
 

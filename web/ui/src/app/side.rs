@@ -4,14 +4,14 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::actions::inspector::Inspector;
-use crate::actions::inspector::lesson::LessonCard;
 use crate::browser::window;
-use crate::compare::ChooseForm;
-use crate::explore::ToolPanel;
 use crate::facts::numbering::Numbering;
+use crate::lab::actions::inspector::Inspector;
+use crate::lab::actions::inspector::lesson::LessonCard;
+use crate::lab::comparison::ChooseForm;
+use crate::lab::events::Events;
+use crate::lab::tools::ToolPanel;
 use crate::state::{Panel, Selection, State};
-use crate::time::events::Events;
 
 /// The narrowest window with enough space for the ring, the logs and a card, in pixels.
 const THREE_COLUMNS: f64 = 1_100.0;

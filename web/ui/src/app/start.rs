@@ -7,7 +7,7 @@ use crate::app::wishes;
 use crate::browser::{location, prefers_reduced_motion, random};
 use crate::state::address::{Address, LAB};
 use crate::state::history::{History, StopId};
-use crate::state::learning::Learning;
+use crate::state::learn::lesson::Learning;
 use crate::state::page::{MAP, YOURS};
 use crate::state::{Place, Shelf, State, Wanted};
 

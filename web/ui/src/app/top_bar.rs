@@ -11,9 +11,9 @@ use crate::app::page_settings::PageSettings;
 use crate::browser::random;
 use crate::common::header::{Tab, places, settings_and_help};
 use crate::common::share::share;
-use crate::explore::menu::explore_menu;
+use crate::lab::tools::menu::explore_menu;
 use crate::state::address::{Address, SERVERS, parse_seed, parse_servers};
-use crate::state::learning::Turn;
+use crate::state::learn::lesson::Turn;
 use crate::state::news::Voice;
 use crate::state::{
     About, Action, BoardAction, Dispatch, Ease, Notice, NoticeAction, Offer, OpenAction, Page, PanelAction,

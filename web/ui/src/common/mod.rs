@@ -3,11 +3,11 @@
 pub(crate) mod focus;
 pub(crate) mod header;
 pub(crate) mod key_focus;
+pub(crate) mod library;
 pub(crate) mod margin;
 pub(crate) mod paste;
 pub(crate) mod pointing;
 pub(crate) mod questions;
-pub(crate) mod send;
 pub(crate) mod share;
 pub(crate) mod time_link;
 pub(crate) mod tried;

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use raftarium_sim::whiteboard::read;
 
 use crate::browser::{document, on_event};
-use crate::state::whiteboard::{BoardAction, Draft};
+use crate::state::lab::whiteboard::{BoardAction, Draft};
 use crate::state::{Dispatch, Place, latest};
 
 /// Returns the action that shows a pasted text after its last step.

@@ -17,10 +17,10 @@ use crate::browser::{clipboard, document, element, files, folders, location, on_
 use crate::facts::results::class::file_as_text;
 use crate::facts::route::Route;
 use crate::state::address::{Parsed, parse_file};
-use crate::state::attack::OpenedLevel;
 use crate::state::foreign::Request;
-use crate::state::lecture::Edit;
-use crate::state::teaching::Teaching;
+use crate::state::learn::attack::OpenedLevel;
+use crate::state::learn::lecture::Edit;
+use crate::state::learn::teaching::Teaching;
 use crate::state::{
     About, Dialog, Dispatch, Extras, NoticeAction, OpenAction, Opened, Page, PanelAction, PlaceAction, PlaybackAction,
     Shelf, State, VisitorAction, latest, on, recorded,

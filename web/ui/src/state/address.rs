@@ -13,9 +13,10 @@ use raftarium_sim::{SERVERS_MAX, Setup, ShareError, Shared, Stored, share};
 use crate::facts::results::RESULT;
 use crate::facts::route::{self, Route};
 use crate::state::from_build::{FROM_BUILD, PROGRAM};
-use crate::state::lecture::{self, Bookmark, Errand, Lecture};
-use crate::state::whiteboard::{Draft, WHITEBOARD};
-use crate::state::{About, Page, Scheduled, Shelf, Viewpoint, Wanted, schedule};
+use crate::state::lab::schedule;
+use crate::state::lab::whiteboard::{Draft, WHITEBOARD};
+use crate::state::learn::lecture::{self, Bookmark, FetchPurpose, Lecture};
+use crate::state::{About, Page, Scheduled, Shelf, Viewpoint, Wanted};
 
 /// The allowed numbers of servers.
 pub(crate) const SERVERS: RangeInclusive<u32> = 1..=SERVERS_MAX;
@@ -236,7 +237,7 @@ fn open_lecture(route: Route) -> Result<Asked, AddressError> {
     }
 
     let wanted = Wanted::new(Shelf::Lessons, name);
-    Ok(Asked::Lesson(Wanted { errand: Some(Errand::Lecture(Box::new(route))), ..wanted }))
+    Ok(Asked::Lesson(Wanted { errand: Some(FetchPurpose::Lecture(Box::new(route))), ..wanted }))
 }
 
 /// Reads an address that contains a whole lesson or lecture.

@@ -1,5 +1,7 @@
 //! Recorded runs of other implementations of Raft, with their first impossible step.
 
+pub(crate) mod script;
+
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -10,8 +12,8 @@ use raftarium_sim::story::sentence_in;
 use raftarium_sim::{PacketId, Record, Timeline};
 use web_sys::File;
 
-use crate::facts::script::Writer;
-use crate::facts::script::tested::{Appended, plain_sentence};
+use crate::state::foreign::script::Writer;
+use crate::state::foreign::script::tested::{Appended, plain_sentence};
 use crate::state::{About, State};
 
 /// A recording to read.

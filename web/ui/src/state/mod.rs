@@ -5,48 +5,36 @@
 
 pub(crate) mod action;
 pub(crate) mod address;
-pub(crate) mod aftermath;
-pub(crate) mod attack;
 pub(crate) mod branches;
 mod checkpoint;
-pub(crate) mod compare;
-pub(crate) mod doing;
 pub(crate) mod foreign;
 pub(crate) mod from_build;
 pub(crate) mod history;
 pub(crate) mod hooks;
 pub(crate) mod kept;
+pub(crate) mod lab;
 pub(crate) mod last_run;
-pub(crate) mod learning;
-pub(crate) mod lecture;
-pub(crate) mod lesson;
+pub(crate) mod learn;
 pub(crate) mod lit;
 pub(crate) mod news;
 pub(crate) mod notice;
 pub(crate) mod opening;
-pub(crate) mod operating;
 pub(crate) mod page;
 pub(crate) mod panels;
 pub(crate) mod place;
 pub(crate) mod playback;
 pub(crate) mod pointed;
-pub(crate) mod practice;
 pub(crate) mod recorded;
 pub(crate) mod reduce;
 pub(crate) mod reopened;
 pub(crate) mod run;
-pub(crate) mod schedule;
 pub(crate) mod selection;
 pub(crate) mod side;
 pub(crate) mod speed;
 pub(crate) mod subject;
 pub(crate) mod table;
-pub(crate) mod task;
-pub(crate) mod teaching;
 pub(crate) mod viewpoint;
 pub(crate) mod visitor;
-pub(crate) mod whiteboard;
-pub(crate) mod why;
 
 use std::cell::Ref;
 use std::rc::Rc;
@@ -63,22 +51,24 @@ use crate::facts::overwritten::{Overwritten, overwritten};
 
 pub(crate) use action::Action;
 pub(crate) use address::Extras;
-pub(crate) use compare::Other;
 pub(crate) use hooks::{Dispatch, latest, on, set_latest, use_dispatch, use_side};
 pub(crate) use kept::{Offer, Settings};
-pub(crate) use lecture::LectureAction;
-pub(crate) use lesson::{Opened, Shelf, Wanted};
+pub(crate) use lab::comparison::Other;
+pub(crate) use lab::schedule::Scheduled;
+pub(crate) use lab::tools::Operating;
+pub(crate) use lab::whiteboard::BoardAction;
+pub(crate) use lab::why::Explained;
+pub(crate) use learn::lecture::LectureAction;
+pub(crate) use learn::library::{Opened, Shelf, Wanted};
+pub(crate) use learn::practice::PracticeAction;
 pub(crate) use notice::{About, News, Notice, NoticeAction};
 pub(crate) use opening::{OpenAction, Opening};
-pub(crate) use operating::Operating;
 pub(crate) use page::Page;
 pub(crate) use panels::{Dialog, Menu, Panel, PanelAction, Panels};
 pub(crate) use place::{Lab, Place, PlaceAction};
 pub(crate) use playback::{Playback, PlaybackAction};
 pub(crate) use pointed::Pointed;
-pub(crate) use practice::PracticeAction;
 pub(crate) use run::{LiveRun, RunAction};
-pub(crate) use schedule::Scheduled;
 pub(crate) use selection::{Entry, Selection};
 pub(crate) use side::Side;
 pub(crate) use speed::Speed;
@@ -86,8 +76,6 @@ pub(crate) use subject::Subject;
 pub(crate) use table::Table;
 pub(crate) use viewpoint::Viewpoint;
 pub(crate) use visitor::{Ease, Visitor, VisitorAction};
-pub(crate) use whiteboard::BoardAction;
-pub(crate) use why::Explained;
 
 /// Everything on the screen. Cheap to clone and to compare.
 #[derive(Clone)]
@@ -99,9 +87,9 @@ pub(crate) struct State {
     pub(crate) opening: Opening,
     pub(crate) history: history::History,
     pub(crate) visitor: Visitor,
-    pub(crate) lectures: lecture::Lectures,
+    pub(crate) lectures: learn::lecture::Lectures,
     /// `None` until the whiteboard is first opened.
-    editor: Option<Rc<whiteboard::Editor>>,
+    editor: Option<Rc<lab::whiteboard::Editor>>,
     pub(crate) notice: Option<Rc<Notice>>,
     pub(crate) news: Rc<News>,
     /// Increases with every action.
@@ -165,7 +153,7 @@ impl State {
             opening: Opening::default(),
             history: history::History::default(),
             visitor: Visitor::default(),
-            lectures: lecture::Lectures::default(),
+            lectures: learn::lecture::Lectures::default(),
             editor: None,
             notice: None,
             news: Rc::default(),

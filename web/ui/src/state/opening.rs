@@ -7,10 +7,10 @@ use raftarium_sim::Stored;
 use web_sys::File;
 
 use crate::state::address::Address;
-use crate::state::attack::OpenedLevel;
 use crate::state::foreign::Request;
 use crate::state::history::StopId;
-use crate::state::learning::Learning;
+use crate::state::learn::attack::OpenedLevel;
+use crate::state::learn::lesson::Learning;
 use crate::state::{About, Extras, Lab, NoticeAction, Offer, Opened, Place, Playback, State, Wanted};
 
 /// The runs that may replace the displayed one. A new run cancels all of them.

@@ -7,8 +7,8 @@ use web_sys::File;
 
 use crate::facts::route::Route;
 use crate::state::address::AddressError;
-use crate::state::lecture::Seat;
-use crate::state::practice::Practice;
+use crate::state::learn::lecture::LecturePosition;
+use crate::state::learn::practice::Practice;
 
 /// The addresses of the pages without data.
 pub(crate) const YOURS: &str = "#your-cluster";
@@ -29,7 +29,7 @@ pub(crate) enum Page {
     /// The editor of a lecture.
     Teach,
     /// The first or the last slide of a lecture, or one of its sheets for printing.
-    Slide(Rc<Seat>),
+    Slide(Rc<LecturePosition>),
 }
 
 impl Page {

@@ -8,7 +8,7 @@ use raftarium_sim::why::{Cause, Question};
 use raftarium_sim::{ClientId, RecordId};
 
 use crate::facts::forms::{Form, Sheet};
-use crate::state::teaching::Teaching;
+use crate::state::learn::teaching::Teaching;
 use crate::state::{Explained, Pointed, Selection, Shelf, Side, State, Subject, Table};
 
 /// Everything that is selected or open around the cluster.

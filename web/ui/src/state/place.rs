@@ -7,9 +7,9 @@ use serde::{Deserialize, Serialize};
 use yew::AttrValue;
 
 use crate::facts::tasks::Task;
-use crate::state::attack::{Attack, Ploy};
 use crate::state::history::{StopId, Undone};
-use crate::state::learning::{Learning, Taught, Turn};
+use crate::state::learn::attack::{Attack, AttackAction};
+use crate::state::learn::lesson::{Learning, Taught, Turn};
 use crate::state::page::Page;
 use crate::state::viewpoint::note_of;
 use crate::state::{Action, BoardAction, State};
@@ -67,7 +67,7 @@ pub(crate) struct Cover {
 pub(crate) enum PlaceAction {
     /// Continues a lesson.
     Learn(Turn),
-    Attack(Ploy),
+    Attack(AttackAction),
     /// Opens a page in front of the run, or closes it.
     ShowPage(Option<Page>),
     CloseTask,

@@ -15,8 +15,8 @@ use crate::facts::branches::Branches;
 use crate::facts::digest::Digest;
 use crate::facts::forms::{Fault, Field};
 use crate::facts::names::LinkState;
+use crate::state::lab::tools::Order;
 use crate::state::news::{Sentence, Weight, is_step};
-use crate::state::operating::Order;
 use crate::state::{
     About, News, Operating, Other, Scheduled, Selection, Side, State, branches, foreign, last_run, reopened,
 };

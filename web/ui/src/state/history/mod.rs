@@ -24,7 +24,7 @@ use serde::{Deserialize, Serialize};
 
 use self::saved::Unread;
 use crate::state::address::{self, Address, Asked};
-use crate::state::learning::Learning;
+use crate::state::learn::lesson::Learning;
 use crate::state::{About, NoticeAction, Opening, Page, Place, State, last_run};
 
 /// The most stops in memory. A return to an older one plays its run again.

@@ -15,9 +15,9 @@ use super::{History, StopId};
 use crate::browser::storage;
 use crate::facts::tasks::Task;
 use crate::state::address::{self, AHEAD_MAX, Address, Asked};
+use crate::state::lab::whiteboard::Versions;
 use crate::state::place::Told;
 use crate::state::viewpoint::Moment;
-use crate::state::whiteboard::Versions;
 use crate::state::{Extras, Lab, Place, State};
 
 const VERSION: u32 = 1;

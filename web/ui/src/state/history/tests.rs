@@ -5,8 +5,8 @@ use raftarium_sim::{BranchId, Command};
 use super::saved::Unsaved;
 use super::*;
 use crate::fixture::{after, at, start};
-use crate::state::learning::Turn;
-use crate::state::whiteboard::Draft;
+use crate::state::lab::whiteboard::Draft;
+use crate::state::learn::lesson::Turn;
 use crate::state::{
     Action, BoardAction, Extras, OpenAction, Opened, Page, PanelAction, PlaceAction, PlaybackAction, RunAction,
     Selection, Shelf, Side,

@@ -15,7 +15,7 @@ use raftarium_sim::{PacketId, PacketView, Record, Timeline, TraceEvent};
 use yew::AttrValue;
 
 use crate::state::address::AHEAD_MAX;
-use crate::state::why::selection;
+use crate::state::lab::why::selection;
 use crate::state::{About, Selection, Side, State};
 use crate::widgets::seconds;
 

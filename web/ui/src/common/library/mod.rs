@@ -1,0 +1,4 @@
+//! The library of lessons, scenarios and broken rules.
+
+pub(crate) mod dialog;
+pub(crate) mod shelf;

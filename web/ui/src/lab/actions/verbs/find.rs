@@ -1,0 +1,443 @@
+//! The search for actions, settings, stories and views.
+
+use raftarium_sim::core::NodeId;
+use raftarium_sim::{ClientId, View};
+
+use crate::common::library::shelf::{Card, Cards};
+use crate::facts::forms::{Field, settings};
+use crate::lab::actions::verbs::places::{PLACES, Place};
+use crate::lab::actions::verbs::stories::other_words;
+use crate::lab::actions::verbs::verb::{Does, Group, On};
+use crate::lab::actions::verbs::{Scene, VERBS, Verb};
+use crate::state::{Action, OpenAction, Shelf, Subject, Wanted};
+
+/// The maximum number of actions.
+const MOST: usize = 40;
+/// The maximum number of results from each list of stories.
+const STORIES: usize = 8;
+/// In larger clusters, the search finds a link only by the name of one of its servers.
+const FEW: usize = 9;
+/// The maximum number of messages to search.
+const MESSAGES: usize = 40;
+
+/// The groups of the results. The group with the best match comes first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Kind {
+    Actions,
+    Tools,
+    Questions,
+    Settings,
+    Views,
+    Scenarios,
+    Lessons,
+    Mistakes,
+}
+
+impl Kind {
+    /// Returns the heading.
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Actions => "Actions",
+            Self::Tools => "Explore",
+            Self::Questions => "Questions",
+            Self::Settings => "Settings",
+            Self::Views => "Time and views",
+            Self::Scenarios => "Scenarios",
+            Self::Lessons => "Lessons",
+            Self::Mistakes => "Broken rules",
+        }
+    }
+
+    const fn of_verb(verb: &Verb) -> Self {
+        match (verb.does, verb.group) {
+            (Does::Why(_), _) => Self::Questions,
+            (Does::Tool(_), _) => Self::Tools,
+            (_, Group::Settings) => Self::Settings,
+            (_, Group::Time | Group::Page) => Self::Views,
+            _ => Self::Actions,
+        }
+    }
+
+    const fn of_shelf(shelf: Shelf) -> Self {
+        match shelf {
+            Shelf::Lessons | Shelf::Attacks => Self::Lessons,
+            Shelf::Scenarios => Self::Scenarios,
+            Shelf::Mistakes => Self::Mistakes,
+        }
+    }
+}
+
+/// A result of the search.
+#[derive(Clone, Debug)]
+pub(crate) struct Hit {
+    pub(crate) kind: Kind,
+    pub(crate) name: String,
+    pub(crate) says: String,
+    pub(crate) key: Option<&'static str>,
+    /// Whether the action is impossible now. `says` then has the reason.
+    pub(crate) refused: bool,
+    pub(crate) gives: Gives,
+}
+
+/// The effect of choosing a result.
+#[derive(Clone, Debug)]
+pub(crate) enum Gives {
+    Action(Action),
+    /// Opens the form with all settings, at the field with this identifier.
+    Setting(String),
+    Place(&'static Place),
+    /// Lists the objects for the action with this general name.
+    Objects(String),
+}
+
+/// The text that a person types, and the lists that the page has fetched.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Wish<'a> {
+    pub(crate) text: &'a str,
+    /// The general name of an action whose object is still open.
+    pub(crate) of: Option<&'a str>,
+    pub(crate) stories: &'a [(Shelf, &'a Cards)],
+}
+
+/// Returns everything that matches every word of the text, best matches first within each group. Without any words,
+/// returns the actions for the `selected` object and for the cluster.
+pub(crate) fn find(scene: &Scene<'_>, wish: Wish<'_>, selected: Subject) -> Vec<Hit> {
+    let words = words(wish.text);
+    let mut found = verbs(scene, wish.of, &words, selected);
+    if wish.of.is_none() {
+        found.extend(places(&words));
+        if !words.is_empty() {
+            found.extend(fields(scene, &words));
+            found.extend(wish.stories.iter().flat_map(|&(shelf, cards)| stories(shelf, cards, &words)));
+        }
+    }
+    let best = |kind: Kind| found.iter().filter(|(_, hit)| hit.kind == kind).map(|(score, _)| *score).min();
+    // Without any words, no result is better than another. Possible actions then come first.
+    let place = |(score, hit): &(u32, Hit)| (best(hit.kind), hit.kind, words.is_empty() && hit.refused, *score);
+    let places: Vec<(Option<u32>, Kind, bool, u32)> = found.iter().map(place).collect();
+    let mut sorted: Vec<_> = places.into_iter().zip(found).collect();
+    sorted.sort_by_key(|(place, _)| *place);
+    sorted.into_iter().map(|(_, (_, hit))| hit).collect()
+}
+
+/// Splits a text into words. Ignores words without a meaning of their own, unless there are no others.
+fn words(text: &str) -> Vec<String> {
+    const EMPTY: [&str; 14] = ["a", "an", "the", "my", "to", "of", "for", "in", "on", "and", "i", "do", "how", "can"];
+    let all = text.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+    let all: Vec<String> = all.map(str::to_ascii_lowercase).collect();
+    let useful: Vec<String> = all.iter().filter(|word| !EMPTY.contains(&word.as_str())).cloned().collect();
+    if useful.is_empty() { all } else { useful }
+}
+
+/// Rates a match: 0 is best. `None` if one of the words does not match. `also` contains other words for the same thing.
+fn score(name: &str, also: &str, words: &[String]) -> Option<u32> {
+    let name = name.to_ascii_lowercase();
+    let starts = |text: &str, word: &str| {
+        text.split(|letter: char| !letter.is_alphanumeric()).any(|part| part.starts_with(word))
+    };
+    words.iter().enumerate().try_fold(0, |sum, (at, word)| {
+        let one = if at == 0 && name.starts_with(word.as_str()) {
+            0
+        } else if starts(&name, word) {
+            1
+        } else if starts(also, word) {
+            3
+        } else if word.len() > 2 && (name.contains(word.as_str()) || also.contains(word.as_str())) {
+            5
+        } else {
+            return None;
+        };
+        Some(sum + one)
+    })
+}
+
+/// Makes a score comparable with others. The selected object comes first, then the cluster, then all others.
+const fn near(score: u32, distance: u32) -> u32 {
+    4 * score + distance
+}
+
+/// Returns the actions and questions. If the text names no object, an action that fits several ones appears once, and
+/// `of` then lists them.
+fn verbs(scene: &Scene<'_>, of: Option<&str>, words: &[String], selected: Subject) -> Vec<(u32, Hit)> {
+    let named = |word: &String| {
+        let number = word.strip_prefix(['s', 'c']);
+        number.is_some_and(|number| !number.is_empty() && number.bytes().all(|digit| digit.is_ascii_digit()))
+    };
+    let each = of.is_some() || words.iter().any(named);
+    let subjects = if words.is_empty() && of.is_none() {
+        [selected, Subject::Cluster].to_vec()
+    } else {
+        subjects(scene.view, words, selected)
+    };
+    let mut found: Vec<(u32, &Verb, Subject, String)> = Vec::new();
+    // The general names, with the number of their objects.
+    let mut open: Vec<(String, usize)> = Vec::new();
+    for (at, &subject) in subjects.iter().enumerate() {
+        if subjects[..at].contains(&subject) {
+            continue;
+        }
+        let own = subject.name(scene.view);
+        for verb in VERBS.iter().filter(|verb| verb.on == subject.on()) {
+            let general = general(verb);
+            if of.is_some_and(|of| of != general) {
+                continue;
+            }
+            let name = subject.fill(verb.full, &own);
+            let also = format!("{} {}", verb.also, if verb.on == On::Cluster { "" } else { verb.on.name() });
+            let Some(score) = score(&name, &also, words) else { continue };
+            if !scene.fits(verb, subject) {
+                continue;
+            }
+            let distance = if subject == selected { 0 } else { 1 + u32::from(subject != Subject::Cluster) };
+            if distance == 2 && !each {
+                // The cluster has some of these actions, too. They open a form with a choice of objects.
+                if VERBS.iter().any(|verb| verb.on == On::Cluster && verb.full == general) {
+                    continue;
+                }
+                match open.iter_mut().find(|(other, _)| *other == general) {
+                    Some((_, count)) => {
+                        *count += 1;
+                        continue;
+                    }
+                    None => open.push((general, 1)),
+                }
+            }
+            found.push((near(score, distance), verb, subject, name));
+        }
+    }
+    found.sort_by_key(|(score, ..)| *score);
+    found.truncate(MOST);
+    let hit = |(score, verb, subject, name): (u32, &'static Verb, Subject, String)| {
+        let general = general(verb);
+        let is_open = |(other, count): &(String, usize)| *other == general && *count > 1;
+        let is_other = subject != selected && subject != Subject::Cluster;
+        let hit = if is_other && open.iter().any(is_open) {
+            let (name, says, gives) = (general.clone(), verb.says.to_owned(), Gives::Objects(general));
+            Hit { kind: Kind::of_verb(verb), name, says, key: None, refused: false, gives }
+        } else {
+            let refusal = scene.refusal(verb, subject);
+            Hit {
+                kind: Kind::of_verb(verb),
+                name,
+                refused: refusal.is_some(),
+                says: refusal.unwrap_or_else(|| verb.says.to_owned()),
+                key: verb.key,
+                gives: Gives::Action(scene.action(verb, subject)),
+            }
+        };
+        (score, hit)
+    };
+    found.into_iter().map(hit).collect()
+}
+
+/// Returns the name of a verb without a certain object: `Crash a server…`, `Cut a link one way…`.
+fn general(verb: &Verb) -> String {
+    let name = verb.full.replace("{}", verb.on.name()).replace(['→', '←'], "a link one way");
+    if name.ends_with(['…', '?']) { name } else { name + "…" }
+}
+
+/// Returns all objects that the words could refer to.
+fn subjects(view: &View, words: &[String], selected: Subject) -> Vec<Subject> {
+    let servers: Vec<NodeId> = view.servers.iter().map(|server| server.id).collect();
+    let named = |id: NodeId| words.iter().any(|word| word.contains(&format!("s{}", id.0)));
+    let few = servers.len() <= FEW;
+    let pairs = servers.iter().flat_map(|&a| servers.iter().filter(move |b| a < **b).map(move |&b| (a, b)));
+    let links = pairs.filter(|&(a, b)| few || named(a) || named(b)).map(|(a, b)| Subject::Link(a, b));
+    let messages = view.packets.iter().filter(|packet| packet.lost.is_none()).take(MESSAGES);
+    let clients = view.requests.iter().map(|request| request.client).max().unwrap_or(ClientId(1));
+    [selected, Subject::Cluster]
+        .into_iter()
+        .chain(servers.iter().map(|&id| Subject::Server(id)))
+        .chain(links)
+        .chain(messages.map(|packet| Subject::Packet(packet.id)))
+        .chain((1..=clients.0).map(|id| Subject::Client(ClientId(id))))
+        .collect()
+}
+
+fn places(words: &[String]) -> Vec<(u32, Hit)> {
+    let hit = |place: &'static Place| {
+        let (name, says) = (place.name.to_owned(), place.says.to_owned());
+        let score = near(score(place.name, place.also, words)?, 1);
+        Some((score, Hit { kind: Kind::Views, name, says, key: None, refused: false, gives: Gives::Place(place) }))
+    };
+    PLACES.iter().filter_map(hit).collect()
+}
+
+/// Returns the settings of the servers.
+fn fields(scene: &Scene<'_>, words: &[String]) -> Vec<(u32, Hit)> {
+    let Some(now) = scene.view.servers.first().and_then(|server| scene.world.settings(server.id)) else {
+        return Vec::new();
+    };
+    let hit = |field: Field| {
+        // The identifiers consist of the words that other programs use, such as `pre_vote`.
+        let also = format!("{} setting configure", field.id);
+        let score = near(score(&field.label, &also, words)?, 1);
+        let says = if field.help.is_empty() { "Change this setting of all servers.".to_owned() } else { field.help };
+        let (name, gives) = (format!("{}…", field.label), Gives::Setting(field.id));
+        Some((score, Hit { kind: Kind::Settings, name, says, key: None, refused: false, gives }))
+    };
+    settings::of(now).into_iter().filter_map(hit).collect()
+}
+
+/// Returns the lessons, scenarios or broken rules.
+fn stories(shelf: Shelf, cards: &Cards, words: &[String]) -> Vec<(u32, Hit)> {
+    let hit = |card: &Card| {
+        let group = cards.groups.get(card.group).map_or("", String::as_str);
+        // Long texts contain many words by chance, so they count less. The titles of mistakes are whole sentences.
+        let long = || score("", &format!("{} {group} {}", card.look, card.source).to_lowercase(), words);
+        let score = score(&card.title, other_words(&card.name), words).or_else(|| Some(long()? + 6))?;
+        let score = if shelf == Shelf::Mistakes { score + 4 } else { score };
+        let gives = Gives::Action(OpenAction::Want(Wanted::new(shelf, card.name.clone())).into());
+        let (kind, name, says) = (Kind::of_shelf(shelf), card.title.clone(), card.look.clone());
+        Some((near(score, 3), Hit { kind, name, says, key: None, refused: false, gives }))
+    };
+    let mut found: Vec<(u32, Hit)> = cards.cards.iter().filter_map(hit).collect();
+    found.sort_by_key(|(score, _)| *score);
+    found.truncate(STORIES);
+    found
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::Path;
+
+    use super::*;
+    use crate::fixture;
+
+    fn cards(shelf: Shelf) -> Cards {
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static").join(shelf.folder());
+        let list = raftarium_finish::list(&folder).expect("the files are valid");
+        Cards::read(shelf, &list).expect("the list is valid")
+    }
+
+    fn hits(text: &str, of: Option<&str>, selected: Subject) -> Vec<Hit> {
+        let timeline = fixture::settled(5);
+        let view = timeline.view();
+        let shelves = [Shelf::Lessons, Shelf::Scenarios, Shelf::Mistakes].map(|shelf| (shelf, cards(shelf)));
+        let stories: Vec<(Shelf, &Cards)> = shelves.iter().map(|(shelf, cards)| (*shelf, cards)).collect();
+        let wish = Wish { text, of, stories: &stories };
+        find(&Scene::of(&view, timeline.world()), wish, selected)
+    }
+
+    fn names(text: &str, selected: Subject) -> Vec<String> {
+        hits(text, None, selected).into_iter().map(|hit| hit.name).collect()
+    }
+
+    #[test]
+    fn the_search_matches_names_objects_and_other_words() {
+        for (text, first) in [
+            ("crash s3", "Crash S3"),
+            ("s3 crash", "Crash S3"),
+            ("cut s1 s4", "Cut the link S1–S4"),
+            ("cut s1-s4", "Cut the link S1–S4"),
+            ("promote s2", "Make S2 a voter"),
+            ("transfer s4", "Transfer leadership to S4"),
+            ("fsync lie s1", "Make fsync lie on S1"),
+            ("break a rule", "Break a rule…"),
+            ("wild", "Start wild chaos"),
+            ("und", "Undo"),
+            ("  SPLIT ", "Split the network…"),
+            ("--pre-vote", "PreVote…"),
+            ("etcd", "Use etcd’s defaults"),
+            ("consul", "Use Consul’s defaults"),
+            ("newest", "Go to the newest moment"),
+            ("what made it go wrong", "What made it go wrong?"),
+            ("good timeouts", "Performance benchmarker"),
+            ("benchmark", "Performance benchmarker"),
+            ("throughput", "Performance benchmarker"),
+            ("quorum manager", "Quorum manager"),
+            ("operate", "Quorum manager"),
+            ("CRDTs", "CRDT synchroniser"),
+            ("crdt synchronizer", "CRDT synchroniser"),
+            ("sell tickets", "CRDT synchroniser"),
+            ("security", "Security manager"),
+            ("health check", "Checks before and after"),
+            ("consistency check", "Checks before and after"),
+        ] {
+            let found = names(text, Subject::Cluster);
+            assert_eq!(found.first().map(String::as_str), Some(first), "{text}: {found:?}");
+        }
+        assert_eq!(names("no such thing", Subject::Cluster), Vec::<String>::new());
+    }
+
+    /// People type these words, which are in no name.
+    #[test]
+    fn the_search_knows_the_words_that_people_type() {
+        for (text, one) in [
+            ("flap", "Let a link flap…"),
+            ("flap", "Flapping link"),
+            ("two leaders", "Network partition"),
+            ("split brain", "Network partition"),
+            ("slide", "Embed in slides"),
+            ("slides", "Presenter view"),
+            ("projector", "Presenter view"),
+            ("slow disk", "Slow the disk of a server…"),
+            ("slow disk", "Slow leader disk"),
+            ("latency", "Set latency and loss of all links…"),
+            ("packet loss", "Set latency and loss of all links…"),
+            ("kill", "Crash a server…"),
+            ("post-mortem", "What made it go wrong?"),
+            ("postmortem", "What made it go wrong?"),
+            ("heartbeat", "Heartbeat interval…"),
+            ("dark", "Settings of this page…"),
+            ("replace a dead server", "Quorum manager"),
+            ("whiteboard", "Whiteboard"),
+            ("edit log", "Whiteboard"),
+            ("manual", "Whiteboard"),
+            ("timers", "Whiteboard"),
+            ("by hand", "Whiteboard"),
+            ("timeouts", "Performance benchmarker"),
+            ("diagram", "Show or hide the messages over time"),
+        ] {
+            let found = names(text, Subject::Cluster);
+            let at = found.iter().position(|name| name == one);
+            assert!(at.is_some_and(|at| at < 12), "{text} → {one}: {found:?}");
+        }
+    }
+
+    #[test]
+    fn results_are_grouped_and_a_group_appears_once() {
+        for text in ["flap", "leader", "disk", "s3", "etcd", "vote"] {
+            let mut kinds: Vec<Kind> = hits(text, None, Subject::Cluster).iter().map(|hit| hit.kind).collect();
+            kinds.dedup();
+            let all = kinds.len();
+            kinds.sort();
+            kinds.dedup();
+            assert_eq!(kinds.len(), all, "{text}");
+        }
+    }
+
+    #[test]
+    fn no_name_appears_twice() {
+        for text in ["flap", "stall", "crash", "cut", "settings", "break", "why"] {
+            let mut all = names(text, Subject::Cluster);
+            let count = all.len();
+            all.sort();
+            all.dedup();
+            assert_eq!(all.len(), count, "{text}");
+        }
+    }
+
+    #[test]
+    fn an_action_for_several_objects_appears_once_and_then_lists_them() {
+        let crash = hits("crash", None, Subject::Cluster);
+        assert_eq!(crash.iter().filter(|hit| hit.name.starts_with("Crash a server…")).count(), 1);
+        let Some(Gives::Objects(of)) =
+            crash.iter().map(|hit| &hit.gives).find(|gives| matches!(gives, Gives::Objects(_)))
+        else {
+            panic!("{crash:?}")
+        };
+        let each: Vec<String> = hits("", Some(of), Subject::Cluster).into_iter().map(|hit| hit.name).collect();
+        assert_eq!(each, ["Crash S1", "Crash S2", "Crash S3", "Crash S4", "Crash S5"]);
+        let one_way = hits("s2", Some("Cut a link one way…"), Subject::Cluster);
+        assert_eq!(one_way.len(), 8, "four links with two directions");
+    }
+
+    #[test]
+    fn the_selected_object_comes_first() {
+        assert_eq!(names("crash", Subject::Server(NodeId(4)))[0], "Crash S4");
+        let all = names("", Subject::Server(NodeId(4)));
+        assert_eq!(all[0], "Crash S4");
+        assert!(names("", Subject::Cluster).contains(&"Split the network…".to_owned()));
+    }
+}

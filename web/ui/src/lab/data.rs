@@ -1,0 +1,98 @@
+//! The state machines of the servers.
+
+pub(crate) mod contents;
+
+use std::rc::Rc;
+
+use raftarium_sim::View;
+use yew::prelude::*;
+
+use crate::browser::shape::shape;
+use crate::lab::data::contents::{Machine, Machines as Shown};
+use crate::picture::logs::grid::{Metrics, Setting};
+use crate::widgets::geometry::px;
+use crate::widgets::keyed;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) view: Rc<View>,
+    /// Whether the rows are low, because another panel needs the space.
+    pub(crate) low: bool,
+}
+
+/// A table with a row for each server and a column for each key. It takes the place of the logs.
+#[component]
+pub(crate) fn Machines(props: &Props) -> Html {
+    let Shown { keys, rows } = Shown::of(&props.view);
+    let setting = if props.low { Setting::Crowded } else { Setting::Lab };
+    let style = format!("--row:{}px", px(Metrics::row(props.view.servers.len(), setting, shape())));
+    let heads = keys.iter().map(|key| html! { <th key={key.clone()} scope="col">{ key }</th> });
+    html! {
+        <section class="panel log machines" aria-labelledby="machines-title">
+            <div class="head">
+                <h2 id="machines-title">{ "State machines" }</h2>
+                <p class="legend" aria-hidden="true"><span class="swatch differs" />{ "differs from the latest state" }</p>
+            </div>
+            <div class="scroll" tabindex="0" role="region" aria-label="Keys and values">
+                <table style={style}>
+                    <caption class="unseen">{ "The state of each server, with a column for each key" }</caption>
+                    <thead>
+                        <tr>
+                            <th scope="col"><span class="unseen">{ "Server" }</span></th>
+                            <th scope="col">{ "applied" }</th>
+                            <th scope="col">{ "fingerprint" }</th>
+                            { keyed(heads) }
+                        </tr>
+                    </thead>
+                    <tbody>{ for rows.iter().map(row) }</tbody>
+                </table>
+                if keys.is_empty() {
+                    <p class="empty">{ "No key has a value yet." }</p>
+                }
+            </div>
+        </section>
+    }
+}
+
+fn row(machine: &Machine) -> Html {
+    let cells = machine.state.as_ref().map(|state| {
+        let values = state.values.iter().map(|(value, differs)| {
+            let words = value.clone().unwrap_or_else(|| "–".to_owned());
+            html! {
+                <td class={differs.then_some("differs")}>
+                    { words }
+                    if *differs {
+                        <span class="unseen">{ ", differs from the latest state" }</span>
+                    }
+                </td>
+            }
+        });
+        html! {
+            <>
+                <td>{ state.applied.to_string() }</td>
+                <td class={state.diverged.then_some("diverged")}>
+                    { &state.hash }
+                    if state.diverged {
+                        <span class="why-not">{ " diverged" }</span>
+                    }
+                </td>
+                { for values }
+            </>
+        }
+    });
+    html! {
+        <tr key={machine.id.0}>
+            <th scope="row" id={format!("row-{}", machine.id.0)}>
+                <span class="name">{ machine.id.to_string() }</span>
+                if machine.role != "follower" {
+                    <span class="role">{ machine.role }</span>
+                }
+            </th>
+            if let Some(cells) = cells {
+                { cells }
+            } else {
+                <td colspan="3" class="muted">{ "no state while down" }</td>
+            }
+        </tr>
+    }
+}

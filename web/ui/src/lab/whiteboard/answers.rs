@@ -1,0 +1,179 @@
+//! The cards with the three answers, their proofs, and the assumptions.
+
+use raftarium_sim::core::EntryId;
+use raftarium_sim::outlook::Fate;
+use raftarium_sim::whiteboard::{Answer, Assumption, Role, ServerAnswer};
+use yew::prelude::*;
+
+use super::logs::{fate_class, fate_word};
+use super::shown::Shown;
+use super::tools::Spot;
+use crate::browser::focus;
+use crate::state::lab::whiteboard::{BoardAction, Chosen, Draft, Question};
+use crate::widgets::{list, term};
+
+pub(super) fn answers(shown: &Shown, onspot: &Callback<Option<Spot>>) -> Html {
+    let card = |question: Question, title: &'static str, content: Option<Html>| {
+        let is_chosen = shown.chosen().question == Some(question);
+        html! {
+            <section class={classes!("card", is_chosen.then_some("chosen"))} aria-label={title}>
+                <h2>{ title }</h2>
+                { content.unwrap_or_else(|| html! { <p class="muted">{ "Searching …" }</p> }) }
+            </section>
+        }
+    };
+    let answer = shown.answer();
+    html! {
+        <div class="three">
+            { card(Question::Entry, "Can an entry be lost?", answer.map(|_| entry(shown))) }
+            { card(Question::Election, "Who can win?", Some(election(shown))) }
+            { card(Question::Origin, "Can these logs arise?", answer.map(|answer| origin(shown, answer, onspot))) }
+        </div>
+    }
+}
+
+fn entry(shown: &Shown) -> Html {
+    let Some(id) = shown.entry() else { return html! { <p class="muted">{ "The logs have no entries yet." }</p> } };
+    let Some(entry) = shown.fate_of(id) else { return absent(shown, id) };
+
+    let chosen = shown.with_entry(id);
+    let class = classes!("box", term::class(id.term), fate_class(entry.fate), entry.committed.then_some("committed"));
+    let first =
+        if entry.fate == Fate::Open && shown.editor.board.lines.is_empty() { "button primary" } else { "button" };
+    html! {
+        <>
+            <p class="headline">
+                <span {class} title={fate_word(entry.fate)} aria-hidden="true"><b>{ id.term.0 }</b></span>
+                <span>{ &entry.headline }</span>
+            </p>
+            <p>{ &entry.reason }</p>
+            <div class="buttons">
+                { proof(shown, first, "Show how it is lost", chosen, &entry.lost_by) }
+                { proof(shown, "button", "Show how it commits", chosen, &entry.committed_by) }
+            </div>
+            <p class="muted">{ &entry.commitment }</p>
+            if shown.chosen().entry.is_none() {
+                <p class="muted">{ "Click another entry to ask about it." }</p>
+            }
+        </>
+    }
+}
+
+/// Tells that the chosen entry is in no log at this step.
+fn absent(shown: &Shown, id: EntryId) -> Html {
+    let choose_any = BoardAction::Choose(Chosen { entry: None, question: None, ..shown.chosen() });
+    html! {
+        <>
+            <p class="headline">
+                <span class="box t0 is-doomed" aria-hidden="true"><b>{ id.term.0 }</b></span>
+                <span>{ format!("No server has entry {} of term {} now.", id.index, id.term) }</span>
+            </p>
+            <div class="buttons">
+                <button type="button" class="button" onclick={shown.on_current([choose_any])}>
+                    { "Show another entry" }
+                </button>
+            </div>
+        </>
+    }
+}
+
+fn election(shown: &Shown) -> Html {
+    let (servers, position) = (shown.servers(), shown.candidate());
+    let candidate = &servers[position];
+
+    let name = |server: &ServerAnswer| match server.state.role {
+        Role::Down => format!("{} (down)", server.name),
+        _ => server.name.clone(),
+    };
+    let winners = Vec::from_iter(servers.iter().filter(|server| server.can_win == Some(true)).map(name));
+    let headline = match winners.len() {
+        0 => "The whiteboard can’t tell.".to_owned(),
+        all if all == servers.len() && all > 1 => "Each server can win.".to_owned(),
+        _ => format!("{} can win.", list(&winners)),
+    };
+    let vote = shown.chosen().voter.and_then(|voter| candidate.votes.get(voter));
+    let elected_by = shown.answer().and_then(|answer| answer.servers.get(position)).map(|it| &it.elected_by[..]);
+    let label = if candidate.can_win == Some(false) { "Elect it after other leaders" } else { "Elect it" };
+
+    html! {
+        <>
+            <p class="headline">{ headline }</p>
+            <div class="candidate-row">
+                <strong>{ &candidate.headline }</strong>
+                { proof(shown, "button", label, shown.with_candidate(position), elected_by.unwrap_or_default()) }
+            </div>
+            <p>{ vote.map_or(&candidate.reason, |vote| &vote.reason) }</p>
+            <details>
+                <summary>{ "The numbers of each vote" }</summary>
+                <ul>{ for candidate.votes.iter().map(|vote| html! { <li>{ &vote.reason }</li> }) }</ul>
+            </details>
+        </>
+    }
+}
+
+fn origin(shown: &Shown, answer: &Answer, onspot: &Callback<Option<Spot>>) -> Html {
+    let history = answer.origin.history.clone().map(|text| {
+        let (dispatch, show_steps) = (shown.dispatch.clone(), shown.show_steps.clone());
+        let onclick = move |_| {
+            dispatch.emit(BoardAction::Open(Draft { step: 1, ..Draft::of(&text) }).into());
+            dispatch.emit(BoardAction::Play.into());
+            show_steps.emit(());
+        };
+        html! { <button type="button" class="button" {onclick}>{ "Play the history" }</button> }
+    });
+
+    let assumption = |assumption: &Assumption| {
+        html! {
+            <li>
+                { &assumption.text }
+                { " " }
+                <span class="muted">{ &assumption.change }</span>
+            </li>
+        }
+    };
+    let change = {
+        let (onspot, dispatch) = (onspot.clone(), shown.dispatch.clone());
+        let spot = Spot { server: shown.candidate(), index: None };
+        move |_| {
+            dispatch.emit(BoardAction::GoTo(0).into());
+            onspot.emit(Some(spot));
+            focus(&spot.id());
+        }
+    };
+
+    // The reader's own choices may be wrong, so they stand out.
+    let (readings, others) =
+        answer.assumptions.split_at(shown.editor.board.readings.len().min(answer.assumptions.len()));
+    html! {
+        <>
+            <p class={classes!("headline", (answer.possible == Some(false)).then_some("impossible"))}>
+                { &answer.origin.headline }
+            </p>
+            <p>{ &answer.origin.reason }</p>
+            <div class="buttons">{ history }</div>
+            { for readings.iter().map(|reading| html! { <p class="reading">{ &reading.text }</p> }) }
+            <p class="muted">{ others.iter().fold("Assumed:".to_owned(), |all, next| all + " " + &next.text) }</p>
+            <details>
+                <summary>{ "Change an assumption" }</summary>
+                <ul>{ for others.iter().map(assumption) }</ul>
+                <button type="button" class="button" onclick={change}>{ "Change a server’s state" }</button>
+            </details>
+        </>
+    }
+}
+
+/// Returns a button that adds the lines of a proof after the displayed step. Without lines, returns no button.
+fn proof(shown: &Shown, class: &'static str, label: &'static str, chosen: Chosen, lines: &[String]) -> Html {
+    let step = shown.answer().map_or(0, |answer| answer.step);
+    let prove = shown.on_current([BoardAction::Choose(chosen), BoardAction::Prove(step, lines.to_vec())]);
+    let show_steps = shown.show_steps.clone();
+    let onclick = move |event| {
+        prove.emit(event);
+        show_steps.emit(());
+    };
+    html! {
+        if !lines.is_empty() {
+            <button type="button" {class} {onclick}>{ label }</button>
+        }
+    }
+}

@@ -1,0 +1,94 @@
+//! The bar above the whiteboard.
+
+use raftarium_sim::whiteboard::EXAMPLES;
+use yew::prelude::*;
+
+use super::shown::Shown;
+use crate::common::header::{Tab, places};
+use crate::state::lab::whiteboard::{BoardAction, Draft};
+use crate::state::learn::lecture::Edit;
+use crate::state::{About, Dispatch, Notice, NoticeAction, PanelAction, on};
+use crate::widgets::drop::{drop_down, drop_item};
+use crate::widgets::icon::{Picture, icon};
+
+/// The id of the panel with the examples.
+const MENU: &str = "examples";
+
+pub(super) fn bar(Shown { editor, dispatch, .. }: &Shown, notice: Option<&Notice>) -> Html {
+    let is_unreadable = editor.error.is_some();
+    html! {
+        <header class="bar whiteboard-bar">
+            { places(dispatch, Tab::Lab) }
+            <p class="loss" role="status">{ editor.loss.clone() }</p>
+            <button
+                type="button"
+                class="button square"
+                aria-label="Undo"
+                title="Undo (Ctrl Z)"
+                aria-disabled={(!editor.can_undo()).then_some("true")}
+                onclick={on(dispatch, BoardAction::Undo)}
+            >
+                { icon(Picture::Undo) }
+            </button>
+            if editor.can_redo() {
+                <button
+                    type="button"
+                    class="button square"
+                    aria-label="Redo"
+                    title="Redo (Ctrl Y)"
+                    onclick={on(dispatch, BoardAction::Redo)}
+                >
+                    { icon(Picture::Redo) }
+                </button>
+            }
+            <button type="button" class="button wide-only" onclick={on(dispatch, Edit::AddShown)}>
+                { "Add to my lecture" }
+            </button>
+            { drop_down(MENU, "Examples", html! { "Examples" }, examples(dispatch)) }
+            <button
+                type="button"
+                class="button"
+                title="Continue from this step in the lab, with timers and messages"
+                disabled={is_unreadable}
+                onclick={on(dispatch, BoardAction::LetItRun)}
+            >
+                { "Let it run" }
+            </button>
+            <button
+                type="button"
+                class="button primary"
+                aria-haspopup="dialog"
+                aria-label="Copy as an answer"
+                disabled={is_unreadable}
+                onclick={on(dispatch, PanelAction::ShowAnswer(true))}
+            >
+                <span>{ "Copy" }<span class="wide-only">{ " as an answer" }</span></span>
+            </button>
+            if let Some(notice) = notice.filter(|notice| notice.about != About::Success) {
+                <p class="problem" role="alert">
+                    <span>{ &notice.text }</span>
+                    <button
+                        type="button"
+                        class="inside"
+                        aria-label="Dismiss"
+                        onclick={on(dispatch, NoticeAction::DismissNotice)}
+                    >
+                        { icon(Picture::Close) }
+                    </button>
+                </p>
+            }
+        </header>
+    }
+}
+
+fn examples(dispatch: &Dispatch) -> Html {
+    let item = |title: &'static str, text: &'static str| {
+        drop_item(MENU, title, None, dispatch.reform(move |_| BoardAction::Open(Draft::of(text)).into()))
+    };
+    html! {
+        <>
+            { for EXAMPLES.iter().map(|example| item(example.title, example.text)) }
+            { item("Three empty logs", "S1: empty\nS2: empty\nS3: empty") }
+        </>
+    }
+}

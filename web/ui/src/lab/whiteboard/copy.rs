@@ -1,0 +1,185 @@
+//! The dialog "Copy as an answer", with a preview of each form.
+
+use std::rc::Rc;
+
+use js_sys::Array;
+use raftarium_sim::whiteboard::{Board, Topic, Whiteboard};
+use yew::prelude::*;
+
+use crate::browser::{clipboard, files, location, picture};
+use crate::common::share::with_local_warning;
+use crate::state::lab::whiteboard::{BoardAction, Chosen, Editor, Question};
+use crate::state::{PanelAction, on, use_dispatch};
+use crate::widgets::dialog::use_modal;
+
+const SVG_NAME: &str = "raft-logs.svg";
+const PNG_NAME: &str = "raft-logs.png";
+
+/// A form of the answer.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Form {
+    Markdown,
+    Mermaid,
+    Pictures,
+    Link,
+}
+
+impl Form {
+    const ALL: [Self; 4] = [Self::Markdown, Self::Mermaid, Self::Pictures, Self::Link];
+
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Markdown => "Markdown",
+            Self::Mermaid => "Mermaid",
+            Self::Pictures => "Pictures",
+            Self::Link => "Link",
+        }
+    }
+
+    const fn purpose(self) -> &'static str {
+        match self {
+            Self::Markdown => "The logs, the steps and the reasons, for a forum or an issue. You can paste it back.",
+            Self::Mermaid => "A sequence diagram of the steps, for a code block that is marked “mermaid”.",
+            Self::Pictures => "The logs after the important steps, like Figure 8 of the paper.",
+            Self::Link => "The link opens this text, at this step and with this selection.",
+        }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) editor: Rc<Editor>,
+}
+
+/// The dialog. It opens when it is created.
+#[component]
+pub(crate) fn CopyAnswer(Props { editor }: &Props) -> Html {
+    let dispatch = use_dispatch();
+    let modal = use_modal(on(&dispatch, PanelAction::ShowAnswer(false)));
+    let form = use_state_eq(|| Form::Markdown);
+    let takes_all = use_state_eq(|| false);
+    let report = use_state_eq(String::new);
+    let onreport = use_callback(report.setter(), |text: String, report| report.set(text));
+
+    let chosen = topic(editor.draft.chosen);
+    let topic = if *takes_all { Topic::All } else { chosen };
+    let text = use_memo((editor.draft.clone(), *form, topic), |(_, form, topic)| text(editor, *form, *topic));
+
+    let choice = |choice: Form| {
+        let (setter, onreport) = (form.setter(), onreport.clone());
+        let onclick = move |_| {
+            setter.set(choice);
+            onreport.emit(String::new());
+        };
+        let is_pressed = choice == *form;
+        html! { <button type="button" aria-pressed={is_pressed.to_string()} {onclick}>{ choice.name() }</button> }
+    };
+    let toggle = {
+        let takes_all = takes_all.clone();
+        move |_| takes_all.set(!*takes_all)
+    };
+    let purpose = match *form {
+        Form::Markdown | Form::Link => with_local_warning(form.purpose()),
+        Form::Mermaid | Form::Pictures => form.purpose().to_owned(),
+    };
+    let (step, steps) = (editor.draft.step, editor.board.lines.len());
+
+    html! {
+        <dialog
+            ref={modal.node.clone()}
+            class="palette answer-forms"
+            aria-labelledby="copy-title"
+            onclick={modal.beside()}
+        >
+            <div class="shelves">
+                <h2 id="copy-title">{ "Copy as an answer" }</h2>
+                { modal.close_button() }
+            </div>
+            <div class="segments">{ for Form::ALL.map(choice) }</div>
+            <p class="muted">{ purpose }</p>
+            <div class="preview" role="group" aria-label="Preview" tabindex="0">
+                if *form == Form::Pictures {
+                    // An image runs no scripts, so names and notes can do no harm.
+                    <img src={picture::address(&text)} alt="The logs after each important step" />
+                } else {
+                    <pre>{ text.as_str() }</pre>
+                }
+            </div>
+            <div class="buttons">
+                { buttons(*form, &text, &onreport) }
+                if *form == Form::Markdown && chosen != Topic::All {
+                    <label class="check">
+                        <input type="checkbox" checked={*takes_all} onchange={toggle} />
+                        { "All three answers" }
+                    </label>
+                }
+                if step < steps && *form != Form::Link {
+                    <button type="button" class="button" onclick={on(&dispatch, BoardAction::GoTo(steps))}>
+                        { "Include the later steps" }
+                    </button>
+                }
+                <span role="status">{ report.as_str() }</span>
+            </div>
+        </dialog>
+    }
+}
+
+const fn topic(chosen: Chosen) -> Topic {
+    match (chosen.question, chosen.entry) {
+        (Some(Question::Entry), Some(entry)) => Topic::Entry(entry),
+        (Some(Question::Election), _) => Topic::Elections,
+        (Some(Question::Origin), _) => Topic::Origin,
+        (Some(Question::Entry) | None, _) => Topic::All,
+    }
+}
+
+fn text(editor: &Editor, form: Form, topic: Topic) -> String {
+    let link = editor.draft.to_link().ok().map(|link| location::for_others(&link));
+    let whiteboard = || Whiteboard::at(Board::clone(&editor.board), editor.draft.step);
+    match form {
+        Form::Markdown => whiteboard().to_markdown(topic, link.as_deref()),
+        Form::Mermaid => whiteboard().to_mermaid(),
+        Form::Pictures => whiteboard().to_svg(),
+        Form::Link => link.unwrap_or_default(),
+    }
+}
+
+fn buttons(form: Form, text: &Rc<String>, onreport: &Callback<String>) -> Html {
+    let listener = |act: fn(&str, Callback<String>)| {
+        let (text, onreport) = (Rc::clone(text), onreport.clone());
+        Callback::from(move |_: MouseEvent| act(&text, onreport.clone()))
+    };
+    let (label, first) = match form {
+        Form::Markdown => ("Copy the Markdown", listener(copy)),
+        Form::Mermaid => ("Copy the diagram", listener(copy)),
+        Form::Pictures => ("Save as PNG", listener(save_png)),
+        Form::Link => ("Copy the link", listener(copy)),
+    };
+    html! {
+        <>
+            <button type="button" class="button primary" autofocus=true onclick={first}>{ label }</button>
+            if form == Form::Pictures {
+                <button type="button" class="button" onclick={listener(save_svg)}>{ "Save as SVG" }</button>
+            }
+        </>
+    }
+}
+
+fn copy(text: &str, onreport: Callback<String>) {
+    let missed = "The browser refuses to copy. Select the text above, and copy it yourself.";
+    clipboard::copy(text, move |is_copied| onreport.emit(if is_copied { "Copied." } else { missed }.to_owned()));
+}
+
+fn save_svg(svg: &str, onreport: Callback<String>) {
+    onreport.emit(saving_report(SVG_NAME, files::save(SVG_NAME, "image/svg+xml", &Array::of1(&svg.into())).ok()));
+}
+
+fn save_png(svg: &str, onreport: Callback<String>) {
+    picture::png(svg, move |blob| {
+        onreport.emit(saving_report(PNG_NAME, blob.and_then(|blob| files::save_blob(PNG_NAME, &blob).ok())));
+    });
+}
+
+fn saving_report(name: &str, saved: Option<()>) -> String {
+    saved.map_or_else(|| format!("The browser could not save {name}."), |()| format!("Saved as {name}."))
+}

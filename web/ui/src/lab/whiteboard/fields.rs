@@ -1,0 +1,169 @@
+//! The text fields "Logs" and "Then".
+//!
+//! An invisible copy of the text lies below each field, and wraps in the same way. It gives the field its height, and
+//! each line its mark.
+
+use raftarium_sim::whiteboard::Outcome;
+use web_sys::{Element, HtmlTextAreaElement};
+use yew::prelude::*;
+
+use super::return_to_board;
+use super::shown::Shown;
+use crate::browser::reveal;
+use crate::common::paste::{open_pasted, pasted};
+use crate::state::lab::whiteboard::{BoardAction, Field, FieldLine, Paste};
+use crate::state::on;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub(super) shown: Shown,
+    pub(super) field: Field,
+}
+
+/// The reason why the text is unreadable, or why a step is impossible.
+struct Problem {
+    line: Option<usize>,
+    text: String,
+}
+
+/// Returns the id of a field.
+pub(super) const fn id(field: Field) -> &'static str {
+    match field {
+        Field::Logs => "board-logs",
+        Field::Then => "board-then",
+    }
+}
+
+/// A field with its label, the marks of its lines, and its problem.
+#[component]
+pub(super) fn TextField(Props { shown, field }: &Props) -> Html {
+    let (field, text) = (*field, shown.editor.draft.field(*field));
+    let problem = problem(shown, field);
+
+    let frame = use_node_ref();
+    let scrolled = frame.clone();
+    use_effect_with((shown.position(), problem.as_ref().map(|problem| problem.line)), move |_| {
+        let frame = scrolled.cast::<Element>();
+        let line = frame.as_ref().and_then(|frame| frame.query_selector(".current, .unreadable").ok()?);
+        frame.zip(line).inspect(|(frame, line)| reveal(frame, line));
+    });
+
+    let oninput = shown.dispatch.reform(move |event: InputEvent| {
+        let area: HtmlTextAreaElement = event.target_unchecked_into();
+        let [before, _] = around_selection(&area);
+        BoardAction::Type(FieldLine { field, line: before.split('\n').count() }, area.value()).into()
+    });
+    let (hint, placeholder) = match field {
+        Field::Logs => ("Type, paste, or click the cells.", "S1: 1 1 2\nS2: 1 1\nS3: 1"),
+        Field::Then => ("Nothing happens until you say so.", "S1 wins with S2 S3"),
+    };
+    let problem_id = format!("{}-problem", id(field));
+    let marked = problem.as_ref().and_then(|problem| problem.line).filter(|_| shown.editor.error.is_some());
+    html! {
+        <>
+            <div class="title">
+                <h2><label for={id(field)}>{ field.name() }</label></h2>
+                <span class="muted">{ hint }</span>
+            </div>
+            <div class={classes!("frame", id(field))} ref={frame}>
+                <div class="lined">
+                    <div class="lines" aria-hidden="true">{ lines(shown, field, marked) }</div>
+                    <textarea
+                        id={id(field)}
+                        rows="1"
+                        spellcheck="false"
+                        autocapitalize="off"
+                        autocomplete="off"
+                        {placeholder}
+                        aria-invalid={problem.is_some().then_some("true")}
+                        aria-describedby={problem_id.clone()}
+                        value={text.clone()}
+                        {oninput}
+                        onpaste={onpaste(shown, field)}
+                    />
+                </div>
+            </div>
+            <div id={problem_id} role="status">
+                if let Some(Problem { line, text }) = problem {
+                    <p class="problem">
+                        <strong>{ line.map(|line| format!("Line {line}: ")) }</strong>
+                        { text }
+                    </p>
+                }
+            </div>
+        </>
+    }
+}
+
+/// Returns the copy of each line, with its number or its outcome. A click on an outcome goes to that step.
+fn lines(shown: &Shown, field: Field, unreadable: Option<usize>) -> Html {
+    let draft = &shown.editor.draft;
+    let texts = Vec::from_iter(draft.field(field).split('\n'));
+
+    let mut steps = vec![None; texts.len()];
+    let answered = shown.answer().filter(|_| shown.editor.error.is_none()).map_or(&[][..], |answer| &answer.steps);
+    for (number, (step, line)) in (1..).zip(answered.iter().zip(&shown.editor.board.lines)) {
+        let place = draft.locate(line.number);
+        if let Some(slot) = steps.get_mut(place.line - 1).filter(|_| place.field == field) {
+            *slot = Some((number, step.outcome));
+        }
+    }
+
+    let line = |line: usize| {
+        let (text, step) = (texts[line - 1], steps[line - 1]);
+        let (class, mark, title) = match step {
+            Some((_, Outcome::Impossible)) => ("impossible", "✗".into(), Some("Impossible")),
+            Some((number, Outcome::Played)) if number <= shown.position() => ("played", "✓".into(), Some("Played")),
+            Some((_, Outcome::Played)) => ("ahead", line.to_string(), Some("Possible. Click to go there")),
+            Some((_, Outcome::NotReached)) => ("unreached", "–".into(), Some("An earlier step is impossible")),
+            None => ("", line.to_string(), None),
+        };
+        let is_current = step.is_some_and(|(number, _)| number == shown.position());
+        let is_unreadable = unreadable == Some(line);
+        let onclick = step.map(|(number, _)| on(&shown.dispatch, BoardAction::GoTo(number)));
+        html! {
+            <div class={classes!(class, is_current.then_some("current"), is_unreadable.then_some("unreadable"))}>
+                <span class="sign" data-sign={mark} {title} {onclick} />
+                <span class="copy">{ format!("{text} ") }</span>
+            </div>
+        }
+    };
+    (1..=texts.len()).map(line).collect()
+}
+
+fn problem(shown: &Shown, field: Field) -> Option<Problem> {
+    let (line, text) = match &shown.editor.error {
+        Some(error) => (error.line, error.problem.clone()),
+        None => {
+            let steps = &shown.answer()?.steps;
+            let place = steps.iter().position(|step| step.outcome == Outcome::Impossible)?;
+            (Some(shown.editor.board.lines.get(place)?.number), steps[place].sentences.join(" "))
+        }
+    };
+
+    let place = line.map(|line| shown.editor.draft.locate(line));
+    let is_here = place.map_or(Field::Logs, |place| place.field) == field;
+    is_here.then(|| Problem { line: place.map(|place| place.line), text })
+}
+
+/// Returns a listener that lets a pasted whiteboard replace both fields.
+fn onpaste(shown: &Shown, field: Field) -> Callback<Event> {
+    let (draft, dispatch) = (shown.editor.draft.clone(), shown.dispatch.clone());
+    Callback::from(move |event: Event| {
+        let Some(text) = pasted(&event) else { return };
+        let [before, after] = around_selection(&event.target_unchecked_into());
+        if draft.is_replaced_by(&Paste { field, text: &text, before: &before, after: &after }) {
+            event.prevent_default();
+            dispatch.emit(open_pasted(&text).into());
+            return_to_board();
+        }
+    })
+}
+
+/// Returns the texts before and after the selection. Browsers count their positions in UTF-16.
+fn around_selection(area: &HtmlTextAreaElement) -> [String; 2] {
+    let units = Vec::from_iter(area.value().encode_utf16());
+    let [start, end] = [area.selection_start(), area.selection_end()]
+        .map(|position| position.ok().flatten().map_or(units.len(), |position| units.len().min(position as usize)));
+    [&units[..start], &units[end..]].map(String::from_utf16_lossy)
+}

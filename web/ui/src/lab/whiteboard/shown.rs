@@ -1,0 +1,164 @@
+//! The data that all parts of the whiteboard show. It combines the newest text with the newest answer.
+
+use std::rc::Rc;
+
+use raftarium_sim::core::EntryId;
+use raftarium_sim::outlook::Fate;
+use raftarium_sim::whiteboard::{Answer, EntryAnswer, Outcome, ServerAnswer, State, StepAnswer};
+use yew::prelude::*;
+
+use super::solver::Solution;
+use crate::state::Dispatch;
+use crate::state::lab::whiteboard::{BoardAction, Chosen, Editor, Question};
+
+#[derive(Clone, PartialEq)]
+pub(super) struct Shown {
+    pub(super) editor: Rc<Editor>,
+    /// The newest solution. An outdated one stays until its successor arrives, so that the page doesn't flicker.
+    pub(super) solution: Option<Rc<Solution>>,
+    /// Whether the solution belongs to the current text and step.
+    pub(super) is_current: bool,
+    /// The servers at the start, with their votes. They need no search.
+    pub(super) elections: Rc<Vec<ServerAnswer>>,
+    pub(super) dispatch: Dispatch,
+    /// Moves the focus to "Next" after the next drawing.
+    pub(super) show_steps: Callback<()>,
+}
+
+impl Shown {
+    pub(super) fn answer(&self) -> Option<&Answer> {
+        self.solution.as_ref().map(|solution| &solution.answer)
+    }
+
+    pub(super) fn chosen(&self) -> Chosen {
+        self.editor.draft.chosen
+    }
+
+    /// Returns the answer if its servers are on the screen. At the start, the text itself has newer ones.
+    fn played(&self) -> Option<&Answer> {
+        self.answer().filter(|_| self.is_current || self.editor.draft.step > 0)
+    }
+
+    pub(super) fn servers(&self) -> &[ServerAnswer] {
+        self.played().map_or(&self.elections, |answer| &answer.servers)
+    }
+
+    pub(super) fn first_index(&self) -> u64 {
+        self.played().map_or(self.editor.board.first_index, |answer| answer.first_index)
+    }
+
+    /// Returns a server before the displayed step. `None` at the start, and at an impossible step.
+    pub(super) fn before(&self, server: usize) -> Option<&State> {
+        let is_played = self.played().is_some() && self.step().is_some_and(|step| step.outcome == Outcome::Played);
+        self.solution.as_ref()?.before.get(server).filter(|_| is_played)
+    }
+
+    /// Returns the number of the displayed step. No step after an impossible one is displayed.
+    pub(super) fn position(&self) -> usize {
+        match self.answer() {
+            Some(answer) if self.is_current => self.editor.draft.step.min(answer.step + 1),
+            Some(answer) if self.editor.draft.step > 0 => answer.step,
+            _ => self.editor.draft.step,
+        }
+    }
+
+    /// Returns the displayed step. `None` at the start.
+    pub(super) fn step(&self) -> Option<&StepAnswer> {
+        self.answer()?.steps.get(self.position().checked_sub(1)?)
+    }
+
+    /// Whether the table shows the logs of the text, so that people can change them there.
+    pub(super) fn is_start(&self) -> bool {
+        let lines = &self.editor.board.lines;
+        lines.iter().take(self.position()).all(|line| line.text.is_empty())
+    }
+
+    pub(super) fn has_next(&self) -> bool {
+        let is_impossible = self.step().is_some_and(|step| step.outcome == Outcome::Impossible);
+        self.editor.draft.step < self.editor.board.lines.len() && !is_impossible
+    }
+
+    pub(super) fn fate_of(&self, id: EntryId) -> Option<&EntryAnswer> {
+        let entries = &self.answer()?.entries;
+        let place = entries.binary_search_by_key(&(id.index, id.term), |entry| (entry.index, entry.term)).ok()?;
+        Some(&entries[place])
+    }
+
+    /// Returns the chosen entry, or else that of the question, or else the most interesting one. A chosen entry stays
+    /// while steps delete it.
+    pub(super) fn entry(&self) -> Option<EntryId> {
+        let chosen = self.chosen().entry.filter(|id| !self.is_start() || self.fate_of(*id).is_some());
+        let asked = || self.editor.board.asked_entry().filter(|id| self.fate_of(*id).is_some());
+        chosen
+            .or_else(asked)
+            .or_else(|| most_interesting(self.answer()?).map(|entry| EntryId::new(entry.index, entry.term)))
+    }
+
+    /// Returns the position of the chosen candidate, of the one in the question, or of the one that wins with the
+    /// fewest votes.
+    pub(super) fn candidate(&self) -> usize {
+        let servers = self.servers();
+        let winners = (0..servers.len()).filter(|server| servers[*server].can_win == Some(true));
+        let closest = || winners.min_by_key(|server| granted(&servers[*server]));
+        let chosen = self.chosen().server.or_else(|| self.editor.board.asked_server());
+        chosen.filter(|server| *server < servers.len()).or_else(closest).unwrap_or(0)
+    }
+
+    pub(super) fn with_entry(&self, entry: EntryId) -> Chosen {
+        Chosen { entry: Some(entry), question: Some(Question::Entry), ..self.chosen() }
+    }
+
+    pub(super) fn with_candidate(&self, server: usize) -> Chosen {
+        Chosen { server: Some(server), voter: None, question: Some(Question::Election), ..self.chosen() }
+    }
+
+    /// Returns a listener that sends actions. An outdated answer sends none: its steps may not fit the text.
+    pub(super) fn on_current<const N: usize>(&self, actions: [BoardAction; N]) -> Callback<MouseEvent> {
+        let (dispatch, is_current) = (self.dispatch.clone(), self.is_current);
+        Callback::from(move |_| {
+            if is_current {
+                actions.iter().for_each(|action| dispatch.emit(action.clone().into()));
+            }
+        })
+    }
+
+    /// Returns a listener that adds a line after the displayed step.
+    pub(super) fn on_insert(&self, line: String) -> Callback<MouseEvent> {
+        self.on_current([BoardAction::Insert(self.answer().map_or(0, |answer| answer.step), line)])
+    }
+}
+
+/// Returns the number of votes that a candidate gets.
+pub(super) fn granted(candidate: &ServerAnswer) -> usize {
+    candidate.votes.iter().filter(|vote| vote.granted).count()
+}
+
+/// Returns the entry whose fate surprises most. Of equal ones, it takes the last with the most copies.
+fn most_interesting(answer: &Answer) -> Option<&EntryAnswer> {
+    let surprise = |entry: &EntryAnswer| match entry.fate {
+        Fate::Open if entry.holders.len() * 2 > answer.servers.len() => 4,
+        Fate::Doomed => 3,
+        Fate::Open => 2,
+        Fate::Safe if !entry.committed => 1,
+        Fate::Safe | Fate::Unknown => 0,
+    };
+    let copies = |entry: &EntryAnswer| if entry.fate == Fate::Safe { 0 } else { entry.holders.len() };
+    let visible = answer.entries.iter().filter(|entry| entry.index.0 >= answer.first_index);
+    visible.max_by_key(|entry| (surprise(entry), copies(entry)))
+}
+
+#[cfg(test)]
+mod tests {
+    use raftarium_sim::whiteboard::{EXAMPLES, Whiteboard, read};
+
+    use super::*;
+
+    #[test]
+    fn the_most_surprising_entry_is_preselected() {
+        let cases = [(EXAMPLES[0].text, Some((2, 2))), ("S1: 1 1\nS2: 1 1\nS3: 1", Some((2, 1))), ("3 servers", None)];
+        for (text, expected) in cases {
+            let answer = Whiteboard::new(read(text).expect("a board")).answer();
+            assert_eq!(most_interesting(&answer).map(|entry| (entry.index.0, entry.term.0)), expected, "{text}");
+        }
+    }
+}

@@ -1,0 +1,223 @@
+//! The row below the logs: the legend, and the controls that change an entry or a server.
+
+use raftarium_sim::core::{LogIndex, Term};
+use raftarium_sim::outlook::Fate;
+use raftarium_sim::whiteboard::{SERVERS_MAX, Server, Status};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::logs::{fate_class, fate_word};
+use super::shown::Shown;
+use super::{BOARD, fields};
+use crate::browser::focus;
+use crate::state::lab::whiteboard::{BoardAction, Edit, Field};
+use crate::state::on;
+use crate::widgets::choice::Choice;
+use crate::widgets::icon::{Picture, icon};
+
+/// A button in the table of the logs.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct Spot {
+    /// The position in the list of servers.
+    pub(super) server: usize,
+    /// `None` for the server's name.
+    pub(super) index: Option<LogIndex>,
+}
+
+impl Spot {
+    pub(super) fn id(self) -> String {
+        format!("spot-{}-{}", self.server, self.index.unwrap_or_default())
+    }
+
+    pub(super) fn of_id(id: &str) -> Option<Self> {
+        let (server, index) = id.strip_prefix("spot-")?.split_once('-')?;
+        let index = LogIndex(index.parse().ok()?);
+        Some(Self { server: server.parse().ok()?, index: (index.0 > 0).then_some(index) })
+    }
+}
+
+pub(super) fn tools(shown: &Shown, spot: Option<Spot>, onspot: &Callback<Option<Spot>>) -> Html {
+    let board = &shown.editor.board;
+    let form = spot.filter(|_| shown.is_start()).and_then(|spot| {
+        let server = board.servers.get(spot.server)?;
+        let controls = match spot.index {
+            Some(index) => entry_controls(shown, spot.server, server, index)?,
+            None => server_controls(shown, spot.server, server, onspot),
+        };
+        let close = onspot.reform(move |_| {
+            focus(&spot.id());
+            None
+        });
+        Some(html! {
+            <div class="change" role="group" aria-labelledby="changed">
+                { controls }
+                <button type="button" class="inside" aria-label="Close these controls" onclick={close}>
+                    { icon(Picture::Close) }
+                </button>
+            </div>
+        })
+    });
+
+    // The same button then adds a server, so it must not keep the focus.
+    let to_start = shown.dispatch.reform(|_| {
+        focus(BOARD);
+        BoardAction::GoTo(0).into()
+    });
+
+    html! {
+        <div class="below-logs">
+            <div class="key-row">
+                if !shown.is_start() {
+                    <button type="button" class="button small" onclick={to_start}>
+                        { "Back to the start, to change cells" }
+                    </button>
+                } else if board.servers.len() < SERVERS_MAX {
+                    <button type="button" class="button small" onclick={on(&shown.dispatch, BoardAction::AddServer)}>
+                        { "Add a server" }
+                    </button>
+                }
+                <button type="button" class="button small to-text" onclick={|_| focus(fields::id(Field::Logs))}>
+                    { "Type or paste logs" }
+                </button>
+                { legend(shown) }
+            </div>
+            { form }
+            if let Some(answer) = shown.answer().filter(|answer| answer.possible == Some(false)) {
+                <p class="impossible cannot-arise">
+                    { &answer.origin.headline }
+                    { " The last card has the reason." }
+                </p>
+            }
+        </div>
+    }
+}
+
+/// Returns the meaning of each kind of cell. Rare kinds appear only if the table has them.
+fn legend(shown: &Shown) -> Html {
+    let item = |class: Classes, word: &'static str, meaning: &'static str| {
+        html! {
+            <li>
+                <span class={classes!("box", "t0", class)} />
+                <b>{ word }</b>
+                <span class="meaning">{ meaning }</span>
+            </li>
+        }
+    };
+    let fate = |fate: Fate, meaning: &'static str| item(classes!(fate_class(fate)), fate_word(fate), meaning);
+
+    let entries = shown.answer().map_or(&[][..], |answer| &answer.entries);
+    let mut cells = shown.servers().iter().flat_map(|server| &server.state.log);
+    html! {
+        <ul class="kinds" aria-label="Legend">
+            { fate(Fate::Open, "can be lost") }
+            { fate(Fate::Safe, "can’t be lost") }
+            { item(classes!("is-safe", "committed"), "committed", "known to be safe") }
+            if entries.iter().any(|entry| entry.fate == Fate::Doomed) {
+                { fate(Fate::Doomed, "can’t commit") }
+            }
+            if entries.iter().any(|entry| entry.fate == Fate::Unknown) {
+                { fate(Fate::Unknown, "") }
+            }
+            if cells.any(|cell| cell.is_in_snapshot) {
+                { item(classes!("is-safe", "in-snapshot"), "in a snapshot", "") }
+            }
+        </ul>
+    }
+}
+
+/// `None` if the log has no such entry.
+fn entry_controls(shown: &Shown, position: usize, server: &Server, index: LogIndex) -> Option<Html> {
+    let term = server.log.get(index.0 as usize - 1)?.term.0;
+    let edit = shown.dispatch.reform(move |edit| BoardAction::Edit(position, edit).into());
+    let set = edit.reform(move |term| Edit::EntryTerm(index, Term(term)));
+    let (lower, raise) = (set.reform(move |_| term - 1), set.reform(move |_| term + 1));
+    let typed = Callback::from(move |term: Option<u64>| _ = term.map(|term| set.emit(term)));
+    let remove = edit.reform(move |_| {
+        focus(&Spot { server: position, index: Some(index) }.id());
+        Edit::RemoveEntry(index)
+    });
+
+    Some(html! {
+        <>
+            <strong id="changed">{ format!("Entry {index} of {}", server.name) }</strong>
+            { number_field("Term", Some(term), None, &typed) }
+            <button type="button" class="button square" aria-label="Lower the term" onclick={lower}>{ "−" }</button>
+            <button type="button" class="button square" aria-label="Raise the term" onclick={raise}>{ "+" }</button>
+            <button type="button" class="button" onclick={remove}>{ "Remove the entry" }</button>
+        </>
+    })
+}
+
+fn server_controls(shown: &Shown, position: usize, server: &Server, onspot: &Callback<Option<Spot>>) -> Html {
+    let servers = &shown.editor.board.servers;
+    let assumed = shown.servers().get(position).map(|server| &server.state);
+    let edit = shown.dispatch.reform(move |edit| BoardAction::Edit(position, edit).into());
+
+    let status = |(status, name): (Status, &'static str)| {
+        html! {
+            <button
+                type="button"
+                aria-pressed={(server.status == status).to_string()}
+                onclick={edit.reform(move |_| Edit::Status(status))}
+            >
+                { name }
+            </button>
+        }
+    };
+    let statuses = [(Status::Follower, "Follower"), (Status::Leader, "Leader"), (Status::Down, "Down")];
+
+    let named = servers.iter().enumerate().map(|(at, other)| (at.to_string().into(), other.name.clone().into()));
+    let options: Vec<(AttrValue, AttrValue)> = [("".into(), "not stated".into())].into_iter().chain(named).collect();
+    let vote = server.vote.map(|vote| (vote.0 - 1).to_string()).unwrap_or_default();
+
+    let onterm = edit.reform(|term: Option<u64>| Edit::Term(term.map(Term)));
+    let onvote = edit.reform(|value: String| Edit::Vote(value.parse().ok()));
+    let oncommit = edit.reform(|index: Option<u64>| Edit::Commit(index.map(LogIndex)));
+    let onspot = onspot.clone();
+    let remove = edit.reform(move |_| {
+        onspot.emit(None);
+        focus(BOARD);
+        Edit::Remove
+    });
+
+    html! {
+        <>
+            <strong id="changed">{ &server.name }</strong>
+            <div class="segments">{ for statuses.map(status) }</div>
+            { number_field("Term", server.term.map(|term| term.0), assumed.map(|state| state.term.0), &onterm) }
+            <span class="labelled">
+                <label for="voted-for">{ "Voted for" }</label>
+                <Choice id="voted-for" value={vote} {options} onchoose={onvote} />
+            </span>
+            { number_field("Commit index", server.commit.map(|index| index.0), Some(0), &oncommit) }
+            if servers.len() > 1 {
+                <button type="button" class="button" onclick={remove}>{ "Remove the server" }</button>
+            }
+        </>
+    }
+}
+
+/// Returns a field for a number. An empty field shows the assumed value, and reports `None`.
+fn number_field(
+    label: &'static str,
+    value: Option<u64>,
+    assumed: Option<u64>,
+    onnumber: &Callback<Option<u64>>,
+) -> Html {
+    let oninput = onnumber
+        .reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value().trim().parse().ok());
+    html! {
+        <label class="labelled">
+            { label }
+            <input
+                type="text"
+                inputmode="numeric"
+                autocomplete="off"
+                maxlength="3"
+                value={value.map(|value| value.to_string()).unwrap_or_default()}
+                placeholder={assumed.map(|assumed| assumed.to_string())}
+                {oninput}
+            />
+        </label>
+    }
+}

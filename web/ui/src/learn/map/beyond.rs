@@ -1,0 +1,83 @@
+//! The places beside the path: the rules, the exam, the practice, Build, the saved work, the library, and lectures.
+
+use yew::prelude::*;
+
+use crate::browser::storage;
+use crate::common::header::to_build;
+use crate::facts::path::QUESTION_MINUTES;
+use crate::facts::progress::{EXAM, LESSONS};
+use crate::learn::map::Course;
+use crate::state::{Action, OpenAction, Page, PanelAction, PlaceAction, PracticeAction, Shelf, Wanted, on};
+
+impl Course<'_> {
+    pub(super) fn beyond(&self) -> Html {
+        // The last attack has no rule of its own.
+        let won = (1..LESSONS).filter(|number| self.progress.has_attack(*number)).count();
+        let rules = format!("{won} of {} won. The sheet prints on one page.", LESSONS - 1);
+
+        html! {
+            <div class="beyond">
+                <section aria-labelledby="map-test">
+                    <h3 id="map-test">{ "Along the way" }</h3>
+                    { self.goal("Your rules", rules, PlaceAction::ShowPage(Some(Page::Sheet)).into()) }
+                    { self.goal("Practice", format!("Fresh logs, {QUESTION_MINUTES} min for each question."), PracticeAction::Start.into()) }
+                    { self.exam() }
+                    <p>
+                        { self.link("Result of the exam", PanelAction::ShowResult(true)) }
+                        { to_build(Some("more"), "Build your own Raft") }
+                    </p>
+                </section>
+                <section aria-labelledby="map-work">
+                    <h3 id="map-work">{ "Your work is only in this browser" }</h3>
+                    <p>
+                        <button type="button" class="more" onclick={|_| storage::show_work(None)}>
+                            { "Save or load all work…" }
+                        </button>
+                    </p>
+                </section>
+                <section aria-labelledby="map-library">
+                    <h3 id="map-library">{ "Library" }</h3>
+                    <p>
+                        { self.link("Search the lessons", PanelAction::ShowLibrary(Some(Shelf::Lessons))) }
+                        { self.link("Scenarios", PanelAction::ShowLibrary(Some(Shelf::Scenarios))) }
+                        { self.link("Broken rules", PanelAction::ShowLibrary(Some(Shelf::Mistakes))) }
+                    </p>
+                </section>
+                <section aria-labelledby="map-teach">
+                    <h3 id="map-teach">{ "For teachers" }</h3>
+                    <p>
+                        <a class="more" href="#lecture=raft-in-50-minutes">{ "Raft in 50 minutes" }</a>
+                        <a class="more" href="#teach">{ "Plan a lecture" }</a>
+                    </p>
+                </section>
+            </div>
+        }
+    }
+
+    /// Returns the way to the first exercise without an answer.
+    fn exam(&self) -> Html {
+        let exercises = self.lessons.get(LESSONS as usize..).unwrap_or_default();
+        let open: Vec<_> = exercises.iter().filter(|card| self.progress.answer(&card.name).is_none()).collect();
+        let (all, minutes) = (exercises.len(), open.len() as u32 * QUESTION_MINUTES);
+        let words = match open.len() {
+            left if left == all => format!("{all} exercises, {minutes} min."),
+            0 => format!("✓ You have answered all {all} exercises."),
+            left => format!("{left} of {all} exercises are left, {minutes} min."),
+        };
+
+        let first = open.first().map_or(EXAM.to_string(), |card| card.name.clone());
+        self.goal("Exam", words, OpenAction::Want(Wanted::new(Shelf::Lessons, first)).into())
+    }
+
+    fn goal(&self, name: &'static str, words: String, action: Action) -> Html {
+        html! {
+            <button type="button" class="station" onclick={on(self.dispatch, action)}>
+                <strong>{ name }</strong>{ " " }<small>{ words }</small>
+            </button>
+        }
+    }
+
+    fn link(&self, name: &'static str, action: PanelAction) -> Html {
+        html! { <button type="button" class="more" onclick={on(self.dispatch, action)}>{ name }</button> }
+    }
+}

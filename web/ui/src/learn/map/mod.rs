@@ -1,0 +1,86 @@
+//! The map of "Learn": the path through the course, the place of the learner, and the minutes of each part.
+
+mod beyond;
+mod path;
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::browser::focus;
+use crate::common::header::{Tab, places};
+use crate::common::library::dialog::use_list;
+use crate::common::library::shelf::Card;
+use crate::facts::path::Station;
+use crate::facts::progress::Progress;
+use crate::state::{Dispatch, Notice, PlaceAction, Shelf, State, use_dispatch};
+
+const TITLE: &str = "map-title";
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    progress: Rc<Progress>,
+    notice: Option<Rc<Notice>>,
+}
+
+/// The data from which the map is drawn.
+struct Course<'a> {
+    dispatch: &'a Dispatch,
+    progress: &'a Progress,
+    /// Both lists are empty while they load.
+    attacks: &'a [Card],
+    lessons: &'a [Card],
+}
+
+/// Returns the whole page.
+pub(crate) fn page(state: &State) -> Html {
+    html! { <Map progress={Rc::clone(&state.visitor.progress)} notice={state.notice.clone()} /> }
+}
+
+#[component]
+fn Map(Props { progress, notice }: &Props) -> Html {
+    let dispatch = &use_dispatch();
+    let (attacks, lessons) = (use_list(Shelf::Attacks), use_list(Shelf::Lessons));
+    use_effect_with((), |()| focus(TITLE));
+
+    let onkeydown = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |event: KeyboardEvent| {
+            if event.key() == "Escape" {
+                dispatch.emit(PlaceAction::ShowPage(None).into());
+            }
+        })
+    };
+    let failure = attacks.as_ref().err().or(lessons.as_ref().err()).or(notice.as_ref().map(|notice| &notice.text));
+    let [attacks, lessons] = [&attacks, &lessons].map(|list| list.as_ref().map_or(&[][..], |list| &list.cards));
+    let course = Course { dispatch, progress, attacks, lessons };
+
+    html! {
+        <>
+            <header class="bar">{ places(dispatch, Tab::Learn) }</header>
+            <main class="map" tabindex="-1" {onkeydown}>
+                if let Some(failure) = failure {
+                    <p class="notice wrong" role="alert">{ failure }</p>
+                }
+                <div class="welcome">
+                    <div><h2 id={TITLE} tabindex="-1">{ "Learn Raft" }</h2><p>{ summary(progress) }</p></div>
+                    { course.go_on() }
+                </div>
+                { course.path() }
+                { course.beyond() }
+            </main>
+        </>
+    }
+}
+
+fn summary(progress: &Progress) -> String {
+    let all: u32 = Station::all().map(Station::minutes).sum();
+    let left: u32 = Station::all().filter(|station| !station.is_done(progress)).map(Station::minutes).sum();
+    match left {
+        0 => "You have finished all ten parts. Now test yourself.".to_owned(),
+        _ if left == all => {
+            format!("Ten parts, about {all} minutes. In each, you break a rule, and then learn why it exists.")
+        }
+        _ => format!("About {left} of {all} minutes are left. Take the parts in any order."),
+    }
+}

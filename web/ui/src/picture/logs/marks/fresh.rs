@@ -1,0 +1,43 @@
+//! Finds the entries that were committed a moment ago.
+
+use std::ops::Range;
+
+use raftarium_sim::core::{EntryId, Event, NodeId};
+use raftarium_sim::{Record, TraceEvent};
+
+use crate::facts::names;
+use crate::picture::ring::moment::LASTS;
+use crate::state::State;
+
+/// A server's commit index has advanced.
+struct Commit {
+    server: NodeId,
+    through: EntryId,
+}
+
+/// Returns the indexes that the cluster has committed shortly before now. A server that only learns of a commit does
+/// not count.
+pub(crate) fn just_committed(state: &State) -> Range<u64> {
+    let (stored, happened, now) = (state.all_records(), state.record_count() as u64, state.playback.now);
+    let records = &stored[..stored.partition_point(|record| record.id.0 < happened)];
+    let (earlier, recent) = records.split_at(records.partition_point(|record| now.since(record.at) >= LASTS));
+    let Some(newest) = recent.iter().filter_map(commit).map(|commit| commit.through.index.0).max() else { return 0..0 };
+
+    // When a leader commits an entry of its term, nobody has committed more. So the search can end there.
+    let leader = names::leader(&state.run.view).map(|leader| (leader.id, leader.term));
+    let mut known = 0;
+    for Commit { server, through } in earlier.iter().rev().filter_map(commit) {
+        known = known.max(through.index.0);
+        if known >= newest || leader == Some((server, through.term)) {
+            break;
+        }
+    }
+    if known < newest { known + 1..newest + 1 } else { 0..0 }
+}
+
+const fn commit(record: &Record) -> Option<Commit> {
+    match record.what {
+        TraceEvent::Node { server, event: Event::Committed { through } } => Some(Commit { server, through }),
+        _ => None,
+    }
+}

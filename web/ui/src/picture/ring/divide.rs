@@ -1,0 +1,123 @@
+//! The line that shows a partition. It stands for all links between the groups, which aren't drawn.
+//!
+//! Neighbours of the same group form a run. Each run outside the largest group gets a fence, so two groups that stand
+//! side by side have one line between them. The runs of a scattered group are joined by bridges: links that are always
+//! drawn.
+
+use crate::picture::ring::layout::Ring;
+use crate::picture::ring::obstacles::{Area, Obstacles, best};
+use crate::picture::ring::partition::Group;
+use crate::picture::ring::route::Route;
+use crate::widgets::geometry::Point;
+use crate::widgets::trig::angle;
+
+/// Half the size of the button that heals all links.
+pub(crate) const HANDLE: Point = Point::new(31.0, 13.0);
+/// The distance that a fence keeps from the countdown of a server, if there is room.
+const CLEAR: f64 = 7.0;
+
+/// The shape of a partition.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Divide {
+    /// The pieces of the line. Empty if all servers are in one group.
+    pub(crate) lines: Vec<Route>,
+    /// The ends of the links that join the runs of a group.
+    pub(crate) bridges: Vec<[usize; 2]>,
+    /// The place of the button that heals all links.
+    pub(crate) handle: Point,
+    /// The group of each server.
+    sides: Vec<usize>,
+}
+
+impl Divide {
+    pub(crate) fn new(ring: &Ring, groups: &[Group]) -> Self {
+        let (count, room) = (ring.servers.len(), ring.room());
+        let side = |at: usize| groups.iter().position(|group| group.contains(&at)).unwrap_or(0);
+        let sides: Vec<usize> = (0..count).map(side).collect();
+        let largest = (0..groups.len()).max_by_key(|at| groups[*at].len()).unwrap_or(0);
+        let borders: Vec<usize> = (0..count).filter(|at| sides[*at] != sides[(at + 1) % count]).collect();
+
+        let (mut fences, mut tails, mut bridges) = (Vec::new(), Vec::new(), Vec::new());
+        let mut last_of_group = vec![None; groups.len()];
+        for (number, &before) in borders.iter().enumerate() {
+            let (first, last) = ((before + 1) % count, borders[(number + 1) % borders.len()]);
+            if sides[first] == largest {
+                continue;
+            }
+            let fence = fence(ring, &room, before, last);
+            tails.push(tail(ring, &room, before, fence.points[1]));
+            // Two fences that meet share a tail.
+            if sides[(last + 1) % count] == largest {
+                tails.push(tail(ring, &room, last, fence.points[fence.points.len() - 2]));
+            }
+            fences.push(fence);
+            bridges.extend(last_of_group[sides[first]].replace(last).map(|earlier| [earlier, first]));
+        }
+
+        let handle = handle(ring, &room, &tails, &fences);
+        fences.append(&mut tails);
+        Self { lines: fences, bridges, handle, sides }
+    }
+
+    /// Whether two servers are in different groups.
+    pub(crate) fn separates(&self, a: usize, b: usize) -> bool {
+        self.sides.get(a) != self.sides.get(b)
+    }
+}
+
+/// Returns the line inside the ring between the gaps after two servers. It is as straight as the servers allow.
+fn fence(ring: &Ring, room: &Obstacles, before: usize, last: usize) -> Route {
+    let [from, to] = [before, last].map(|at| ring.passage(at).pop().unwrap_or_default());
+    if ring.many {
+        return Route::new(from).curve(ring.bend(from, to), to);
+    }
+
+    let bent = |step: u32| {
+        let control = from.toward(to, 0.5).toward(ring.oval.centre, f64::from(step) / 10.0);
+        Route::new(from).curve(control, to)
+    };
+    let gap = |point: &Point| room.gap(&Area::disc(*point, 0.0));
+    let wanted = CLEAR.min(gap(&from)).min(gap(&to));
+    let cost = |fence: &Route| fence.points.iter().map(|point| wanted - gap(point)).fold(0.0, f64::max);
+    best((0..=14).map(bent), cost).expect("there are curves")
+}
+
+/// Returns the line that leaves the ring after the server `at`. It continues a fence that comes from `inside`, and
+/// turns away from labels.
+fn tail(ring: &Ring, room: &Obstacles, at: usize, inside: Point) -> Route {
+    let mut passage = ring.passage(at);
+    passage.reverse();
+    let (gap, longest) = (passage[0], 2.0 * ring.radius + 20.0);
+    if ring.many {
+        let (between, outside) = (passage[2], passage[3]);
+        let end = between.along(between.direction(outside), room.reach(between, outside) - 1.0);
+        return Route::new(gap).through(&[passage[1], between, end]);
+    }
+
+    let ahead = inside.direction(gap);
+    let outward = ring.oval.centre.direction(gap);
+    let toward_outside = if ahead.x * outward.y > ahead.y * outward.x { 0.15 } else { -0.15 };
+    let turned = |step: u32| {
+        let end = gap.on_ellipse(longest, longest, angle(ahead.x, ahead.y) + toward_outside * f64::from(step));
+        let end = Area::frame(end, Point::new(4.0, 4.0)).inside(ring.plan.size).centre;
+        // A turn is worth a few pixels of length.
+        (step, gap.along(gap.direction(end), (room.reach(gap, end) - 2.0).max(0.0)))
+    };
+    let cost = |(step, end): &(u32, Point)| longest - gap.distance(*end) + 5.0 * f64::from(*step);
+    Route::new(gap).line(best((0..8).map(turned), cost).map_or(gap, |(_, end)| end))
+}
+
+/// Returns a free place for the button: at an end of the line, on the line, in a corner, or else in the middle.
+fn handle(ring: &Ring, room: &Obstacles, tails: &[Route], fences: &[Route]) -> Point {
+    let along = |lines: &[Route], parts: &[f64]| -> Vec<Point> {
+        parts.iter().flat_map(|part| lines.iter().map(|line| line.at(*part).place)).collect()
+    };
+    let on_line = [along(tails, &[1.0, 0.8, 0.6, 0.4]), along(fences, &[0.5, 0.3, 0.7])].concat();
+
+    let shifted = |place: Point| [0.0, HANDLE.x, -HANDLE.x].map(|by| Point::new(place.x + by, place.y));
+    let places = on_line.into_iter().flat_map(shifted).map(|place| Area::frame(place, HANDLE).inside(ring.plan.size));
+    // A finger that aims at a client must not get the button beside it.
+    let corners = [Point::new(HANDLE.x + 10.0, HANDLE.y + 10.0), HANDLE].map(|half| ring.corners(half));
+    let places = places.chain(corners.into_iter().flatten()).chain([Area::frame(ring.oval.centre, HANDLE)]);
+    best(places, |place| -room.gap(place)).map_or(ring.oval.centre, |place| place.centre)
+}

@@ -1,0 +1,133 @@
+//! Mouse and touch input for the messages. They are drawn on a canvas, so they are found by their positions.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use raftarium_sim::core::Instant;
+use raftarium_sim::{PacketView, View};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, Node};
+use yew::prelude::*;
+
+use crate::browser::{document, on_event_first, place_in};
+use crate::facts::names;
+use crate::picture::ring::draw::SHORTEST;
+use crate::picture::ring::layout::Ring;
+use crate::picture::ring::mark::{mark, marks, nearest};
+use crate::state::{PanelAction, Pointed, Selection, use_dispatch, use_side};
+use crate::widgets::geometry::{Point, px};
+
+/// The maximum distance between the pointer and a message, in pixels.
+const REACH: f64 = 14.0;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    /// The element that contains the picture.
+    pub(crate) stage: NodeRef,
+    pub(crate) ring: Rc<Ring>,
+    pub(crate) view: Rc<View>,
+    pub(crate) selection: Selection,
+    pub(crate) pointed: Pointed,
+}
+
+/// The latest picture, for the event listeners.
+struct Latest {
+    ring: Rc<Ring>,
+    view: Rc<View>,
+    now: Instant,
+}
+
+impl Latest {
+    /// Returns the message at `point`, unless a server covers it.
+    fn at(&self, point: Point) -> Option<PacketView> {
+        let Self { ring, view, now } = self;
+        if ring.servers.iter().any(|server| server.distance(point) < ring.radius) {
+            return None;
+        }
+        nearest(marks(view, ring, *now), point, REACH).copied()
+    }
+}
+
+/// An element for the selected message and the one under the pointer, with their names and menus.
+#[component]
+pub(crate) fn Messages(props: &Props) -> Html {
+    let (dispatch, side) = (use_dispatch(), use_side());
+    let now = use_context::<Instant>().unwrap_or_default();
+    let Props { stage, ring, view, selection, pointed } = props;
+    let current = || Latest { ring: Rc::clone(ring), view: Rc::clone(view), now };
+    let latest = use_mut_ref(current);
+    *latest.borrow_mut() = current();
+    use_effect_with(stage.clone(), move |stage| {
+        let listeners = stage.cast::<Element>().map(|stage| {
+            // Returns the message under the pointer, if it is in this picture.
+            let find = move |event: &Event| {
+                let target = event.target()?.dyn_into::<Node>().ok()?;
+                let here = stage.contains(Some(&target));
+                here.then(|| latest.borrow().at(place_in(&stage, event.unchecked_ref())))?
+            };
+            let find = Rc::new(find);
+            // The pressed message and the place, until the press becomes a line. The links and the background below it must
+            // not react.
+            let pressed = Rc::new(Cell::new(None::<(PacketView, Point)>));
+            let place = |event: &Event| {
+                let event = event.unchecked_ref::<PointerEvent>();
+                Point::new(f64::from(event.client_x()), f64::from(event.client_y()))
+            };
+            let press = {
+                let (dispatch, find, pressed) = (dispatch.clone(), Rc::clone(&find), Rc::clone(&pressed));
+                move |event: Event| {
+                    pressed.set(find(&event).map(|packet| (packet, place(&event))));
+                    if let Some((packet, _)) = pressed.get() {
+                        dispatch.emit(PanelAction::Point(Pointed::packet(side, packet.id)).into());
+                    }
+                }
+            };
+            let point = {
+                let (dispatch, pressed) = (dispatch.clone(), Rc::clone(&pressed));
+                move |event: Event| {
+                    pressed.set(pressed.get().filter(|(_, from)| from.distance(place(&event)) < SHORTEST));
+                    if let Some(packet) = find(&event) {
+                        dispatch.emit(PanelAction::Point(Pointed::packet(side, packet.id)).into());
+                    }
+                }
+            };
+            let release = {
+                let pressed = Rc::clone(&pressed);
+                move |event: Event| {
+                    if let Some((packet, _)) = pressed.get() {
+                        event.prevent_default();
+                        dispatch.emit(PanelAction::Select(Selection::Packet(packet)).into());
+                    }
+                }
+            };
+            let click = move |event: Event| {
+                if pressed.take().is_some() {
+                    event.stop_propagation();
+                }
+            };
+            // Yew's own listeners come later.
+            [
+                on_event_first(document(), "pointerdown", press),
+                on_event_first(document(), "pointermove", point),
+                on_event_first(document(), "pointerup", release),
+                on_event_first(document(), "click", click),
+            ]
+        });
+        move || drop(listeners)
+    });
+    let is_shown = |packet: &PacketView| {
+        let selected = matches!(selection, Selection::Packet(chosen) if chosen.id == packet.id);
+        selected || *pointed == Pointed::packet(side, packet.id)
+    };
+    let shown = view.packets.iter().filter(|packet| is_shown(packet)).filter_map(|packet| mark(packet, ring, now));
+    let shown = shown.map(|mark| {
+        let (id, Point { x, y }) = (mark.packet.id.0, mark.flight.place);
+        html! {
+            <g key={id} id={side.id(&format!("packet-{id}"))} class="packet" transform={format!("translate({} {})", px(x), px(y))}>
+                <title>{ names::packet(mark.packet) }</title>
+                <circle class="hit" r={px(REACH)} />
+            </g>
+        }
+    });
+    html! { <g aria-hidden="true">{ for shown }</g> }
+}

@@ -1,0 +1,302 @@
+//! The picture of the cluster: servers, clients, links and messages.
+//!
+//! [`Ring`] has the layout. An SVG has everything that changes with an event, and a canvas in front of it has
+//! everything that moves. Each part of the SVG is a component that gets only its own data, so a heartbeat draws none of
+//! them again.
+
+pub(crate) mod brush;
+pub(crate) mod canvas;
+pub(crate) mod carries;
+pub(crate) mod client;
+pub(crate) mod disc;
+pub(crate) mod divide;
+pub(crate) mod draw;
+pub(crate) mod flight;
+pub(crate) mod hand;
+mod key;
+pub(crate) mod labels;
+pub(crate) mod layout;
+pub(crate) mod link;
+pub(crate) mod machinery;
+pub(crate) mod mark;
+pub(crate) mod messages;
+pub(crate) mod moment;
+pub(crate) mod obstacles;
+pub(crate) mod packet;
+pub(crate) mod paint;
+pub(crate) mod partition;
+pub(crate) mod route;
+pub(crate) mod server;
+pub(crate) mod tally;
+#[cfg(test)]
+mod tests;
+pub(crate) mod wait;
+mod ways;
+pub(crate) mod wires;
+
+use std::rc::Rc;
+
+use raftarium_sim::core::NodeId;
+use raftarium_sim::{Command, Protection, Setup, View, levels};
+use yew::prelude::*;
+
+use crate::browser::size::use_size;
+use crate::facts::names;
+use crate::facts::numbering::Numbering;
+use crate::facts::reach::Reach;
+use crate::picture::ring::canvas::Canvas;
+use crate::picture::ring::carries::Odds;
+use crate::picture::ring::client::{Clients, last_requests};
+use crate::picture::ring::disc::{Besides, Disc, discs};
+use crate::picture::ring::divide::Divide;
+use crate::picture::ring::draw::{Drawing, Drawn, use_drawing};
+use crate::picture::ring::key::{Key, Situation};
+use crate::picture::ring::labels::{Labels, labelled};
+use crate::picture::ring::layout::{Plan, Ring};
+use crate::picture::ring::link::Links;
+use crate::picture::ring::messages::Messages;
+use crate::picture::ring::moment::{Moment, moments};
+use crate::picture::ring::server::Servers;
+use crate::picture::ring::wires::{Wire, Wires, in_use};
+use crate::state::{
+    Cargo, Dispatch, Ease, PanelAction, Pointed, RunAction, Selection, Side, latest, on, use_dispatch, use_side,
+};
+use crate::widgets::geometry::{Point, Size, px, px_hundredths};
+
+/// The size before the element is measured, as in the opening view. Browsers scale it.
+const OPENING: Size = Size { width: 494.0, height: 638.0 };
+
+/// Beside smaller servers, the label of a message would cover them.
+const LABELS_RADIUS_MIN: f64 = 21.0;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) view: Rc<View>,
+    pub(crate) setup: Rc<Setup>,
+    pub(crate) selection: Selection,
+    /// The object under the pointer.
+    pub(crate) pointed: Pointed,
+    pub(crate) ease: Ease,
+    /// The servers that break a rule on purpose.
+    pub(crate) mistaken: Rc<Vec<NodeId>>,
+    #[prop_or_default]
+    pub(crate) line: Line,
+    /// In an attack, only the links of the leader have buttons.
+    #[prop_or_default]
+    pub(crate) is_attacked: bool,
+    /// Whether a hand shows how to cut S1 off.
+    #[prop_or_default]
+    pub(crate) has_hand: bool,
+}
+
+/// The second line in the disc of a server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+pub(crate) enum Line {
+    #[default]
+    Term,
+    /// The newest write in the server's log.
+    Write,
+}
+
+/// The ring of servers, with all clients, links and messages.
+#[component]
+pub(crate) fn Cluster(props: &Props) -> Html {
+    let (dispatch, side) = (use_dispatch(), use_side());
+    let Props { view, setup, selection, .. } = props;
+    let node = use_node_ref();
+    let size = use_size(node.clone()).unwrap_or(OPENING);
+    let (servers, clients) = (view.servers.len(), setup.clients as usize);
+    let plan = Plan { size, servers, clients, numbering: Numbering::of(view), ease: props.ease };
+    let ring = use_memo(plan, |plan| Ring::new(*plan));
+
+    let cuts = use_memo((view.cuts.clone(), plan), |(cuts, _)| Cuts::new(Reach::new(servers, cuts), &ring));
+    let odds = use_memo((view.links.clone(), setup.link, servers), |(links, usual, servers)| {
+        Odds::new(links, usual, *servers)
+    });
+    let wires: Rc<[Wire]> = in_use(&ring, view, &cuts.reach, &cuts.divide.bridges).into();
+    let discs = shown_discs(props, &cuts);
+    let Unseen { cargo, moments, protection } = Unseen::of(side, &ring);
+
+    let subject = use_mut_ref(|| NodeId(1));
+    let leader = names::leader(view).map(|leader| leader.id);
+    let of = (ring.many || props.is_attacked).then(|| links_of(*selection, leader, &mut subject.borrow_mut()));
+    let link = if matches!(selection, Selection::Link(..)) { *selection } else { Selection::Nothing };
+
+    let drawn = use_state_eq(|| None::<Drawn>);
+    let onpress = on(&dispatch, PanelAction::Select(Selection::Nothing));
+    let Drawing { onpointerdown, onpointermove, onpointerup, onpointercancel } =
+        use_drawing(&ring, view, &drawn, onpress);
+
+    let (selection, longest) = (*selection, setup.raft.election_timeout_min);
+    let is_unnamed = side == Side::Only || props.is_attacked;
+    html! {
+        <section
+            class={classes!("panel", "cluster", side.class())}
+            id={side.id("cluster")}
+            tabindex="-1"
+            aria-labelledby={side.id("cluster-title")}
+        >
+            <h2 class={is_unnamed.then_some("unseen")} id={side.id("cluster-title")}>{ side.title("Cluster") }</h2>
+            <div class="stage" ref={node.clone()}>
+                <svg
+                    class={classes!("ring", ring.many.then_some("many"))}
+                    viewBox={format!("0 0 {} {}", px(size.width), px(size.height))}
+                    style={format!("--scale:{};--label:{}px", px_hundredths(ring.type_scale()), px(plan.font()))}
+                    role="group"
+                    aria-label={side.name("Servers and links")}
+                    {onpointerdown}
+                    {onpointermove}
+                    {onpointerup}
+                    {onpointercancel}
+                >
+                    <Ground cuts={Rc::clone(&cuts)} />
+                    <Wires ring={Rc::clone(&ring)} wires={Rc::clone(&wires)} />
+                    <Labels ring={Rc::clone(&ring)} discs={labelled(&discs, &ring)} {moments} />
+                    <Clients ring={Rc::clone(&ring)} requests={last_requests(&ring, view)} />
+                    <Servers ring={Rc::clone(&ring)} {discs} selected={selection.server()} {protection} />
+                    <Links
+                        ring={Rc::clone(&ring)}
+                        cuts={Rc::clone(&cuts)}
+                        odds={Rc::clone(&odds)}
+                        {wires}
+                        selection={link}
+                        {of}
+                    />
+                    <Messages
+                        stage={node}
+                        ring={Rc::clone(&ring)}
+                        view={Rc::clone(view)}
+                        {selection}
+                        pointed={props.pointed}
+                    />
+                    if let Some(drawn) = &*drawn {
+                        { draw::line(drawn) }
+                    } else if let (true, Some(&first)) = (props.has_hand, ring.servers.first()) {
+                        { hand::hand(&ring, first) }
+                    }
+                </svg>
+                <Canvas ring={Rc::clone(&ring)} view={Rc::clone(view)} {selection} {longest} {cargo} />
+                if !view.cuts.is_empty() && side != Side::B {
+                    { heal_button(&dispatch, cuts.divide.handle) }
+                }
+            </div>
+            if let Some(words) = odds.said_of_all(protection) {
+                <p class="everywhere">{ words }</p>
+            } else {
+                <Key ..Situation::of(view) />
+            }
+        </section>
+    }
+}
+
+/// Returns the servers, with the second line that the picture asks for.
+fn shown_discs(props: &Props, cuts: &Cuts) -> Vec<Disc> {
+    let besides = Besides { usual: &props.setup.disk, mistaken: &props.mistaken, cut_off: &cuts.cut_off };
+    let mut shown = discs(&props.view, &besides);
+
+    if props.line == Line::Write {
+        for (disc, server) in shown.iter_mut().zip(&props.view.servers) {
+            disc.holds = Some(levels::holds(server));
+        }
+    }
+    shown
+}
+
+/// The facts that a view lacks. They change only together with the view.
+struct Unseen {
+    cargo: Cargo,
+    moments: Vec<Moment>,
+    protection: Protection,
+}
+
+impl Unseen {
+    fn of(side: Side, ring: &Ring) -> Self {
+        let latest = latest();
+        let state = latest.run.other.as_ref().filter(|_| side == Side::B).map_or(&latest, |other| &other.state);
+        let (records, count) = (state.all_records(), state.record_count() as u64);
+        let past = &records[..records.partition_point(|record| record.id.0 < count)];
+
+        Self {
+            cargo: if ring.many || ring.radius < LABELS_RADIUS_MIN { Cargo::default() } else { state.cargo() },
+            moments: if state.is_examining() { Vec::new() } else { moments(&state.run.view, past) },
+            protection: state.with_world(|world| world.protection()),
+        }
+    }
+}
+
+/// The cut links and their shape. Computed only when a link is cut or healed.
+struct Cuts {
+    reach: Reach,
+    cut_off: Vec<NodeId>,
+    divide: Divide,
+}
+
+impl Cuts {
+    fn new(reach: Reach, ring: &Ring) -> Self {
+        Self { cut_off: cut_off(&reach, ring.servers.len()), divide: Divide::new(ring, &reach.groups()), reach }
+    }
+}
+
+/// Comparing all links of 51 servers would take longer than drawing a frame.
+impl PartialEq for Cuts {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+/// Returns the servers that cannot reach a majority.
+fn cut_off(reach: &Reach, servers: usize) -> Vec<NodeId> {
+    (1..=servers as u64).map(NodeId).filter(|id| reach.is_cut_off(*id)).collect()
+}
+
+#[derive(Properties, PartialEq)]
+struct GroundProps {
+    cuts: Rc<Cuts>,
+}
+
+/// The background, with the line of a partition.
+#[component]
+fn Ground(props: &GroundProps) -> Html {
+    let id = use_side().id("hatch");
+    let divide: String = props.cuts.divide.lines.iter().map(|line| line.path.as_str()).collect();
+    html! {
+        <>
+            <defs>
+                <pattern {id} width="4" height="4" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+                    <rect class="stripe" width="1.5" height="4" />
+                </pattern>
+            </defs>
+            <rect class="sheet" width="100%" height="100%" />
+            if !divide.is_empty() {
+                <path class="cut-line" d={divide} />
+            }
+        </>
+    }
+}
+
+/// Returns the server whose links have buttons: the selected server, one end of the selected link, or else the leader.
+/// `before` is the previous result. It stays if the selected link belongs to it.
+fn links_of(selection: Selection, leader: Option<NodeId>, before: &mut NodeId) -> NodeId {
+    *before = match selection {
+        Selection::Server(id) => id,
+        Selection::Link(a, b) => {
+            if b == *before {
+                b
+            } else {
+                a
+            }
+        }
+        Selection::Nothing | Selection::Packet(_) | Selection::Entry(_) => leader.unwrap_or(*before),
+    };
+    *before
+}
+
+/// Returns the button that heals all links. It is at one end of the cut.
+fn heal_button(dispatch: &Dispatch, at: Point) -> Html {
+    let style = format!("left:{}px;top:{}px", px(at.x), px(at.y));
+    html! {
+        <button type="button" class="heal" {style} aria-label="Heal all links" aria-keyshortcuts="h" onclick={on(dispatch, RunAction::Do(Command::HealAll))}>
+            { "Heal" }
+        </button>
+    }
+}

@@ -1,0 +1,203 @@
+//! The geometry of the picture: everything fits, and no line crosses a label or another server.
+//!
+//! These checks walk along each line in small steps, and don't use the calculations of the layout.
+
+use raftarium_sim::core::{LogIndex, NodeId};
+
+use crate::picture::ring::divide::{Divide, HANDLE};
+use crate::picture::ring::layout::{Plan, Ring};
+use crate::picture::ring::links_of;
+use crate::picture::ring::obstacles::Area;
+use crate::picture::ring::route::Route;
+use crate::state::{Entry, Selection};
+use crate::widgets::geometry::{Point, Size};
+
+/// The stages of windows with 390×844 (in the lab and in a lesson), 844×390, 1280×720 and 1920×1080 pixels.
+const STAGES: [Size; 5] = [
+    Size { width: 390.0, height: 274.0 },
+    Size { width: 390.0, height: 344.0 },
+    Size { width: 296.0, height: 286.0 },
+    Size { width: 470.0, height: 520.0 },
+    Size { width: 720.0, height: 850.0 },
+];
+
+fn rings() -> impl Iterator<Item = Ring> {
+    STAGES.into_iter().flat_map(|size| [3, 5, 7, 51].map(|servers| Ring::sample(size, servers)))
+}
+
+/// Returns the boxes of all labels, clients and captions.
+fn boxes(ring: &Ring) -> Vec<Area> {
+    let seats = ring.clients.iter().flat_map(|seat| [Some(seat.frame), seat.caption]).flatten();
+    ring.labels.iter().copied().chain(seats).collect()
+}
+
+/// Returns the distance from a point to a box.
+fn distance(area: &Area, point: Point) -> f64 {
+    let outside = |by: f64, half: f64| (by.abs() - half).max(0.0);
+    outside(point.x - area.centre.x, area.half.x).hypot(outside(point.y - area.centre.y, area.half.y))
+}
+
+fn overlap(one: &Area, other: &Area) -> bool {
+    (one.centre.x - other.centre.x).abs() < one.half.x + other.half.x
+        && (one.centre.y - other.centre.y).abs() < one.half.y + other.half.y
+}
+
+/// Returns the first object that a line touches. It may end at the rims of the servers `ends`.
+fn crossed(ring: &Ring, boxes: &[Area], route: &Route, ends: &[usize]) -> Option<String> {
+    let steps = (route.length / 3.0) as u32 + 1;
+    (0..=steps).map(|step| route.at(f64::from(step) / f64::from(steps)).place).find_map(|point| {
+        let least = |at: usize| ring.radius + if ends.contains(&at) { -0.5 } else { 1.0 };
+        let server = (0..ring.servers.len()).find(|at| ring.servers[*at].distance(point) < least(*at));
+        let text = boxes.iter().find(|area| distance(area, point) == 0.0);
+        server.map(|at| format!("S{}", at + 1)).or(text.map(|area| format!("the text at {:?}", area.centre)))
+    })
+}
+
+/// Fails with the first problem of each ring.
+fn check(rings: impl Iterator<Item = Ring>, problem: impl Fn(&Ring) -> Option<String>) {
+    let describe = |ring: Ring| {
+        let Plan { size, servers, clients, .. } = ring.plan;
+        Some(format!("{}×{}, {servers} servers, {clients} clients: {}", size.width, size.height, problem(&ring)?))
+    };
+    let problems: Vec<String> = rings.filter_map(describe).collect();
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
+}
+
+fn misplaced(ring: &Ring) -> Option<String> {
+    let (boxes, size) = (boxes(ring), ring.plan.size);
+    let fits = |centre: Point, half: Point| {
+        centre.x >= half.x && centre.y >= half.y && centre.x + half.x <= size.width && centre.y + half.y <= size.height
+    };
+
+    let reach = ring.radius + ring.arc();
+    for (at, &place) in ring.servers.iter().enumerate() {
+        let touches = ring.servers[..at].iter().any(|other| other.distance(place) < 2.0 * reach);
+        let is_covered = boxes.iter().any(|area| distance(area, place) < ring.radius + 1.0);
+        if touches || is_covered || !fits(place, Point::new(reach, reach)) {
+            return Some(format!("S{} has no room", at + 1));
+        }
+    }
+    let is_bad = |at: &usize| {
+        !fits(boxes[*at].centre, boxes[*at].half) || boxes[..*at].iter().any(|other| overlap(other, &boxes[*at]))
+    };
+    (0..boxes.len()).find(is_bad).map(|at| format!("the text at {:?} has no room", boxes[at].centre))
+}
+
+#[test]
+fn servers_labels_and_clients_fit_and_do_not_overlap() {
+    check((1..=51).flat_map(|servers| STAGES.map(|size| Ring::sample(size, servers))), misplaced);
+
+    let plan = Ring::sample(STAGES[3], 5).plan;
+    check((1..=9).map(|clients| Ring::new(Plan { clients, ..plan })), misplaced);
+}
+
+#[test]
+fn no_link_crosses_a_label_or_another_server() {
+    check(rings(), |ring| {
+        let (count, boxes) = (ring.servers.len(), boxes(ring));
+        // Among many servers, every seventh has all its links checked.
+        let firsts = (0..count).step_by(if ring.many { 7 } else { 1 });
+        let mut pairs = firsts.flat_map(|a| (0..count).filter(move |b| a != *b).map(move |b| [a, b]));
+        pairs.find_map(|[a, b]| {
+            Some(format!("S{}–S{} crosses {}", a + 1, b + 1, crossed(ring, &boxes, ring.link(a, b), &[a, b])?))
+        })
+    });
+}
+
+#[test]
+fn no_line_of_a_client_crosses_a_label_or_another_server() {
+    check(rings(), |ring| {
+        let boxes = boxes(ring);
+        let mut pairs = (0..3).flat_map(|client| (0..ring.servers.len()).map(move |server| [client, server]));
+        pairs.find_map(|[client, server]| {
+            let object = crossed(ring, &boxes, ring.way(client, server), &[server])?;
+            Some(format!("C{}–S{} crosses {object}", client + 1, server + 1))
+        })
+    });
+}
+
+/// Returns every split of few servers into two groups, and some of many servers. The last one isolates every server.
+fn partitions(count: usize) -> Vec<Vec<Vec<usize>>> {
+    let masks: Vec<u64> = match count {
+        ..=7 => (1..1 << (count - 1)).collect(),
+        _ => (0..26).flat_map(|first| [1 << first, 0x1ff_ffff << first]).chain([0x5a5a_1234_9876]).collect(),
+    };
+    let split = |mask: u64| {
+        let (one, other) = (0..count).partition(|at| mask >> at & 1 == 1);
+        vec![one, other]
+    };
+    masks.into_iter().map(split).chain([(0..count).map(|at| vec![at]).collect()]).collect()
+}
+
+#[test]
+fn no_partition_crosses_a_label_or_a_server() {
+    check(rings(), |ring| {
+        let boxes = boxes(ring);
+        partitions(ring.servers.len()).into_iter().find_map(|groups| {
+            let divide = Divide::new(ring, &groups);
+            let handle = Area::frame(divide.handle, HANDLE);
+            let covers = boxes.iter().any(|area| overlap(area, &handle))
+                || ring.servers.iter().any(|place| distance(&handle, *place) < ring.radius);
+
+            let object = divide.lines.iter().find_map(|line| crossed(ring, &boxes, line, &[]));
+            let object = object.or(covers.then(|| "something with its button".to_owned()))?;
+            Some(format!("the line around {:?} crosses {object}", groups[0]))
+        })
+    });
+}
+
+#[test]
+fn a_scattered_group_is_joined_by_a_bridge() {
+    let ring = Ring::sample(STAGES[3], 5);
+    assert!(Divide::new(&ring, &[vec![0, 4], vec![1, 2, 3]]).bridges.is_empty());
+    assert_eq!(Divide::new(&ring, &[vec![0, 2], vec![1, 3, 4]]).bridges, [[2, 0]]);
+    assert!(Divide::new(&ring, &[vec![0, 1, 2, 3, 4]]).lines.is_empty());
+}
+
+#[test]
+fn the_first_server_is_on_top() {
+    check(rings(), |ring| {
+        let first = ring.servers[0];
+        let is_on_top = ring.servers[1..].iter().all(|other| other.y > first.y);
+        (!is_on_top || (first.x - ring.plan.size.width / 2.0).abs() > 0.01).then(|| format!("S1 is at {first:?}"))
+    });
+}
+
+#[test]
+fn discs_of_many_servers_are_large_enough() {
+    for (width, height, least) in
+        [(545.0, 600.0, 14.0), (349.0, 372.0, 8.0), (760.0, 740.0, 18.0), (900.0, 420.0, 11.0)]
+    {
+        let ring = Ring::sample(Size { width, height }, 51);
+        assert!(ring.radius >= least, "{width}×{height}: {}", ring.radius);
+    }
+}
+
+#[test]
+fn a_tiny_window_has_a_ring_too() {
+    for (width, height) in [(1.0, 1.0), (60.0, 800.0), (800.0, 10.0)] {
+        for servers in [1, 2, 5, 51] {
+            let ring = Ring::sample(Size { width, height }, servers);
+            let alone: Vec<Vec<usize>> = (0..servers).map(|at| vec![at]).collect();
+            let ends = [ring.way(0, 0).end(), Divide::new(&ring, &alone).handle];
+            assert!(ring.servers.iter().chain(&ends).all(|place| place.x.is_finite() && place.y.is_finite()));
+        }
+    }
+}
+
+#[test]
+fn selecting_a_link_keeps_the_buttons_of_its_server() {
+    let (leader, mut before) = (Some(NodeId(9)), NodeId(1));
+    let entry = Selection::Entry(Entry { server: NodeId(3), index: LogIndex(1) });
+    let cases = [
+        (Selection::Nothing, 9),
+        (Selection::Server(NodeId(30)), 30),
+        (Selection::link(NodeId(30), NodeId(2)), 30),
+        (Selection::link(NodeId(4), NodeId(7)), 4),
+        (entry, 9),
+    ];
+    for (selection, expected) in cases {
+        assert_eq!(links_of(selection, leader, &mut before), NodeId(expected), "{selection:?}");
+    }
+    assert_eq!(links_of(Selection::Nothing, None, &mut before), NodeId(9));
+}

@@ -1,0 +1,315 @@
+//! The whiteboard, a view of the lab: its text, the earlier versions of that text, and the ways to and from the run.
+//!
+//! The text is the only source, and each click changes it. This part only reads the text, which is quick. The answers
+//! take longer, so the view gets them from a worker.
+
+mod draft;
+mod edit;
+mod link;
+#[cfg(test)]
+mod tests;
+mod versions;
+
+use std::rc::Rc;
+
+use raftarium_sim::core::EntryId;
+use raftarium_sim::whiteboard::{Board, EXAMPLES, ReadError, Whiteboard, read};
+
+pub(crate) use self::draft::{Chosen, Draft, Field, FieldLine, Paste, Question};
+pub(crate) use self::edit::Edit;
+pub(crate) use self::link::WHITEBOARD;
+pub(crate) use self::versions::Versions;
+use crate::state::address::Address;
+use crate::state::viewpoint::note_of;
+use crate::state::{About, Extras, Place, State};
+use crate::widgets::{count, list};
+
+/// The most versions that Undo can restore. With the longest texts, they take 20 MB.
+const VERSIONS_MAX: usize = 200;
+
+/// The whiteboard's data. It outlasts runs and places, so that no typed text gets lost.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Editor {
+    pub(crate) draft: Draft,
+    /// The board of the last readable text.
+    pub(crate) board: Rc<Board>,
+    /// The reason why the current text is unreadable.
+    pub(crate) error: Option<ReadError>,
+    /// Whether the steps advance by themselves.
+    pub(crate) is_playing: bool,
+    /// A sentence about text that the last change has replaced.
+    pub(crate) loss: Option<String>,
+    earlier: Vec<Draft>,
+    later: Vec<Draft>,
+    /// The line of the last change, if that was typed. Undo removes all typing in one line together.
+    typed: Option<FieldLine>,
+}
+
+/// A change of the whiteboard, or a move between it and the run.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum BoardAction {
+    /// Shows the whiteboard with another text.
+    Open(Draft),
+    /// Shows the whiteboard with its last text, or with the first example.
+    Resume,
+    /// Shows the whiteboard with the current moment of the run, and selects an entry.
+    TakeMoment(Option<EntryId>),
+    /// Returns to the run, as it was.
+    Close,
+    /// Continues the displayed step as a run, with timers and messages.
+    LetItRun,
+    /// A field has a new text, and the caret is in this line.
+    Type(FieldLine, String),
+    /// Changes the server at a position.
+    Edit(usize, Edit),
+    AddServer,
+    /// Inserts a line after this number of steps, and goes there.
+    Insert(usize, String),
+    /// Replaces the lines after this number of steps, and goes to the first new one.
+    Prove(usize, Vec<String>),
+    Choose(Chosen),
+    GoTo(usize),
+    /// Goes to the next step, and keeps playing.
+    Advance,
+    Play,
+    Pause,
+    Undo,
+    Redo,
+}
+
+impl Editor {
+    fn new(draft: Draft) -> Self {
+        let mut editor = Self {
+            draft: Draft::default(),
+            board: Rc::new(read("3 servers").expect("a number of servers is a board")),
+            error: None,
+            is_playing: false,
+            loss: None,
+            earlier: Vec::new(),
+            later: Vec::new(),
+            typed: None,
+        };
+        editor.show(draft);
+        editor
+    }
+
+    pub(crate) const fn can_undo(&self) -> bool {
+        !self.earlier.is_empty()
+    }
+
+    pub(crate) const fn can_redo(&self) -> bool {
+        !self.later.is_empty()
+    }
+
+    /// Shows a draft, and leaves the versions as they are.
+    fn show(&mut self, draft: Draft) {
+        self.error = draft.read().map(|board| self.board = Rc::new(board)).err();
+        self.draft = draft;
+        (self.loss, self.typed) = (None, None);
+        self.go_to(self.draft.step);
+    }
+
+    /// Shows a draft, and keeps the current one for Undo.
+    fn replace(&mut self, draft: Draft) {
+        if (&draft.logs, &draft.then) != (&self.draft.logs, &self.draft.then) {
+            self.earlier.push(self.draft.clone());
+            self.earlier.drain(..self.earlier.len().saturating_sub(VERSIONS_MAX));
+            self.later.clear();
+        }
+        self.show(draft);
+    }
+
+    fn open(&mut self, draft: Draft) {
+        let is_loss = self.draft.example().is_none() && self.draft.text() != draft.text();
+        self.replace(draft);
+        self.loss = is_loss.then(|| "Undo restores the previous text.".to_owned());
+    }
+
+    fn go_to(&mut self, step: usize) {
+        self.draft.step = step.min(self.board.lines.len());
+        self.is_playing = false;
+    }
+
+    /// Takes a typed text, and shows its effect: the start for "Logs", and the caret's step for "Then".
+    fn type_in(&mut self, caret: FieldLine, text: String) {
+        let mut draft = self.draft.clone();
+        match caret.field {
+            Field::Logs => draft.logs = text.into(),
+            Field::Then => draft.then = text.into(),
+        }
+        if self.typed == Some(caret) {
+            self.show(draft)
+        } else {
+            self.replace(draft)
+        }
+        self.typed = Some(caret);
+
+        let line = self.draft.lines_before_then() + caret.line;
+        self.go_to(match caret.field {
+            Field::Logs => 0,
+            Field::Then => self.board.lines.partition_point(|step| step.number <= line),
+        });
+    }
+
+    /// Changes the logs at the start, and rewrites the text.
+    fn edit(&mut self, change: impl FnOnce(&mut Board)) {
+        let mut board = Board::clone(&self.board);
+        change(&mut board);
+        self.replace(Draft { chosen: self.draft.chosen, ..Draft::of_board(&board) });
+    }
+
+    /// Changes a server, and selects its new entry.
+    fn edit_server(&mut self, position: usize, edit: Edit) {
+        self.edit(|board| edit.apply(board, position));
+        let written = self.board.servers.get(position).and_then(|server| edit.written(server));
+        self.draft.chosen.entry = written.or(self.draft.chosen.entry);
+    }
+
+    /// Puts lines in the place of `removed` steps after `step`, and goes to the first new line.
+    fn splice(&mut self, step: usize, removed: usize, lines: &[String]) {
+        let logs = Draft::of(&self.draft.text()).logs;
+        let mut steps = Vec::from_iter(self.board.lines.iter().map(ToString::to_string));
+        let step = step.min(steps.len());
+        steps.splice(step..steps.len().min(step + removed), lines.iter().cloned());
+
+        self.replace(Draft { logs, then: steps.join("\n").into(), step: step + 1, chosen: self.draft.chosen });
+    }
+
+    fn prove(&mut self, step: usize, lines: &[String]) {
+        let later = self.board.lines.get(step..).unwrap_or_default();
+        let is_written = later.len() >= lines.len() && later.iter().zip(lines).all(|(old, new)| old.text == *new);
+        if is_written {
+            return self.go_to(step + 1);
+        }
+
+        let removed = later.len();
+        self.splice(step, removed, lines);
+        let restored = count(removed as u64, "replaced line", "replaced lines");
+        self.loss = (removed > 0).then(|| format!("Undo restores {restored}."));
+    }
+
+    fn advance(&mut self) {
+        self.go_to(self.draft.step + 1);
+        self.is_playing = self.draft.step < self.board.lines.len();
+    }
+
+    fn undo(&mut self) {
+        if let Some(draft) = self.earlier.pop() {
+            self.later.push(self.draft.clone());
+            self.show(draft);
+        }
+    }
+
+    fn redo(&mut self) {
+        if let Some(draft) = self.later.pop() {
+            self.earlier.push(self.draft.clone());
+            self.show(draft);
+        }
+    }
+}
+
+impl State {
+    /// Returns the whiteboard, if the page shows it.
+    pub(crate) fn whiteboard(&self) -> Option<&Rc<Editor>> {
+        self.editor.as_ref().filter(|_| matches!(&self.place, Place::Lab(lab) if lab.shows_whiteboard))
+    }
+
+    pub(in crate::state) fn reduce_whiteboard(&mut self, action: BoardAction) {
+        self.run.version += 1;
+        self.notice = None;
+
+        match action {
+            BoardAction::Open(draft) => self.open_whiteboard(draft),
+            BoardAction::Resume => match &self.editor {
+                Some(editor) => self.open_whiteboard(editor.draft.clone()),
+                None => self.open_whiteboard(Draft::of(EXAMPLES[0].text)),
+            },
+            BoardAction::TakeMoment(entry) => self.take_moment(entry),
+            BoardAction::Close => self.place.lab_mut().into_iter().for_each(|lab| lab.shows_whiteboard = false),
+            BoardAction::LetItRun => self.let_it_run(),
+            BoardAction::Type(caret, text) => self.with_editor(|editor| editor.type_in(caret, text)),
+            BoardAction::Edit(server, edit) => self.with_board(|editor| editor.edit_server(server, edit)),
+            BoardAction::AddServer => self.with_board(|editor| editor.edit(Board::add_server)),
+            BoardAction::Insert(step, line) => self.with_board(|editor| editor.splice(step, 0, &[line])),
+            BoardAction::Prove(step, lines) => self.with_board(|editor| editor.prove(step, &lines)),
+            BoardAction::Choose(chosen) => self.with_editor(|editor| editor.draft.chosen = chosen),
+            BoardAction::GoTo(step) => self.with_board(|editor| editor.go_to(step)),
+            BoardAction::Advance => self.with_board(Editor::advance),
+            BoardAction::Play => self.with_board(|editor| editor.is_playing = true),
+            BoardAction::Pause => self.with_editor(|editor| editor.is_playing = false),
+            BoardAction::Undo => self.with_editor(Editor::undo),
+            BoardAction::Redo => self.with_editor(Editor::redo),
+        }
+    }
+
+    fn with_editor(&mut self, change: impl FnOnce(&mut Editor)) {
+        if let Some(editor) = &mut self.editor {
+            change(Rc::make_mut(editor));
+        }
+    }
+
+    /// Does nothing while the text is unreadable. A change of the older board would overwrite that text.
+    fn with_board(&mut self, change: impl FnOnce(&mut Editor)) {
+        if self.editor.as_ref().is_some_and(|editor| editor.error.is_none()) {
+            self.with_editor(change);
+        }
+    }
+
+    /// Shows the whiteboard with this draft. The run waits behind it.
+    pub(crate) fn open_whiteboard(&mut self, draft: Draft) {
+        match &mut self.editor {
+            Some(editor) => Rc::make_mut(editor).open(draft),
+            None => self.editor = Some(Rc::new(Editor::new(draft))),
+        }
+
+        // The cluster of a lesson stays with its lesson.
+        if self.place.of_run().is_learn() {
+            self.open_in_lab(Self::new(Address::default().setup(), false));
+        }
+        let mut lab = self.place.lab().cloned().unwrap_or_default();
+        lab.shows_whiteboard = true;
+        self.place = Place::Lab(lab);
+        self.opening.wanted = None;
+        self.panels.menu = None;
+        self.playback.playing = false;
+        self.run.version += 1;
+    }
+
+    fn take_moment(&mut self, entry: Option<EntryId>) {
+        let shown = self.shown();
+        let board = match Board::of_moment(&shown.run.timeline.borrow()) {
+            Ok(board) => board,
+            Err(error) => return self.complain(About::Command, error.to_string()),
+        };
+
+        // A board with shortened logs has other indexes.
+        let longest = board.servers.iter().map(|server| server.log.len() as u64).max().unwrap_or(0);
+        let mut entries = shown.run.view.servers.iter().flat_map(|server| &server.log);
+        let entry = entry.filter(|_| entries.all(|entry| entry.id.index.0 <= longest));
+
+        let chosen = Chosen { entry, question: entry.map(|_| Question::Entry), ..Chosen::default() };
+        self.open_whiteboard(Draft { chosen, ..Draft::of_board(&board) });
+    }
+
+    fn let_it_run(&mut self) {
+        let Some(editor) = self.editor.clone().filter(|editor| editor.error.is_none()) else { return };
+        let shared = match Whiteboard::at(Board::clone(&editor.board), editor.draft.step).let_it_run() {
+            Ok(shared) => shared,
+            Err(reason) => return self.complain(About::Command, reason),
+        };
+
+        self.open_run(shared.into(), Extras::default(), true);
+        if self.whiteboard().is_none() {
+            self.place.set_note(note_of(&legend(&editor.board)));
+            self.playback.playing = true;
+        }
+    }
+}
+
+/// Returns a sentence that tells the names in a run. Empty if the board has the same names.
+fn legend(board: &Board) -> String {
+    let ids = (1..).map(|number| format!("S{number}"));
+    let renamed = ids.zip(&board.servers).filter(|(id, server)| *id != server.name);
+    let pairs = Vec::from_iter(renamed.map(|(id, server)| format!("{id} is {}", server.name)));
+    if pairs.is_empty() { String::new() } else { format!("From the whiteboard: {}.", list(&pairs)) }
+}

@@ -1,0 +1,215 @@
+//! Questions about the run, and the causes in their answers.
+
+use std::rc::Rc;
+
+use raftarium_sim::core::{Instant, NodeId};
+use raftarium_sim::outlook::writes::Attempt;
+use raftarium_sim::why::{Cause, Explanation, NotSo, Question, Thing, why};
+use raftarium_sim::{RecordId, View};
+
+use crate::state::news::{Sentence, Weight};
+use crate::state::viewpoint::Moment;
+use crate::state::{About, Entry, News, Panel, Selection, Side, State};
+
+/// A question with its answer.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Explained {
+    pub(crate) explanation: Explanation,
+    /// The exact moment of the question.
+    pub(crate) asked: Moment,
+    /// The event that the question is about, if it was asked in the list of events. The answer is shown there.
+    pub(crate) event: Option<RecordId>,
+    /// Distinguishes this answer from an earlier one with the same content.
+    pub(crate) number: u64,
+}
+
+impl State {
+    /// Answers a question, perhaps about an event. Shows a notice if it has no answer.
+    pub(crate) fn ask_why(&mut self, question: Question, event: Option<RecordId>) {
+        if let Err(not_so) = self.answer_why(question, event) {
+            self.complain(About::Command, not_so.to_string());
+        }
+    }
+
+    /// Asks whether `leader` can commit right after a record. `None` in a recording, which takes no write.
+    pub(crate) fn attempt_through(&self, record: RecordId, leader: NodeId) -> Option<Attempt> {
+        let timeline = self.run.timeline.borrow();
+        if timeline.world().is_recorded() { None } else { Attempt::through(&timeline, record, leader) }
+    }
+
+    /// Opens the answer to a question.
+    ///
+    /// # Errors
+    ///
+    /// If the question does not apply now. Then nothing has changed.
+    pub(in crate::state) fn answer_why(&mut self, question: Question, event: Option<RecordId>) -> Result<(), NotSo> {
+        let mut explanation = why(&self.inspected().borrow(), question)?;
+        self.drop_guesses(&mut explanation.causes);
+        self.playback.playing = false;
+        self.notice = None;
+
+        let event = event.filter(|_| self.panels.has_open(Panel::Events));
+        self.select(question.about);
+        self.panels.show_panel(Panel::Events, event.is_some());
+
+        // Screen readers announce an answer before all events.
+        let all = explanation.causes.iter().map(|cause| cause.words.clone());
+        let sentences = std::iter::once(question.to_string()).chain(all);
+        let told = sentences.map(|text| Sentence { weight: Weight::First, text }).collect();
+        self.news = Rc::new(News { number: self.news.number + 1, told });
+
+        let asked = Moment::of(&self.run.timeline.borrow());
+        self.panels.why = Some(Rc::new(Explained { explanation, asked, event, number: self.news.number }));
+        Ok(())
+    }
+
+    /// Replaces the sentences whose reasons are uncertain in this run.
+    fn drop_guesses(&self, causes: &mut [Cause]) {
+        let timeline = self.run.timeline.borrow();
+        for cause in causes {
+            let record = cause.record.and_then(|id| timeline.records_from(id).first());
+            if let Some(words) = record.and_then(|record| self.plain_sentence(record)) {
+                cause.words = words;
+            }
+        }
+    }
+
+    /// Goes to the time of a cause, and selects its subject.
+    pub(crate) fn follow(&mut self, cause: &Cause) {
+        self.go_to_record(cause.record, cause.at);
+        self.select_beside(cause.about);
+    }
+
+    /// Goes to just after an event.
+    pub(crate) fn go_to_record(&mut self, record: Option<RecordId>, at: Option<Instant>) {
+        self.playback.playing = false;
+        // Records of cluster B mean nothing in cluster A, so go by the time alone.
+        let record = record.filter(|_| self.panels.side != Side::B);
+        self.go(|timeline| match (record, at) {
+            // A later command may have removed the record. Then go by the time.
+            (Some(id), at) => {
+                if let (Err(_), Some(at)) = (timeline.seek_record(id), at) {
+                    timeline.seek(at);
+                }
+            }
+            (None, Some(at)) => timeline.seek(at),
+            (None, None) => {}
+        });
+    }
+
+    /// Returns to the time and the subject of the last question.
+    pub(crate) fn why_again(&mut self) {
+        if let Some(told) = self.panels.why.clone() {
+            self.playback.playing = false;
+            // A command before this moment would have closed the answer, so the moment still exists.
+            let returned = self.go_to_moment(told.asked);
+            debug_assert_eq!(returned, Ok(()));
+            self.select_beside(told.explanation.question.about);
+        }
+    }
+
+    /// Selects the object of a cause. If the answer is in the list of events, the list stays open.
+    fn select_beside(&mut self, about: Thing) {
+        let stays =
+            self.panels.has_open(Panel::Events) && self.panels.why.as_ref().is_some_and(|why| why.event.is_some());
+        self.select(about);
+        self.panels.show_panel(Panel::Events, stays);
+    }
+
+    fn select(&mut self, about: Thing) {
+        (self.panels.sheet, self.panels.panel) = (None, None);
+        // Keep the selection if the page does not show the subject.
+        self.panels.selection = selection(&self.run.view, about).unwrap_or(self.panels.selection);
+    }
+}
+
+/// Returns the selection that shows the object of a cause. `None` if the page does not show the object.
+pub(in crate::state) fn selection(view: &View, about: Thing) -> Option<Selection> {
+    let known = |id| view.servers.iter().any(|server| server.id == id);
+    match about {
+        Thing::Server(id) if known(id) => Some(Selection::Server(id)),
+        Thing::Link { from, to } if known(from) && known(to) => Some(Selection::link(from, to)),
+        Thing::Entry { server, index } if known(server) => Some(Selection::Entry(Entry { server, index })),
+        Thing::Packet(id) => {
+            view.packets.iter().find(|packet| packet.id == id).map(|packet| Selection::Packet(*packet))
+        }
+        Thing::Cluster => Some(Selection::Nothing),
+        Thing::Server(_) | Thing::Link { .. } | Thing::Entry { .. } | Thing::Request(_) | Thing::Violation(_) => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use raftarium_sim::Command;
+    use raftarium_sim::core::NodeId;
+    use raftarium_sim::why::{Asks, Thing};
+
+    use super::*;
+    use crate::fixture::{after, at};
+    use crate::state::address::Address;
+    use crate::state::{Action, PanelAction, RunAction, Selection};
+
+    /// Returns a run after two seconds. S2 crashed after one second.
+    fn crashed() -> Rc<State> {
+        let start = Rc::new(State::new(Address::default().setup(), true));
+        after(start, [at(1_000), RunAction::Do(Command::Crash { server: NodeId(2) }).into(), at(2_000)])
+    }
+
+    fn why_down(server: u64) -> Action {
+        PanelAction::Why(Question { asks: Asks::Down, about: Thing::Server(NodeId(server)) }).into()
+    }
+
+    #[test]
+    fn an_answer_pauses_the_run_and_its_causes_lead_to_their_times() {
+        let state = after(crashed(), [why_down(2)]);
+        assert!(!state.playback.playing && state.panels.selection == Selection::Server(NodeId(2)));
+        let told = state.panels.why.clone().expect("an answer");
+        assert_eq!(told.explanation.at, Instant::from_millis(2_000));
+        let cause = told.explanation.causes.iter().find(|cause| cause.record.is_some()).expect("a cause with an event");
+        let there = after(Rc::clone(&state), [PanelAction::Follow(Box::new(cause.clone())).into()]);
+        assert_eq!(Some(there.playback.now), cause.at);
+        assert_eq!(there.panels.why, state.panels.why, "the answer stays open");
+        let back = after(there, [PanelAction::WhyAgain.into()]);
+        assert_eq!(back.run.view, state.run.view);
+        assert_eq!(after(back, [PanelAction::CloseWhy.into()]).panels.why, None);
+    }
+
+    #[test]
+    fn a_question_with_a_false_premise_is_refused() {
+        let state = crashed();
+        let asked = after(Rc::clone(&state), [why_down(1)]);
+        assert!(asked.notice.as_ref().is_some_and(|notice| notice.text == "S1 is running."), "{:?}", asked.notice);
+        assert!(
+            asked.panels.why.is_none()
+                && asked.playback.playing == state.playback.playing
+                && asked.panels.selection == state.panels.selection
+        );
+    }
+
+    #[test]
+    fn a_command_before_the_explained_moment_closes_the_answer() {
+        let state = after(crashed(), [why_down(2), at(1_500)]);
+        assert!(state.panels.why.is_some());
+        assert!(after(Rc::clone(&state), [RunAction::Do(Command::AddServer).into()]).panels.why.is_none());
+        let later = after(state, [at(2_500), RunAction::Do(Command::AddServer).into()]);
+        assert!(later.panels.why.is_some(), "a later command cannot change the causes");
+    }
+
+    #[test]
+    fn a_cause_without_a_stored_record_leads_to_its_time() {
+        let state = after(crashed(), [why_down(2)]);
+        let told = state.panels.why.clone().expect("an answer");
+        let lost = Cause { record: Some(RecordId(u64::MAX)), ..told.explanation.causes[0].clone() };
+        assert_eq!(Some(after(state, [PanelAction::Follow(Box::new(lost.clone())).into()]).playback.now), lost.at);
+    }
+
+    #[test]
+    fn a_cause_selects_its_object() {
+        let view = crate::fixture::settled(3).view();
+        assert_eq!(selection(&view, Thing::Server(NodeId(2))), Some(Selection::Server(NodeId(2))));
+        assert_eq!(selection(&view, Thing::Server(NodeId(9))), None, "this server does not exist");
+        let link = Thing::Link { from: NodeId(3), to: NodeId(1) };
+        assert_eq!(selection(&view, link), Some(Selection::link(NodeId(1), NodeId(3))));
+        assert_eq!(selection(&view, Thing::Cluster), Some(Selection::Nothing));
+    }
+}

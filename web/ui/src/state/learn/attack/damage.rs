@@ -1,0 +1,372 @@
+//! The damage of an attack, and its consequence.
+//!
+//! [`Harm`] names the servers and entries once. The sentences, the receipt and the marks in the logs all come from it,
+//! so they can't contradict each other.
+
+use std::time::Duration;
+
+use raftarium_sim::core::{Instant, LogIndex, NodeId, Role, Term};
+use raftarium_sim::levels::{self, Receipt, Shows, Torn, entry_at, receipts};
+use raftarium_sim::{
+    ClientId, Command, EntryView, Op, PacketAct, PacketKind, Rule, Run, ServerView, Timed, Timeline, View, Violation,
+    World,
+};
+
+use crate::facts::slip::{Promise, Slip, has};
+use crate::state::learn::attack::Stage;
+use crate::widgets::{list, sentence};
+
+/// How long a run with the rule continues after the moment of the damage, so that people see the next leader.
+const AFTERMATH: Duration = Duration::from_millis(400);
+/// The interval at which the page looks for the end of a loss, and the number of looks.
+const LOOK: Duration = Duration::from_millis(5);
+const LOOKS: usize = 200;
+
+/// A broken promise.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Damage {
+    pub(crate) harm: Harm,
+    pub(crate) at: Instant,
+    /// The cluster at this moment.
+    pub(crate) view: View,
+    /// The attack. Its clients stop at this moment, so that the damage stays visible.
+    pub(crate) run: Run,
+    pub(crate) loss: Loss,
+}
+
+/// The ways to break a promise.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Harm {
+    /// A leader lacks a confirmed write.
+    Lost {
+        leader: NodeId,
+        receipt: Receipt,
+    },
+    /// Two servers have applied different entries at one index. Fewer servers have that of the `odd` one.
+    Differ {
+        index: LogIndex,
+        odd: NodeId,
+        other: NodeId,
+    },
+    /// A server has added to a counter twice for one request. `asked` and `counted` are like `x=3`.
+    Twice {
+        server: NodeId,
+        first: LogIndex,
+        second: LogIndex,
+        asked: String,
+        counted: String,
+    },
+    TwoLeaders {
+        servers: Vec<NodeId>,
+        term: Term,
+    },
+    /// Any other damage, with its description.
+    Other(String),
+}
+
+/// The continuation of an attack in which its damage takes effect.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Loss {
+    pub(crate) run: Run,
+    /// The time by which the effect is complete. The moment of the damage, if nothing more happens.
+    pub(crate) until: Instant,
+    /// The things that the page does to the cluster, as the name of a button.
+    pub(crate) trigger: String,
+}
+
+/// A value in large type.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Figure {
+    pub(crate) label: String,
+    pub(crate) value: String,
+}
+
+pub(super) fn server(view: &View, id: NodeId) -> Option<&ServerView> {
+    view.servers.iter().find(|server| server.id == id)
+}
+
+impl Harm {
+    fn of(torn: Torn, shows: Shows, view: &View, world: &World) -> Self {
+        let of_rule = |violation: &Violation| match violation.rule {
+            Rule::StateMachineSafety | Rule::EqualStates => Self::differ(view),
+            Rule::ExactlyOnce => Self::twice(server(view, *violation.servers.first()?)?, world),
+            Rule::ElectionSafety => Self::two_leaders(view),
+            _ => None,
+        };
+        let found = match &torn.lost {
+            // Logs that differ also lose a write, a moment later.
+            Some(write) if shows == Shows::First => Self::differ(view).or_else(|| Self::lost(write, view)),
+            Some(write) => Self::lost(write, view),
+            None => view.violations.iter().find_map(of_rule),
+        };
+        found.unwrap_or(Self::Other(torn.says))
+    }
+
+    fn lost(write: &str, view: &View) -> Option<Self> {
+        let receipt = receipts(view).into_iter().find(|receipt| receipt.is_lost && receipt.write == write)?;
+        let leaders = view.servers.iter().filter(|server| server.role == Some(Role::Leader) && !has(server, &receipt));
+        Some(Self::Lost { leader: leaders.max_by_key(|server| server.term)?.id, receipt })
+    }
+
+    /// Prefers two writes, because people can compare them.
+    fn differ(view: &View) -> Option<Self> {
+        let copies = |entry: &EntryView| {
+            view.servers.iter().filter_map(|it| entry_at(it, entry.id.index)).filter(|it| it.id == entry.id).count()
+        };
+
+        let mut best = None;
+        for odd in &view.servers {
+            for own in odd.log.iter().filter(|entry| entry.applied) {
+                for other in &view.servers {
+                    let rival = entry_at(other, own.id.index).filter(|rival| rival.applied && rival.id != own.id);
+                    let Some(rival) = rival else { continue };
+                    let rank = (own.op.is_none() || rival.op.is_none(), own.op == rival.op, copies(own));
+                    if best.as_ref().is_none_or(|(least, _)| rank < *least) {
+                        best = Some((rank, Self::Differ { index: own.id.index, odd: odd.id, other: other.id }));
+                    }
+                }
+            }
+        }
+        best.map(|(_, harm)| harm)
+    }
+
+    fn twice(server: &ServerView, world: &World) -> Option<Self> {
+        let mut applied = server.log.iter().rev().filter(|entry| entry.applied);
+        let (second, first) = applied.find_map(|entry| Some((entry, first_copy(server, entry, world)?)))?;
+        let Some(Op::Increment { key, by }) = &second.op else { return None };
+        let value: i64 = server.state.iter().find(|pair| pair.key == *key)?.value.parse().ok()?;
+
+        let [asked, counted] = [value - by, value].map(|value| format!("{key}={value}"));
+        Some(Self::Twice { server: server.id, first, second: second.id.index, asked, counted })
+    }
+
+    fn two_leaders(view: &View) -> Option<Self> {
+        let leaders = || view.servers.iter().filter(|server| server.role == Some(Role::Leader));
+        leaders().map(|leader| leader.term).find_map(|term| {
+            let servers: Vec<NodeId> = leaders().filter(|other| other.term == term).map(|other| other.id).collect();
+            (servers.len() > 1).then_some(Self::TwoLeaders { servers, term })
+        })
+    }
+
+    pub(crate) const fn promise(&self) -> Promise {
+        match self {
+            Self::Lost { .. } => Promise::Receipt,
+            Self::Differ { .. } => Promise::OneLog,
+            Self::Twice { .. } => Promise::Once,
+            Self::TwoLeaders { .. } => Promise::OneLeader,
+            Self::Other(_) => Promise::TrueAnswers,
+        }
+    }
+
+    /// Whether the damage has taken its whole effect.
+    fn is_complete(&self, view: &View) -> bool {
+        match self {
+            Self::Lost { receipt, .. } => !view.servers.iter().any(|server| has(server, receipt)),
+            Self::Twice { counted, .. } => view.servers.iter().all(|server| levels::holds(server) == *counted),
+            Self::Differ { .. } | Self::TwoLeaders { .. } | Self::Other(_) => true,
+        }
+    }
+}
+
+/// Returns the index of an earlier entry with the same request.
+pub(super) fn first_copy(server: &ServerView, entry: &EntryView, world: &World) -> Option<LogIndex> {
+    /// A client repeats a request before it makes another one, so only other clients' entries lie in between.
+    const DISTANCE_MAX: usize = 16;
+    let request = world.request_in(entry.id)?.id;
+    let earlier = server.log.iter().rev().filter(|other| other.id.index < entry.id.index).take(DISTANCE_MAX);
+    let copies = earlier.filter(|other| world.request_in(other.id).is_some_and(|own| own.id == request));
+    copies.last().map(|first| first.id.index)
+}
+
+impl Damage {
+    /// Describes the damage at the current moment of `timeline`.
+    pub(super) fn new(torn: Torn, shows: Shows, timeline: &Timeline) -> Self {
+        let (at, view) = (timeline.now(), timeline.view());
+        let harm = Harm::of(torn, shows, &view, timeline.world());
+
+        let mut run = timeline.run();
+        run.commands.retain(|timed| timed.at <= at);
+        let stops = (1..=run.setup.clients).map(|client| Command::GiveUp { client: ClientId(client) });
+        let requests = view.packets.iter().filter(|it| it.what.kind == PacketKind::Request && it.lost.is_none());
+        let drops = requests.map(|packet| Command::Packet { packet: packet.id, act: PacketAct::Drop });
+        let run = followed_by(&run, at, stops.chain(drops));
+
+        let loss = Loss { run: run.clone(), until: at, trigger: "Look closer".to_owned() };
+        let mut damage = Self { harm, at, view, run, loss };
+        if let Some(loss) = damage.find_loss() {
+            damage.loss = loss;
+        }
+        damage
+    }
+
+    /// Ends all faults, and lets the damage spread. `None` if it is complete already, or doesn't spread.
+    fn find_loss(&self) -> Option<Loss> {
+        let down = self.view.servers.iter().filter(|server| server.role.is_none());
+        let down: Vec<NodeId> = down.map(|server| server.id).collect();
+        let mut commands: Vec<Command> = down.iter().map(|&server| Command::Restart { server }).collect();
+        let mut deeds = Vec::new();
+        if !self.view.cuts.is_empty() {
+            commands.push(Command::HealAll);
+            deeds.push("heal the network".to_owned());
+        }
+        if !down.is_empty() {
+            deeds.push(format!("restart {}", list(&down)));
+        }
+
+        let attempt = |commands: &[Command], deed: String| {
+            let trigger = sentence(&[&deeds[..], &[deed]].concat().join(", then "));
+            self.play(followed_by(&self.run, self.at, commands.iter().cloned()), trigger.trim_end_matches('.'))
+        };
+        match &self.harm {
+            Harm::Twice { .. } => attempt(&commands, "let all servers count".to_owned()),
+            Harm::Lost { leader, receipt } => attempt(&commands, format!("let {leader} copy its log")).or_else(|| {
+                // A follower keeps its entries until the leader sends another one in their place.
+                let key = if receipt.write.starts_with('y') { "z" } else { "y" };
+                let op = Op::Put { key: key.to_owned(), value: "1".to_owned() };
+                let deed = format!("write {op} to {leader}");
+                commands.push(Command::Request { client: ClientId(1), server: Some(*leader), op });
+                attempt(&commands, deed)
+            }),
+            Harm::Differ { .. } | Harm::TwoLeaders { .. } | Harm::Other(_) => None,
+        }
+    }
+
+    /// Plays a continuation until the damage is complete. `None` if that doesn't happen.
+    fn play(&self, run: Run, trigger: &str) -> Option<Loss> {
+        let mut timeline = Timeline::replay(run.clone()).ok()?;
+        timeline.seek(self.at);
+
+        let is_complete = (0..LOOKS).any(|_| {
+            timeline.advance(LOOK);
+            self.harm.is_complete(&timeline.view())
+        });
+        is_complete.then(|| Loss { run, until: timeline.now(), trigger: trigger.to_owned() })
+    }
+
+    /// Whether the damage spreads after its first moment.
+    pub(crate) fn spreads(&self) -> bool {
+        self.loss.until > self.at
+    }
+
+    /// Returns the time by which a run with the rule shows its outcome.
+    pub(super) fn settles(&self) -> Instant {
+        self.at + AFTERMATH
+    }
+
+    /// Returns the write that a server had at an index when the promise broke.
+    fn write_at(&self, id: NodeId, index: LogIndex) -> String {
+        let op = server(&self.view, id).and_then(|server| entry_at(server, index)?.op.as_ref());
+        op.map_or_else(|| "nothing".to_owned(), ToString::to_string)
+    }
+
+    /// Returns the newest write in the log of the forgetful leader that has the key of the lost write.
+    pub(super) fn fallback<'a>(&self, view: &'a View) -> Option<&'a EntryView> {
+        let Harm::Lost { leader, receipt } = &self.harm else { return None };
+        let (lost, _) = receipt.write.split_once('=')?;
+        let mut log = server(view, *leader)?.log.iter().rev();
+        log.find(|entry| matches!(&entry.op, Some(Op::Put { key, .. }) if key == lost))
+    }
+
+    /// Names the damage in one sentence.
+    pub(crate) fn headline(&self) -> String {
+        match &self.harm {
+            Harm::Lost { leader, receipt }
+                if self.view.servers.iter().any(|it| it.id == *leader && self.view.is_old_leader(it)) =>
+            {
+                format!("The old leader {leader} has no {}.", receipt.write)
+            }
+            Harm::Lost { leader, receipt } => format!("{leader} leads, and its log has no {}.", receipt.write),
+            &Harm::Differ { index, odd, other } => {
+                format!("{odd} has {} where {other} has {}.", self.write_at(odd, index), self.write_at(other, index))
+            }
+            Harm::Twice { server, .. } => format!("{server} has counted one request twice."),
+            Harm::TwoLeaders { servers, term } => format!("{} lead the same term {term}.", list(servers)),
+            Harm::Other(_) => "The cluster has broken its promise.".to_owned(),
+        }
+    }
+
+    /// Says why the damage matters.
+    pub(crate) fn meaning(&self) -> String {
+        match &self.harm {
+            Harm::Lost { receipt, .. } => format!("The client was told that {} is safe.", receipt.write),
+            Harm::Differ { .. } => "Each of them has applied its own entry, as if it were confirmed.".to_owned(),
+            Harm::Twice { .. } => "The client got no answer, and sent its request again.".to_owned(),
+            Harm::TwoLeaders { .. } => "Each of them can confirm other writes.".to_owned(),
+            Harm::Other(says) => says.clone(),
+        }
+    }
+
+    /// Describes the cluster at the end of the loss.
+    pub(crate) fn consequence(&self) -> String {
+        match &self.harm {
+            Harm::Lost { receipt, .. } if self.spreads() => {
+                format!("No log has {} any more. {}", receipt.write, self.meaning())
+            }
+            Harm::Twice { asked, counted, .. } if self.spreads() => {
+                format!("The requests add up to {asked}, but all servers count {counted}.")
+            }
+            Harm::Differ { .. } => format!("{} Their data differs, and they don't notice it.", self.headline()),
+            _ => format!("{} {}", self.headline(), self.meaning()),
+        }
+    }
+
+    /// Returns the slip of a moment with the damage. A receipt tears when its write is gone, or if nothing follows.
+    pub(super) fn slip(&self, kept: Slip, view: &View, stage: Stage) -> Slip {
+        let torn = |verdict: &str| Slip { verdict: format!("✗ {verdict}"), is_torn: true, ..kept.clone() };
+        match &self.harm {
+            Harm::Lost { leader, receipt } => {
+                let slip = if self.harm.is_complete(view) {
+                    torn("confirmed, and lost")
+                } else if stage == Stage::WithoutRule || !self.spreads() {
+                    torn(&format!("{leader} leads without it"))
+                } else {
+                    kept
+                };
+                Slip { promise: receipt.write.clone(), ..slip }
+            }
+            Harm::Twice { asked, .. } => {
+                Slip { title: "The requests add up to", promise: asked.clone(), ..torn("one counts twice") }
+            }
+            Harm::Differ { .. } => torn("servers disagree"),
+            Harm::TwoLeaders { .. } => torn("two in one term"),
+            Harm::Other(_) => torn("broken"),
+        }
+    }
+
+    /// Returns the values that show the loss at a moment. A single one stands against the slip.
+    pub(crate) fn figures(&self, view: &View) -> Vec<Figure> {
+        let figure = |label: String, value: &str| Figure { label, value: value.to_owned() };
+        let is_complete = self.harm.is_complete(view);
+        match &self.harm {
+            Harm::Lost { leader, receipt } => {
+                let holder = view.servers.iter().find(|server| has(server, receipt)).filter(|_| self.spreads());
+                let fallback = self.fallback(view).and_then(|entry| entry.op.as_ref());
+                // An old leader can step down while the loss spreads.
+                let leads = server(view, *leader).is_some_and(|it| it.role == Some(Role::Leader));
+                let owner = if leads { format!("The leader {leader} has") } else { format!("{leader} now has") };
+                vec![match (holder, fallback) {
+                    (Some(holder), _) => figure(format!("{} still has", holder.id), &receipt.write),
+                    (None, Some(write)) => figure(owner, &write.to_string()),
+                    (None, None) => figure(owner, "nothing"),
+                }]
+            }
+            Harm::Twice { counted, .. } if is_complete => vec![figure("All servers count".to_owned(), counted)],
+            Harm::Twice { server, counted, .. } => vec![figure(format!("{server} counts"), counted)],
+            &Harm::Differ { index, odd, other } => {
+                let applied = |id| figure(format!("{id} has applied"), &self.write_at(id, index));
+                vec![applied(odd), applied(other)]
+            }
+            Harm::TwoLeaders { servers, term } => {
+                servers.iter().map(|id| figure(format!("Leader of term {term}"), &id.to_string())).collect()
+            }
+            Harm::Other(_) => Vec::new(),
+        }
+    }
+}
+
+/// Returns `run` with more commands, just after the moment `at`.
+fn followed_by(run: &Run, at: Instant, commands: impl Iterator<Item = Command>) -> Run {
+    let (mut run, at) = (run.clone(), at + Duration::from_micros(1));
+    run.commands.extend(commands.map(|command| Timed { at, command }));
+    run
+}

@@ -1,0 +1,468 @@
+//! "Make it lie": people attack a cluster in which one rule is off, and then see the rule decide.
+//!
+//! An attack is a row of [stages](Stage). Time stops at the end of each one, and people go on or back. `strike` has the
+//! moves of an open attack, and [`aftermath`](crate::state::learn::attack::aftermath) the steps between the stages. The other files
+//! only read: they describe the damage, the logs, the progress of an attack, and the reason for a move.
+
+pub(crate) mod aftermath;
+pub(crate) mod damage;
+pub(crate) mod ledger;
+pub(crate) mod news;
+pub(crate) mod reasons;
+#[cfg(test)]
+mod screen;
+#[cfg(test)]
+mod sentences;
+mod strike;
+#[cfg(test)]
+mod tests;
+
+use std::rc::Rc;
+use std::time::Duration;
+
+use raftarium_sim::core::{Instant, Mistake, NodeId, Term};
+use raftarium_sim::levels::{self, Decision, Level, Move, Moves, Shows, TimedMove, Tools};
+use raftarium_sim::{Run, Shared, View};
+
+use self::damage::{Damage, Harm};
+pub(crate) use self::strike::Prey;
+use crate::facts::names::leader;
+use crate::facts::progress::{EXAM, LESSONS};
+use crate::facts::slip::{Promise, Slip};
+use crate::state::address::Address;
+use crate::state::learn::lesson::Learning;
+use crate::state::{About, Extras, Place, Selection, Shelf, State, Wanted};
+
+/// The name of the level with which a first visit begins. The program contains its file, so that visitors wait for
+/// nothing else.
+const FIRST_LEVEL: &str = "01-make-it-lie";
+/// A copy, because a package contains only the files of its folder.
+const FIRST_LEVEL_FILE: &str = include_str!("../../first-level.json");
+
+/// The simulated time per second. A message then takes a quarter of a second, and an election several seconds.
+const PER_SECOND: Duration = Duration::from_millis(40);
+/// Without a move for this simulated time, the clock is [`CALM`] times slower. So numbers stay small while people read.
+const READING: Duration = Duration::from_millis(320);
+const CALM: u32 = 8;
+/// People who only watch need no time to aim, so their clock is this many times faster.
+const WATCHING: u32 = 3;
+/// The longest time in which the page repeats a run, in seconds.
+const REPEAT_MAX: u32 = 8;
+/// The time in which a loss plays out, in seconds.
+const LOSS: u32 = 3;
+
+/// An attack on the page.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Attack {
+    pub(crate) level: Rc<Level>,
+    /// The file name without `.json`, if the level comes with the page.
+    pub(crate) name: Option<String>,
+    /// The title of the next level.
+    pub(crate) next_title: Option<String>,
+    pub(crate) moves: Moves,
+    pub(crate) by: By,
+    /// The number of visible hints.
+    pub(crate) hints: usize,
+    pub(crate) stage: Stage,
+    /// Whether the time has reached the [end](Self::ends) of the stage.
+    pub(crate) is_over: bool,
+    /// The message that gets lost as soon as one is on its way.
+    pub(crate) waits_for: Option<Prey>,
+    /// A lost message that does no harm. A link can't have such a move, so the attack ends with it.
+    missed: Option<Prey>,
+    start: Start,
+    /// The term of the leader at the last move.
+    led: Term,
+    /// `None` until the cluster has broken a promise.
+    pub(crate) damage: Option<Rc<Damage>>,
+    /// `None` until people ask for it, or if the damage has none.
+    pub(crate) decision: Option<Rc<Decision>>,
+    /// Whether this is the beginning of a first visit.
+    pub(crate) welcomes: bool,
+}
+
+/// The cluster at the beginning of an attack.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+struct Start {
+    leader: Option<Reign>,
+    has_cuts: bool,
+}
+
+/// A leader and its term.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Reign {
+    server: NodeId,
+    term: Term,
+}
+
+/// The attacker.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum By {
+    /// The person at this page.
+    You,
+    /// The person who has shared the link.
+    Link,
+    /// The page, which shows the solution.
+    Page,
+}
+
+/// The stages of an attack, in their order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Stage {
+    /// People make their moves.
+    Open,
+    /// Known moves play, and stop before the one at this position. After the last one, they play up to the damage.
+    Before(usize),
+    /// The moment at which the cluster breaks its promise.
+    Damage,
+    /// The consequence of the damage, in large.
+    Loss,
+    /// The moment at which the rule would have prevented the damage.
+    Decision,
+    /// The run from the decision up to the damage.
+    WithoutRule,
+    /// The same run, in which the rule decides.
+    WithRule,
+}
+
+/// The part of Raft that a level is about. The picture draws it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Topic {
+    Copies,
+    Votes,
+    Terms,
+    Disk,
+    Requests,
+    Members,
+}
+
+/// A level that is ready to be attacked.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct OpenedLevel {
+    pub(crate) level: Level,
+    pub(crate) name: Option<String>,
+    pub(crate) next: Option<String>,
+    /// The moves of a shared attack.
+    pub(crate) moves: Moves,
+}
+
+/// The decisions of an attacker.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum AttackAction {
+    Strike(Move),
+    /// Loses the next message of this kind.
+    Lose(Prey),
+    /// Skips a short time of an open attack, or the rest of another stage.
+    Skip,
+    /// Starts the level again.
+    Restart,
+    Hint,
+    /// Goes to the end of the stage, to the next stage, or to the next station of the path. In an open attack, shows
+    /// the solution, or gives up if there is none.
+    Next,
+    /// Goes to the end of the previous stage.
+    Back,
+    /// Plays one side of the decision.
+    Play(Stage),
+}
+
+impl Attack {
+    fn new(level: Rc<Level>) -> Self {
+        Self {
+            level,
+            name: None,
+            next_title: None,
+            moves: Moves::default(),
+            by: By::You,
+            hints: 0,
+            stage: Stage::Open,
+            is_over: false,
+            waits_for: None,
+            missed: None,
+            start: Start::default(),
+            led: Term(0),
+            damage: None,
+            decision: None,
+            welcomes: false,
+        }
+    }
+
+    /// Returns the same level before any move.
+    pub(in crate::state) fn afresh(&self) -> Self {
+        let Self { level, name, next_title, hints, .. } = self.clone();
+        Self { name, next_title, hints, ..Self::new(level) }
+    }
+
+    /// Returns the classes of the page.
+    pub(crate) const fn class(&self) -> &'static str {
+        match self.stage {
+            Stage::Open => "attacking open",
+            Stage::Decision => "attacking deciding",
+            Stage::Before(_) | Stage::Damage | Stage::Loss | Stage::WithoutRule | Stage::WithRule => "attacking",
+        }
+    }
+
+    /// Whether Next leaves the attack.
+    pub(crate) fn is_finished(&self) -> bool {
+        match self.stage {
+            Stage::Open => self.fewest().is_none(),
+            Stage::Loss => self.is_over && self.level.off.is_none(),
+            Stage::WithRule => self.is_over,
+            Stage::Before(_) | Stage::Damage | Stage::Decision | Stage::WithoutRule => false,
+        }
+    }
+
+    /// Returns the mistake that stands for the missing rule.
+    pub(crate) fn mistake(&self) -> Option<Mistake> {
+        self.level.run.setup.raft.mistakes.iter().next()
+    }
+
+    pub(crate) fn topic(&self) -> Topic {
+        use Mistake::*;
+        match self.mistake() {
+            Some(CommitWithoutMajority) => Topic::Copies,
+            Some(WinWithoutMajority | VoteBeforeDurable | CountVotesOfEarlierTerms | TakeHigherTermForVote) => {
+                Topic::Votes
+            }
+            Some(AcknowledgeBeforeFsync | AcknowledgeBeforeTermDurable) => Topic::Disk,
+            Some(RetryWithoutSession) => Topic::Requests,
+            Some(ConfigurationOnApply | ChangeBeforeTermCommitted | LeaveJointTwice) => Topic::Members,
+            _ => Topic::Terms,
+        }
+    }
+
+    /// Returns the tools that are left.
+    pub(crate) fn tools(&self) -> Tools {
+        if self.missed.is_some() { Tools::default() } else { self.level.tools.after(&self.moves) }
+    }
+
+    /// Whether people choose the message to lose. Only a lost answer can win, and they should find that out.
+    pub(crate) fn offers_prey(&self) -> bool {
+        self.topic() == Topic::Requests
+    }
+
+    /// Returns the smallest number of moves. `None` if nobody knows one.
+    pub(crate) fn fewest(&self) -> Option<usize> {
+        Some(self.level.solution.0.len()).filter(|count| *count > 0)
+    }
+
+    /// Returns the moves up to `now`.
+    pub(crate) fn moves_until(&self, now: Instant) -> &[TimedMove] {
+        let made = match self.stage {
+            Stage::Open => self.moves.0.len(),
+            _ => self.moves.0.partition_point(|timed| self.level.at(timed.after) <= now),
+        };
+        &self.moves.0[..made]
+    }
+
+    pub(crate) fn is_first_level(&self) -> bool {
+        self.name.as_deref() == Some(FIRST_LEVEL)
+    }
+
+    /// Whether the first level waits for its first move. The picture then shows the gesture, and no logs.
+    pub(crate) fn is_first_look(&self) -> bool {
+        self.is_first_level() && self.moves.0.is_empty()
+    }
+
+    /// Whether the steps of the level have cut the network.
+    pub(crate) const fn has_cuts_at_first(&self) -> bool {
+        self.start.has_cuts
+    }
+
+    /// Returns the write that gets lost without the rule.
+    pub(crate) fn stake(&self) -> Option<&str> {
+        let Harm::Lost { receipt, .. } = &self.damage.as_ref()?.harm else { return None };
+        let decided = self.decision.as_ref().and_then(|decision| decision.stake.as_ref());
+        Some(decided.map_or(&receipt.write, |stake| &stake.write))
+    }
+
+    /// Returns the damage, if the displayed moment has it.
+    pub(crate) fn shown_damage(&self) -> Option<&Damage> {
+        let is_shown =
+            matches!(self.stage, Stage::Damage | Stage::Loss) || self.stage == Stage::WithoutRule && self.is_over;
+        self.damage.as_deref().filter(|_| is_shown)
+    }
+
+    /// Returns the promise that the attack has broken, or else the one that the level is about.
+    pub(crate) fn promise(&self) -> Promise {
+        let own = if self.level.shows == Shows::First { Promise::OneLog } else { Promise::Receipt };
+        self.damage.as_ref().map_or(own, |damage| damage.harm.promise())
+    }
+
+    /// Returns the slip of the displayed moment.
+    pub(crate) fn slip(&self, view: &View) -> Slip {
+        let kept = self.promise().kept(view);
+        match self.shown_damage() {
+            Some(damage) => damage.slip(kept, view, self.stage),
+            // In a level from elsewhere, the rule may not be enough.
+            None if self.stage == Stage::WithRule && levels::torn(view).is_some() => {
+                Slip { verdict: "✗ broken".to_owned(), is_torn: true, ..kept }
+            }
+            None => kept,
+        }
+    }
+
+    /// Returns the time at which the stage stops. `None` if it goes on until the cluster breaks its promise.
+    pub(crate) fn ends(&self) -> Option<Instant> {
+        if let Stage::Before(next) = self.stage
+            && next < self.moves.0.len()
+        {
+            return self.just_before(next);
+        }
+
+        let damage = self.damage.as_ref()?;
+        match self.stage {
+            Stage::Open => None,
+            Stage::Before(_) | Stage::Damage | Stage::Decision | Stage::WithoutRule => Some(damage.at),
+            Stage::Loss => Some(damage.loss.until),
+            Stage::WithRule => Some(self.decision.as_ref().map_or(damage.settles(), |decision| decision.until)),
+        }
+    }
+
+    /// Returns the last moment before the move at this position.
+    pub(in crate::state) fn just_before(&self, position: usize) -> Option<Instant> {
+        let timed = self.moves.0.get(position)?;
+        Some(self.level.at(timed.after.saturating_sub(Duration::from_micros(1))))
+    }
+
+    /// Returns the time from which the runs with and without the rule play.
+    pub(in crate::state) fn parts(&self) -> Instant {
+        /// People see the message arrive that leads to the decision.
+        const RUN_UP_MICROS: u64 = 8_000;
+        let before = |at: Instant| Instant::from_micros(at.as_micros().saturating_sub(RUN_UP_MICROS));
+        self.decision.as_ref().map_or(self.level.begins, |decision| before(decision.at))
+    }
+}
+
+impl State {
+    pub(crate) fn attack(&self) -> Option<&Attack> {
+        self.place.attack()
+    }
+
+    /// Changes the displayed attack.
+    pub(in crate::state) fn edit_attack(&mut self, edit: impl FnOnce(&mut Attack)) {
+        if let Place::Learn(learning) = &mut self.place
+            && let Learning::Attack(attack) = Rc::make_mut(learning)
+        {
+            edit(attack);
+        }
+    }
+
+    /// Opens a level. If it has moves, the page first shows this attack.
+    pub(crate) fn open_level(&mut self, OpenedLevel { level, name, next, moves }: OpenedLevel) {
+        self.opening.wanted = None;
+        // A first visit already shows this level, and its clock goes on.
+        if self
+            .attack()
+            .is_some_and(|shown| shown.next_title.is_none() && shown.level.run == level.run && moves.0.is_empty())
+        {
+            return self.edit_attack(|attack| attack.next_title = next);
+        }
+
+        if name.is_some() {
+            Rc::make_mut(&mut self.visitor.progress).attacks(level.number);
+        }
+        let (by, stage) = match moves.0.len() {
+            0 => (By::You, Stage::Open),
+            all => (By::Link, Stage::Before(all)),
+        };
+        self.begin_attack(Attack { name, next_title: next, by, stage, moves, ..Attack::new(Rc::new(level)) });
+    }
+
+    /// Welcomes a first visitor with the first level.
+    pub(crate) fn welcome(&mut self) {
+        let level = Rc::new(Level::read(FIRST_LEVEL_FILE).expect("tests read each level"));
+        Rc::make_mut(&mut self.visitor.progress).attacks(level.number);
+        self.begin_attack(Attack { name: Some(FIRST_LEVEL.to_owned()), welcomes: true, ..Attack::new(level) });
+    }
+
+    /// Shows the lab to a first visitor, with a cluster in which all rules are on.
+    pub(crate) fn enter_lab(&mut self) {
+        let run = Run { setup: Address::default().setup(), commands: Vec::new() };
+        self.open_run(Shared::from(run).into(), Extras::default(), !self.visitor.ease.still);
+        (self.opening.wanted, self.playback.playing) = (None, !self.visitor.ease.still);
+        Rc::make_mut(&mut self.visitor.progress).left();
+    }
+
+    /// Goes to the beginning of an attack.
+    pub(in crate::state) fn begin_attack(&mut self, attack: Attack) {
+        let run = match attack.level.attacked(&attack.moves) {
+            Ok(run) => run,
+            Err(error) => return self.complain(About::Address, format!("The attack cannot be shown: {error}.")),
+        };
+        if self.show_run(run, attack.level.begins) {
+            let leader = leader(&self.run.view).map(|leader| Reign { server: leader.id, term: leader.term });
+            let start = Start { leader, has_cuts: !self.run.view.cuts.is_empty() };
+            self.playback.playing = !self.visitor.ease.still;
+            self.place = Place::learn(Learning::Attack(Attack { start, ..attack }));
+        }
+    }
+
+    /// Shows a run at the moment `at`, and pauses. Returns whether the run is valid.
+    pub(in crate::state) fn show_run(&mut self, run: Run, at: Instant) -> bool {
+        match Self::open(Shared { at: Some(at), ..run.into() }, false) {
+            Ok(fresh) => {
+                self.replace_by(fresh);
+                self.panels.selection = Selection::Nothing;
+                self.notice = None;
+                true
+            }
+            Err(error) => {
+                self.complain(About::Address, format!("The attack cannot be shown: {error}."));
+                false
+            }
+        }
+    }
+
+    pub(crate) fn plot(&mut self, ploy: AttackAction) {
+        let Some(attack) = self.attack().cloned() else { return };
+        // The list of the levels has the title of the next one.
+        if attack.welcomes && attack.next_title.is_none() {
+            self.opening.wanted = Some(Rc::new(Wanted::new(Shelf::Attacks, FIRST_LEVEL)));
+        }
+
+        match ploy {
+            AttackAction::Strike(what) => self.strike(&attack, what),
+            AttackAction::Lose(prey) => self.lose(&attack, prey),
+            AttackAction::Skip => self.skip(&attack),
+            AttackAction::Restart => self.begin_attack(attack.afresh()),
+            AttackAction::Hint => self.edit_attack(|attack| attack.hints += 1),
+            AttackAction::Next => self.step_on(&attack),
+            AttackAction::Back => self.step_back(&attack),
+            AttackAction::Play(stage) => self.play_stage(stage),
+        }
+    }
+
+    /// Returns the next station of the path: the lesson of an attack, and otherwise the next attack.
+    pub(crate) fn after_attack(&self, attack: &Attack) -> Wanted {
+        match attack.level.number {
+            number @ 1.. if !self.visitor.progress.has_lesson(number) => {
+                Wanted::new(Shelf::Lessons, number.to_string())
+            }
+            LESSONS => Wanted::new(Shelf::Lessons, EXAM.to_string()),
+            _ => Wanted { beside: 1, ..Wanted::new(Shelf::Attacks, attack.name.clone().unwrap_or_default()) },
+        }
+    }
+
+    /// Returns the simulated time per second of real time. `None` outside of attacks.
+    pub(crate) fn pace_of_attack(&self) -> Option<Duration> {
+        let attack = self.attack()?;
+        let is_idle = attack.moves.0.is_empty() && attack.waits_for.is_none() && attack.missed.is_none();
+        let since = |start: Instant| attack.ends().map_or(Duration::ZERO, |end| end.since(start));
+
+        Some(match (attack.stage, &attack.damage) {
+            (Stage::Open, _) if is_idle && self.playback.now > attack.level.begins + READING => PER_SECOND / CALM,
+            (Stage::Open, _) => PER_SECOND,
+            (Stage::Before(_), _) => (attack.moves.last() / REPEAT_MAX).max(PER_SECOND * WATCHING),
+            (Stage::Loss, Some(damage)) => since(damage.at) / LOSS,
+            _ => (since(attack.parts()) / REPEAT_MAX).max(PER_SECOND),
+        })
+    }
+
+    /// Returns the link to the displayed attack.
+    pub(crate) fn link_of_attack(attack: &Attack) -> Option<String> {
+        let name = attack.name.as_ref()?;
+        let moves = if attack.stage == Stage::Open { String::new() } else { format!("&moves={}", attack.moves) };
+        Some(format!("#{}={name}{moves}", Shelf::Attacks.one()))
+    }
+}

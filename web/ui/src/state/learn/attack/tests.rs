@@ -1,0 +1,221 @@
+//! The moves and the stages of an attack.
+
+use std::fs;
+
+use super::news::News;
+use super::screen::Screen;
+use super::*;
+use crate::fixture::{after, start};
+use crate::state::address::{Asked, parse};
+use crate::state::{Action, OpenAction, Page, PanelAction, PlaceAction, PlaybackAction};
+
+/// Returns the levels of the page with their names, in order.
+pub(super) fn levels() -> Vec<(String, Level)> {
+    let folder = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/attacks")).expect("a folder");
+    let mut files: Vec<_> = folder.map(|file| file.expect("a file").path()).collect();
+    files.retain(|file| file.extension().is_some_and(|end| end == "json"));
+    files.sort();
+
+    let read = |file: &std::path::PathBuf| {
+        let level = Level::read(&fs::read_to_string(file).expect("a text")).expect("a level");
+        (file.file_stem().expect("a name").to_string_lossy().into_owned(), level)
+    };
+    files.iter().map(read).collect()
+}
+
+pub(super) fn open(name: &str, level: &Level, moves: Moves) -> Rc<State> {
+    let opened = OpenedLevel { level: level.clone(), name: Some(name.to_owned()), next: None, moves };
+    after(start(), [OpenAction::OpenLevel(Box::new(opened)).into()])
+}
+
+fn numbered(number: usize, moves: &str) -> Rc<State> {
+    let (name, level) = levels().swap_remove(number - 1);
+    open(&name, &level, moves.parse().expect("valid moves"))
+}
+
+fn opened(moves: &str) -> Rc<State> {
+    numbered(4, moves)
+}
+
+pub(super) fn ploy(ploy: AttackAction) -> Action {
+    PlaceAction::Attack(ploy).into()
+}
+
+fn times(count: usize, one: AttackAction) -> Vec<Action> {
+    vec![ploy(one); count]
+}
+
+fn cut(ids: &[u64]) -> Action {
+    ploy(AttackAction::Strike(Move::Cut(ids.iter().copied().map(NodeId).collect())))
+}
+
+pub(super) fn attack(state: &State) -> &Attack {
+    state.attack().expect("an attack")
+}
+
+/// Presses Next until the attack is finished. Returns each state at which the time stops.
+fn stops(mut state: Rc<State>) -> Vec<Rc<State>> {
+    let mut stops = Vec::new();
+    while !attack(&state).is_finished() {
+        state = after(state, [ploy(AttackAction::Next)]);
+        stops.extend(attack(&state).is_over.then(|| Rc::clone(&state)));
+        assert!(stops.len() < 10, "{:?}", attack(&state).stage);
+    }
+    stops
+}
+
+#[test]
+fn the_first_level_is_a_copy_of_the_file_in_the_library() {
+    assert_eq!(FIRST_LEVEL_FILE, include_str!("../../../../../../static/attacks/01-make-it-lie.json"));
+}
+
+#[test]
+fn an_attack_waits_at_the_damage_until_people_trigger_the_loss() {
+    let waits = after(after(opened(""), [cut(&[4, 5])]), times(5, AttackAction::Skip));
+    assert_eq!(attack(&waits).stage, Stage::Open);
+
+    let won = after(after(waits, [ploy(AttackAction::Strike(Move::Heal))]), times(11, AttackAction::Skip));
+    let later = after(Rc::clone(&won), [PlaybackAction::PlayOrPause.into(), PlaybackAction::Frame(9_000_000).into()]);
+    assert_eq!((attack(&later).stage, later.playback.now), (Stage::Damage, won.playback.now));
+    assert!(Screen::of(&later).torn.is_none() && later.visitor.progress.has_attack(4));
+
+    let link = won.link(None).expect("a short link");
+    let Ok(Asked::Lesson(wanted)) = parse(&link) else { panic!("{link}") };
+    assert_eq!(wanted.moves, attack(&won).moves);
+    assert!(Screen::of(&after(won, times(2, AttackAction::Next))).torn.is_some());
+}
+
+#[test]
+fn the_trigger_names_each_thing_that_the_page_does() {
+    for (number, trigger) in [
+        (1, "Heal the network, then write y=1 to S2"),
+        (3, "Look closer"),
+        (6, "Restart S1 and S2, then let S5 copy its log"),
+        (8, "Let all servers count"),
+    ] {
+        let last = stops(numbered(number, "")).pop().expect("a stop");
+        assert_eq!(attack(&last).damage.as_ref().expect("the damage").loss.trigger, trigger);
+    }
+}
+
+#[test]
+fn show_me_stops_at_each_move_and_back_returns_through_all_stages() {
+    for (name, level) in levels().into_iter().filter(|(_, level)| level.off.is_some()) {
+        let mut stops = stops(open(&name, &level, Moves::default()));
+        let stages: Vec<Stage> = stops.iter().map(|state| attack(state).stage).collect();
+        let moves = (0..level.solution.0.len()).map(Stage::Before);
+        let expected: Vec<_> = moves.chain([Stage::Damage, Stage::Loss, Stage::Decision, Stage::WithRule]).collect();
+        assert_eq!(stages, expected, "{name}");
+
+        for (state, timed) in stops.iter().zip(&level.solution.0) {
+            let (shown, view) = (attack(state), &state.run.view);
+            let effect = Attack { by: By::Link, ..shown.clone() }.reason(&timed.what, view);
+            assert_ne!(shown.reason(&timed.what, view), effect, "{name}: {timed} has no reason");
+        }
+
+        let mut state = stops.pop().expect("a stop");
+        assert!(attack(&state).damage.as_ref().is_some_and(|it| it.spreads() == (level.number != 3)), "{name}");
+        for earlier in stops.iter().rev() {
+            state = after(state, [ploy(AttackAction::Back)]);
+            let [own, then] = [&state, earlier].map(|it| (attack(it).stage, it.playback.now, it.run.view.hash));
+            assert_eq!(own, then, "{name}");
+        }
+        assert_eq!(attack(&after(state, [ploy(AttackAction::Back)])).stage, Stage::Open);
+    }
+}
+
+#[test]
+fn both_sides_have_the_same_writes_with_the_same_numbers() {
+    for (name, level) in levels().into_iter().filter(|(_, level)| level.off.is_some()) {
+        let with = stops(open(&name, &level, Moves::default())).pop().expect("a stop");
+        let started = |stage| after(Rc::clone(&with), [ploy(AttackAction::Play(stage))]);
+        assert_eq!(started(Stage::WithRule).run.view.servers, started(Stage::WithoutRule).run.view.servers, "{name}");
+
+        let without = after(started(Stage::WithoutRule), [ploy(AttackAction::Skip)]);
+        let writes =
+            |state: &State| state.run.view.requests.iter().map(|it| (it.id, it.op.clone())).collect::<Vec<_>>();
+        assert!(writes(&without).starts_with(&writes(&with)), "{name}");
+        assert!(levels::torn(&with.run.view).is_none() && levels::torn(&without.run.view).is_some(), "{name}");
+    }
+}
+
+#[test]
+fn an_attack_without_a_decision_plays_again_with_the_rule() {
+    let mut state = State::clone(&stops(opened(""))[3]);
+    // No decision precedes a moment at which the promise still holds.
+    state.edit_attack(|attack| {
+        let early = attack.level.begins;
+        attack.damage.iter_mut().for_each(|damage| Rc::make_mut(damage).at = early);
+    });
+
+    let with = after(Rc::new(state), times(2, AttackAction::Next));
+    assert!(attack(&with).is_finished() && attack(&with).decision.is_none() && with.run.setup.raft.mistakes.is_empty());
+    assert_eq!(attack(&after(with, [ploy(AttackAction::Back)])).stage, Stage::Loss);
+}
+
+#[test]
+fn each_level_draws_its_topic() {
+    for (number, stop, words) in
+        [(6, 0, "x=3 term 2"), (7, 0, "x=3 memory"), (8, 1, "x+1 #3 again"), (9, 0, "S1–S3 members")]
+    {
+        let screen = Screen::of(&stops(numbered(number, ""))[stop]);
+        assert!(screen.cells.iter().any(|cell| cell.words.starts_with(words)), "{number}: {:?}", screen.cells);
+    }
+}
+
+#[test]
+fn only_a_lost_answer_counts_twice() {
+    for prey in [Prey::Request, Prey::Answer, Prey::Copy] {
+        for skips in 0..3 {
+            let state =
+                after(after(numbered(8, ""), times(skips, AttackAction::Skip)), [ploy(AttackAction::Lose(prey))]);
+            let state = after(state, times(8, AttackAction::Skip));
+
+            let (shown, is_answer) = (attack(&state), prey == Prey::Answer);
+            assert_eq!(shown.stage == Stage::Damage, is_answer, "{prey:?} after {skips}");
+            assert_eq!(matches!(shown.news(&state.run.view), Some(News::Setback(_))), !is_answer);
+            assert!(shown.tools().are_used_up());
+        }
+    }
+}
+
+#[test]
+fn a_level_from_elsewhere_ends_at_the_map() {
+    let level = Level { number: 0, ..levels().swap_remove(3).1 };
+    let opened = OpenedLevel { level, name: None, next: None, moves: Moves::default() };
+    let last = stops(after(start(), [OpenAction::OpenLevel(Box::new(opened)).into()])).pop().expect("a stop");
+    assert_eq!(after(last, [ploy(AttackAction::Next)]).place.page(), Some(&Page::Map));
+}
+
+#[test]
+fn the_last_level_can_be_given_up_at_once() {
+    let state = after(numbered(10, ""), [ploy(AttackAction::Next)]);
+    assert!(state.place.page() == Some(&Page::Sheet) && state.visitor.progress.has_attack(10));
+}
+
+#[test]
+fn numbers_stay_small_while_people_read() {
+    let minute = after(opened(""), vec![PlaybackAction::Frame(100_000).into(); 600]);
+    let value = |state: &State| levels::promise(&state.run.view).expect("a receipt")[2..].parse::<u32>().expect("x");
+    assert!((10..20).contains(&value(&minute)), "{}", value(&minute));
+    assert_eq!(after(minute, [cut(&[4, 5])]).pace_of_attack(), Some(PER_SECOND));
+}
+
+#[test]
+fn tools_are_limited_and_repairs_are_not() {
+    let state = after(opened(""), [cut(&[4]), cut(&[5])]);
+    assert_eq!(attack(&state).moves.0.len(), 1);
+    assert!(state.notice.as_ref().is_some_and(|notice| notice.text.contains("no cuts left")));
+    let crash = Action::from(PanelAction::Select(Selection::Server(NodeId(2))));
+    let state = after(state, [crash.clone(), crash, ploy(AttackAction::Strike(Move::Heal))]);
+    let ours: Vec<&Move> = attack(&state).moves.0.iter().map(|timed| &timed.what).collect();
+    assert_eq!(ours[1..], [&Move::Crash(NodeId(2)), &Move::Restart(NodeId(2)), &Move::Heal]);
+    assert!(attack(&after(state, [ploy(AttackAction::Restart)])).moves.0.is_empty());
+}
+
+#[test]
+fn a_shared_attack_runs_by_itself() {
+    let state = after(opened("100-cut-4-5_600-heal"), vec![PlaybackAction::Frame(100_000).into(); 100]);
+    assert_eq!(attack(&state).stage, Stage::Damage);
+    assert_eq!((attack(&state).by, state.visitor.progress.has_attack(4)), (By::Link, false));
+}

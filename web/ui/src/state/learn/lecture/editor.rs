@@ -1,0 +1,308 @@
+//! The lecture that a teacher is writing. The browser stores it after each change, and all its tabs share it.
+
+use std::rc::Rc;
+
+use super::file::{Content, Generated, Lecture, MINUTES_MAX, PARTS_MAX, Part};
+use super::own::{Own, Text};
+use crate::browser::storage;
+use crate::state::{About, NoticeAction, Page, Shelf, State};
+use crate::widgets::unnumbered;
+
+const DRAFT: &str = "raftarium-lecture";
+/// The key of the draft that another lecture has replaced. Undo restores it even after a reload.
+const REPLACED: &str = "raftarium-lecture-replaced";
+/// The prefix of the keys of other drafts. The store puts a draft there when it conflicts with the draft in the editor.
+const OTHER: &str = "raftarium-lecture-draft:";
+/// The most versions that Undo can restore.
+const VERSIONS_MAX: usize = 100;
+
+/// The draft and its versions.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct DraftEditor {
+    pub(crate) draft: Lecture,
+    /// The index of the part that shows its form.
+    pub(crate) open: Option<usize>,
+    /// Whether the browser has refused to store the draft.
+    pub(crate) is_unsaved: bool,
+    pub(crate) others: Vec<OtherDraft>,
+    earlier: Vec<Lecture>,
+    later: Vec<Lecture>,
+    /// The field of the last change, if that was typed. Undo removes all typing in one field together.
+    typed: Option<Field>,
+    /// The stored text, as this tab has last seen it.
+    stored: Option<String>,
+}
+
+/// A draft from a loaded file or from another tab, which is not in the editor.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct OtherDraft {
+    pub(crate) key: String,
+    /// `None` if this version can't read the draft.
+    pub(crate) lecture: Option<Lecture>,
+}
+
+/// A text field of the editor. Each number is the index of a part.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Field {
+    Title,
+    PartTitle(usize),
+    Minutes(usize),
+    Whiteboard(usize),
+    Question(usize, Text),
+}
+
+/// A change of the draft.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Edit {
+    /// Takes the stored draft, which another tab may have changed.
+    Refresh,
+    /// Takes another lecture, and shows the editor.
+    Replace(Lecture),
+    /// Exchanges the draft and the other draft with this key.
+    SwitchTo(String),
+    /// Adds a part at the end, and shows the editor.
+    Add(Part),
+    /// Adds the displayed lesson, attack or whiteboard. In the lab, adds a question about the displayed moment.
+    AddShown,
+    Remove(usize),
+    /// Exchanges the part with this index and the next one.
+    Swap(usize),
+    Type(Field, String),
+    /// Marks an answer as right or wrong.
+    ToggleRight {
+        part: usize,
+        answer: usize,
+    },
+    /// Puts another generated question in the place of the part with this index.
+    Redraw(usize, Generated),
+    /// Shows the form of a part, or closes the open one.
+    Open(Option<usize>),
+    Undo,
+    Redo,
+}
+
+fn read(text: Option<&str>) -> Option<Lecture> {
+    Lecture::read(text?).ok()
+}
+
+impl DraftEditor {
+    pub(crate) const fn can_undo(&self) -> bool {
+        !self.earlier.is_empty()
+    }
+
+    pub(crate) const fn can_redo(&self) -> bool {
+        !self.later.is_empty()
+    }
+
+    fn refresh(&mut self) {
+        self.is_unsaved &= !storage::is_saved(DRAFT);
+        let stored = storage::get(DRAFT);
+        if stored == self.stored {
+            return;
+        }
+
+        let is_first_look = self.stored.is_none();
+        if let Some(draft) = read(stored.as_deref()) {
+            self.change(None, |own| *own = draft);
+        }
+        if is_first_look {
+            self.earlier = Vec::from_iter(read(storage::get(REPLACED).as_deref()));
+        }
+        self.stored = stored;
+    }
+
+    fn refresh_others(&mut self) {
+        self.others.clear();
+        for key in storage::keys(OTHER) {
+            let lecture = read(storage::get(&key).as_deref());
+            if self.others.iter().all(|other| other.lecture != lecture) {
+                self.others.push(OtherDraft { key, lecture });
+            }
+        }
+    }
+
+    fn store(&mut self) {
+        if let Some(stored) = &self.stored
+            && Lecture::read(stored).is_err()
+        {
+            storage::set_aside(DRAFT, stored);
+        }
+
+        self.stored = Some(storage::save(DRAFT, self.stored.as_deref(), &self.draft.to_json()));
+        self.is_unsaved = !storage::is_saved(DRAFT);
+    }
+
+    fn switch_to(&mut self, key: &str) {
+        let Some(other) = read(storage::get(key).as_deref()) else { return };
+        if self.draft != other && self.draft != Lecture::default() {
+            storage::keep_copy(DRAFT, OTHER, &self.draft.to_json());
+        }
+
+        // Undo would replace the opened draft, which has no other copy.
+        *self = Self { draft: other, stored: self.stored.take(), ..Self::default() };
+        self.store();
+        if !self.is_unsaved {
+            storage::set(key, None);
+        }
+        self.refresh_others();
+    }
+
+    /// Changes the draft, and keeps the previous one for Undo.
+    fn change(&mut self, typed: Option<Field>, change: impl FnOnce(&mut Lecture)) {
+        let before = self.draft.clone();
+        change(&mut self.draft);
+        if before == self.draft {
+            return;
+        }
+
+        if typed.is_none() || typed != self.typed {
+            self.earlier.push(before);
+            self.earlier.drain(..self.earlier.len().saturating_sub(VERSIONS_MAX));
+        }
+        self.later.clear();
+        self.typed = typed;
+    }
+
+    fn replace(&mut self, lecture: Lecture) {
+        if !self.draft.parts.is_empty() && self.draft != lecture {
+            storage::set(REPLACED, Some(&self.draft.to_json()));
+        }
+        self.change(None, |draft| *draft = lecture);
+        self.open = None;
+    }
+
+    fn add(&mut self, part: Part) {
+        self.open = part.content.is_editable().then_some(self.draft.parts.len());
+        self.change(None, |draft| draft.parts.push(part));
+    }
+
+    fn swap(&mut self, index: usize) {
+        if index + 1 < self.draft.parts.len() {
+            self.change(None, |draft| draft.parts.swap(index, index + 1));
+            self.open = None;
+        }
+    }
+
+    fn undo(&mut self) {
+        if let Some(draft) = self.earlier.pop() {
+            self.later.push(std::mem::replace(&mut self.draft, draft));
+            self.typed = None;
+        }
+    }
+
+    fn redo(&mut self) {
+        if let Some(draft) = self.later.pop() {
+            self.earlier.push(std::mem::replace(&mut self.draft, draft));
+            self.typed = None;
+        }
+    }
+}
+
+fn own_mut(draft: &mut Lecture, index: usize) -> Option<&mut Own> {
+    if let Content::Own(own) = &mut draft.parts.get_mut(index)?.content { Some(own) } else { None }
+}
+
+/// Writes a text into its field. `None` if the draft has no such field.
+fn write(draft: &mut Lecture, field: Field, text: String) -> Option<()> {
+    match field {
+        Field::Title => draft.title = text,
+        Field::PartTitle(index) => draft.parts.get_mut(index)?.title = text,
+        Field::Minutes(index) => draft.parts.get_mut(index)?.minutes = text.parse::<u32>().ok()?.min(MINUTES_MAX),
+        Field::Whiteboard(index) => draft.parts.get_mut(index)?.content = Content::Whiteboard(text),
+        Field::Question(index, which) => own_mut(draft, index)?.set_text(which, text),
+    }
+    Some(())
+}
+
+impl State {
+    pub(super) fn edit_lecture(&mut self, edit: Edit) {
+        let desk = Rc::make_mut(&mut self.lectures.desk);
+        desk.refresh();
+        match edit {
+            Edit::Refresh => return desk.refresh_others(),
+            Edit::Open(index) => return desk.open = index,
+            _ => self.notice = None,
+        }
+
+        match edit {
+            Edit::Replace(lecture) => self.replace_draft(lecture),
+            Edit::SwitchTo(key) => desk.switch_to(&key),
+            Edit::Add(part) => self.add_part(part),
+            Edit::AddShown => match self.shown_part() {
+                Ok(part) => self.add_part(part),
+                Err(why) => self.complain(About::Command, why),
+            },
+            Edit::Remove(index) => self.remove_part(index),
+            Edit::Swap(index) => desk.swap(index),
+            Edit::Type(field, text) => desk.change(Some(field), |draft| _ = write(draft, field, text)),
+            Edit::ToggleRight { part, answer } => {
+                desk.change(None, |draft| _ = own_mut(draft, part).map(|own| own.toggle_right(answer)));
+            }
+            Edit::Redraw(index, question) => desk.change(None, |draft| {
+                _ = draft.parts.get_mut(index).map(|part| part.content = Content::Generated(question));
+            }),
+            Edit::Undo => desk.undo(),
+            Edit::Redo => desk.redo(),
+            Edit::Refresh | Edit::Open(_) => {}
+        }
+        Rc::make_mut(&mut self.lectures.desk).store();
+    }
+
+    fn replace_draft(&mut self, lecture: Lecture) {
+        let desk = Rc::make_mut(&mut self.lectures.desk);
+        let is_loss = !desk.draft.parts.is_empty() && desk.draft != lecture;
+        desk.replace(lecture);
+
+        self.show_page(Some(Page::Teach));
+        if is_loss {
+            self.reduce_notice(NoticeAction::Tell("Undo restores your previous lecture.".to_owned()));
+        }
+    }
+
+    fn add_part(&mut self, part: Part) {
+        self.show_page(Some(Page::Teach));
+        let desk = Rc::make_mut(&mut self.lectures.desk);
+        if desk.draft.parts.len() >= PARTS_MAX {
+            return self.complain(About::Command, format!("A lecture can have at most {PARTS_MAX} parts."));
+        }
+
+        let told = format!("Added “{}” as part {}.", part.heading(), desk.draft.parts.len() + 1);
+        desk.add(part);
+        self.reduce_notice(NoticeAction::Tell(told));
+    }
+
+    fn remove_part(&mut self, index: usize) {
+        let desk = Rc::make_mut(&mut self.lectures.desk);
+        let Some(title) = desk.draft.parts.get(index).map(Part::heading) else { return };
+        desk.change(None, |draft| _ = draft.parts.remove(index));
+        desk.open = None;
+        self.reduce_notice(NoticeAction::Tell(format!("Removed “{title}”. Undo restores it.")));
+    }
+
+    /// Returns the content of the page as a part. An error is a sentence.
+    fn shown_part(&self) -> Result<Part, String> {
+        if let Some(editor) = self.whiteboard() {
+            let content = Content::Whiteboard(editor.draft.text());
+            let title = editor.board.question.first().filter(|_| editor.draft.example().is_none());
+            return Ok(Part::titled(&title.cloned().unwrap_or_else(|| content.title()), content));
+        }
+
+        if let Some(attack) = self.attack() {
+            let name = attack.name.clone().ok_or("A lecture can have only the attacks that come with the page.")?;
+            return Ok(Part::titled(&attack.level.title, Content::Included(Shelf::Attacks, name)));
+        }
+
+        if let Some(taught) = self.place.lesson() {
+            let included = taught.place.clone().map(|(shelf, name)| Content::Included(shelf, name));
+            let content = included.or_else(|| taught.own.as_deref().and_then(Own::of_lesson).map(Content::Own));
+            let title = unnumbered(&taught.lesson.title);
+            return Ok(Part::titled(title, content.ok_or("This lesson has no file.")?));
+        }
+
+        if !self.is_simulated() {
+            return Err("An exercise needs a simulated run, and this is a recording.".to_owned());
+        }
+        let own = Own::about_run(&self.run.timeline.borrow().run(), self.playback.now, self.playback.end)?;
+        Ok(Part::new(Content::Own(own)))
+    }
+}

@@ -1,0 +1,227 @@
+use std::path::Path;
+
+use raftarium_sim::Command;
+use raftarium_sim::core::NodeId;
+use raftarium_sim::gallery::Lesson;
+use raftarium_sim::levels::Level;
+use serde_json::json;
+
+use super::*;
+use crate::facts::results::Given;
+use crate::facts::route::Route;
+use crate::fixture::{after, at, start};
+use crate::state::learn::attack::OpenedLevel;
+use crate::state::{Opened, PlaybackAction, RunAction};
+
+fn file(name: &str) -> Option<String> {
+    std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static").join(name)).ok()
+}
+
+/// Applies an action, and fetches the wanted file as the page does.
+fn act(state: Rc<State>, action: impl Into<Action>) -> Rc<State> {
+    let state = after(state, [action.into()]);
+    let Some(Wanted { shelf, name, beat, own, moves, .. }) = state.opening.wanted.as_deref().cloned() else {
+        return state;
+    };
+
+    let text = own.as_deref().map(str::to_owned).or_else(|| file(&format!("{}/{name}.json", shelf.folder())));
+    let opening = match text {
+        None => OpenAction::CannotFetch(format!("There is no {name}.")),
+        Some(text) if shelf == Shelf::Attacks => {
+            let level = Level::read(&text).expect("a valid level");
+            OpenAction::OpenLevel(Box::new(OpenedLevel { level, name: Some(name), next: None, moves }))
+        }
+        Some(text) => {
+            let (lesson, place) =
+                (Lesson::read(&text).expect("a valid lesson"), own.is_none().then_some((shelf, name)));
+            OpenAction::OpenLesson(Box::new(Opened { lesson, place, at: None, beat, next: None, own }))
+        }
+    };
+    after(state, [opening.into()])
+}
+
+fn turn(turn: Turn) -> Action {
+    PlaceAction::Learn(turn).into()
+}
+
+fn spot(state: &State) -> Option<Spot> {
+    state.lectures.seat.as_ref().map(|seat| seat.spot)
+}
+
+fn question() -> serde_json::Value {
+    let ask = json!({ "question": "Safe?", "answers": [{ "text": "No" }, { "text": "Yes", "right": true }] });
+    json!({ "logs": "S1: 1\nS2: 1\nS3: 1", "steps": [{ "say": "", "ask": ask }, { "say": "All have it." }] })
+}
+
+fn with_parts(parts: &serde_json::Value) -> String {
+    json!({ "version": 1, "parts": parts }).to_string()
+}
+
+/// Returns the page at the first slide of a lecture.
+fn opened(parts: &serde_json::Value) -> Rc<State> {
+    let published = Published::new(Lecture::read(&with_parts(parts)).expect("a lecture")).expect("it is complete");
+    act(start(), OpenAction::Arrive(None, published.link))
+}
+
+#[test]
+fn the_included_lecture_takes_50_minutes_and_each_part_opens() {
+    let text = file(&format!("{FOLDER}/{INCLUDED}.json")).expect("the file");
+    let bookmark = Bookmark::read(&text, &Route::of_intact(&format!("#{NAMED}={INCLUDED}"))).expect("a lecture");
+    let lecture = bookmark.seat.lecture().clone();
+    assert_eq!((lecture.minutes(), Lecture::read(&lecture.to_json())), (50, Ok(lecture.clone())));
+
+    let mut state = act(start(), LectureAction::Go(bookmark));
+    for index in 0..lecture.parts.len() {
+        state = act(state, LectureAction::Next);
+        assert_eq!((spot(&state), &state.notice), (Some(Spot::Part(index)), &None));
+    }
+    assert_eq!(act(state, LectureAction::Next).link(None), Ok(format!("#{NAMED}={INCLUDED}&part=end")));
+}
+
+#[test]
+fn an_invalid_file_names_the_value_and_the_cause() {
+    let of_part = |part| with_parts(&json!([{ "lesson": 2 }, part]));
+    let cases = [
+        (r#"{"version":2,"parts":[]}"#.to_owned(), "“version” is 2, but must be 1."),
+        (r#"{"version":1,"parts":{}}"#.to_owned(), "“parts” is {}, but must be a list."),
+        (r#"{"version":1,"parts":[],"steps":[]}"#.to_owned(), "“steps” is unknown here."),
+        (with_parts(&json!([])), "The lecture has no parts."),
+        (with_parts(&json!(vec![json!({ "lesson": 2 }); 61])), "has 61 parts, but can have at most 60."),
+        (of_part(json!(7)), "Part 2: 7 is no part."),
+        (of_part(json!({})), "Part 2: The part is empty."),
+        (of_part(json!({ "leson": "2" })), "Part 2: “leson” is unknown here. A part needs “lesson”,"),
+        (of_part(json!({ "lesson": "2", "attack": "2" })), "Part 2: “attack” is unknown here."),
+        (of_part(json!({ "lesson": "../x" })), "“lesson” is \"../x\", but must be a number, or a file name"),
+        (of_part(json!({ "lesson": "2", "minutes": -1 })), "“minutes” is -1, but must be a whole number from 0 to 240"),
+        (of_part(json!({ "lesson": "2", "title": "x".repeat(121) })), "a text with at most 120 characters"),
+        (of_part(json!({ "practice": "2.safe.1" })), "“practice” is \"2.safe.1\", but must be a version, a kind"),
+        (of_part(json!({ "whiteboard": 7 })), "“whiteboard” is 7, but must be a text."),
+        (of_part(json!({ "whiteboard": "figure-77" })), "Part 2: "),
+        (of_part(json!({ "steps": [{ "sai": "x" }] })), "Part 2: The lesson is invalid: unknown field `sai`"),
+        (of_part(json!({ "steps": 3, "logs": "S1: 1" })), "Part 2: “steps” must be a list."),
+        (of_part(json!({ "whiteboard": "figure-7", "title": "&" })), "no part “3”. Use a number from 1 to 2."),
+    ];
+    for (text, expected) in cases {
+        let error = Bookmark::read(&text, &Route::of_intact("#lecture=x&part=3")).expect_err(&text);
+        assert!(error.contains(expected), "{error}");
+    }
+}
+
+#[test]
+fn equal_questions_in_two_parts_each_keep_their_first_answer() {
+    let next = || turn(Turn::Next);
+    let turns = [LectureAction::Next.into(), turn(Turn::Answer(0)), turn(Turn::Back), turn(Turn::Answer(1)), next()];
+    let second = turns.into_iter().fold(opened(&json!([question(), question(), question()])), act);
+    let end = [turn(Turn::Answer(1)), next(), turn(Turn::Reveal), next()].into_iter().fold(second, act);
+
+    let result = |state: &State| state.lectures.answers.result(&state.published().expect("a lecture")).answers;
+    let answers = result(&end);
+    let answers = Vec::from_iter(answers.iter().map(|it| (it.part, &*it.given.answer, it.given.is_right)));
+    assert_eq!(answers, [(Some(1), "No", false), (Some(2), "Yes", true), (Some(3), "", false)]);
+    assert_eq!(spot(&end), Some(Spot::End));
+    assert_eq!(result(&act(end, LectureAction::ForgetAnswers)), []);
+}
+
+#[test]
+fn the_steps_of_a_presenter_lead_through_the_included_lecture() {
+    let text = file(&format!("{FOLDER}/{INCLUDED}.json")).expect("the file");
+    let first = Bookmark::read(&text, &Route::of_intact("")).expect("a lecture");
+    let count = first.seat.lecture().parts.len();
+
+    let forward = |state: &State| match state.place.lesson() {
+        _ if state.is_part_finished() => LectureAction::Next.into(),
+        Some(taught) => turn(taught.presented()),
+        None if state.attack().is_some() => PlaceAction::Attack(AttackAction::Next).into(),
+        None => PracticeAction::Next.into(),
+    };
+    let states = std::iter::successors(Some(act(start(), LectureAction::Go(first))), |state| {
+        (spot(state) != Some(Spot::End)).then(|| act(Rc::clone(state), forward(state)))
+    });
+    let mut spots = Vec::from_iter(states.take(300).map(|state| spot(&state)));
+    spots.dedup();
+
+    let expected = [Spot::Title].into_iter().chain((0..count).map(Spot::Part)).chain([Spot::End]);
+    assert_eq!(spots, Vec::from_iter(expected.map(Some)));
+}
+
+#[test]
+fn a_missing_part_says_so_and_the_lecture_goes_on() {
+    let failed = act(opened(&json!([{ "lesson": "99" }, { "whiteboard": "figure-7" }])), LectureAction::Next);
+    assert_eq!(failed.notice.as_ref().map(|notice| &*notice.text), Some("There is no 99."));
+
+    let next = act(failed, LectureAction::Next);
+    assert!(spot(&next) == Some(Spot::Part(1)) && next.whiteboard().is_some() && next.notice.is_none());
+}
+
+#[test]
+fn each_part_is_a_stop_and_a_detour_leads_back() {
+    let boards = json!([{ "whiteboard": "figure-8" }, { "whiteboard": "figure-7" }]);
+    let first = act(opened(&boards), LectureAction::Next);
+    let second = act(Rc::clone(&first), LectureAction::Next);
+    let back = act(Rc::clone(&second), OpenAction::Arrive(Some(first.history.here()), String::new()));
+    assert_eq!((spot(&back), back.link(None)), (spot(&first), first.link(None)));
+    assert_eq!(back.whiteboard().map(|editor| &editor.draft), first.whiteboard().map(|editor| &editor.draft));
+
+    let at_end = act(second, LectureAction::Back);
+    assert!(at_end.is_part_finished() && !at_end.is_part_at_start());
+
+    let away = act(Rc::clone(&at_end), PlaceAction::ShowPage(Some(Page::Map)));
+    let Some(Left::Lecture(bookmark)) = away.lectures.left.clone() else { panic!("no way back") };
+    assert_eq!((spot(&away), act(away, LectureAction::Go(bookmark)).link(None)), (None, at_end.link(None)));
+}
+
+#[test]
+fn undo_restores_a_removed_part_and_a_replaced_lecture() {
+    let part = |name: &str| Edit::Add(Part::new(Content::Included(Shelf::Lessons, name.into())));
+    let titles = |state: &State| Vec::from_iter(state.lectures.desk.draft.parts.iter().map(Part::heading));
+    let typed = ["B", "Bo"].map(|text| Edit::Type(Field::PartTitle(0), text.into()));
+    let edits = [part("02-a-leader"), part("3"), Edit::Swap(0)].into_iter().chain(typed);
+    let mut state = edits.chain([Edit::Remove(1), Edit::Replace(Lecture::default())]).fold(start(), act);
+
+    for expected in [&["Bo"][..], &["Bo", "A leader"], &["Lesson 3", "A leader"], &["A leader", "Lesson 3"]] {
+        state = act(state, Edit::Undo);
+        assert_eq!(titles(&state), expected);
+    }
+    assert_eq!(titles(&act(state, Edit::Redo)), ["Lesson 3", "A leader"]);
+}
+
+#[test]
+fn an_exercise_asks_at_its_moment_and_then_plays_the_rest_of_its_run() {
+    let crash = |id| Action::from(RunAction::Do(Command::Crash { server: NodeId(id) }));
+    let played = after(start(), [at(500), crash(5), at(700), crash(1), at(1_500)]);
+    let texts = [
+        (Text::Question, "And if <b>S1</b> crashes?"),
+        (Text::Answer(0), "No"),
+        (Text::Answer(2), "Yes"),
+        (Text::Explanation, "Three are left."),
+    ];
+
+    // The question can come right after an action, or between two of them.
+    for asks in [after(start(), [at(500), crash(5)]), after(played, [at(600)])] {
+        let typed = texts.map(|(text, words)| Edit::Type(Field::Question(0, text), words.into()));
+        let unmarked = typed.into_iter().fold(act(Rc::clone(&asks), Edit::AddShown), act);
+        assert!(unmarked.published().is_err_and(|flaw| flaw.says.starts_with("Part 1: Mark at least one answer")));
+
+        let student = act(act(unmarked, Edit::ToggleRight { part: 0, answer: 2 }), LectureAction::Try(0));
+        assert_eq!(student.run.view.servers, asks.run.view.servers);
+
+        let done = after(student, [turn(Turn::Answer(1)), PlaybackAction::Frame(60_000_000).into()]);
+        assert_eq!(done.given(), [Given { question: texts[0].1.into(), answer: "Yes".into(), is_right: true }]);
+        assert_eq!(done.run.view.servers[0].role.is_none(), asks.playback.end > asks.playback.now);
+
+        // The exercise alone becomes a part again, and its form can edit it.
+        let again = act(done, Edit::AddShown);
+        let Content::Own(own) = &again.lectures.desk.draft.parts[1].content else { panic!("an own part") };
+        assert_eq!((own.text(Text::Answer(1)), own.is_right(1)), (Some("Yes"), true));
+    }
+}
+
+#[test]
+fn an_impossible_step_in_the_logs_of_a_question_is_named() {
+    let ask = json!({ "question": "Who leads?", "answers": [{ "text": "S3", "right": true }, { "text": "S1" }] });
+    let steps = json!([{ "say": "Look.", "ask": ask }, { "say": "That is why." }]);
+    let file = json!({ "version": 1, "parts": [{ "logs": "S1: 1 2\nS2: 1 2\nS3: 1\nS3 wins", "steps": steps }] });
+
+    let flaw = Lecture::read(&file.to_string()).map(|lecture| lecture.parts[0].content.check());
+    assert!(format!("{flaw:?}").contains("“S3 wins” is impossible"), "{flaw:?}");
+}

@@ -1,0 +1,82 @@
+//! The variables of Figure 2. A beat shows those that its text names, so a lesson's file needs no list of them.
+
+use raftarium_sim::core::{LogIndex, NodeId};
+use raftarium_sim::{FollowerView, ServerView, View};
+
+use crate::facts::names;
+use crate::state::learn::lesson::Taught;
+
+/// A part of a server's state.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Variable {
+    CurrentTerm,
+    VotedFor,
+    NextIndex,
+    MatchIndex,
+    CommitIndex,
+    LastApplied,
+    StateMachine,
+}
+
+impl Variable {
+    const ALL: [Self; 7] = [
+        Self::CurrentTerm,
+        Self::VotedFor,
+        Self::NextIndex,
+        Self::MatchIndex,
+        Self::CommitIndex,
+        Self::LastApplied,
+        Self::StateMachine,
+    ];
+
+    /// Returns the name in the paper.
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::CurrentTerm => "currentTerm",
+            Self::VotedFor => "votedFor",
+            Self::NextIndex => "nextIndex",
+            Self::MatchIndex => "matchIndex",
+            Self::CommitIndex => "commitIndex",
+            Self::LastApplied => "lastApplied",
+            Self::StateMachine => "state machine",
+        }
+    }
+
+    /// Returns the place in a server's log that the variable points at. `None` for other variables, and while nobody
+    /// has the value in memory.
+    pub(crate) fn index(self, server: &ServerView, view: &View) -> Option<LogIndex> {
+        match self {
+            Self::NextIndex => follower(server.id, view).map(|known| known.next),
+            Self::MatchIndex => follower(server.id, view).map(|known| known.matched),
+            Self::CommitIndex => server.role.map(|_| server.commit),
+            Self::LastApplied => server.role.map(|_| server.applied),
+            Self::CurrentTerm | Self::VotedFor | Self::StateMachine => None,
+        }
+    }
+
+    /// Returns the value for a server. `None` if it has none. A crashed server still has the values on its disk.
+    pub(crate) fn value(self, server: &ServerView, view: &View) -> Option<String> {
+        match self {
+            Self::CurrentTerm => Some(server.term.to_string()),
+            Self::VotedFor => server.vote.map(|vote| vote.to_string()),
+            Self::StateMachine => {
+                let pairs = Vec::from_iter(server.state.iter().map(|pair| format!("{}={}", pair.key, pair.value)));
+                (!pairs.is_empty()).then(|| pairs.join(" "))
+            }
+            _ => self.index(server, view).map(|index| index.to_string()),
+        }
+    }
+}
+
+/// Returns the newest leader's record of a server.
+fn follower(id: NodeId, view: &View) -> Option<&FollowerView> {
+    names::leader(view)?.followers.iter().find(|follower| follower.id == id)
+}
+
+impl Taught {
+    /// Returns the variables that the current text names. In a test, their values could be the answer.
+    pub(crate) fn variables(&self) -> Vec<Variable> {
+        let says = self.shown().filter(|_| !self.is_test()).map_or("", |beat| &beat.says);
+        Variable::ALL.into_iter().filter(|variable| says.contains(variable.name())).collect()
+    }
+}

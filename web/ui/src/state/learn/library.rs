@@ -1,0 +1,288 @@
+//! The lessons, scenarios and mistakes that come with the page, and the link to the displayed one.
+
+use std::rc::Rc;
+
+use raftarium_sim::core::Instant;
+use raftarium_sim::gallery::Lesson;
+use raftarium_sim::levels::Moves;
+use raftarium_sim::scenario::{Scenario, Untold};
+use raftarium_sim::share::text;
+use raftarium_sim::{ShareError, Stored, World};
+
+use crate::state::State;
+use crate::state::address::OWN;
+use crate::state::learn::lecture::FetchPurpose;
+use crate::state::learn::lesson::{Learning, Taught};
+
+/// A function that puts a run into a link.
+type WriteLink = fn(&Stored) -> Result<String, ShareError>;
+
+/// A list of lessons that come with the page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Shelf {
+    Lessons,
+    Scenarios,
+    Mistakes,
+    /// The levels of "Make it lie".
+    Attacks,
+}
+
+impl Shelf {
+    /// Returns the folder of the lessons, relative to the page.
+    pub(crate) const fn folder(self) -> &'static str {
+        match self {
+            Self::Lessons => "lessons",
+            Self::Scenarios => "scenarios",
+            Self::Mistakes => "mistakes",
+            Self::Attacks => "attacks",
+        }
+    }
+
+    /// Returns the name of the list.
+    pub(crate) const fn title(self) -> &'static str {
+        match self {
+            Self::Lessons => "Lessons",
+            Self::Scenarios => "Scenarios",
+            Self::Mistakes => "Broken rules",
+            Self::Attacks => "Attacks",
+        }
+    }
+
+    /// Returns the name of one lesson, for addresses and sentences.
+    pub(crate) const fn one(self) -> &'static str {
+        match self {
+            Self::Lessons => "lesson",
+            Self::Scenarios => "scenario",
+            Self::Mistakes => "mistake",
+            Self::Attacks => "attack",
+        }
+    }
+}
+
+/// A request for a lesson that comes with the page.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Wanted {
+    pub(crate) shelf: Shelf,
+    /// The file name without `.json`, or only its number, or the name without the number.
+    pub(crate) name: String,
+    /// The time to show. `None` for the start time of the lesson.
+    pub(crate) at: Option<Instant>,
+    /// The beat to show, from 0.
+    pub(crate) beat: usize,
+    /// The distance from `name` in its list: 1 is the next lesson, and -1 the previous one.
+    pub(crate) beside: isize,
+    /// The moves of a shared attack.
+    pub(crate) moves: Moves,
+    /// The text of the lesson, if the link has brought it.
+    pub(crate) own: Option<Rc<str>>,
+    /// `None` unless a lecture needs the file.
+    pub(crate) errand: Option<FetchPurpose>,
+}
+
+impl Wanted {
+    pub(crate) fn new(shelf: Shelf, name: impl Into<String>) -> Self {
+        Self {
+            shelf,
+            name: name.into(),
+            at: None,
+            beat: 0,
+            beside: 0,
+            moves: Moves::default(),
+            own: None,
+            errand: None,
+        }
+    }
+}
+
+/// A lesson that is ready to be shown.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Opened {
+    pub(crate) lesson: Lesson,
+    /// The list and the file name, if the lesson comes with the page.
+    pub(crate) place: Option<(Shelf, String)>,
+    pub(crate) at: Option<Instant>,
+    pub(crate) beat: usize,
+    /// The title of the next lesson in the list.
+    pub(crate) next: Option<String>,
+    /// The text of a lesson that doesn't come with the page.
+    pub(crate) own: Option<Rc<str>>,
+}
+
+impl State {
+    /// Whether a question of the exam or of a teacher waits for its answer. The picture must not give it away.
+    pub(crate) fn is_examining(&self) -> bool {
+        self.place.lesson().is_some_and(Taught::is_test)
+    }
+
+    /// Returns the link to the displayed run, with the time `at`. During a lesson of the page, this is the link to the
+    /// beat.
+    pub(crate) fn link(&self, at: Option<Instant>) -> Result<String, ShareError> {
+        self.link_with(at, Stored::to_link)
+    }
+
+    /// Like [`link`](Self::link), but with a check even for a run without commands.
+    pub(crate) fn link_to_share(&self, at: Option<Instant>) -> Result<String, ShareError> {
+        self.link_with(at, Stored::to_checked_link)
+    }
+
+    fn link_with(&self, at: Option<Instant>, write: WriteLink) -> Result<String, ShareError> {
+        match self.bookmark() {
+            Some(bookmark) => Ok(bookmark.seat.to_link() + &bookmark.within),
+            None => self.link_of_place(at, write),
+        }
+    }
+
+    /// Returns the link that the displayed place has outside of a lecture.
+    pub(in crate::state) fn link_of_place(&self, at: Option<Instant>, write: WriteLink) -> Result<String, ShareError> {
+        if let Some(page) = self.place.page() {
+            return page.to_link();
+        }
+        if let Some(editor) = self.whiteboard() {
+            return editor.draft.to_link();
+        }
+        let taught = match self.place.learning().map(Rc::as_ref) {
+            Some(Learning::Loading) => return Ok(String::new()),
+            Some(Learning::Attack(attack)) if attack.welcomes => return Ok(String::new()),
+            Some(Learning::Attack(attack)) => match Self::link_of_attack(attack) {
+                Some(link) => return Ok(link),
+                None => None,
+            },
+            Some(Learning::Lesson(Taught { own: Some(own), beat, .. })) => {
+                return Ok(format!("#{OWN}={}&beat={}", text::to_link(own)?, beat + 1));
+            }
+            Some(Learning::Lesson(taught)) => taught.place.as_ref().map(|place| (place, taught.beat)),
+            None => None,
+        };
+        match taught {
+            Some(((shelf, name), 0)) => Ok(format!("#{}={name}", shelf.one())),
+            Some(((shelf, name), beat)) => Ok(format!("#{}={name}&beat={}", shelf.one(), beat + 1)),
+            // The files of a recording stay on the person's computer. Only a run from "Build" has an address.
+            None if self.with_world(World::is_recorded) => {
+                Ok(self.run.foreign.as_ref().and_then(|foreign| foreign.link.clone()).unwrap_or_default())
+            }
+            None => {
+                let (run, repeats) =
+                    (write(&self.stored(at))?, crate::state::lab::schedule::to_link(&self.run.schedule));
+                Ok(run + &repeats + &self.viewpoint(at).to_link())
+            }
+        }
+    }
+
+    /// Returns the run up to now as the text of a scenario. A lesson keeps its title.
+    pub(crate) fn scenario(&self) -> Result<String, Untold> {
+        let mut scenario = Scenario::of_run(&self.run.timeline.borrow().run(), self.playback.now)?;
+        if let Some(told) = self.place.told() {
+            scenario.title.clone_from(&told.lesson.title);
+            scenario.chapter.clone_from(&told.lesson.source);
+        }
+        Ok(scenario.to_json())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::rc::Rc;
+
+    use raftarium_sim::Command;
+    use raftarium_sim::core::NodeId;
+
+    use super::*;
+    use crate::fixture::{after, at, start};
+    use crate::state::address::{Address, Asked, parse};
+    use crate::state::learn::lesson::Turn;
+    use crate::state::{Action, OpenAction, PlaceAction, PlaybackAction, RunAction};
+
+    const FAST_BACKUP: &str = include_str!("../../../../../static/scenarios/07-fast-backup.json");
+    const FIGURE_8: &str = include_str!("../../../../../static/mistakes/01-commit-earlier-terms.json");
+
+    fn opened(shelf: Shelf, name: &str, text: &str, at: Option<Instant>) -> Rc<State> {
+        let lesson = Lesson::read(text).expect("a valid lesson");
+        let opened = Opened { lesson, place: Some((shelf, name.into())), at, beat: 0, next: None, own: None };
+        after(start(), [OpenAction::OpenLesson(Box::new(opened)).into()])
+    }
+
+    /// In this time, a beat shows the rest of the previous ones.
+    const SECOND: Action = Action::Playback(PlaybackAction::Frame(1_000_000));
+
+    fn learn(turn: Turn) -> Action {
+        PlaceAction::Learn(turn).into()
+    }
+
+    fn says(state: &State) -> &str {
+        let Some(taught) = state.place.lesson() else { panic!("a lesson") };
+        &taught.shown().expect("a beat").says
+    }
+
+    #[test]
+    fn a_scenario_is_told_in_beats_and_a_link_opens_it_at_any_time() {
+        let state = opened(Shelf::Scenarios, "07-fast-backup", FAST_BACKUP, None);
+        assert_eq!(
+            (state.playback.now, state.playback.playing, state.run.view.servers.len()),
+            (Instant::ZERO, true, 7)
+        );
+        assert!(says(&state).starts_with("The logs are those of Figure 7"));
+        assert_eq!(state.link(None).as_deref(), Ok("#scenario=07-fast-backup"));
+        let next = after(state, [learn(Turn::Next)]);
+        assert!(says(&next).starts_with("S1 starts an election for term 8."));
+        assert_eq!(next.link(None).as_deref(), Ok("#scenario=07-fast-backup&beat=2"));
+        let at = Instant::from_micros(60_500);
+        let wanted = Wanted { at: Some(at), ..Wanted::new(Shelf::Scenarios, "07-fast-backup") };
+        assert_eq!(parse("#scenario=07-fast-backup&at=60.5"), Ok(Asked::Lesson(wanted)));
+        let there = opened(Shelf::Scenarios, "07-fast-backup", FAST_BACKUP, Some(at));
+        assert_eq!((there.playback.now, there.playback.playing, says(&there)), (at, false, says(&next)));
+    }
+
+    #[test]
+    fn the_lab_leads_back_to_the_lesson() {
+        let state = after(opened(Shelf::Scenarios, "07-fast-backup", FAST_BACKUP, None), [learn(Turn::Next), SECOND]);
+        let lab =
+            after(Rc::clone(&state), [learn(Turn::Lab), RunAction::Do(Command::Crash { server: NodeId(3) }).into()]);
+        assert!(lab.link(None).is_ok_and(|link| link.starts_with("#run=")));
+        let again = after(lab, [learn(Turn::Return)]);
+        assert!(again.place.learning() == state.place.learning() && again.place.told().is_none());
+        assert_eq!((again.playback.now, again.run.view.hash), (state.playback.now, state.run.view.hash));
+    }
+
+    #[test]
+    fn a_mistake_breaks_its_rule_and_correct_servers_do_not() {
+        let state = opened(Shelf::Mistakes, "01-commit-earlier-terms", FIGURE_8, None);
+        let Some(taught) = state.place.lesson() else { panic!("a lesson") };
+        let turns = vec![learn(Turn::Next); taught.len() - 1];
+        let broken = after(after(Rc::clone(&state), turns), [SECOND]);
+        assert!(state.run.view.violations.is_empty() && broken.run.view.violations.len() == 1);
+        let found = broken.playback.now;
+        let frame = Action::from(PlaybackAction::Frame(u64::MAX / 1_000_000_000));
+        let kept = after(broken, [learn(Turn::Next), learn(Turn::Again), frame]);
+        assert_eq!((kept.playback.now, kept.run.view.violations.len()), (found, 0));
+        assert_eq!(says(&kept), "Without the mistake, no rule is broken in this run.");
+        assert_eq!(after(kept, [learn(Turn::Back)]).run.view.violations.len(), 1);
+    }
+
+    #[test]
+    fn a_run_saved_as_a_scenario_opens_as_the_same_run() {
+        let state = opened(Shelf::Scenarios, "07-fast-backup", FAST_BACKUP, None);
+        let crash = Action::from(RunAction::Do(Command::Crash { server: NodeId(3) }));
+        let state = after(state, [learn(Turn::Lab), at(400), crash, at(700)]);
+        let lesson = Lesson::read(&state.scenario().expect("the run is short enough")).expect("just written");
+        let told = &state.place.told().expect("a lesson").lesson;
+        assert_eq!((&lesson.title, &lesson.source), (&told.title, &told.source));
+        assert!(lesson.outcome.as_ref().is_some_and(|outcome| outcome.expected));
+        let end = lesson.steps.last().and_then(|step| step.at).expect("the last step was reached");
+        let opened = Opened { lesson, place: None, at: Some(end), beat: 0, next: None, own: None };
+        let again = after(
+            Rc::clone(&state),
+            [OpenAction::Begin(Address::default()).into(), OpenAction::OpenLesson(Box::new(opened)).into()],
+        );
+        assert_eq!(
+            (again.playback.now, again.run.view.step, again.run.view.hash),
+            (state.playback.now, state.run.view.step, state.run.view.hash)
+        );
+    }
+
+    #[test]
+    fn a_new_run_ends_the_lesson() {
+        let state = opened(Shelf::Scenarios, "07-fast-backup", FAST_BACKUP, None);
+        let state = after(state, [OpenAction::Begin(Address::default()).into()]);
+        assert!(!state.place.is_learn() && state.place.told().is_none());
+    }
+}

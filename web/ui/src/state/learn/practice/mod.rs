@@ -1,0 +1,205 @@
+//! Practice with generated questions: the marks, the scenes of a wrong answer, and the way to the next question.
+//!
+//! Only the first answer to a question counts. The address has the question, and the storage has the [`Record`].
+
+mod link;
+pub(crate) mod record;
+#[cfg(test)]
+mod tests;
+
+use std::rc::Rc;
+
+use raftarium_sim::practice::{Kind, Picks, Question, Scene};
+
+use self::record::Record;
+use crate::browser::random;
+use crate::facts::results::Given;
+use crate::state::State;
+use crate::state::page::Page;
+
+/// The displayed question.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Practice {
+    pub(crate) question: Rc<Question>,
+    pub(crate) seed: u64,
+    pub(crate) scope: Scope,
+    pub(crate) record: Record,
+    pub(crate) picks: Picks,
+    pub(crate) stage: Stage,
+    /// The position of the choice that the scenes and the reason are about.
+    pub(crate) explained: usize,
+    /// The scenes of that choice. Empty until they are played.
+    pub(crate) scenes: Rc<[Scene]>,
+    given: Option<Given>,
+}
+
+/// The questions that follow.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Scope {
+    Mix,
+    /// Those of the same kind.
+    Kind,
+    /// None: the question is part of a lecture.
+    Alone,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Stage {
+    /// People can mark the choices.
+    Open,
+    /// The picture shows the scene at a position.
+    Scene(Verdict, usize),
+    /// The picture shows the right answer.
+    Solved(Verdict),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Verdict {
+    Right,
+    Wrong,
+    /// Somebody has asked for the answer without giving one.
+    Revealed,
+}
+
+/// A step in the practice.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum PracticeAction {
+    /// Opens the practice with a fresh question.
+    Start,
+    /// Like `Start`, with questions of only one kind.
+    Only(Kind),
+    /// Sets or removes the mark of a choice. After the answer, shows the reason of that choice.
+    Pick(usize),
+    /// Takes the marks as the answer.
+    Check,
+    /// Plays the reason of the explained choice.
+    Play,
+    /// Goes to the next scene, the answer or the next question. Without marks, it reveals the answer.
+    Next,
+    Back,
+}
+
+impl Practice {
+    /// Returns the page with only this question.
+    pub(crate) fn of(kind: Kind, seed: u64) -> Self {
+        Self {
+            question: Rc::new(Question::new(kind, seed)),
+            seed,
+            scope: Scope::Alone,
+            record: Record::load(),
+            picks: Picks::default(),
+            stage: Stage::Open,
+            explained: 0,
+            scenes: Rc::default(),
+            given: None,
+        }
+    }
+
+    fn only(kind: Kind) -> Self {
+        Self { scope: Scope::Kind, ..Self::of(kind, random::seed()) }
+    }
+
+    /// Returns a fresh question of any kind but the `last` one.
+    fn mixed(record: Record, last: Option<Kind>) -> Self {
+        Self { scope: Scope::Mix, record, ..Self::of(record.draw(random::seed(), last), random::seed()) }
+    }
+
+    /// Returns the first answer. A revealed answer counts as a wrong one.
+    pub(crate) fn given(&self) -> Option<Given> {
+        self.given.clone()
+    }
+
+    /// Whether Next would leave the question.
+    pub(crate) const fn is_finished(&self) -> bool {
+        matches!(self.stage, Stage::Solved(_))
+    }
+
+    /// Whether Back would leave the question.
+    pub(crate) const fn is_at_start(&self) -> bool {
+        matches!(self.stage, Stage::Open)
+    }
+
+    fn apply(&mut self, action: &PracticeAction) {
+        use PracticeAction::{Back, Check, Next, Pick, Play};
+        match (action, self.stage) {
+            (&Pick(choice), _) if choice >= self.question.choices.len() => {}
+            (&Pick(choice), Stage::Open) => self.picks = self.picks.toggled(choice),
+            (&Pick(choice), Stage::Solved(_)) => self.explain(choice),
+            (Next, Stage::Open) if self.picks.count() == 0 => self.answer(Verdict::Revealed),
+            (Check | Next, Stage::Open) if self.picks == self.question.right() => self.answer(Verdict::Right),
+            (Check | Next, Stage::Open) => self.answer(Verdict::Wrong),
+            (Play, Stage::Solved(verdict)) => self.play(verdict),
+            (Next, Stage::Scene(verdict, step)) => self.show(verdict, step + 1),
+            (Next, Stage::Solved(_)) => self.go_on(),
+            (Back, Stage::Scene(verdict, step)) if step > 0 => self.show(verdict, step - 1),
+            (Back, Stage::Solved(verdict)) if !self.scenes.is_empty() => self.show(verdict, self.scenes.len() - 1),
+            (Back, _) => self.stage = Stage::Open,
+            _ => {}
+        }
+    }
+
+    fn answer(&mut self, verdict: Verdict) {
+        let question = Rc::clone(&self.question);
+        let picks = if verdict == Verdict::Revealed { question.right() } else { self.picks };
+        if self.given.is_none() {
+            let answer = if verdict == Verdict::Revealed { "no answer".to_owned() } else { question.words(picks) };
+            self.given = Some(Given { question: question.text.clone(), answer, is_right: verdict == Verdict::Right });
+            self.record.note(question.kind, verdict);
+        }
+
+        self.explain(question.crux(picks));
+        self.stage = Stage::Solved(verdict);
+        if verdict == Verdict::Wrong {
+            self.play(verdict);
+        }
+    }
+
+    fn explain(&mut self, choice: usize) {
+        (self.explained, self.scenes) = (choice, Rc::default());
+    }
+
+    fn play(&mut self, verdict: Verdict) {
+        self.scenes = self.question.choices[self.explained].scenes().into();
+        self.show(verdict, 0);
+    }
+
+    /// Shows a scene, or the answer after the last one.
+    fn show(&mut self, verdict: Verdict, step: usize) {
+        self.stage = if step < self.scenes.len() { Stage::Scene(verdict, step) } else { Stage::Solved(verdict) };
+    }
+
+    fn go_on(&mut self) {
+        match self.scope {
+            Scope::Mix => *self = Self::mixed(self.record, Some(self.question.kind)),
+            Scope::Kind => *self = Self { record: self.record, ..Self::only(self.question.kind) },
+            Scope::Alone => {}
+        }
+    }
+}
+
+impl State {
+    /// Shows the stored results, which another tab may have changed.
+    pub(in crate::state) fn refresh_practice(&mut self) {
+        let Some(Page::Practice(shown)) = self.place.page() else { return };
+        let record = Record::load();
+        if record != shown.record {
+            let practice = Practice { record, ..Practice::clone(shown) };
+            self.show_page(Some(Page::Practice(Rc::new(practice))));
+        }
+    }
+
+    pub(in crate::state) fn reduce_practice(&mut self, action: PracticeAction) {
+        let shown = if let Some(Page::Practice(shown)) = self.place.page() { Some(shown) } else { None };
+        let practice = match (action, shown) {
+            (PracticeAction::Start, _) => Practice::mixed(Record::load(), None),
+            (PracticeAction::Only(kind), _) => Practice::only(kind),
+            (action, Some(shown)) => {
+                let mut practice = Practice::clone(shown);
+                practice.apply(&action);
+                practice
+            }
+            (_, None) => return,
+        };
+        self.show_page(Some(Page::Practice(Rc::new(practice))));
+    }
+}

@@ -1,4 +1,0 @@
-//! The library of lessons, scenarios and broken rules.
-
-pub(crate) mod library;
-pub(crate) mod shelf;
