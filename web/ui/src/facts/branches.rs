@@ -5,7 +5,7 @@ use raftarium_sim::story::commanded;
 use raftarium_sim::{BranchId, BranchInfo, Timeline};
 
 use crate::facts::digest::Mark;
-use crate::picture::time::forks::{Node, lanes};
+use crate::facts::forks::{Node, lanes};
 use crate::widgets::seconds;
 
 /// A branch that is not selected.
@@ -45,7 +45,7 @@ impl Branches {
         let node = |branch: &BranchInfo| Node { parent: branch.parent.and_then(place), from: branch.from.as_micros() };
         let nodes: Vec<Node> = all.iter().map(node).collect();
         let placed = lanes(&nodes, active);
-        let lane = |lane: &crate::picture::time::forks::Lane| {
+        let lane = |lane: &crate::facts::forks::Lane| {
             let branch = &all[lane.node];
             let from = Instant::from_micros(lane.from);
             let marks = marks(branch.id);

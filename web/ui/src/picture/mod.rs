@@ -3,3 +3,13 @@
 pub(crate) mod logs;
 pub(crate) mod ring;
 pub(crate) mod time;
+
+use yew::prelude::*;
+
+use crate::facts::side::Side;
+
+/// Returns the cluster that a component belongs to. A comparison has two.
+#[hook]
+pub(crate) fn use_side() -> Side {
+    use_context::<Side>().unwrap_or_default()
+}

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 
 use yew::prelude::*;
 
-use crate::state::{Action, Side, State};
+use crate::state::{Action, State};
 
 /// A callback that sends actions to the state.
 pub(crate) type Dispatch = Callback<Action>;
@@ -19,12 +19,6 @@ pub(crate) fn use_dispatch() -> Dispatch {
 pub(crate) fn on<E: 'static>(dispatch: &Dispatch, action: impl Into<Action>) -> Callback<E> {
     let (dispatch, action) = (dispatch.clone(), action.into());
     Callback::from(move |_| dispatch.emit(action.clone()))
-}
-
-/// Returns the cluster that a component belongs to. A comparison has two.
-#[hook]
-pub(crate) fn use_side() -> Side {
-    use_context::<Side>().unwrap_or_default()
 }
 
 thread_local! {

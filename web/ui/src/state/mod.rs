@@ -23,15 +23,11 @@ pub(crate) mod page;
 pub(crate) mod panels;
 pub(crate) mod place;
 pub(crate) mod playback;
-pub(crate) mod pointed;
 pub(crate) mod recorded;
 pub(crate) mod reduce;
 pub(crate) mod reopened;
 pub(crate) mod run;
-pub(crate) mod selection;
-pub(crate) mod side;
 pub(crate) mod speed;
-pub(crate) mod subject;
 pub(crate) mod table;
 pub(crate) mod viewpoint;
 pub(crate) mod visitor;
@@ -49,9 +45,15 @@ use raftarium_sim::{PacketId, PacketView, Record, RequestId, RunError, Setup, Sh
 use crate::facts::diagram::first_wrong;
 use crate::facts::overwritten::{Overwritten, overwritten};
 
+pub(crate) use crate::facts::ease::Ease;
+pub(crate) use crate::facts::pointed::Pointed;
+pub(crate) use crate::facts::selection::{Entry, Selection};
+pub(crate) use crate::facts::side::Side;
+pub(crate) use crate::facts::subject::Subject;
+pub(crate) use crate::picture::use_side;
 pub(crate) use action::Action;
 pub(crate) use address::Extras;
-pub(crate) use hooks::{Dispatch, latest, on, set_latest, use_dispatch, use_side};
+pub(crate) use hooks::{Dispatch, latest, on, set_latest, use_dispatch};
 pub(crate) use kept::{Offer, Settings};
 pub(crate) use lab::comparison::Other;
 pub(crate) use lab::schedule::Scheduled;
@@ -67,15 +69,11 @@ pub(crate) use page::Page;
 pub(crate) use panels::{Dialog, Menu, Panel, PanelAction, Panels};
 pub(crate) use place::{Lab, Place, PlaceAction};
 pub(crate) use playback::{Playback, PlaybackAction};
-pub(crate) use pointed::Pointed;
 pub(crate) use run::{LiveRun, RunAction};
-pub(crate) use selection::{Entry, Selection};
-pub(crate) use side::Side;
 pub(crate) use speed::Speed;
-pub(crate) use subject::Subject;
 pub(crate) use table::Table;
 pub(crate) use viewpoint::Viewpoint;
-pub(crate) use visitor::{Ease, Visitor, VisitorAction};
+pub(crate) use visitor::{Visitor, VisitorAction};
 
 /// Everything on the screen. Cheap to clone and to compare.
 #[derive(Clone)]

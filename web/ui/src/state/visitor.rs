@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::AttrValue;
 
 use crate::browser::storage;
+use crate::facts::ease::Ease;
 use crate::facts::progress::Progress;
 use crate::state::State;
 use crate::state::news::Voice;
@@ -23,15 +24,6 @@ pub(crate) struct Visitor {
     pub(crate) stored_progress: Option<Rc<Progress>>,
     /// The results of a class, as the teacher has pasted them.
     pub(crate) results: AttrValue,
-}
-
-/// Accessibility settings.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
-pub(crate) struct Ease {
-    /// Whether to reduce motion. Messages then do not travel.
-    pub(crate) still: bool,
-    /// Whether to use large type.
-    pub(crate) large: bool,
 }
 
 /// A change of the data of the visitor.

@@ -8,8 +8,8 @@ use yew::prelude::*;
 
 use crate::browser::focus;
 use crate::facts::branches::{Branches, Lane};
+use crate::facts::forks::{ROW, WIDE, fork};
 use crate::picture::time::axis::Axis;
-use crate::picture::time::forks::{ROW, WIDE, fork};
 use crate::picture::time::glyph::{look, thinned};
 use crate::picture::time::slider::px_percent;
 use crate::state::{Action, RunAction, use_dispatch};

@@ -3,7 +3,6 @@
 pub(crate) mod axis;
 pub(crate) mod band;
 pub(crate) mod controls;
-pub(crate) mod forks;
 pub(crate) mod glyph;
 pub(crate) mod lanes;
 pub(crate) mod slider;

@@ -4,7 +4,7 @@ use raftarium_sim::core::{LogIndex, NodeId};
 use raftarium_sim::{ClientId, PacketId, View};
 
 use crate::facts::names;
-use crate::state::{Entry, Selection};
+use crate::facts::selection::{Entry, Selection};
 
 /// An object on the page. Its element carries its mark, so that a click can be traced back to the object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,7 +3,8 @@
 use raftarium_sim::PacketId;
 use raftarium_sim::core::{LogIndex, NodeId};
 
-use crate::state::{Entry, Side};
+use crate::facts::selection::Entry;
+use crate::facts::side::Side;
 
 /// An object that the page draws in several places.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
