@@ -59,7 +59,43 @@ pub(crate) struct Foreign {
     pub(super) appended: Appended,
 }
 
+/// A test of a recording, ready to be played.
+pub(super) struct Imported {
+    pub(super) timeline: Timeline,
+    pub(super) foreign: Foreign,
+}
+
 impl Foreign {
+    /// Turns the test that a reader has described into a run. An error tells why the simulator can't play it.
+    pub(super) fn import(checked: Checked, file: Rc<File>, link: Option<String>) -> Result<Imported, String> {
+        let Writer { script, times, sources, appended, .. } = Writer::of(&checked);
+        let timeline = Timeline::of_script(script).map_err(|error| error.to_string())?;
+
+        let Checked { tests, shown, renamed, broken, tested, calls, doubts, fields, .. } = checked;
+        let verdict = tested.map(|tested| tested.verdict);
+        let line = verdict.as_ref().map(|verdict| verdict.line).or(broken.as_ref().map(|broken| broken.line));
+        let moment = line.and_then(|line| times.get(&line)).copied();
+        let calls =
+            calls.into_iter().filter_map(|(line, text)| Some(Call { line, at: *times.get(&line)?, text })).collect();
+
+        let foreign = Self {
+            file,
+            link,
+            tests,
+            shown,
+            broken,
+            verdict,
+            moment,
+            calls,
+            doubts,
+            renamed,
+            sources,
+            fields,
+            appended,
+        };
+        Ok(Imported { timeline, foreign })
+    }
+
     /// Returns the line of a packet, and the names and values of its fields.
     pub(crate) fn fields(&self, packet: PacketId) -> Option<(usize, impl Iterator<Item = (&str, &str)>)> {
         let source = self.sources.get(usize::try_from(packet.0).ok()?)?;
@@ -86,44 +122,23 @@ impl State {
     /// Opens the test that a reader has described, just before its first impossible step or the line of its verdict.
     pub(super) fn open_foreign(&mut self, name: &str, file: Rc<File>, checked: Checked) {
         let link = self.opening.reading.take().and_then(|request| request.link);
-        let Writer { script, times, sources, appended, .. } = Writer::of(&checked);
-        let mut fresh = match Timeline::of_script(script) {
-            Ok(timeline) => Self::at_end(timeline, &mut |_| ()),
-            Err(error) => return self.complain(About::Address, format!("{name} cannot be shown: {error}.")),
-        };
-
-        let Checked { tests, notes, shown, renamed, broken, tested, calls, doubts, fields, .. } = checked;
-        let verdict = tested.map(|tested| tested.verdict);
-        let line = verdict.as_ref().map(|verdict| verdict.line).or(broken.as_ref().map(|broken| broken.line));
-        let moment = line.and_then(|line| times.get(&line)).copied();
-        if let Some(at) = moment {
-            fresh.go(|timeline| timeline.seek(Instant::from_micros(at.as_micros().saturating_sub(1))));
-        }
-        appended.correct(Rc::make_mut(&mut fresh.run.view));
-        let calls =
-            calls.into_iter().filter_map(|(line, text)| Some(Call { line, at: *times.get(&line)?, text })).collect();
-
         let is_new = !self.run.foreign.as_ref().is_some_and(|before| Rc::ptr_eq(&before.file, &file));
         let news = match link {
             Some(_) => "This is the run from “Build”. The browser's Back button returns to the code.".to_owned(),
-            None => format!("Opened the recording in {name}. {}", notes.join(" ")),
+            None => format!("Opened the recording in {name}. {}", checked.notes.join(" ")),
         };
-        let foreign = Foreign {
-            file,
-            link,
-            tests,
-            shown,
-            broken,
-            verdict,
-            moment,
-            calls,
-            doubts,
-            renamed,
-            sources,
-            fields,
-            appended,
+
+        let Imported { timeline, foreign } = match Foreign::import(checked, file, link) {
+            Ok(imported) => imported,
+            Err(error) => return self.complain(About::Address, format!("{name} cannot be shown: {error}.")),
         };
+        let mut fresh = Self::at_end(timeline, &mut |_| ());
+        if let Some(at) = foreign.moment {
+            fresh.go(|timeline| timeline.seek(Instant::from_micros(at.as_micros().saturating_sub(1))));
+        }
+        foreign.appended.correct(Rc::make_mut(&mut fresh.run.view));
         fresh.run.foreign = Some(Rc::new(foreign));
+
         self.open_in_lab(fresh);
         if is_new {
             self.complain(About::Success, news);

@@ -10,6 +10,7 @@ use crate::facts::tasks::Task;
 use crate::state::history::{StopId, Undone};
 use crate::state::learn::attack::{Attack, AttackAction};
 use crate::state::learn::lesson::{Learning, Taught, Turn};
+use crate::state::learn::practice::Practice;
 use crate::state::page::Page;
 use crate::state::viewpoint::note_of;
 use crate::state::{Action, BoardAction, State};
@@ -175,6 +176,29 @@ impl Place {
     pub(crate) fn told(&self) -> Option<&Rc<Told>> {
         self.lab()?.told.as_ref()
     }
+
+    /// Changes the displayed attack.
+    pub(in crate::state) fn edit_attack(&mut self, edit: impl FnOnce(&mut Attack)) {
+        if let Self::Learn(learning) = self
+            && let Learning::Attack(attack) = Rc::make_mut(learning)
+        {
+            edit(attack);
+        }
+    }
+
+    /// Returns the displayed question of the practice.
+    pub(crate) fn practice(&self) -> Option<&Practice> {
+        if let Page::Practice(practice) = self.page()? { Some(practice) } else { None }
+    }
+
+    /// Puts a page in front of the run. `None` removes the page.
+    pub(super) fn cover_with(&mut self, page: Option<Page>) {
+        let left = self.of_run().clone();
+        *self = match page {
+            Some(page) => Self::Cover(Cover { page, left: Box::new(left) }),
+            None => left,
+        };
+    }
 }
 
 impl State {
@@ -197,7 +221,7 @@ impl State {
     pub(super) fn reduce_place(&mut self, action: PlaceAction) {
         match action {
             PlaceAction::Learn(turn) => self.turn(turn),
-            PlaceAction::Attack(ploy) => self.plot(ploy),
+            PlaceAction::Attack(action) => self.reduce_attack(action),
             PlaceAction::ShowPage(page) => self.show_page(page),
             PlaceAction::CloseTask => self.place.set_task(None),
             PlaceAction::SetNote(text) => self.place.set_note(note_of(&text)),
@@ -206,11 +230,7 @@ impl State {
 
     /// Opens a page in front of the run. `None` closes it.
     pub(super) fn show_page(&mut self, page: Option<Page>) {
-        let left = self.place.of_run().clone();
-        self.place = match page {
-            Some(page) => Place::Cover(Cover { page, left: Box::new(left) }),
-            None => left,
-        };
+        self.place.cover_with(page);
         self.playback.playing = false;
         self.run.version += 1;
     }

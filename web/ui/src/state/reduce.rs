@@ -80,7 +80,7 @@ impl State {
             Action::Place(action) => self.reduce_place(action),
             Action::Open(action) => self.reduce_opening(action),
             Action::Board(action) => self.reduce_whiteboard(action),
-            Action::Practice(action) => self.reduce_practice(action),
+            Action::Practice(action) => self.reduce_practice(&action),
             Action::Lecture(action) => self.reduce_lecture(action),
             Action::Visitor(action) => self.reduce_visitor(action),
             Action::Notice(action) => self.reduce_notice(action),

@@ -205,7 +205,7 @@ fn share(dispatch: &Dispatch, attack: &Attack) -> Option<Html> {
 
 /// Returns the ways on from the end of a level. The path leads to its lesson, and from there to the next attack.
 fn onwards(dispatch: &Dispatch, attack: &Attack) -> Vec<Html> {
-    let path = latest().after_attack(attack);
+    let path = attack.successor(&latest().visitor.progress);
     let next = |name: &str| button(dispatch, name, ploy(AttackAction::Next), Weight::Primary);
     if let Some(name) = latest().next_in_lecture() {
         return vec![next(&name)];

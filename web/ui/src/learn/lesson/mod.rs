@@ -296,7 +296,7 @@ fn buttons(dispatch: &Dispatch, taught: &Taught) -> Html {
     } else {
         "Your result"
     };
-    let attack = latest().attack_after(taught);
+    let attack = taught.attack_after(&latest().visitor.progress);
     let has_task = taught.ends() && (1..=LESSONS).contains(&taught.number());
     let go = if attack.is_some() {
         turn(Turn::NextLesson)

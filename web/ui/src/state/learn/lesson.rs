@@ -1,6 +1,7 @@
 //! The lesson on the page, its current beat, and the answers of the student. Scenarios and mistakes are lessons, too.
 
 mod cards;
+mod turn;
 mod variables;
 
 use std::rc::Rc;
@@ -15,8 +16,10 @@ use raftarium_sim::{Command, Op, Run, Shared, Timed, Timeline};
 use crate::facts::progress::{EXAM, Progress};
 use crate::facts::results::Given;
 use crate::state::learn::attack::Attack;
+use crate::state::learn::teaching::{keep_answers, kept_answers};
 use crate::state::{About, Entry, Extras, Opened, Place, Pointed, Selection, Shelf, State, Wanted};
 
+pub(in crate::state) use turn::Effect;
 pub(crate) use variables::Variable;
 
 /// The shortest and the longest playing time of a beat, and the simulated time per second in between. A message then
@@ -109,6 +112,25 @@ pub(crate) enum Turn {
 }
 
 impl Taught {
+    /// Starts a lesson. A lesson with its `own` text gets the answers that this tab has kept.
+    pub(in crate::state) fn new(lesson: Lesson, path: Path, own: Option<Rc<str>>) -> Self {
+        Self {
+            lesson: Rc::new(lesson),
+            place: None,
+            next_title: None,
+            given: own.as_deref().and_then(kept_answers).unwrap_or_default(),
+            own,
+            path: Rc::new(path),
+            beat: 0,
+            answer: None,
+            verdict: None,
+            note: None,
+            marks: Vec::new(),
+            card: Selection::Nothing,
+            warning: None,
+        }
+    }
+
     /// Returns the number of beats, without those of the answers.
     pub(crate) fn len(&self) -> usize {
         self.path.beats.len()
@@ -198,7 +220,8 @@ impl Taught {
         self.beat + 1 == self.len() && is_last && self.question().is_none()
     }
 
-    fn at(&self, beat: usize) -> Self {
+    /// Returns the lesson at the start of a beat.
+    pub(in crate::state) fn at(&self, beat: usize) -> Self {
         let beat = beat.min(self.len().saturating_sub(1));
         Self { beat, answer: None, verdict: None, note: None, marks: Vec::new(), ..self.clone() }
     }
@@ -293,6 +316,22 @@ impl Taught {
     pub(crate) fn number(&self) -> u32 {
         self.course().and_then(|name| name.split('-').next()?.parse().ok()).unwrap_or(0)
     }
+
+    /// Records the student's first answers: in the progress for the course, and in the tab for an own lesson.
+    pub(in crate::state) fn record_answers(&self, progress: &mut Rc<Progress>) {
+        if let (Some(name), Some(first)) = (self.course(), self.given.first()) {
+            Rc::make_mut(progress).answered(name, first.is_right, &first.answer);
+        }
+        if let Some(own) = &self.own {
+            keep_answers(own, &self.given);
+        }
+    }
+
+    /// Returns the run of the current beat, with the time at which the beat begins.
+    pub(in crate::state) fn start_of_beat(&self) -> Option<Shared> {
+        let (path, beat) = self.here()?;
+        Some(Shared { at: Some(beat.from), ..path.run.clone().into() })
+    }
 }
 
 /// Returns a warning if the whiteboard proves that no run leads to the logs at the start. An exercise gets none,
@@ -319,25 +358,14 @@ impl State {
             self.open_run(Shared { at, ..lesson.run.into() }.into(), Extras::default(), false);
             return self.place.set_note(warning.unwrap_or_default().into());
         };
+
         let beat = at.map_or(beat, |at| path.beats.iter().rposition(|beat| beat.since <= at).unwrap_or(0));
-        let (lesson, path) = (Rc::new(lesson), Rc::new(path));
-        let given = own.as_deref().and_then(crate::state::learn::teaching::kept_answers).unwrap_or_default();
-        let taught = Taught {
-            lesson,
-            place,
-            next_title,
-            own,
-            path,
-            beat: 0,
-            answer: None,
-            verdict: None,
-            note: None,
-            given,
-            marks: vec![],
-            card: Selection::Nothing,
-            warning: warning.map(Rc::from),
-        };
-        self.show_beat(taught.at(beat), true);
+        let mut taught = Taught::new(lesson, path, own).at(beat);
+        taught.place = place;
+        taught.next_title = next_title;
+        taught.warning = warning.map(Rc::from);
+        self.open_beat(taught);
+
         if let Some(at) = at {
             self.playback.playing = false;
             self.go(|timeline| timeline.seek(at));
@@ -345,131 +373,71 @@ impl State {
     }
 
     pub(crate) fn turn(&mut self, turn: Turn) {
-        let learning = self.place.learning().cloned();
-        let taught = match learning.as_deref() {
-            Some(Learning::Lesson(taught)) => taught,
-            _ => {
-                return match turn {
-                    Turn::Start | Turn::Next => self.opening.wanted = Some(Rc::new(Wanted::new(Shelf::Lessons, "1"))),
-                    Turn::Lab if self.attack().is_some_and(|attack| attack.welcomes) => self.enter_lab(),
-                    Turn::Lab => self.leave_course(None),
-                    Turn::Return => self.return_to_lesson(),
-                    _ => {}
-                };
-            }
-        };
-        if let Some(next) = self.with_mark(taught, turn) {
-            return self.place = Place::learn(Learning::Lesson(next));
-        }
-        let position = match turn {
-            Turn::Slide(position) => Some(position),
-            Turn::Answer(position) => Some(Some(position)),
-            _ => None,
-        };
-        if let (Some((slider, _)), Some(position)) = (taught.slider(), position) {
-            let answer = position.map(|position| (position.min(slider.choices.len() - 1), 0));
-            return self.show_beat(Taught { answer, ..taught.at(taught.beat) }, true);
-        }
-        let answer = match turn {
-            Turn::Answer(answer) => Some(answer),
-            Turn::Reveal => taught.choice(|choice| choice.right),
-            Turn::Next => taught.question().filter(|question| question.choices.len() == 1).map(|_| 0),
-            _ => None,
-        };
-        if let Some(next) = answer.and_then(|answer| taught.answered(answer)) {
-            let next = if turn == Turn::Reveal { next.revealed_after(taught) } else { next };
-            if let (Some(name), Some(first)) = (taught.course(), next.given.first()) {
-                Rc::make_mut(&mut self.visitor.progress).answered(name, first.is_right, &first.answer);
-            }
-            if let Some(own) = &next.own {
-                crate::state::learn::teaching::keep_answers(own, &next.given);
-            }
-
-            let is_same_run = next.answer.is_none() && taught.answer.is_none() && next.beat > taught.beat;
-            return if is_same_run { self.go_on_to(next) } else { self.show_beat(next, true) };
-        }
-        match turn {
-            Turn::Next => match taught.next() {
-                // An answer may have its own run.
-                Some(next) if next.answer.is_some() != taught.answer.is_some() => self.show_beat(next, true),
-                Some(next) => self.go_on_to(next),
-                None if taught.ends() => match self.attack_after(taught) {
-                    Some(attack) => self.opening.wanted = Some(Rc::new(attack)),
-                    None => self.want_beside(taught, 1),
-                },
-                None => {}
-            },
-            Turn::NextLesson => self.want_beside(taught, 1),
-            Turn::Back if taught.begins() => self.want_beside(taught, -1),
-            Turn::Back => self.show_beat(taught.back(), true),
-            Turn::Again => self.show_beat(Taught { marks: Vec::new(), ..taught.clone() }, false),
-            Turn::NextMessage => self.pick_message(taught),
-            Turn::CloseCard => self.pick(Selection::Nothing),
-            Turn::Task => self.begin_task(taught),
-            Turn::Lab => self.leave_course(Some(taught)),
-            Turn::Start | Turn::Answer(_) | Turn::Slide(_) | Turn::Reveal | Turn::Return => {}
+        let taught = self.place.lesson().cloned();
+        match (turn, &taught) {
+            (Turn::Lab, None) if self.attack().is_some_and(|attack| attack.welcomes) => self.enter_lab(),
+            (Turn::Lab, _) => self.leave_course(taught.as_ref()),
+            (Turn::Task, Some(taught)) => self.begin_task(taught),
+            (_, Some(taught)) => self.carry_out(taught.turn(turn, &self.run.view, &self.visitor.progress)),
+            (Turn::Start | Turn::Next, None) => self.opening.wanted = Some(Rc::new(Wanted::new(Shelf::Lessons, "1"))),
+            (Turn::Return, None) => self.return_to_lesson(),
+            (_, None) => {}
         }
     }
 
-    /// Returns the lesson after a turn that marks a server. `None` if no marks are needed.
-    fn with_mark(&self, taught: &Taught, turn: Turn) -> Option<Taught> {
-        let ([one, two], size) = taught.groups()?;
-        let server = |is: &dyn Fn(&NodeId) -> bool| self.run.view.servers.iter().map(|server| server.id).find(is);
-        let next = match turn {
-            Turn::Answer(at) => self.run.view.servers.get(at)?.id,
-            Turn::Reveal => {
-                let group = if one.len() < size { one } else { two };
-                server(&|id| !one.contains(id) && !two.contains(id)).or_else(|| server(&|id| !group.contains(id)))?
-            }
-            _ => return None,
-        };
-        taught.marked(next)
+    /// Handles a click on an object in a lesson.
+    pub(crate) fn pick(&mut self, object: Selection) {
+        let Some(taught) = self.place.lesson() else { return };
+        self.carry_out(taught.pick(object, &self.run.view, &self.visitor.progress));
     }
 
-    /// Returns the answer or the mark that a server stands for.
-    fn answer_of(&self, taught: &Taught, server: NodeId) -> Option<usize> {
-        match taught.groups() {
-            Some(_) if taught.question().is_some() => self.run.view.servers.iter().position(|other| other.id == server),
-            _ => taught.choice(|choice| choice.server == Some(server)),
+    fn carry_out(&mut self, effect: Option<Effect>) {
+        let (Some(effect), Some(before)) = (effect, self.place.lesson()) else { return };
+        if let Effect::Continue(next) | Effect::Reopen(next) = &effect
+            && (next.verdict.is_some() || next.given != before.given)
+        {
+            next.record_answers(&mut self.visitor.progress);
         }
-    }
 
-    /// Returns the attack that belongs to the end of a lesson, if the student has not solved it yet.
-    pub(crate) fn attack_after(&self, taught: &Taught) -> Option<Wanted> {
-        let number = taught.number();
-        let is_open = taught.ends() && (1..EXAM).contains(&number) && !self.visitor.progress.has_attack(number);
-        is_open.then(|| Wanted::new(Shelf::Attacks, number.to_string()))
-    }
-
-    /// Fetches the next lesson of the same list, or the previous one. A previous story opens at its end.
-    fn want_beside(&mut self, taught: &Taught, beside: isize) {
-        if let Some((shelf, name)) = &taught.place {
-            let beat = if beside < 0 && taught.course().is_none() { usize::MAX } else { 0 };
-            self.opening.wanted = Some(Rc::new(Wanted { beside, beat, ..Wanted::new(*shelf, name) }));
+        match effect {
+            Effect::Stay(next) => self.place = Place::learn(Learning::Lesson(next)),
+            Effect::Continue(next) => self.go_on_to(next),
+            Effect::Replay(next) => self.show_beat(next),
+            Effect::Reopen(next) => self.open_beat(next),
+            Effect::Fetch(wanted) => self.opening.wanted = Some(Rc::new(wanted)),
         }
     }
 
     /// Shows the next beat of the same run. Its motion begins with the part that the student has not seen so far.
     fn go_on_to(&mut self, next: Taught) {
         let seen = self.playback.now;
-        self.show_beat(next, false);
+        self.show_beat(next);
         if seen < self.playback.now && !self.visitor.ease.still {
             (self.playback.hurry, self.playback.playing) = (self.playback.now.since(seen) * 10 / HURRY, true);
             self.go(|timeline| timeline.seek(seen));
         }
     }
 
-    /// Shows a beat. With `afresh`, opens its run first, because the page shows another one.
-    fn show_beat(&mut self, taught: Taught, afresh: bool) {
-        let Some((path, beat)) = taught.here() else { return };
-        let (from, until) = (beat.from, beat.until);
-        if afresh {
-            match Self::open(Shared { at: Some(from), ..path.run.clone().into() }, false) {
-                Ok(fresh) => self.replace_by(fresh),
-                Err(error) => return self.complain(About::Address, format!("The lesson cannot be shown: {error}.")),
-            }
+    /// Opens the run of a beat, and shows the beat.
+    fn open_beat(&mut self, taught: Taught) {
+        let Some(start) = taught.start_of_beat() else { return };
+        match Self::open(start, false) {
+            Ok(fresh) => self.replace_by(fresh),
+            Err(error) => return self.complain(About::Address, format!("The lesson cannot be shown: {error}.")),
         }
-        let taught = Taught { card: self.first_card(&taught), ..taught };
+        self.show_beat(taught);
+    }
+
+    /// Shows a beat of the displayed run.
+    fn show_beat(&mut self, mut taught: Taught) {
+        let Some(&Beat { from, until, .. }) = taught.shown() else { return };
+
+        // The message of a card may have arrived by now, so look for it where the lesson asked for it.
+        if let Some(asking) = taught.asking_beat() {
+            self.go(|timeline| timeline.seek(asking.until));
+        }
+        taught.card = taught.first_card(&self.run.view);
+
         self.notice = None;
         let at = if self.visitor.ease.still { until } else { from };
         self.go(|timeline| timeline.seek(at));

@@ -101,6 +101,34 @@ impl Editor {
         !self.later.is_empty()
     }
 
+    /// Applies an action that stays on the whiteboard.
+    pub(in crate::state) fn apply(&mut self, action: BoardAction) {
+        match action {
+            BoardAction::Type(caret, text) => self.type_in(caret, text),
+            BoardAction::Choose(chosen) => self.draft.chosen = chosen,
+            BoardAction::Pause => self.is_playing = false,
+            BoardAction::Undo => self.undo(),
+            BoardAction::Redo => self.redo(),
+
+            // The other actions work on the last readable board, and would overwrite the unreadable text.
+            _ if self.error.is_some() => {}
+            BoardAction::Edit(server, edit) => self.edit_server(server, edit),
+            BoardAction::AddServer => self.edit(Board::add_server),
+            BoardAction::Insert(step, line) => self.splice(step, 0, &[line]),
+            BoardAction::Prove(step, lines) => self.prove(step, &lines),
+            BoardAction::GoTo(step) => self.go_to(step),
+            BoardAction::Advance => self.advance(),
+            BoardAction::Play => self.is_playing = true,
+
+            // These move between the whiteboard and the run, which is the reducer's job.
+            BoardAction::Open(_)
+            | BoardAction::Resume
+            | BoardAction::TakeMoment(_)
+            | BoardAction::Close
+            | BoardAction::LetItRun => {}
+        }
+    }
+
     /// Shows a draft, and leaves the versions as they are.
     fn show(&mut self, draft: Draft) {
         self.error = draft.read().map(|board| self.board = Rc::new(board)).err();
@@ -227,31 +255,11 @@ impl State {
             BoardAction::TakeMoment(entry) => self.take_moment(entry),
             BoardAction::Close => self.place.lab_mut().into_iter().for_each(|lab| lab.shows_whiteboard = false),
             BoardAction::LetItRun => self.let_it_run(),
-            BoardAction::Type(caret, text) => self.with_editor(|editor| editor.type_in(caret, text)),
-            BoardAction::Edit(server, edit) => self.with_board(|editor| editor.edit_server(server, edit)),
-            BoardAction::AddServer => self.with_board(|editor| editor.edit(Board::add_server)),
-            BoardAction::Insert(step, line) => self.with_board(|editor| editor.splice(step, 0, &[line])),
-            BoardAction::Prove(step, lines) => self.with_board(|editor| editor.prove(step, &lines)),
-            BoardAction::Choose(chosen) => self.with_editor(|editor| editor.draft.chosen = chosen),
-            BoardAction::GoTo(step) => self.with_board(|editor| editor.go_to(step)),
-            BoardAction::Advance => self.with_board(Editor::advance),
-            BoardAction::Play => self.with_board(|editor| editor.is_playing = true),
-            BoardAction::Pause => self.with_editor(|editor| editor.is_playing = false),
-            BoardAction::Undo => self.with_editor(Editor::undo),
-            BoardAction::Redo => self.with_editor(Editor::redo),
-        }
-    }
-
-    fn with_editor(&mut self, change: impl FnOnce(&mut Editor)) {
-        if let Some(editor) = &mut self.editor {
-            change(Rc::make_mut(editor));
-        }
-    }
-
-    /// Does nothing while the text is unreadable. A change of the older board would overwrite that text.
-    fn with_board(&mut self, change: impl FnOnce(&mut Editor)) {
-        if self.editor.as_ref().is_some_and(|editor| editor.error.is_none()) {
-            self.with_editor(change);
+            edit => {
+                if let Some(editor) = &mut self.editor {
+                    Rc::make_mut(editor).apply(edit);
+                }
+            }
         }
     }
 

@@ -36,16 +36,16 @@ impl Editor {
     pub(crate) fn versions(&self) -> Versions {
         Versions { earlier: texts(&self.earlier), later: texts(&self.later) }
     }
+
+    pub(in crate::state) fn with_versions(draft: Draft, Versions { earlier, later }: Versions) -> Self {
+        Self { earlier: drafts(earlier), later: drafts(later), ..Self::new(draft) }
+    }
 }
 
 impl State {
     /// Shows a whiteboard that has these versions.
-    pub(crate) fn open_whiteboard_with(&mut self, draft: Draft, Versions { earlier, later }: Versions) {
-        self.resume_whiteboard(Rc::new(Editor {
-            earlier: drafts(earlier),
-            later: drafts(later),
-            ..Editor::new(draft)
-        }));
+    pub(crate) fn open_whiteboard_with(&mut self, draft: Draft, versions: Versions) {
+        self.resume_whiteboard(Rc::new(Editor::with_versions(draft, versions)));
     }
 
     /// Shows the text of `editor`. The page takes its versions, too, unless it has newer ones.

@@ -40,6 +40,27 @@ impl Attack {
             Stage::Open | Stage::Before(0) | Stage::Damage | Stage::Decision => None,
         }
     }
+
+    /// Returns the stage to which Back leads. `None` before the first move.
+    pub(in crate::state) fn previous_stage(&self) -> Option<Stage> {
+        match self.stage {
+            Stage::Open => None,
+            Stage::Before(next) => next.checked_sub(1).map(Stage::Before),
+            Stage::Damage => self.moves.0.len().checked_sub(1).map(Stage::Before),
+            Stage::Loss => Some(Stage::Damage),
+            Stage::WithoutRule | Stage::WithRule if self.decision.is_some() => Some(Stage::Decision),
+            Stage::Decision | Stage::WithoutRule | Stage::WithRule => Some(Stage::Loss),
+        }
+    }
+
+    /// Returns the time up to which a skip plays, unless the cluster breaks its promise earlier.
+    pub(in crate::state) fn end_of_skip(&self, now: Instant) -> Instant {
+        match self.ends() {
+            Some(end) => end,
+            None if self.stage == Stage::Open => now + SKIP,
+            None => now.max(self.level.at(self.moves.last())) + DAMAGE_MAX,
+        }
+    }
 }
 
 impl State {
@@ -54,7 +75,7 @@ impl State {
             }
             _ if !attack.is_over => self.skip(attack),
             _ if attack.is_finished() && attack.name.is_none() => self.show_page(Some(Page::Map)),
-            _ if attack.is_finished() => self.opening.wanted = Some(Rc::new(self.after_attack(attack))),
+            _ if attack.is_finished() => self.opening.wanted = Some(Rc::new(attack.successor(&self.visitor.progress))),
             Stage::Before(next) => self.play_stage(Stage::Before(next + 1)),
             Stage::Damage => self.play_stage(Stage::Loss),
             Stage::Loss => self.switch_rule_on(attack),
@@ -63,18 +84,9 @@ impl State {
     }
 
     pub(in crate::state) fn step_back(&mut self, attack: &Attack) {
-        let before = |moves: usize| moves.checked_sub(1).map(Stage::Before);
-        let previous = match attack.stage {
-            Stage::Open => return,
-            Stage::Before(next) => before(next),
-            Stage::Damage => before(attack.moves.0.len()),
-            Stage::Loss => Some(Stage::Damage),
-            Stage::WithoutRule | Stage::WithRule if attack.decision.is_some() => Some(Stage::Decision),
-            Stage::Decision | Stage::WithoutRule | Stage::WithRule => Some(Stage::Loss),
-        };
-
-        match previous {
+        match attack.previous_stage() {
             Some(stage) => self.show_end_of(stage),
+            None if attack.stage == Stage::Open => {}
             None => self.begin_attack(attack.afresh()),
         }
     }
@@ -94,7 +106,7 @@ impl State {
         let decision = attack.decision.clone().or_else(find);
 
         let stage = if decision.is_some() { Stage::Decision } else { Stage::WithRule };
-        self.edit_attack(|attack| attack.decision = decision);
+        self.place.edit_attack(|attack| attack.decision = decision);
         self.play_stage(stage);
     }
 
@@ -114,7 +126,7 @@ impl State {
 
     /// Shows a stage at the given moment, or else at its end.
     fn show_stage(&mut self, stage: Stage, moment: fn(&Attack) -> Option<Instant>) {
-        self.edit_attack(|attack| (attack.stage, attack.is_over) = (stage, false));
+        self.place.edit_attack(|attack| (attack.stage, attack.is_over) = (stage, false));
         let Some(attack) = self.attack() else { return };
 
         if let (Some(run), Some(at)) = (attack.run(), moment(attack).or_else(|| attack.ends())) {
@@ -124,13 +136,7 @@ impl State {
     }
 
     pub(in crate::state) fn skip(&mut self, attack: &Attack) {
-        let now = self.playback.now;
-        let until = match attack.ends() {
-            Some(end) => end,
-            None if attack.stage == Stage::Open => now + SKIP,
-            None => now.max(attack.level.at(attack.moves.last())) + DAMAGE_MAX,
-        };
-
+        let until = attack.end_of_skip(self.playback.now);
         while self.playback.now < until && self.can_play() {
             // Once the damage is known, nothing on the way can stop the stage.
             let next = if attack.damage.is_some() { until } else { until.min(self.playback.now + GLANCE) };

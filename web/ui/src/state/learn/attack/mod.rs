@@ -27,6 +27,7 @@ use raftarium_sim::{Run, Shared, View};
 use self::damage::{Damage, Harm};
 pub(crate) use self::strike::Prey;
 use crate::facts::names::leader;
+use crate::facts::progress::Progress;
 use crate::facts::progress::{EXAM, LESSONS};
 use crate::facts::slip::{Promise, Slip};
 use crate::state::address::Address;
@@ -187,6 +188,27 @@ impl Attack {
         }
     }
 
+    /// Returns the attack on a level. If the level has come with moves, they play first.
+    pub(in crate::state) fn of_level(OpenedLevel { level, name, next, moves }: OpenedLevel) -> Self {
+        let open = Self { name, next_title: next, ..Self::new(Rc::new(level)) };
+        match moves.0.len() {
+            0 => open,
+            count => Self { by: By::Link, stage: Stage::Before(count), moves, ..open },
+        }
+    }
+
+    /// Returns the attack with which a first visit begins.
+    pub(in crate::state) fn welcome() -> Self {
+        let level = Rc::new(Level::read(FIRST_LEVEL_FILE).expect("tests read each level"));
+        Self { name: Some(FIRST_LEVEL.to_owned()), welcomes: true, ..Self::new(level) }
+    }
+
+    /// Remembers `view` as the cluster before the first move.
+    pub(in crate::state) fn started_at(self, view: &View) -> Self {
+        let leader = leader(view).map(|leader| Reign { server: leader.id, term: leader.term });
+        Self { start: Start { leader, has_cuts: !view.cuts.is_empty() }, ..self }
+    }
+
     /// Returns the same level before any move.
     pub(in crate::state) fn afresh(&self) -> Self {
         let Self { level, name, next_title, hints, .. } = self.clone();
@@ -332,20 +354,27 @@ impl Attack {
         let before = |at: Instant| Instant::from_micros(at.as_micros().saturating_sub(RUN_UP_MICROS));
         self.decision.as_ref().map_or(self.level.begins, |decision| before(decision.at))
     }
+
+    /// Returns the next station of the path: the lesson of an attack, and otherwise the next attack.
+    pub(crate) fn successor(&self, progress: &Progress) -> Wanted {
+        match self.level.number {
+            number @ 1.. if !progress.has_lesson(number) => Wanted::new(Shelf::Lessons, number.to_string()),
+            LESSONS => Wanted::new(Shelf::Lessons, EXAM.to_string()),
+            _ => Wanted { beside: 1, ..Wanted::new(Shelf::Attacks, self.name.clone().unwrap_or_default()) },
+        }
+    }
+
+    /// Returns the link to the attack. `None` if its level doesn't come with the page.
+    pub(crate) fn link(&self) -> Option<String> {
+        let name = self.name.as_ref()?;
+        let moves = if self.stage == Stage::Open { String::new() } else { format!("&moves={}", self.moves) };
+        Some(format!("#{}={name}{moves}", Shelf::Attacks.one()))
+    }
 }
 
 impl State {
     pub(crate) fn attack(&self) -> Option<&Attack> {
         self.place.attack()
-    }
-
-    /// Changes the displayed attack.
-    pub(in crate::state) fn edit_attack(&mut self, edit: impl FnOnce(&mut Attack)) {
-        if let Place::Learn(learning) = &mut self.place
-            && let Learning::Attack(attack) = Rc::make_mut(learning)
-        {
-            edit(attack);
-        }
     }
 
     /// Opens a level. If it has moves, the page first shows this attack.
@@ -356,24 +385,20 @@ impl State {
             .attack()
             .is_some_and(|shown| shown.next_title.is_none() && shown.level.run == level.run && moves.0.is_empty())
         {
-            return self.edit_attack(|attack| attack.next_title = next);
+            return self.place.edit_attack(|attack| attack.next_title = next);
         }
 
         if name.is_some() {
             Rc::make_mut(&mut self.visitor.progress).attacks(level.number);
         }
-        let (by, stage) = match moves.0.len() {
-            0 => (By::You, Stage::Open),
-            all => (By::Link, Stage::Before(all)),
-        };
-        self.begin_attack(Attack { name, next_title: next, by, stage, moves, ..Attack::new(Rc::new(level)) });
+        self.begin_attack(Attack::of_level(OpenedLevel { level, name, next, moves }));
     }
 
     /// Welcomes a first visitor with the first level.
     pub(crate) fn welcome(&mut self) {
-        let level = Rc::new(Level::read(FIRST_LEVEL_FILE).expect("tests read each level"));
-        Rc::make_mut(&mut self.visitor.progress).attacks(level.number);
-        self.begin_attack(Attack { name: Some(FIRST_LEVEL.to_owned()), welcomes: true, ..Attack::new(level) });
+        let attack = Attack::welcome();
+        Rc::make_mut(&mut self.visitor.progress).attacks(attack.level.number);
+        self.begin_attack(attack);
     }
 
     /// Shows the lab to a first visitor, with a cluster in which all rules are on.
@@ -391,10 +416,8 @@ impl State {
             Err(error) => return self.complain(About::Address, format!("The attack cannot be shown: {error}.")),
         };
         if self.show_run(run, attack.level.begins) {
-            let leader = leader(&self.run.view).map(|leader| Reign { server: leader.id, term: leader.term });
-            let start = Start { leader, has_cuts: !self.run.view.cuts.is_empty() };
             self.playback.playing = !self.visitor.ease.still;
-            self.place = Place::learn(Learning::Attack(Attack { start, ..attack }));
+            self.place = Place::learn(Learning::Attack(attack.started_at(&self.run.view)));
         }
     }
 
@@ -414,33 +437,22 @@ impl State {
         }
     }
 
-    pub(crate) fn plot(&mut self, ploy: AttackAction) {
+    pub(crate) fn reduce_attack(&mut self, action: AttackAction) {
         let Some(attack) = self.attack().cloned() else { return };
         // The list of the levels has the title of the next one.
         if attack.welcomes && attack.next_title.is_none() {
             self.opening.wanted = Some(Rc::new(Wanted::new(Shelf::Attacks, FIRST_LEVEL)));
         }
 
-        match ploy {
+        match action {
             AttackAction::Strike(what) => self.strike(&attack, what),
             AttackAction::Lose(prey) => self.lose(&attack, prey),
             AttackAction::Skip => self.skip(&attack),
             AttackAction::Restart => self.begin_attack(attack.afresh()),
-            AttackAction::Hint => self.edit_attack(|attack| attack.hints += 1),
+            AttackAction::Hint => self.place.edit_attack(|attack| attack.hints += 1),
             AttackAction::Next => self.step_on(&attack),
             AttackAction::Back => self.step_back(&attack),
             AttackAction::Play(stage) => self.play_stage(stage),
-        }
-    }
-
-    /// Returns the next station of the path: the lesson of an attack, and otherwise the next attack.
-    pub(crate) fn after_attack(&self, attack: &Attack) -> Wanted {
-        match attack.level.number {
-            number @ 1.. if !self.visitor.progress.has_lesson(number) => {
-                Wanted::new(Shelf::Lessons, number.to_string())
-            }
-            LESSONS => Wanted::new(Shelf::Lessons, EXAM.to_string()),
-            _ => Wanted { beside: 1, ..Wanted::new(Shelf::Attacks, attack.name.clone().unwrap_or_default()) },
         }
     }
 
@@ -457,12 +469,5 @@ impl State {
             (Stage::Loss, Some(damage)) => since(damage.at) / LOSS,
             _ => (since(attack.parts()) / REPEAT_MAX).max(PER_SECOND),
         })
-    }
-
-    /// Returns the link to the displayed attack.
-    pub(crate) fn link_of_attack(attack: &Attack) -> Option<String> {
-        let name = attack.name.as_ref()?;
-        let moves = if attack.stage == Stage::Open { String::new() } else { format!("&moves={}", attack.moves) };
-        Some(format!("#{}={name}{moves}", Shelf::Attacks.one()))
     }
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use raftarium_sim::core::{NodeId, Term};
 use raftarium_sim::levels::{Move, TimedMove, Torn, torn};
-use raftarium_sim::{Command, PacketAct, PacketKind, PacketView, World};
+use raftarium_sim::{Command, PacketAct, PacketKind, PacketView, View, World};
 
 use crate::facts::names::{is_cut_off, leader};
 use crate::state::learn::attack::damage::Damage;
@@ -32,13 +32,78 @@ impl Prey {
         };
         is_kind && packet.lost.is_none()
     }
+
+    /// Returns the command that drops such a message. `None` if no such message is in flight.
+    pub(in crate::state) fn drop_in(self, view: &View) -> Option<Command> {
+        let packet = view.packets.iter().find(|packet| self.is(packet))?.id;
+        Some(Command::Packet { packet, act: PacketAct::Drop })
+    }
+}
+
+impl Attack {
+    /// Returns the move for a click on a server.
+    pub(in crate::state) fn move_on(&self, id: NodeId, view: &View) -> Move {
+        let is_up = view.servers.iter().any(|server| server.id == id && server.role.is_some());
+        let tools = self.level.tools;
+        let only_cuts = tools.crash == Some(0) && tools.cut != Some(0);
+
+        match (is_up, only_cuts) {
+            (false, _) => Move::Restart(id),
+            (true, false) => Move::Crash(id),
+            (true, true) if is_cut_off(view, id) => Move::Heal,
+            (true, true) => Move::Cut(vec![id]),
+        }
+    }
+
+    pub(in crate::state) fn broken_promise(&self, view: &View) -> Option<Torn> {
+        // With all rules on, every broken rule is news.
+        torn(view).or_else(|| {
+            let violation = view.violations.first().filter(|_| self.level.off.is_none())?;
+            Some(Torn { says: violation.story.clone(), lost: None })
+        })
+    }
+
+    /// Records a move. `view` shows the cluster after it.
+    pub(in crate::state) fn add_move(&mut self, made: TimedMove, view: &View) {
+        self.moves.0.push(made);
+        self.led = leader(view).map_or(Term(0), |leader| leader.term);
+        self.waits_for = None;
+        self.welcomes = false;
+    }
+
+    /// Records the loss of a message that does no harm.
+    pub(in crate::state) const fn miss(&mut self, prey: Prey) {
+        self.missed = Some(prey);
+        self.waits_for = None;
+    }
+
+    /// Ends the stage. After the last known move, this is the moment of the damage.
+    pub(in crate::state) fn finish_stage(&mut self) {
+        if self.stage == Stage::Before(self.moves.0.len()) {
+            self.stage = Stage::Damage;
+        }
+        self.is_over = true;
+    }
+
+    /// Ends the attack at the moment of its damage.
+    pub(in crate::state) fn stop_at(&mut self, damage: Damage) {
+        // A link can have moves that come after its damage.
+        let made = self.moves_until(damage.at).len();
+        self.moves.0.truncate(made);
+
+        self.stage = Stage::Damage;
+        self.is_over = true;
+        self.waits_for = None;
+        self.damage = Some(Rc::new(damage));
+    }
 }
 
 impl State {
     /// Carries out an action of the picture as a move: a click on a server, or a line across the network.
     pub(crate) fn act_in_attack(&mut self, action: Action) {
+        let Some(attack) = self.attack() else { return };
         let what = match action {
-            Action::Panel(PanelAction::Select(Selection::Server(id))) => self.move_on(id),
+            Action::Panel(PanelAction::Select(Selection::Server(id))) => attack.move_on(id, &self.run.view),
             Action::Run(RunAction::Do(Command::Partition { groups })) => {
                 Move::Cut(groups.into_iter().min_by_key(Vec::len).unwrap_or_default())
             }
@@ -48,21 +113,7 @@ impl State {
             }
             _ => return,
         };
-        self.plot(AttackAction::Strike(what));
-    }
-
-    /// Returns the move for a click on a server.
-    fn move_on(&self, id: NodeId) -> Move {
-        let is_up = self.run.view.servers.iter().any(|server| server.id == id && server.role.is_some());
-        let tools = self.attack().map(|attack| attack.level.tools);
-        let only_cuts = tools.is_some_and(|tools| tools.crash == Some(0) && tools.cut != Some(0));
-
-        match (is_up, only_cuts) {
-            (false, _) => Move::Restart(id),
-            (true, false) => Move::Crash(id),
-            (true, true) if is_cut_off(&self.run.view, id) => Move::Heal,
-            (true, true) => Move::Cut(vec![id]),
-        }
+        self.reduce_attack(AttackAction::Strike(what));
     }
 
     /// Whether the displayed stage has a future.
@@ -78,7 +129,7 @@ impl State {
         // Without an answer on its way, the next one gets lost.
         let commands = what.commands(&self.run.view);
         if commands.is_empty() {
-            return self.edit_attack(|attack| attack.waits_for = Some(Prey::Answer));
+            return self.place.edit_attack(|attack| attack.waits_for = Some(Prey::Answer));
         }
 
         let after = self.with_world(World::earliest_command).since(attack.level.begins);
@@ -87,17 +138,13 @@ impl State {
                 Ok(()) => {}
                 // The answer arrives at this very moment.
                 Err(_) if what == Move::Lose => {
-                    return self.edit_attack(|attack| attack.waits_for = Some(Prey::Answer));
+                    return self.place.edit_attack(|attack| attack.waits_for = Some(Prey::Answer));
                 }
                 Err(error) => return self.complain(About::Command, sentence(&error.to_string())),
             }
         }
 
-        let led = leader(&self.run.view).map_or(Term(0), |leader| leader.term);
-        self.edit_attack(|attack| {
-            attack.moves.0.push(TimedMove { after, what });
-            (attack.led, attack.waits_for, attack.welcomes) = (led, None, false);
-        });
+        self.place.edit_attack(|attack| attack.add_move(TimedMove { after, what }, &self.run.view));
         // With reduced motion, the run is paused until the first move.
         self.playback.playing |= self.visitor.ease.still && attack.moves.0.is_empty();
     }
@@ -128,39 +175,25 @@ impl State {
             return;
         }
 
-        let packet = self.run.view.packets.iter().find(|packet| prey.is(packet)).map(|packet| packet.id);
-        let drop = packet.map(|packet| Command::Packet { packet, act: PacketAct::Drop });
-        let is_lost = drop.is_some_and(|drop| self.try_dispatch(drop).is_ok());
-        self.edit_attack(|attack| {
-            (attack.missed, attack.waits_for) = if is_lost { (Some(prey), None) } else { (None, Some(prey)) };
-        });
+        let is_lost = prey.drop_in(&self.run.view).is_some_and(|drop| self.try_dispatch(drop).is_ok());
+        self.place.edit_attack(|attack| if is_lost { attack.miss(prey) } else { attack.waits_for = Some(prey) });
     }
 
     /// Stops the attack as soon as the cluster has broken its promise, or the stage has reached its end.
     pub(crate) fn judge_attack(&mut self) {
         let Some(attack) = self.attack().cloned() else { return };
         if attack.damage.is_none()
-            && let Some(found) = self.broken_promise(&attack)
+            && let Some(found) = attack.broken_promise(&self.run.view)
         {
             return self.win(&attack, found);
         }
 
         if attack.ends().is_some_and(|end| self.playback.now >= end) {
             self.playback.playing = false;
-            let has_broken = attack.stage == Stage::Before(attack.moves.0.len());
-            let stage = if has_broken { Stage::Damage } else { attack.stage };
-            self.edit_attack(|attack| (attack.stage, attack.is_over) = (stage, true));
+            self.place.edit_attack(Attack::finish_stage);
         } else if let Some(prey) = attack.waits_for {
             self.lose(&attack, prey);
         }
-    }
-
-    fn broken_promise(&self, attack: &Attack) -> Option<Torn> {
-        // With all rules on, every broken rule is news.
-        torn(&self.run.view).or_else(|| {
-            let violation = self.run.view.violations.first().filter(|_| attack.level.off.is_none())?;
-            Some(Torn { says: violation.story.clone(), lost: None })
-        })
     }
 
     /// Stops at the damage, and records the success.
@@ -171,14 +204,9 @@ impl State {
             progress.attacks(attack.level.number + 1);
         }
 
-        let damage = Rc::new(Damage::new(found, attack.level.shows, &self.run.timeline.borrow()));
-        // A link can have moves that come after its damage.
-        let made = attack.moves_until(damage.at).len();
-        self.edit_attack(|attack| {
-            attack.moves.0.truncate(made);
-            (attack.stage, attack.is_over, attack.waits_for) = (Stage::Damage, true, None);
-            attack.damage = Some(damage);
-        });
+        let damage = Damage::new(found, attack.level.shows, &self.run.timeline.borrow());
+        self.place.edit_attack(|attack| attack.stop_at(damage));
+
         // A complaint about an earlier move would distract from the damage.
         (self.playback.playing, self.notice) = (false, None);
         // The address gets the moves.

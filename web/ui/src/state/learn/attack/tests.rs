@@ -143,7 +143,7 @@ fn both_sides_have_the_same_writes_with_the_same_numbers() {
 fn an_attack_without_a_decision_plays_again_with_the_rule() {
     let mut state = State::clone(&stops(opened(""))[3]);
     // No decision precedes a moment at which the promise still holds.
-    state.edit_attack(|attack| {
+    state.place.edit_attack(|attack| {
         let early = attack.level.begins;
         attack.damage.iter_mut().for_each(|damage| Rc::make_mut(damage).at = early);
     });

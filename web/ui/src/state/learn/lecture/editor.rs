@@ -94,6 +94,43 @@ impl DraftEditor {
         !self.later.is_empty()
     }
 
+    /// Applies an edit to the newest stored draft, and stores the result. Returns a message for the teacher.
+    pub(in crate::state) fn apply(&mut self, edit: Edit) -> Option<NoticeAction> {
+        self.refresh();
+        let changes_draft = !matches!(edit, Edit::Refresh | Edit::Open(_));
+
+        let mut notice = None;
+        match edit {
+            Edit::Refresh => self.refresh_others(),
+            Edit::Open(index) => self.open = index,
+            Edit::Replace(lecture) => notice = self.replace(lecture),
+            Edit::SwitchTo(key) => self.switch_to(&key),
+            Edit::Add(part) => notice = Some(self.add(part)),
+            // The reducer knows what the page shows, and turns this edit into `Add`.
+            Edit::AddShown => {}
+            Edit::Remove(index) => notice = self.remove(index),
+            Edit::Swap(index) => self.swap(index),
+            Edit::Type(field, text) => self.change(Some(field), |draft| _ = write(draft, field, text)),
+            Edit::ToggleRight { part, answer } => self.change(None, |draft| {
+                if let Some(own) = own_mut(draft, part) {
+                    own.toggle_right(answer);
+                }
+            }),
+            Edit::Redraw(index, question) => self.change(None, |draft| {
+                if let Some(part) = draft.parts.get_mut(index) {
+                    part.content = Content::Generated(question);
+                }
+            }),
+            Edit::Undo => self.undo(),
+            Edit::Redo => self.redo(),
+        }
+
+        if changes_draft {
+            self.store();
+        }
+        notice
+    }
+
     fn refresh(&mut self) {
         self.is_unsaved &= !storage::is_saved(DRAFT);
         let stored = storage::get(DRAFT);
@@ -163,17 +200,34 @@ impl DraftEditor {
         self.typed = typed;
     }
 
-    fn replace(&mut self, lecture: Lecture) {
-        if !self.draft.parts.is_empty() && self.draft != lecture {
+    fn replace(&mut self, lecture: Lecture) -> Option<NoticeAction> {
+        let is_loss = !self.draft.parts.is_empty() && self.draft != lecture;
+        if is_loss {
             storage::set(REPLACED, Some(&self.draft.to_json()));
         }
+
         self.change(None, |draft| *draft = lecture);
         self.open = None;
+        is_loss.then(|| NoticeAction::Tell("Undo restores your previous lecture.".to_owned()))
     }
 
-    fn add(&mut self, part: Part) {
-        self.open = part.content.is_editable().then_some(self.draft.parts.len());
+    fn add(&mut self, part: Part) -> NoticeAction {
+        let index = self.draft.parts.len();
+        if index >= PARTS_MAX {
+            return NoticeAction::Complain(About::Command, format!("A lecture can have at most {PARTS_MAX} parts."));
+        }
+
+        let heading = part.heading();
+        self.open = part.content.is_editable().then_some(index);
         self.change(None, |draft| draft.parts.push(part));
+        NoticeAction::Tell(format!("Added “{heading}” as part {}.", index + 1))
+    }
+
+    fn remove(&mut self, index: usize) -> Option<NoticeAction> {
+        let heading = self.draft.parts.get(index)?.heading();
+        self.change(None, |draft| _ = draft.parts.remove(index));
+        self.open = None;
+        Some(NoticeAction::Tell(format!("Removed “{heading}”. Undo restores it.")))
     }
 
     fn swap(&mut self, index: usize) {
@@ -215,68 +269,23 @@ fn write(draft: &mut Lecture, field: Field, text: String) -> Option<()> {
 }
 
 impl State {
-    pub(super) fn edit_lecture(&mut self, edit: Edit) {
-        let desk = Rc::make_mut(&mut self.lectures.desk);
-        desk.refresh();
-        match edit {
-            Edit::Refresh => return desk.refresh_others(),
-            Edit::Open(index) => return desk.open = index,
-            _ => self.notice = None,
+    pub(super) fn edit_lecture(&mut self, mut edit: Edit) {
+        if !matches!(edit, Edit::Refresh | Edit::Open(_)) {
+            self.notice = None;
         }
-
-        match edit {
-            Edit::Replace(lecture) => self.replace_draft(lecture),
-            Edit::SwitchTo(key) => desk.switch_to(&key),
-            Edit::Add(part) => self.add_part(part),
-            Edit::AddShown => match self.shown_part() {
-                Ok(part) => self.add_part(part),
-                Err(why) => self.complain(About::Command, why),
-            },
-            Edit::Remove(index) => self.remove_part(index),
-            Edit::Swap(index) => desk.swap(index),
-            Edit::Type(field, text) => desk.change(Some(field), |draft| _ = write(draft, field, text)),
-            Edit::ToggleRight { part, answer } => {
-                desk.change(None, |draft| _ = own_mut(draft, part).map(|own| own.toggle_right(answer)));
+        if edit == Edit::AddShown {
+            match self.shown_part() {
+                Ok(part) => edit = Edit::Add(part),
+                Err(why) => return self.complain(About::Command, why),
             }
-            Edit::Redraw(index, question) => desk.change(None, |draft| {
-                _ = draft.parts.get_mut(index).map(|part| part.content = Content::Generated(question));
-            }),
-            Edit::Undo => desk.undo(),
-            Edit::Redo => desk.redo(),
-            Edit::Refresh | Edit::Open(_) => {}
         }
-        Rc::make_mut(&mut self.lectures.desk).store();
-    }
-
-    fn replace_draft(&mut self, lecture: Lecture) {
-        let desk = Rc::make_mut(&mut self.lectures.desk);
-        let is_loss = !desk.draft.parts.is_empty() && desk.draft != lecture;
-        desk.replace(lecture);
-
-        self.show_page(Some(Page::Teach));
-        if is_loss {
-            self.reduce_notice(NoticeAction::Tell("Undo restores your previous lecture.".to_owned()));
-        }
-    }
-
-    fn add_part(&mut self, part: Part) {
-        self.show_page(Some(Page::Teach));
-        let desk = Rc::make_mut(&mut self.lectures.desk);
-        if desk.draft.parts.len() >= PARTS_MAX {
-            return self.complain(About::Command, format!("A lecture can have at most {PARTS_MAX} parts."));
+        if matches!(edit, Edit::Add(_) | Edit::Replace(_)) {
+            self.show_page(Some(Page::Teach));
         }
 
-        let told = format!("Added “{}” as part {}.", part.heading(), desk.draft.parts.len() + 1);
-        desk.add(part);
-        self.reduce_notice(NoticeAction::Tell(told));
-    }
-
-    fn remove_part(&mut self, index: usize) {
-        let desk = Rc::make_mut(&mut self.lectures.desk);
-        let Some(title) = desk.draft.parts.get(index).map(Part::heading) else { return };
-        desk.change(None, |draft| _ = draft.parts.remove(index));
-        desk.open = None;
-        self.reduce_notice(NoticeAction::Tell(format!("Removed “{title}”. Undo restores it.")));
+        if let Some(notice) = Rc::make_mut(&mut self.lectures.desk).apply(edit) {
+            self.reduce_notice(notice);
+        }
     }
 
     /// Returns the content of the page as a part. An error is a sentence.

@@ -7,8 +7,8 @@
 use raftarium_sim::gallery::Beat;
 use raftarium_sim::{PacketClass, PacketView, View};
 
-use crate::state::learn::lesson::{Learning, Taught, Turn};
-use crate::state::{Place, Selection, State};
+use crate::state::learn::lesson::Taught;
+use crate::state::{Selection, State};
 
 /// The names of the calls in the paper, and their messages.
 const CALLS: [(&str, &[PacketClass]); 5] = [
@@ -36,58 +36,44 @@ fn asked(beat: &Beat, view: &View) -> Option<PacketView> {
     view.packets.iter().find(fits).copied()
 }
 
+impl Taught {
+    /// Returns the message that the current beat asks the student to open.
+    pub(in crate::state) fn asked_message(&self, view: &View) -> Option<PacketView> {
+        asked(self.shown()?, view)
+    }
+
+    /// Returns the earlier beat that has asked for the card with which the current beat begins.
+    pub(in crate::state) fn asking_beat(&self) -> Option<&Beat> {
+        if self.answer.is_some() {
+            return None;
+        }
+        match &self.path.beats[..self.beat] {
+            [.., last] if call(last).is_some() => Some(last),
+            [.., asking, last] if call(asking).is_some() && last.question.is_some() => Some(asking),
+            _ => None,
+        }
+    }
+
+    /// Returns the card with which the current beat begins. `view` shows the end of the asking beat.
+    pub(in crate::state) fn first_card(&self, view: &View) -> Selection {
+        self.asking_beat().and_then(|beat| asked(beat, view)).map_or(Selection::Nothing, Selection::Packet)
+    }
+
+    /// Returns the message that the beat asks for, or else the next message in flight after the open card.
+    pub(super) fn next_message(&self, view: &View) -> Option<PacketView> {
+        let is_open = |packet: &PacketView| matches!(self.card, Selection::Packet(open) if open.id == packet.id);
+        let next = view.packets.iter().position(is_open).and_then(|open| view.packets.get(open + 1));
+        self.asked_message(view).or(next.or(view.packets.first()).copied())
+    }
+}
+
 impl State {
     /// Returns the object that the picture marks as selected. In a lesson, this can be the message to click.
     pub(crate) fn selection(&self) -> Selection {
         match self.place.lesson() {
             None => self.panels.selection,
             Some(taught) if taught.card != Selection::Nothing => taught.card,
-            Some(taught) => self.asked_message(taught).map_or(Selection::Nothing, Selection::Packet),
-        }
-    }
-
-    fn asked_message(&self, taught: &Taught) -> Option<PacketView> {
-        asked(taught.shown()?, &self.run.view)
-    }
-
-    /// Returns the card with which a beat begins. Moves the time to find its message.
-    pub(super) fn first_card(&mut self, taught: &Taught) -> Selection {
-        let asking = match &taught.path.beats[..taught.beat] {
-            _ if taught.answer.is_some() => return Selection::Nothing,
-            [.., last] if call(last).is_some() => last,
-            [.., asking, last] if call(asking).is_some() && last.question.is_some() => asking,
-            _ => return Selection::Nothing,
-        };
-
-        self.go(|timeline| timeline.seek(asking.until));
-        asked(asking, &self.run.view).map_or(Selection::Nothing, Selection::Packet)
-    }
-
-    /// Handles a click on an object in a lesson. It gives an answer if it can, and else opens or closes a card.
-    pub(crate) fn pick(&mut self, object: Selection) {
-        let Some(taught) = self.place.lesson() else { return };
-        let answer = match object {
-            Selection::Server(server) => self.answer_of(taught, server),
-            Selection::Packet(packet) => self.asked_message(taught).filter(|asked| asked.id == packet.id).map(|_| 0),
-            Selection::Nothing => None,
-            Selection::Link(..) | Selection::Entry(_) => return,
-        };
-        if let Some(answer) = answer {
-            return self.turn(Turn::Answer(answer));
-        }
-
-        let card = if taught.is_test() || taught.card == object { Selection::Nothing } else { object };
-        self.place = Place::learn(Learning::Lesson(Taught { card, ..taught.clone() }));
-    }
-
-    /// Picks the message that the beat asks for, or else the next one in flight.
-    pub(super) fn pick_message(&mut self, taught: &Taught) {
-        let packets = &self.run.view.packets;
-        let is_open = |packet: &PacketView| matches!(taught.card, Selection::Packet(open) if open.id == packet.id);
-        let next = packets.iter().position(is_open).and_then(|open| packets.get(open + 1)).or(packets.first());
-
-        if let Some(packet) = self.asked_message(taught).or(next.copied()) {
-            self.pick(Selection::Packet(packet));
+            Some(taught) => taught.asked_message(&self.run.view).map_or(Selection::Nothing, Selection::Packet),
         }
     }
 }

@@ -119,6 +119,25 @@ impl Practice {
         matches!(self.stage, Stage::Open)
     }
 
+    /// Returns the practice with the stored results. `None` if it already has them.
+    pub(in crate::state) fn refreshed(&self) -> Option<Self> {
+        let record = Record::load();
+        (record != self.record).then(|| Self { record, ..self.clone() })
+    }
+
+    /// Returns the practice after an action. `None` if the action needs a question, and no question is `shown`.
+    pub(in crate::state) fn after(action: &PracticeAction, shown: Option<&Self>) -> Option<Self> {
+        match action {
+            PracticeAction::Start => Some(Self::mixed(Record::load(), None)),
+            PracticeAction::Only(kind) => Some(Self::only(*kind)),
+            _ => {
+                let mut practice = shown?.clone();
+                practice.apply(action);
+                Some(practice)
+            }
+        }
+    }
+
     fn apply(&mut self, action: &PracticeAction) {
         use PracticeAction::{Back, Check, Next, Pick, Play};
         match (action, self.stage) {
@@ -180,26 +199,14 @@ impl Practice {
 impl State {
     /// Shows the stored results, which another tab may have changed.
     pub(in crate::state) fn refresh_practice(&mut self) {
-        let Some(Page::Practice(shown)) = self.place.page() else { return };
-        let record = Record::load();
-        if record != shown.record {
-            let practice = Practice { record, ..Practice::clone(shown) };
+        if let Some(practice) = self.place.practice().and_then(Practice::refreshed) {
             self.show_page(Some(Page::Practice(Rc::new(practice))));
         }
     }
 
-    pub(in crate::state) fn reduce_practice(&mut self, action: PracticeAction) {
-        let shown = if let Some(Page::Practice(shown)) = self.place.page() { Some(shown) } else { None };
-        let practice = match (action, shown) {
-            (PracticeAction::Start, _) => Practice::mixed(Record::load(), None),
-            (PracticeAction::Only(kind), _) => Practice::only(kind),
-            (action, Some(shown)) => {
-                let mut practice = Practice::clone(shown);
-                practice.apply(&action);
-                practice
-            }
-            (_, None) => return,
-        };
-        self.show_page(Some(Page::Practice(Rc::new(practice))));
+    pub(in crate::state) fn reduce_practice(&mut self, action: &PracticeAction) {
+        if let Some(practice) = Practice::after(action, self.place.practice()) {
+            self.show_page(Some(Page::Practice(Rc::new(practice))));
+        }
     }
 }

@@ -1,0 +1,136 @@
+//! Decides what a student's [`Turn`] does to a lesson.
+//!
+//! The decision changes nothing. Its result is an [`Effect`], which the reducer carries out on the run and the page.
+
+use raftarium_sim::View;
+use raftarium_sim::core::NodeId;
+
+use crate::facts::progress::{EXAM, Progress};
+use crate::state::learn::lesson::{Taught, Turn};
+use crate::state::{Selection, Shelf, Wanted};
+
+/// The consequence of a turn.
+pub(in crate::state) enum Effect {
+    /// The marks or the card change, and the run stays where it is.
+    Stay(Taught),
+    /// The next beat continues the displayed run.
+    Continue(Taught),
+    /// The beat plays again in the displayed run.
+    Replay(Taught),
+    /// The beat may have another run, which must be opened first.
+    Reopen(Taught),
+    /// Another lesson or an attack follows.
+    Fetch(Wanted),
+}
+
+impl Taught {
+    /// Returns the effect of a turn. `None` if the turn does nothing within the lesson.
+    pub(in crate::state) fn turn(&self, turn: Turn, view: &View, progress: &Progress) -> Option<Effect> {
+        if let Some(marked) = self.server_to_mark(turn, view).and_then(|server| self.marked(server)) {
+            return Some(Effect::Stay(marked));
+        }
+
+        match turn {
+            Turn::Slide(position) => self.slide(position),
+            Turn::Answer(answer) => {
+                self.slide(Some(answer)).or_else(|| Some(self.after_answer(self.answered(answer)?)))
+            }
+            Turn::Reveal => {
+                let answered = self.answered(self.choice(|choice| choice.right)?)?;
+                Some(self.after_answer(answered.revealed_after(self)))
+            }
+            Turn::Next => self.forward(progress),
+            Turn::NextLesson => self.neighbour(1).map(Effect::Fetch),
+            Turn::Back if self.begins() => self.neighbour(-1).map(Effect::Fetch),
+            Turn::Back => Some(Effect::Reopen(self.back())),
+            Turn::Again => Some(Effect::Replay(Self { marks: Vec::new(), ..self.clone() })),
+            Turn::NextMessage => self.pick(Selection::Packet(self.next_message(view)?), view, progress),
+            Turn::CloseCard => self.pick(Selection::Nothing, view, progress),
+            Turn::Start | Turn::Task | Turn::Lab | Turn::Return => None,
+        }
+    }
+
+    /// Returns the effect of a click on an object. It gives an answer if it can, and else opens or closes a card.
+    pub(in crate::state) fn pick(&self, object: Selection, view: &View, progress: &Progress) -> Option<Effect> {
+        let answer = match object {
+            Selection::Server(server) => self.answer_of(server, view),
+            Selection::Packet(packet) => {
+                (self.asked_message(view).map(|asked| asked.id) == Some(packet.id)).then_some(0)
+            }
+            Selection::Nothing => None,
+            Selection::Link(..) | Selection::Entry(_) => return None,
+        };
+        if let Some(answer) = answer {
+            return self.turn(Turn::Answer(answer), view, progress);
+        }
+
+        let card = if self.is_test() || self.card == object { Selection::Nothing } else { object };
+        Some(Effect::Stay(Self { card, ..self.clone() }))
+    }
+
+    fn forward(&self, progress: &Progress) -> Option<Effect> {
+        // A question with a single answer only asks the student to act.
+        if self.question().is_some_and(|question| question.choices.len() == 1) {
+            return Some(self.after_answer(self.answered(0)?));
+        }
+        if self.ends() {
+            return self.attack_after(progress).or_else(|| self.neighbour(1)).map(Effect::Fetch);
+        }
+
+        // An answer may have its own run.
+        let next = self.next()?;
+        let is_same_run = next.answer.is_some() == self.answer.is_some();
+        Some(if is_same_run { Effect::Continue(next) } else { Effect::Reopen(next) })
+    }
+
+    const fn after_answer(&self, next: Self) -> Effect {
+        let is_same_run = next.answer.is_none() && self.answer.is_none() && next.beat > self.beat;
+        if is_same_run { Effect::Continue(next) } else { Effect::Reopen(next) }
+    }
+
+    /// Moves the slider. `None` if the beat has no slider.
+    fn slide(&self, position: Option<usize>) -> Option<Effect> {
+        let (slider, _) = self.slider()?;
+        let answer = position.map(|position| (position.min(slider.choices.len() - 1), 0));
+        Some(Effect::Reopen(Self { answer, ..self.at(self.beat) }))
+    }
+
+    /// Returns the server that a turn marks. `None` if the beat asks for no marks.
+    fn server_to_mark(&self, turn: Turn, view: &View) -> Option<NodeId> {
+        let ([first, second], size) = self.groups()?;
+        let mut servers = view.servers.iter().map(|server| server.id);
+
+        match turn {
+            Turn::Answer(position) => servers.nth(position),
+            Turn::Reveal => {
+                // Unmarked servers come first, to show that two majorities must overlap.
+                let unmarked = servers.clone().find(|id| !self.marks.contains(id));
+                let group = if first.len() < size { first } else { second };
+                unmarked.or_else(|| servers.find(|id| !group.contains(id)))
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns the answer or the mark that a server stands for.
+    fn answer_of(&self, server: NodeId, view: &View) -> Option<usize> {
+        if self.groups().is_some() && self.question().is_some() {
+            return view.servers.iter().position(|other| other.id == server);
+        }
+        self.choice(|choice| choice.server == Some(server))
+    }
+
+    /// Returns the attack that belongs to the end of the lesson, if the student has not solved it yet.
+    pub(crate) fn attack_after(&self, progress: &Progress) -> Option<Wanted> {
+        let number = self.number();
+        let is_open = self.ends() && (1..EXAM).contains(&number) && !progress.has_attack(number);
+        is_open.then(|| Wanted::new(Shelf::Attacks, number.to_string()))
+    }
+
+    /// Returns the next lesson of the same list, or the previous lesson. A previous scenario opens at its end.
+    fn neighbour(&self, beside: isize) -> Option<Wanted> {
+        let (shelf, name) = self.place.as_ref()?;
+        let beat = if beside < 0 && self.course().is_none() { usize::MAX } else { 0 };
+        Some(Wanted { beside, beat, ..Wanted::new(*shelf, name) })
+    }
+}
