@@ -111,6 +111,7 @@ mod outcome;
 mod output;
 pub mod quorum;
 pub mod random;
+mod reason;
 mod recovery;
 mod replica;
 mod rules;
@@ -144,6 +145,9 @@ pub use output::{
     ChunkRequest, Deadline, HardState, Installed, Output, Persist, PersistId, ReadFailure, ReadId, ReadMode,
     ReceivedChunk, Timer,
 };
+#[cfg(feature = "lab")]
+#[doc(hidden)]
+pub use reason::{Reason, Share, Tally};
 pub use recovery::{RecoverError, Recovered};
 pub use replica::log::{Entry, Log, Payload};
 pub use replica::progress::{Progress, ProgressState};

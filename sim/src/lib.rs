@@ -44,6 +44,8 @@ pub use model::kv::Kv;
 pub use model::link::{LinkSettings, Spread};
 pub use model::op::{Op, OpError, ReadBy, TEXT_MAX};
 pub use model::packet::{Glimpse, PacketClass, PacketId, PacketKind};
+#[doc(hidden)]
+pub use model::reason;
 pub use model::request::{Answer, Request, RequestId, RequestStatus, Retries};
 pub use model::rule::{Check, Rule, Violation};
 pub use model::run::{RUN_END, Run, RunError};

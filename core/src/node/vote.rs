@@ -4,6 +4,7 @@ use super::Node;
 use super::role::{Follower, State};
 use crate::event::{Event, VoteRefusal};
 use crate::message::{Ballot, Body, Rejection, VoteReply, VoteRequest};
+use crate::reason::Reason;
 use crate::time::Instant;
 use crate::types::{EntryId, LogIndex, NodeId, Term};
 
@@ -36,20 +37,22 @@ impl Node {
     }
 
     pub(super) fn on_vote_request(&mut self, from: NodeId, term: Term, request: &VoteRequest) {
-        self.learn_commit(request.commit);
+        self.learn_commit(from, request.commit);
         let pre_vote = request.ballot == Ballot::PreVote;
         let refusal = self.vote_refusal(from, term, request);
         if let Some(reason) = refusal {
-            self.emit(|| Event::VoteRefused { to: from, reason });
+            let compared = self.reason(|| Reason::of_refusal(from, reason));
+            self.emit_because(compared, || Event::VoteRefused { to: from, reason });
         } else {
+            let reason = self.reason(|| Reason::Logs { candidate: from, theirs: request.last, own: self.log().last() });
             if self.rules().restarts_timer(request.ballot) {
                 self.wait_anew();
             }
             if pre_vote {
-                self.emit(|| Event::PreVoteGranted { to: from, term });
+                self.emit_because(reason, || Event::PreVoteGranted { to: from, term });
             } else {
                 self.replica.vote_for(from);
-                self.emit(|| Event::VoteGranted { to: from, term });
+                self.emit_because(reason, || Event::VoteGranted { to: from, term });
             }
         }
         let granted = refusal.is_none();
@@ -112,10 +115,11 @@ impl Node {
 
     /// Learns from another server that `commit` is committed. A log with that entry has all entries before it, too
     /// (§5.3), so this server can commit them. A leader commits only by counting copies.
-    pub(super) fn learn_commit(&mut self, commit: EntryId) {
+    pub(super) fn learn_commit(&mut self, from: NodeId, commit: EntryId) {
         let leads = matches!(self.state, State::Leader(_));
         if !leads && commit.index > self.commit && self.replica.log().contains(commit) {
-            self.commit_through(commit.index);
+            let reason = self.reason(|| Reason::ToldCommitted { by: from, entry: commit });
+            self.commit_through(commit.index, reason);
         }
     }
 

@@ -20,6 +20,8 @@ pub(crate) mod log_command;
 pub(crate) mod name;
 pub(crate) mod op;
 pub(crate) mod packet;
+#[doc(hidden)]
+pub mod reason;
 pub(crate) mod request;
 pub(crate) mod rule;
 pub(crate) mod run;

@@ -5,8 +5,8 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use bytes::Bytes;
-use raftarium_core::Instant;
 use raftarium_core::sessions::{Envelope, Request};
+use raftarium_core::{Instant, LogIndex};
 
 /// Shortens a long value for a message: `000000…000105 (64 characters)`.
 pub(crate) fn shorten(value: &impl ToString) -> String {
@@ -77,6 +77,11 @@ pub(crate) fn number(text: &str) -> Option<u64> {
 #[must_use]
 pub fn count(number: u64, one: &str, many: &str) -> String {
     format!("{} {}", thousands(number), if number == 1 { one } else { many })
+}
+
+/// Names a range of a log: `entry 2`, `entries 2 to 4`.
+pub(crate) fn entries(first: LogIndex, last: LogIndex) -> String {
+    if first == last { format!("entry {first}") } else { format!("entries {first} to {last}") }
 }
 
 /// Joins names: `S1`, `S1 and S2`, `S1, S2 and S3`.

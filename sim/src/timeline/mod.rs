@@ -46,6 +46,7 @@ use raftarium_core::Instant;
 
 use crate::model::command::{Command, Timed};
 use crate::model::command_error::CommandError;
+use crate::model::reason::{Decision, Reason};
 use crate::model::run::{RUN_END, Run, RunError};
 use crate::model::run_check::RunCheck;
 use crate::model::setup::{Setup, SetupError};
@@ -76,7 +77,8 @@ impl Budget {
     }
 
     const fn records(self) -> usize {
-        self.0 / 4 / size_of::<Record>()
+        // Each decision comes with the records of its messages and writes, so fewer than one record in four has a reason.
+        self.0 / 4 / (size_of::<Record>() + size_of::<Decision>() / 4)
     }
 
     const fn tails(self) -> usize {
@@ -232,6 +234,13 @@ impl Timeline {
     #[must_use]
     pub fn record(&self, id: RecordId) -> Option<&Record> {
         self.trace.get(id)
+    }
+
+    /// Returns the reason for the decision in a record, if the record is kept.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn reason(&self, id: RecordId) -> Option<&Reason> {
+        self.trace.decision(id).map(|decision| &decision.reason)
     }
 
     /// Returns a record and its chain of causes. The chain ends at the first cause, or at the last cause that is kept.
@@ -407,6 +416,7 @@ impl Timeline {
         }
         let count = self.world.record_count();
         self.trace.take(self.world.fresh_records(), count, self.budget.records());
+        self.trace.add_decisions(self.world.decisions());
         if self.checkpoints.is_due(self.world.steps()) {
             self.checkpoints.keep(self.tree.path(), &self.world, self.carried_out, self.budget.checkpoints());
         }

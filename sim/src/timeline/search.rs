@@ -60,14 +60,25 @@ impl Timeline {
         if let Some(records) = self.kept(&places) {
             return records.to_vec();
         }
+        self.recompute(&places).into_records()
+    }
+
+    /// Replays a known part of the trace, with its reasons.
+    fn recompute(&self, places: &Range<u64>) -> Window {
+        let mut decisions = Vec::new();
         let wanted = |record: &&Record| places.contains(&record.id.0);
         let mut found: Vec<Record> = self.beginning.iter().filter(wanted).cloned().collect();
         let kept = self.checkpoints.latest(self.tree.path(), |kept| kept.world.record_count() <= places.start);
         self.go_on(kept, |world, fresh| {
             found.extend(fresh.iter().filter(wanted).cloned());
+            decisions.extend_from_slice(world.decisions());
             world.record_count() < places.end
         });
-        found
+        debug_assert!(found.windows(2).all(|pair| pair[0].id.0 + 1 == pair[1].id.0), "in one piece");
+
+        let mut window = Window::new(places.start, found);
+        window.add_decisions(&decisions);
+        window
     }
 
     /// Returns a record and its chain of causes back to the first one, and recomputes records that are not kept.
@@ -121,13 +132,7 @@ impl Timeline {
     /// Replaces the kept records with the last ones before `count`.
     pub(super) fn recall_around(&mut self, count: u64) {
         let wanted = count.saturating_sub(AROUND.min(self.budget.records() as u64));
-        self.trace = Window::new(wanted, self.recall_known(wanted..count));
-    }
-
-    fn recall_known(&self, places: Range<u64>) -> Vec<Record> {
-        let records = self.recall(places);
-        debug_assert!(records.windows(2).all(|pair| pair[0].id.0 + 1 == pair[1].id.0), "in one piece");
-        records
+        self.trace = self.recompute(&(wanted..count));
     }
 
     fn kept(&self, places: &Range<u64>) -> Option<&[Record]> {

@@ -2,6 +2,7 @@
 
 use alloc::vec::Vec;
 
+use crate::model::reason::Decision;
 use crate::model::trace::{Record, RecordId};
 
 /// Consecutive records of a trace.
@@ -10,11 +11,13 @@ pub(super) struct Window {
     /// The position of the first record in the trace.
     first: u64,
     records: Vec<Record>,
+    /// The reasons for these records, in the same order.
+    decisions: Vec<Decision>,
 }
 
 impl Window {
     pub(super) const fn new(first: u64, records: Vec<Record>) -> Self {
-        Self { first, records }
+        Self { first, records, decisions: Vec::new() }
     }
 
     pub(super) const fn first(&self) -> u64 {
@@ -28,6 +31,10 @@ impl Window {
 
     pub(super) fn all(&self) -> &[Record] {
         &self.records
+    }
+
+    pub(super) fn into_records(self) -> Vec<Record> {
+        self.records
     }
 
     /// Returns the records before `count`.
@@ -44,6 +51,20 @@ impl Window {
         self.records.get(usize::try_from(id.0.checked_sub(self.first)?).ok()?)
     }
 
+    pub(super) fn decision(&self, id: RecordId) -> Option<&Decision> {
+        self.decisions.get(self.decisions_before(id.0)).filter(|decision| decision.record == id)
+    }
+
+    /// Keeps those `decisions` that are new, and whose records are in the window.
+    pub(super) fn add_decisions(&mut self, decisions: &[Decision]) {
+        for decision in decisions {
+            let is_new = self.decisions.last().is_none_or(|last| last.record < decision.record);
+            if is_new && self.get(decision.record).is_some() {
+                self.decisions.push(decision.clone());
+            }
+        }
+    }
+
     /// Whether the position `count` is inside the window or at one of its ends.
     pub(super) const fn reaches(&self, count: u64) -> bool {
         self.first <= count && count <= self.end()
@@ -51,7 +72,7 @@ impl Window {
 
     /// Returns the allocated size in bytes.
     pub(super) fn bytes(&self) -> usize {
-        self.records.capacity() * size_of::<Record>()
+        self.records.capacity() * size_of::<Record>() + self.decisions.capacity() * size_of::<Decision>()
     }
 
     /// Moves the next records from `fresh` into the window. `fresh` ends before position `count`. Records that are
@@ -71,10 +92,11 @@ impl Window {
     /// Reduces the window to `max` records. Drops the oldest records before `count` first, and then the latest ones.
     pub(super) fn shrink(&mut self, count: u64, max: usize) {
         let gone = self.records.len().saturating_sub(max).min(self.position(count));
-        self.records.drain(..gone);
-        self.first += gone as u64;
+        self.drop_oldest(gone);
         self.records.truncate(max);
         self.records.shrink_to_fit();
+        self.decisions.truncate(self.decisions_before(self.end()));
+        self.decisions.shrink_to_fit();
     }
 
     /// Appends the records of `other` if they follow without a gap.
@@ -83,6 +105,7 @@ impl Window {
             *self = other;
         } else if other.first == self.end() {
             self.records.append(&mut other.records);
+            self.decisions.append(&mut other.decisions);
         }
     }
 
@@ -90,7 +113,8 @@ impl Window {
     pub(super) fn split_off(&mut self, first: u64) -> Self {
         let position = self.position(first);
         let records = self.records.split_off(position);
-        Self { first: first.clamp(self.first, self.end().max(self.first)), records }
+        let decisions = self.decisions.split_off(self.decisions_before(first));
+        Self { first: first.clamp(self.first, self.end().max(self.first)), records, decisions }
     }
 
     /// Reserves memory for `more` records. If there would be more than `max`, drops the oldest ones, at least a quarter
@@ -99,14 +123,24 @@ impl Window {
         let length = self.records.len();
         if length + more > max {
             let gone = (length + more - max).max(max / 4).min(length);
-            self.records.drain(..gone);
-            self.first += gone as u64;
+            self.drop_oldest(gone);
         }
         let needed = self.records.len() + more;
         if needed > self.records.capacity() {
             let wanted = needed.max((length * 2).min(max));
             self.records.reserve_exact(wanted - self.records.len());
         }
+    }
+
+    fn drop_oldest(&mut self, count: usize) {
+        self.records.drain(..count);
+        self.first += count as u64;
+        self.decisions.drain(..self.decisions_before(self.first));
+    }
+
+    /// Counts the decisions before a position of the trace.
+    fn decisions_before(&self, count: u64) -> usize {
+        self.decisions.partition_point(|decision| decision.record.0 < count)
     }
 
     fn position(&self, count: u64) -> usize {

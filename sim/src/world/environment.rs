@@ -2,11 +2,12 @@
 
 use alloc::vec::Vec;
 
-use raftarium_core::{Instant, Message};
+use raftarium_core::{Event, Instant, Message, NodeId};
 
 use crate::model::address::Address;
 use crate::model::attack::Attack;
 use crate::model::packet::PacketId;
+use crate::model::reason::{Decision, Reason};
 use crate::model::request::Answer;
 use crate::model::run_check::Tally;
 use crate::model::trace::{LossReason, Record, RecordId, TraceEvent, TraceHash};
@@ -28,6 +29,8 @@ pub(crate) struct Recorder {
     pub(crate) count: u64,
     pub(crate) hash: TraceHash,
     pub(crate) tally: Tally,
+    /// The reasons for the records of the current step.
+    pub(crate) decisions: Vec<Decision>,
     fresh: Vec<Record>,
     scratch: Vec<u8>,
 }
@@ -60,6 +63,14 @@ impl Environment {
         }
         recorder.scratch.clear();
         id
+    }
+
+    /// Records the event of a node, and keeps its reason beside the trace.
+    pub(crate) fn record_event(&mut self, cause: RecordId, server: NodeId, event: Event, reason: Option<Reason>) {
+        let record = self.record(Some(cause), TraceEvent::Node { server, event });
+        if let Some(reason) = reason {
+            self.recorder.decisions.push(Decision { record, server, reason });
+        }
     }
 
     /// Handles a packet that arrives at a server that is down.

@@ -33,6 +33,7 @@ use crate::model::attack::{Attack, Protection};
 use crate::model::history::History;
 use crate::model::initial;
 use crate::model::packet::PacketId;
+use crate::model::reason::Decision;
 use crate::model::request::{Request, Retries};
 use crate::model::rule::{Check, Violation};
 use crate::model::run_check::RunCheck;
@@ -299,6 +300,13 @@ impl World {
         self.environment.network.unusual(self.setup.link).collect()
     }
 
+    /// Returns the reasons for the decisions of the last event or command.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn decisions(&self) -> &[Decision] {
+        &self.environment.recorder.decisions
+    }
+
     /// Removes and returns the records since the last call.
     pub fn take_records(&mut self) -> Vec<Record> {
         self.environment.recorder.take()
@@ -403,6 +411,7 @@ impl World {
     pub(crate) fn begin_step(&mut self, at: Instant) {
         self.environment.now = at;
         self.entered = true;
+        self.environment.recorder.decisions.clear();
         self.steps += 1;
         self.last_event_at = at;
     }

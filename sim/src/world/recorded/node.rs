@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 use core::fmt;
 
-use raftarium_core::{Instant, Message, Node, Output, PersistId, Rejection};
+use raftarium_core::{Event, Instant, Message, Node, Output, PersistId, Reason, Rejection};
 use raftarium_flight::{Impossible, PastInput};
 
 /// Observes a replayed node.
@@ -14,6 +14,8 @@ pub(crate) trait Watch {
     fn rejects(&mut self, reason: Rejection);
     /// The host sends a message, which no longer waits for a write.
     fn sends(&mut self, message: Message);
+    /// The node reports an event. Only a node that is observed does so.
+    fn reports(&mut self, _event: Event, _reason: Option<Reason>) {}
     /// The node has another output.
     fn handles(&mut self, output: Output<'_>);
 }
@@ -75,7 +77,7 @@ pub(crate) fn poll(
     let mut left = outputs;
     while left > 0 || done {
         match node.poll() {
-            Some(event @ Output::Event(_)) => watch.handles(event),
+            Some(Output::Event(event)) => watch.reports(event, node.take_reason()),
             None if left == 0 => return Ok(()),
             None => return Err(Diverged::FewerOutputs),
             Some(_) if left == 0 => return Err(Diverged::MoreOutputs),

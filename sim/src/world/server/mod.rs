@@ -299,7 +299,7 @@ impl Server {
             }
         };
         self.boots = boot.0;
-        node.observe();
+        node.explain();
         let last = node.log().last().index;
         let record = environment.record(cause, TraceEvent::Started { server, hard_state, last });
         self.process = Process::Up(Box::new(Running {

@@ -48,7 +48,7 @@ impl Server {
                     if let Event::PeerLostData { peer, acknowledged, .. } = event {
                         checks.claimed_lost(server, peer, acknowledged);
                     }
-                    environment.record(Some(cause), TraceEvent::Node { server, event });
+                    environment.record_event(cause, server, event, running.node.take_reason());
                 }
                 Output::Send { message, after: None } => {
                     checks.sent(&message);

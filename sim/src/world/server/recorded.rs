@@ -6,7 +6,9 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use raftarium_core::sorted::Sorted;
-use raftarium_core::{DurableState, EntryId, Instant, Message, Node, NodeId, Output, Persist, PersistId, Rejection};
+use raftarium_core::{
+    DurableState, EntryId, Event, Instant, Message, Node, NodeId, Output, Persist, PersistId, Reason, Rejection,
+};
 use raftarium_flight::{Opening, PastInput};
 
 use super::apply::Applying;
@@ -44,7 +46,7 @@ impl Stage<'_> {
         let (id, now) = (self.server.id, self.environment.now);
         let server = &mut *self.server;
         let mut node = part.recording.node().clone();
-        node.observe();
+        node.explain();
         server.clock = Clock::that_reads(part.recording.clocks().0, now);
         server.config = node.config().clone();
         server.boots = node.boot().0;
@@ -301,10 +303,13 @@ impl Watch for Witness<'_> {
         }
     }
 
+    fn reports(&mut self, event: Event, reason: Option<Reason>) {
+        self.environment.record_event(self.head.last, self.id, event, reason);
+    }
+
     fn handles(&mut self, output: Output<'_>) {
         let (server, cause) = (self.id, Some(self.head.last));
         match output {
-            Output::Event(event) => _ = self.environment.record(cause, TraceEvent::Node { server, event }),
             Output::Persist { id, write } => {
                 let Persist { hard_state, snapshot: installed, entries } = write;
                 let count = u32::try_from(entries.len()).unwrap_or(u32::MAX);

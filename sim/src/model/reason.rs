@@ -1,0 +1,219 @@
+//! The only wording of the reasons for votes, refusals, commits and deletions.
+//!
+//! The core hands out a [`Reason`] with each decision. Every narrator passes it on as a value, and asks this module for
+//! the words at the end. The words follow from the compared values alone, so they also fit a server that breaks a rule.
+
+use alloc::format;
+use alloc::string::String;
+use core::cmp::Ordering;
+
+use raftarium_core::{EntryId, Event, LogIndex, NodeId, Term};
+pub use raftarium_core::{Reason, Share, Tally};
+
+use crate::model::text::{entries, list};
+use crate::model::trace::RecordId;
+
+/// The reason of an event in the trace. It is kept beside the trace, and doesn't change the hash.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Decision {
+    /// The record whose event is the outcome.
+    pub record: RecordId,
+    /// The server that has decided.
+    pub server: NodeId,
+    /// The values that it has compared.
+    pub reason: Reason,
+}
+
+/// Words the values that `server` has compared. The clause begins with a name and has no full stop, so it can follow
+/// "because" or be a sentence of its own.
+#[must_use]
+pub fn because(server: NodeId, reason: &Reason) -> String {
+    match reason {
+        Reason::StaleTerm { request, own } => {
+            format!("{server} is already in term {own}, and the request has term {request}")
+        }
+        Reason::AlreadyVoted { to } if *to == server => format!("{server} has already voted for itself"),
+        Reason::AlreadyVoted { to } => format!("{server} has already voted for {to}"),
+        Reason::Logs { candidate, theirs, own } => compared_logs(*candidate, *theirs, server, *own),
+        Reason::Outranked { candidate, theirs, own } => {
+            format!("{candidate} has priority {theirs}, and {server} has priority {own}")
+        }
+        Reason::LeaderActive { leader: Some(leader) } if *leader == server => format!("{server} still leads"),
+        Reason::LeaderActive { leader: Some(leader) } => {
+            format!("{server} has recently heard from the leader {leader}")
+        }
+        Reason::LeaderActive { leader: None } => format!("{server} waits until any leader’s lease has ended"),
+        Reason::Votes { votes } => format!("{server} has {}", counted(votes, "votes")),
+        Reason::LogEnds { wanted, last: LogIndex::ZERO } => {
+            format!("{server}’s log is empty, and has no entry {wanted}")
+        }
+        Reason::LogEnds { wanted, last } => format!("{server}’s log ends at index {last}, and has no entry {wanted}"),
+        Reason::EntryTerms { index, leader, own } if leader == own => {
+            format!("{server}’s entry {index} has term {own}, like the leader’s")
+        }
+        Reason::EntryTerms { index, leader, own } => {
+            format!("{server}’s entry {index} has term {own}, but the leader’s has term {leader}")
+        }
+        Reason::Copies { entry, term, copies } => counted_copies(server, *entry, *term, copies),
+        Reason::LeaderCommit { leader, commit, matched } if matched < commit => {
+            format!("{leader} has committed up to index {commit}, and its message reaches index {matched}")
+        }
+        Reason::LeaderCommit { leader, commit, .. } => format!("{leader} has committed up to index {commit}"),
+        Reason::ToldCommitted { by, entry } => {
+            format!("{by} reports that entry {} of term {} is committed", entry.index, entry.term)
+        }
+    }
+}
+
+/// The last terms decide, and the lengths break a tie (§5.4.1).
+fn compared_logs(candidate: NodeId, theirs: EntryId, voter: NodeId, own: EntryId) -> String {
+    let age = match theirs.term.cmp(&own.term).then(theirs.index.cmp(&own.index)) {
+        Ordering::Less => "older",
+        Ordering::Greater => "newer",
+        Ordering::Equal if own == EntryId::ZERO => return format!("{candidate} and {voter} both have an empty log"),
+        Ordering::Equal => {
+            return format!("{candidate}’s log ends like {voter}’s, with entry {} of term {}", own.index, own.term);
+        }
+    };
+
+    let values = if theirs == EntryId::ZERO {
+        format!("{candidate}’s is empty")
+    } else if own == EntryId::ZERO {
+        format!("{voter}’s is empty")
+    } else if theirs.term == own.term {
+        format!("same last term, last index {} against {}", theirs.index, own.index)
+    } else {
+        format!("last term {} against {}", theirs.term, own.term)
+    };
+    format!("{candidate}’s log is {age} than {voter}’s ({values})")
+}
+
+fn counted_copies(leader: NodeId, entry: EntryId, term: Term, copies: &Share) -> String {
+    let count = format!("{leader} counts entry {} on {}", entry.index, counted(copies, "disks"));
+    if !copies.is_majority() {
+        count
+    } else if entry.term == term {
+        format!("{count}, and the entry is from its own term {term}")
+    } else {
+        format!("{count}, but the entry is from term {}, not from its own term {term}", entry.term)
+    }
+}
+
+/// Returns `3 of 5 votes (S1, S2 and S4), a majority`.
+fn counted(share: &Share, things: &str) -> String {
+    let servers = if share.servers.is_empty() { String::new() } else { format!(" ({})", list(&share.servers)) };
+    let verdict = if share.is_majority() { "a majority" } else { "less than a majority" };
+    format!("{share} {things}{servers}, {verdict}")
+}
+
+/// Returns the source of the rule, such as `§5.4.1`.
+#[must_use]
+pub fn section(reason: &Reason) -> &'static str {
+    match reason {
+        Reason::Votes { votes: share } | Reason::Copies { copies: share, .. } if share.outgoing.is_some() => "§6",
+        Reason::StaleTerm { .. } => "§5.1",
+        Reason::AlreadyVoted { .. } | Reason::Votes { .. } => "§5.2",
+        Reason::Logs { .. } => "§5.4.1",
+        Reason::Copies { copies, .. } if copies.is_majority() => "§5.4.2",
+        Reason::Copies { .. } | Reason::LogEnds { .. } | Reason::EntryTerms { .. } | Reason::LeaderCommit { .. } => {
+            "§5.3"
+        }
+        Reason::Outranked { .. } => "a setting",
+        Reason::LeaderActive { .. } => "§4.2.3 of the dissertation",
+        Reason::ToldCommitted { .. } => "an addition to the paper",
+    }
+}
+
+/// States the rule that compares these values, as a sentence for a newcomer.
+#[must_use]
+pub const fn rule(reason: &Reason) -> &'static str {
+    match reason {
+        Reason::StaleTerm { .. } => "A server refuses a request whose term is out of date.",
+        Reason::AlreadyVoted { .. } => "Each server has one vote per term.",
+        Reason::Logs { .. } => "A server never votes for a candidate whose log is older than its own.",
+        Reason::Outranked { .. } => "A candidate with a lower priority needs a newer log.",
+        Reason::LeaderActive { .. } => "A server ignores candidates while a leader may be at work.",
+        Reason::Votes { .. } => "A candidate needs the votes of a majority.",
+        Reason::LogEnds { .. } => "A follower accepts new entries only if it has the entry before them.",
+        Reason::EntryTerms { .. } => "Where two logs conflict, the leader’s entries replace the follower’s.",
+        Reason::Copies { .. } => {
+            "A leader commits an entry of its own term, and all entries before it, once a majority has acknowledged it."
+        }
+        Reason::LeaderCommit { .. } | Reason::ToldCommitted { .. } => {
+            "Only a leader counts copies. The other servers learn of a commit from messages."
+        }
+    }
+}
+
+/// Returns the reason of an event that carries all compared values itself.
+#[must_use]
+pub const fn in_event(event: &Event) -> Option<Reason> {
+    match *event {
+        Event::VoteRefused { to, reason } => Some(Reason::of_refusal(to, reason)),
+        Event::VoteIgnored { leader, .. } => Some(Reason::LeaderActive { leader }),
+        _ => None,
+    }
+}
+
+/// Tells a decision with its reason, as far as that is known. `None` if the event is no decision.
+#[must_use]
+pub fn sentence(server: NodeId, event: &Event, reason: Option<&Reason>) -> Option<String> {
+    clause(server, event, reason).map(|clause| clause + ".")
+}
+
+/// Returns the [`sentence`] without its full stop.
+pub(crate) fn clause(server: NodeId, event: &Event, reason: Option<&Reason>) -> Option<String> {
+    let carried = in_event(event);
+    let reason = reason.or(carried.as_ref());
+    let outcome = outcome(event, reason)?;
+    let Some(reason) = reason else { return Some(format!("{server} {outcome}")) };
+
+    let link = if breaks_rule(event, reason) { "although" } else { "because" };
+    Some(format!("{server} {outcome}, {link} {}", because(server, reason)))
+}
+
+/// Whether the compared values forbid what the server did. Only a deliberate mistake causes this.
+#[must_use]
+pub fn breaks_rule(event: &Event, reason: &Reason) -> bool {
+    match (event, reason) {
+        (Event::VoteGranted { .. } | Event::PreVoteGranted { .. }, Reason::Logs { theirs, own, .. }) => {
+            !theirs.is_up_to_date_with(*own)
+        }
+        (Event::BecameLeader { .. }, Reason::Votes { votes }) => !votes.is_majority(),
+        (Event::Committed { .. }, Reason::Copies { entry, term, copies }) => {
+            !copies.is_majority() || entry.term != *term
+        }
+        (
+            Event::Truncated { .. } | Event::SnapshotInstalled { keep_suffix: false, .. },
+            Reason::EntryTerms { leader, own, .. },
+        ) => leader == own,
+        _ => false,
+    }
+}
+
+/// Tells what a server has decided, without its name.
+fn outcome(event: &Event, reason: Option<&Reason>) -> Option<String> {
+    Some(match event {
+        Event::VoteGranted { to, term } => format!("votes for {to} in term {term}"),
+        Event::PreVoteGranted { to, term } => format!("would vote for {to} in term {term}"),
+        Event::VoteRefused { to, .. } => format!("does not vote for {to}"),
+        Event::VoteIgnored { from, term, .. } => format!("ignores the vote request from {from} for term {term}"),
+        Event::BecameLeader { term } => format!("is elected leader of term {term}"),
+        Event::StaleIgnored { from, .. } if reason.is_some() => format!("rejects the request from {from}"),
+        Event::AppendRefused { leader, prev, .. } => {
+            format!("rejects entries from {leader} after index {}", prev.index)
+        }
+        Event::Truncated { first, last, .. } => format!("deletes {}", entries(*first, last.index)),
+        Event::Committed { through } if matches!(reason, Some(Reason::Copies { .. })) => {
+            format!("commits up to index {}", through.index)
+        }
+        Event::Committed { through } => format!("learns that entry {} is committed", through.index),
+        Event::SnapshotInstalled { last, keep_suffix: true } => {
+            format!("installs the leader’s snapshot up to entry {}, and keeps the entries after it", last.index)
+        }
+        Event::SnapshotInstalled { last, keep_suffix: false } => {
+            format!("replaces its log with the leader’s snapshot up to entry {}", last.index)
+        }
+        _ => return None,
+    })
+}
