@@ -56,13 +56,33 @@ fn a_claim_names_its_cause() {
         (5, wipe(S3), "You can lose any one server: S3 has lost its log."),
         (3, [wipe(S3), vec![crash(S2)]].concat(), "Writes have stopped: S3 has lost its log."),
         (3, vec![full_disk(S3)], "Writes need S1 and S2: S3 has a full disk."),
-        (3, vec![Command::Isolate { server: S3 }], "Writes need S1 and S2: the link between S2 and S3 is cut."),
+        (3, vec![Command::Isolate { server: S3 }], "Writes need S1 and S2: S3 is cut off."),
         (3, vec![filter], "Writes need S2: the link from S1 to S3 blocks some kinds of messages."),
         (3, vec![configure(S2), configure(S3)], "Writes need S1: S2 and S3 have long election timers."),
         (3, vec![configure(S2), configure(S3), isolate], "Writes have stopped: S2 and S3 have long election timers."),
     ] {
         let timeline = after(servers, commands.clone());
         assert_eq!(Search::new(timeline.world()).finish().to_string(), words, "{commands:?}");
+    }
+}
+
+#[test]
+fn a_partition_is_told_with_all_its_cut_links_and_all_needed_servers() {
+    for (servers, crashed) in [(5, None), (9, None), (7, Some(S2))] {
+        let mut minority = Vec::from_iter((1..=servers).map(NodeId));
+        let majority = minority.split_off(minority.len() / 2);
+        let links = minority.len() * majority.len();
+
+        let mut timeline = Timeline::new(Setup { servers: servers as u32, ..Setup::default() }).expect("a valid setup");
+        timeline.dispatch(Command::Partition { groups: vec![minority] }).expect("the servers exist");
+        if let Some(server) = crashed {
+            timeline.dispatch(Command::Crash { server }).expect("the server runs");
+        }
+        timeline.advance(ms(1_000));
+
+        let margin = Search::new(timeline.world()).finish();
+        assert_eq!(margin.claim, Claim::Needs(majority));
+        assert_eq!(margin.causes[0].words, format!("{links} links are cut"));
     }
 }
 

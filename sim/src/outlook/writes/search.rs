@@ -2,6 +2,7 @@
 //!
 //! A small cluster with faults gets all sets. Without faults, all followers are alike, so one set with the leader and
 //! one without it stand for all. A large cluster gets the sets that hurt most: those of its healthiest servers.
+//! If writes depend on one of those, it also loses each other reachable voter, because the claim names them all.
 
 use alloc::rc::Rc;
 use alloc::vec;
@@ -29,6 +30,8 @@ pub struct Search {
     attempt: Attempt,
     /// The other sets of the same size.
     waiting: Vec<Vec<NodeId>>,
+    /// The single servers that were tried.
+    tried: Vec<NodeId>,
     /// The single servers without which writes stop, and those without which they falter.
     needed: Vec<NodeId>,
     missed: Vec<NodeId>,
@@ -54,7 +57,7 @@ impl Search {
         let world = Rc::new(world.clone());
         let attempt = Attempt::without(Rc::clone(&world), Vec::new());
         let (waiting, needed, missed) = (Vec::new(), Vec::new(), Vec::new());
-        Self { world, voters, tries_all, attempt, waiting, needed, missed, survived: 0, most }
+        Self { world, voters, tries_all, attempt, waiting, tried: Vec::new(), needed, missed, survived: 0, most }
     }
 
     /// Does a small piece of the work. Returns the answer when it is known.
@@ -69,6 +72,13 @@ impl Search {
             (&[server], Outcome::Stops) => self.needed.push(server),
             (&[server], Outcome::Falters) => self.missed.push(server),
             _ => (self.most, self.waiting) = (size - 1, Vec::new()),
+        }
+
+        if let &[server] = self.attempt.lost() {
+            self.tried.push(server);
+            if self.waiting.is_empty() {
+                self.waiting.extend(self.next_suspect().map(|suspect| vec![suspect]));
+            }
         }
 
         if self.waiting.is_empty() {
@@ -89,6 +99,17 @@ impl Search {
                 return margin;
             }
         }
+    }
+
+    /// Returns an untried voter on which writes may depend, if they depend on a tried voter.
+    fn next_suspect(&self) -> Option<NodeId> {
+        let depends_on_none = self.needed.is_empty() && self.missed.is_empty();
+        if depends_on_none || is_plain(&self.world) {
+            return None;
+        }
+
+        let status = status(&self.world);
+        self.voters.iter().copied().find(|id| status.reaches(*id) && !self.tried.contains(id))
     }
 
     /// Ends the sets of one size. Returns the answer if no other size is needed.

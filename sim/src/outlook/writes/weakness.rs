@@ -92,8 +92,8 @@ const OF_SERVERS: [OfServers; 13] = [
     },
     OfServers {
         gravity: Gravity::Absent,
-        one: "is down",
-        many: "are down",
+        one: "has crashed",
+        many: "have crashed",
         repair: "A restart brings a server back.",
         has: |_, server| server.node().is_none(),
     },
@@ -241,7 +241,7 @@ pub(super) fn voters(world: &World) -> Vec<NodeId> {
 /// Returns the lasting faults of the voters and of the links between them, the gravest first.
 #[must_use]
 pub fn weaknesses(world: &World) -> Vec<Weakness> {
-    among(world, &voters(world))
+    remaining_after(world, &[])
 }
 
 /// Whether the only faults are servers that don't run. Raft then needs just a majority.
@@ -254,7 +254,7 @@ pub fn is_plain(world: &World) -> bool {
 pub(super) fn causes(world: &World, lost: &[NodeId]) -> Vec<Weakness> {
     let mut left = voters(world);
     left.retain(|id| !lost.contains(id));
-    let mut found = among(world, &left);
+    let mut found = remaining_after(world, lost);
 
     let runs = |server: &Server| left.contains(&server.id) && server.node().is_some() && !server.paused;
     let answers = |id| Some(world.servers().iter().any(|server| server.id == id && runs(server)));
@@ -265,13 +265,16 @@ pub(super) fn causes(world: &World, lost: &[NodeId]) -> Vec<Weakness> {
         let waits_for_timer = needs_election && status.works_without(|server| lost.contains(&server.id));
         found.sort_by_key(|it| (!waits_for_timer || it.gravity != Gravity::Delays, it.gravity == Gravity::Absent));
     } else {
-        let is_absent = |id: &NodeId| answers(*id) == Some(false);
+        let is_absent = |id: &NodeId| !lost.contains(id) && answers(*id) == Some(false);
         found.retain(|weakness| weakness.gravity <= Gravity::Absent && weakness.servers.iter().any(is_absent));
     }
     found
 }
 
-fn among(world: &World, voters: &[NodeId]) -> Vec<Weakness> {
+/// Returns the faults that still matter without the `lost` servers. The loss is only imagined, so the words describe
+/// each fault as it is now, with all its servers and links.
+fn remaining_after(world: &World, lost: &[NodeId]) -> Vec<Weakness> {
+    let voters = voters(world);
     let servers = Vec::from_iter(world.servers().iter().filter(|server| voters.contains(&server.id)));
     let mut found: Vec<Weakness> = Vec::new();
     for fault in &OF_SERVERS {
@@ -279,14 +282,14 @@ fn among(world: &World, voters: &[NodeId]) -> Vec<Weakness> {
         let is_named = |id| fault.gravity == Gravity::Absent && found.iter().any(|known| known.servers.contains(&id));
         let weak = servers.iter().filter(|server| (fault.has)(world, server) && !is_named(server.id));
         let weak = Vec::from_iter(weak.map(|server| server.id));
-        if !weak.is_empty() {
+        if weak.iter().any(|id| !lost.contains(id)) {
             let words = format!("{} {}", names(&weak), if weak.len() == 1 { fault.one } else { fault.many });
             found.push(Weakness { servers: weak, words, repair: fault.repair, gravity: fault.gravity });
         }
     }
 
     let running = Vec::from_iter(servers.into_iter().filter(|server| server.node().is_some()));
-    found.extend(of_links(world, &running));
+    found.extend(of_links(world, &running, lost));
     found.extend(of_members(world));
     found.sort_by_key(|weakness| weakness.gravity);
     found
@@ -297,33 +300,39 @@ fn names(servers: &[NodeId]) -> String {
     if servers.len() <= 3 { list(servers) } else { count(servers.len() as u64, "server", "servers") }
 }
 
-fn of_links(world: &World, running: &[&Server]) -> Vec<Weakness> {
-    let find = |id: NodeId| running.iter().find(|server| server.id == id);
+fn of_links(world: &World, running: &[&Server], lost: &[NodeId]) -> Vec<Weakness> {
+    let remains = |link: &CutView| !lost.contains(&link.from) && !lost.contains(&link.to);
     let mut found = Vec::new();
 
-    let mut cuts = world.cuts();
-    cuts.retain(|cut| find(cut.from).and(find(cut.to)).is_some());
-    if !cuts.is_empty() {
+    let all_cuts = world.cuts();
+    let cuts = between(running, &all_cuts);
+    if cuts.iter().any(remains) {
         let (servers, repair) = (most_affected(&cuts), "Heal the network.");
         let is_cut_off = cuts.len() == 2 * servers.len() * (running.len() - servers.len()) && cuts.len() > 2;
         let words = match servers[..] {
             [only] if is_cut_off => format!("{only} is cut off"),
-            _ if is_cut_off => "the network is split".into(),
-            _ => link_words(&cuts, "is cut", "are cut"),
+            _ => link_words(&all_cuts, "is cut", "are cut"),
         };
         found.push(Weakness { servers, words, repair, gravity: Gravity::Blocks });
     }
 
     let links = suspect_links(world);
     for fault in &OF_LINKS {
-        let has = |link: &&LinkView| find(link.from).and(find(link.to)).is_some_and(|to| (fault.has)(link, to));
-        let weak = Vec::from_iter(links.iter().filter(has).map(|link| CutView { from: link.from, to: link.to }));
-        if !weak.is_empty() {
-            let (servers, words) = (most_affected(&weak), link_words(&weak, fault.one, fault.many));
+        let has = |link: &&LinkView| world.servers().iter().any(|to| to.id == link.to && (fault.has)(link, to));
+        let all_weak = Vec::from_iter(links.iter().filter(has).map(|link| CutView { from: link.from, to: link.to }));
+        let weak = between(running, &all_weak);
+        if weak.iter().any(remains) {
+            let (servers, words) = (most_affected(&weak), link_words(&all_weak, fault.one, fault.many));
             found.push(Weakness { servers, words, repair: fault.repair, gravity: fault.gravity });
         }
     }
     found
+}
+
+/// Returns the links that have both ends among `servers`.
+fn between(servers: &[&Server], links: &[CutView]) -> Vec<CutView> {
+    let has = |id: NodeId| servers.iter().any(|server| server.id == id);
+    links.iter().copied().filter(|link| has(link.from) && has(link.to)).collect()
 }
 
 /// Returns the links that may be faulty. Those with the settings of the setup are many, and seldom among them.
