@@ -59,7 +59,9 @@ impl Comparison {
     }
 
     fn too_long(limit: Instant) -> Self {
-        Self::unknown(&format!("The comparison would need more than the first {}.", seconds(limit)))
+        let words =
+            format!("The run is longer than {}, so it was not compared with its saved results.", seconds(limit));
+        Self::new(Likeness::Unknown, words)
     }
 
     pub(crate) fn without_check() -> Self {

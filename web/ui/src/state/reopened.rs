@@ -1,12 +1,17 @@
 //! A run from a link or a file, and whether this version plays it differently.
 
 use std::rc::Rc;
+use std::time::Duration;
 
 use raftarium_sim::core::Instant;
-use raftarium_sim::{Comparison, Likeness, RunError, Stored};
+use raftarium_sim::{Comparison, Likeness, RunError, Shared, Stored};
 
 use crate::state::address::AHEAD_MAX;
-use crate::state::{About, Extras, Scheduled, State};
+use crate::state::{About, Extras, LiveRun, Scheduled, State};
+use crate::widgets::seconds;
+
+/// A long run is played in pieces of this length. The timeline keeps the records of a piece even with 51 servers.
+const PIECE: Duration = Duration::from_secs(5);
 
 /// The stored data of the displayed run.
 #[derive(Debug)]
@@ -22,6 +27,22 @@ impl PartialEq for Reopened {
     }
 }
 
+impl Reopened {
+    /// Compares the displayed run with the results in `stored`, if it has any, and notes the result in `run`.
+    pub(super) fn compare(stored: Stored, run: &mut LiveRun) -> Result<(), RunError> {
+        // A long run is not played a second time. After a reload, the timeline has already computed its check.
+        let is_long = stored.check().is_some_and(|check| check.until() > AHEAD_MAX);
+        let is_confirmed = is_long && stored.check() == run.timeline.borrow().check();
+
+        if stored.has_results() && !is_confirmed {
+            let comparison = stored.compare(AHEAD_MAX)?;
+            run.warns = comparison.warns;
+            run.reopened = Some(Rc::new(Self { stored, comparison }));
+        }
+        Ok(())
+    }
+}
+
 impl State {
     /// Opens a stored run like [`State::open`], and compares it with its saved results.
     ///
@@ -29,28 +50,41 @@ impl State {
     ///
     /// If a command of the run is invalid.
     fn reopen(stored: Stored, schedule: Vec<Scheduled>, playing: bool) -> Result<Self, RunError> {
-        let mut state = Self::open(stored.shared.clone(), playing)?;
-        state.compare_with_saved(stored)?;
+        let at = stored.shared.at.map(|at| at.min(AHEAD_MAX));
+        let first_piece = at.map(|at| at.min(Instant::ZERO + PIECE));
+        let mut state = Self::open(Shared { at: first_piece, ..stored.shared.clone() }, playing)?;
+        if let Some(at) = at.filter(|at| *at > state.playback.now) {
+            state.replay_until(at);
+        }
+
+        Reopened::compare(stored, &mut state.run)?;
         state.run.schedule = Rc::new(schedule);
         Ok(state)
     }
 
-    /// Compares the displayed run with the results in `stored`, if it has any.
-    pub(super) fn compare_with_saved(&mut self, stored: Stored) -> Result<(), RunError> {
-        if stored.has_results() {
-            let comparison = stored.compare(AHEAD_MAX)?;
-            self.run.warns = comparison.warns;
-            self.run.reopened = Some(Rc::new(Reopened { stored, comparison }));
+    /// Plays the run up to `end`. The timeline drops old records, so the story and the time bar read them on the way.
+    pub(super) fn replay_until(&mut self, end: Instant) {
+        let mut next = self.playback.now + PIECE;
+        while next < end {
+            self.go(|timeline| timeline.seek(next));
+            next = next + PIECE;
         }
-        Ok(())
+        self.go(|timeline| timeline.seek(end));
     }
 
     /// Opens a run in the lab.
     pub(crate) fn open_run(&mut self, stored: Stored, Extras { schedule, viewpoint }: Extras, playing: bool) {
+        let too_late = stored.shared.at.filter(|at| *at > AHEAD_MAX);
         match Self::reopen(stored, schedule, playing) {
             Ok(fresh) => {
                 self.open_in_lab(fresh);
                 self.take_viewpoint(viewpoint);
+                if let Some(at) = too_late {
+                    let (saved, limit) = (seconds(at), seconds(AHEAD_MAX));
+                    let text =
+                        format!("The run was saved at {saved}, but opens only up to {limit}. Play it to see the rest.");
+                    self.complain(About::Address, text);
+                }
             }
             Err(error) => self.complain(About::Address, format!("The run cannot be shown: {error}.")),
         }
@@ -102,6 +136,19 @@ mod tests {
                 format!("This version plays the run as it was saved, up to {until} s.")
             );
         }
+    }
+
+    #[test]
+    fn a_link_to_a_late_moment_keeps_its_story_and_tells_where_it_stops() {
+        let mut stored = start().stored(None);
+        stored.shared.at = Some(Instant::from_millis(3_600_000));
+
+        let state = opened(stored);
+
+        assert_eq!(state.playback.now, AHEAD_MAX);
+        assert_eq!(state.notice.as_ref().map(|notice| notice.about), Some(About::Address));
+        let first_kept = state.run.timeline.borrow().first_record();
+        assert!(state.story().finished().any(|line| line.record < first_kept), "the first election is still told");
     }
 
     #[test]

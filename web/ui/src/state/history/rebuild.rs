@@ -119,7 +119,7 @@ impl State {
         }
 
         self.schedule_all(branch.commands.iter().filter(|timed| timed.at <= branch.end))?;
-        self.go(|timeline| timeline.seek(branch.end));
+        self.replay_until(branch.end);
         (self.run.together, self.run.turns) = (Rc::new(branch.together.clone()), Rc::new(branch.turns.clone()));
         self.run.timeline.borrow_mut().rename(id, branch.name.as_deref()).ok()
     }

@@ -17,8 +17,9 @@ use crate::facts::tasks::Task;
 use crate::state::address::{self, AHEAD_MAX, Address, Asked};
 use crate::state::lab::whiteboard::Versions;
 use crate::state::place::Told;
+use crate::state::reopened::Reopened;
 use crate::state::viewpoint::Moment;
-use crate::state::{Extras, Lab, Place, State};
+use crate::state::{Extras, Lab, LiveRun, Place, State};
 
 const VERSION: u32 = 1;
 /// The key of the IDs of all saved stops, oldest first.
@@ -27,6 +28,11 @@ const STOPS: &str = "raftarium-stops";
 const STOPS_MAX: usize = 100;
 /// The longest text of a stop, in bytes. That is about 12,000 commands, and a fifth of the storage.
 const TEXT_MAX: usize = 1_000_000;
+/// The longest simulated time of all branches together. It bounds the work for a damaged text.
+const LENGTH_MAX: Duration = Duration::from_secs(2 * 60 * 60);
+/// The most records that a reload computes for a long run. The page is frozen meanwhile. Five idle servers stay just
+/// below this number in [`LENGTH_MAX`].
+const RECORDS_MAX: u64 = 3_000_000;
 
 /// The reason why a stop can't be loaded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -72,7 +78,7 @@ fn key(id: StopId) -> String {
 /// Returns the state of a saved stop.
 pub(super) fn load(id: StopId) -> Result<State, Unread> {
     let text = storage::of_tab(&key(id)).ok_or(Unread::Missing)?;
-    State::of_saved(id, &text).ok_or(Unread::Damaged)
+    read(id, &text).ok_or(Unread::Damaged)
 }
 
 /// Returns the run of the lab that was saved last.
@@ -98,7 +104,7 @@ pub(crate) fn save(state: &State, link: &str) -> Result<(), Unsaved> {
     }
     let own = key(state.history.here);
     storage::remove_from_tab(&own);
-    let text = state.to_saved(link)?;
+    let text = write(state, link)?;
 
     let ids = saved_ids().into_iter();
     let mut ids = Vec::from_iter(ids.filter(|id| *id != state.history.here).chain([state.history.here]));
@@ -114,9 +120,21 @@ pub(crate) fn save(state: &State, link: &str) -> Result<(), Unsaved> {
     }
 }
 
-/// Whether a reload can play these branches soon enough. The limit is that of a link.
-fn are_short(branches: &[SavedBranch]) -> bool {
-    branches.iter().map(SavedBranch::length).sum::<Duration>() <= AHEAD_MAX.since(Instant::ZERO)
+fn total_length(branches: &[SavedBranch]) -> Duration {
+    branches.iter().map(SavedBranch::length).sum()
+}
+
+/// Whether a reload can play the branches of `run` soon enough. It always plays as much as a link does.
+fn replays_soon(branches: &[SavedBranch], run: &LiveRun) -> bool {
+    let length = total_length(branches);
+    if length <= AHEAD_MAX.since(Instant::ZERO) {
+        return true;
+    }
+
+    // The displayed branch tells how busy this cluster is.
+    let seconds_shown = run.timeline.borrow().end().since(Instant::ZERO).as_secs().max(1);
+    let records = run.read as u64 * length.as_secs() / seconds_shown;
+    length <= LENGTH_MAX && records <= RECORDS_MAX
 }
 
 impl Unsaved {
@@ -125,8 +143,8 @@ impl Unsaved {
         let has_more = !state.run.branches.lanes.is_empty() || state.place.told().is_some();
         match self {
             Self::TooLarge => Some(
-                "This run is too large for a reload, which keeps 5 simulated minutes and 1 MB of actions. \
-                 Save each branch that you need as a file.",
+                "This run has become too long for a reload, which would return to the first 5 simulated minutes of this \
+                 branch. Save each branch that you need as a file.",
             ),
             Self::Refused => (has_more && state.cover().is_none())
                 .then_some("The browser's storage is full or blocked. A reload keeps only this branch, and no lesson."),
@@ -134,90 +152,84 @@ impl Unsaved {
     }
 }
 
-impl State {
-    pub(super) fn to_saved(&self, link: &str) -> Result<String, Unsaved> {
-        let start = Saved { version: VERSION, link: link.to_owned(), ..Saved::default() };
-        let saved = match self.place.lab().filter(|_| self.cover().is_none()) {
-            Some(lab) => Saved {
-                at: self.playback.now,
-                event: self.run.timeline.borrow().events_of_moment(),
-                playing: self.playback.playing,
-                chaos: self.run.chaos.map(|chaos| chaos.name().to_owned()),
-                branch: self.run.timeline.borrow().branch().0,
-                branches: self.saved_branches(),
-                task: lab.task.map(Task::to_text),
-                told: lab.told.as_deref().cloned(),
-                replaced: lab.replaced,
-                ..start
-            },
-            None => Saved {
-                covers: Some(self.history.of_run),
-                versions: self.whiteboard().map(|editor| editor.versions()).unwrap_or_default(),
-                ..start
-            },
-        };
+/// Returns the text of the stop of `state`, whose address is `link`.
+pub(super) fn write(state: &State, link: &str) -> Result<String, Unsaved> {
+    let start = Saved { version: VERSION, link: link.to_owned(), ..Saved::default() };
+    let saved = match state.place.lab().filter(|_| state.cover().is_none()) {
+        Some(lab) => Saved {
+            at: state.playback.now,
+            event: state.run.timeline.borrow().events_of_moment(),
+            playing: state.playback.playing,
+            chaos: state.run.chaos.map(|chaos| chaos.name().to_owned()),
+            branch: state.run.timeline.borrow().branch().0,
+            branches: state.saved_branches(),
+            task: lab.task.map(Task::to_text),
+            told: lab.told.as_deref().cloned(),
+            replaced: lab.replaced,
+            ..start
+        },
+        None => Saved {
+            covers: Some(state.history.of_run),
+            versions: state.whiteboard().map(|editor| editor.versions()).unwrap_or_default(),
+            ..start
+        },
+    };
 
-        let text = serde_json::to_string(&saved).ok();
-        text.filter(|text| text.len() <= TEXT_MAX && are_short(&saved.branches)).ok_or(Unsaved::TooLarge)
-    }
+    let text = serde_json::to_string(&saved).ok();
+    text.filter(|text| text.len() <= TEXT_MAX && replays_soon(&saved.branches, &state.run)).ok_or(Unsaved::TooLarge)
+}
 
-    /// Reads a saved stop. `None` if the text is invalid.
-    pub(super) fn of_saved(id: StopId, text: &str) -> Option<Self> {
-        let saved = serde_json::from_str::<Saved>(text).ok().filter(|saved| saved.version == VERSION)?;
-        let mut history = History::starting_at(id);
+/// Reads a saved stop. `None` if the text is invalid.
+pub(super) fn read(id: StopId, text: &str) -> Option<State> {
+    let saved = serde_json::from_str::<Saved>(text).ok().filter(|saved| saved.version == VERSION)?;
+    let mut history = History::starting_at(id);
 
-        let mut state = match saved.covers {
-            Some(of_run) => {
-                history.of_run = of_run;
-                Self::of_saved_cover(saved)?
-            }
-            None => Self::of_saved_run(saved)?,
-        };
-        state.history = history;
-        Some(state)
-    }
-
-    fn of_saved_cover(saved: Saved) -> Option<Self> {
-        let mut state = Self::new(Address::default().setup(), false);
-        match address::parse(&saved.link).ok()? {
-            Asked::Whiteboard(draft) => state.open_whiteboard_with(draft, saved.versions),
-            Asked::Page(page) => state.show_page(Some(page)),
-            Asked::Run(..)
-            | Asked::Lesson(_)
-            | Asked::Result(_)
-            | Asked::Lecture(_)
-            | Asked::FromBuild(_)
-            | Asked::Lab => {
-                return None;
-            }
+    let mut state = match saved.covers {
+        Some(of_run) => {
+            history.of_run = of_run;
+            read_cover(saved)?
         }
-        Some(state)
-    }
+        None => read_run(saved)?,
+    };
+    state.history = history;
+    Some(state)
+}
 
-    fn of_saved_run(saved: Saved) -> Option<Self> {
-        let Ok(Asked::Run(stored, Extras { schedule, viewpoint })) = address::parse(&saved.link) else { return None };
-        if !are_short(&saved.branches) {
+fn read_cover(saved: Saved) -> Option<State> {
+    let mut state = State::new(Address::default().setup(), false);
+    match address::parse(&saved.link).ok()? {
+        Asked::Whiteboard(draft) => state.open_whiteboard_with(draft, saved.versions),
+        Asked::Page(page) => state.show_page(Some(page)),
+        Asked::Run(..) | Asked::Lesson(_) | Asked::Result(_) | Asked::Lecture(_) | Asked::FromBuild(_) | Asked::Lab => {
             return None;
         }
-
-        let mut state = Self::of_branches(&stored.shared.run.setup, &saved.branches, BranchId(saved.branch))?;
-        // The link has a checksum, so this finds most changes of the commands.
-        if state.run.timeline.borrow().commands() != stored.shared.run.commands || saved.at > state.playback.end {
-            return None;
-        }
-        state.go_to_moment(Moment { at: saved.at, event: saved.event }).ok()?;
-
-        if let Some(difference) = stored.shared.with.clone() {
-            state.compare(difference).ok()?;
-        }
-        state.compare_with_saved(*stored).ok()?;
-        state.run.schedule = Rc::new(schedule);
-        state.run.chaos = Chaos::ALL.into_iter().find(|chaos| saved.chaos.as_deref() == Some(chaos.name()));
-        state.playback.playing = saved.playing;
-
-        let (task, told) = (saved.task.as_deref().and_then(Task::read), saved.told.map(Rc::new));
-        state.place = Place::Lab(Lab { task, told, replaced: saved.replaced, ..Lab::default() });
-        state.take_viewpoint(viewpoint);
-        Some(state)
     }
+    Some(state)
+}
+
+fn read_run(saved: Saved) -> Option<State> {
+    let Ok(Asked::Run(stored, Extras { schedule, viewpoint })) = address::parse(&saved.link) else { return None };
+    if total_length(&saved.branches) > LENGTH_MAX {
+        return None;
+    }
+
+    let mut state = State::of_branches(&stored.shared.run.setup, &saved.branches, BranchId(saved.branch))?;
+    // The link has a checksum, so this finds most changes of the commands.
+    if state.run.timeline.borrow().commands() != stored.shared.run.commands || saved.at > state.playback.end {
+        return None;
+    }
+    state.go_to_moment(Moment { at: saved.at, event: saved.event }).ok()?;
+
+    if let Some(difference) = stored.shared.with.clone() {
+        state.compare(difference).ok()?;
+    }
+    Reopened::compare(*stored, &mut state.run).ok()?;
+    state.run.schedule = Rc::new(schedule);
+    state.run.chaos = Chaos::ALL.into_iter().find(|chaos| saved.chaos.as_deref() == Some(chaos.name()));
+    state.playback.playing = saved.playing;
+
+    let (task, told) = (saved.task.as_deref().and_then(Task::read), saved.told.map(Rc::new));
+    state.place = Place::Lab(Lab { task, told, replaced: saved.replaced, ..Lab::default() });
+    state.take_viewpoint(viewpoint);
+    Some(state)
 }

@@ -60,7 +60,7 @@ fn work(state: &State) -> String {
 }
 
 fn reloaded(state: &State) -> Option<State> {
-    State::of_saved(state.history.here, &state.to_saved(&address(state)).expect("a small run"))
+    saved::read(state.history.here, &saved::write(state, &address(state)).expect("a small run"))
 }
 
 #[test]
@@ -217,7 +217,7 @@ fn a_reload_keeps_the_versions_of_the_whiteboard() {
 #[test]
 fn a_damaged_or_later_stop_is_refused() {
     let state = worked();
-    let text = state.to_saved(&address(&state)).expect("a small run");
+    let text = saved::write(&state, &address(&state)).expect("a small run");
     let changes = [
         ("\"version\":1", "\"version\":2"),
         ("\"branch\":1", "\"branch\":7"),
@@ -230,15 +230,29 @@ fn a_damaged_or_later_stop_is_refused() {
         ("}", ""),
     ];
     for (old, new) in changes {
-        assert!(State::of_saved(StopId(1), &text.replace(old, new)).is_none(), "{new} in {text}");
+        assert!(saved::read(StopId(1), &text.replace(old, new)).is_none(), "{new} in {text}");
     }
+}
+
+#[test]
+fn a_reload_after_an_hour_returns_to_its_moment_with_its_story() {
+    // The servers crash when the timeline has dropped its first records. The rest of the hour then costs nothing.
+    let busy = after(start(), [at(1_000), at(300_000)]);
+    assert!(busy.run.timeline.borrow().first_record().0 > 0);
+    let state = after(busy, (1..=5).map(crash).chain([at(3_600_000)]));
+
+    let again = reloaded(&state).expect("just saved");
+
+    assert_eq!((again.playback.now, work(&again)), (state.playback.now, work(&state)));
+    assert!(!again.run.warns && again.notice.is_none());
+    assert!(again.story().finished().any(|line| line.at < Instant::from_millis(1_000)), "the first election is told");
 }
 
 #[test]
 fn a_run_that_takes_too_long_to_play_is_not_saved() {
     let quiet = after(start(), (1..=5).map(crash));
-    let long = after(quiet, [at(200_000), at(1_000), RunAction::Do(Command::HealAll).into(), at(200_000)]);
-    assert_eq!(long.to_saved(&address(&long)), Err(Unsaved::TooLarge));
+    let long = after(quiet, [at(4_000_000), at(1_000), RunAction::Do(Command::HealAll).into(), at(4_000_000)]);
+    assert_eq!(saved::write(&long, &address(&long)), Err(Unsaved::TooLarge));
 }
 
 #[test]
