@@ -72,10 +72,10 @@ test("CRDTs sell on both sides of a split, beside the logs", async (t) => {
   const panel = await explore(person, "CRDT synchroniser");
 
   await person.button("Split, and sell on both sides").click();
-  await outcome(panel, /The counter sold 12 of 10 tickets.*Raft’s buyer waits/).waitFor();
+  await outcome(panel, /Raft sold 6 of 10 tickets, the counter 12.* 6 buyers wait/).waitFor();
   await eventually("Raft's sale is stuck on one side", async () => {
-    const open = (await person.entries()).filter((entry) => entry.what.includes("tickets") && !entry.committed);
-    return open.map((entry) => entry.server).join() === "S1,S2";
+    const open = (await person.entries()).filter((entry) => entry.what.includes("buyers") && !entry.committed);
+    return [...new Set(open.map((entry) => entry.server))].join() === "S1,S2";
   });
 
   await person.button("Heal, and merge").click();
@@ -103,14 +103,15 @@ test("on a phone, a forged write is accepted only without encryption", async (t)
 
 test("an operation runs between two checks, or is refused by the first one", async (t) => {
   const { person, problems } = await meet(visit, t);
-  const panel = await explore(person, "Checks before and after");
+  const panel = await explore(person, "Quorum manager");
 
+  await person.button("Write").click();
   await person.button("Restart a server").click();
   await outcome(panel, "Passed: 5 of 5 voters were reachable").waitFor();
-  await outcome(panel, "Passed: all running members had the same data.").waitFor();
+  await outcome(panel, "Passed: the logs agree").waitFor();
   assert.equal((await person.committedOn("x=1")).length, 5);
 
-  await person.button("Crash servers, and try again").click();
+  await person.button("Crash servers, then try a restart").click();
   await outcome(panel, "Refused: writes would stop").waitFor();
   const crashed = (await person.servers()).filter((server) => server.role === "crashed");
   assert.deepEqual(crashed.map((server) => server.id), ["S4", "S5"]);

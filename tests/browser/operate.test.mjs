@@ -32,7 +32,7 @@ test("a person replaces a dead server step by step", async (t) => {
   await eventually("the first step has a time", async () => /\d s\s+remove S5/.test((await steps())[0]));
   await panel.getByRole("button", { name: "All steps" }).click();
   await panel.getByText("S6 replaced S5.").waitFor();
-  await panel.getByText("All servers have the same data.").waitFor();
+  await panel.getByText("Passed: the logs agree").waitFor();
   await panel.getByText("You can lose any 2 servers.").waitFor();
   assert.deepEqual(problems, []);
 });
@@ -71,6 +71,13 @@ test("a measurement shows its progress, can be cancelled, and saves its charts",
   await panel.getByRole("button", { name: "Cancel" }).click();
   await panel.getByRole("button", { name: "Writes", exact: true }).click();
   await panel.getByRole("img", { name: "Throughput and latency" }).waitFor();
+  for (const size of [{ width: 360, height: 640 }, { width: 1280, height: 720 }]) {
+    await page.setViewportSize(size);
+    const sizes = await panel
+      .locator("figure text")
+      .evaluateAll((texts) => texts.map((text) => parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a));
+    assert.ok(sizes.length > 0 && Math.min(...sizes) >= 11, `${size.width} px: type of ${Math.min(...sizes)} px`);
+  }
   for (const [name, content] of [["Save as SVG", /^<svg.*batching/s], ["Save as CSV", /^line,writes per second/]]) {
     const saved = page.waitForEvent("download");
     await panel.getByRole("button", { name }).first().click();

@@ -134,7 +134,7 @@ impl fmt::Display for Op {
             Self::Get { key } => write!(f, "get {key}"),
             Self::Delete { key } => write!(f, "delete {key}"),
             Self::CompareAndSet { key, expected: Some(expected), value } => write!(f, "{key}={value} if {expected}"),
-            Self::CompareAndSet { key, expected: None, value } => write!(f, "{key}={value} if none"),
+            Self::CompareAndSet { key, expected: None, value } => write!(f, "{key}={value} if unset"),
             Self::Increment { key, by } => write!(f, "{key}{by:+}"),
             Self::Read { key, by: ReadBy::Index } => write!(f, "read {key}"),
             Self::Read { key, by: ReadBy::Lease } => write!(f, "read {key} by lease"),

@@ -184,12 +184,24 @@ impl Rehearsal {
     ///
     /// If there are too many servers.
     pub fn run(&self, seed: u64) -> Result<Rehearsed, SetupError> {
+        self.run_with_leader(None, seed)
+    }
+
+    /// Like [`run`](Self::run), but `leader` starts the first election. The steps of a plan depend on the leader,
+    /// because it leaves or restarts last.
+    ///
+    /// # Errors
+    ///
+    /// If there are too many servers.
+    #[doc(hidden)]
+    pub fn run_with_leader(&self, leader: Option<NodeId>, seed: u64) -> Result<Rehearsed, SetupError> {
         let names = Names::of(self);
+        let leader = leader.filter(|id| self.members.is_voter(*id)).map(|id| names.inside(id));
         let inside = names.rename(self);
-        let mut played = inside.play(&names, seed, &[])?;
+        let mut played = inside.play(&names, leader, seed, &[])?;
         if self.crashes > 0 {
             let crashes = inside.draw_crashes(seed, &names, &played);
-            played = inside.play(&names, seed, &crashes)?;
+            played = inside.play(&names, leader, seed, &crashes)?;
         }
         let mut rehearsed = played.rehearsed;
         rehearsed.steps.iter_mut().for_each(|taken| taken.step = names.step(taken.step));
@@ -207,11 +219,18 @@ impl Rehearsal {
         servers.map(|server| (Instant::from_micros(dice.between(from, to)), server)).collect()
     }
 
-    fn play(&self, names: &Names, seed: u64, crashes: &[(Instant, NodeId)]) -> Result<Played, SetupError> {
+    fn play(
+        &self,
+        names: &Names,
+        leader: Option<NodeId>,
+        seed: u64,
+        crashes: &[(Instant, NodeId)],
+    ) -> Result<Played, SetupError> {
         let mut world = World::new(self.setup(names, seed))?;
         world.add_costs(COMMAND_BYTES, Duration::ZERO);
-        let down = self.down.iter().map(|&server| Command::Crash { server }).collect();
-        let mut cluster = Cluster { driver: Driver::go_on(world, down) };
+        let mut opening = Vec::from_iter(self.down.iter().map(|&server| Command::Crash { server }));
+        opening.extend(leader.map(|server| Command::TimeOut { server }));
+        let mut cluster = Cluster { driver: Driver::go_on(world, opening) };
         for &(at, server) in crashes {
             let at = at.max(cluster.driver.world().earliest_command());
             let _ = cluster.driver.schedule(at, Command::Crash { server });

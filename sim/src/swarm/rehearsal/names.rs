@@ -28,7 +28,7 @@ impl Names {
         self.0.len()
     }
 
-    fn inside(&self, id: NodeId) -> NodeId {
+    pub(super) fn inside(&self, id: NodeId) -> NodeId {
         NodeId(self.0.partition_point(|known| *known < id) as u64 + 1)
     }
 

@@ -110,7 +110,7 @@ fn crash_leader(view: &View) -> Action {
 }
 
 /// Cuts off the leader and its next neighbours: as many as stay below a majority.
-fn split(view: &View) -> Action {
+pub(crate) fn split(view: &View) -> Action {
     let Some(first) = names::leader(view).or(view.servers.first()) else { return cannot("There are no servers.") };
     let voters = first.membership.voters();
     if voters.len() < 2 {

@@ -26,7 +26,7 @@ pub(super) enum Kind {
     Leader,
     Election,
     Request,
-    /// "down" or "paused".
+    /// "crashed" or "paused".
     Outage,
     FollowerTerm,
 }
@@ -55,11 +55,10 @@ impl Kind {
         let (css, height, letter) = match self {
             Self::LitName => ("700 12px system-ui, sans-serif", 12.0, 8.5),
             Self::Name => ("600 12px system-ui, sans-serif", 12.0, 8.5),
-            Self::Time => ("11px ui-monospace, Menlo, Consolas, monospace", 11.0, 6.7),
+            Self::Time | Self::FollowerTerm => ("11px ui-monospace, Menlo, Consolas, monospace", 11.0, 6.7),
             Self::Leader | Self::Election => ("600 11px system-ui, sans-serif", 11.0, 6.6),
             Self::WrongRequest | Self::Request => ("11px system-ui, sans-serif", 11.0, 5.8),
             Self::Outage => ("11px system-ui, sans-serif", 11.0, 7.2),
-            Self::FollowerTerm => ("10px ui-monospace, Menlo, Consolas, monospace", 10.0, 6.1),
         };
         Font { css, height, letter }
     }
@@ -146,7 +145,7 @@ fn phases(picture: &Picture<'_>, server: NodeId, labels: &mut Vec<Label>) {
         let (phase, start, end) = (span.phase, span.start, span.end);
         let is_new = term.replace(phase.term).map_or(start > SIDE, |before| before != phase.term);
         let label = match phase.role {
-            None => Label::new(Kind::Outage, "down".to_owned(), f64::midpoint(start, end), y).centred(),
+            None => Label::new(Kind::Outage, "crashed".to_owned(), f64::midpoint(start, end), y).centred(),
             Some(_) if phase.paused => {
                 Label::new(Kind::Outage, "paused".to_owned(), f64::midpoint(start, end), y).centred()
             }
@@ -247,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn no_label_overlaps_another_at_any_size_or_zoom() {
+    fn no_label_is_tiny_or_overlaps_another_at_any_size_or_zoom() {
         const SIZES: [(f64, Room); 4] =
             [(370.0, Room::Usual), (430.0, Room::Little), (740.0, Room::Usual), (1_100.0, Room::Much)];
 
@@ -272,6 +271,9 @@ mod tests {
         assert!(conflicts > 1_000, "only {conflicts} labels have competed");
         for kind in [Kind::Time, Kind::Leader, Kind::Election, Kind::Request, Kind::Outage, Kind::FollowerTerm] {
             assert!(kinds.contains(&kind), "{kind:?}");
+        }
+        for Font { css, height, .. } in kinds.into_iter().map(Kind::font) {
+            assert!(height >= 11.0 && css.contains(&format!("{height}px")), "{css}");
         }
     }
 

@@ -1,19 +1,30 @@
-//! The CRDT synchroniser: tickets are sold on both sides of a split, and the copies merge later.
+//! The CRDT synchroniser: tickets are sold on both sides of a partition, and the copies merge later.
+//!
+//! The comparison is fair only if Raft and both CRDTs get the same buyers, at the same servers and at the same moment.
+//! The buyers arrive when the majority has elected its leader.
 
 use std::num::NonZeroU32;
+use std::time::Duration;
 
-use raftarium_sim::{Command, LocalChange, ServerView, TICKETS, Tickets, View};
+use raftarium_sim::core::Role;
+use raftarium_sim::{Command, LocalChange, Pace, ServerView, TICKETS, Tickets, View};
 use yew::prelude::*;
 
+use crate::facts::clients;
+use crate::lab::actions::first::split;
 use crate::lab::tools::task::{Actions, NO_FOLLOWER, Outcome, Task, followers, leader};
-use crate::lab::tools::tickets::{by_raft, left, sales, waiting};
+use crate::lab::tools::tickets::{left_in_cluster, purchase, sales, waiting};
 use crate::state::{Dispatch, RunAction, State};
+use crate::widgets::count;
 
 /// The number of buyers on each side. Both sides together have more buyers than tickets.
 const BUYERS: u32 = TICKETS / 2 + 1;
+/// No buyer waits for the answer to another buyer.
+const TOGETHER: Pace = Pace::Every(Duration::from_millis(1));
 
-const SELL: Task = Task { name: "Split, and sell on both sides", actions: sell };
-const MERGE: Task = Task { name: "Heal, and merge", actions: |_| Ok(vec![RunAction::Do(Command::HealAll).into()]) };
+const SELL: Task = Task { name: "Split, and sell on both sides", stages: &[partition, sell] };
+const MERGE: Task =
+    Task { name: "Heal, and merge", stages: &[|state| Ok(vec![state.with_scene(|scene| scene.clear_faults())])] };
 
 pub(super) fn panel(dispatch: &Dispatch, state: &State) -> Html {
     let view = &state.run.view;
@@ -30,23 +41,51 @@ pub(super) fn panel(dispatch: &Dispatch, state: &State) -> Html {
     }
 }
 
-/// Leaves the leader without a majority, and sells in all three ways.
+/// Presses Split, unless the network already has a partition.
+fn partition(state: &State) -> Actions {
+    let view = &state.run.view;
+    if sellers(view).is_some() {
+        return Ok(Vec::new());
+    }
+
+    let status = view.status();
+    leader(&status)?;
+    if followers(&status).is_empty() {
+        return Err(NO_FOLLOWER);
+    }
+    Ok(vec![split(view)])
+}
+
+/// Returns a running voter on each side of a partition, if possible a leader. `None` without a partition.
+fn sellers(view: &View) -> Option<[&ServerView; 2]> {
+    let status = view.status();
+    let running = view.servers.iter().filter(|server| server.role.is_some() && !server.paused);
+    let voters = running.filter(|server| status.membership.is_voter(server.id));
+
+    let rank = |server: &&ServerView| (server.role == Some(Role::Leader), server.term);
+    let cut_off = voters.clone().filter(|server| !status.reaches(server.id)).max_by_key(rank)?;
+    let reachable = voters.filter(|server| status.reaches(server.id)).max_by_key(rank)?;
+    Some([cut_off, reachable])
+}
+
+/// Sends the buyers of each side to its seller. Each buyer tries all three ways.
 fn sell(state: &State) -> Actions {
-    let (view, status) = (&state.run.view, state.run.view.status());
-    let leader = leader(&status)?;
-    let mut others = followers(&status);
-    let far = others.pop().ok_or(NO_FOLLOWER)?;
+    let view = &state.run.view;
+    let sellers = sellers(view).ok_or("This task needs a running voter on each side of the partition.")?;
 
-    others.truncate((status.membership.voters().len() / 2).saturating_sub(1));
-    others.insert(0, leader);
-    let mut commands = vec![Command::Partition { groups: vec![others] }];
+    let mut busy = clients::waiting(view);
+    let mut commands = Vec::new();
+    for seller in sellers {
+        commands.extend(sale(seller, Tickets::Counter, seller.local.unsold.try_into().unwrap_or(0)));
+        commands.extend(sale(seller, Tickets::Shares, seller.local.share));
 
-    for server in view.servers.iter().filter(|server| [leader, far].contains(&server.id)) {
-        commands.extend(sale(server, Tickets::Counter, server.local.unsold.try_into().unwrap_or(0)));
-        commands.extend(sale(server, Tickets::Shares, server.local.share));
-        if server.id == leader && left(server) > 0 {
-            commands.extend(by_raft(view, state.run.setup.clients, server));
-        }
+        let client = clients::first_free(&busy, state.run.setup.clients);
+        let ops = vec![purchase(); BUYERS as usize];
+        commands.push(Command::Requests { client, server: Some(seller.id), ops, pace: TOGETHER });
+
+        // This client now has the shortest wait, so the other side gets another client.
+        busy.retain(|other| *other != client);
+        busy.push(client);
     }
     Ok(vec![RunAction::DoAll(commands).into()])
 }
@@ -59,17 +98,22 @@ fn sale(server: &ServerView, from: Tickets, left: u64) -> Option<Command> {
 
 fn outcome(view: &View) -> Outcome {
     let merged = &view.merged;
-    let (counter, shares) = (i64::from(TICKETS) - merged.unsold, u64::from(TICKETS) - merged.unsold_shares);
+    let by_raft = i64::from(TICKETS) - left_in_cluster(view);
+    let counter = i64::from(TICKETS) - merged.unsold;
+    let shares = u64::from(TICKETS) - merged.unsold_shares;
     if counter == 0 && shares == 0 {
-        return Outcome::Ahead("Sell the same ten tickets with Raft and with two CRDTs: a counter, and shares.");
+        return Outcome::Ahead("Six buyers on each side want one of ten tickets. Each tries Raft and two CRDTs.");
     }
 
     let knows_all = |server: &&ServerView| {
         (server.local.unsold, server.local.unsold_shares) == (merged.unsold, merged.unsold_shares)
     };
     let (informed, all) = (view.servers.iter().filter(knows_all).count(), view.servers.len());
-    let sold = format!("The counter sold {counter} of {TICKETS} tickets, and the shares sold {shares}.");
-    let raft = if waiting(view).next().is_some() { " Raft’s buyer waits: only a majority may sell." } else { "" };
+    let sold = format!("Raft sold {by_raft} of {TICKETS} tickets, the counter {counter}, and the shares {shares}.");
+    let raft = match waiting(view).count() as u64 {
+        0 => String::new(),
+        buyers => format!(" {} for Raft, which needs a majority.", count(buyers, "buyer waits", "buyers wait")),
+    };
 
     let says = match informed {
         0 => format!("{sold} No server knows all sales.{raft}"),
@@ -85,17 +129,31 @@ mod tests {
     use crate::lab::tools::task::testing::{cluster, done};
 
     #[test]
-    fn a_counter_sells_too_many_during_a_split_and_raft_waits() {
-        for (servers, shares) in [(2, 10), (3, 7), (5, 4)] {
-            let sold = format!("The counter sold 12 of 10 tickets, and the shares sold {shares}.");
+    fn raft_and_the_crdts_get_the_same_buyers() {
+        // Of two servers, neither side has a majority.
+        for (servers, sold_by_raft) in [(2, 0), (3, 6), (4, 6), (5, 6), (9, 6)] {
+            let state = done(cluster(servers), SELL);
+            let view = &state.run.view;
 
-            let split = done(cluster(servers), SELL);
-            let apart = format!("{sold} No server knows all sales. Raft’s buyer waits: only a majority may sell.");
-            assert_eq!(outcome(&split.run.view), Outcome::Bad(apart));
-
-            let merged = done(split, MERGE);
-            assert_eq!(outcome(&merged.run.view), Outcome::Bad(format!("All copies have merged. {sold}")));
-            assert_eq!(done(merged, SELL).run.view.merged.unsold, -2, "the counter has no tickets left");
+            for seller in sellers(view).expect("a partition") {
+                let asked_raft = view.requests.iter().filter(|request| request.server == seller.id).count();
+                assert_eq!((asked_raft, 10 - seller.local.unsold), (6, 6), "{} of {servers}", seller.id);
+            }
+            assert_eq!((10 - left_in_cluster(view), waiting(view).count()), (sold_by_raft, 6), "{servers} servers");
+            assert!(view.requests.iter().all(|request| request.op == purchase()));
+            assert!(view.violations.is_empty() && view.checks.iter().all(|check| check.undecided == 0));
         }
+    }
+
+    #[test]
+    fn only_the_counter_sells_too_many() {
+        let merged = done(done(cluster(5), SELL), MERGE);
+        let says = "All copies have merged. Raft sold 6 of 10 tickets, the counter 12, and the shares 4.";
+        assert_eq!(outcome(&merged.run.view), Outcome::Bad(says.to_owned()));
+
+        let again = done(done(merged, SELL), MERGE);
+        let view = &again.run.view;
+        assert_eq!((left_in_cluster(view), view.merged.unsold), (0, -2));
+        assert!(view.violations.is_empty() && view.checks.iter().all(|check| check.undecided == 0));
     }
 }

@@ -1,29 +1,44 @@
-//! The quorum manager: it changes the members, and keeps a majority at each step.
+//! The quorum manager: it replaces and restarts servers, and keeps a majority at each step.
+//!
+//! Its tasks and the visitor's own plans all go to one operator, so each of them runs between the same two checks.
 
+use raftarium_sim::core::quorum::majority;
 use raftarium_sim::core::{Membership, NodeId};
 use raftarium_sim::swarm::operator::Goal;
 use raftarium_sim::{Command, SERVERS_MAX};
 use yew::prelude::*;
 
 use crate::common::margin::MarginAdvice;
+use crate::lab::tools::checks::{consistency, health};
 use crate::lab::tools::operate::Plans;
-use crate::lab::tools::task::{Actions, Outcome, Task, current_step, followers, leader, operator_is_free};
-use crate::state::lab::tools::{Order, Progress};
+use crate::lab::tools::task::{Actions, Outcome, Task, followers, leader, operator_is_free};
+use crate::state::lab::tools::{Order, PATIENCE, Progress, cluster_status};
 use crate::state::{Dispatch, Operating, RunAction, State};
 use crate::widgets::{count, list};
 
-const REPLACE: Task = Task { name: "Replace a server", actions: replace };
+const REPLACE: Task = Task { name: "Replace a server", stages: &[replace] };
+const RESTART: Task = Task { name: "Restart a server", stages: &[restart] };
+const WEAKEN: Task = Task { name: "Crash servers, then try a restart", stages: &[weaken, restart] };
 
 pub(super) fn panel(dispatch: &Dispatch, state: &State) -> Html {
-    let (status, operating) = (state.status(), state.operating());
+    let (status, operating) = (cluster_status(&state.run), Operating::of(&state.run));
     let obstacle = operating.rest().and_then(|goal| state.with_world(|world| goal.obstacle(world)));
     html! {
         <>
-            <p>{ "It adds and removes servers in an order that always keeps a majority, the quorum." }</p>
+            <p>{ "It changes the cluster in an order that always keeps a majority, the quorum." }</p>
             { REPLACE.first_button(dispatch) }
-            { outcome(state).view() }
-            <MarginAdvice moment={state.run.view.hash} />
+            { RESTART.button(dispatch) }
+            { WEAKEN.button(dispatch) }
+            <div class="stages">
+                <h3>{ "Before: health check" }</h3>
+                { health(&operating).view() }
+                <h3>{ "The operation" }</h3>
+                { outcome(state).view() }
+                <h3>{ "After: consistency check" }</h3>
+                { consistency(&operating, &state.run.view).view() }
+            </div>
             <Plans {status} {operating} {obstacle} />
+            <MarginAdvice moment={state.run.view.hash} />
         </>
     }
 }
@@ -31,7 +46,7 @@ pub(super) fn panel(dispatch: &Dispatch, state: &State) -> Html {
 /// Replaces an unreachable voter, or else the last follower.
 fn replace(state: &State) -> Actions {
     operator_is_free(state)?;
-    let status = state.status();
+    let status = cluster_status(&state.run);
     let leader = leader(&status)?;
     if state.run.view.servers.len() >= SERVERS_MAX as usize {
         return Err("The simulator allows no further server. Start a run with fewer servers.");
@@ -48,22 +63,47 @@ fn replace(state: &State) -> Actions {
     Ok([RunAction::Do(Command::AddServer)].into_iter().chain(orders.map(RunAction::Operate)).map(Into::into).collect())
 }
 
+/// Restarts the first follower, or the leader if it is alone.
+fn restart(state: &State) -> Actions {
+    operator_is_free(state)?;
+    let status = cluster_status(&state.run);
+    let server = followers(&status).first().copied().or(status.leader).ok_or("No voter is running.")?;
+
+    let orders = [Order::Choose(Some(Goal::Restarts(vec![server]))), Order::AllSteps];
+    Ok(orders.map(|order| RunAction::Operate(order).into()).to_vec())
+}
+
+/// Crashes followers until a bare majority is left.
+fn weaken(state: &State) -> Actions {
+    operator_is_free(state)?;
+    let status = cluster_status(&state.run);
+    let voters = status.membership.voters();
+    let reachable = voters.iter().filter(|id| status.reaches(**id)).count();
+    let spare = reachable.saturating_sub(majority(voters.len()));
+
+    let crashes = followers(&status).into_iter().rev().take(spare).map(|server| Command::Crash { server });
+    Ok(vec![RunAction::DoAll(crashes.collect()).into()])
+}
+
 fn outcome(state: &State) -> Outcome {
-    let operating = &state.operating();
+    let operating = &Operating::of(&state.run);
     let steps = operating.taken.len();
     match (&operating.progress, operating.taken.last()) {
-        (Progress::Refused(error), _) => Outcome::Bad(format!("The plan is refused: {error}.")),
         (Progress::Done(_), _) => {
             Outcome::Good(format!("{} That took {}.", changes(operating), count(steps as u64, "step", "steps")))
         }
-        (Progress::Idle, Some((_, step))) => Outcome::Running(format!("Stopped after: {step}.")),
-        (_, Some((since, step))) => current_step(*step, *since, state.playback.now),
+        (Progress::Idle | Progress::Refused(_), Some((_, step))) => Outcome::Running(format!("Stopped after: {step}.")),
+        // A damaged server may never get the log.
+        (_, Some((since, step))) if state.playback.now.since(*since) > PATIENCE => {
+            Outcome::Bad(format!("This step takes longer than {} s: {step}.", PATIENCE.as_secs()))
+        }
+        (_, Some((_, step))) => Outcome::Running(format!("Now: {step}.")),
         (Progress::OneStep | Progress::AllSteps, None) => Outcome::Running("The plan begins.".to_owned()),
-        (Progress::Idle, None) => Outcome::Ahead("A new server gets the log and a vote, and an old one leaves."),
+        (Progress::Idle | Progress::Refused(_), None) => Outcome::Ahead("It has not begun."),
     }
 }
 
-/// Tells the effect of a finished plan on the voters.
+/// Tells the effect of a finished plan.
 fn changes(operating: &Operating) -> String {
     let voters_only_in = |one: &Membership, other: &Membership| {
         list(&one.voters().iter().copied().filter(|id| !other.is_voter(*id)).collect::<Vec<_>>())
@@ -72,6 +112,7 @@ fn changes(operating: &Operating) -> String {
         (Some(Goal::Members(after)), Some(before)) => {
             (voters_only_in(after, &before.membership), voters_only_in(&before.membership, after))
         }
+        (Some(Goal::Restarts(servers)), _) => return format!("{} restarted.", list(servers)),
         _ => Default::default(),
     };
 
@@ -85,16 +126,79 @@ fn changes(operating: &Operating) -> String {
 
 #[cfg(test)]
 mod tests {
+    use std::rc::Rc;
+
+    use raftarium_sim::ops::PlanError;
+    use raftarium_sim::{Attack, ClientId, Op};
+
     use super::*;
-    use crate::fixture::after;
+    use crate::fixture::{after, at, request};
     use crate::lab::tools::task::testing::{cluster, done};
     use crate::state::PlaybackAction;
+
+    const FORGE: Command = Command::Attack { from: NodeId(1), to: NodeId(2), attack: Attack::Entry };
+
+    /// Carries out a command, and waits for its effects.
+    fn commanded(state: Rc<State>, command: Command) -> Rc<State> {
+        let later = at(state.playback.now.as_micros() / 1_000 + 200);
+        after(state, [RunAction::Do(command).into(), later])
+    }
+
+    fn write(value: u32) -> Command {
+        request(ClientId(1), Op::Put { key: "x".into(), value: value.to_string() })
+    }
+
+    fn consistency_of(state: &State) -> Outcome {
+        consistency(&Operating::of(&state.run), &state.run.view)
+    }
+
+    #[test]
+    fn each_operation_passes_both_checks_in_a_healthy_cluster() {
+        for task in [RESTART, REPLACE] {
+            let state = done(commanded(after(cluster(5), [at(1_000)]), write(1)), task);
+
+            let passed = Outcome::Good("Passed: 5 of 5 voters were reachable, and writes need 3.".to_owned());
+            assert_eq!(health(&Operating::of(&state.run)), passed);
+            assert!(matches!(consistency_of(&state), Outcome::Good(_)), "{}", task.name);
+            assert!(state.run.view.servers.iter().all(|server| server.state.len() == 1));
+            assert_eq!(state.run.view.servers.iter().map(|server| server.boots).sum::<u64>(), 6);
+        }
+    }
+
+    #[test]
+    fn a_bare_majority_is_refused_and_no_server_restarts() {
+        for servers in [1, 2, 3, 4, 5, 7] {
+            let state = done(cluster(servers), WEAKEN);
+
+            let operating = Operating::of(&state.run);
+            assert!(matches!(operating.progress, Progress::Refused(PlanError::WouldStop { .. })), "{operating:?}");
+            assert!(matches!(health(&operating), Outcome::Bad(_)));
+            let running = state.run.view.servers.iter().filter(|server| server.role.is_some() && server.boots == 1);
+            assert_eq!(running.count(), majority(servers as usize));
+        }
+    }
+
+    /// Without a write, the forged entry is never applied. The second write replaces its value.
+    #[test]
+    fn a_forged_entry_fails_the_consistency_check_whatever_the_data_is() {
+        let failed = Outcome::Bad("Failed: entry 2 of S2 contradicts the log of S1.".to_owned());
+        for task in [RESTART, REPLACE] {
+            for writes in 0..=2 {
+                let forged = commanded(after(cluster(5), [at(1_000)]), FORGE);
+                let state = done((0..writes).map(write).fold(forged, commanded), task);
+                assert_eq!(consistency_of(&state), failed, "{} after {writes} writes", task.name);
+            }
+        }
+
+        let forged_later = commanded(done(cluster(5), RESTART), FORGE);
+        assert_eq!(consistency_of(&forged_later), failed);
+    }
 
     #[test]
     fn a_new_server_replaces_an_old_one_in_clusters_of_all_sizes() {
         for servers in [1, 2, 3, 5, 7] {
             let state = done(cluster(servers), REPLACE);
-            let Outcome::Good(says) = outcome(&state) else { panic!("{:?}", state.operating()) };
+            let Outcome::Good(says) = outcome(&state) else { panic!("{:?}", Operating::of(&state.run)) };
 
             let members = state.run.view.status().membership;
             let left = (1..=servers.into()).map(NodeId).find(|id| !members.has(*id)).expect("a server has left");
@@ -113,6 +217,6 @@ mod tests {
     fn an_undone_plan_leaves_no_outcome() {
         let undo = [RunAction::Undo.into(), PlaybackAction::PlayOrPause.into(), PlaybackAction::Frame(1_000).into()];
         let state = after(done(cluster(5), REPLACE), undo);
-        assert!(matches!(outcome(&state), Outcome::Ahead(_)), "{:?}", state.operating());
+        assert!(matches!(outcome(&state), Outcome::Ahead(_)), "{:?}", Operating::of(&state.run));
     }
 }

@@ -1,11 +1,14 @@
 //! The tasks of the tools: a button that acts on the run, and a sentence about the outcome.
+//!
+//! A task gives the run the same actions as the buttons of the lab, so the story tells what happens. The tool only adds
+//! the result.
 
-use raftarium_sim::core::{Instant, NodeId};
-use raftarium_sim::ops::{ClusterStatus, Step};
+use raftarium_sim::core::NodeId;
+use raftarium_sim::ops::ClusterStatus;
 use yew::prelude::*;
 
-use crate::state::lab::tools::{Order, PATIENCE};
-use crate::state::{About, Action, Dispatch, NoticeAction, PlaybackAction, RunAction, State, latest};
+use crate::state::lab::tools::Order;
+use crate::state::{About, Action, Dispatch, NoticeAction, Operating, PlaybackAction, RunAction, State, latest};
 
 pub(super) const NO_FOLLOWER: &str = "This task needs a follower that the leader can reach.";
 
@@ -17,7 +20,8 @@ pub(super) type Actions = Result<Vec<Action>, &'static str>;
 pub(super) struct Task {
     /// The text of the button.
     pub(super) name: &'static str,
-    pub(super) actions: fn(&State) -> Actions,
+    /// Each stage sees the effects of the previous stage. Before it, the run skips to a leader if one can be elected.
+    pub(super) stages: &'static [fn(&State) -> Actions],
 }
 
 /// The state of a task, as a sentence.
@@ -44,20 +48,32 @@ impl Task {
     fn styled(self, dispatch: &Dispatch, class: &'static str) -> Html {
         let dispatch = dispatch.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
-            dispatch.emit(RunAction::Operate(Order::AwaitLeader).into());
-            self.start(&latest()).into_iter().for_each(|action| dispatch.emit(action));
+            self.perform(&mut |action| {
+                dispatch.emit(action);
+                latest()
+            });
         });
         html! { <button type="button" {class} {onclick}>{ self.name }</button> }
     }
 
-    /// Returns the actions that begin the task and let the run play, or a complaint.
-    fn start(self, state: &State) -> Vec<Action> {
-        match (self.actions)(state) {
-            Ok(actions) => {
-                let play = (!state.playback.playing).then(|| PlaybackAction::PlayOrPause.into());
-                play.into_iter().chain(actions).collect()
+    /// Carries out the stages and lets the run play, or complains. `apply` returns the state after an action.
+    fn perform(self, apply: &mut dyn FnMut(Action) -> State) {
+        for stage in self.stages {
+            let mut state = apply(RunAction::Operate(Order::AwaitLeader).into());
+            let actions = match stage(&state) {
+                Ok(actions) => actions,
+                Err(why) => {
+                    apply(NoticeAction::Complain(About::Command, why.to_owned()).into());
+                    return;
+                }
+            };
+
+            for action in actions {
+                state = apply(action);
             }
-            Err(why) => vec![NoticeAction::Complain(About::Command, why.to_owned()).into()],
+            if !state.playback.playing {
+                apply(PlaybackAction::PlayOrPause.into());
+            }
         }
     }
 }
@@ -87,24 +103,16 @@ pub(super) fn followers(status: &ClusterStatus) -> Vec<NodeId> {
     voters.filter(|id| status.reaches(*id) && Some(*id) != status.leader).collect()
 }
 
-/// Describes the step that the operator began at `since`. A damaged server may never get the log, so a long wait shows.
-pub(super) fn current_step(step: Step, since: Instant, now: Instant) -> Outcome {
-    if now.since(since) > PATIENCE {
-        Outcome::Bad(format!("This step takes longer than {} s: {step}.", PATIENCE.as_secs()))
-    } else {
-        Outcome::Running(format!("Now: {step}."))
-    }
-}
-
 /// Refuses a new plan while the operator works, because a server may be in the middle of its restart.
 pub(super) fn operator_is_free(state: &State) -> Result<(), &'static str> {
-    let is_busy = state.operating().progress.is_running();
+    let is_busy = Operating::of(&state.run).progress.is_running();
     if is_busy { Err("The last operation has not ended yet. Let the run play, or stop the operation.") } else { Ok(()) }
 }
 
 #[cfg(test)]
 pub(super) mod testing {
     use std::rc::Rc;
+    use std::time::Duration;
 
     use super::*;
     use crate::fixture::after;
@@ -116,10 +124,12 @@ pub(super) mod testing {
     }
 
     /// Presses the button of a task, and plays two seconds of the run.
-    pub(crate) fn done(state: Rc<State>, task: Task) -> Rc<State> {
-        let state = after(state, [RunAction::Operate(Order::AwaitLeader).into()]);
-        let play = PlaybackAction::Frame(2_000_000 * state.playback.speed.one_in());
-        let actions = task.start(&state);
-        after(state, actions.into_iter().chain([play.into()]))
+    pub(crate) fn done(mut state: Rc<State>, task: Task) -> Rc<State> {
+        task.perform(&mut |action| {
+            state = after(Rc::clone(&state), [action]);
+            State::clone(&state)
+        });
+        Rc::make_mut(&mut state).go_on(Duration::from_secs(2));
+        state
     }
 }

@@ -1,4 +1,7 @@
 //! The last tickets: the same sale with Raft, and with two CRDTs: a plain counter, and shares.
+//!
+//! With Raft, each buyer draws a number by adding 1 to a key, and the first ten numbers win a ticket. The log puts the
+//! buyers in one order, so any number of them can ask at once, and no ticket is sold twice.
 
 use std::num::NonZeroU32;
 use std::rc::Rc;
@@ -11,8 +14,10 @@ use yew::prelude::*;
 use crate::facts::clients::from_free_client;
 use crate::state::{Dispatch, RunAction, on, use_dispatch};
 
-/// The key of the tickets that Raft has not sold. Without a value, all of them are left.
-const KEY: &str = "tickets";
+/// The key that counts Raft's buyers.
+const BUYERS_KEY: &str = "buyers";
+/// The key of Raft's stock, which scenarios and stored runs lower directly. Without a value, the stock is complete.
+const STOCK_KEY: &str = "tickets";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -38,8 +43,6 @@ pub(crate) fn Tickets(props: &Props) -> Html {
 
 /// Returns a table with a row for each server and a column for each way to sell.
 pub(crate) fn sales(dispatch: &Dispatch, view: &View, clients: u32) -> Html {
-    let latest = view.servers.iter().max_by_key(|server| server.applied);
-    let raft = latest.map_or(i64::from(TICKETS), left);
     let shares = i64::try_from(view.merged.unsold_shares).unwrap_or(0);
     let bytes = view.merge_bytes;
     html! {
@@ -48,7 +51,7 @@ pub(crate) fn sales(dispatch: &Dispatch, view: &View, clients: u32) -> Html {
                 <thead>
                     <tr>
                         <th scope="col"><span class="unseen">{ "Server" }</span></th>
-                        { way("Raft", raft, waiting(view).count()) }
+                        { way("Raft", left_in_cluster(view), waiting(view).count()) }
                         { way("Counter", view.merged.unsold, 0) }
                         { way("Shares", shares, 0) }
                     </tr>
@@ -56,7 +59,8 @@ pub(crate) fn sales(dispatch: &Dispatch, view: &View, clients: u32) -> Html {
                 <tbody>{ for view.servers.iter().map(|server| row(dispatch, view, clients, server)) }</tbody>
             </table>
             <p class="muted">
-                { "Each number counts the tickets that a server can still sell. With shares, it sells only its own." }
+                { "Each number counts the tickets that a server can still sell. With shares, it sells only its own. " }
+                { format!("Raft counts its buyers in the log ({}), and the first {TICKETS} get a ticket.", purchase()) }
             </p>
             if bytes.everything > 0 {
                 <p class="muted">
@@ -120,22 +124,34 @@ fn row(dispatch: &Dispatch, view: &View, clients: u32, server: &ServerView) -> H
 }
 
 /// Returns the number of tickets that Raft has not sold, as far as the server knows.
-pub(crate) fn left(server: &ServerView) -> i64 {
-    let value = server.state.iter().find(|pair| pair.key == KEY).and_then(|pair| pair.value.parse().ok());
-    value.unwrap_or(TICKETS.into())
+fn left(server: &ServerView) -> i64 {
+    let stock = number(server, STOCK_KEY).unwrap_or(TICKETS);
+    stock.saturating_sub(number(server, BUYERS_KEY).unwrap_or(0)).into()
+}
+
+fn number(server: &ServerView, key: &str) -> Option<u32> {
+    server.state.iter().find(|pair| pair.key == key)?.value.parse().ok()
+}
+
+/// Returns the number of tickets that Raft has not sold.
+pub(super) fn left_in_cluster(view: &View) -> i64 {
+    view.servers.iter().max_by_key(|server| server.applied).map_or(TICKETS.into(), left)
 }
 
 /// Returns the requests for tickets that have no answer yet.
-pub(crate) fn waiting(view: &View) -> impl Iterator<Item = &Request> {
-    view.requests.iter().filter(|request| request.status == RequestStatus::Waiting && request.op.key() == KEY)
+pub(super) fn waiting(view: &View) -> impl Iterator<Item = &Request> {
+    let open = view.requests.iter().filter(|request| request.status == RequestStatus::Waiting);
+    open.filter(|request| [BUYERS_KEY, STOCK_KEY].contains(&request.op.key()))
+}
+
+/// Returns the request of one buyer.
+pub(super) fn purchase() -> Op {
+    Op::Increment { key: BUYERS_KEY.into(), by: 1 }
 }
 
 /// Returns the commands that sell a ticket through the leader that the server knows.
-pub(crate) fn by_raft(view: &View, clients: u32, server: &ServerView) -> Vec<Command> {
-    let now = left(server);
-    let expected = server.state.iter().any(|pair| pair.key == KEY).then(|| now.to_string());
-    let op = Op::CompareAndSet { key: KEY.into(), expected, value: (now - 1).to_string() };
-    vec![from_free_client(view, clients, |client| Command::Request { client, server: server.leader, op })]
+fn by_raft(view: &View, clients: u32, server: &ServerView) -> Vec<Command> {
+    vec![from_free_client(view, clients, |client| Command::Request { client, server: server.leader, op: purchase() })]
 }
 
 /// Describes the set and the map.

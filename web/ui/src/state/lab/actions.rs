@@ -12,7 +12,7 @@ use raftarium_sim::{ClientId, Command, CommandError, Op, Retries, Timed, World};
 
 use crate::facts::forms::{Field, Form, Sheet, repeat, settings};
 use crate::facts::names;
-use crate::state::{About, Selection, State};
+use crate::state::{About, Operating, Selection, State};
 use crate::widgets::seconds;
 use crate::widgets::sentence;
 
@@ -111,12 +111,12 @@ impl State {
     /// stays as it is.
     pub(crate) fn go_on(&mut self, by: Duration) {
         self.leave_undone();
-        self.run.operating = self.operating();
+        self.run.operating = Operating::of(&self.run);
         let until = self.playback.now + by;
         let mut known = self.playback.now.max(self.playback.end);
         loop {
             let fault = self.run.chaos.map(|chaos| chaos.next_after(known));
-            let (look, turn) = (self.next_look(known), self.next_turn(known));
+            let (look, turn) = (self.run.operating.next_look(known), self.next_turn(known));
             let next = fault.into_iter().chain(look).chain(turn).min();
             let Some(at) = next.filter(|at| *at <= until) else { break };
             self.go(|timeline| timeline.seek(at));

@@ -1,15 +1,21 @@
 //! Plans and the autopilot. They act like a person who clicks, so a link to the run contains their commands.
+//!
+//! [`Operating`] only reads the run, and returns the commands that it wants. `State` carries them out, because a command
+//! also moves the time and may start a branch.
+
+pub(crate) mod consistency;
 
 use std::rc::Rc;
 use std::time::Duration;
 
-use raftarium_sim::Timed;
 use raftarium_sim::core::Instant;
-use raftarium_sim::ops::{Agreement, Autopilot, ClusterStatus, PlanError, Step};
+use raftarium_sim::ops::{Autopilot, ClusterStatus, Plan, PlanError, Step};
 use raftarium_sim::outlook::writes;
 use raftarium_sim::swarm::operator::{Goal, Operator, Turn, commands};
+use raftarium_sim::{Command, Timed};
 
-use crate::state::State;
+use self::consistency::Consistency;
+use crate::state::{LiveRun, State};
 
 /// The operator looks at the cluster this often.
 const LOOK: u64 = 20_000;
@@ -47,8 +53,8 @@ pub(crate) enum Progress {
     AllSteps,
     /// The next step would stop writes.
     Refused(PlanError),
-    /// The goal is reached. The operator has compared the data of all members.
-    Done(Agreement),
+    /// The goal is reached. The operator has compared the logs and the data of all members.
+    Done(Consistency),
 }
 
 /// An order to the operator.
@@ -65,15 +71,128 @@ pub(crate) enum Order {
     Autopilot(Option<usize>),
 }
 
+/// Returns the status of the cluster for a plan. A server that can't get or store entries doesn't count.
+pub(crate) fn cluster_status(run: &LiveRun) -> ClusterStatus {
+    writes::status(run.timeline.borrow().world())
+}
+
 impl Operating {
+    /// Returns the operator's work in `run`. It has no plan if Undo or another branch has taken the plan's steps away.
+    pub(crate) fn of(run: &LiveRun) -> Rc<Self> {
+        let timeline = run.timeline.borrow();
+        let is_in_branch = |basis: &Timed| timeline.commands().iter().rev().any(|timed| timed == basis);
+        if run.operating.basis.as_ref().is_none_or(is_in_branch) {
+            return Rc::clone(&run.operating);
+        }
+        Rc::new(Self { autopilot: run.operating.autopilot.clone(), ..Self::default() })
+    }
+
     /// Returns the part of the goal that is not reached yet. `None` without a plan.
     pub(crate) fn rest(&self) -> Option<&Goal> {
         self.operator.as_ref().map(Operator::goal)
     }
 
-    /// Whether the operator or the autopilot may act.
-    const fn acts(&self) -> bool {
-        self.autopilot.is_some() || self.progress.is_running()
+    /// Plans the rest of the goal. `None` without a goal, and after its end.
+    pub(crate) fn plan(&self, status: &ClusterStatus) -> Option<Result<Plan, PlanError>> {
+        if matches!(self.progress, Progress::Done(_)) {
+            return None;
+        }
+
+        // The last step may not be committed yet. The operator waits for it, so the plan can already go on.
+        Some(self.rest()?.plan(&ClusterStatus { changes: false, ..status.clone() }))
+    }
+
+    /// Returns the steps that were taken, followed by the steps that are still ahead.
+    pub(crate) fn steps(&self, status: &ClusterStatus) -> Vec<Step> {
+        let mut steps = Vec::from_iter(self.taken.iter().map(|(_, step)| *step));
+        if let Some(Ok(plan)) = self.plan(status) {
+            steps.extend(plan.steps);
+        }
+
+        // A step that is under way, such as the wait for a log, is in both lists.
+        steps.dedup();
+        steps
+    }
+
+    /// Returns the time of the operator's next look after `at`. `None` if there is no work.
+    pub(crate) fn next_look(&self, at: Instant) -> Option<Instant> {
+        let has_work = self.autopilot.is_some() || self.progress.is_running();
+        has_work.then(|| Instant::from_micros((at.as_micros() / LOOK + 1) * LOOK))
+    }
+
+    fn choose(&mut self, goal: Option<Goal>) {
+        let operator = goal.clone().map(Operator::new);
+        *self = Self { operator, goal, autopilot: self.autopilot.take(), ..Self::default() };
+    }
+
+    fn set_autopilot(&mut self, voters_min: Option<usize>) {
+        self.autopilot = voters_min.map(Autopilot::new);
+        if let Some(autopilot) = &mut self.autopilot {
+            autopilot.dead_after = PATIENCE;
+            autopilot.stable_after = PATIENCE;
+        }
+    }
+
+    /// Lets the operator go on as far as `progress` says, unless the cluster fails the health check.
+    fn proceed(&mut self, progress: Progress, run: &LiveRun) {
+        // Without a leader, the operator would wait instead of refusing.
+        let refusal = self.rest().and_then(|goal| goal.plan(&cluster_status(run)).err());
+        self.progress = match refusal {
+            Some(error) if self.taken.is_empty() && error != PlanError::Changing => Progress::Refused(error),
+            Some(_) | None => progress,
+        };
+        self.note_basis(run);
+    }
+
+    fn pause(&mut self, run: &LiveRun) {
+        // A server in the middle of its restart must still be started.
+        let is_restarting = self.operator.as_ref().is_some_and(Operator::is_restarting);
+        self.proceed(if is_restarting { Progress::OneStep } else { Progress::Idle }, run);
+    }
+
+    fn note_basis(&mut self, run: &LiveRun) {
+        let timeline = run.timeline.borrow();
+        self.basis = timeline.commands().iter().rfind(|timed| timed.at <= timeline.now()).cloned();
+    }
+
+    /// Looks at the cluster, and returns the commands of the next step. The autopilot rests while a plan runs.
+    fn look(&mut self, run: &LiveRun) -> Vec<Command> {
+        let now = run.timeline.borrow().now();
+        let status = cluster_status(run);
+        if self.progress.is_running() {
+            return self.follow_plan(now, status, run);
+        }
+
+        let (Some(autopilot), Some(leader)) = (&mut self.autopilot, status.leader) else { return Vec::new() };
+        autopilot.look(now, &status).map_or_else(Vec::new, |step| commands(step, leader))
+    }
+
+    fn follow_plan(&mut self, now: Instant, status: ClusterStatus, run: &LiveRun) -> Vec<Command> {
+        let Some(operator) = &mut self.operator else { return Vec::new() };
+        match operator.next(now, &status) {
+            Turn::Wait => {}
+            Turn::Refused(error) => self.progress = Progress::Refused(error),
+            Turn::Done => {
+                let consistency = Consistency::of(&run.view);
+                let last_step = self.taken.last().map_or(now, |(at, _)| *at);
+                if !consistency.is_open() || now.since(last_step) > PATIENCE {
+                    self.progress = Progress::Done(consistency);
+                }
+            }
+            Turn::Take(step, commands) => {
+                self.before.get_or_insert(status);
+                if self.taken.last().is_none_or(|(_, last)| *last != step) {
+                    self.taken.push((now, step));
+                }
+
+                // A restart has two parts, and the wait for a log ends by itself.
+                if self.progress == Progress::OneStep && !commands.is_empty() && !operator.is_restarting() {
+                    self.progress = Progress::Idle;
+                }
+                return commands;
+            }
+        }
+        Vec::new()
     }
 }
 
@@ -85,60 +204,19 @@ impl Progress {
 }
 
 impl State {
-    /// Returns the status of the cluster for a plan. A server that can't get or store entries doesn't count.
-    pub(crate) fn status(&self) -> ClusterStatus {
-        self.with_world(writes::status)
-    }
-
-    /// Returns the operator's work. It has no plan if Undo or another branch has taken the plan's steps away.
-    pub(crate) fn operating(&self) -> Rc<Operating> {
-        let (operating, timeline) = (&self.run.operating, self.run.timeline.borrow());
-        if operating.basis.as_ref().is_none_or(|basis| timeline.commands().iter().rev().any(|timed| timed == basis)) {
-            return Rc::clone(operating);
-        }
-        Rc::new(Operating { autopilot: operating.autopilot.clone(), ..Operating::default() })
-    }
-
     pub(crate) fn order(&mut self, order: Order) {
-        self.run.operating = self.operating();
-        let status = self.status();
-        let operating = Rc::make_mut(&mut self.run.operating);
-        let progress = match order {
-            Order::Choose(goal) => {
-                let autopilot = operating.autopilot.take();
-                *operating =
-                    Operating { operator: goal.clone().map(Operator::new), goal, autopilot, ..Operating::default() };
-                return;
-            }
-            Order::Autopilot(voters_min) => {
-                operating.autopilot = voters_min.map(|voters_min| {
-                    let mut autopilot = Autopilot::new(voters_min);
-                    (autopilot.dead_after, autopilot.stable_after) = (PATIENCE, PATIENCE);
-                    autopilot
-                });
-                return;
-            }
+        let mut operating = Rc::unwrap_or_clone(Operating::of(&self.run));
+        match order {
             Order::AwaitLeader => return self.await_leader(),
-            Order::NextStep => Progress::OneStep,
-            Order::AllSteps => Progress::AllSteps,
-            // A server that restarts must not stay down.
-            Order::Pause if operating.operator.as_ref().is_some_and(Operator::is_restarting) => Progress::OneStep,
-            Order::Pause => Progress::Idle,
-        };
+            Order::Choose(goal) => operating.choose(goal),
+            Order::Autopilot(voters_min) => operating.set_autopilot(voters_min),
+            Order::NextStep => operating.proceed(Progress::OneStep, &self.run),
+            Order::AllSteps => operating.proceed(Progress::AllSteps, &self.run),
+            Order::Pause => operating.pause(&self.run),
+        }
 
-        // Without a leader, the operator would wait instead of refusing.
-        let refusal = operating.rest().and_then(|goal| goal.plan(&status).err());
-        operating.progress = match refusal {
-            Some(error) if operating.taken.is_empty() && error != PlanError::Changing => Progress::Refused(error),
-            Some(_) | None => progress,
-        };
-        self.playback.playing |= self.run.operating.progress.is_running();
-        self.note_basis();
-    }
-
-    fn note_basis(&mut self) {
-        let last = self.commands_so_far().last().cloned();
-        Rc::make_mut(&mut self.run.operating).basis = last;
+        self.playback.playing |= operating.progress.is_running();
+        self.run.operating = Rc::new(operating);
     }
 
     fn await_leader(&mut self) {
@@ -156,61 +234,27 @@ impl State {
         }
     }
 
-    /// Returns the time of the operator's next look after `at`. `None` if there is no work.
-    pub(crate) fn next_look(&self, at: Instant) -> Option<Instant> {
-        self.run.operating.acts().then(|| Instant::from_micros((at.as_micros() / LOOK + 1) * LOOK))
-    }
-
-    /// Lets the operator and the autopilot look at the cluster, and take the next step.
+    /// Lets the operator or the autopilot take the next step.
     pub(crate) fn operate(&mut self) {
-        let (now, status) = (self.playback.now, self.status());
-        let mut operating = (*self.run.operating).clone();
-        let mut orders = Vec::new();
-        if let Some(operator) = operating.operator.as_mut().filter(|_| operating.progress.is_running()) {
-            match operator.next(now, &status) {
-                Turn::Wait => {}
-                Turn::Done => {
-                    let agreement = self.run.view.agreement();
-                    let last = operating.taken.last().map_or(now, |(at, _)| *at);
-                    // Soon, all members have applied the same entries.
-                    if !matches!(agreement, Agreement::CannotTell(_)) || now.since(last) > PATIENCE {
-                        operating.progress = Progress::Done(agreement);
-                    }
-                }
-                Turn::Refused(error) => operating.progress = Progress::Refused(error),
-                Turn::Take(step, commands) => {
-                    operating.before.get_or_insert_with(|| status.clone());
-                    if operating.taken.last().is_none_or(|(_, last)| *last != step) {
-                        operating.taken.push((now, step));
-                    }
-                    // A restart has two parts, and the wait for a log ends by itself.
-                    if operating.progress == Progress::OneStep && !commands.is_empty() && !operator.is_restarting() {
-                        operating.progress = Progress::Idle;
-                    }
-                    orders = commands;
-                }
-            }
-        } else if let (Some(autopilot), Some(leader)) = (&mut operating.autopilot, status.leader) {
-            orders = autopilot.look(now, &status).map_or_else(Vec::new, |step| commands(step, leader));
-        }
-        if operating != *self.run.operating {
-            self.run.operating = Rc::new(operating);
-        }
-        let is_of_plan = !orders.is_empty() && self.run.operating.before.is_some();
-        for command in orders {
+        let mut operating = Operating::clone(&self.run.operating);
+        for command in operating.look(&self.run) {
             // The cluster can change between the look and the command. The operator then looks again.
             let _ = self.try_dispatch(command);
+            if operating.before.is_some() {
+                operating.note_basis(&self.run);
+            }
         }
-        if is_of_plan {
-            self.note_basis();
+
+        if operating != *self.run.operating {
+            self.run.operating = Rc::new(operating);
         }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use raftarium_sim::Command;
     use raftarium_sim::core::{Membership, NodeId};
+    use raftarium_sim::ops::Agreement;
 
     use super::*;
     use crate::fixture::after;
@@ -247,7 +291,7 @@ mod tests {
         let all = play(after(one, [RunAction::Operate(Order::AllSteps).into()]), 5);
         assert_eq!(
             (&all.run.operating.progress, all.run.view.status().membership),
-            (&Progress::Done(Agreement::Same), members)
+            (&Progress::Done(Consistency { conflict: None, data: Agreement::Same }), members)
         );
     }
 

@@ -117,7 +117,9 @@ fn chart(dispatch: &Dispatch, drawn: &Drawn) -> Html {
     };
     html! {
         <figure>
-            { Html::from_html_unchecked(drawn.svg.clone().into()) }
+            <div class="plot" tabindex="0" role="group" aria-label="Chart">
+                { Html::from_html_unchecked(drawn.svg.clone().into()) }
+            </div>
             <button type="button" class="time-link" onclick={save("image/svg+xml", "raftarium-chart.svg", &drawn.svg)}>{ "Save as SVG" }</button>
             <button type="button" class="time-link" onclick={save("text/csv", "raftarium-chart.csv", &drawn.csv)}>{ "Save as CSV" }</button>
         </figure>

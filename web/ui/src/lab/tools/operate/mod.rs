@@ -1,6 +1,7 @@
 //! The controls for operators: plans, the autopilot, and long calculations.
 
 pub(crate) mod calculate;
+mod rehearsal;
 pub(crate) mod task;
 pub(crate) mod troubles;
 
@@ -17,7 +18,7 @@ use yew::prelude::*;
 use crate::common::time_link::time_link;
 use crate::lab::tools::operate::calculate::Calculate;
 use crate::lab::tools::operate::task::Kind;
-use crate::state::lab::tools::{Order, Progress};
+use crate::state::lab::tools::Order;
 use crate::state::{Dispatch, Operating, RunAction, on, use_dispatch};
 
 #[derive(Properties, PartialEq)]
@@ -34,7 +35,7 @@ pub(crate) fn Plans(Props { status, operating, obstacle }: &Props) -> Html {
     let dispatch = use_dispatch();
     html! {
         <>
-            <h3>{ "Your own plan" }</h3>
+            <h3>{ "The plan" }</h3>
             { voters(&dispatch, status, operating) }
             if let Some(Weakness { words, repair, .. }) = obstacle {
                 <p class="bad">{ format!("There is no safe plan now: {words}. {repair}") }</p>
@@ -89,42 +90,49 @@ fn voters(dispatch: &Dispatch, status: &ClusterStatus, operating: &Operating) ->
 
 /// The steps of the plan, with buttons to carry it out.
 fn plan(dispatch: &Dispatch, status: &ClusterStatus, operating: &Operating) -> Html {
-    let Some(rest) = operating.rest() else {
-        return Html::default();
-    };
-    let taken = operating.taken.iter().map(|(at, step)| {
-        html! { <li class="taken">{ time_link(dispatch, *at) }{ " " }{ step.to_string() }</li> }
+    let steps = operating.steps(status);
+    let items = steps.iter().enumerate().map(|(place, step)| match operating.taken.get(place) {
+        Some((at, _)) => html! { <li class="taken">{ time_link(dispatch, *at) }{ " " }{ step.to_string() }</li> },
+        None => html! { <li>{ step.to_string() }</li> },
     });
-    // The last step may not be committed yet. The operator waits for it, so the plan can already go on.
-    let plan = rest.plan(&ClusterStatus { changes: false, ..status.clone() });
-    let order = |order: Order| on(dispatch, RunAction::Operate(order));
-    let end = match &operating.progress {
-        Progress::Done(agreement) => html! { <p>{ agreement.to_string() }</p> },
-        Progress::OneStep | Progress::AllSteps => {
-            html! { <div class="actions"><button type="button" class="button small" onclick={order(Order::Pause)}>{ "Stop after this step" }</button></div> }
-        }
-        Progress::Idle | Progress::Refused(_) => match &plan {
-            Err(error) => html! { <p class="bad">{ format!("There is no safe plan now: {error}.") }</p> },
-            Ok(plan) => html! {
-                <>
-                    <p class="muted">{ safe(plan.spare) }</p>
-                    <div class="actions">
-                        <button type="button" class="button small primary" onclick={order(Order::NextStep)}>{ "Next step" }</button>
-                        <button type="button" class="button small" onclick={order(Order::AllSteps)}>{ "All steps" }</button>
-                    </div>
-                </>
-            },
-        },
-    };
-    let steps = plan.map_or_else(|_| Vec::new(), |plan| plan.steps);
-    // The result of another plan disappears.
-    let names: String = wanted(status, operating).iter().map(ToString::to_string).collect();
+
+    // The result of a rehearsal disappears when the steps change.
+    let key: String = steps.iter().map(ToString::to_string).collect();
     html! {
         <>
-            <ol class="plan">{ for taken }{ for steps.iter().map(|step| html! { <li>{ step.to_string() }</li> }) }</ol>
-            { end }
-            <Calculate key={names} name="Rehearse" says="Try this plan 200 times while a server crashes." kind={Kind::Rehearsal} />
+            if !steps.is_empty() {
+                <ol class="plan">{ for items }</ol>
+            }
+            { plan_controls(dispatch, status, operating) }
+            if !steps.is_empty() {
+                <Calculate {key} name="Rehearse" says="Try these steps 200 times while a server crashes." kind={Kind::Rehearsal} />
+            }
         </>
+    }
+}
+
+fn plan_controls(dispatch: &Dispatch, status: &ClusterStatus, operating: &Operating) -> Html {
+    let order = |order: Order| on(dispatch, RunAction::Operate(order));
+    if operating.progress.is_running() {
+        return html! {
+            <div class="actions">
+                <button type="button" class="button small" onclick={order(Order::Pause)}>{ "Stop after this step" }</button>
+            </div>
+        };
+    }
+
+    match operating.plan(status) {
+        None => Html::default(),
+        Some(Err(error)) => html! { <p class="bad">{ format!("There is no safe plan now: {error}.") }</p> },
+        Some(Ok(plan)) => html! {
+            <>
+                <p class="muted">{ safe(plan.spare) }</p>
+                <div class="actions">
+                    <button type="button" class="button small primary" onclick={order(Order::NextStep)}>{ "Next step" }</button>
+                    <button type="button" class="button small" onclick={order(Order::AllSteps)}>{ "All steps" }</button>
+                </div>
+            </>
+        },
     }
 }
 

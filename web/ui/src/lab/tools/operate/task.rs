@@ -2,17 +2,16 @@
 
 use std::time::Duration;
 
-use raftarium_sim::chart::{Chart, Unit};
-use raftarium_sim::core::{Instant, Membership, NodeId};
+use raftarium_sim::chart::Chart;
+use raftarium_sim::core::Instant;
 use raftarium_sim::ops::Timeouts;
-use raftarium_sim::swarm::bench::{Bench, CLIENTS, Elections, Load, Tuning, percentile};
+use raftarium_sim::swarm::bench::{Bench, CLIENTS, Elections, Load, Tuning};
 use raftarium_sim::swarm::hindsight::Moment;
-use raftarium_sim::swarm::operator::Goal;
-use raftarium_sim::swarm::rehearsal::{Rehearsal, Rehearsed, StepTimes};
 use raftarium_sim::{Setup, Shared, hindsight};
 use serde::{Deserialize, Serialize};
 
 use crate::browser::worker;
+use crate::lab::tools::operate::rehearsal::ShownPlan;
 use crate::lab::tools::operate::troubles::troubles;
 use crate::state::State;
 
@@ -37,12 +36,7 @@ pub(crate) enum Task {
         troubles: Vec<(u64, String)>,
     },
     /// How does a plan fare while a server crashes?
-    Rehearsal {
-        voters: Vec<NodeId>,
-        /// The wanted voters. `None` restarts all servers.
-        wanted: Option<Vec<NodeId>>,
-        down: Vec<NodeId>,
-    },
+    Rehearsal(ShownPlan),
     Elections {
         cluster: Cluster,
     },
@@ -124,15 +118,7 @@ impl Task {
             },
             Kind::Elections => Self::Elections { cluster },
             Kind::Load => Self::Load { cluster },
-            Kind::Rehearsal => {
-                let status = state.status();
-                let wanted = match &state.run.operating.goal {
-                    Some(Goal::Members(wanted)) => Some(wanted.voters().to_vec()),
-                    Some(Goal::Restarts(_)) | None => None,
-                };
-                let down = status.servers.iter().filter(|server| !server.reachable).map(|server| server.id).collect();
-                Self::Rehearsal { voters: status.membership.voters().to_vec(), wanted, down }
-            }
+            Kind::Rehearsal => Self::Rehearsal(ShownPlan::of(&state.run)),
         }
     }
 
@@ -142,12 +128,7 @@ impl Task {
             Self::Hindsight { run, until_us, troubles } => {
                 hindsight(&run, Instant::from_micros(until_us), troubles, progress)
             }
-            Self::Rehearsal { voters, wanted, down } => {
-                let members = |voters: Vec<NodeId>| Membership::new(voters).unwrap_or_default();
-                let goal =
-                    wanted.map_or_else(|| Goal::Restarts(voters.clone()), |wanted| Goal::Members(members(wanted)));
-                rehearse(&Rehearsal { members: members(voters), goal, down, crashes: 1 }, progress)
-            }
+            Self::Rehearsal(plan) => plan.rehearse(REHEARSALS, progress),
             Self::Elections { cluster } => elections(&cluster.bench(), progress),
             Self::Load { cluster } => load(&cluster.bench(), progress),
         }
@@ -194,29 +175,6 @@ fn hindsight(run: &str, until: Instant, troubles: Vec<(u64, String)>, progress: 
     Answer { says: says.into(), events, table: Vec::new(), charts: vec![Chart::of_odds(odds).into()] }
 }
 
-fn rehearse(rehearsal: &Rehearsal, progress: impl Fn(u32, u32)) -> Answer {
-    let run = |seed: u32| {
-        progress(seed, REHEARSALS);
-        rehearsal.run(seed.into()).ok()
-    };
-    let all: Vec<Rehearsed> = (0..REHEARSALS).filter_map(run).collect();
-    let stopped = |rehearsed: &&Rehearsed| !rehearsed.done || !rehearsed.without_majority.is_zero();
-    let says = match all.iter().filter(stopped).count() {
-        0 => format!("In {REHEARSALS} rehearsals, a random server crashed. Each time, the plan reached its goal."),
-        stopped => format!(
-            "In {REHEARSALS} rehearsals, a random server crashed. {stopped} times, the cluster lost its majority."
-        ),
-    };
-    let head = ["step", "usual time", "longest time without a leader"].map(str::to_owned).to_vec();
-    let time = |ms: u64| Unit::Time.text(ms * 1_000);
-    let rows = StepTimes::of(&all).into_iter().map(|mut times| {
-        times.took_ms.sort_unstable();
-        let longest = times.without_leader_ms.into_iter().max().unwrap_or(0);
-        vec![times.step, time(percentile(&times.took_ms, 50)), time(longest)]
-    });
-    Answer { says, events: Vec::new(), table: std::iter::once(head).chain(rows).collect(), charts: Vec::new() }
-}
-
 fn elections(bench: &Bench, progress: impl Fn(u32, u32)) -> Answer {
     let ranges = bench.ranges();
     let all = u32::try_from(ranges.len()).unwrap_or(0) * CRASHES;
@@ -256,6 +214,7 @@ fn us(time: Duration) -> u64 {
 mod tests {
     use std::rc::Rc;
 
+    use raftarium_sim::core::NodeId;
     use raftarium_sim::{Command, DiskSettings};
 
     use super::*;
@@ -269,16 +228,6 @@ mod tests {
         let text = serde_json::to_string(task).expect("plain data");
         let task: Task = serde_json::from_str(&text).expect("just written");
         task.work(|done, all| assert!(all == 0 || done <= all, "{done} of {all}"))
-    }
-
-    #[test]
-    fn a_rehearsal_lists_the_steps_of_the_plan() {
-        let voters = |ids: [u64; 3]| ids.map(NodeId).to_vec();
-        let task =
-            Task::Rehearsal { voters: voters([1, 2, 3]), wanted: Some(voters([1, 2, 4])), down: vec![NodeId(3)] };
-        let answer = answer(&task);
-        assert_eq!(answer.table[1][0], "remove S3");
-        assert!(answer.says.contains("the cluster lost its majority"), "two of two servers are left: {}", answer.says);
     }
 
     #[test]
