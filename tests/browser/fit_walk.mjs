@@ -80,12 +80,12 @@ function beatsOf(steps) {
 /** Whether the page shows the first beat of the story with this title. Runs in the page. @param {string} title */
 function isOpen(title) {
   const place = document.querySelector(".bar .place");
-  return place?.textContent?.includes(title) && place.querySelector(".dots")?.ariaLabel?.startsWith("Part 1 of");
+  return place?.textContent?.includes(title) && place.querySelector(".dots")?.ariaLabel?.startsWith("Step 1 of");
 }
 
 /** Returns the position in the lesson, and the ways to go on. Runs in the page. */
 function position() {
-  const numbers = document.querySelector(".beat .dots")?.ariaLabel?.match(/\d+/g);
+  const numbers = document.querySelector(".beat .position > span")?.textContent?.match(/\d+/g);
   if (!numbers) throw new Error("the page shows no lesson");
   const [part, parts] = numbers.map(Number);
   const buttons = [...document.querySelectorAll(".beat button")];

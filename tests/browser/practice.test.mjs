@@ -52,7 +52,7 @@ const hidden = (page) =>
       ...outside(".quiz :is(.owner, .box, .value)", easel),
       // A narrow picture leaves out a result that the mark repeats.
       ...outside(".quiz em", easel).filter((result) => result.checkVisibility()),
-      ...outside(".easel, .moves .button", new DOMRect(0, 0, innerWidth, innerHeight)),
+      ...outside(".easel, .step-bar .button", new DOMRect(0, 0, innerWidth, innerHeight)),
     ];
     return parts.map((part) => part.textContent);
   });

@@ -7,18 +7,19 @@ use raftarium_sim::why::{Asks, Question, Thing};
 
 use crate::app::wishes;
 use crate::browser::document;
-use crate::common::key_focus::Focus;
 use crate::lab::actions::press;
 use crate::lab::actions::verbs::by_key;
 use crate::learn::attack::keys::in_attack;
 use crate::learn::lecture;
 use crate::learn::lesson::keys::in_lesson;
 use crate::learn::practice;
+use crate::picture::steps::StepKey;
 use crate::state::learn::lecture::Edit;
 use crate::state::{
     Action, BoardAction, Menu, Page, Panel, PanelAction, PlaceAction, PlaybackAction, RunAction, Selection, State,
     Subject, Table,
 };
+use crate::widgets::key_focus::Focus;
 
 /// The general shortcuts, for the help. The help adds the shortcuts of the menu actions itself.
 pub(crate) const KEYS: [(&str, &str); 15] = [
@@ -101,13 +102,16 @@ fn undo_or_redo<T>(event: &KeyboardEvent, undo: T, redo: T) -> Option<T> {
 
 /// Returns the action for a key on the whiteboard.
 fn on_whiteboard(event: &KeyboardEvent, focus: Focus, step: usize) -> Option<BoardAction> {
-    match event.key().as_str() {
-        _ if event.ctrl_key() || event.meta_key() => undo_or_redo(event, BoardAction::Undo, BoardAction::Redo),
-        _ if matches!(focus, Focus::Text | Focus::Choice) => None,
-        "ArrowRight" | "PageDown" => Some(BoardAction::GoTo(step + 1)),
-        "ArrowLeft" | "PageUp" => Some(BoardAction::GoTo(step.saturating_sub(1))),
-        _ => None,
+    if event.ctrl_key() || event.meta_key() {
+        return undo_or_redo(event, BoardAction::Undo, BoardAction::Redo);
     }
+    // Page Up and Page Down scroll a long text.
+    if focus.is_field() {
+        return None;
+    }
+
+    let key = StepKey::of(&event.key(), focus)?;
+    Some(BoardAction::GoTo(if key.is_forward() { step + 1 } else { step.saturating_sub(1) }))
 }
 
 fn with_control(key: &str, shift: bool, focus: Focus) -> Option<Action> {

@@ -1,23 +1,10 @@
-//! The keys that the focused element needs itself. Shortcuts leave them alone.
+//! Finds out which kind of element receives a key.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
 use crate::common::focus::is_clicked;
-
-/// The focused element, by the keys that it needs itself.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Focus {
-    Nothing,
-    /// Needs the space bar, for example a checkbox.
-    Button,
-    /// A button that was reached with the keyboard. Needs the space bar and letters.
-    Control,
-    /// Needs letters and arrows.
-    Choice,
-    /// Needs all keys.
-    Text,
-}
+use crate::widgets::key_focus::Focus;
 
 impl Focus {
     pub(crate) fn of(event: &KeyboardEvent) -> Self {

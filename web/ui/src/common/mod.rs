@@ -2,7 +2,7 @@
 
 pub(crate) mod focus;
 pub(crate) mod header;
-pub(crate) mod key_focus;
+mod key_focus;
 pub(crate) mod library;
 pub(crate) mod margin;
 pub(crate) mod paste;

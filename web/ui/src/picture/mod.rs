@@ -2,6 +2,7 @@
 
 pub(crate) mod logs;
 pub(crate) mod ring;
+pub(crate) mod steps;
 pub(crate) mod time;
 
 use yew::prelude::*;

@@ -6,6 +6,7 @@ pub(crate) mod drop;
 pub(crate) mod finder;
 pub(crate) mod geometry;
 pub(crate) mod icon;
+pub(crate) mod key_focus;
 pub(crate) mod progress;
 pub(crate) mod term;
 pub(crate) mod trig;

@@ -22,9 +22,10 @@ use self::hand::{AddStep, messages, step_forms};
 use self::logs::Logs;
 use self::shown::Shown;
 use self::solver::{Query, use_reply};
-use self::steps::{NEXT, Steps};
+use self::steps::Steps;
 use self::tools::{Spot, tools};
 use crate::browser::{document, element, focus};
+use crate::picture::steps::NEXT;
 use crate::state::lab::whiteboard::{Editor, Field};
 use crate::state::{Notice, use_dispatch};
 

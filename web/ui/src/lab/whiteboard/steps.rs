@@ -1,16 +1,14 @@
-//! Back, Next and Play, and the sentences of the displayed step.
+//! The whiteboard's step bar, and the sentences of the displayed step.
 
 use gloo_timers::callback::Timeout;
 use raftarium_sim::whiteboard::{Outcome, StepAnswer};
 use yew::prelude::*;
 
 use super::shown::Shown;
+use crate::picture::steps::{Position, StepBar, StepButton};
 use crate::state::lab::whiteboard::BoardAction;
 use crate::state::on;
 use crate::widgets::icon::{Picture, icon};
-
-/// The id of the button "Next".
-pub(super) const NEXT: &str = "next-step";
 
 /// The time to find the changes in the table, in milliseconds.
 const LOOK_MS: u32 = 1_200;
@@ -25,46 +23,11 @@ pub(super) struct Props {
 #[component]
 pub(super) fn Steps(Props { shown }: &Props) -> Html {
     use_play(shown);
-    let (editor, dispatch) = (&shown.editor, &shown.dispatch);
-    let (position, all) = (shown.position(), editor.board.lines.len());
-
-    let from = if shown.is_current { position } else { editor.draft.step };
-    let next = shown.has_next().then(|| on(dispatch, BoardAction::GoTo(from + 1)));
-    let (name, picture, play) = match (editor.is_playing, shown.has_next()) {
-        (true, _) => ("Pause", Picture::Pause, on(dispatch, BoardAction::Pause)),
-        (false, true) => ("Play", Picture::Play, on(dispatch, BoardAction::Play)),
-        (false, false) => ("Play again", Picture::Play, shown.on_current([BoardAction::GoTo(0), BoardAction::Play])),
-    };
+    let editor = &shown.editor;
 
     html! {
-        <div class="walk" role="group" aria-label="Steps" hidden={all == 0}>
-            <div class="buttons">
-                <button
-                    type="button"
-                    class="button"
-                    aria-keyshortcuts="ArrowLeft PageUp"
-                    aria-disabled={(from == 0).then_some("true")}
-                    onclick={on(dispatch, BoardAction::GoTo(from.saturating_sub(1)))}
-                >
-                    { "Back" }
-                </button>
-                <button
-                    type="button"
-                    id={NEXT}
-                    class={classes!("button", next.is_some().then_some("primary"))}
-                    aria-keyshortcuts="ArrowRight PageDown"
-                    aria-disabled={next.is_none().then_some("true")}
-                    onclick={next.clone()}
-                >
-                    { "Next" }
-                </button>
-                <button type="button" class="button square" aria-label={name} title={name} onclick={play}>
-                    { icon(picture) }
-                </button>
-                <span class="count">
-                    { if position == 0 { "The start".to_owned() } else { format!("Step {position} of {all}") } }
-                </span>
-            </div>
+        <div class="walk" hidden={editor.board.lines.is_empty()}>
+            { step_bar(shown).html() }
             <div class="told" role="status" aria-label="This step">
                 if let Some(step) = shown.step() {
                     { told(step) }
@@ -73,6 +36,33 @@ pub(super) fn Steps(Props { shown }: &Props) -> Html {
                 }
             </div>
         </div>
+    }
+}
+
+fn step_bar(shown: &Shown) -> StepBar {
+    // While the answer is being calculated, quick presses count from the wanted step instead of the displayed one.
+    let from = if shown.is_current { shown.position() } else { shown.editor.draft.step };
+    let back = from.checked_sub(1).map(|step| on(&shown.dispatch, BoardAction::GoTo(step)));
+    let next = shown.has_next().then(|| on(&shown.dispatch, BoardAction::GoTo(from + 1)));
+
+    StepBar {
+        position: Some(Position::new(shown.position(), shown.editor.board.lines.len())),
+        extras: vec![play_button(shown)],
+        next: Some(StepButton::next(next)),
+        ..StepBar::new(StepButton::back(back))
+    }
+}
+
+fn play_button(shown: &Shown) -> Html {
+    let (name, picture, onclick) = match (shown.editor.is_playing, shown.has_next()) {
+        (true, _) => ("Pause", Picture::Pause, on(&shown.dispatch, BoardAction::Pause)),
+        (false, true) => ("Play", Picture::Play, on(&shown.dispatch, BoardAction::Play)),
+        (false, false) => ("Play again", Picture::Play, shown.on_current([BoardAction::GoTo(0), BoardAction::Play])),
+    };
+    html! {
+        <button key="play" type="button" class="button square" aria-label={name} title={name} {onclick}>
+            { icon(picture) }
+        </button>
     }
 }
 

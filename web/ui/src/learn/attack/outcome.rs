@@ -7,14 +7,15 @@ use yew::prelude::*;
 use crate::common::share::copy_attack;
 use crate::common::words::{coloured, with_names};
 use crate::facts::slip::unconfirmed;
-use crate::learn::attack::panel::{Props, Weight, button, news_line, pause, ploy, skip};
+use crate::learn::attack::panel::{Props, button, news_line, pause, ploy, skip};
+use crate::picture::steps::{StepBar, StepButton, Weight};
 use crate::state::lab::whiteboard::Draft;
 use crate::state::learn::attack::damage::Damage;
 use crate::state::learn::attack::news::{News, situation};
 use crate::state::learn::attack::reasons::order;
 use crate::state::learn::attack::{Attack, AttackAction, By, Stage};
 use crate::state::{BoardAction, Dispatch, OpenAction, Page, PlaceAction, Shelf, Wanted, latest, on};
-use crate::widgets::{count, keyed};
+use crate::widgets::count;
 
 /// The parts of a text, from top to bottom.
 #[derive(Default)]
@@ -159,36 +160,70 @@ fn source(off: &RuleOff) -> Html {
     }
 }
 
-/// Returns the way back, the side ways, and the way on.
-pub(super) fn buttons(dispatch: &Dispatch, props: &Props) -> Html {
+/// Returns the step bar of a stage. The label of Next says what the following stage shows.
+pub(super) fn step_bar(dispatch: &Dispatch, props: &Props) -> StepBar {
     let attack = &props.attack;
-    let plain = |name: &str, action| button(dispatch, name, action, Weight::Plain);
-    let next = |name: &str| button(dispatch, name, ploy(AttackAction::Next), Weight::Primary);
-    let restart = || plain(if attack.by == By::You { "Start again" } else { "Try it" }, ploy(AttackAction::Restart));
-
-    let back = if attack.stage == Stage::Before(0) { restart() } else { plain("Back", ploy(AttackAction::Back)) };
-    let others = match (attack.stage, &attack.damage) {
-        _ if !attack.is_over => vec![pause(dispatch, props), skip(dispatch)],
-        (Stage::Before(at), _) => attack.moves.0.get(at).map(|timed| next(&order(&timed.what))).into_iter().collect(),
-        (Stage::Damage, Some(damage)) => vec![next(&damage.loss.trigger)],
-        (Stage::Loss, _) => {
-            let rule = attack.level.off.as_ref().map(|_| next("Switch the rule on"));
-            [restart()].into_iter().chain(share(dispatch, attack)).chain(rule).collect()
-        }
-        (Stage::Decision, _) => {
-            let text = attack.decision.as_ref().and_then(|decision| decision.whiteboard());
-            let logs = text.map(|text| plain("Try other logs", BoardAction::Open(Draft::of(&text)).into()));
-            logs.into_iter().chain([next("Next")]).collect()
-        }
-        (Stage::WithRule, _) => {
-            // The picture of a decision has this button.
-            let other = || plain("Play without the rule", ploy(AttackAction::Play(Stage::WithoutRule)));
-            let side = if attack.decision.is_some() { restart() } else { other() };
-            [side].into_iter().chain(onwards(dispatch, attack)).collect()
-        }
-        _ => vec![next("Play with the rule")],
+    let back = if attack.stage == Stage::Before(0) {
+        StepButton::back(Some(on(dispatch, ploy(AttackAction::Restart)))).labelled(restart_label(attack))
+    } else {
+        StepButton::back(Some(on(dispatch, ploy(AttackAction::Back))))
     };
-    keyed([back].into_iter().chain(others))
+
+    let mut bar = StepBar::new(back);
+    if attack.is_over {
+        let next = StepButton::next(Some(on(dispatch, ploy(AttackAction::Next))));
+        bar.next = next_label(attack).map(|label| next.labelled(&label));
+        bar.extras = extras(dispatch, attack);
+    } else {
+        bar.extras = vec![pause(dispatch, props), skip(dispatch)];
+    }
+    bar
+}
+
+fn restart_label(attack: &Attack) -> &'static str {
+    if attack.by == By::You { "Start again" } else { "Try it" }
+}
+
+/// Returns the label of Next at the end of a stage. `None` if no stage follows.
+fn next_label(attack: &Attack) -> Option<String> {
+    match (attack.stage, &attack.damage) {
+        (Stage::Before(at), _) => attack.moves.0.get(at).map(|timed| order(&timed.what)),
+        (Stage::Damage, Some(damage)) => Some(damage.loss.trigger.clone()),
+        (Stage::Loss, _) => attack.level.off.is_some().then(|| "Switch the rule on".to_owned()),
+        (Stage::Decision, _) => Some("Next".to_owned()),
+        (Stage::WithRule, _) => Some(latest().next_in_lecture().unwrap_or_else(|| next_on_path(attack))),
+        _ => Some("Play with the rule".to_owned()),
+    }
+}
+
+/// Returns the buttons between Back and Next at the end of a stage.
+fn extras(dispatch: &Dispatch, attack: &Attack) -> Vec<Html> {
+    let plain = |name: &str, action| button(dispatch, name, action, Weight::Plain);
+    let restart = plain(restart_label(attack), ploy(AttackAction::Restart));
+
+    let mut buttons = Vec::new();
+    match attack.stage {
+        Stage::Loss => {
+            buttons.push(restart);
+            buttons.extend(share(dispatch, attack));
+        }
+        Stage::Decision => {
+            if let Some(text) = attack.decision.as_ref().and_then(|decision| decision.whiteboard()) {
+                buttons.push(plain("Try other logs", BoardAction::Open(Draft::of(&text)).into()));
+            }
+        }
+        Stage::WithRule => {
+            // The picture of a decision has its own button to play without the rule.
+            if attack.decision.is_some() {
+                buttons.push(restart);
+            } else {
+                buttons.push(plain("Play without the rule", ploy(AttackAction::Play(Stage::WithoutRule))));
+            }
+            buttons.extend(skip_lesson(dispatch, attack));
+        }
+        _ => {}
+    }
+    buttons
 }
 
 fn share(dispatch: &Dispatch, attack: &Attack) -> Option<Html> {
@@ -203,19 +238,23 @@ fn share(dispatch: &Dispatch, attack: &Attack) -> Option<Html> {
     })
 }
 
-/// Returns the ways on from the end of a level. The path leads to its lesson, and from there to the next attack.
-fn onwards(dispatch: &Dispatch, attack: &Attack) -> Vec<Html> {
-    let path = attack.successor(&latest().visitor.progress);
-    let next = |name: &str| button(dispatch, name, ploy(AttackAction::Next), Weight::Primary);
-    if let Some(name) = latest().next_in_lecture() {
-        return vec![next(&name)];
+/// Names the place after a level. The path leads to its lesson, and from there to the next attack.
+fn next_on_path(attack: &Attack) -> String {
+    if attack.name.is_none() {
+        return "Next".to_owned();
     }
 
-    let Some(name) = attack.name.clone() else { return vec![next("Next")] };
-    if path.shelf != Shelf::Lessons {
-        return vec![next("Next attack")];
+    let next = attack.successor(&latest().visitor.progress);
+    if next.shelf == Shelf::Lessons { format!("Why? Lesson {}", next.name) } else { "Next attack".to_owned() }
+}
+
+/// Returns a button for the next attack, if Next leads to a lesson.
+fn skip_lesson(dispatch: &Dispatch, attack: &Attack) -> Option<Html> {
+    let name = attack.name.clone()?;
+    if latest().next_in_lecture().is_some() || attack.successor(&latest().visitor.progress).shelf != Shelf::Lessons {
+        return None;
     }
 
-    let other = OpenAction::Want(Wanted { beside: 1, ..Wanted::new(Shelf::Attacks, name) });
-    vec![button(dispatch, "Next attack", other.into(), Weight::Plain), next(&format!("Why? Lesson {}", path.name))]
+    let open = OpenAction::Want(Wanted { beside: 1, ..Wanted::new(Shelf::Attacks, name) });
+    Some(button(dispatch, "Next attack", open.into(), Weight::Plain))
 }

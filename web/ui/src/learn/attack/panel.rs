@@ -12,6 +12,7 @@ use crate::common::words::coloured;
 use crate::learn::attack::outcome;
 use crate::learn::attack::picker::{Tool, picker};
 use crate::learn::attack::tools::{task, tools};
+use crate::picture::steps::Weight;
 use crate::state::learn::attack::news::News;
 use crate::state::learn::attack::{Attack, AttackAction, Stage};
 use crate::state::{About, Action, Dispatch, Notice, PlaceAction, PlaybackAction, on, use_dispatch};
@@ -47,9 +48,11 @@ pub(crate) fn AttackPanel(props: &Props) -> Html {
     });
 
     let (text, buttons) = if is_open {
-        (task(attack, view, news.as_ref()), tools(&dispatch, props, &tool, news.as_ref()))
+        // An open attack has no steps yet. Its tools stand in the place of the step bar.
+        let tools = tools(&dispatch, props, &tool, news.as_ref());
+        (task(attack, view, news.as_ref()), html! { <div class="step-bar">{ tools }</div> })
     } else {
-        (outcome::text(&dispatch, props, news.as_ref()), outcome::buttons(&dispatch, props))
+        (outcome::text(&dispatch, props, news.as_ref()), outcome::step_bar(&dispatch, props).html())
     };
     html! {
         <section class="panel beat attack" id="lesson" aria-label="Attack">
@@ -63,24 +66,8 @@ pub(crate) fn AttackPanel(props: &Props) -> Html {
             if let Some(open) = tool.filter(|_| is_open) {
                 { picker(&dispatch, props, open, &tool, &side) }
             }
-            <div class="turns">{ buttons }</div>
+            { buttons }
         </section>
-    }
-}
-
-/// The weight of a button. A stage has at most one primary button.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Weight {
-    Plain,
-    Primary,
-}
-
-impl Weight {
-    pub(super) const fn class(self) -> &'static str {
-        match self {
-            Self::Plain => "button",
-            Self::Primary => "button primary",
-        }
     }
 }
 

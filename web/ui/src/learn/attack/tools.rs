@@ -5,8 +5,9 @@ use raftarium_sim::levels::Move;
 use yew::prelude::*;
 
 use crate::common::words::{coloured, with_names};
-use crate::learn::attack::panel::{Props, Weight, button, news_line, pause, ploy, skip};
+use crate::learn::attack::panel::{Props, button, news_line, pause, ploy, skip};
 use crate::learn::attack::picker::Tool;
+use crate::picture::steps::Weight;
 use crate::state::learn::attack::news::News;
 use crate::state::learn::attack::{Attack, AttackAction, Prey};
 use crate::state::learn::lesson::Turn;

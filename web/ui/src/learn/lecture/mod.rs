@@ -16,10 +16,11 @@ use yew::prelude::*;
 use self::bar::{LectureBar, WayBack};
 use self::handout::Handout;
 use self::slides::Slide;
-use crate::common::key_focus::Focus;
+use crate::picture::steps::StepKey;
 use crate::state::learn::lecture::{LecturePosition, Spot};
 use crate::state::learn::teaching::Teaching;
 use crate::state::{About, Action, LectureAction, Notice, Page, PanelAction, State};
+use crate::widgets::key_focus::Focus;
 
 /// Returns the bar that is visible in every part of a lecture, and on a detour.
 pub(crate) fn frame(state: &State) -> Html {
@@ -55,22 +56,24 @@ pub(crate) fn notice(notice: Option<&Notice>) -> Html {
 
 /// Returns the action for a key that leads out of a part. The part has all other keys.
 pub(crate) fn key_meaning(event: &KeyboardEvent, focus: Focus, state: &State) -> Option<Action> {
-    let seat = state.lectures.seat.as_ref().filter(|_| !event.ctrl_key() && !event.meta_key())?;
-    let is_slide = matches!(state.place.page(), Some(Page::Slide(_)));
-    let is_typing = matches!(focus, Focus::Text | Focus::Choice);
+    let seat = state.lectures.seat.as_ref()?;
+    if event.ctrl_key() || event.meta_key() || matches!(seat.spot, Spot::Questions | Spot::Key) {
+        return None;
+    }
+    if event.key() == "q" && !focus.is_field() {
+        return Some(PanelAction::Teach(Some(Teaching::Code)).into());
+    }
 
-    match event.key().as_str() {
-        _ if matches!(seat.spot, Spot::Questions | Spot::Key) => None,
-        "PageDown" if state.is_part_finished() => Some(LectureAction::Next.into()),
-        "PageUp" if state.is_part_at_start() => Some(LectureAction::Back.into()),
-        _ if is_typing => None,
-        "ArrowRight" if is_slide || state.whiteboard().is_some() && state.is_part_finished() => {
-            Some(LectureAction::Next.into())
-        }
-        "ArrowLeft" if is_slide || state.whiteboard().is_some() && state.is_part_at_start() => {
-            Some(LectureAction::Back.into())
-        }
-        "q" => Some(PanelAction::Teach(Some(Teaching::Code)).into()),
-        _ => None,
+    // The lab needs the arrows for single events. Lessons, attacks and practice leave through their own Back and Next.
+    let step = StepKey::of(&event.key(), focus)?;
+    let has_arrows = matches!(state.place.page(), Some(Page::Slide(_))) || state.whiteboard().is_some();
+    if !step.is_clicker() && !has_arrows {
+        return None;
+    }
+
+    if step.is_forward() {
+        state.is_part_finished().then(|| LectureAction::Next.into())
+    } else {
+        state.is_part_at_start().then(|| LectureAction::Back.into())
     }
 }

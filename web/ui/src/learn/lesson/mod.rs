@@ -5,6 +5,7 @@ pub(crate) mod keys;
 mod reports;
 pub(crate) mod result;
 mod slider;
+mod steps;
 pub(crate) mod task;
 
 use std::rc::Rc;
@@ -23,10 +24,8 @@ use crate::common::words::{coloured, with_names};
 use crate::facts::progress::{EXAM, LESSONS};
 use crate::learn::lesson::reports::Reports;
 use crate::state::learn::lesson::{Learning, Note, Taught, Turn};
-use crate::state::learn::teaching::Teaching;
-use crate::state::{About, Dispatch, Notice, Page, PanelAction, PlaceAction, PracticeAction, latest, on, use_dispatch};
+use crate::state::{About, Dispatch, Notice, Page, PlaceAction, PracticeAction, latest, on, use_dispatch};
 use crate::widgets::drop::drop_down;
-use crate::widgets::icon::{Picture, icon};
 
 /// The number of exercises in the exam.
 const EXERCISES: u32 = 12;
@@ -108,7 +107,7 @@ fn dots(taught: &Taught) -> Html {
         html! { <span {class} /> }
     });
     html! {
-        <span class="dots" role="img" aria-label={format!("Part {beat} of {count}")}>{ for dots }if count > DOTS_MAX { { format!("{beat} of {count}") } }</span>
+        <span class="dots" role="img" aria-label={format!("Step {beat} of {count}")}>{ for dots }if count > DOTS_MAX { { format!("{beat} of {count}") } }</span>
     }
 }
 
@@ -140,9 +139,9 @@ pub(crate) fn BeatPanel(props: &BeatProps) -> Html {
             recover(TEXT);
         }
     });
-    let (text, buttons) = match &*props.learning {
+    let (text, step_bar) = match &*props.learning {
         Learning::Loading | Learning::Attack(_) => (html! { <p>{ "Loading the lesson…" }</p> }, Html::default()),
-        Learning::Lesson(taught) => (text(&dispatch, taught, &props.view), buttons(&dispatch, taught)),
+        Learning::Lesson(taught) => (text(&dispatch, taught, &props.view), steps::step_bar(&dispatch, taught).html()),
     };
     let taught = if let Learning::Lesson(taught) = &*props.learning { Some(taught) } else { None };
     use_effect_with(taught.and_then(Taught::shown).map(|beat| beat.says.clone()), |_| {
@@ -164,7 +163,7 @@ pub(crate) fn BeatPanel(props: &BeatProps) -> Html {
             if let Some(notice) = props.notice.as_ref().filter(|notice| notice.about == About::Success) {
                 <p class="done" aria-hidden="true">{ &notice.text }</p>
             }
-            <div class="turns">{ buttons }</div>
+            { step_bar }
         </section>
     }
 }
@@ -174,8 +173,6 @@ fn text(dispatch: &Dispatch, taught: &Taught, view: &View) -> Html {
     let verdict = taught.verdict.map(|right| if right { "Right. " } else { "Not quite. " });
     let mistakes = (taught.lesson.kind == LessonKind::Mistake).then_some(taught.lesson.run.setup.raft.mistakes);
     let mistake = mistakes.and_then(|made| Mistake::ALL.into_iter().find(|&one| made.has(one)));
-    // The text of a beat often says it already.
-    let verdict = verdict.filter(|verdict| !beat.says.starts_with(verdict.trim_end()));
     html! {
         <>
             if taught.lesson.kind == LessonKind::Scenario && taught.begins() {
@@ -256,83 +253,4 @@ fn answers(dispatch: &Dispatch, taught: &Taught, question: &Question) -> Html {
     let letters: usize = question.choices.iter().map(|choice| choice.text.len()).sum();
     let class = classes!("choices", (letters > ANSWERS_IN_ROW).then_some("long"));
     html! { <div key="answers" {class} role="group" aria-label="Answers">{ buttons }</div> }
-}
-
-fn buttons(dispatch: &Dispatch, taught: &Taught) -> Html {
-    let turn = |turn| on(dispatch, PlaceAction::Learn(turn));
-    let is_first = taught.begins() && taught.number() == 1 && latest().lectures.seat.is_none();
-    let back = html! {
-        <button key="back" type="button" class="button" disabled={is_first} title="Back (←)" onclick={turn(Turn::Back)}>{ "Back" }</button>
-    };
-    // Only the view for projectors shows the steps.
-    let (at, count) = (taught.beat + 1, taught.len());
-    let steps = html! {
-        <p key="steps" class="steps">
-            { dots(taught) }
-            if count <= DOTS_MAX { { format!("{at} of {count}") } }
-            if !taught.ends() && taught.question().is_none() { { " · next: →" } }
-            if taught.question().is_some() { { " · answer: 1, 2 … · reveal: b" } }
-        </p>
-    };
-    if taught.question().is_some() {
-        return html! { <>{ back }{ steps }</> };
-    }
-    if let Some(next) = latest().next_in_lecture().filter(|_| taught.ends()) {
-        let onclick = turn(Turn::Next);
-        let next = html! { <button key="next" type="button" class="button primary" {onclick}>{ next }</button> };
-        return html! { <>{ back }{ steps }{ next }</> };
-    }
-    let story = taught.next_title.as_ref().map_or("To the list".to_owned(), |title| format!("Next: {title}"));
-    let next = if !taught.ends() {
-        "Next"
-    } else if taught.course().is_none() {
-        &story
-    } else if taught.number() < LESSONS {
-        "Next lesson"
-    } else if taught.number() == LESSONS {
-        "To the exam"
-    } else if taught.number() < LESSONS + EXERCISES {
-        "Next exercise"
-    } else {
-        "Your result"
-    };
-    let attack = taught.attack_after(&latest().visitor.progress);
-    let has_task = taught.ends() && (1..=LESSONS).contains(&taught.number());
-    let go = if attack.is_some() {
-        turn(Turn::NextLesson)
-    } else if taught.number() == LESSONS + EXERCISES && taught.ends() {
-        on(dispatch, PanelAction::ShowResult(true))
-    } else {
-        turn(Turn::Next)
-    };
-    html! {
-        <>
-            { back }
-            { steps }
-            if let Some((question, chosen)) = taught.slider() {
-                { slider::slider(dispatch, question, chosen) }
-            }
-            if taught.moves() && !latest().visitor.ease.still {
-                <button key="again" type="button" class="button again" aria-label="Again" title="Play again (r)" onclick={turn(Turn::Again)}>
-                    { icon(Picture::Play) }
-                    <span class="wide-only">{ "Again" }</span>
-                </button>
-            }
-            if taught.ends() && !has_task {
-                <button key="lab" type="button" class="button" onclick={turn(Turn::Lab)}>{ "Try it in the lab" }</button>
-            }
-            if attack.is_some() {
-                <button key="attack" type="button" class="button" title="Make it lie (→)" onclick={turn(Turn::Next)}>{ "Make it lie" }</button>
-            }
-            if !taught.ends() || taught.place.is_some() {
-                <button key="next" type="button" class={classes!("button", (!has_task).then_some("primary"))} title={attack.is_none().then_some("Next (→)")} onclick={go}>{ next }</button>
-            }
-            if taught.ends() && taught.own.is_some() && !taught.given.is_empty() {
-                <button key="send" type="button" class="button primary" onclick={on(dispatch, PanelAction::Teach(Some(Teaching::Send)))}>{ "Send your result" }</button>
-            }
-            if has_task {
-                <button key="task" type="button" class="button primary" onclick={turn(Turn::Task)}>{ "Try it in the lab" }</button>
-            }
-        </>
-    }
 }

@@ -14,14 +14,13 @@ pub(crate) use self::printed::Printed;
 use crate::browser::focus;
 use crate::common::focus::recover;
 use crate::common::header::{Tab, places};
-use crate::common::key_focus::Focus;
+use crate::picture::steps::{NEXT, Position, StepBar, StepButton, StepKey};
 use crate::state::learn::practice::{Practice, Scope, Stage};
 use crate::state::{About, Action, Dispatch, Notice, PracticeAction, State, on, use_dispatch};
+use crate::widgets::key_focus::Focus;
 
 /// The id of the heading.
 const QUESTION: &str = "question";
-/// The id of the main button.
-const ONWARD: &str = "onward";
 
 #[derive(Properties, PartialEq)]
 struct Props {
@@ -38,7 +37,7 @@ pub(crate) fn page(state: &State, practice: &Rc<Practice>) -> Html {
 fn PracticePage(Props { practice, notice }: &Props) -> Html {
     let (dispatch, question) = (use_dispatch(), &practice.question);
     use_effect_with((question.kind, practice.seed), |_| focus(QUESTION));
-    use_effect_with(practice.stage, |_| recover(ONWARD));
+    use_effect_with(practice.stage, |_| recover(NEXT));
 
     let (picture, marks) = match practice.stage {
         Stage::Open => (&question.picture, Marks::Picked(practice.picks)),
@@ -65,14 +64,13 @@ fn PracticePage(Props { practice, notice }: &Props) -> Html {
                 </div>
                 <div class="easel">{ Drawing { question, picture, marks, onpick }.html() }</div>
                 <div class="tells" role="status">{ told::told(&dispatch, practice) }</div>
-                { buttons(&dispatch, practice) }
+                { step_bar(&dispatch, practice) }
             </main>
         </>
     }
 }
 
-/// The buttons keep their places and the focus from one stage to the next.
-fn buttons(dispatch: &Dispatch, practice: &Practice) -> Html {
+fn step_bar(dispatch: &Dispatch, practice: &Practice) -> Html {
     let (name, action) = match practice.stage {
         Stage::Open => ("Check", PracticeAction::Check),
         Stage::Scene(_, step) if step + 1 == practice.scenes.len() => ("Show the answer", PracticeAction::Next),
@@ -87,34 +85,27 @@ fn buttons(dispatch: &Dispatch, practice: &Practice) -> Html {
         }
     };
 
-    html! {
-        <div class="moves">
-            <button
-                type="button"
-                class="button"
-                aria-keyshortcuts="PageUp"
-                aria-disabled={is_open.then_some("true")}
-                onclick={on(dispatch, PracticeAction::Back)}
-            >
-                { "Back" }
-            </button>
-            if let Stage::Scene(_, step) = practice.stage {
-                <span class="muted">{ format!("Step {} of {}", step + 1, practice.scenes.len()) }</span>
-            }
-            <button type="button" id={ONWARD} class="button primary" {onclick}>{ name }</button>
-        </div>
+    let mut bar = StepBar::new(StepButton::back((!is_open).then(|| on(dispatch, PracticeAction::Back))));
+    if let Stage::Scene(_, step) = practice.stage {
+        bar.position = Some(Position::new(step + 1, practice.scenes.len()));
     }
+    bar.next = Some(StepButton::next(Some(Callback::from(onclick))).labelled(name));
+    bar.html()
 }
 
 /// Returns the action for a key.
 pub(crate) fn key_meaning(key: &str, focus: Focus, practice: &Practice) -> Option<Action> {
-    let is_open = practice.is_at_start();
-    let action = match key {
-        _ if matches!(focus, Focus::Text | Focus::Choice) => return None,
-        "PageDown" => PracticeAction::Next,
-        "PageUp" | "ArrowLeft" => PracticeAction::Back,
-        "ArrowRight" if !is_open => PracticeAction::Next,
-        "Enter" if focus == Focus::Nothing && (!is_open || practice.picks.count() > 0) => PracticeAction::Next,
+    if focus.is_field() {
+        return None;
+    }
+
+    // Without a marked answer, Next reveals the solution. Only a clicker does that, so that nobody does it by accident.
+    let has_answer = !practice.is_at_start() || practice.picks.count() > 0;
+    let action = match StepKey::of(key, focus) {
+        Some(StepKey::Back | StepKey::ClickerBack) => PracticeAction::Back,
+        Some(StepKey::ClickerNext) => PracticeAction::Next,
+        Some(StepKey::Next) if has_answer => PracticeAction::Next,
+        None if key == "Enter" && focus == Focus::Nothing && has_answer => PracticeAction::Next,
         _ => return None,
     };
     Some(action.into())
