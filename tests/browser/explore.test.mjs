@@ -72,10 +72,10 @@ test("CRDTs sell on both sides of a split, beside the logs", async (t) => {
   const panel = await explore(person, "CRDT synchroniser");
 
   await person.button("Split, and sell on both sides").click();
-  await outcome(panel, /Raft sold 6 of 10 tickets, the counter 12.* 6 buyers wait/).waitFor();
+  await outcome(panel, /Raft sold 6 of 10 tickets, the counter 12.*other buyers wait/).waitFor();
   await eventually("Raft's sale is stuck on one side", async () => {
     const open = (await person.entries()).filter((entry) => entry.what.includes("buyers") && !entry.committed);
-    return [...new Set(open.map((entry) => entry.server))].join() === "S1,S2";
+    return open.map((entry) => entry.server).join() === "S1,S2";
   });
 
   await person.button("Heal, and merge").click();

@@ -4,7 +4,6 @@
 //! The buyers arrive when the majority has elected its leader.
 
 use std::num::NonZeroU32;
-use std::time::Duration;
 
 use raftarium_sim::core::Role;
 use raftarium_sim::{Command, LocalChange, Pace, ServerView, TICKETS, Tickets, View};
@@ -15,12 +14,9 @@ use crate::lab::actions::first::split;
 use crate::lab::tools::task::{Actions, NO_FOLLOWER, Outcome, Task, followers, leader};
 use crate::lab::tools::tickets::{left_in_cluster, purchase, sales, waiting};
 use crate::state::{Dispatch, RunAction, State};
-use crate::widgets::count;
 
 /// The number of buyers on each side. Both sides together have more buyers than tickets.
 const BUYERS: u32 = TICKETS / 2 + 1;
-/// No buyer waits for the answer to another buyer.
-const TOGETHER: Pace = Pace::Every(Duration::from_millis(1));
 
 const SELL: Task = Task { name: "Split, and sell on both sides", stages: &[partition, sell] };
 const MERGE: Task =
@@ -79,9 +75,10 @@ fn sell(state: &State) -> Actions {
         commands.extend(sale(seller, Tickets::Counter, seller.local.unsold.try_into().unwrap_or(0)));
         commands.extend(sale(seller, Tickets::Shares, seller.local.share));
 
+        // The buyers stand in line. Twelve overlapping writes would be too many for the check of linearizability.
         let client = clients::first_free(&busy, state.run.setup.clients);
         let ops = vec![purchase(); BUYERS as usize];
-        commands.push(Command::Requests { client, server: Some(seller.id), ops, pace: TOGETHER });
+        commands.push(Command::Requests { client, server: Some(seller.id), ops, pace: Pace::Answered });
 
         // This client now has the shortest wait, so the other side gets another client.
         busy.retain(|other| *other != client);
@@ -110,10 +107,7 @@ fn outcome(view: &View) -> Outcome {
     };
     let (informed, all) = (view.servers.iter().filter(knows_all).count(), view.servers.len());
     let sold = format!("Raft sold {by_raft} of {TICKETS} tickets, the counter {counter}, and the shares {shares}.");
-    let raft = match waiting(view).count() as u64 {
-        0 => String::new(),
-        buyers => format!(" {} for Raft, which needs a majority.", count(buyers, "buyer waits", "buyers wait")),
-    };
+    let raft = if waiting(view).next().is_some() { " Raft’s other buyers wait for a majority." } else { "" };
 
     let says = match informed {
         0 => format!("{sold} No server knows all sales.{raft}"),
@@ -125,24 +119,36 @@ fn outcome(view: &View) -> Outcome {
 
 #[cfg(test)]
 mod tests {
+    use std::rc::Rc;
+
     use super::*;
     use crate::lab::tools::task::testing::{cluster, done};
 
     #[test]
     fn raft_and_the_crdts_get_the_same_buyers() {
-        // Of two servers, neither side has a majority.
-        for (servers, sold_by_raft) in [(2, 0), (3, 6), (4, 6), (5, 6), (9, 6)] {
-            let state = done(cluster(servers), SELL);
-            let view = &state.run.view;
+        for servers in [3, 4, 5, 9] {
+            let apart = done(cluster(servers), SELL);
+            let view = Rc::clone(&apart.run.view);
+            let [minority, majority] = sellers(&view).expect("a partition");
+            assert_eq!([minority.local.unsold, majority.local.unsold, left_in_cluster(&view)], [4, 4, 4]);
+            assert_eq!(Vec::from_iter(waiting(&view).map(|request| request.server)), [minority.id]);
 
-            for seller in sellers(view).expect("a partition") {
-                let asked_raft = view.requests.iter().filter(|request| request.server == seller.id).count();
-                assert_eq!((asked_raft, 10 - seller.local.unsold), (6, 6), "{} of {servers}", seller.id);
+            let merged = done(apart, MERGE);
+            let view = &merged.run.view;
+            for seller in [minority.id, majority.id] {
+                let buyers = view.requests.iter().filter(|request| request.server == seller);
+                assert_eq!(buyers.count(), 6, "{seller} of {servers}");
             }
-            assert_eq!((10 - left_in_cluster(view), waiting(view).count()), (sold_by_raft, 6), "{servers} servers");
             assert!(view.requests.iter().all(|request| request.op == purchase()));
             assert!(view.violations.is_empty() && view.checks.iter().all(|check| check.undecided == 0));
         }
+    }
+
+    #[test]
+    fn without_a_majority_on_either_side_only_the_crdts_sell() {
+        let state = done(cluster(2), SELL);
+        let view = &state.run.view;
+        assert_eq!((left_in_cluster(view), view.merged.unsold, view.merged.unsold_shares), (10, -2, 0));
     }
 
     #[test]

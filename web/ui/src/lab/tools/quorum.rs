@@ -178,7 +178,7 @@ mod tests {
         }
     }
 
-    /// Without a write, the forged entry is never applied. The second write replaces its value.
+    /// Without a write, the leader has no entry at the forged index. The second write replaces the forged value.
     #[test]
     fn a_forged_entry_fails_the_consistency_check_whatever_the_data_is() {
         let failed = Outcome::Bad("Failed: entry 2 of S2 contradicts the log of S1.".to_owned());

@@ -73,7 +73,18 @@ pub(crate) enum Order {
 
 /// Returns the status of the cluster for a plan. A server that can't get or store entries doesn't count.
 pub(crate) fn cluster_status(run: &LiveRun) -> ClusterStatus {
-    writes::status(run.timeline.borrow().world())
+    let timeline = run.timeline.borrow();
+    let world = timeline.world();
+    let mut status = writes::status(world);
+
+    // A forged message can raise a commit index beyond the leader's log. A plan must not wait for such an entry.
+    let last_entry = |id| world.node(id).map(|node| node.log().last());
+    if let Some(newest) = status.leader.and_then(last_entry) {
+        for server in &mut status.servers {
+            server.up_to_date |= last_entry(server.id) == Some(newest);
+        }
+    }
+    status
 }
 
 impl Operating {
