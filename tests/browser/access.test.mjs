@@ -42,32 +42,28 @@ test("Tab reaches everything once, in reading order", async (t) => {
   }
   const expected = [
     /^Skip to the cluster/,
-    /^New run$/,
-    /^Whiteboard$/,
-    /^Explore$/,
+    /^Examples$/,
+    /^Cluster$/,
     /^Share$/,
     /^Search$/,
-    /^Settings$/,
-    /^Help$/,
+    /Help and settings$/,
     /^S1, /,
     /^Link S1–S2/,
+    /^Logs$/,
     /^Log entries$/,
     /^S1 index 1/,
     /^Write$/,
     /^Crash the leader$/,
     /^Split$/,
     /^Heal$/,
-    /^More faults$/,
-    /safety rules hold$/,
+    /safety rules hold/,
     /^Sentences$/,
     /^Why\? S1 gets 3 of 5 votes/,
-    /^Send a request$/,
-    /^All events$/,
-    /^One event back$/,
     /^Play$/,
-    /^One event forward$/,
     /^Speed$/,
-    /^More$/,
+    /^One event back$/,
+    /^One event forward$/,
+    /^Go to$/,
     /^Moment$/,
   ];
   let from = 0;
@@ -97,7 +93,7 @@ test("a screen reader announces leaders and commits, but not the time, and can b
   );
   assert.deepEqual(others, ["Announcements"]);
 
-  await person.open("Settings");
+  await person.open("Help and settings");
   await person.choice("Screen readers say").selectOption("nothing");
   await page.keyboard.press("Escape");
   const before_ = await said.textContent();
@@ -142,8 +138,8 @@ test("with reduced motion, the page starts paused, and messages do not travel", 
 
 test("the help is a dialog, and returns the focus when it closes", async (t) => {
   const { page, person, problems } = await meet(visit, t);
-  await person.button("Help").focus();
-  await page.keyboard.press("Enter");
+  await person.button("Help and settings").focus();
+  for (const key of ["Enter", "Tab", "Enter"]) await page.keyboard.press(key);
   const help = page.getByRole("dialog", { name: "Help" });
   await help.waitFor();
   await page.keyboard.press("ArrowRight");
@@ -151,7 +147,7 @@ test("the help is a dialog, and returns the focus when it closes", async (t) => 
   assert.equal(await help.evaluate((dialog) => dialog.contains(document.activeElement)), true);
   await page.keyboard.press("Escape");
   await help.waitFor({ state: "detached" });
-  assert.equal(await page.evaluate(() => document.activeElement.getAttribute("aria-label")), "Help");
+  assert.match(await page.evaluate(() => document.activeElement.textContent), /^\?Help and settings$/);
   assert.deepEqual(problems, []);
 });
 
@@ -184,7 +180,7 @@ test("on a phone, every control is as large as a finger", async (t) => {
   await person.ask({ key: "x", value: "1" });
   await person.showOptions();
   await check("request");
-  for (const panel of ["New run", "Share", "Settings", "More"]) {
+  for (const panel of ["New run", "Examples", "Share", "Help and settings", "Status", "Go to"]) {
     await person.open(panel);
     await check(panel);
     await page.keyboard.press("Escape");
@@ -200,7 +196,7 @@ test("on a phone, every control is as large as a finger", async (t) => {
   await page.getByRole("dialog").waitFor();
   await check("help");
   await page.keyboard.press("Escape");
-  await person.button("Whiteboard").click();
+  await person.cluster("Edit on the whiteboard");
   await page.getByRole("button", { name: /^S2 term/ }).click();
   await page.getByText("Assumed:").waitFor();
   await check("whiteboard");
@@ -221,14 +217,14 @@ test("the theme, large type and single-letter shortcuts can be changed, and are 
   const box = (name) => page.getByRole("checkbox", { name, exact: true });
   const usual = await height();
   assert.equal(await isDark(page), true, "by default, the page follows the system");
-  await person.open("Settings");
+  await person.open("Help and settings");
   await box("Dark theme").uncheck();
   await box("Large type, for a projector").check();
   await box("Shortcuts with single letters").uncheck();
   await page.keyboard.press("Escape");
   await eventually("the page is light", async () => !(await isDark(page)));
   await page.reload();
-  await person.button("Help").waitFor();
+  await person.button("Help and settings").waitFor();
   assert.equal(await isDark(page), false, "the theme is stored");
   assert.ok((await height()) >= usual * 1.2, "the size is stored");
   await person.pause();
@@ -236,7 +232,7 @@ test("the theme, large type and single-letter shortcuts can be changed, and are 
   await eventually("other keys still work", async () => (await person.now()) === 0);
   assert.equal(await person.events.count(), 0, "letters have no effect");
 
-  await person.open("Settings");
+  await person.open("Help and settings");
   await box("Dark theme").check();
   await box("Large type, for a projector").uncheck();
   await box("Shortcuts with single letters").check();

@@ -17,7 +17,7 @@ function boxesOf(page) {
   return page.evaluate(async () => {
     await document.fonts.ready;
     const parts = "header.bar, header h1, header nav > :is(a, button), header .drop > [popovertarget=page-settings]";
-    return [...document.querySelectorAll(`${parts}, .help-button`)].map((part) => {
+    return [...document.querySelectorAll(parts)].map((part) => {
       const { x, y, width, height } = part.getBoundingClientRect();
       return [x, y, width, height].map(Math.round).join();
     });
@@ -36,9 +36,10 @@ test("the header of Build is that of the lab, with the same settings", async (t)
   };
   const own = await boxes();
 
+  await button("Help and settings").click();
   await button("Help").click();
   await page.getByRole("dialog", { name: "Help" }).getByRole("button", { name: "Close" }).click();
-  await button("Settings").click();
+  await button("Help and settings").click();
   await page.getByLabel("Dark theme").check();
   await page.getByLabel("Shortcuts with single letters").uncheck();
   const scheme = await page.locator("#picture").evaluate((picture) => getComputedStyle(picture).color);
@@ -47,16 +48,16 @@ test("the header of Build is that of the lab, with the same settings", async (t)
   await page.getByRole("link", { name: "Learn", exact: true }).click();
   await page.waitForURL(/#learn$/);
   await button("Lab").click();
-  await button("New run").waitFor();
+  await button("Examples").waitFor();
   assert.deepEqual(await boxes(), own);
-  await button("Settings").click();
+  await button("Help and settings").click();
   assert.ok(await page.getByLabel("Dark theme").isChecked());
   assert.ok(!(await page.getByLabel("Shortcuts with single letters").isChecked()));
 
   await page.getByLabel("Large type").check();
   await page.getByRole("link", { name: "Build", exact: true }).click();
   await button("Reference").waitFor();
-  await button("Settings").click();
+  await button("Help and settings").click();
   await page.getByLabel("Large type").uncheck();
   assert.deepEqual(await boxesOf(page), own.at(-1));
   assert.deepEqual(problems, []);
@@ -112,7 +113,7 @@ test("a full storage leads to the file, which the lab opens", async (t) => {
   const buffer = readFileSync(await file.path());
 
   const lab = await meet(visit, t);
-  const [chooser] = await Promise.all([lab.page.waitForEvent("filechooser"), lab.person.pick("Share", "Open a file…")]);
+  const [chooser] = await Promise.all([lab.page.waitForEvent("filechooser"), lab.person.pick("Examples", "Open a file…")]);
   await chooser.setFiles({ name: file.suggestedFilename(), mimeType: "text/plain", buffer });
   await lab.page.getByText("The test's verdict: S1 throws an error in onStart").first().waitFor();
 });

@@ -26,7 +26,7 @@ const terms = async (person) => Math.max(...(await person.servers()).map(({ term
 
 test("a server that returns from a partition raises the term only without PreVote", async (t) => {
   const { page, person, problems } = await meet(visit, t);
-  await person.pick("New run", "Compare two clusters…");
+  await person.cluster("Compare with…");
   await form(page).getByRole("button", { name: "etcd’s defaults" }).click();
   await strip(page).waitFor();
   assert.match(await card(page, "A").innerText(), /PreVote off/);

@@ -23,7 +23,7 @@ test("the menu opens with the right button, the menu key and the key A, and retu
   const focused = () => page.evaluate(() => document.activeElement.textContent);
   await person.server("S2").click({ button: "right" });
   await person.menu.waitFor();
-  assert.deepEqual((await person.menuItems()).slice(0, 5).map(({ name }) => name), ["Crash", "Start an election", "Propose…", "Pause", "Isolate"]);
+  assert.deepEqual((await person.menuItems()).slice(0, 5).map(({ name }) => name), ["Crash", "Start an election", "Write to it", "Pause", "Isolate"]);
   await keyboard.press("Escape");
   await person.menu.waitFor({ state: "detached" });
   for (const key of ["ContextMenu", "Shift+F10", "a"]) {
@@ -121,7 +121,7 @@ test("every action can be typed, without a mouse", async (t) => {
     ["clock fast s3", "Make the clock of S3 run too fast", "The clock of S3 now runs 10 % too fast."],
     ["cut link s1 s2", "Cut the link S1–S2", "The link between S1 and S2 is cut."],
     ["asymmetric s3 s4", "Cut S3 → S4", "The link from S3 to S4 is cut."],
-    ["heal all", "Heal all links", "All links are healed."],
+    ["heal all", "Heal", "All links are healed."],
     ["snapshot s3", "Take a snapshot on S3", "S3 is asked to take a snapshot."],
     ["learner s4", "Make S4 a learner", "S1 is asked to change the membership: S4 becomes a learner."],
     ["start an election on s5", "Start an election on S5", "S5 stops waiting for a leader and starts an election."],
@@ -296,7 +296,7 @@ test("one search finds actions, settings, views and stories, and asks for the ob
   await eventually("the field has the focus", () => interval.evaluate((input) => input === document.activeElement));
   await page.keyboard.press("Escape");
   assert.equal(await person.say("what made it go wrong"), "What made it go wrong?");
-  await page.getByRole("group", { name: "What went wrong" }).getByText(/no rule is broken/).waitFor();
+  await page.getByRole("group", { name: "Status" }).getByText(/no rule is broken/).waitFor();
   await page.keyboard.press("Escape");
   await person.say("network partition");
   await person.lesson.waitFor();
@@ -347,20 +347,23 @@ test("a link flaps and a disk stalls on a schedule, until they are ended", async
   assert.equal(count("The disk of S4 now finishes no writes."), 1);
   await repeated.getByRole("button", { name: /^End: The link/ }).click();
   assert.deepEqual(await person.cuts(), []);
-  assert.equal(await person.say("clear all faults"), "Clear all faults");
+  assert.equal(await person.say("clear all faults"), "Heal");
   await repeated.waitFor({ state: "detached" });
   assert.deepEqual(problems, []);
 });
 
 test("a menu opens beside its button, and possible actions come first", async (t) => {
   const { page, person, problems } = await meet(visit, t);
-  const faults = person.button("More faults");
-  await faults.click();
-  const [menu, button] = [await person.menu.boundingBox(), await faults.boundingBox()];
-  assert.ok(menu.y + menu.height <= button.y || menu.x >= button.x + button.width, "the menu leaves the button visible");
-  assert.deepEqual((await person.menuItems())[0], { name: "Crash the leader", refused: false });
-  await person.menu.getByRole("menuitem", { name: "Crash the leader" }).click();
-  assert.equal((await person.see("S1")).role, "crashed");
+  const cluster = person.button("Cluster");
+  await cluster.click();
+  const [menu, button] = [await person.menu.boundingBox(), await cluster.boundingBox()];
+  assert.ok(menu.y >= button.y + button.height, "the menu leaves the button visible");
+  assert.deepEqual((await person.menuItems())[0], { name: "Add a server", refused: false });
+  await page.keyboard.press("Escape");
+  await person.button("Crash the leader").click();
+  await cluster.click();
+  assert.deepEqual((await person.menuItems())[0], { name: "Take a snapshot", refused: false }, "only a leader can add a server");
+  await page.keyboard.press("Escape");
   await person.select("S2");
   const more = person.inspector.getByRole("button", { name: "More…" });
   await more.click();
@@ -373,34 +376,27 @@ test("a menu opens beside its button, and possible actions come first", async (t
 
 test("a form splits the network, with a bridge between the sides", async (t) => {
   const { person, problems } = await meet(visit, t);
-  await person.button("More faults").click();
-  await person.menu.getByRole("menuitem", { name: "Split the network…" }).click();
+  await person.cluster("Split the network…", "Faults");
   const form = person.form("Split the network");
   const sides = { S1: "group 1", S2: "group 1", S3: "bridge", S4: "group 2", S5: "group 2" };
   for (const [id, side] of Object.entries(sides)) await form.getByRole("combobox", { name: id }).selectOption(side);
   await form.getByRole("button", { name: "Split" }).click();
   await form.waitFor({ state: "detached" });
   assert.deepEqual(await person.cuts(), ["S1–S4", "S1–S5", "S2–S4", "S2–S5"]);
-  assert.equal(await person.say("clear all faults"), "Clear all faults");
+  assert.equal(await person.say("clear all faults"), "Heal");
   assert.deepEqual(await person.cuts(), []);
   assert.deepEqual(problems, []);
 });
 
 test("chaos continues until it is turned off, and then everything is healed", async (t) => {
   const { person, problems } = await meet(visit, t);
-  const chaos = async (button, item) => {
-    await person.button(button).click();
-    await person.menu.getByRole("menuitem", { name: "Chaos", exact: true }).click();
-    await person.menu.getByRole("menuitem", { name: item, exact: true }).click();
-    await person.menu.waitFor({ state: "detached" });
-  };
-  await chaos("More faults", "Wild chaos");
-  await person.button("Chaos: wild").waitFor();
+  await person.cluster("Wild chaos", "Chaos");
+  const end = person.button("End: Chaos: wild");
   await person.reach(2_500);
   const faults = (await person.told()).filter((words) => / loses power\.$|^The link|^A partition|^The disk| is paused\.$| is cut off|^A message is/.test(words));
   assert.ok(faults.length >= 3, faults.join("\n"));
-  await chaos("Chaos: wild", "End chaos");
-  await person.button("More faults").waitFor();
+  await end.click();
+  await end.waitFor({ state: "detached" });
   assert.deepEqual(await person.cuts(), []);
   assert.ok((await person.servers()).every(({ role }) => role !== "crashed"));
   await person.playUntil("there is a leader", () => person.leader());
@@ -409,16 +405,17 @@ test("chaos continues until it is turned off, and then everything is healed", as
 
 test("what is in a list stays in place when the list grows", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#seed=42&at=2000");
-  const lists = { logs: ".log .row .place", columns: ".log .indexes > span", events: "#events li" };
-  await page.keyboard.press("e");
-  await page.locator("#events li").first().waitFor();
-  await page.evaluate((lists) => {
-    globalThis.known = Object.values(lists).map((items) => [...document.querySelectorAll(items)]);
-  }, lists);
-  await person.ask({ op: "Write", key: "x", value: "1" });
-  await person.playUntil("the write is in all logs", async () => (await person.holders("x=1")).length === 5);
-  const lost = await page.evaluate(() => globalThis.known.map((items) => items.filter((item) => !item.isConnected).length));
-  assert.deepEqual(Object.fromEntries(Object.keys(lists).map((name, at) => [name, lost[at]])), { logs: 0, columns: 0, events: 0 });
+  for (const [tab, selector] of [["Logs", ".log [role=cell], .log [role=columnheader]"], ["Events", "#events li"]]) {
+    await person.showTab(tab);
+    await page.locator(selector).first().waitFor();
+    const known = await page.evaluateHandle((all) => [...document.querySelectorAll(all)], selector);
+
+    await person.button("Write").click();
+    await person.wait(200);
+
+    assert.ok((await page.locator(selector).count()) > (await known.evaluate((items) => items.length)), `${tab} has grown`);
+    assert.equal(await known.evaluate((items) => items.filter((item) => !item.isConnected).length), 0, tab);
+  }
   assert.deepEqual(problems, []);
 });
 

@@ -1,4 +1,4 @@
-// The menu "Explore": each tool opens, does its first task in the picture, tells the outcome, and closes.
+// The tools in the menu "Cluster": each tool opens, does its first task in the picture, tells the outcome, and closes.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -17,16 +17,15 @@ const hasFocus = (element) => element.evaluate((it) => it === document.activeEle
 
 /** Opens a tool from the menu, and returns its panel. The run will play at full speed. */
 async function explore(person, name) {
-  await person.choice("Speed").selectOption("1×");
-  await person.button("Explore").click();
-  await person.page.getByRole("group", { name: "Explore" }).getByRole("button", { name }).click();
+  await person.setSpeed("1×");
+  await person.cluster(name, "Tools");
   return toolPanel(person, name);
 }
 
 async function close(person, panel) {
   await panel.getByRole("button", { name: "Close this panel" }).click();
   await panel.waitFor({ state: "detached" });
-  assert.ok(await hasFocus(person.button("Explore")), "the focus returns to the menu");
+  assert.ok(await hasFocus(person.button("Cluster")), "the focus returns to the menu");
 }
 
 test("the quorum manager replaces a server, and returns after a card", async (t) => {
@@ -51,9 +50,11 @@ test("the benchmarker sends writes through the logs, by keyboard", async (t) => 
   const press = async (...keys) => {
     for (const key of keys) await page.keyboard.press(key);
   };
-  await person.choice("Speed").selectOption("1×");
-  await person.button("Explore").focus();
-  await press("Enter", "Tab", "Tab", "Enter");
+  await person.setSpeed("1×");
+  await person.button("Cluster").focus();
+  await press("Enter");
+  await person.menu.waitFor();
+  await press("End", "ArrowRight", "ArrowDown", "ArrowDown", "Enter");
   const panel = toolPanel(person, "Performance benchmarker");
   await eventually("the title has the focus", () => hasFocus(panel.getByRole("heading", { level: 2 })));
 
@@ -63,7 +64,7 @@ test("the benchmarker sends writes through the logs, by keyboard", async (t) => 
 
   await press("Escape");
   await panel.waitFor({ state: "detached" });
-  assert.ok(await hasFocus(person.button("Explore")), "the focus returns to the menu");
+  assert.ok(await hasFocus(person.button("Cluster")), "the focus returns to the menu");
   assert.deepEqual(problems, []);
 });
 
@@ -121,9 +122,9 @@ test("an operation runs between two checks, or is refused by the first one", asy
 
 test("the header stays on one line", async (t) => {
   const { page, person } = await meet(visit, t);
-  for (const [width, height] of [[1280, 720], [844, 390], [390, 844]]) {
+  for (const [width, height] of [[1280, 720], [844, 390], [390, 844], [360, 640]]) {
     await page.setViewportSize({ width, height });
-    const [header, button] = [await box(page.getByRole("banner")), await box(person.button("Explore"))];
+    const [header, button] = [await box(page.getByRole("banner")), await box(person.button("Cluster"))];
     assert.ok(header.height < 2 * button.height, `${width} px: the header is ${header.height} px high`);
   }
 });

@@ -21,7 +21,7 @@ test("four buttons lead through a commit, a split and a lost write", async (t) =
 
   await person.button("Split").click();
   await person.playUntilTold(/The old leader S1 doesn’t know yet/);
-  await person.button("Write to old leader S1").click();
+  await person.writeTo("S1");
   await person.playUntilTold(/^x=2 is on (only )?2 of 5 disks/);
 
   await person.button("Heal").click();
@@ -41,7 +41,7 @@ test("four buttons lead through a commit, a split and a lost write", async (t) =
   assert.equal((await person.answer()).question, "Why is S1 the leader?");
   assert.equal((await person.story()).length, 1, "the story ends at the displayed moment");
 
-  await person.button("All events").click();
+  await person.showTab("Events");
   await person.events.waitFor();
   assert.deepEqual(problems, []);
 });
@@ -94,7 +94,7 @@ test("nothing covers the buttons and the safety rules", async (t) => {
   await person.showOptions();
   await person.select("S2");
 
-  const rules = page.getByRole("region", { name: "Safety rules" });
+  const rules = page.getByRole("region", { name: "Status" });
   const [buttons, checks, card] = await Promise.all([page.getByRole("group", { name: "Try this" }), rules, person.inspector].map(box));
   const [form, story] = await Promise.all(["Clients", "Story"].map((name) => box(page.getByRole("region", { name, exact: true }))));
   for (const above of [card, form, story]) assert.ok(above.y + above.height <= Math.min(buttons.y, checks.y), JSON.stringify(above));

@@ -15,7 +15,7 @@ before(async () => {
 after(() => visit?.close());
 
 const claim = (page, name) =>
-  page.getByRole("region", { name: "Safety rules", exact: true }).getByRole("button", { name });
+  page.getByRole("region", { name: "Status", exact: true }).getByRole("button", { name });
 
 for (const [name, cell, verdict] of [
   ["on-all-disks", "#entry-1-2", /^It is safe/],
@@ -32,8 +32,9 @@ for (const [name, cell, verdict] of [
 
 test("wiped-follower: the sentence, the card and the time bar know that S3 doesn't count", async (t) => {
   const { page, person, problems } = await meet(visit, t, LINKS["wiped-follower"]);
-  const button = claim(page, "Writes need S2: S3 has lost its log.");
-  assert.match(await button.getAttribute("title"), /Replace a wiped server/);
+  await claim(page, "Writes need S2: S3 has lost its log.").waitFor();
+  assert.match(await (await person.open("Status")).innerText(), /Replace a wiped server/);
+  await page.keyboard.press("Escape");
 
   await person.select("S2");
   const fate = async () => (await person.facts())["If it fails"];
@@ -48,8 +49,9 @@ test("wiped-follower: the sentence, the card and the time bar know that S3 doesn
 
 test("wiped-follower: the quorum manager names the repair, and has no plan that waits forever", async (t) => {
   const { page, person, problems } = await meet(visit, t, LINKS["wiped-follower"]);
-  await claim(page, /^Writes need S2/).click();
-  await page.getByText(/^S3 has lost its log\. Replace a wiped server/).waitFor();
+  await claim(page, /Writes need S2/).click();
+  await person.button("Open the quorum manager").click();
+  await page.getByRole("complementary").getByText(/^S3 has lost its log\. Replace a wiped server/).waitFor();
 
   await person.button("Restart all").click();
   await page.getByText("There is no safe plan now: S3 has lost its log.").waitFor();
@@ -59,7 +61,8 @@ test("wiped-follower: the quorum manager names the repair, and has no plan that 
 
 test("full-disk: the server with the full disk is no reserve", async (t) => {
   const { page, problems } = await meet(visit, t, LINKS["full-disk"]);
-  assert.match(await claim(page, /^Writes need/).getAttribute("title"), /has a full disk\. Free some space/);
+  await claim(page, /Writes need/).click();
+  assert.match(await page.getByRole("group", { name: "Status" }).innerText(), /has a full disk\. Free some space/);
   assert.deepEqual(problems, []);
 });
 

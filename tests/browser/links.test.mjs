@@ -31,10 +31,8 @@ test("a click cuts a link, another click heals it, and one direction can be cut"
 
   await person.button("Cut S3 → S1").click();
   assert.equal(await state(), "cut");
-  await person.heal.waitFor();
   await person.pressLink("S1", "S3");
   assert.equal(await state(), "connected");
-  await person.heal.waitFor({ state: "detached" });
   assert.deepEqual(problems, []);
 });
 
@@ -129,7 +127,7 @@ test("the name of a link and the inspector show its faults", async (t) => {
   assert.equal(facts["S1 → S2"], "60 to 120 ms, holds all messages");
   assert.match(facts["S2 → S1"], /^60 to 120 ms, loses 25 %, holds all messages$/);
   await person.selectNothing();
-  assert.equal(await person.say("clear all faults"), "Clear all faults");
+  assert.equal(await person.say("clear all faults"), "Heal");
   assert.equal(await state(), "connected");
 
   // A property that all links share is mentioned once. Invalid settings are refused.

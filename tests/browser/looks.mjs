@@ -89,6 +89,88 @@ export function cutOff(page) {
   });
 }
 
+/**
+ * Returns the texts on the page that are smaller than 11 px, that lie on another text, or that their box cuts off.
+ *
+ * It measures each line of each text, in HTML and SVG. Text that is scrolled out of its list doesn't count, and neither
+ * does text below a card, a menu or the time bar, which have their own background. It can't read a canvas.
+ */
+export function illegible(page) {
+  return page.evaluate(() => {
+    const SMALLEST_TYPE = 11;
+    const found = new Set();
+
+    function intersect(one, other) {
+      const [left, top] = [Math.max(one.left, other.left), Math.max(one.top, other.top)];
+      const [right, bottom] = [Math.min(one.right, other.right), Math.min(one.bottom, other.bottom)];
+      return new DOMRect(left, top, Math.max(right - left, 0), Math.max(bottom - top, 0));
+    }
+
+    /** Returns the visible part of a line, its layer, and whether it loses letters that no scrolling brings back. */
+    function place(element, line) {
+      const placed = { box: line, layer: document.body, isCut: false };
+      const scrolls = element.closest(".scroll") !== null;
+      for (let parent = element; parent !== document.body; parent = parent.parentElement) {
+        const { overflow, position } = getComputedStyle(parent);
+        if (overflow !== "visible") {
+          const rest = intersect(placed.box, parent.getBoundingClientRect());
+          const loses = rest.width < placed.box.width - 1 || rest.height < placed.box.height * 0.75;
+          placed.isCut ||= loses && !overflow.includes("auto") && (!scrolls || parent.closest("button") !== null);
+          placed.box = rest;
+        }
+        if (/fixed|sticky/.test(position) && placed.layer === document.body) placed.layer = parent;
+        if (position === "fixed") break;
+      }
+      return placed;
+    }
+
+    function typeOf(element, pseudo) {
+      const matrix = element.getScreenCTM?.();
+      const scale = matrix ? Math.hypot(matrix.a, matrix.b) : element.currentCSSZoom;
+      return Number.parseFloat(getComputedStyle(element, pseudo).fontSize) * scale;
+    }
+
+    function checkType(words, size) {
+      if (size < SMALLEST_TYPE - 0.05) found.add(`“${words}” has a type of only ${size.toFixed(1)} px`);
+    }
+
+    const lines = [];
+    for (const element of document.querySelectorAll("#app *")) {
+      if (!element.checkVisibility({ visibilityProperty: true, opacityProperty: true })) continue;
+
+      for (const pseudo of ["::before", "::after"]) {
+        const { content, display } = getComputedStyle(element, pseudo);
+        if (/^"[^"]*\w/.test(content) && display !== "none") checkType(content, typeOf(element, pseudo));
+      }
+
+      for (const node of element.childNodes) {
+        const words = node.nodeType === Node.TEXT_NODE && node.data.trim().slice(0, 30);
+        if (!words) continue;
+        const range = new Range();
+        range.selectNode(node);
+        for (const line of range.getClientRects()) {
+          const { box, layer, isCut } = place(element, line);
+          // Text for screen readers has a box of one pixel.
+          if (box.width <= 1 || box.height <= 1) continue;
+          checkType(words, typeOf(element));
+          if (isCut || box.left < -1 || box.right > innerWidth + 1) found.add(`“${words}” is cut off`);
+          lines.push({ words, box, layer, height: line.height });
+        }
+      }
+    }
+
+    for (const [at, one] of lines.entries()) {
+      for (const other of lines.slice(at + 1)) {
+        // The box of a line is higher than its letters, so the boxes of close lines may touch.
+        const { width, height } = intersect(one.box, other.box);
+        const overlaps = width > 2 && height > Math.min(one.height, other.height) / 3;
+        if (overlaps && one.layer === other.layer) found.add(`“${other.words}” lies on “${one.words}”`);
+      }
+    }
+    return [...found];
+  });
+}
+
 /** Returns the lines of a ring that cross a text, or the inside of a server. */
 export function crossings(ring) {
   return ring.evaluate((svg) => {
@@ -118,7 +200,7 @@ export function covered(page) {
     const servers = scrolls ? [] : [...document.querySelectorAll('[aria-label^="Servers and links"] [data-server]')];
     return [...fixed, ...servers].flatMap((control) => {
       const { x, y, width, height } = control.getBoundingClientRect();
-      if (width <= 1 || height <= 1) return [];
+      if (width <= 1 || height <= 1 || !control.checkVisibility({ visibilityProperty: true })) return [];
       const top = document.elementFromPoint(x + width / 2, y + height / 2);
       if (top && (control.contains(top) || top.contains(control))) return [];
       const name = control.ariaLabel ?? control.textContent.trim();

@@ -89,8 +89,8 @@ test("a measurement shows its progress, can be cancelled, and saves its charts",
 test("the page finds the event that caused an outage", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#scenario=16-half-broken-switch-plain&at=6000");
   await person.enterLab();
-  const rules = page.getByRole("region", { name: "Safety rules", exact: true });
-  await person.button("What went wrong?").click();
+  const rules = page.getByRole("region", { name: "Status", exact: true });
+  await person.open("Status");
   await person.button("Find the causes").click();
   const found = rules.getByRole("status");
   await found.getByText("For 5 s, no leader lasted for 1 s.").waitFor();
@@ -102,7 +102,7 @@ test("the page finds the event that caused an outage", async (t) => {
 
 test("in a healthy run, nothing went wrong", async (t) => {
   const { page, person, problems } = await meet(visit, t);
-  await person.button("Diagnose").click();
+  await person.open("Status");
   await person.button("Find the causes").click();
   await page.getByRole("status").getByText("So far, no rule is broken").waitFor();
   assert.deepEqual(problems, []);

@@ -24,15 +24,6 @@ export async function eventually(what, look) {
   }
 }
 
-/** The panels of the buttons in the bars, with their names. */
-const PANELS = {
-  "New run": "New run",
-  Share: "Share",
-  Settings: "Settings of this page",
-  More: "More about time",
-  Checks: "Checks",
-};
-
 /**
  * Opens the page for a test and closes it afterwards. By default, the run is paused at 1,000 ms, where S1 is the leader.
  *
@@ -53,10 +44,12 @@ export class Person {
     this.ring = page.getByRole("group", { name: "Servers and links" });
     this.logGrid = page.getByRole("region", { name: "Log entries" });
     this.inspector = page.getByRole("complementary", { name: "Inspector" });
-    this.events = page.getByRole("complementary", { name: "Events" });
+    this.events = page.getByRole("region", { name: "Events" });
     this.slider = page.getByRole("slider", { name: "Moment" });
     this.alert = page.getByRole("alert");
-    this.heal = page.getByRole("button", { name: "Heal all links" });
+    // Attacks have this button in the ring.
+    this.heal = page.getByRole("button", { name: /^Heal( all links)?$/ }).last();
+    this.status = page.getByRole("region", { name: "Status" }).getByRole("button").first();
   }
 
   button(name, options) {
@@ -71,11 +64,13 @@ export class Person {
     return this.page.getByRole("combobox", { name, exact: true });
   }
 
-  /** Opens the panel of a button in a bar, if it is closed, and returns it. */
+  /** Opens the panel with this name, if it is closed, and returns it. */
   async open(name) {
-    const panel = this.page.getByRole("group", { name: PANELS[name], exact: true });
-    // The list of events has a filter called “Settings”, too.
-    if (!(await panel.isVisible())) await this.button(name).and(this.page.locator("[popovertarget]")).click();
+    const panel = this.page.getByRole("group", { name, exact: true });
+    if (await panel.isVisible()) return panel;
+
+    if (name === "New run") await this.cluster("New run…");
+    else await (name === "Status" ? this.status : this.button(name)).click();
     await panel.waitFor();
     return panel;
   }
@@ -83,6 +78,24 @@ export class Person {
   /** Opens a panel and clicks one of its buttons. */
   async pick(panel, name) {
     await (await this.open(panel)).getByRole("button", { name }).click();
+  }
+
+  /** Chooses an item of the menu "Cluster", in `group` if it is given. */
+  async cluster(name, group) {
+    await this.button("Cluster").click();
+    await this.chooseInMenu(name, group);
+  }
+
+  /** Opens "Logs", "Data", "Messages" or "Events". */
+  async showTab(name) {
+    await this.page.getByRole("tab", { name, exact: true }).click();
+    await this.page.getByRole("tabpanel", { name, exact: true }).waitFor();
+  }
+
+  /** Goes to "Learn", and chooses an item for teachers. */
+  async teach(name) {
+    await this.goTo("Learn");
+    await this.page.getByRole("region", { name: "For teachers" }).getByRole("button", { name }).click();
   }
 
   /** Presses a shortcut of the page. A focused field or button would take the key. */
@@ -173,8 +186,13 @@ export class Person {
     await places.getByRole("button", { name: place, exact: true }).click();
   }
 
+  /** Chooses a speed without moving the time. On a phone, a person sees this list only while the run plays. */
+  async setSpeed(speed) {
+    await this.page.getByLabel("Speed", { exact: true }).selectOption(speed, { force: true });
+  }
+
   async play(speed = "1×") {
-    await this.choice("Speed").selectOption(speed);
+    await this.setSpeed(speed);
     if (!(await this.isPlaying())) await this.timeButton("Play").click();
     await this.timeButton("Pause").waitFor();
   }
@@ -373,9 +391,14 @@ export class Person {
 
   /** Opens the form for any request, with the list of requests. */
   async showRequests() {
-    const toggle = this.button("Send a request");
-    if ((await toggle.getAttribute("aria-expanded")) === "false") await toggle.click();
-    await this.button("Send").waitFor();
+    if (await this.button("Send").isVisible()) return;
+    await this.cluster("Read or write a key…");
+    await this.field("Key").and(this.page.locator(":focus")).blur();
+  }
+
+  /** Sends the next write to this server, even if it is not the leader. */
+  writeTo(id) {
+    return this.choose(this.server(id), "Write to it");
   }
 
   /** Shows the choices of the client and of its retries. */
@@ -481,6 +504,10 @@ export class Person {
   /** Opens an element's menu with the right button, expands `group` if it is given, and chooses an item. */
   async choose(thing, name, group) {
     await thing.click({ button: "right" });
+    await this.chooseInMenu(name, group);
+  }
+
+  async chooseInMenu(name, group) {
     await this.menu.waitFor();
     if (group) await this.menu.getByRole("menuitem", { name: group, exact: true }).click();
     await this.menu.getByRole("menuitem", { name, exact: true }).click();
@@ -509,7 +536,8 @@ export class Person {
     await this.shortcut("e");
     await this.events.waitFor();
     const sentences = (await this.sentences()).map(({ words }) => words);
-    await this.button("Close events").click();
+    await this.shortcut("e");
+    await this.events.waitFor({ state: "detached" });
     return sentences;
   }
 
@@ -540,7 +568,8 @@ export class Person {
 
   /** Clears the selection and closes the inspector, so that the page depends only on the run. */
   async selectNothing() {
-    await this.shortcut("Escape");
+    await painted(this.page);
+    if (await this.inspector.isVisible()) await this.shortcut("Escape");
     await this.inspector.waitFor({ state: "detached" });
   }
 
@@ -558,7 +587,7 @@ export class Person {
   /** Returns all text of this moment, line by line. */
   async words() {
     await this.page.locator(".margin.trying").first().waitFor({ state: "detached" });
-    const places = ["Cluster", "Log", "Safety rules"].map((name) => this.page.getByRole("region", { name, exact: true }));
+    const places = ["Cluster", "Log", "Status"].map((name) => this.page.getByRole("region", { name, exact: true }));
     places.push(this.page.getByRole("group", { name: "Sentences" }));
     if ((await this.inspector.count()) > 0) places.push(this.inspector);
     const texts = await Promise.all(places.map((place) => place.ariaSnapshot()));

@@ -65,7 +65,7 @@ test("the state that a released page has saved is there, whole", async (t) => {
   await offer.waitFor();
   assert.match((await offer.getAttribute("title")) ?? "", /seed 7, 3 servers, 2 actions, at 0\.900 s/);
   await person.events.waitFor();
-  await person.open("Settings");
+  await person.open("Help and settings");
   assert.equal(await person.choice("Screen readers say").inputValue(), saved["raftarium-voice"]);
   assert.equal(await page.getByLabel("Shortcuts with single letters").isChecked(), false);
 

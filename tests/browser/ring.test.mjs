@@ -64,7 +64,7 @@ for (const servers of [3, 5, 7, MOST]) {
     const { page, person } = await meet(visit, t, `#seed=42&servers=${servers}&at=500`);
     const { x, y, width, height } = await box(person.ring);
     await person.draw({ x: x + 2, y: y + height * 0.45 }, { x: x + width - 2, y: y + height * 0.45 });
-    await person.heal.waitFor();
+    await person.ring.locator(".cut-line").first().waitFor({ state: "attached" });
     await person.wait(400);
     for (const server of ["S1", "S2", `S${servers}`]) await person.ask({ server });
     await eventually("three clients wait", async () => (await person.ring.locator(".way").count()) === 3);

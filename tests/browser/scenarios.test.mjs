@@ -29,7 +29,7 @@ test("the library lists all scenarios in groups, and all broken rules", async (t
   const { page, person, problems } = await meet(visit, t);
   const { scenarios } = await index("scenarios");
   assert.ok(scenarios.length >= 34);
-  await person.pick("New run", "Scenarios…");
+  await person.pick("Examples", "All scenarios…");
   await options(page).first().waitFor();
   const groups = await library(page).getByRole("group").all();
   assert.equal(groups.length, new Set(scenarios.map((scenario) => scenario.group)).size);
@@ -184,7 +184,7 @@ test("a scenario can be opened from a file, and an error names its line", async 
   const { page, person, problems } = await meet(visit, t);
   const text = await (await fetch(`${visit.url}scenarios/05-partition.json`)).text();
   const give = async (name, content) => {
-    const [chooser] = await Promise.all([page.waitForEvent("filechooser"), person.pick("Share", "Open a file…")]);
+    const [chooser] = await Promise.all([page.waitForEvent("filechooser"), person.pick("Examples", "Open a file…")]);
     await chooser.setFiles({ name, mimeType: "application/json", buffer: Buffer.from(content) });
   };
   await give("mine.json", text.replace('"title"', '"titel"'));
@@ -227,7 +227,7 @@ test("the first answer that is not linearizable is marked, and the list of rules
   assert.equal(await marked(), 0);
   await person.slider.press("End");
   await page.getByRole("button", { name: /1 of \d+ safety rules is broken/ }).click();
-  const rule = page.getByRole("group", { name: "Safety rules" }).getByRole("listitem").filter({ hasText: "Linearizability is broken at" });
+  const rule = page.getByRole("group", { name: "Status" }).getByRole("listitem").filter({ hasText: "Linearizability is broken at" });
   await rule.getByRole("button").click();
   assert.equal(await person.now(), at);
   assert.deepEqual(problems, []);

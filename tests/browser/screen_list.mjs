@@ -52,7 +52,7 @@ export const SCREENS = {
   map: ["#learn", ({ page }) => page.getByText("Copying the log").waitFor()],
   practice: ["#practice=1.winners.1", (person) => person.button("Check").click()],
   lecture: ["#lecture=raft-in-50-minutes", ({ page }) => page.locator("main.slide").waitFor()],
-  "exercise-form": [RUN, (person) => person.pick("Share", "Make an exercise…")],
+  "exercise-form": [RUN, (person) => person.teach("Make an exercise from your run…")],
   class: [readFileSync(new URL("../released/result-link.txt", import.meta.url), "utf8").trim(), (person) => person.page.getByRole("table").last().waitFor()],
   task: ["#lesson=5&beat=99", async (person) => {
     await person.button("Try it in the lab").click();
@@ -91,7 +91,7 @@ export const SCREENS = {
   operate: [RUN, async (person) => {
     await person.say("crash S5");
     await person.say("add a server");
-    await person.page.getByRole("button", { name: /^You can/ }).click();
+    await person.pick("Status", "Open the quorum manager");
     await person.page.getByRole("checkbox", { name: "S6" }).check();
   }],
   // Panels, menus and forms.
@@ -102,8 +102,9 @@ export const SCREENS = {
     await refused(person, "-1");
   }],
   share: [RUN, (person) => person.open("Share")],
-  settings: [RUN, (person) => person.open("Settings")],
-  more: [RUN, (person) => person.open("More")],
+  settings: [RUN, (person) => person.open("Help and settings")],
+  examples: [RUN, (person) => person.open("Examples")],
+  "go-to": [RUN, (person) => person.open("Go to")],
   menu: [RUN, async (person) => {
     await person.server("S3").click({ button: "right" });
     await person.menu.getByRole("menuitem", { name: "Disk", exact: true }).click();

@@ -36,7 +36,6 @@ test("an isolated leader loses its new entry, and the client learns it", async (
   const between = minority.flatMap((one) => majority.map((other) => [one, other].sort().join("–")));
   await eventually("the links between the two sides are cut", async () => (await person.cuts()).length > 0);
   assert.deepEqual((await person.cuts()).sort(), between.sort());
-  await person.heal.waitFor();
 
   // The old leader appends y, but cannot commit it.
   await person.ask({ client: "C1", server: old.id, key: "y", value: "1" });

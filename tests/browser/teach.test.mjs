@@ -45,7 +45,7 @@ async function copyLink(/** @type {import("./person.mjs").Person} */ teacher) {
 
 test("a teacher makes, changes and presents a lecture, and collects three results", async (t) => {
   const { page, person, problems } = await meet(visit, t, undefined, STILL);
-  await person.pick("Share", "Make an exercise…");
+  await person.teach("Make an exercise from your run…");
   await person.button("Present").click();
   await person.alert.getByText("Part 1: Write the question.").waitFor();
   await ask(person);
@@ -183,7 +183,7 @@ test("the result of the exam has the chosen answers, also after another visit", 
 
 test("a teacher drops a file with results on the open dialog", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#seed=42");
-  await person.pick("Share", "Results of a class…");
+  await person.teach("Results of a class…");
   await page.getByText("Results are self-reported").waitFor();
   const devtools = await visit.context.newCDPSession(page);
   const data = { items: [], files: [fileURLToPath(new URL("../released/result-link.txt", import.meta.url))], dragOperationsMask: 1 };

@@ -120,9 +120,7 @@ test("events and requests lead to their moments", async (t) => {
   assert.equal(await person.now(), 1_000);
   assert.match((await person.request("put x=1")).outcome, /^waiting/);
 
-  await person.open("More");
-  await page.getByRole("checkbox", { name: "Events" }).check();
-  await page.keyboard.press("Escape");
+  await person.showTab("Events");
   const elected = `${leader.id} is elected leader of term ${leader.term}.`;
   const sentences = await person.sentences();
   const election = sentences.find(({ words }) => words === elected);
@@ -134,7 +132,7 @@ test("events and requests lead to their moments", async (t) => {
   const all = async () => (await person.allSentences()).map(({ words }) => words);
   const whole = await all();
   assert.ok(whole.length > (await person.sentences()).length, "later events stay in the list");
-  await person.button("Newest moment").click();
+  await person.pick("Go to", "The newest moment");
   assert.equal(await person.now(), await person.end());
   assert.deepEqual(await all(), whole, "nothing has disappeared");
   await person.shortcut("e");
@@ -226,9 +224,9 @@ test("undo and redo move from action to action", async (t) => {
   assert.equal(await down(), "S2");
   await page.keyboard.press("Control+z");
   assert.equal(await down(), "");
-  await person.pick("More", "Undo the last action");
+  await person.cluster("Undo");
   await eventually("the page reports that there is nothing to undo", async () => (await person.alert.innerText()).includes("nothing to undo"));
-  await person.pick("More", "Redo the next action");
+  await person.cluster("Redo");
   assert.equal(await down(), "S2");
   await page.keyboard.press("Control+Shift+z");
   assert.equal(await down(), "S2 S3");
@@ -244,7 +242,7 @@ test("buttons and keys jump between elections, crashes and faults", async (t) =>
   await person.say("slow disk s5");
   await person.wait(50);
 
-  const panel = await person.open("More");
+  const panel = await person.open("Go to");
   const kind = panel.getByRole("combobox", { name: "Kind of mark" });
   await kind.selectOption("faults");
   await panel.getByRole("button", { name: "Previous fault" }).click();

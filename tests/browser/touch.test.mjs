@@ -181,7 +181,7 @@ test("the time bar follows a finger, and a tap opens the list of rules", async (
   const [thumb, track] = [await centre(person.slider), await person.track()];
   await finger.draw(thumb, { x: track.x + track.width * 0.2, y: thumb.y });
   await eventually("the time has moved back", async () => (await person.now()) < 900);
-  await finger.press(page.getByRole("button", { name: /safety rules hold$/ }));
-  await page.getByRole("group", { name: "Safety rules" }).getByText("Log Matching").waitFor();
+  await finger.press(person.status);
+  await page.getByRole("group", { name: "Status" }).getByText("Log Matching").waitFor();
   assert.deepEqual(problems, []);
 });

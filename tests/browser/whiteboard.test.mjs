@@ -146,7 +146,7 @@ test("messages wait for a click, and a bad line says why", async (t) => {
 
 test("the lab leads to the whiteboard and back, also with the browser's Back", async (t) => {
   const { page, person, board, problems } = await open(t, "#seed=42&at=1000");
-  await person.button("Whiteboard").click();
+  await person.cluster("Edit on the whiteboard");
   assert.match(await board.logs.inputValue(), /^S1: 1 +leader/m);
   await board.steps.fill("S1 crashes\nS3 wins");
   await board.press("Let it run");

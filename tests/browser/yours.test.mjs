@@ -121,14 +121,12 @@ test("the answer is still there after a look at the lab, and Back returns to the
   await page.getByRole("button", { name: "Show an example" }).click();
   await heading(page).filter({ hasText: /^No leader for/ }).waitFor();
   await page.getByRole("button", { name: "Lab", exact: true }).click();
-  await page.getByRole("button", { name: "New run" }).waitFor();
-  for (const ways of [["Your cluster"], ["New run", "Explain the logs of a real cluster…"]]) {
-    for (const name of ways) await page.getByRole("button", { name }).click();
-    await heading(page).filter({ hasText: /^No leader for/ }).waitFor();
-    await page.waitForURL(/#your-cluster$/);
-    await page.goBack();
-    await page.getByRole("button", { name: "New run" }).waitFor();
-  }
+  await page.getByRole("button", { name: "Examples" }).waitFor();
+  await page.getByRole("button", { name: "Your cluster" }).click();
+  await heading(page).filter({ hasText: /^No leader for/ }).waitFor();
+  await page.waitForURL(/#your-cluster$/);
+  await page.goBack();
+  await page.getByRole("button", { name: "Examples" }).waitFor();
   await page.close();
 });
 

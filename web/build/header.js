@@ -58,9 +58,7 @@ export function startHeader() {
   startSettings();
   document.querySelector("#page-settings [name=work]")?.addEventListener("click", () => showWork());
 
-  for (const button of document.querySelectorAll(".help-button, #page-settings .narrow-only .item")) {
-    button.addEventListener("click", showHelp);
-  }
+  document.querySelector('#page-settings [aria-keyshortcuts="?"]')?.addEventListener("click", showHelp);
   help.querySelector("button")?.addEventListener("click", () => help.close());
   // The target of a click on the backdrop is the dialog itself.
   help.onclick = ({ target }) => target === help && help.close();

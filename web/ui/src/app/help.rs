@@ -3,8 +3,9 @@
 use yew::prelude::*;
 
 use crate::app::keys::KEYS;
+use crate::app::symbols::symbols;
 use crate::lab::actions::verbs::{On, VERBS};
-use crate::state::{Page, PanelAction, PlaceAction, on, use_dispatch};
+use crate::state::{PanelAction, on, use_dispatch};
 use crate::widgets::dialog::use_modal;
 
 /// The help dialog.
@@ -41,20 +42,13 @@ pub(crate) fn Help() -> Html {
             </details>
         }
     });
-    let lessons = {
-        let (dispatch, modal) = (dispatch.clone(), modal.clone());
-        Callback::from(move |_: MouseEvent| {
-            modal.close();
-            dispatch.emit(PlaceAction::ShowPage(Some(Page::Map)).into());
-        })
-    };
     html! {
         <dialog ref={modal.node.clone()} class="help" aria-labelledby="help-title" onclick={modal.beside()}>
             <div class="head">
                 <h2 id="help-title">{ "Help" }</h2>
                 { modal.close_button() }
             </div>
-            <button type="button" class="button" onclick={lessons}>{ "Learn Raft in ten lessons" }</button>
+            { symbols() }
             <div class="columns">
                 <section>
                     <h3>{ "Keys" }</h3>
@@ -72,19 +66,6 @@ pub(crate) fn Help() -> Html {
                     </ul>
                     <h3>{ "All actions" }</h3>
                     { for all }
-                    <h3>{ "Symbols" }</h3>
-                    <ul>
-                        <li>{ "Each term has a colour. Its number is always next to it." }</li>
-                        <li>{ "A leader has a thick ring, a follower a thin one, and a candidate a dashed one. Votes fill that ring up to the mark of the majority. A dotted ring means that the server asks for pre-votes. A grey server is down." }</li>
-                        <li>{ "The arc around a server counts down to its next action, such as an election. The thin arc inside a leader is its lease. A small drum is an unfinished disk write." }</li>
-                        <li>{ "A small disc is a learner: it gets the log, but does not vote. Badges on servers and links show faults and other changes, such as a slow disk or lost messages. Select the server or link to read more." }</li>
-                        <li>{ "Messages: blocks carry log entries, faint dots are heartbeats, diamonds are votes, dotted diamonds are pre-votes, and stacks are snapshots. Replies are hollow, and refusals have a cross. A lost message ends in a red cross." }</li>
-                        <li>{ "Solid entries are committed, dashed ones are not, and dotted ones are not on disk." }</li>
-                        <li>{ "The squares below an index count the copies of its entry, up to the mark of the majority." }</li>
-                        <li>{ "Red entries can never commit. A block such as …8 is a snapshot up to entry 8." }</li>
-                        <li>{ "A bar after an entry marks the commit index that the server knows." }</li>
-                        <li>{ "A selected server shows its applied entries, and a leader its match and next indexes." }</li>
-                    </ul>
                 </section>
             </div>
         </dialog>

@@ -17,12 +17,12 @@ use crate::picture::steps::StepKey;
 use crate::state::learn::lecture::Edit;
 use crate::state::{
     Action, BoardAction, Menu, Page, Panel, PanelAction, PlaceAction, PlaybackAction, RunAction, Selection, State,
-    Subject, Table,
+    Subject,
 };
 use crate::widgets::key_focus::Focus;
 
 /// The general shortcuts, for the help. The help adds the shortcuts of the menu actions itself.
-pub(crate) const KEYS: [(&str, &str); 15] = [
+pub(crate) const KEYS: [(&str, &str); 13] = [
     ("/ or Ctrl K", "search all actions"),
     ("a", "open the menu of the focused or selected object"),
     ("Space", "play or pause"),
@@ -32,10 +32,8 @@ pub(crate) const KEYS: [(&str, &str); 15] = [
     ("1 … 9", "select a server"),
     ("n N", "select the next or previous message"),
     ("w", "explain the selected object"),
-    ("d", "show or hide the space-time diagram"),
-    ("m", "switch between logs and state machines"),
     (", .", "go to the previous or next mark"),
-    ("Esc", "close the card or the tool"),
+    ("Esc", "close the card, form or tool, or return to the logs"),
     ("Tab, then arrows", "move between servers or links"),
     ("?", "show this help"),
 ];
@@ -73,11 +71,8 @@ pub(crate) fn meaning(event: &KeyboardEvent, state: &State) -> Option<Action> {
         return with_control(&event.key(), event.shift_key(), focus);
     }
     if focus == Focus::Text {
-        return if event.key() == "Escape" && state.panels.sheet.is_some() {
-            Some(PanelAction::CloseForm.into())
-        } else {
-            None
-        };
+        let has_form = state.panels.sheet.is_some() || state.panels.panel.is_some() || state.panels.tool.is_some();
+        return if event.key() == "Escape" && has_form { action("Escape", focus, state) } else { None };
     }
     // Letters must not act while somebody uses a control with the keyboard, or speaks to the page (WCAG 2.1.4).
     let is_letter = event.key().len() == 1 && event.key().as_bytes()[0].is_ascii_alphabetic();
@@ -153,13 +148,9 @@ fn action(key: &str, focus: Focus, state: &State) -> Option<Action> {
         "/" => Some(PanelAction::ShowPalette(true).into()),
         "n" => Some(PanelAction::NextMessage(true).into()),
         "N" => Some(PanelAction::NextMessage(false).into()),
-        "Escape" if state.panels.sheet.is_some() => Some(PanelAction::CloseForm.into()),
-        "Escape" if state.panels.shows_tool() => Some(PanelAction::ShowTool(None).into()),
-        "Escape" => Some(PanelAction::Select(Selection::Nothing).into()),
+        "Escape" => state.panels.close_topmost().map(Action::from),
         "," if focus != Focus::Choice => Some(PlaybackAction::JumpBack.into()),
         "." if focus != Focus::Choice => Some(PlaybackAction::JumpForward.into()),
-        "m" => Some(PanelAction::ShowTable(Table::Machines.toggled(state.panels.table)).into()),
-        "d" => Some(PanelAction::ShowSpaceTime(!state.panels.space_time_open).into()),
         _ => {
             let digit =
                 key.parse().ok().filter(|digit| state.run.view.servers.iter().any(|server| server.id.0 == *digit));

@@ -9,11 +9,11 @@ pub(crate) mod note;
 pub(crate) mod page_settings;
 mod pages;
 pub(crate) mod remember;
-pub(crate) mod rules;
 pub(crate) mod saving;
 pub(crate) mod shared_run;
 pub(crate) mod side;
 pub(crate) mod start;
+mod symbols;
 pub(crate) mod top_bar;
 mod uncover;
 pub(crate) mod wishes;
@@ -32,7 +32,6 @@ use crate::app::help::Help;
 use crate::app::light::Light;
 use crate::app::note::note_bar;
 use crate::app::remember::{last_visit, use_remember};
-use crate::app::rules::{Checked, Rules};
 use crate::app::saving::Saving;
 use crate::app::shared_run::{SavedEvents, Warning};
 use crate::app::side::{CardPlace, lesson_card, side_panel};
@@ -50,12 +49,13 @@ use crate::facts::progress::Progress;
 use crate::lab::actions::first::{self, FirstButtons};
 use crate::lab::actions::press::Presses;
 use crate::lab::actions::{Palette, Repeats, VerbMenu};
-use crate::lab::comparison::{halves, versus};
-use crate::lab::data::Machines;
-use crate::lab::messages::SpaceTime;
+use crate::lab::comparison::{self, versus};
 use crate::lab::requests::Clients;
+use crate::lab::status::{Checked, Status};
 use crate::lab::story::{self, Story};
+use crate::lab::time_bar::time_bar;
 use crate::lab::tools::tickets::Tickets;
+use crate::lab::views::views;
 use crate::lab::whiteboard::WhiteboardView;
 use crate::lab::whiteboard::copy::CopyAnswer;
 use crate::learn::attack::{attack_bar, attack_panel, clusters};
@@ -67,7 +67,6 @@ use crate::learn::lesson::task::TaskBar;
 use crate::learn::lesson::{BeatPanel, LessonBar};
 use crate::picture::logs::Log;
 use crate::picture::ring::Cluster;
-use crate::picture::time::{are_beside, time_bar};
 use crate::state::learn::attack::Attack;
 use crate::state::{
     Dialog, Dispatch, News, PanelAction, PlaybackAction, Pointed, Settings, State, Table, Viewpoint, VisitorAction,
@@ -112,11 +111,19 @@ fn Page(PageProps { state }: &PageProps) -> Html {
     let shape = use_shape();
     use_uncover(&state.panels);
 
-    let messages = are_beside(state);
-    let low = if shape.is_wide() { !shape.high } else { calm.panels.space_time_open };
+    let low = calm.panels.table == Table::Messages;
     let is_lab = !state.place.is_learn();
     let moment = if is_lab && !state.playback.playing { state.time_of_link() } else { None };
     let viewpoint = use_memo((state.panel_version, moment), |_| state.viewpoint(moment));
+    let logs = html! {
+        <Log
+            view={Rc::clone(&calm.run.view)}
+            selection={calm.selection()}
+            {gone}
+            low={low && is_lab}
+            roomy={!is_lab}
+        />
+    };
 
     html! {
         <>
@@ -134,13 +141,14 @@ fn Page(PageProps { state }: &PageProps) -> Html {
                     <TaskBar {task} />
                 }
                 { note_bar(&dispatch, &state.place.note()) }
-                <Repeats schedule={Rc::clone(&state.run.schedule)} />
+                <Repeats schedule={Rc::clone(&state.run.schedule)} chaos={state.run.chaos} />
                 <main class={classes(state)} data-now={state.playback.now.as_micros().to_string()}>
                     if let Some(attack) = state.attack() {
                         { clusters(state, attack) }
                     } else if state.run.other.is_some() {
                         { versus(&dispatch, state) }
-                        { halves(state) }
+                        { comparison::rings(state) }
+                        { views(&calm, comparison::logs(state)) }
                     } else {
                         <Cluster
                             view={cluster_view(state)}
@@ -152,16 +160,10 @@ fn Page(PageProps { state }: &PageProps) -> Html {
                         />
                         if state.panels.table == Table::Tickets && (!is_lab || shape.is_for_others()) {
                             <Tickets view={Rc::clone(&calm.run.view)} clients={state.run.setup.clients} />
-                        } else if state.panels.table == Table::Machines && is_lab {
-                            <Machines view={Rc::clone(&calm.run.view)} {low} />
+                        } else if is_lab {
+                            { views(&calm, logs) }
                         } else if state.has_logs() {
-                            <Log
-                                view={Rc::clone(&calm.run.view)}
-                                selection={calm.selection()}
-                                {gone}
-                                low={low && is_lab}
-                                roomy={!is_lab}
-                            />
+                            { logs }
                         }
                     }
                     if is_lab {
@@ -170,11 +172,7 @@ fn Page(PageProps { state }: &PageProps) -> Html {
                                 <FirstButtons ..first::Props::clone(&first) />
                             }
                             if state.run.other.is_none() && state.run.foreign.is_none() {
-                                <Rules
-                                    rules={Checked::all(&calm.run.view)}
-                                    run={calm.run.version}
-                                    has_faults={!calm.run.digest.chronicle.notes().is_empty()}
-                                />
+                                <Status rules={Checked::all(&calm.run.view)} run={calm.run.version} />
                             }
                         </div>
                     }
@@ -187,12 +185,6 @@ fn Page(PageProps { state }: &PageProps) -> Html {
                     }
                     if let Some(told) = &*told {
                         <Story ..told.clone() />
-                    }
-                    if messages {
-                        <section class="panel messages" aria-labelledby="messages-title">
-                            <h2 id="messages-title">{ "Messages over time" }</h2>
-                            <SpaceTime state={State::clone(&calm)} />
-                        </section>
                     }
                     if is_lab {
                         { side_panel(state, &calm) }
@@ -251,8 +243,6 @@ fn header(dispatch: &Dispatch, state: &State) -> Html {
             <LessonBar learning={Rc::clone(learning)} />
         } else {
             <TopBar
-                setup={Rc::clone(&state.run.setup)}
-                notice={state.notice.clone()}
                 offer={state.opening.offer.clone()}
                 told={state.place.told().map(|told| AttrValue::from(told.lesson.title.clone()))}
                 note={state.place.note()}
@@ -322,7 +312,7 @@ fn clients(state: &State) -> Html {
         <Clients
             view={Rc::clone(&state.run.view)}
             clients={state.run.setup.clients}
-            propose_to={state.panels.propose_to}
+            focus_count={state.panels.request_focus}
             ask_as={state.panels.ask_as}
         />
     }

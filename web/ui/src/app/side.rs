@@ -5,12 +5,12 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::browser::window;
-use crate::facts::numbering::Numbering;
 use crate::lab::actions::inspector::Inspector;
 use crate::lab::actions::inspector::lesson::LessonCard;
 use crate::lab::comparison::ChooseForm;
-use crate::lab::events::Events;
+use crate::lab::new_run::NewRun;
 use crate::lab::tools::ToolPanel;
+use crate::state::address::Address;
 use crate::state::{Panel, Selection, State};
 
 /// The narrowest window with enough space for the ring, the logs and a card, in pixels.
@@ -55,17 +55,8 @@ pub(crate) fn lesson_card(state: &State, place: CardPlace) -> Html {
 fn above_tool(state: &State, calm: &State) -> Html {
     match state.panels.panel {
         Some(Panel::Compare) => html! { <ChooseForm setup={Rc::clone(&state.run.setup)} /> },
-        Some(Panel::Events) => {
-            let shown = calm.shown();
-            html! {
-                <Events
-                    count={shown.record_count()}
-                    run={calm.run.version}
-                    servers={shown.run.view.servers.len()}
-                    numbering={Numbering::of(&shown.run.view)}
-                    why={calm.panels.why.clone()}
-                />
-            }
+        Some(Panel::NewRun) => {
+            html! { <NewRun address={Address::of(&state.run.setup)} notice={state.notice.clone()} /> }
         }
         None if state.panels.inspects() => inspector(&calm.shown()),
         None => Html::default(),

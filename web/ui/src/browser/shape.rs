@@ -22,8 +22,6 @@ pub(crate) struct Shape {
     pub(crate) narrow: bool,
     /// Whether the window has room for two columns.
     two: bool,
-    /// Whether the window has room for two columns and a diagram.
-    three: bool,
     /// The size of the type: 1 on a laptop, and more on a wide screen or with large type.
     pub(crate) type_scale: f64,
     /// The pixels of the screen in a pixel of the page.
@@ -70,7 +68,6 @@ impl Shape {
             low: matches("(max-height: 849px)"),
             narrow: matches("(max-width: 759px)"),
             two: matches("(min-width: 1100px)"),
-            three: matches("(min-width: 1400px) and (min-height: 850px)"),
             type_scale: type_scale(),
             sharp: if IN_BROWSER { within(window().device_pixel_ratio(), 1.0, 3.0) } else { 1.0 },
         }
@@ -84,11 +81,6 @@ impl Shape {
     /// Whether the page is a view for a projector or for a frame.
     pub(crate) const fn is_for_others(&self) -> bool {
         self.view
-    }
-
-    /// Whether the window always has room for the messages over time, beside the cluster.
-    pub(crate) fn is_wide(&self) -> bool {
-        self.three && !self.large && !self.view
     }
 
     /// Whether the cluster and the logs are side by side, and have room for a panel below the logs. Views for others, such

@@ -105,26 +105,17 @@ pub(crate) fn navigation(here: Label, ways: [Way; 4]) -> Html {
     }
 }
 
-/// Returns the button for the panel with these `settings`, and the button for the help.
+/// Returns the button for the panel with the help and these `settings`.
 pub(crate) fn settings_and_help(settings: Html, show_help: Callback<MouseEvent>) -> Html {
-    let face = html! { <>{ icon(Picture::Sliders) }<span class="unseen">{ "Settings" }</span></> };
-    let help = drop_item(SETTINGS, "Help", None, show_help.clone());
-    let panel = html! { <>{ settings }<div class="narrow-only">{ help }</div></> };
-    html! {
+    let face = html! {
         <>
-            { drop_down(SETTINGS, "Settings of this page", face, panel) }
-            <button
-                type="button"
-                class="button square help-button"
-                aria-label="Help"
-                aria-keyshortcuts="?"
-                title="Help (?)"
-                onclick={show_help}
-            >
-                { "?" }
-            </button>
+            <span aria-hidden="true">{ "?" }</span>
+            { icon(Picture::Sliders) }
+            <span class="unseen">{ "Help and settings" }</span>
         </>
-    }
+    };
+    let panel = html! { <>{ drop_item(SETTINGS, "Help", Some("?"), show_help) }<hr />{ settings }</> };
+    drop_down(SETTINGS, "Help and settings", face, panel)
 }
 
 /// Returns a link to "Build".

@@ -5,8 +5,6 @@ use raftarium_sim::outlook::writes::{Claim, Margin};
 use yew::prelude::*;
 
 use crate::common::tried::use_margin;
-use crate::state::panels::Tool;
-use crate::state::{PanelAction, on, use_dispatch};
 use crate::widgets::sentence;
 
 const TRYING: &str = "Trying which servers you can lose…";
@@ -21,29 +19,19 @@ pub(crate) struct Props {
     pub(crate) moment: TraceHash,
 }
 
-/// The claim as a button, which opens the quorum manager.
-#[component]
-pub(crate) fn MarginButton(_: &Props) -> Html {
-    let (dispatch, margin) = (use_dispatch(), use_margin());
-    let (face, title) = match &margin {
-        Some(margin) => (face(margin), format!("{}. {}", margin.claim, advice(margin).join(" "))),
-        None => ("Checking…".to_owned(), TRYING.to_owned()),
-    };
-
-    let class = classes!("button", "margin", tone(margin.as_deref()));
-    let onclick = on(&dispatch, PanelAction::ShowTool(Some(Tool::Quorum)));
-    html! { <button type="button" {class} {title} {onclick}>{ face }</button> }
-}
-
 /// The claim, the way in which it was tried, and the repairs.
 #[component]
 pub(crate) fn MarginAdvice(_: &Props) -> Html {
-    let margin = use_margin();
+    explained(use_margin().as_deref())
+}
+
+/// Returns the claim with its causes and repairs. `None` stands for a claim that is still being tried.
+pub(crate) fn explained(margin: Option<&Margin>) -> Html {
     html! {
-        <div class={classes!("why", "margin", tone(margin.as_deref()))}>
+        <div class={classes!("why", "margin", tone(margin))}>
             if let Some(margin) = margin {
                 <p><strong>{ format!("{}.", margin.claim) }</strong></p>
-                { for advice(&margin).into_iter().map(|words| html! { <p>{ words }</p> }) }
+                { for advice(margin).into_iter().map(|words| html! { <p>{ words }</p> }) }
             } else {
                 <p>{ TRYING }</p>
             }
@@ -51,7 +39,8 @@ pub(crate) fn MarginAdvice(_: &Props) -> Html {
     }
 }
 
-fn tone(margin: Option<&Margin>) -> Option<&'static str> {
+/// Returns the class for a claim that is still being tried, or that is bad news.
+pub(crate) fn tone(margin: Option<&Margin>) -> Option<&'static str> {
     match margin.map(|margin| &margin.claim) {
         None => Some("trying"),
         Some(Claim::Stopped | Claim::Falters) => Some("stopped"),
@@ -60,7 +49,8 @@ fn tone(margin: Option<&Margin>) -> Option<&'static str> {
 }
 
 /// Returns the claim, with its cause if there is room.
-fn face(margin: &Margin) -> String {
+pub(crate) fn face(margin: Option<&Margin>) -> String {
+    let Some(margin) = margin else { return "Checking…".to_owned() };
     let whole = margin.to_string();
     match margin.claim {
         // "You can't lose any server" could also mean that the page forbids it.

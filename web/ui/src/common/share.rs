@@ -41,7 +41,6 @@ pub(crate) fn share(dispatch: &Dispatch) -> Html {
     };
     let is_lab = !latest().place.is_learn();
     let is_own = latest().lectures.seat.is_some() || latest().place.lesson().is_some_and(|taught| taught.own.is_some());
-    let add = if is_lab { "Make an exercise…" } else { "Add to my lecture" };
     // Lessons have their own keys.
     let save_key = is_lab.then_some("s");
     html! {
@@ -53,10 +52,13 @@ pub(crate) fn share(dispatch: &Dispatch) -> Html {
             { drop_item(PANEL, "Present", None, on_link(present)) }
             { drop_item(PANEL, "Embed in slides", None, on_link(embed)) }
             { drop_item(PANEL, "Save as…", save_key, on(dispatch, PanelAction::ShowSaving(true))) }
-            { open_file(dispatch, PANEL) }
-            { drop_item(PANEL, add, None, on(dispatch, Edit::AddShown)) }
-            { drop_item(PANEL, "Make a lecture…", None, on(dispatch, PlaceAction::ShowPage(Some(Page::Teach)))) }
-            { drop_item(PANEL, "Results of a class…", None, on(dispatch, PanelAction::Teach(Some(Teaching::Class)))) }
+            // The lab opens files under "Examples", and leaves the items for teachers to "Learn".
+            if !is_lab {
+                { open_file(dispatch, PANEL) }
+                { drop_item(PANEL, "Add to my lecture", None, on(dispatch, Edit::AddShown)) }
+                { drop_item(PANEL, "Make a lecture…", None, on(dispatch, PlaceAction::ShowPage(Some(Page::Teach)))) }
+                { drop_item(PANEL, "Results of a class…", None, on(dispatch, PanelAction::Teach(Some(Teaching::Class)))) }
+            }
         </>
     }
 }

@@ -133,7 +133,10 @@ static TASKS: [Plan; 11] = [
     },
     Plan {
         goal: "Store a value, and read it back without a new entry in the log.",
-        steps: &[WRITE, step(Goal::Read, "Open “Send a request”, choose “Read”, and press Send.")],
+        steps: &[
+            WRITE,
+            step(Goal::Read, "In the menu “Cluster”, open “Read or write a key”. Choose “Read”, and press Send."),
+        ],
         moral: "A read changes nothing, so it needs no entry.",
     },
     Plan {

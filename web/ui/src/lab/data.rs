@@ -1,4 +1,4 @@
-//! The state machines of the servers.
+//! The tab "Data": the state machines of the servers.
 
 pub(crate) mod contents;
 
@@ -7,34 +7,23 @@ use std::rc::Rc;
 use raftarium_sim::View;
 use yew::prelude::*;
 
-use crate::browser::shape::shape;
 use crate::lab::data::contents::{Machine, Machines as Shown};
-use crate::picture::logs::grid::{Metrics, Setting};
-use crate::widgets::geometry::px;
 use crate::widgets::keyed;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub(crate) view: Rc<View>,
-    /// Whether the rows are low, because another panel needs the space.
-    pub(crate) low: bool,
 }
 
-/// A table with a row for each server and a column for each key. It takes the place of the logs.
+/// A table with a row for each server and a column for each key.
 #[component]
 pub(crate) fn Machines(props: &Props) -> Html {
     let Shown { keys, rows } = Shown::of(&props.view);
-    let setting = if props.low { Setting::Crowded } else { Setting::Lab };
-    let style = format!("--row:{}px", px(Metrics::row(props.view.servers.len(), setting, shape())));
     let heads = keys.iter().map(|key| html! { <th key={key.clone()} scope="col">{ key }</th> });
     html! {
-        <section class="panel log machines" aria-labelledby="machines-title">
-            <div class="head">
-                <h2 id="machines-title">{ "State machines" }</h2>
-                <p class="legend" aria-hidden="true"><span class="swatch differs" />{ "differs from the latest state" }</p>
-            </div>
+        <section class="panel log machines values" aria-label="Data">
             <div class="scroll" tabindex="0" role="region" aria-label="Keys and values">
-                <table style={style}>
+                <table>
                     <caption class="unseen">{ "The state of each server, with a column for each key" }</caption>
                     <thead>
                         <tr>
@@ -50,6 +39,7 @@ pub(crate) fn Machines(props: &Props) -> Html {
                     <p class="empty">{ "No key has a value yet." }</p>
                 }
             </div>
+            <p class="muted" aria-hidden="true">{ "A framed value differs from the latest state." }</p>
         </section>
     }
 }
@@ -91,7 +81,7 @@ fn row(machine: &Machine) -> Html {
             if let Some(cells) = cells {
                 { cells }
             } else {
-                <td colspan="3" class="muted">{ "no state while down" }</td>
+                <td colspan="3" class="muted">{ "no state while crashed" }</td>
             }
         </tr>
     }

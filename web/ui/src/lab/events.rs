@@ -1,6 +1,4 @@
-//! The list of events.
-
-use std::rc::Rc;
+//! The tab "Events": everything that has happened, one event in each line.
 
 use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::why::Question;
@@ -12,10 +10,8 @@ use crate::common::questions::of_record;
 use crate::facts::chronicle::{Reign, lasted};
 use crate::facts::numbering::Numbering;
 use crate::facts::sorts::{Sort, concerns};
-use crate::lab::actions::inspector::why::Answer;
-use crate::state::{Explained, PanelAction, PlaybackAction, State, latest, on, use_dispatch};
+use crate::state::{PanelAction, PlaybackAction, State, latest, on, use_dispatch};
 use crate::widgets::choice::Choice;
-use crate::widgets::icon::{Picture, icon};
 use crate::widgets::{keyed, seconds, term};
 
 /// The number of events before and after the current moment that are listed at first, and added by a click.
@@ -30,8 +26,6 @@ pub(crate) struct Props {
     /// The number of servers.
     pub(crate) servers: usize,
     pub(crate) numbering: Numbering,
-    /// The last question with its answer. If it was about an event, the answer opens below it.
-    pub(crate) why: Option<Rc<Explained>>,
 }
 
 /// The events that a person wants to see.
@@ -55,12 +49,10 @@ impl Wanted {
 /// Lists all events, oldest first. The current one is marked, and later ones are pale. Each leader has a heading.
 #[component]
 pub(crate) fn Events(props: &Props) -> Html {
-    let dispatch = use_dispatch();
     let node = use_node_ref();
     let wanted = use_state_eq(|| Wanted { sorts: [false; 6], server: None, pages: (1, 1) });
     let state = latest().shown();
-    let asked = props.why.as_ref().filter(|why| why.event.is_some());
-    let found = find(&state, *wanted, props.count, asked.and_then(|why| why.event));
+    let found = find(&state, *wanted, props.count);
     let here = found.here;
     use_effect_with((node.clone(), here, *wanted), |(node, ..)| {
         if let Some(list) = node.cast::<Element>() {
@@ -70,8 +62,7 @@ pub(crate) fn Events(props: &Props) -> Html {
     let rows = found.rows.into_iter().map(|row| match row {
         Row::Reign(reign, until) => heading(&reign, until, reign.event as usize >= props.count),
         Row::Event { id, at, words, question } => {
-            let answer = asked.filter(|why| why.event == Some(id)).cloned();
-            html! { <Event key={id.0} {id} {at} {words} {question} {answer} here={here == Some(id)} later={id.0 as usize >= props.count} /> }
+            html! { <Event key={id.0} {id} {at} {words} {question} here={here == Some(id)} later={id.0 as usize >= props.count} /> }
         }
     });
     let change = |change: fn(&mut Wanted)| {
@@ -103,11 +94,7 @@ pub(crate) fn Events(props: &Props) -> Html {
     let options: Vec<_> = every.chain(props.numbering.ids(props.servers).map(one)).collect();
     let value = wanted.server.map_or_else(String::new, |server| server.0.to_string());
     html! {
-        <aside class="panel inspector events open" id="events" aria-label="Events">
-            <button type="button" class="inside close" aria-label="Close events" title="Close (e)" onclick={on(&dispatch, PanelAction::ShowEvents(false))}>
-                { icon(Picture::Close) }
-            </button>
-            <div class="head"><h2>{ "Events" }</h2></div>
+        <section class="panel events" id="events" aria-label="Events">
             <div class="chips" role="group" aria-label="Show only">
                 <span class="muted" aria-hidden="true">{ "Only" }</span>
                 { for chips }
@@ -125,7 +112,7 @@ pub(crate) fn Events(props: &Props) -> Html {
                     <li><button type="button" class="button small" onclick={change(|wanted| wanted.pages.1 += 1)}>{ "Later events" }</button></li>
                 }
             </ol>
-        </aside>
+        </section>
     }
 }
 
@@ -151,12 +138,12 @@ enum Row {
     },
 }
 
-/// Returns the events around the current moment, which comes after `count` records. `asked` is among them in any case.
-fn find(state: &State, wanted: Wanted, count: usize, asked: Option<RecordId>) -> Found {
+/// Returns the events around the current moment, which comes after `count` records.
+fn find(state: &State, wanted: Wanted, count: usize) -> Found {
     let records = state.all_records();
     let first = records.first().map_or(0, |record| record.id.0 as usize);
     let get = |id: RecordId| records.get((id.0 as usize).checked_sub(first)?);
-    let fits = |id: &RecordId| get(*id).is_some_and(|record| Some(*id) == asked || wanted.has(record));
+    let fits = |id: &RecordId| get(*id).is_some_and(|record| wanted.has(record));
     let (before, after) = (PAGE * wanted.pages.0, PAGE * wanted.pages.1);
     // One event more than shown tells whether there are more.
     let (mut past, mut future): (Vec<RecordId>, Vec<RecordId>) = if wanted.sorts[Sort::Messages as usize] {
@@ -177,11 +164,6 @@ fn find(state: &State, wanted: Wanted, count: usize, asked: Option<RecordId>) ->
     past.reverse();
     let mut ids = past;
     ids.append(&mut future);
-    if let Some(asked) = asked.filter(|asked| get(*asked).is_some())
-        && let Err(place) = ids.binary_search(&asked)
-    {
-        ids.insert(place, asked);
-    }
     let mut reigns = state.run.digest.chronicle.reigns(state.playback.end).peekable();
     let mut rows = Vec::with_capacity(ids.len());
     let mut current = None;
@@ -237,7 +219,6 @@ struct EventProps {
     at: Instant,
     words: String,
     question: Option<Question>,
-    answer: Option<Rc<Explained>>,
     here: bool,
     later: bool,
 }
@@ -246,7 +227,7 @@ struct EventProps {
 #[component]
 fn Event(props: &EventProps) -> Html {
     let dispatch = use_dispatch();
-    let EventProps { id, at, words, question, answer, here, later } = props;
+    let EventProps { id, at, words, question, here, later } = props;
     html! {
         <li class={later.then_some("later")} aria-current={here.then_some("true")}>
             <button type="button" class="event" onclick={on(&dispatch, PlaybackAction::Seek(*at))}>
@@ -254,9 +235,6 @@ fn Event(props: &EventProps) -> Html {
             </button>
             if let Some(question) = question {
                 <button type="button" class="time-link" aria-label={format!("Why? {words}")} onclick={on(&dispatch, PanelAction::WhyOf(*id, *at, *question))}>{ "why?" }</button>
-            }
-            if let Some(told) = answer {
-                <Answer told={Rc::clone(told)} />
             }
         </li>
     }

@@ -7,16 +7,18 @@ use raftarium_sim::Shared;
 
 use crate::facts::jump::Jump;
 use crate::state::address::{self, Asked};
-use crate::state::{BoardAction, Panel, Selection, Speed, State, Table};
+use crate::state::{BoardAction, Selection, Speed, State, Table};
 use crate::widgets::{count, seconds};
+
+/// The stored words for the tabs. Earlier versions could store several of them, and then the first one counts.
+const TABS: [(&str, Table); 3] =
+    [("events", Table::Events), ("space-time", Table::Messages), ("machines", Table::Data)];
 
 /// The settings of the page that the browser stores.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Settings {
     pub(crate) speed: Speed,
     pub(crate) jump: Jump,
-    pub(crate) events_open: bool,
-    pub(crate) space_time_open: bool,
     pub(crate) table: Table,
 }
 
@@ -32,9 +34,7 @@ impl Settings {
     /// Returns the stored form: words with spaces between them, in any order.
     pub(crate) fn to_text(self) -> String {
         let mut text = format!("speed={} jump={}", self.speed.one_in(), self.jump.name());
-        let machines = self.table == Table::Machines;
-        let flags = [("events", self.events_open), ("space-time", self.space_time_open), ("machines", machines)];
-        for (name, _) in flags.into_iter().filter(|(_, on)| *on) {
+        if let Some((name, _)) = TABS.iter().find(|(_, table)| *table == self.table) {
             let _ = write!(text, " {name}");
         }
         text
@@ -49,9 +49,7 @@ impl Settings {
         Self {
             speed: speed.unwrap_or_default(),
             jump: jump.unwrap_or(Jump::Any),
-            events_open: has("events"),
-            space_time_open: has("space-time"),
-            table: if has("machines") { Table::Machines } else { Table::Logs },
+            table: TABS.iter().find(|(name, _)| has(name)).map_or(Table::Logs, |(_, table)| *table),
         }
     }
 }
@@ -80,18 +78,13 @@ impl Offer {
 impl State {
     /// Returns the current settings.
     pub(crate) fn settings(&self) -> Settings {
-        let (speed, jump, events_open) = (self.playback.speed, self.playback.jump, self.panels.has_open(Panel::Events));
-        let (space_time_open, table) = (self.panels.space_time_open, self.panels.table);
-        Settings { speed, jump, events_open, space_time_open, table }
+        Settings { speed: self.playback.speed, jump: self.playback.jump, table: self.panels.table }
     }
 
     /// Applies `settings`.
     pub(crate) fn with(mut self, settings: Settings) -> Self {
-        let Settings { speed, jump, events_open, space_time_open, table } = settings;
+        let Settings { speed, jump, table } = settings;
         (self.playback.speed, self.playback.jump) = (speed, jump);
-        // The events would hide the card that a link has opened.
-        self.panels.panel = (events_open && !self.panels.inspects()).then_some(Panel::Events);
-        self.panels.space_time_open = space_time_open;
         self.panels.table = table.or_tickets(self.panels.table);
         self
     }
@@ -138,7 +131,7 @@ mod tests {
     fn settings_survive_storage() {
         let changed = [
             PlaybackAction::Faster.into(),
-            PanelAction::ShowTable(Table::Machines).into(),
+            PanelAction::ShowTable(Table::Data).into(),
             PlaybackAction::SetJump(Jump::Violation).into(),
         ];
         let state = changed.into_iter().fold(start(), State::reduce);

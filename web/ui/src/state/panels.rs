@@ -3,7 +3,7 @@
 use std::mem::discriminant;
 use std::rc::Rc;
 
-use raftarium_sim::core::{Instant, NodeId};
+use raftarium_sim::core::Instant;
 use raftarium_sim::why::{Cause, Question};
 use raftarium_sim::{ClientId, RecordId};
 
@@ -28,12 +28,11 @@ pub(crate) struct Panels {
     /// The open tool. A card or a panel hides it for a while.
     pub(crate) tool: Option<Tool>,
     pub(crate) dialog: Option<Dialog>,
-    pub(crate) space_time_open: bool,
     /// Whether the client form and the list of requests are open.
     pub(crate) requests_open: bool,
     pub(crate) table: Table,
-    /// The server to preselect in the client form, and a counter that increases with each such choice.
-    pub(crate) propose_to: (Option<NodeId>, u32),
+    /// Increases whenever the client form should take the focus.
+    pub(crate) request_focus: u32,
     /// The client to preselect in the client form.
     pub(crate) ask_as: Option<ClientId>,
 }
@@ -41,19 +40,19 @@ pub(crate) struct Panels {
 /// A panel that takes the place of the inspector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Panel {
-    Events,
+    /// The seed and the number of servers.
+    NewRun,
     /// The form for a new comparison.
     Compare,
 }
 
-/// A tool of the menu "Explore".
+/// A tool around Raft, in the menu "Cluster".
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Tool {
     Quorum,
     Benchmarker,
     Crdts,
     Security,
-    Checks,
 }
 
 impl Tool {
@@ -63,7 +62,6 @@ impl Tool {
             Self::Benchmarker => "Performance benchmarker",
             Self::Crdts => "CRDT synchroniser",
             Self::Security => "Security manager",
-            Self::Checks => "Checks before and after",
         }
     }
 }
@@ -114,8 +112,6 @@ pub(crate) enum PanelAction {
     /// Opens a form in the inspector.
     Fill(Form),
     CloseForm,
-    /// Moves the focus to the client form, and selects this server there.
-    Propose(NodeId),
     /// Moves the focus to the client form, and selects this client there.
     AskAs(ClientId),
     /// Chooses the cluster for the inspector.
@@ -123,10 +119,9 @@ pub(crate) enum PanelAction {
     ShowMenu(Option<Menu>),
     /// Opens or closes the form for a new comparison.
     Choose(bool),
-    ShowEvents(bool),
+    ShowNewRun(bool),
     /// Opens a tool, or closes the open one.
     ShowTool(Option<Tool>),
-    ShowSpaceTime(bool),
     ShowRequests(bool),
     ShowTable(Table),
     ShowPalette(bool),
@@ -157,10 +152,9 @@ impl Panels {
             panel: None,
             tool: if matches!(table, Table::Tickets) { Some(Tool::Crdts) } else { None },
             dialog: None,
-            space_time_open: false,
             requests_open: false,
             table,
-            propose_to: (None, 0),
+            request_focus: 0,
             ask_as: None,
         }
     }
@@ -172,10 +166,9 @@ impl Panels {
         Self {
             tool: fresh.tool.or(self.tool.filter(|_| self.table != Table::Tickets)),
             selection: if self.selection.exists(servers) { self.selection } else { Selection::Nothing },
-            panel: self.panel.filter(|panel| *panel == Panel::Events),
-            space_time_open: self.space_time_open,
+            panel: self.panel.filter(|panel| *panel == Panel::NewRun),
             requests_open: self.requests_open,
-            propose_to: (None, self.propose_to.1),
+            request_focus: self.request_focus,
             ..fresh
         }
     }
@@ -192,9 +185,9 @@ impl Panels {
         self.panel = self.panel.filter(|panel| selection == Selection::Nothing && *panel != Panel::Compare);
     }
 
-    /// Moves the focus to the client form, and preselects a server or a client there.
-    const fn prepare_request(&mut self, server: Option<NodeId>, client: Option<ClientId>) {
-        self.propose_to = (server, self.propose_to.1 + 1);
+    /// Moves the focus to the client form, and preselects a client there.
+    const fn prepare_request(&mut self, client: Option<ClientId>) {
+        self.request_focus += 1;
         self.ask_as = client;
         self.requests_open = true;
     }
@@ -211,9 +204,19 @@ impl Panels {
         self.panel.is_some() || self.inspects()
     }
 
-    /// Whether a tool is visible.
-    pub(crate) fn shows_tool(&self) -> bool {
-        self.tool.is_some() && !self.covers_tool()
+    /// Returns the action for Escape, which closes one thing at a time, from the top.
+    pub(crate) fn close_topmost(&self) -> Option<PanelAction> {
+        let action = match self.panel {
+            Some(Panel::NewRun) => PanelAction::ShowNewRun(false),
+            Some(Panel::Compare) => PanelAction::Choose(false),
+            None if self.sheet.is_some() => PanelAction::CloseForm,
+            None if self.inspects() => PanelAction::Select(Selection::Nothing),
+            None if self.tool.is_some() => PanelAction::ShowTool(None),
+            None if self.requests_open => PanelAction::ShowRequests(false),
+            None if matches!(self.table, Table::Logs | Table::Tickets) => return None,
+            None => PanelAction::ShowTable(Table::Logs),
+        };
+        Some(action)
     }
 
     /// Whether a card, a panel or a tool is open beside the logs.
@@ -258,10 +261,10 @@ impl State {
             PanelAction::Select(selection) => panels.select(selection),
             PanelAction::NextMessage(forward) => self.select_next_message(forward),
             PanelAction::Point(pointed) => panels.pointed = pointed,
-            PanelAction::Why(question) => self.ask_why(question, None),
+            PanelAction::Why(question) => self.ask_why(question),
             PanelAction::WhyOf(record, at, question) => {
                 self.go_to_record(Some(record), Some(at));
-                self.ask_why(question, Some(record));
+                self.ask_why(question);
             }
             PanelAction::GoTo(record, at) => self.go_to_record(Some(record), Some(at)),
             PanelAction::Follow(cause) => self.follow(&cause),
@@ -269,15 +272,14 @@ impl State {
             PanelAction::CloseWhy => panels.why = None,
             PanelAction::Fill(form) => self.fill(form),
             PanelAction::CloseForm => panels.sheet = None,
-            PanelAction::Propose(server) => panels.prepare_request(Some(server), None),
-            PanelAction::AskAs(client) => panels.prepare_request(None, Some(client)),
+            PanelAction::AskAs(client) => panels.prepare_request(Some(client)),
             PanelAction::LookInto(side) => panels.side = side,
             PanelAction::ShowMenu(menu) => panels.menu = menu,
             PanelAction::Choose(open) => panels.show_panel(Panel::Compare, open),
-            PanelAction::ShowEvents(open) => panels.show_panel(Panel::Events, open),
+            PanelAction::ShowNewRun(open) => panels.show_panel(Panel::NewRun, open),
             PanelAction::ShowTool(tool) => panels.show_tool(tool),
-            PanelAction::ShowSpaceTime(open) => panels.space_time_open = open,
-            PanelAction::ShowRequests(open) => panels.requests_open = open,
+            PanelAction::ShowRequests(true) => panels.prepare_request(None),
+            PanelAction::ShowRequests(false) => panels.requests_open = false,
             PanelAction::ShowTable(table) => panels.table = table,
             PanelAction::ShowPalette(open) => panels.show_dialog(Dialog::Palette, open),
             PanelAction::ShowSaving(open) => panels.show_dialog(Dialog::Saving, open),

@@ -1,4 +1,4 @@
-//! The table beside or below the cluster.
+//! The view beside or below the cluster. In the lab, tabs choose it.
 
 use raftarium_sim::{Command, Run};
 
@@ -8,7 +8,10 @@ pub(crate) enum Table {
     #[default]
     Logs,
     /// The state machines.
-    Machines,
+    Data,
+    /// The messages over time.
+    Messages,
+    Events,
     /// Tickets, sold with and without Raft. The lab shows the logs instead, and has the tickets in a panel.
     Tickets,
 }

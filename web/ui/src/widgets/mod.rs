@@ -8,6 +8,7 @@ pub(crate) mod geometry;
 pub(crate) mod icon;
 pub(crate) mod key_focus;
 pub(crate) mod progress;
+pub(crate) mod tabs;
 pub(crate) mod term;
 pub(crate) mod trig;
 

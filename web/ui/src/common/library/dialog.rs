@@ -15,6 +15,7 @@ use crate::state::learn::lecture::{self, Bookmark, FetchPurpose, LectureAction};
 use crate::state::{Action, Dispatch, OpenAction, Opened, PanelAction, Shelf, Wanted, latest, on, use_dispatch};
 use crate::widgets::dialog::use_modal;
 use crate::widgets::finder::{Finder, Words, use_finder};
+use crate::widgets::tabs::{Tab, tab_list};
 
 const SHELVES: [Shelf; 4] = [Shelf::Lessons, Shelf::Attacks, Shelf::Scenarios, Shelf::Mistakes];
 
@@ -89,33 +90,13 @@ const fn words(shelf: Shelf) -> Words {
 }
 
 fn tabs(dispatch: &Dispatch, shown: Shelf) -> Html {
-    let onkeydown = {
-        let dispatch = dispatch.clone();
-        let at = SHELVES.iter().position(|shelf| *shelf == shown).unwrap_or(0);
-        Callback::from(move |event: KeyboardEvent| {
-            let by = match event.key().as_str() {
-                "ArrowRight" => 1,
-                "ArrowLeft" => SHELVES.len() - 1,
-                _ => 0,
-            };
-            if by > 0 {
-                let other = SHELVES[(at + by) % SHELVES.len()];
-                event.prevent_default();
-                dispatch.emit(PanelAction::ShowLibrary(Some(other)).into());
-                crate::browser::focus(other.folder());
-            }
-        })
-    };
-    let tab = |shelf: Shelf| {
-        let selected = shelf == shown;
-        let show = on(dispatch, PanelAction::ShowLibrary(Some(shelf)));
-        html! {
-            <button type="button" role="tab" id={shelf.folder()} class="tab" aria-selected={selected.to_string()} aria-controls="stories" tabindex={if selected { "0" } else { "-1" }} onclick={show}>
-                { shelf.title() }
-            </button>
-        }
-    };
-    html! { <div role="tablist" aria-label="Library" {onkeydown}>{ for SHELVES.map(tab) }</div> }
+    let tabs = SHELVES.map(|shelf| Tab {
+        id: shelf.folder(),
+        name: shelf.title(),
+        is_selected: shelf == shown,
+        choose: on(dispatch, PanelAction::ShowLibrary(Some(shelf))),
+    });
+    tab_list("Library", "stories", &tabs)
 }
 
 /// Returns the results, grouped under headings.

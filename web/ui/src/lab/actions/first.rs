@@ -1,36 +1,24 @@
 //! The buttons for the first things that people try: write, crash the leader, split, and heal.
 
 use raftarium_sim::core::NodeId;
-use raftarium_sim::swarm::Chaos;
-use raftarium_sim::{Command, Op, View};
+use raftarium_sim::{Command, View};
 use yew::prelude::*;
 
-use crate::browser::shape::shape;
-use crate::facts::clients::{first_free, waiting};
 use crate::facts::names;
-use crate::lab::actions::FaultsMenu;
-use crate::state::{About, Action, NoticeAction, PlaybackAction, RunAction, State, latest, use_dispatch};
+use crate::facts::repairs::repairs;
+use crate::state::{About, Action, NoticeAction, RunAction, State, latest, use_dispatch};
 
 #[derive(Clone, Properties, PartialEq)]
 pub(crate) struct Props {
     has_leader: bool,
     needs_healing: bool,
-    /// A server that still leads an earlier term than another one.
-    old_leader: Option<NodeId>,
-    chaos: Option<Chaos>,
 }
 
 impl Props {
     pub(crate) fn of(state: &State) -> Self {
         let view = &state.run.view;
-        let leader = names::leader(view);
-        let old_leader = view.servers.iter().find(|server| view.is_old_leader(server)).map(|server| server.id);
-        Self {
-            has_leader: leader.is_some(),
-            needs_healing: !repairs(view).is_empty(),
-            old_leader,
-            chaos: state.run.chaos,
-        }
+        let has_faults = state.with_world(|world| !repairs(world, view).is_empty());
+        Self { has_leader: names::leader(view).is_some(), needs_healing: has_faults || !state.run.schedule.is_empty() }
     }
 }
 
@@ -38,16 +26,11 @@ impl Props {
 #[component]
 pub(crate) fn FirstButtons(props: &Props) -> Html {
     let dispatch = use_dispatch();
-    let press = |act: Box<dyn Fn(&State) -> Action>| {
+    let press = |act: fn(&State) -> Action| {
         let dispatch = dispatch.clone();
         Callback::from(move |_: MouseEvent| {
             // The buttons may show an older moment.
-            let state = latest().shown();
-            dispatch.emit(act(&state));
-            // A projector has no story to step through.
-            if shape().is_for_others() && !state.playback.playing {
-                dispatch.emit(PlaybackAction::PlayOrPause.into());
-            }
+            dispatch.emit(act(&latest().shown()));
         })
     };
 
@@ -57,7 +40,7 @@ pub(crate) fn FirstButtons(props: &Props) -> Html {
                 type="button"
                 class="button primary"
                 title="A client asks the leader to store the next number in x"
-                onclick={press(Box::new(|state| write(state, None)))}
+                onclick={press(write)}
             >
                 { "Write" }
             </button>
@@ -65,7 +48,7 @@ pub(crate) fn FirstButtons(props: &Props) -> Html {
                 type="button"
                 class={classes!("button", (!props.has_leader).then_some("idle"))}
                 title="The leader loses power"
-                onclick={press(Box::new(|state| crash_leader(&state.run.view)))}
+                onclick={press(|state| crash_leader(&state.run.view))}
             >
                 { "Crash the leader" }
             </button>
@@ -73,33 +56,24 @@ pub(crate) fn FirstButtons(props: &Props) -> Html {
                 type="button"
                 class="button"
                 title="Cut the network in two, with the leader on the smaller side"
-                onclick={press(Box::new(|state| split(&state.run.view)))}
+                onclick={press(|state| split(&state.run.view))}
             >
                 { "Split" }
             </button>
             <button
                 type="button"
                 class={classes!("button", (!props.needs_healing).then_some("idle"))}
-                title="Heal all cut links, and restart all crashed servers"
-                onclick={press(Box::new(|state| heal(&state.run.view)))}
+                title="End all faults, and restart all crashed members (h)"
+                onclick={press(heal)}
             >
                 { "Heal" }
             </button>
-            <FaultsMenu chaos={props.chaos} />
-            if let Some(old) = props.old_leader {
-                <button type="button" class="button old" onclick={press(Box::new(move |state| write(state, Some(old))))}>
-                    { format!("Write to old leader {old}") }
-                </button>
-            }
         </div>
     }
 }
 
-fn write(state: &State, server: Option<NodeId>) -> Action {
-    let view = &state.run.view;
-    let op = Op::Put { key: "x".to_owned(), value: (view.requests.len() + 1).to_string() };
-    let client = first_free(&waiting(view), state.run.setup.clients);
-    RunAction::Ask { client, server, op, retries: None }.into()
+fn write(state: &State) -> Action {
+    state.with_scene(|scene| scene.write(None))
 }
 
 fn crash_leader(view: &View) -> Action {
@@ -124,25 +98,8 @@ pub(crate) fn split(view: &View) -> Action {
     RunAction::Do(Command::Partition { groups: vec![side] }).into()
 }
 
-fn heal(view: &View) -> Action {
-    let repairs = repairs(view);
-    if repairs.is_empty() {
-        return cannot("No link is cut, and no member is down. “More faults” clears the other faults.");
-    }
-    RunAction::DoAll(repairs).into()
-}
-
-fn repairs(view: &View) -> Vec<Command> {
-    let links = (!view.cuts.is_empty()).then_some(Command::HealAll);
-    // A removed server doesn't know that it has left, and would disturb the others.
-    let newest = view.servers.iter().max_by_key(|server| {
-        let last = server.log.last().map_or(server.base, |entry| entry.id);
-        (last.term, last.index)
-    });
-    let members = names::leader(view).or(newest).map(|server| &server.membership);
-    let is_member = |id| members.is_none_or(|members| members.has(id));
-    let down = view.servers.iter().filter(|server| server.role.is_none() && is_member(server.id));
-    links.into_iter().chain(down.map(|server| Command::Restart { server: server.id })).collect()
+fn heal(state: &State) -> Action {
+    state.with_scene(|scene| scene.heal())
 }
 
 fn cannot(reason: &str) -> Action {
@@ -181,11 +138,11 @@ mod tests {
     fn a_write_succeeds_although_all_clients_wait() {
         let mut state = pressed(after(start(), [at(1_000)]), |state| split(&state.run.view));
         for _ in 0..state.run.setup.clients {
-            state = pressed(state, |state| write(state, None));
+            state = pressed(state, write);
         }
         let state = after(state, [at(2_000)]);
 
-        let state = after(pressed(state, |state| write(state, None)), [at(2_200)]);
+        let state = after(pressed(state, write), [at(2_200)]);
 
         let statuses: Vec<&RequestStatus> = state.run.view.requests.iter().map(|request| &request.status).collect();
         use RequestStatus::{Answered, Unknown, Waiting};
@@ -203,7 +160,17 @@ mod tests {
             [at(1_000), RunAction::DoAll(vec![Command::Crash { server: gone }, removal]).into(), at(1_200)],
         );
 
-        assert_eq!(repairs(&state.run.view), []);
+        assert!(!Props::of(&state).needs_healing);
+    }
+
+    #[test]
+    fn heal_also_ends_the_faults_of_processes_and_clocks() {
+        let faults =
+            vec![Command::Pause { server: NodeId(2) }, Command::SetClock { server: NodeId(3), drift_ppm: 1_000 }];
+        let state = after(start(), [at(1_000), RunAction::DoAll(faults).into()]);
+        assert!(Props::of(&state).needs_healing);
+
+        assert_eq!(pressed(state, heal).with_world(raftarium_sim::World::mends), []);
     }
 
     #[test]
@@ -212,7 +179,7 @@ mod tests {
         let state = pressed(state, |state| crash_leader(&state.run.view));
         assert!(Props::of(&state).needs_healing);
 
-        let state = pressed(state, |state| heal(&state.run.view));
+        let state = pressed(state, heal);
 
         assert!(state.run.view.cuts.is_empty() && state.run.view.servers.iter().all(|server| server.role.is_some()));
     }

@@ -1,7 +1,6 @@
 //! Buttons, menus, search and forms for actions.
 
 pub(crate) mod buttons;
-pub(crate) mod faults;
 pub(crate) mod first;
 pub(crate) mod form;
 pub(crate) mod inspector;
@@ -12,7 +11,6 @@ pub(crate) mod repeats;
 pub(crate) mod verbs;
 
 pub(crate) use crate::lab::actions::buttons::{buttons, open_menu};
-pub(crate) use crate::lab::actions::faults::FaultsMenu;
 pub(crate) use crate::lab::actions::form::{SheetForm, row};
 pub(crate) use crate::lab::actions::menu::VerbMenu;
 pub(crate) use crate::lab::actions::palette::Palette;

@@ -62,17 +62,8 @@ pub(crate) fn ChooseForm(props: &Props) -> Html {
             });
         })
     };
-    let onkeydown = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "Escape" {
-                event.prevent_default();
-                dispatch.emit(PanelAction::Choose(false).into());
-            }
-        })
-    };
     html! {
-        <aside class="panel inspector open filled" aria-label="Inspector" {onkeydown}>
+        <aside class="panel inspector open filled" aria-label="Inspector">
             <form class="sheet-form choose" aria-labelledby="choose-title" {onsubmit}>
                 <div class="head"><h2 id="choose-title" tabindex="-1">{ "Compare with" }</h2></div>
                 <p class="muted">{ "A second cluster, B, runs beside this one. It has the same seed and gets the same commands." }</p>

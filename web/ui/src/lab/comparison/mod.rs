@@ -6,50 +6,54 @@ pub(crate) mod words;
 
 use std::rc::Rc;
 
-use raftarium_sim::core::NodeId;
-use raftarium_sim::{Setup, View};
 use yew::prelude::*;
 
-use crate::facts::overwritten::Overwritten;
 pub(crate) use crate::lab::comparison::choose::ChooseForm;
 pub(crate) use crate::lab::comparison::versus::versus;
 use crate::picture::logs::Log;
 use crate::picture::ring::Cluster;
-use crate::state::{Action, Dispatch, Ease, PanelAction, Pointed, Selection, Side, State, use_dispatch};
+use crate::state::{Action, Dispatch, PanelAction, Side, State, use_dispatch};
 
-/// Returns the ring and the logs of each cluster.
-pub(crate) fn halves(state: &State) -> Html {
-    let Some(other) = &state.run.other else { return Html::default() };
-    let half = |side: Side, of: &State| {
+/// Returns the rings of both clusters.
+pub(crate) fn rings(state: &State) -> Html {
+    for_both(state, &|cluster| {
         html! {
-            <Half
-                {side}
-                view={Rc::clone(&of.run.view)}
-                setup={Rc::clone(&of.run.setup)}
+            <Cluster
+                view={Rc::clone(&cluster.run.view)}
+                setup={Rc::clone(&cluster.run.setup)}
                 selection={state.panels.selection}
                 pointed={state.panels.pointed}
                 ease={state.visitor.ease}
-                gone={Rc::new(of.overwritten())}
-                mistaken={Rc::new(of.mistaken())}
+                mistaken={Rc::new(cluster.mistaken())}
             />
         }
-    };
-    html! { <>{ half(Side::A, state) }{ half(Side::B, &other.state) }</> }
+    })
+}
+
+/// Returns the logs of both clusters.
+pub(crate) fn logs(state: &State) -> Html {
+    for_both(state, &|cluster| {
+        let gone = Rc::new(cluster.overwritten());
+        html! { <Log view={Rc::clone(&cluster.run.view)} selection={state.panels.selection} {gone} low=true /> }
+    })
+}
+
+fn for_both(state: &State, draw: &dyn Fn(&State) -> Html) -> Html {
+    html! {
+        if let Some(other) = &state.run.other {
+            <Half side={Side::A}>{ draw(state) }</Half>
+            <Half side={Side::B}>{ draw(&other.state) }</Half>
+        }
+    }
 }
 
 #[derive(Properties, PartialEq)]
 struct Props {
     side: Side,
-    view: Rc<View>,
-    setup: Rc<Setup>,
-    selection: Selection,
-    pointed: Pointed,
-    ease: Ease,
-    gone: Rc<Vec<Overwritten>>,
-    mistaken: Rc<Vec<NodeId>>,
+    children: Html,
 }
 
-/// One of the two clusters. A selection in it also switches the inspector to it.
+/// A picture of one of the two clusters. A selection in it also switches the inspector to it.
 #[component]
 fn Half(props: &Props) -> Html {
     let dispatch = use_dispatch();
@@ -63,8 +67,7 @@ fn Half(props: &Props) -> Html {
     html! {
         <ContextProvider<Side> context={side}>
             <ContextProvider<Dispatch> context={within}>
-                <Cluster view={Rc::clone(&props.view)} setup={Rc::clone(&props.setup)} selection={props.selection} pointed={props.pointed} ease={props.ease} mistaken={Rc::clone(&props.mistaken)} />
-                <Log view={Rc::clone(&props.view)} selection={props.selection} gone={Rc::clone(&props.gone)} low=true />
+                { props.children.clone() }
             </ContextProvider<Dispatch>>
         </ContextProvider<Side>>
     }

@@ -18,7 +18,8 @@ pub(crate) struct Props {
     pub(crate) servers: usize,
     /// The number of clients.
     pub(crate) clients: u32,
-    pub(crate) propose_to: (Option<NodeId>, u32),
+    /// Increases whenever the form should take the focus.
+    pub(crate) focus_count: u32,
     /// The client for the next request, if the user has chosen one.
     pub(crate) ask_as: Option<ClientId>,
 }
@@ -52,12 +53,9 @@ pub(crate) fn AskForm(props: &Props) -> Html {
     let more = use_state_eq(|| false);
     {
         let filled = filled.clone();
-        use_effect_with((props.propose_to, props.ask_as), move |&((server, times), client)| {
-            if times > 0 {
-                let client = client.or(filled.client);
-                filled.set(Filled { client, server, asked: Asked::Put, ..(*filled).clone() });
-                focus("ask-key");
-            }
+        use_effect_with((props.focus_count, props.ask_as), move |&(_, client)| {
+            filled.set(Filled { client: client.or(filled.client), ..(*filled).clone() });
+            focus("ask-key");
         });
     }
     let server = filled.server.filter(|id| id.0 <= props.servers as u64);

@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 use crate::lab::story::foot::{Foot, Said};
 use crate::lab::story::line::Sentence;
-use crate::state::{Notice, Panel, PanelAction, State, on, use_dispatch};
+use crate::state::{Notice, State};
 use crate::widgets::keyed;
 
 /// Under load, more growing sentences would cost frames, and nobody could read them.
@@ -59,9 +59,6 @@ pub(crate) struct Props {
     notice: Option<Rc<Notice>>,
     /// Whether the story still has its first sentence.
     begins: bool,
-    events_open: bool,
-    /// `None` if the run takes no requests.
-    requests_open: Option<bool>,
 }
 
 impl Props {
@@ -75,25 +72,18 @@ impl Props {
             view: Rc::clone(&shown.run.view),
             said: foot::said(state),
             notice: state.notice.clone(),
-            events_open: state.panels.has_open(Panel::Events),
-            requests_open: is_simulated.then_some(state.panels.requests_open),
         }
     }
 }
 
-/// The last sentences, and the ways to single events and requests.
+/// The last sentences.
 #[component]
 pub(crate) fn Story(props: &Props) -> Html {
-    let dispatch = &use_dispatch();
     let Told { lines, latest } = &props.told;
     let lines = lines.iter().enumerate().map(|(place, line)| {
         let colours = (Some(place) == *latest).then(|| Rc::clone(&props.view));
         html! { <Sentence key={line.began.0} line={line.clone()} {colours} /> }
     });
-    let switch = |name: &'static str, open: bool, action: fn(bool) -> PanelAction| {
-        let onclick = on(dispatch, action(!open));
-        html! { <button type="button" class="ask-why" aria-expanded={open.to_string()} {onclick}>{ name }</button> }
-    };
 
     html! {
         <section class="panel story" aria-label="Story">
@@ -106,15 +96,6 @@ pub(crate) fn Story(props: &Props) -> Html {
                 </div>
             </div>
             <Foot notice={props.notice.clone()} said={props.said.clone()} />
-            <div class="further">
-                if let Some(open) = props.requests_open {
-                    { switch("Send a request", open, PanelAction::ShowRequests) }
-                }
-                { switch("All events", props.events_open, PanelAction::ShowEvents) }
-                <button type="button" class="ask-why wide-only" onclick={on(dispatch, PanelAction::ShowHelp(true))}>
-                    { "Symbols" }
-                </button>
-            </div>
         </section>
     }
 }

@@ -1,4 +1,4 @@
-//! The tools around Raft, and the menu "Explore" that names them.
+//! The tools around Raft.
 //!
 //! Each tool is a panel with one sentence and a first task. A task only gives ordinary actions to the displayed run, so
 //! the picture shows it, a link contains it, and Undo takes it back. Its outcome is read from the run.
@@ -6,7 +6,6 @@
 mod benchmarker;
 mod checks;
 mod crdts;
-pub(crate) mod menu;
 pub(crate) mod operate;
 mod quorum;
 mod security;
@@ -18,6 +17,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::browser::{document, focus};
+use crate::lab::menus::CLUSTER_BUTTON;
 use crate::state::panels::Tool;
 use crate::state::{PanelAction, State, on, use_dispatch};
 use crate::widgets::icon::{Picture, icon};
@@ -70,6 +70,6 @@ fn return_focus(opener: Option<Element>) {
     let opener = opener.filter(|opener| is(opener, "body button:not([popover] *, .tool-panel *)"));
     match opener {
         Some(opener) => _ = opener.unchecked_into::<HtmlElement>().focus(),
-        None => focus(menu::BUTTON),
+        None => focus(CLUSTER_BUTTON),
     }
 }

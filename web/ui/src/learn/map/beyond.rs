@@ -7,6 +7,8 @@ use crate::common::header::to_build;
 use crate::facts::path::QUESTION_MINUTES;
 use crate::facts::progress::{EXAM, LESSONS};
 use crate::learn::map::Course;
+use crate::state::learn::lecture::Edit;
+use crate::state::learn::teaching::Teaching;
 use crate::state::{Action, OpenAction, Page, PanelAction, PlaceAction, PracticeAction, Shelf, Wanted, on};
 
 impl Course<'_> {
@@ -48,6 +50,8 @@ impl Course<'_> {
                     <p>
                         <a class="more" href="#lecture=raft-in-50-minutes">{ "Raft in 50 minutes" }</a>
                         <a class="more" href="#teach">{ "Plan a lecture" }</a>
+                        { self.link("Make an exercise from your run…", Edit::AddShown) }
+                        { self.link("Results of a class…", PanelAction::Teach(Some(Teaching::Class))) }
                     </p>
                 </section>
             </div>
@@ -77,7 +81,7 @@ impl Course<'_> {
         }
     }
 
-    fn link(&self, name: &'static str, action: PanelAction) -> Html {
+    fn link(&self, name: &'static str, action: impl Into<Action>) -> Html {
         html! { <button type="button" class="more" onclick={on(self.dispatch, action)}>{ name }</button> }
     }
 }

@@ -10,6 +10,7 @@ use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::{Command, Run, World};
 
 use crate::facts::forms::{Fault, Repeat};
+use crate::facts::repairs::repairs;
 use crate::state::State;
 
 /// A repeated fault with the time of its first start.
@@ -107,7 +108,7 @@ impl State {
         Rc::make_mut(&mut self.run.schedule).retain(|other| fault.is_some_and(|fault| other.repeat.fault != fault));
         let mends = match fault {
             Some(fault) => fault.turn(false, &self.run.view).into_iter().collect(),
-            None => self.with_world(World::mends),
+            None => self.with_world(|world| repairs(world, &self.run.view)),
         };
         self.dispatch_all(mends);
     }

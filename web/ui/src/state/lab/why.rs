@@ -9,7 +9,7 @@ use raftarium_sim::{RecordId, View};
 
 use crate::state::news::{Sentence, Weight};
 use crate::state::viewpoint::Moment;
-use crate::state::{About, Entry, News, Panel, Selection, Side, State};
+use crate::state::{About, Entry, News, Selection, Side, State};
 
 /// A question with its answer.
 #[derive(Clone, Debug, PartialEq)]
@@ -17,16 +17,14 @@ pub(crate) struct Explained {
     pub(crate) explanation: Explanation,
     /// The exact moment of the question.
     pub(crate) asked: Moment,
-    /// The event that the question is about, if it was asked in the list of events. The answer is shown there.
-    pub(crate) event: Option<RecordId>,
     /// Distinguishes this answer from an earlier one with the same content.
     pub(crate) number: u64,
 }
 
 impl State {
-    /// Answers a question, perhaps about an event. Shows a notice if it has no answer.
-    pub(crate) fn ask_why(&mut self, question: Question, event: Option<RecordId>) {
-        if let Err(not_so) = self.answer_why(question, event) {
+    /// Answers a question. Shows a notice if it has no answer.
+    pub(crate) fn ask_why(&mut self, question: Question) {
+        if let Err(not_so) = self.answer_why(question) {
             self.complain(About::Command, not_so.to_string());
         }
     }
@@ -42,15 +40,13 @@ impl State {
     /// # Errors
     ///
     /// If the question does not apply now. Then nothing has changed.
-    pub(in crate::state) fn answer_why(&mut self, question: Question, event: Option<RecordId>) -> Result<(), NotSo> {
+    pub(in crate::state) fn answer_why(&mut self, question: Question) -> Result<(), NotSo> {
         let mut explanation = why(&self.inspected().borrow(), question)?;
         self.drop_guesses(&mut explanation.causes);
         self.playback.playing = false;
         self.notice = None;
 
-        let event = event.filter(|_| self.panels.has_open(Panel::Events));
         self.select(question.about);
-        self.panels.show_panel(Panel::Events, event.is_some());
 
         // Screen readers announce an answer before all events.
         let all = explanation.causes.iter().map(|cause| cause.words.clone());
@@ -59,7 +55,7 @@ impl State {
         self.news = Rc::new(News { number: self.news.number + 1, told });
 
         let asked = Moment::of(&self.run.timeline.borrow());
-        self.panels.why = Some(Rc::new(Explained { explanation, asked, event, number: self.news.number }));
+        self.panels.why = Some(Rc::new(Explained { explanation, asked, number: self.news.number }));
         Ok(())
     }
 
@@ -77,7 +73,7 @@ impl State {
     /// Goes to the time of a cause, and selects its subject.
     pub(crate) fn follow(&mut self, cause: &Cause) {
         self.go_to_record(cause.record, cause.at);
-        self.select_beside(cause.about);
+        self.select(cause.about);
     }
 
     /// Goes to just after an event.
@@ -104,16 +100,8 @@ impl State {
             // A command before this moment would have closed the answer, so the moment still exists.
             let returned = self.go_to_moment(told.asked);
             debug_assert_eq!(returned, Ok(()));
-            self.select_beside(told.explanation.question.about);
+            self.select(told.explanation.question.about);
         }
-    }
-
-    /// Selects the object of a cause. If the answer is in the list of events, the list stays open.
-    fn select_beside(&mut self, about: Thing) {
-        let stays =
-            self.panels.has_open(Panel::Events) && self.panels.why.as_ref().is_some_and(|why| why.event.is_some());
-        self.select(about);
-        self.panels.show_panel(Panel::Events, stays);
     }
 
     fn select(&mut self, about: Thing) {

@@ -151,7 +151,7 @@ impl State {
     /// Answers a question at the moment `asked`, and returns to the displayed one.
     fn ask_at(&mut self, question: Question, asked: Option<Moment>) -> Result<(), String> {
         let answer = |state: &mut Self| {
-            state.answer_why(question, None).map_err(|not_so| format!("The link's question has no answer. {not_so}"))
+            state.answer_why(question).map_err(|not_so| format!("The link's question has no answer. {not_so}"))
         };
         let Some(asked) = asked else { return answer(self) };
         if asked.at > AHEAD_MAX {

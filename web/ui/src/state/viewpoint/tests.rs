@@ -10,7 +10,7 @@ use super::*;
 use crate::facts::route::Route;
 use crate::fixture::{after, at, request_to, start};
 use crate::state::address::{Address, Asked, parse};
-use crate::state::{Action, Entry, OpenAction, Panel, PanelAction, PlaceAction, PlaybackAction, RunAction, Settings};
+use crate::state::{Action, Entry, OpenAction, PanelAction, PlaceAction, PlaybackAction, RunAction};
 
 const ENTRY: Entry = Entry { server: NodeId(1), index: LogIndex(2) };
 
@@ -156,12 +156,8 @@ fn a_link_keeps_the_inspected_cluster_of_a_comparison() {
 #[test]
 fn the_readers_own_panels_make_room_for_the_card() {
     let sent = link(&after(isolated(), [select(Selection::Entry(ENTRY))]));
-    let reader = open(after(start(), [PanelAction::ShowEvents(true).into()]), &sent);
+    let reader = open(after(start(), [PanelAction::ShowNewRun(true).into()]), &sent);
     assert_eq!(reader.panels.panel, None);
-
-    let settings = Settings { events_open: true, ..reader.settings() };
-    assert_eq!(State::clone(&reader).with(settings).panels.panel, None);
-    assert_eq!(State::clone(&start()).with(settings).panels.panel, Some(Panel::Events));
 }
 
 #[test]

@@ -20,6 +20,10 @@ const FEW: usize = 9;
 /// The maximum number of messages to search.
 const MESSAGES: usize = 40;
 
+/// The best score of a setting or a story. An action with the word anywhere in its name is better, because the names of
+/// actions begin with a verb: "snapshot" finds "Take a snapshot" before the settings that begin with "Snapshot".
+const AFTER_ACTIONS: u32 = near(1, 3);
+
 /// The groups of the results. The group with the best match comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Kind {
@@ -38,7 +42,7 @@ impl Kind {
     pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Actions => "Actions",
-            Self::Tools => "Explore",
+            Self::Tools => "Tools",
             Self::Questions => "Questions",
             Self::Settings => "Settings",
             Self::Views => "Time and views",
@@ -271,7 +275,7 @@ fn fields(scene: &Scene<'_>, words: &[String]) -> Vec<(u32, Hit)> {
     let hit = |field: Field| {
         // The identifiers consist of the words that other programs use, such as `pre_vote`.
         let also = format!("{} setting configure", field.id);
-        let score = near(score(&field.label, &also, words)?, 1);
+        let score = near(score(&field.label, &also, words)?, 1).max(AFTER_ACTIONS);
         let says = if field.help.is_empty() { "Change this setting of all servers.".to_owned() } else { field.help };
         let (name, gives) = (format!("{}…", field.label), Gives::Setting(field.id));
         Some((score, Hit { kind: Kind::Settings, name, says, key: None, refused: false, gives }))
@@ -289,7 +293,7 @@ fn stories(shelf: Shelf, cards: &Cards, words: &[String]) -> Vec<(u32, Hit)> {
         let score = if shelf == Shelf::Mistakes { score + 4 } else { score };
         let gives = Gives::Action(OpenAction::Want(Wanted::new(shelf, card.name.clone())).into());
         let (kind, name, says) = (Kind::of_shelf(shelf), card.title.clone(), card.look.clone());
-        Some((near(score, 3), Hit { kind, name, says, key: None, refused: false, gives }))
+        Some((near(score, 3).max(AFTER_ACTIONS), Hit { kind, name, says, key: None, refused: false, gives }))
     };
     let mut found: Vec<(u32, Hit)> = cards.cards.iter().filter_map(hit).collect();
     found.sort_by_key(|(score, _)| *score);
@@ -334,6 +338,9 @@ mod tests {
             ("transfer s4", "Transfer leadership to S4"),
             ("fsync lie s1", "Make fsync lie on S1"),
             ("break a rule", "Break a rule…"),
+            ("snapshot", "Take a snapshot"),
+            ("heal all", "Heal"),
+            ("clear all faults", "Heal"),
             ("wild", "Start wild chaos"),
             ("und", "Undo"),
             ("  SPLIT ", "Split the network…"),
@@ -351,8 +358,8 @@ mod tests {
             ("crdt synchronizer", "CRDT synchroniser"),
             ("sell tickets", "CRDT synchroniser"),
             ("security", "Security manager"),
-            ("health check", "Checks before and after"),
-            ("consistency check", "Checks before and after"),
+            ("health check", "Quorum manager"),
+            ("consistency check", "Quorum manager"),
         ] {
             let found = names(text, Subject::Cluster);
             assert_eq!(found.first().map(String::as_str), Some(first), "{text}: {found:?}");
@@ -387,7 +394,7 @@ mod tests {
             ("timers", "Whiteboard"),
             ("by hand", "Whiteboard"),
             ("timeouts", "Performance benchmarker"),
-            ("diagram", "Show or hide the messages over time"),
+            ("diagram", "Show or hide the messages"),
         ] {
             let found = names(text, Subject::Cluster);
             let at = found.iter().position(|name| name == one);

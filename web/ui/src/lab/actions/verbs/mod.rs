@@ -51,7 +51,7 @@ pub(crate) fn menu(scene: &Scene<'_>, subject: Subject) -> Vec<(Group, Vec<Item>
     let mut groups: Vec<(Group, Vec<Item>)> = Vec::new();
     // The page has its own buttons for the last groups.
     let fits = |verb: &&Verb| {
-        let here = verb.on == subject.on() && verb.group < Group::Time;
+        let here = verb.on == subject.on() && verb.group < Group::Buttons;
         here && scene.fits(verb, subject) && scene.is_so(verb, subject)
     };
     for verb in VERBS.iter().filter(fits) {
@@ -211,7 +211,7 @@ mod tests {
             assert_eq!(refusal, format!("{leader} is already the leader; only other servers can start an election."));
             assert_eq!(scene.refusal(named("Crash {}"), Subject::Server(leader)), None);
             assert!(scene.refusal(named("Wipe the disk of {}"), Subject::Server(leader)).is_some());
-            assert!(scene.refusal(named("Clear all faults"), Subject::Cluster).is_some());
+            assert!(scene.refusal(named("Heal"), Subject::Cluster).is_some());
         });
         let fresh = fixture::timeline(3);
         with_scene(&fresh, |scene, _| {
@@ -232,7 +232,7 @@ mod tests {
             let by_key = |subject, key| by_key(scene, subject, key).map(|(verb, subject)| (verb.full, subject));
             let server = Subject::Server(NodeId(1));
             assert_eq!(by_key(server, "c"), Some(("Crash {}", server)));
-            assert_eq!(by_key(server, "h"), None, "no link is cut");
+            assert_eq!(by_key(server, "h"), Some(("Heal", Subject::Cluster)));
             assert_eq!(by_key(server, "e"), Some(("Show or hide the events", Subject::Cluster)));
             assert_eq!(by_key(Subject::Cluster, "c"), None);
             let link = Subject::link(NodeId(2), NodeId(1));

@@ -21,7 +21,7 @@ pub(crate) struct Place {
 enum Go {
     /// Opens the panel with this id.
     Panel(&'static str),
-    /// Opens the panel with this id, and presses its first button.
+    /// Opens the panel with this id, and starts its calculation.
     Tool(&'static str),
     /// Follows the link with this selector.
     Follow(&'static str),
@@ -42,13 +42,13 @@ pub(crate) static PLACES: [Place; 10] = [
         name: "What made it go wrong?",
         says: "Find the events that led to an outage or to a broken rule.",
         also: "post-mortem postmortem root cause incident hindsight analysis debug why blame",
-        go: Go::Tool("hindsight"),
+        go: Go::Tool("status"),
     },
     Place {
         name: "Safety rules",
         says: "List the rules that the simulator checks after every event.",
         also: "invariant property violation check correct",
-        go: Go::Panel("rules"),
+        go: Go::Panel("status"),
     },
     Place {
         name: "Presenter view",
@@ -69,16 +69,16 @@ pub(crate) static PLACES: [Place; 10] = [
         go: Go::Link(share::embed),
     },
     Place {
-        name: "Share…",
-        says: "Copy a link to this moment, save a file, or open one.",
-        also: "link url address copy send export import load open file",
-        go: Go::Panel("share"),
+        name: "Examples…",
+        says: "Open a figure of the paper, a scenario, or a file of your own.",
+        also: "import load open file",
+        go: Go::Panel("examples"),
     },
     Place {
-        name: "New run…",
-        says: "Choose another seed, or another number of servers.",
-        also: "seed random reset restart fresh size cluster nodes servers",
-        go: Go::Panel("new-run"),
+        name: "Share…",
+        says: "Copy a link to this moment, or save a file.",
+        also: "link url address copy send export file",
+        go: Go::Panel("share"),
     },
     Place {
         name: "Settings of this page…",
@@ -101,7 +101,7 @@ impl Place {
             Go::Panel(panel) => press(&format!("[popovertarget={panel}]")),
             Go::Tool(panel) => {
                 press(&format!("[popovertarget={panel}]"));
-                press(&format!("#{panel} button"));
+                press(&format!("#{panel} .calculate button"));
             }
             Go::Follow(link) => press(link),
             Go::Link(act) => share::with_link(dispatch, act),

@@ -3,17 +3,19 @@
 use raftarium_sim::core::{Change, Mistakes, NodeId, Role, Transition};
 use raftarium_sim::swarm::Chaos;
 use raftarium_sim::why::Asks;
-use raftarium_sim::{Command, DiskSettings, LinkSettings, ServerView, View, World};
+use raftarium_sim::{Command, DiskSettings, LinkSettings, Op, ServerView, View, World};
 
 use crate::common::questions;
+use crate::facts::clients::{first_free, waiting};
 use crate::facts::digest::Digest;
 use crate::facts::forms::presets::preset;
 use crate::facts::forms::{Fault, Form, settings};
 use crate::facts::names;
 use crate::facts::reach::is_cut;
+use crate::facts::repairs::repairs;
 use crate::lab::actions::verbs::Verb;
 use crate::lab::actions::verbs::verb::Does;
-use crate::state::{About, Action, NoticeAction, Panel, PanelAction, RunAction, Scheduled, State, Subject, Table};
+use crate::state::{About, Action, NoticeAction, PanelAction, RunAction, Scheduled, State, Subject, Table};
 
 /// The current state, as far as verbs depend on it.
 #[derive(Clone, Copy)]
@@ -22,24 +24,17 @@ pub(crate) struct Scene<'a> {
     pub(crate) world: &'a World,
     pub(crate) chaos: Option<Chaos>,
     pub(crate) schedule: &'a [Scheduled],
-    pub(crate) open: Open,
+    /// The open tab.
+    pub(crate) table: Table,
     /// A summary of the trace, if it is available.
     pub(crate) digest: Option<&'a Digest>,
-}
-
-/// The parts of the page that verbs open and close.
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Open {
-    pub(crate) events: bool,
-    pub(crate) diagram: bool,
-    pub(crate) table: Table,
 }
 
 impl<'a> Scene<'a> {
     /// Returns a scene with nothing but the cluster.
     #[cfg(test)]
     pub(crate) fn of(view: &'a View, world: &'a World) -> Self {
-        Self { view, world, chaos: None, schedule: &[], open: Open::default(), digest: None }
+        Self { view, world, chaos: None, schedule: &[], table: Table::Logs, digest: None }
     }
 }
 
@@ -47,12 +42,8 @@ impl State {
     /// Calls `look` with the data that menus and forms need.
     pub(crate) fn with_scene<T>(&self, look: impl FnOnce(&Scene<'_>) -> T) -> T {
         let (view, chaos, schedule) = (&*self.run.view, self.run.chaos, &self.run.schedule[..]);
-        let open = Open {
-            events: self.panels.has_open(Panel::Events),
-            diagram: self.panels.space_time_open,
-            table: self.panels.table,
-        };
-        self.with_world(|world| look(&Scene { view, world, chaos, schedule, open, digest: Some(&self.run.digest) }))
+        let table = self.panels.table;
+        self.with_world(|world| look(&Scene { view, world, chaos, schedule, table, digest: Some(&self.run.digest) }))
     }
 
     /// Returns the action for a verb at this moment.
@@ -148,10 +139,29 @@ impl Scene<'_> {
         self.schedule.iter().map(|scheduled| scheduled.repeat.fault).find(is_its)
     }
 
+    /// Lets a client store the next number in `x`. Without a `server`, the request goes to the leader.
+    pub(crate) fn write(&self, server: Option<NodeId>) -> Action {
+        let op = Op::Put { key: "x".to_owned(), value: (self.view.requests.len() + 1).to_string() };
+        let client = first_free(&waiting(self.view), self.world.setup().clients);
+        RunAction::Ask { client, server, op, retries: None }.into()
+    }
+
+    /// Takes a snapshot on each server that has applied entries in its log.
+    pub(crate) fn take_snapshots(&self) -> Action {
+        let commands = self.view.servers.iter().map(|server| Command::Compact { server: server.id });
+        let possible = commands.filter(|command| self.world.check(command).is_ok());
+        all(possible.collect(), "No server has applied entries that a snapshot could replace. Press Write first.")
+    }
+
+    /// Opens a tab, or returns to the logs if that tab is already open.
+    pub(crate) fn toggle(&self, table: Table) -> Action {
+        PanelAction::ShowTable(table.toggled(self.table)).into()
+    }
+
     /// Ends all faults, and those that come back.
-    pub(crate) fn clear_faults(&self) -> Action {
+    pub(crate) fn heal(&self) -> Action {
         if self.schedule.is_empty() {
-            return all(self.world.mends(), "There are no faults to clear.");
+            return all(repairs(self.world, self.view), "There are no faults to heal.");
         }
         RunAction::EndRepeat(None).into()
     }

@@ -53,6 +53,7 @@ impl On {
 pub(crate) enum Group {
     First,
     Why,
+    Faults,
     Crashes,
     Disk,
     Clock,
@@ -62,10 +63,11 @@ pub(crate) enum Group {
     Attacks,
     Settings,
     Chaos,
+    Tools,
+    /// The main buttons of the lab. Menus leave out this group and the later ones, which have their own controls.
+    Buttons,
     Time,
     Page,
-    /// The tools. The header has their menu.
-    Explore,
 }
 
 impl Group {
@@ -74,6 +76,7 @@ impl Group {
         match self {
             Self::First => "First",
             Self::Why => "Why?",
+            Self::Faults => "Faults",
             Self::Crashes => "Other crashes",
             Self::Disk => "Disk",
             Self::Clock => "Clock",
@@ -83,9 +86,10 @@ impl Group {
             Self::Attacks => "Attacks",
             Self::Settings => "Settings and rules",
             Self::Chaos => "Chaos",
+            Self::Tools => "Tools",
+            Self::Buttons => "Buttons",
             Self::Time => "Time",
             Self::Page => "Page",
-            Self::Explore => "Explore",
         }
     }
 }
@@ -141,7 +145,7 @@ pub(crate) const fn why(on: On, asks: Asks, names: Names, says: Text, also: Text
 
 /// Creates the verb that opens a tool.
 pub(crate) const fn tool(tool: Tool, says: Text, also: Text) -> Verb {
-    verb(On::Cluster, Group::Explore, (tool.name(), tool.name()), says, also, Does::Tool(tool))
+    verb(On::Cluster, Group::Tools, (tool.name(), tool.name()), says, also, Does::Tool(tool))
 }
 
 impl Verb {

@@ -1,58 +1,54 @@
-//! The buttons of the time bar.
+//! The time bar of the lab: its controls and the slider, in one row.
+//!
+//! A playing run needs only Pause and the speed. The controls for single events and marks appear while it is paused.
+//! The style sheet keeps their space free, so that the slider never moves under the pointer.
+
+use std::rc::Rc;
 
 use raftarium_sim::core::Instant;
 use yew::prelude::*;
 
 use crate::facts::jump::Jump;
-use crate::state::{
-    Action, Dispatch, Panel, PanelAction, PlaybackAction, RunAction, Speed, State, Table, on, use_dispatch,
-};
+use crate::picture::time::slider::Slider;
+use crate::state::{Action, Dispatch, PlaybackAction, Speed, State, on, use_dispatch};
 use crate::widgets::choice::Choice;
 use crate::widgets::drop::{drop_down, drop_item};
 use crate::widgets::icon::{Picture, icon};
 use crate::widgets::seconds;
 
-/// The id of the panel with the less common buttons.
-const MORE: &str = "more-time";
+/// The id of the panel "Go to".
+const GO_TO: &str = "go-to";
 
-#[derive(Properties, PartialEq)]
-pub(crate) struct Props {
-    pub(crate) playing: bool,
-    /// Whether there is a later moment to return to.
-    pub(crate) earlier: bool,
-    pub(crate) speed: Speed,
-    pub(crate) more: MoreProps,
+/// Shows the current time, and the controls to change it. `calm` may be a few frames old.
+pub(crate) fn time_bar(state: &State, calm: &State) -> Html {
+    html! {
+        <section class={classes!("panel", "time", calm.playback.playing.then_some("plays"))} id="time" aria-label="Time">
+            <Controls ..Props::of(calm) />
+            <Slider parting={state.run.other.as_ref().and_then(|other| other.parting()).map(|parting| parting.at)} now={state.playback.now} end={state.playback.end} playing={state.playback.playing} chronicle={Rc::clone(&state.run.digest.chronicle)} branches={Rc::clone(&state.run.branches)} />
+        </section>
+    }
 }
 
-/// The state of the less common buttons.
-#[derive(Clone, Properties, PartialEq)]
-pub(crate) struct MoreProps {
+#[derive(Properties, PartialEq)]
+struct Props {
+    playing: bool,
+    speed: Speed,
     jump: Jump,
     /// Whether there is an earlier mark to jump to.
     has_previous: bool,
-    /// The views that are open: the events, the diagram and the state machines.
-    open: [bool; 3],
 }
 
 impl Props {
-    pub(crate) fn of(state: &State) -> Self {
-        let more = MoreProps {
-            jump: state.playback.jump,
-            has_previous: state.playback.jump.previous(&state.run.digest.marks, state.playback.now).is_some(),
-            open: [
-                state.panels.has_open(Panel::Events),
-                state.panels.space_time_open,
-                state.panels.table == Table::Machines,
-            ],
-        };
-        let earlier = state.playback.now < state.playback.end;
-        Self { playing: state.playback.playing, earlier, speed: state.playback.speed, more }
+    fn of(state: &State) -> Self {
+        let playback = &state.playback;
+        let has_previous = playback.jump.previous(&state.run.digest.marks, playback.now).is_some();
+        Self { playing: playback.playing, speed: playback.speed, jump: playback.jump, has_previous }
     }
 }
 
 /// The buttons and the current time.
 #[component]
-pub(crate) fn Controls(props: &Props) -> Html {
+fn Controls(props: &Props) -> Html {
     let dispatch = &use_dispatch();
     let (picture, play) = if props.playing { (Picture::Pause, "Pause") } else { (Picture::Play, "Play") };
     let onchoose = {
@@ -67,18 +63,8 @@ pub(crate) fn Controls(props: &Props) -> Html {
     let speeds = Speed::all().map(|speed| (value(speed), format!("{}×", speed.label()).into()));
     html! {
         <div class="controls">
-            <button type="button" class="button square" aria-label="One event back" aria-keyshortcuts="ArrowLeft" title="One event back (←)" onclick={on(dispatch, PlaybackAction::StepBack)}>
-                { icon(Picture::Back) }
-            </button>
             <button type="button" class="button primary play" aria-keyshortcuts="Space" title={format!("{play} (space)")} onclick={on(dispatch, PlaybackAction::PlayOrPause)}>
                 { icon(picture) }{ play }
-            </button>
-            <button type="button" class="button square" aria-label="One event forward" aria-keyshortcuts="ArrowRight" title="One event forward (→)" onclick={on(dispatch, PlaybackAction::StepForward)}>
-                { icon(Picture::Forward) }
-            </button>
-            // It can still have the focus after a click, so it is not `disabled`.
-            <button type="button" class="button square" aria-label="Newest moment" aria-keyshortcuts="End" aria-disabled={(!props.earlier).to_string()} title="Newest moment (End)" onclick={on(dispatch, PlaybackAction::SeekBy(i64::MAX))}>
-                { icon(Picture::Newest) }
             </button>
             <Choice
                 class="speed"
@@ -88,7 +74,7 @@ pub(crate) fn Controls(props: &Props) -> Html {
                 options={speeds.into_iter().collect::<Vec<_>>()}
                 {onchoose}
             />
-            { drop_down(MORE, "More about time", html! { "More" }, html! { <More ..props.more.clone() /> }) }
+            { stepping(dispatch, props) }
             <Now playing={props.playing} />
         </div>
     }
@@ -113,35 +99,46 @@ fn Now(props: &NowProps) -> Html {
     html! { <output class="now" aria-label="Time" aria-live="off"><span style={room}>{ time }</span></output> }
 }
 
-/// The less common ways to move in time, and the choice of other views.
-#[component]
-fn More(props: &MoreProps) -> Html {
-    let dispatch = &use_dispatch();
-    let [events, diagram, machines] = props.open;
-    let table = |table: Table, open| Action::from(PanelAction::ShowTable(if open { Table::Logs } else { table }));
-    let view = |name: &'static str, key: &'static str, open: bool, action: Action| {
-        html! {
-            <label class="check item">
-                <input type="checkbox" checked={open} aria-keyshortcuts={key} onchange={on(dispatch, action)} />
-                <span>{ name }</span><kbd aria-hidden="true">{ key }</kbd>
-            </label>
-        }
-    };
-    html! {
+/// Returns the controls of a paused run.
+fn stepping(dispatch: &Dispatch, props: &Props) -> Html {
+    let places = html! {
         <>
-            { drop_item(MORE, "Undo the last action", Some("z"), on(dispatch, RunAction::Undo)) }
-            { drop_item(MORE, "Redo the next action", Some("y"), on(dispatch, RunAction::Redo)) }
-            { drop_item(MORE, "Go to the start", Some("Home"), on(dispatch, PlaybackAction::Seek(Instant::ZERO))) }
+            { drop_item(GO_TO, "The start", Some("Home"), on(dispatch, PlaybackAction::Seek(Instant::ZERO))) }
+            { drop_item(GO_TO, "The newest moment", Some("End"), on(dispatch, PlaybackAction::SeekBy(i64::MAX))) }
             { jumps(dispatch, props) }
-            { view("Events", "e", events, PanelAction::ShowEvents(!events).into()) }
-            { view("Space–time diagram", "d", diagram, PanelAction::ShowSpaceTime(!diagram).into()) }
-            { view("State machines", "m", machines, table(Table::Machines, machines)) }
         </>
+    };
+
+    html! {
+        <div class="stepping">
+            <button
+                type="button"
+                class="button square"
+                aria-label="One event back"
+                aria-keyshortcuts="ArrowLeft"
+                title="One event back (←)"
+                onclick={on(dispatch, PlaybackAction::StepBack)}
+            >
+                { icon(Picture::Back) }
+            </button>
+            <button
+                type="button"
+                class="button square"
+                aria-label="One event forward"
+                aria-keyshortcuts="ArrowRight"
+                title="One event forward (→)"
+                onclick={on(dispatch, PlaybackAction::StepForward)}
+            >
+                { icon(Picture::Forward) }
+            </button>
+            { drop_down(GO_TO, "Go to", html! { "Go to" }, places) }
+            <span class="muted">{ "Pause to step" }</span>
+        </div>
     }
 }
 
 /// Returns the buttons that go to the previous or the next mark of the chosen kind.
-fn jumps(dispatch: &Dispatch, props: &MoreProps) -> Html {
+fn jumps(dispatch: &Dispatch, props: &Props) -> Html {
     let jump = props.jump;
     let onchoose = {
         let dispatch = dispatch.clone();

@@ -1,0 +1,113 @@
+// The arrangement of the lab: things are where a newcomer looks for them, and they fit between the bars of a browser.
+
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { hidden } from "./fit.mjs";
+import { startVisit } from "./harness.mjs";
+import { covered, cutOff, illegible } from "./looks.mjs";
+import { eventually, meet } from "./person.mjs";
+import { painted } from "./picture.mjs";
+
+const visit = await startVisit();
+after(() => visit.close());
+
+/** Two leaders after a partition. The old leader has an entry that can't commit. */
+const PARTITION =
+  "#run=1.sYN07ZmrDQAgDAV3YQAC5SO6Sw2FEVAsTytIkAiCwj_5xOVu_LD1OmxBiqckQ5vzSTY7uPFHUonfl0tUy4tGsocgHaBvJTBX3U0&at=857.202";
+const SENTENCE_AND_BUTTONS = [".story .latest", ".first button"];
+
+async function resize(page, size) {
+  const [width, height] = size.split("×").map(Number);
+  await page.setViewportSize({ width, height });
+  // The first picture after a change of the size measures the panels for the next one.
+  for (let picture = 0; picture < 2; picture++) await painted(page);
+}
+
+test("the empty lab has at most 20 buttons, links and lists", async (t) => {
+  const { page } = await meet(visit, t, "#seed=42&servers=5");
+
+  // The ring, the logs and the sentences are the content of the lab, and grow with the run.
+  const controls = page.locator("#app :is(button, select, input, a):not(.skip, .log *, .lines *)");
+  const names = await controls.filter({ visible: true }).allInnerTexts();
+
+  assert.ok(names.includes("Write") && names.length <= 20, names.join(", "));
+});
+
+test("two clicks add a server, take a snapshot, or open Figure 8", async (t) => {
+  const { page, person, problems } = await meet(visit, t);
+
+  await person.cluster("Add a server");
+  await person.server("S6").waitFor();
+
+  assert.ok((await person.entries()).some(({ index }) => index === 1));
+  await person.cluster("Take a snapshot");
+  await person.playUntil("snapshots replace entry 1", async () => (await person.entries()).every(({ index }) => index > 1));
+
+  await person.pick("Examples", "Figure 8");
+  await page.waitForURL(/#scenario=08-figure-8(&|$)/);
+  assert.deepEqual(problems, []);
+});
+
+test("Escape closes one thing at a time, and leaves the keys to the page", async (t) => {
+  const { page, person, problems } = await meet(visit, t);
+  await person.showTab("Events");
+  await person.select("S1");
+  await person.cluster("Read or write a key…");
+  await person.field("Key").press("Enter");
+
+  for (const open of [person.field("Key"), person.inspector, person.events]) {
+    assert.ok(await open.isVisible(), `${open}`);
+    await page.keyboard.press("Escape");
+    await open.waitFor({ state: "detached" });
+  }
+
+  await page.keyboard.press("2");
+  await eventually("the key selects a server", async () => (await person.see("S2")).selected);
+  assert.deepEqual(problems, []);
+});
+
+test("the ring, the logs, a sentence and the four buttons fit a phone with browser bars", async (t) => {
+  for (const link of ["#seed=42&at=0", PARTITION]) {
+    const { page } = await meet(visit, t, link);
+    for (const size of ["390×664", "360×640"]) {
+      await resize(page, size);
+      assert.deepEqual(await hidden(page, { also: SENTENCE_AND_BUTTONS }), [], size);
+    }
+  }
+});
+
+test("a comparison fits a laptop with the story and the four buttons", async (t) => {
+  const { page } = await meet(visit, t, "#seed=42&at=1000&with=pre_vote:true");
+  await resize(page, "1280×720");
+  assert.deepEqual(await hidden(page, { also: SENTENCE_AND_BUTTONS }), []);
+});
+
+test("no label of the lab overlaps another, is cut off, or is smaller than 11 px", async (t) => {
+  const { page, person, problems } = await meet(visit, t, PARTITION);
+  const keys = { logs: [], data: ["m"], messages: ["d"], events: ["e"], card: ["1"], menu: ["a"] };
+
+  const found = [];
+  for (const size of ["360×640", "375×553", "390×664", "1280×720", "1920×1080"]) {
+    await resize(page, size);
+    for (const [view, opens] of Object.entries(keys)) {
+      await person.shortcut(...opens);
+      await painted(page);
+      await page.evaluate(() => scrollTo(0, 0));
+      for (const check of [illegible, cutOff, covered]) {
+        found.push(...(await check(page)).map((flaw) => `${size}, ${view}: ${flaw}`));
+      }
+      await page.keyboard.press("Escape");
+    }
+  }
+  assert.equal(found.join("\n"), "");
+  assert.deepEqual(problems, []);
+});
+
+test("the check of the labels notices each kind of flaw", async (t) => {
+  const { page } = await meet(visit, t);
+  await page.addStyleTag({
+    content: `#tab-logs { font-size: 10px } #tab-events { margin-left: -60px } .first .primary { width: 28px; overflow: hidden }`,
+  });
+
+  assert.deepEqual(await illegible(page), ["“Logs” has a type of only 10.0 px", "“Write” is cut off", "“Events” lies on “Messages”"]);
+});
