@@ -113,7 +113,8 @@ async function record(colorScheme) {
     /** A real click would wait for frames, and leave the focus on the button. @param {string} name */
     const press = (name) => person.button(name).dispatchEvent("click");
 
-    await page.keyboard.press("Space");
+    // The film sets its own pace, so it needs a fixed speed. These keys lead from "Auto" to 1/10, and then to 1/20.
+    for (const key of ["]", "[", "Space"]) await page.keyboard.press(key);
     await film.until("wants to lead", WAITING);
     await film.until("so it leads term 1");
     await film.hold();

@@ -71,6 +71,7 @@ test("Back and Forward move between runs and places, also after a reload and a v
   assert.equal(await entries(page), first + 4, "Forward has all its entries");
 
   // Forward comes before the delayed write of the address.
+  await person.pause();
   await person.shortcut("4");
   await page.evaluate(() => {
     document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "c", bubbles: true }));

@@ -105,7 +105,8 @@ test("a second line splits the network in three", async (t) => {
 });
 
 test("a presented lab has a button for a write", async (t) => {
-  const { person, problems } = await meet(visit, t, "?view=present#seed=42&at=1000");
+  const { person, problems } = await meet(visit, t, "?view=present#seed=42&at=1000", { untouched: true });
+  await person.shortcut("]");
   await person.button("Write").click();
   await eventually("all servers have it", async () => (await person.holders("x=1")).length === 5);
   assert.deepEqual(problems, []);

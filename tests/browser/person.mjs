@@ -26,6 +26,7 @@ export async function eventually(what, look) {
 
 /**
  * Opens the page for a test and closes it afterwards. By default, the run is paused at 1,000 ms, where S1 is the leader.
+ * A run that opens paused stays paused after actions, as if the person had pressed Pause, unless `options.untouched` is set.
  *
  * @example
  * const { person, problems } = await meet(visit, t, "#seed=7&servers=3");
@@ -35,7 +36,15 @@ export async function meet(visit, t, suffix = "#seed=42&at=1000", options = {}) 
   const { page, problems } = await visit.open(suffix, options);
   t.after(() => page.close());
   page.setDefaultTimeout(PATIENCE_MS);
+  if (!options.untouched) await page.evaluate(holdStoppedRun);
   return { page, problems, person: new Person(page) };
+}
+
+/** Presses Play and Pause within one frame, so that the next action doesn't start a stopped run. Runs in the page. */
+function holdStoppedRun() {
+  const play = document.querySelector('[aria-label="Time"] button[title^="Play"]');
+  play?.click();
+  play?.click();
 }
 
 export class Person {
@@ -144,6 +153,7 @@ export class Person {
 
   async pause() {
     if (await this.isPlaying()) await this.timeButton("Pause").click();
+    else await this.page.evaluate(holdStoppedRun);
     await this.timeButton("Play").waitFor();
   }
 

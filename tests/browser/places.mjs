@@ -20,6 +20,7 @@ export async function openFourPlaces(context, url) {
   page.setDefaultTimeout(TIMEOUT);
 
   await page.goto(`${url}#seed=42&servers=5`);
+  await page.getByRole("combobox", { name: "Speed" }).selectOption("1×");
   const story = page.getByRole("region", { name: "Story" });
   await story.getByText(/leads term/).waitFor();
   await page.getByRole("button", { name: "Write", exact: true }).click();

@@ -20,11 +20,12 @@ const labels = async (person) => (await person.ring.locator(".label").allTextCon
 
 test("votes add up, and a win and a commit stay in the picture for a while", async (t) => {
   const { person, problems } = await meet(visit, t, "#seed=42&at=183");
-  assert.equal(await labels(person), "candidate 2 of 5 votes");
+  const voters = " voted for S1".repeat(4);
+  assert.equal(await labels(person), `candidate 2 of 5 votes${voters}`);
   assert.equal(await person.ring.locator(".wire:not(.asking)").count(), 1, "the link to the voter");
 
   await person.reach(270);
-  assert.equal(await labels(person), "wins with 3 of 5 votes");
+  assert.equal(await labels(person), `wins with 3 of 5 votes${voters}`);
   await person.reach(500);
   assert.equal(await labels(person), "leader");
 

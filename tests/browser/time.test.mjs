@@ -28,6 +28,7 @@ test("the space bar and a button play and pause, and keys change the speed", asy
   const speed = person.choice("Speed");
   const chosen = () => speed.evaluate((select) => select.selectedOptions[0].label);
   const all = await speed.evaluate((select) => [...select.options].map((option) => option.label));
+  assert.equal(await chosen(), "Auto");
   assert.equal(all.at(-1), "1×", "the fastest speed is real time");
   await speed.selectOption("1×");
   await person.shortcut("[");
@@ -35,7 +36,26 @@ test("the space bar and a button play and pause, and keys change the speed", asy
   await person.shortcut("]");
   assert.equal(await chosen(), "1×");
   await person.shortcut(...all.map(() => "["));
-  assert.equal(await chosen(), all[0], "the speed stays at the slowest");
+  assert.equal(await chosen(), "1/100×", "the speed stays at the slowest");
+  assert.deepEqual(problems, []);
+});
+
+test("an action plays after a shared moment, a drag and a visit to Learn, but not after Pause", async (t) => {
+  const { person, problems } = await meet(visit, t, "#seed=42&at=1000", { untouched: true });
+  const playsAfterWrite = async () => {
+    await person.timeButton("Play").waitFor();
+    await person.button("Write").click();
+    return person.isPlaying();
+  };
+
+  assert.equal(await playsAfterWrite(), true);
+  await person.dragTime(0.3);
+  assert.equal(await playsAfterWrite(), true);
+  await person.goTo("Learn");
+  await person.enterLab();
+  assert.equal(await playsAfterWrite(), true);
+  await person.pause();
+  assert.equal(await playsAfterWrite(), false);
   assert.deepEqual(problems, []);
 });
 

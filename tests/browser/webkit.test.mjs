@@ -25,8 +25,9 @@ describe("in WebKit", { skip: !process.env.CI && lacksWebKit }, () => {
   });
 
   test("Lab: the cluster elects a leader, and commits a write", async () => {
-    await browser.open(`${host.url}#seed=42`);
+    await browser.open(`${host.url}#seed=42&at=175`);
     const named = (pattern) => [...document.querySelectorAll("[aria-label]")].some((one) => new RegExp(pattern).test(one.ariaLabel));
+    await browser.click("Play");
     await eventually("there is a leader", () => browser.evaluate(named, "^S\\d, leader"));
     await browser.click("Write");
     await eventually("the write is committed", () => browser.evaluate(named, "^S\\d index \\d, x=1, term \\d, committed"));

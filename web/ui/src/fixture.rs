@@ -40,9 +40,11 @@ pub(crate) const fn request_to(client: ClientId, server: NodeId, op: Op) -> Comm
     Command::Request { client, server: Some(server), op }
 }
 
-/// Returns the page at the start of the default run, which is paused.
+/// Returns the page at the start of the default run, which the visitor has paused.
 pub(crate) fn start() -> Rc<State> {
-    Rc::new(State::new(Address::default().setup(), false))
+    let mut state = State::new(Address::default().setup(), false);
+    state.playback.is_held = true;
+    Rc::new(state)
 }
 
 /// Returns the page after these actions.

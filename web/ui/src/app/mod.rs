@@ -42,6 +42,7 @@ use crate::browser::black_box;
 use crate::browser::frames::Frames;
 use crate::browser::shape::use_shape;
 use crate::browser::{document, on_event};
+use crate::common::cluster::Cluster;
 use crate::common::library::dialog::{Library, use_wanted};
 use crate::common::paste::use_paste;
 use crate::common::share::use_drop;
@@ -66,7 +67,6 @@ use crate::learn::lesson::result::ExamResult;
 use crate::learn::lesson::task::TaskBar;
 use crate::learn::lesson::{BeatPanel, LessonBar};
 use crate::picture::logs::Log;
-use crate::picture::ring::Cluster;
 use crate::state::learn::attack::Attack;
 use crate::state::{
     Dialog, Dispatch, News, PanelAction, PlaybackAction, Pointed, Settings, State, Table, Viewpoint, VisitorAction,
@@ -87,9 +87,11 @@ pub(crate) fn App() -> Html {
     let dispatcher = state.dispatcher();
     let dispatch: Dispatch = use_callback((), move |action, ()| dispatcher.dispatch(action));
     use_frames(state.playback.playing, &dispatch);
+    // In most frames, only the canvas changes. It gets the time from the context.
+    let shown = use_memo(state.page_version, |_| State::clone(&state));
     html! {
         <ContextProvider<Dispatch> context={dispatch}><ContextProvider<Instant> context={state.playback.now}>
-            <Page state={Rc::new(State::clone(&state))} />
+            <Page state={shown} />
         </ContextProvider<Instant>></ContextProvider<Dispatch>>
     }
 }
@@ -168,7 +170,7 @@ fn Page(PageProps { state }: &PageProps) -> Html {
                     }
                     if is_lab {
                         <div class="doing">
-                            if state.is_simulated() {
+                            if state.run.is_simulated() {
                                 <FirstButtons ..first::Props::clone(&first) />
                             }
                             if state.run.other.is_none() && state.run.foreign.is_none() {
@@ -178,7 +180,7 @@ fn Page(PageProps { state }: &PageProps) -> Html {
                     }
                     if let (Some(foreign), true) = (&state.run.foreign, is_lab) {
                         { finding(&dispatch, foreign) }
-                    } else if is_lab && state.panels.requests_open && state.is_simulated() {
+                    } else if is_lab && state.panels.requests_open && state.run.is_simulated() {
                         { clients(&calm.shown()) }
                     } else if !is_lab {
                         { data(state, &calm.run.view) }
@@ -390,7 +392,7 @@ fn use_keys(dispatch: &Dispatch) {
                 dispatch.emit(action);
             }
         });
-        let focus = crate::common::focus::watch_focus();
+        let focus = crate::browser::focus::watch_focus();
         move || drop((listener, focus))
     });
 }

@@ -5,6 +5,7 @@ pub(crate) mod canvas;
 pub(crate) mod clipboard;
 pub(crate) mod fetch;
 pub(crate) mod files;
+pub(crate) mod focus;
 pub(crate) mod folders;
 pub(crate) mod frames;
 pub(crate) mod location;

@@ -3,7 +3,7 @@
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
-use crate::common::focus::is_clicked;
+use crate::browser::focus::is_clicked;
 use crate::widgets::key_focus::Focus;
 
 impl Focus {

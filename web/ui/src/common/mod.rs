@@ -1,6 +1,6 @@
 //! The parts that several panels use. They know the state, but no panel.
 
-pub(crate) mod focus;
+pub(crate) mod cluster;
 pub(crate) mod header;
 mod key_focus;
 pub(crate) mod library;

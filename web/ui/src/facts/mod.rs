@@ -26,3 +26,4 @@ pub(crate) mod slip;
 pub(crate) mod sorts;
 pub(crate) mod subject;
 pub(crate) mod tasks;
+pub(crate) mod traffic;

@@ -11,6 +11,7 @@ pub(crate) mod requests;
 pub(crate) mod status;
 pub(crate) mod story;
 pub(crate) mod time_bar;
+pub(crate) mod timeline;
 pub(crate) mod tools;
 pub(crate) mod views;
 pub(crate) mod whiteboard;

@@ -9,7 +9,7 @@ use raftarium_sim::core::Instant;
 use yew::prelude::*;
 
 use crate::facts::jump::Jump;
-use crate::picture::time::slider::Slider;
+use crate::lab::timeline::Timeline;
 use crate::state::{Action, Dispatch, PlaybackAction, Speed, State, on, use_dispatch};
 use crate::widgets::choice::Choice;
 use crate::widgets::drop::{drop_down, drop_item};
@@ -24,7 +24,7 @@ pub(crate) fn time_bar(state: &State, calm: &State) -> Html {
     html! {
         <section class={classes!("panel", "time", calm.playback.playing.then_some("plays"))} id="time" aria-label="Time">
             <Controls ..Props::of(calm) />
-            <Slider parting={state.run.other.as_ref().and_then(|other| other.parting()).map(|parting| parting.at)} now={state.playback.now} end={state.playback.end} playing={state.playback.playing} chronicle={Rc::clone(&state.run.digest.chronicle)} branches={Rc::clone(&state.run.branches)} />
+            <Timeline parting={state.run.other.as_ref().and_then(|other| other.parting()).map(|parting| parting.at)} now={state.playback.now} end={state.playback.end} playing={state.playback.playing} chronicle={Rc::clone(&state.run.digest.chronicle)} branches={Rc::clone(&state.run.branches)} />
         </section>
     }
 }
@@ -54,13 +54,13 @@ fn Controls(props: &Props) -> Html {
     let onchoose = {
         let dispatch = dispatch.clone();
         Callback::from(move |value: String| {
-            if let Some(speed) = value.parse().ok().and_then(Speed::of) {
+            if let Some(speed) = Speed::from_code(&value) {
                 dispatch.emit(PlaybackAction::SetSpeed(speed).into());
             }
         })
     };
-    let value = |speed: Speed| AttrValue::from(speed.one_in().to_string());
-    let speeds = Speed::all().map(|speed| (value(speed), format!("{}×", speed.label()).into()));
+    let value = |speed: Speed| AttrValue::from(speed.code());
+    let speeds = Speed::all().map(|speed| (value(speed), speed.label().into()));
     html! {
         <div class="controls">
             <button type="button" class="button primary play" aria-keyshortcuts="Space" title={format!("{play} (space)")} onclick={on(dispatch, PlaybackAction::PlayOrPause)}>

@@ -33,7 +33,7 @@ pub(crate) struct Offer {
 impl Settings {
     /// Returns the stored form: words with spaces between them, in any order.
     pub(crate) fn to_text(self) -> String {
-        let mut text = format!("speed={} jump={}", self.speed.one_in(), self.jump.name());
+        let mut text = format!("speed={} jump={}", self.speed.code(), self.jump.name());
         if let Some((name, _)) = TABS.iter().find(|(_, table)| *table == self.table) {
             let _ = write!(text, " {name}");
         }
@@ -44,7 +44,7 @@ impl Settings {
     pub(crate) fn read(text: &str) -> Self {
         let has = |word: &str| text.split(' ').any(|other| other == word);
         let value = |name: &str| text.split(' ').find_map(|word| word.strip_prefix(name)?.strip_prefix('='));
-        let speed = value("speed").and_then(|speed| speed.parse().ok()).and_then(Speed::of);
+        let speed = value("speed").and_then(Speed::from_code);
         let jump = value("jump").and_then(Jump::of);
         Self {
             speed: speed.unwrap_or_default(),

@@ -19,6 +19,7 @@ pub(crate) mod lit;
 pub(crate) mod news;
 pub(crate) mod notice;
 pub(crate) mod opening;
+mod pace;
 pub(crate) mod page;
 pub(crate) mod panels;
 pub(crate) mod place;
@@ -40,10 +41,11 @@ use raftarium_sim::core::{Body, EntryId, Instant, NodeId};
 use raftarium_sim::levels::entry_at;
 use raftarium_sim::outlook::{self, Prospect};
 use raftarium_sim::share::trace;
-use raftarium_sim::{PacketId, PacketView, Record, RequestId, RunError, Setup, Shared, Timeline, World};
+use raftarium_sim::{PacketView, Record, RequestId, RunError, Setup, Shared, Timeline, World};
 
 use crate::facts::diagram::first_wrong;
 use crate::facts::overwritten::{Overwritten, overwritten};
+use crate::picture::ring::Cargo;
 
 pub(crate) use crate::facts::ease::Ease;
 pub(crate) use crate::facts::pointed::Pointed;
@@ -92,16 +94,15 @@ pub(crate) struct State {
     pub(crate) news: Rc<News>,
     /// Increases with every action.
     version: u64,
-    /// The version that the panels show. Only the cluster and the time bar follow each frame.
+    /// The version that the ring and the time bar show. Only the canvas and the clock follow each frame.
+    pub(crate) page_version: u64,
+    /// The version that the panels show.
     pub(crate) panel_version: u64,
     /// The real time for which the run has played since the panels last followed it.
     panels_age: Duration,
     /// Whether their last update came before its time.
     panels_hurried: bool,
 }
-
-/// The labels of messages.
-pub(crate) type Cargo = Rc<[(PacketId, String)]>;
 
 impl PartialEq for State {
     fn eq(&self, other: &Self) -> bool {
@@ -156,6 +157,7 @@ impl State {
             notice: None,
             news: Rc::default(),
             version: 0,
+            page_version: 0,
             panel_version: 0,
             panels_age: Duration::ZERO,
             panels_hurried: false,

@@ -11,7 +11,7 @@ use crate::state::foreign::Request;
 use crate::state::history::StopId;
 use crate::state::learn::attack::OpenedLevel;
 use crate::state::learn::lesson::Learning;
-use crate::state::{About, Extras, Lab, NoticeAction, Offer, Opened, Place, Playback, State, Wanted};
+use crate::state::{About, Extras, Lab, NoticeAction, Offer, Opened, Place, State, Wanted};
 
 /// The runs that may replace the displayed one. A new run cancels all of them.
 #[derive(Clone, Default)]
@@ -116,7 +116,7 @@ impl State {
         let Self { mut run, playback, panels, place, opening, notice, .. } = fresh;
         run.version = self.run.version + 1;
 
-        self.playback = Playback { speed: self.playback.speed, jump: self.playback.jump, ..playback };
+        self.playback = self.playback.carried_to(playback);
         self.panels = self.panels.for_new_run(run.setup.servers, panels.table);
         (self.run, self.opening, self.notice) = (run, opening, notice);
         self.panel_version = self.version;

@@ -1,13 +1,17 @@
 //! The displayed moment, and the actions that move it.
+//!
+//! The page stops the run for many reasons, for example to show a shared moment or a cause. The visitor's next action
+//! then starts it again. Only a visitor who has pressed Pause or stepped holds the run, until it plays again.
 
-use std::rc::Rc;
 use std::time::Duration;
 
 use raftarium_sim::core::Instant;
-use raftarium_sim::{RUN_END, Timeline, World};
+use raftarium_sim::{RUN_END, RecordId, Timeline};
 
+use crate::facts::digest::Digest;
 use crate::facts::jump::Jump;
-use crate::state::{About, Speed, State};
+use crate::state::pace::Pace;
+use crate::state::{LiveRun, Speed};
 
 /// The longest simulated time in which a jump looks for the next mark, and its steps.
 const JUMP_MAX: Duration = Duration::from_secs(10);
@@ -19,7 +23,10 @@ pub(crate) struct Playback {
     pub(crate) now: Instant,
     pub(crate) end: Instant,
     pub(crate) playing: bool,
+    /// Whether the visitor has pressed Pause or stepped since the run last played.
+    pub(crate) is_held: bool,
     pub(crate) speed: Speed,
+    pub(super) pace: Pace,
     /// The simulated time per second, while a beat shows the rest of the previous one.
     pub(crate) hurry: Duration,
     /// The kind of marks to jump to.
@@ -31,7 +38,9 @@ pub(crate) struct Playback {
 pub(crate) enum PlaybackAction {
     /// Advances playback by this much real time, in microseconds.
     Frame(u64),
+    /// Stops the run until the next action, because the page has something to show.
     Pause,
+    /// The visitor presses Play or Pause.
     PlayOrPause,
     StepForward,
     StepBack,
@@ -56,94 +65,116 @@ pub(crate) enum PlaybackAction {
 impl Playback {
     pub(super) fn of(timeline: &Timeline, playing: bool) -> Self {
         let (now, end) = (timeline.now(), timeline.end());
-        Self { now, end, playing, speed: Speed::default(), hurry: Duration::ZERO, jump: Jump::Any }
+        Self {
+            now,
+            end,
+            playing,
+            is_held: false,
+            pace: Pace::default(),
+            speed: Speed::default(),
+            hurry: Duration::ZERO,
+            jump: Jump::Any,
+        }
     }
-}
 
-impl State {
-    pub(super) fn reduce_playback(&mut self, action: PlaybackAction) {
-        match action {
-            // The browser had already scheduled this frame when playback stopped.
-            PlaybackAction::Frame(_) if !self.playback.playing => {}
-            PlaybackAction::Frame(real) => self.play_frame(real),
-            PlaybackAction::Pause => self.playback.playing = false,
-            PlaybackAction::PlayOrPause => self.playback.playing = !self.playback.playing,
+    /// Returns the playback of another run, with the choices that the visitor has made in this one.
+    pub(super) const fn carried_to(self, fresh: Self) -> Self {
+        Self { speed: self.speed, jump: self.jump, is_held: self.is_held, ..fresh }
+    }
+
+    /// Applies an action, which may move the timeline of `run`.
+    ///
+    /// # Errors
+    ///
+    /// If a jump finds no mark. The error is a sentence for the visitor.
+    pub(super) fn apply(&mut self, action: &PlaybackAction, run: &mut LiveRun) -> Result<(), String> {
+        match *action {
+            // These involve other parts of the state, so `reduce` handles them.
+            PlaybackAction::Frame(_) | PlaybackAction::ToParting => {}
+            PlaybackAction::Pause => self.playing = false,
+            PlaybackAction::PlayOrPause if self.playing => self.hold(),
+            PlaybackAction::PlayOrPause => self.playing = true,
             PlaybackAction::StepForward => {
-                self.leave_undone();
-                self.pause_after(|timeline| _ = timeline.step_forward());
+                self.hold();
+                run.travel(|timeline| _ = timeline.step_forward());
             }
-            PlaybackAction::StepBack => self.pause_after(|timeline| _ = timeline.step_back()),
-            PlaybackAction::Seek(at) => self.go(|timeline| timeline.seek(at)),
-            PlaybackAction::PauseAt(at) => self.pause_after(|timeline| timeline.seek(at)),
-            PlaybackAction::SeekBy(by) => self.go(|timeline| {
-                let to = timeline.now().as_micros().saturating_add_signed(by);
-                timeline.seek(Instant::from_micros(to).min(timeline.end()));
-            }),
-            PlaybackAction::SetSpeed(speed) => self.playback.speed = speed,
-            PlaybackAction::Faster => self.playback.speed = self.playback.speed.faster(),
-            PlaybackAction::Slower => self.playback.speed = self.playback.speed.slower(),
-            PlaybackAction::SetJump(jump) => self.playback.jump = jump,
-            PlaybackAction::JumpForward => self.jump_forward(),
-            PlaybackAction::JumpBack => self.jump_back(),
-            PlaybackAction::ToParting => self.go_to_parting(),
+            PlaybackAction::StepBack => {
+                self.hold();
+                run.travel(|timeline| _ = timeline.step_back());
+            }
+            PlaybackAction::Seek(at) => self.seek(run, at),
+            PlaybackAction::PauseAt(at) => {
+                self.playing = false;
+                self.seek(run, at);
+            }
+            PlaybackAction::SeekBy(by) => {
+                let to = Instant::from_micros(self.now.as_micros().saturating_add_signed(by));
+                self.seek(run, to.min(self.end));
+            }
+            PlaybackAction::SetSpeed(speed) => self.speed = speed,
+            PlaybackAction::Faster => self.speed = self.speed.faster(),
+            PlaybackAction::Slower => self.speed = self.speed.slower(),
+            PlaybackAction::SetJump(jump) => self.jump = jump,
+            PlaybackAction::JumpForward => {
+                self.hold();
+                let Some(at) = self.next_mark(run) else {
+                    return Err(format!("No {} in the next {} seconds.", self.jump.name(), JUMP_MAX.as_secs()));
+                };
+                self.seek(run, at);
+            }
+            PlaybackAction::JumpBack => {
+                self.hold();
+                let Some(at) = self.jump.previous(&run.digest.marks, self.now) else {
+                    return Err(format!("No earlier {} found.", self.jump.name()));
+                };
+                self.seek(run, at);
+            }
+        }
+        Ok(())
+    }
+
+    /// Plays the results of the visitor's action, unless the visitor holds the run. `before` is the run without it.
+    pub(super) fn show_action(&mut self, before: &LiveRun) {
+        self.playing |= !self.is_held;
+        self.pace.attend(before);
+    }
+
+    /// Returns the simulated time for a frame that takes `real` time, at the chosen speed.
+    pub(super) fn frame(&mut self, run: &LiveRun, real: Duration) -> Duration {
+        match self.speed {
+            Speed::Auto => self.pace.advance(run, self.now, real),
+            Speed::OneIn(parts) => Duration::from_micros((real / parts).as_micros() as u64),
         }
     }
 
-    /// Moves the timeline, and pauses there.
-    fn pause_after(&mut self, go: impl FnOnce(&mut Timeline)) {
-        self.playback.playing = false;
-        self.go(go);
+    const fn hold(&mut self) {
+        self.playing = false;
+        self.is_held = true;
     }
 
-    /// Plays a frame of `real` microseconds.
-    fn play_frame(&mut self, real: u64) {
-        let (stop, before) = (self.next_stop(), Rc::clone(&self.run.view));
-        self.go_on(self.step(real));
-        self.panels_age += Duration::from_micros(real);
-
-        if self.playback.now >= stop.unwrap_or_else(|| self.with_world(World::last_moment)) {
-            self.playback.playing = false;
-        }
-        if !Rc::ptr_eq(&before, &self.run.view) || !self.playback.playing {
-            self.judge_attack();
-        }
+    /// Goes to another moment. Its traffic is new to the visitor, so the pace starts afresh.
+    fn seek(&mut self, run: &mut LiveRun, at: Instant) {
+        self.pace = Pace::default();
+        run.travel(|timeline| timeline.seek(at));
     }
 
-    /// Returns the simulated time that passes in a frame of `real` microseconds.
-    fn step(&self, real: u64) -> Duration {
-        let simulated = self.simulated(real);
-        self.next_stop().map_or(simulated, |stop| simulated.min(stop.since(self.playback.now)))
-    }
+    /// Returns the time of the next mark. Simulates up to [`JUMP_MAX`] to find it.
+    fn next_mark(&self, run: &LiveRun) -> Option<Instant> {
+        // The search looks beyond the mark, so it uses a copy. If that time were known, the next command would start
+        // a branch.
+        let mut timeline = run.timeline.borrow().clone();
+        let mut digest = Digest::clone(&run.digest);
+        let mut unread = RecordId(run.read as u64);
 
-    /// Goes to the next mark, and pauses there. Simulates up to [`JUMP_MAX`] to find it.
-    fn jump_forward(&mut self) {
-        self.playback.playing = false;
-        self.leave_undone();
-        let start = self.playback.now;
-        let limit = (start + JUMP_MAX).min(RUN_END);
-        let before = self.run.other.is_none().then(|| self.checkpoint());
-        while self.playback.jump.next(&self.run.digest.marks, start).is_none() && self.playback.now < limit {
-            let ahead = self.playback.now + JUMP_STEP;
-            self.go(|timeline| timeline.seek(ahead));
+        let limit = (self.now + JUMP_MAX).min(RUN_END);
+        let mut reached = self.now;
+        while self.jump.next(&digest.marks, self.now).is_none() && reached < limit {
+            reached = reached + JUMP_STEP;
+            timeline.seek(reached);
+            let records = timeline.records_from(unread);
+            digest.read_next(records, timeline.all_records());
+            unread = records.last().map_or(unread, |last| RecordId(last.id.0 + 1));
         }
-        let found = self.playback.jump.next(&self.run.digest.marks, start);
-        // The search has looked beyond the mark. If that time stayed known, the next command would start a branch.
-        if let Some(before) = before {
-            self.roll_back(before);
-        }
-        self.go(|timeline| timeline.seek(found.unwrap_or(start)));
-        if found.is_none() {
-            let text = format!("No {} in the next {} seconds.", self.playback.jump.name(), JUMP_MAX.as_secs());
-            self.complain(About::Command, text);
-        }
-    }
-
-    /// Goes to the previous mark, and pauses there.
-    fn jump_back(&mut self) {
-        self.playback.playing = false;
-        match self.playback.jump.previous(&self.run.digest.marks, self.playback.now) {
-            Some(at) => self.go(|timeline| timeline.seek(at)),
-            None => self.complain(About::Command, format!("No earlier {} found.", self.playback.jump.name())),
-        }
+        self.jump.next(&digest.marks, self.now)
     }
 }

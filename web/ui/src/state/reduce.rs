@@ -1,16 +1,26 @@
 //! Passes each action to its part of the state, and decides when the panels follow.
+//!
+//! The parts know only themselves and the run. The steps that concern several parts are here: when the run moves or
+//! changes, the playback, the panels and the news follow it.
 
 use std::rc::Rc;
 use std::time::Duration;
 
-use raftarium_sim::World;
+use raftarium_sim::core::{Instant, NodeId};
+use raftarium_sim::{Command, CommandError, RecordId, Timed, Timeline, World};
 use yew::Reducible;
 
-use crate::state::{About, Action, PanelAction, PlaybackAction, State, recorded, set_latest};
+use crate::state::news::{Sentence, Weight, is_step};
+use crate::state::{
+    About, Action, News, PanelAction, PlaybackAction, RunAction, Selection, State, last_run, recorded, set_latest,
+};
 
 /// Panels follow an action at once, and playback at this interval of real time. People read no faster, and a shorter
 /// interval would cost frames.
 const PANEL_INTERVAL: Duration = Duration::from_millis(100);
+
+/// The simulated microseconds in which the thumb moves about two pixels, on the shortest axis of a whole run.
+const THUMB_STEP: u64 = 4_000;
 
 impl Reducible for State {
     type Action = Action;
@@ -24,6 +34,7 @@ impl Reducible for State {
         let mut state = Self::clone(&self);
         state.version += 1;
         state.apply_in_lecture(action);
+        state.playback.is_held &= !state.playback.playing;
         if !is_frame {
             state.release_address(&self);
             state.notice_move(&self);
@@ -38,12 +49,22 @@ impl Reducible for State {
             state.panel_version = state.version;
             state.panels_age = Duration::ZERO;
         }
+        if state.panel_version == state.version || state.has_moved_since(&self) {
+            state.page_version = state.version;
+        }
         set_latest(&state);
         Rc::new(state)
     }
 }
 
 impl State {
+    /// Whether a frame has changed a cluster, or visibly moved the thumb of the time bar.
+    fn has_moved_since(&self, before: &Self) -> bool {
+        let [then, now] = [before, self].map(|state| state.playback.now.as_micros() / THUMB_STEP);
+        then != now
+            || self.run.clusters().zip(before.run.clusters()).any(|(new, old)| !Rc::ptr_eq(&new.view, &old.view))
+    }
+
     fn passes_a_mark_since(&self, before: &Self) -> bool {
         let marks_until =
             |state: &Self| self.run.digest.marks.partition_point(|mark| mark.record.0 < state.run.view.records);
@@ -75,7 +96,7 @@ impl State {
 
         match action {
             Action::Run(action) => self.reduce_run(action),
-            Action::Playback(action) => self.reduce_playback(action),
+            Action::Playback(action) => self.reduce_playback(&action),
             Action::Panel(action) => self.reduce_panels(action),
             Action::Place(action) => self.reduce_place(action),
             Action::Open(action) => self.reduce_opening(action),
@@ -85,6 +106,170 @@ impl State {
             Action::Visitor(action) => self.reduce_visitor(action),
             Action::Notice(action) => self.reduce_notice(action),
         }
+    }
+
+    fn reduce_playback(&mut self, action: &PlaybackAction) {
+        match action {
+            // The browser had already scheduled this frame when playback stopped.
+            PlaybackAction::Frame(_) if !self.playback.playing => return,
+            PlaybackAction::Frame(real) => return self.play_frame(*real),
+            PlaybackAction::ToParting => return self.go_to_parting(),
+            PlaybackAction::StepForward | PlaybackAction::JumpForward => self.leave_undone(),
+            _ => {}
+        }
+
+        let before = self.record_count();
+        match self.playback.apply(action, &mut self.run) {
+            Ok(()) => self.look(before),
+            Err(why) => self.complain(About::Command, why),
+        }
+    }
+
+    /// Plays a frame of `micros` real microseconds. Lessons and attacks have their own speeds, and stop by themselves.
+    fn play_frame(&mut self, micros: u64) {
+        let real = Duration::from_micros(micros);
+        let stop = self.next_stop();
+        let before = Rc::clone(&self.run.view);
+
+        let step = self.simulated(micros).unwrap_or_else(|| self.playback.frame(&self.run, real));
+        self.go_on(stop.map_or(step, |stop| step.min(stop.since(self.playback.now))));
+        self.panels_age += real;
+
+        if self.playback.now >= stop.unwrap_or_else(|| self.with_world(World::last_moment)) {
+            self.playback.playing = false;
+        }
+        if !Rc::ptr_eq(&before, &self.run.view) || !self.playback.playing {
+            self.judge_attack();
+        }
+    }
+
+    fn reduce_run(&mut self, action: RunAction) {
+        let before = action.acts_on_cluster().then(|| self.run.clone());
+        match action {
+            RunAction::Ask { client, server, op, retries } => self.ask(client, server, op, retries),
+            RunAction::Do(command) => _ = self.dispatch_all(vec![command]),
+            RunAction::DoAll(commands) => _ = self.dispatch_all(commands),
+            RunAction::CutOrHeal(from, to) => self.cut_or_heal(from, to),
+            RunAction::Submit(fields) => self.submit(&fields),
+            RunAction::SetChaos(chaos) => self.set_chaos(chaos),
+            RunAction::EndRepeat(fault) => self.end_repeat(fault),
+            RunAction::Operate(order) => self.order(order),
+            RunAction::Undo => self.undo_action_or_run(),
+            RunAction::Redo => self.redo_action_or_run(),
+            RunAction::SwitchBranch(id) => self.switch_branch(id),
+            RunAction::RenameBranch(id, name) => self.rename_branch(id, &name),
+            RunAction::DeleteBranch(id) => self.delete_branch(id),
+            RunAction::Compare(difference) => self.begin_comparing(difference),
+            RunAction::Keep(side) => self.keep(side),
+        }
+
+        // A refused action leaves the version as it was.
+        if let Some(before) = before.filter(|before| before.version != self.run.version) {
+            self.playback.show_action(&before);
+        }
+    }
+
+    fn cut_or_heal(&mut self, from: NodeId, to: NodeId) {
+        (self.panels.selection, self.panels.why) = (Selection::link(from, to), None);
+        self.dispatch_all(vec![self.run.cut_or_heal(from, to)]);
+    }
+
+    /// Moves the timeline, and updates the state.
+    pub(crate) fn go(&mut self, go: impl FnOnce(&mut Timeline)) {
+        let before = self.record_count();
+        self.run.travel(go);
+        self.look(before);
+    }
+
+    /// Executes a command now.
+    ///
+    /// # Errors
+    ///
+    /// If the command is refused. Then nothing has changed.
+    pub(crate) fn try_dispatch(&mut self, command: Command) -> Result<(), CommandError> {
+        let at = self.with_world(World::earliest_command);
+        last_run::about_to(self.run.timeline.borrow().run(), Timed { at, command: command.clone() });
+        self.change(at, |timeline| timeline.dispatch(command).map(|_| ()))
+    }
+
+    /// After the undo of an action, time goes on without it.
+    pub(crate) fn leave_undone(&mut self) {
+        if !self.run.undone {
+            return;
+        }
+        let at = self.with_world(World::earliest_command);
+        let left = self.change(at, |timeline| {
+            timeline.leave_future();
+            Ok(())
+        });
+        debug_assert_eq!(left, Ok(()));
+    }
+
+    /// Changes the run from the moment `at` on.
+    fn change(
+        &mut self,
+        at: Instant,
+        change: impl FnOnce(&mut Timeline) -> Result<(), CommandError>,
+    ) -> Result<(), CommandError> {
+        let (before, here) = (self.record_count(), self.kept_here());
+        change(&mut self.run.timeline.borrow_mut())?;
+        self.run.forget_future(at, before);
+        let branched = self.keep_if_left(here);
+
+        // An explanation of a later moment may no longer be true.
+        self.panels.why = self.panels.why.take().filter(|told| told.explanation.at < at);
+        self.notice = None;
+        // The page now stores this run instead of the last one.
+        self.opening.offer = None;
+        if let Some(lab) = self.place.lab_mut() {
+            lab.undone = None;
+        }
+        self.look(before);
+        if branched {
+            self.look_at_branches();
+            self.complain(About::Success, "A new branch starts here. The old one is still below the time bar.".into());
+        }
+        Ok(())
+    }
+
+    /// Updates the state from the timeline. `before` is the previous number of records: screen readers announce only
+    /// later ones.
+    pub(crate) fn look(&mut self, before: usize) {
+        self.run.refresh();
+        self.playback.now = self.run.timeline.borrow().now();
+        self.playback.end = self.run.timeline.borrow().end();
+
+        let new = self.news_since(RecordId(before as u64));
+        if !new.is_empty() {
+            self.news = Rc::new(News { number: self.news.number + 1, told: new });
+        }
+        self.lead_on();
+    }
+
+    /// Returns the sentences for screen readers from the record `first` up to now.
+    fn news_since(&self, first: RecordId) -> Vec<Sentence> {
+        let end = RecordId(self.record_count() as u64);
+        if end <= first {
+            return Vec::new();
+        }
+        let (story, timeline) = (self.run.story(), self.run.timeline.borrow());
+
+        let mut news: Vec<(RecordId, Sentence)> = Vec::new();
+        if self.visitor.voice.says(Weight::Step) {
+            let steps =
+                timeline.records_from(first).iter().take_while(|record| record.id < end).filter(|it| is_step(it));
+            let text = |record| self.sentence(record, timeline.all_records());
+            news.extend(steps.map(|record| (record.id, Sentence { weight: Weight::Step, text: text(record) })));
+        }
+        for line in story.finished().filter(|line| line.record >= first) {
+            let weight = Weight::of(line.topic);
+            // An attack tells its damage in its own words.
+            if self.visitor.voice.says(weight) && (weight != Weight::First || self.attack().is_none()) {
+                let place = news.partition_point(|(record, _)| *record <= line.record);
+                news.insert(place, (line.record, Sentence { weight, text: line.text.clone() }));
+            }
+        }
+        news.into_iter().map(|(_, sentence)| sentence).collect()
     }
 }
 
@@ -96,12 +281,40 @@ mod tests {
     use crate::facts::names::leader;
     use crate::fixture::{after, at, start};
     use crate::state::address::{Address, Asked};
-    use crate::state::{Extras, OpenAction, Pointed, RunAction, Selection, last_run};
-    use raftarium_sim::core::{Instant, NodeId};
-    use raftarium_sim::{ClientId, Command, Op, Timed, Timeline, TraceEvent};
+    use crate::state::{Extras, OpenAction, Pointed, Speed};
+    use raftarium_sim::{ClientId, Op, TraceEvent};
 
     fn crash(server: NodeId) -> Action {
         RunAction::Do(Command::Crash { server }).into()
+    }
+
+    #[test]
+    fn an_action_plays_unless_the_visitor_has_paused_or_stepped() {
+        let playing = || after(start(), [at(1_000), PlaybackAction::PlayOrPause.into()]);
+        let moment = Instant::from_millis(900);
+        let shared = OpenAction::Open(Box::new(playing().shared(Some(moment)).into()), Extras::default());
+        let pause = Action::from(PlaybackAction::PlayOrPause);
+        let drag = Action::from(PlaybackAction::PauseAt(moment));
+        let cases = [
+            (vec![shared.into()], true),
+            (vec![drag.clone()], true),
+            (vec![PlaybackAction::Pause.into()], true),
+            (vec![crash(NodeId(3)), RunAction::Undo.into()], true),
+            (vec![pause.clone(), pause.clone(), drag.clone()], true),
+            (vec![pause.clone()], false),
+            (vec![pause.clone(), drag.clone()], false),
+            (vec![pause, OpenAction::Begin(Address::default()).into()], false),
+            (vec![PlaybackAction::StepForward.into()], false),
+            (vec![PlaybackAction::StepBack.into()], false),
+            (vec![PlaybackAction::JumpBack.into()], false),
+        ];
+
+        for (actions, plays) in cases {
+            let stopped = after(playing(), actions.clone());
+            assert!(!stopped.playback.playing, "{actions:?}");
+            assert_eq!(after(stopped, [crash(NodeId(2))]).playback.playing, plays, "{actions:?}");
+        }
+        assert!(!after(playing(), [drag, crash(NodeId(99))]).playback.playing, "the action is refused");
     }
 
     #[test]
@@ -177,6 +390,7 @@ mod tests {
         let state = after(
             start(),
             [
+                PlaybackAction::SetSpeed(Speed::OneIn(20)).into(),
                 PlaybackAction::PlayOrPause.into(),
                 PlaybackAction::Frame(20_000).into(),
                 PlaybackAction::Faster.into(),

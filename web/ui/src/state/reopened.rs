@@ -148,7 +148,7 @@ mod tests {
         assert_eq!(state.playback.now, AHEAD_MAX);
         assert_eq!(state.notice.as_ref().map(|notice| notice.about), Some(About::Address));
         let first_kept = state.run.timeline.borrow().first_record();
-        assert!(state.story().finished().any(|line| line.record < first_kept), "the first election is still told");
+        assert!(state.run.story().finished().any(|line| line.record < first_kept), "the first election is still told");
     }
 
     #[test]

@@ -7,8 +7,7 @@ use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::story::Story;
 use raftarium_sim::swarm::Chaos;
 use raftarium_sim::{
-    BranchId, ClientId, Command, CommandError, Difference, Op, Record, RecordId, Retries, Setup, Timed, Timeline,
-    TraceEvent, View, World,
+    BranchId, ClientId, Command, Difference, Op, Record, RecordId, Retries, Setup, Timeline, TraceEvent, View,
 };
 
 use crate::facts::branches::Branches;
@@ -16,10 +15,7 @@ use crate::facts::digest::Digest;
 use crate::facts::forms::{Fault, Field};
 use crate::facts::names::LinkState;
 use crate::state::lab::tools::Order;
-use crate::state::news::{Sentence, Weight, is_step};
-use crate::state::{
-    About, News, Operating, Other, Scheduled, Selection, Side, State, branches, foreign, last_run, reopened,
-};
+use crate::state::{Operating, Other, Scheduled, Side, branches, foreign, reopened};
 
 /// A run on the page. Its plain data is a [`raftarium_sim::Run`].
 #[derive(Clone)]
@@ -103,6 +99,22 @@ pub(crate) enum RunAction {
     Keep(Side),
 }
 
+impl RunAction {
+    /// Whether the action does something to the cluster. The others move between moments, branches or clusters.
+    pub(super) const fn acts_on_cluster(&self) -> bool {
+        !matches!(
+            self,
+            Self::Undo
+                | Self::Redo
+                | Self::SwitchBranch(_)
+                | Self::RenameBranch(..)
+                | Self::DeleteBranch(_)
+                | Self::Compare(_)
+                | Self::Keep(_)
+        )
+    }
+}
+
 impl LiveRun {
     pub(super) fn of(timeline: Timeline) -> Self {
         let setup = timeline.setup().clone();
@@ -132,171 +144,70 @@ impl LiveRun {
             version: 0,
         }
     }
-}
 
-impl State {
-    pub(super) fn reduce_run(&mut self, action: RunAction) {
-        match action {
-            RunAction::Ask { client, server, op, retries } => self.ask(client, server, op, retries),
-            RunAction::Do(command) => _ = self.dispatch_all(vec![command]),
-            RunAction::DoAll(commands) => _ = self.dispatch_all(commands),
-            RunAction::CutOrHeal(from, to) => self.cut_or_heal(from, to),
-            RunAction::Submit(fields) => self.submit(&fields),
-            RunAction::SetChaos(chaos) => self.set_chaos(chaos),
-            RunAction::EndRepeat(fault) => self.end_repeat(fault),
-            RunAction::Operate(order) => self.order(order),
-            RunAction::Undo => self.undo_action_or_run(),
-            RunAction::Redo => self.redo_action_or_run(),
-            RunAction::SwitchBranch(id) => self.switch_branch(id),
-            RunAction::RenameBranch(id, name) => self.rename_branch(id, &name),
-            RunAction::DeleteBranch(id) => self.delete_branch(id),
-            RunAction::Compare(difference) => self.begin_comparing(difference),
-            RunAction::Keep(side) => self.keep(side),
+    /// Returns this run, and then the second cluster of a comparison.
+    pub(super) fn clusters(&self) -> impl Iterator<Item = &Self> {
+        std::iter::once(self).chain(self.other.as_ref().map(|other| &other.state.run))
+    }
+
+    /// Returns the command that cuts a working link, or heals a cut one.
+    pub(super) fn cut_or_heal(&self, from: NodeId, to: NodeId) -> Command {
+        match LinkState::of(&self.view, from, to) {
+            LinkState::Connected => Command::Cut { from, to, both: true },
+            LinkState::CutThere | LinkState::CutBack | LinkState::Cut => Command::Heal { from, to, both: true },
         }
     }
 
-    fn cut_or_heal(&mut self, from: NodeId, to: NodeId) {
-        (self.panels.selection, self.panels.why) = (Selection::link(from, to), None);
-
-        let both = true;
-        self.dispatch_all(vec![match LinkState::of(&self.run.view, from, to) {
-            LinkState::Connected => Command::Cut { from, to, both },
-            LinkState::CutThere | LinkState::CutBack | LinkState::Cut => Command::Heal { from, to, both },
-        }]);
+    /// Moves the timeline. The view and the digest follow with [`Self::refresh`].
+    pub(super) fn travel(&mut self, go: impl FnOnce(&mut Timeline)) {
+        self.undone = false;
+        go(&mut self.timeline.borrow_mut());
     }
 
-    /// Moves the timeline, and updates the state.
-    pub(crate) fn go(&mut self, go: impl FnOnce(&mut Timeline)) {
-        self.run.undone = false;
-        let before = self.record_count();
-        go(&mut self.run.timeline.borrow_mut());
-        self.look(before);
+    /// Forgets the future that a change at `at` has replaced. The first `records` of the trace are still valid.
+    pub(super) fn forget_future(&mut self, at: Instant, records: usize) {
+        if self.turns.last().is_some_and(|last| *last >= at) {
+            Rc::make_mut(&mut self.turns).retain(|turn| *turn < at);
+        }
+        if records < self.read {
+            Rc::make_mut(&mut self.digest).forget_after(records);
+            self.read = records;
+        }
+
+        self.undone = false;
+        self.version += 1;
     }
 
-    /// Executes a command now.
-    ///
-    /// # Errors
-    ///
-    /// If the command is refused. Then nothing has changed.
-    pub(crate) fn try_dispatch(&mut self, command: Command) -> Result<(), CommandError> {
-        let at = self.with_world(World::earliest_command);
-        last_run::about_to(self.run.timeline.borrow().run(), Timed { at, command: command.clone() });
-        self.change(at, |timeline| timeline.dispatch(command).map(|_| ()))
-    }
-
-    /// After the undo of an action, time goes on without it.
-    pub(crate) fn leave_undone(&mut self) {
-        if !self.run.undone {
-            return;
-        }
-        let at = self.with_world(World::earliest_command);
-        let left = self.change(at, |timeline| {
-            timeline.leave_future();
-            Ok(())
-        });
-        debug_assert_eq!(left, Ok(()));
-    }
-
-    /// Changes the run from the moment `at` on.
-    fn change(
-        &mut self,
-        at: Instant,
-        change: impl FnOnce(&mut Timeline) -> Result<(), CommandError>,
-    ) -> Result<(), CommandError> {
-        let (before, here) = (self.record_count(), self.kept_here());
-        change(&mut self.run.timeline.borrow_mut())?;
-        self.run.undone = false;
-        if self.run.turns.last().is_some_and(|last| *last >= at) {
-            Rc::make_mut(&mut self.run.turns).retain(|turn| *turn < at);
-        }
-        let branched = self.keep_if_left(here);
-        // An explanation of a later moment may no longer be true.
-        self.panels.why = self.panels.why.take().filter(|told| told.explanation.at < at);
-        if before < self.run.read {
-            Rc::make_mut(&mut self.run.digest).forget_after(before);
-            self.run.read = before;
-        }
-        self.run.version += 1;
-        self.notice = None;
-        // The page now stores this run instead of the last one.
-        self.opening.offer = None;
-        if let Some(lab) = self.place.lab_mut() {
-            lab.undone = None;
-        }
-        self.look(before);
-        if branched {
-            self.look_at_branches();
-            self.complain(About::Success, "A new branch starts here. The old one is still below the time bar.".into());
-        }
-        Ok(())
-    }
-
-    /// Updates the state from the timeline. `before` is the previous number of records: screen readers announce only
-    /// later ones.
-    pub(crate) fn look(&mut self, before: usize) {
-        let timeline = self.run.timeline.borrow();
-        self.playback.now = timeline.now();
-        self.playback.end = timeline.end();
+    /// Updates the view and the digest from the timeline.
+    pub(super) fn refresh(&mut self) {
+        let timeline = self.timeline.borrow();
         let world = timeline.world();
-        if (world.steps(), world.hash()) != (self.run.view.step, self.run.view.hash) {
+        if (world.steps(), world.hash()) != (self.view.step, self.view.hash) {
             let mut view = timeline.view();
-            if let Some(foreign) = &self.run.foreign {
+            if let Some(foreign) = &self.foreign {
                 foreign.appended.correct(&mut view);
             }
-            self.run.view = Rc::new(view);
+            self.view = Rc::new(view);
         }
-        let records = timeline.all_records();
-        let from = |place: usize| RecordId(place as u64);
-        let unread = timeline.records_from(from(self.run.read));
-        if Digest::cares(unread) {
-            Rc::make_mut(&mut self.run.digest).read_next(unread, records);
-        }
-        self.run.longest_flight = self.run.longest_flight.max(longest_flight(unread, records));
-        self.run.read = unread.last().map_or(self.run.read, |last| last.id.0 as usize + 1);
-        drop(timeline);
 
-        let new = self.news_since(from(before));
-        if !new.is_empty() {
-            self.news = Rc::new(News { number: self.news.number + 1, told: new });
+        let records = timeline.all_records();
+        let unread = timeline.records_from(RecordId(self.read as u64));
+        if Digest::cares(unread) {
+            Rc::make_mut(&mut self.digest).read_next(unread, records);
         }
-        self.lead_on();
+        self.longest_flight = self.longest_flight.max(longest_flight(unread, records));
+        self.read = unread.last().map_or(self.read, |last| last.id.0 as usize + 1);
     }
 
     /// Returns the story up to the current moment.
     pub(crate) fn story(&self) -> Ref<'_, Story> {
-        self.run.story.borrow_mut().follow(&self.run.timeline.borrow());
-        self.run.story.borrow()
+        self.story.borrow_mut().follow(&self.timeline.borrow());
+        self.story.borrow()
     }
 
     /// Whether the run takes commands. A recording doesn't.
     pub(crate) fn is_simulated(&self) -> bool {
-        self.run.foreign.is_none() && !self.with_world(World::is_recorded)
-    }
-
-    /// Returns the sentences for screen readers from the record `first` up to now.
-    fn news_since(&self, first: RecordId) -> Vec<Sentence> {
-        let end = RecordId(self.record_count() as u64);
-        if end <= first {
-            return Vec::new();
-        }
-        let (story, timeline) = (self.story(), self.run.timeline.borrow());
-
-        let mut news: Vec<(RecordId, Sentence)> = Vec::new();
-        if self.visitor.voice.says(Weight::Step) {
-            let steps =
-                timeline.records_from(first).iter().take_while(|record| record.id < end).filter(|it| is_step(it));
-            let text = |record| self.sentence(record, timeline.all_records());
-            news.extend(steps.map(|record| (record.id, Sentence { weight: Weight::Step, text: text(record) })));
-        }
-        for line in story.finished().filter(|line| line.record >= first) {
-            let weight = Weight::of(line.topic);
-            // An attack tells its damage in its own words.
-            if self.visitor.voice.says(weight) && (weight != Weight::First || self.attack().is_none()) {
-                let place = news.partition_point(|(record, _)| *record <= line.record);
-                news.insert(place, (line.record, Sentence { weight, text: line.text.clone() }));
-            }
-        }
-        news.into_iter().map(|(_, sentence)| sentence).collect()
+        self.foreign.is_none() && !self.timeline.borrow().world().is_recorded()
     }
 }
 

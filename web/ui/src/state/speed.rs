@@ -1,56 +1,60 @@
-//! The speed of playback.
+//! The speeds that a visitor can choose.
 
-/// A speed, as a fraction of real time.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Speed {
-    place: usize,
-}
-
-/// The denominators of the fractions, slowest speed first.
-const ONE_IN: [u64; 7] = [100, 50, 20, 10, 5, 2, 1];
-const DEFAULT: usize = 2;
-
-impl Default for Speed {
-    /// Returns 1/20. A message then takes about a quarter of a second.
-    fn default() -> Self {
-        Self { place: DEFAULT }
-    }
+/// The speed of playback in the lab.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Speed {
+    /// Follows the story, see [`Pace`](crate::state::pace::Pace).
+    #[default]
+    Auto,
+    /// A fixed fraction of real time, with a denominator from [`Self::FIXED`].
+    OneIn(u32),
 }
 
 impl Speed {
-    /// Returns all speeds, slowest first.
+    /// The denominators of the fixed speeds, slowest speed first.
+    pub(crate) const FIXED: [u32; 7] = [100, 50, 20, 10, 5, 2, 1];
+
+    /// Returns "Auto", and then the fixed speeds.
     pub(crate) fn all() -> impl Iterator<Item = Self> {
-        (0..ONE_IN.len()).map(|place| Self { place })
+        std::iter::once(Self::Auto).chain(Self::FIXED.map(Self::OneIn))
     }
 
-    /// Returns the denominator of the fraction.
-    pub(crate) const fn one_in(self) -> u64 {
-        ONE_IN[self.place]
+    /// Returns the fixed speed with the denominator `one_in`.
+    pub(crate) fn of(one_in: u32) -> Option<Self> {
+        Self::FIXED.contains(&one_in).then_some(Self::OneIn(one_in))
     }
 
-    /// Returns the speed with the denominator `one_in`.
-    pub(crate) fn of(one_in: u64) -> Option<Self> {
-        Self::all().find(|speed| speed.one_in() == one_in)
+    /// Returns the stored form: `auto`, or a denominator.
+    pub(crate) fn code(self) -> String {
+        match self {
+            Self::Auto => "auto".to_owned(),
+            Self::OneIn(parts) => parts.to_string(),
+        }
     }
 
+    /// Reads the result of [`Self::code`].
+    pub(crate) fn from_code(code: &str) -> Option<Self> {
+        if code == "auto" { Some(Self::Auto) } else { Self::of(code.parse().ok()?) }
+    }
+
+    /// Returns the next faster speed. "Auto" plays a healthy cluster at 1/20, so 1/10 follows it.
     pub(crate) fn faster(self) -> Self {
-        Self { place: (self.place + 1).min(ONE_IN.len() - 1) }
+        let Self::OneIn(parts) = self else { return Self::OneIn(10) };
+        Self::FIXED.into_iter().find(|next| *next < parts).map_or(self, Self::OneIn)
     }
 
-    pub(crate) const fn slower(self) -> Self {
-        Self { place: self.place.saturating_sub(1) }
+    /// Returns the next slower speed. "Auto" plays a write at about 1/80, so 1/100 follows it.
+    pub(crate) fn slower(self) -> Self {
+        let Self::OneIn(parts) = self else { return Self::OneIn(100) };
+        Self::FIXED.into_iter().rfind(|next| *next > parts).map_or(self, Self::OneIn)
     }
 
-    /// Converts real time to simulated time, both in microseconds.
-    pub(crate) const fn simulated(self, real: u64) -> u64 {
-        real / self.one_in()
-    }
-
-    /// Returns the fraction as text: `1/20`, or `1` for real time.
+    /// Returns the name in the list of speeds: `Auto`, `1/20×` or `1×`.
     pub(crate) fn label(self) -> String {
-        match self.one_in() {
-            1 => "1".to_owned(),
-            parts => format!("1/{parts}"),
+        match self {
+            Self::Auto => "Auto".to_owned(),
+            Self::OneIn(1) => "1×".to_owned(),
+            Self::OneIn(parts) => format!("1/{parts}×"),
         }
     }
 }
@@ -60,13 +64,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_default_is_a_twentieth_and_both_ends_are_limits() {
-        let speed = Speed::default();
-        assert_eq!((speed.label().as_str(), speed.simulated(40_000)), ("1/20", 2_000));
-        let fastest = (0..9).fold(speed, |speed, _| speed.faster());
-        let slowest = (0..9).fold(speed, |speed, _| speed.slower());
-        assert_eq!((fastest.label().as_str(), slowest.label().as_str()), ("1", "1/100"));
-        assert_eq!(Speed::of(20), Some(speed));
-        assert_eq!(Speed::of(3), None);
+    fn the_keys_leave_auto_and_stop_at_both_ends() {
+        let fastest = (0..9).fold(Speed::default(), |speed, _| speed.faster());
+        let slowest = (0..9).fold(fastest, |speed, _| speed.slower());
+        assert_eq!([Speed::default(), fastest, slowest].map(Speed::label), ["Auto", "1×", "1/100×"]);
+    }
+
+    #[test]
+    fn stored_speeds_are_read_back() {
+        for speed in Speed::all() {
+            assert_eq!(Speed::from_code(&speed.code()), Some(speed));
+        }
+        assert_eq!(["20", "3", "0"].map(Speed::from_code), [Some(Speed::OneIn(20)), None, None]);
     }
 }

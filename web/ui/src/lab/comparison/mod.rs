@@ -8,10 +8,10 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::common::cluster::Cluster;
 pub(crate) use crate::lab::comparison::choose::ChooseForm;
 pub(crate) use crate::lab::comparison::versus::versus;
 use crate::picture::logs::Log;
-use crate::picture::ring::Cluster;
 use crate::state::{Action, Dispatch, PanelAction, Side, State, use_dispatch};
 
 /// Returns the rings of both clusters.

@@ -36,7 +36,7 @@ pub(crate) fn said(state: &State) -> Option<Said> {
     }
 
     // Single events pass too quickly to be read. But the story of a recording lacks its requests.
-    if state.playback.playing && state.is_simulated() { None } else { latest(state) }
+    if state.playback.playing && state.run.is_simulated() { None } else { latest(state) }
 }
 
 /// Returns the sentence for the latest notable event. `None` if there was none yet.

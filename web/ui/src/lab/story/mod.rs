@@ -32,7 +32,7 @@ pub(crate) struct Told {
 
 impl Told {
     pub(crate) fn of(state: &State) -> Self {
-        let story = state.story();
+        let story = state.run.story();
         // The foot shows a broken rule, and keeps it in sight.
         let finished = story.finished().filter(|line| line.topic != Topic::Broken).cloned();
         let mut lines: Vec<Line> = finished.chain(story.running(&state.run.view, RUNNING_MAX)).collect();
@@ -65,9 +65,9 @@ impl Props {
     pub(crate) fn of(state: &State) -> Self {
         let shown = state.shown();
         let told = Told::of(&shown);
-        let is_simulated = state.is_simulated();
+        let is_simulated = state.run.is_simulated();
         Self {
-            begins: is_simulated && shown.story().finished().count() < LINES_KEPT,
+            begins: is_simulated && shown.run.story().finished().count() < LINES_KEPT,
             told,
             view: Rc::clone(&shown.run.view),
             said: foot::said(state),

@@ -15,13 +15,14 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::common::cluster::Cluster;
 use crate::common::header::{Tab, places};
 use crate::common::share::share;
 use crate::facts::progress::LESSONS;
 use crate::learn::attack::decision::DecisionPicture;
 use crate::learn::attack::evidence::Evidence;
 use crate::learn::attack::panel::AttackPanel;
-use crate::picture::ring::{Cluster, Line};
+use crate::picture::ring::Line;
 use crate::state::learn::attack::{Attack, AttackAction, Stage, Topic};
 use crate::state::{Dispatch, PlaceAction, Pointed, Selection, Side, State, use_dispatch};
 use crate::widgets::drop::drop_down;

@@ -7,7 +7,7 @@ use raftarium_sim::core::NodeId;
 use yew::prelude::*;
 
 use crate::browser::element;
-use crate::common::focus::recover;
+use crate::browser::focus::recover;
 use crate::common::words::coloured;
 use crate::learn::attack::outcome;
 use crate::learn::attack::picker::{Tool, picker};

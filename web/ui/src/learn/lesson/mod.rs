@@ -17,7 +17,7 @@ use raftarium_sim::story::commas;
 use yew::prelude::*;
 
 use crate::browser::element;
-use crate::common::focus::recover;
+use crate::browser::focus::recover;
 use crate::common::header::{Tab, places};
 use crate::common::share::share;
 use crate::common::words::{coloured, with_names};

@@ -12,7 +12,7 @@ use yew::prelude::*;
 use self::picture::{Drawing, Marks};
 pub(crate) use self::printed::Printed;
 use crate::browser::focus;
-use crate::common::focus::recover;
+use crate::browser::focus::recover;
 use crate::common::header::{Tab, places};
 use crate::picture::steps::{NEXT, Position, StepBar, StepButton, StepKey};
 use crate::state::learn::practice::{Practice, Scope, Stage};

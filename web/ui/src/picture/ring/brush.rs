@@ -1,6 +1,6 @@
 //! Draws paths, arcs and small texts on the cluster's canvas.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::f64::consts::{FRAC_PI_2, TAU};
 
 use web_sys::{CanvasRenderingContext2d, Path2d};
@@ -39,16 +39,18 @@ pub(crate) struct Brush<'a> {
     context: CanvasRenderingContext2d,
     /// The ink that the canvas has. Most arcs and dots look alike, and each change makes the browser parse a colour.
     ink: Cell<Option<Ink<'a>>>,
+    /// Whether this brush has set the font, which is the most expensive setting.
+    has_font: Cell<bool>,
 }
 
 impl<'a> Brush<'a> {
     pub(crate) const fn new(context: CanvasRenderingContext2d) -> Self {
-        Self { context, ink: Cell::new(None) }
+        Self { context, ink: Cell::new(None), has_font: Cell::new(false) }
     }
 
     /// Draws a path in the syntax of SVG.
-    pub(crate) fn shape(&self, pose: &Pose, path: &str, fill: &str, edge: &str, width: f64) {
-        let Ok(path) = Path2d::new_with_path_string(path) else { return };
+    pub(crate) fn shape(&self, pose: &Pose, path: &'static str, fill: &str, edge: &str, width: f64) {
+        let Some(path) = parsed(path) else { return };
         self.posed(pose, |context| {
             context.set_fill_style_str(fill);
             context.set_stroke_style_str(edge);
@@ -81,12 +83,18 @@ impl<'a> Brush<'a> {
         self.context.fill();
     }
 
-    /// Draws a small text in the middle, moved down by `y`.
+    /// Draws a small text in the middle, moved down by `y`. A shrunken figure gets no text, because nobody could read it.
     pub(crate) fn text(&self, pose: &Pose, text: &str, colour: &str, y: f64) {
+        if pose.scale < 1.0 {
+            return;
+        }
+        if !self.has_font.replace(true) {
+            self.context.set_font("700 11px Inter, system-ui, sans-serif");
+            self.context.set_text_align("center");
+            self.context.set_text_baseline("middle");
+        }
+
         self.posed(pose, |context| {
-            context.set_font("700 10px Inter, system-ui, sans-serif");
-            context.set_text_align("center");
-            context.set_text_baseline("middle");
             context.set_fill_style_str(colour);
             let _ = context.fill_text(text, 0.0, y);
         });
@@ -103,4 +111,20 @@ impl<'a> Brush<'a> {
         draw(context);
         context.restore();
     }
+}
+
+/// Returns a path for the canvas. Each of the few shapes is parsed only once.
+fn parsed(text: &'static str) -> Option<Path2d> {
+    thread_local! {
+        static PATHS: RefCell<Vec<(&'static str, Path2d)>> = const { RefCell::new(Vec::new()) };
+    }
+
+    PATHS.with_borrow_mut(|paths| {
+        if let Some((_, path)) = paths.iter().find(|(known, _)| *known == text) {
+            return Some(path.clone());
+        }
+        let path = Path2d::new_with_path_string(text).ok()?;
+        paths.push((text, path.clone()));
+        Some(path)
+    })
 }

@@ -9,10 +9,11 @@ use yew::prelude::*;
 
 use crate::browser::canvas::fit;
 use crate::browser::theme;
+use crate::facts::selection::Selection;
+use crate::picture::ring::Cargo;
 use crate::picture::ring::brush::Brush;
 use crate::picture::ring::layout::Ring;
 use crate::picture::ring::paint::{Palette, Picture, is_blank, paint};
-use crate::state::{Cargo, Selection};
 use crate::widgets::geometry::Size;
 
 #[derive(Clone, Properties, PartialEq)]

@@ -6,8 +6,8 @@ use raftarium_sim::{ClientId, Request, View};
 use yew::prelude::*;
 
 use crate::facts::request::{Standing, asked, standing};
+use crate::facts::subject::Subject;
 use crate::picture::ring::layout::{Ring, Seat};
-use crate::state::Subject;
 use crate::widgets::geometry::{Point, px};
 
 #[derive(Properties, PartialEq)]

@@ -19,6 +19,8 @@ pub(crate) struct Disc {
     pub(crate) term: Term,
     /// Whether the server leads, although a later term has a leader.
     pub(crate) is_old: bool,
+    /// The server that a follower has voted for in its term.
+    pub(crate) vote: Option<NodeId>,
     pub(crate) tallies: Vec<Tally>,
     pub(crate) standing: Standing,
     pub(crate) badges: Vec<Badge>,
@@ -192,6 +194,7 @@ pub(crate) fn discs(view: &View, besides: &Besides<'_>) -> Vec<Disc> {
             title: names::server(server),
             term: server.term,
             is_old: view.is_old_leader(server),
+            vote: if server.role == Some(Role::Follower) { server.vote } else { None },
             tallies: tallies(server),
             standing,
             badges: badges(server, standing, besides),

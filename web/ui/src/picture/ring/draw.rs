@@ -2,16 +2,17 @@
 
 use std::rc::Rc;
 
+use raftarium_sim::View;
 use raftarium_sim::core::NodeId;
-use raftarium_sim::{Command, View};
 use web_sys::Element;
 use yew::prelude::*;
 
 use crate::browser::place_in;
 use crate::facts::reach::Reach;
+use crate::facts::selection::Selection;
 use crate::picture::ring::layout::Ring;
 use crate::picture::ring::partition::{Group, is_between, separated};
-use crate::state::{About, NoticeAction, RunAction, latest, use_dispatch};
+use crate::picture::ring::{Input, Setting};
 use crate::widgets::geometry::{Point, px, xy};
 
 /// The minimum length of a line, in pixels. A shorter one counts as a click on the background.
@@ -55,15 +56,16 @@ pub(crate) struct Drawing {
     pub(crate) onpointercancel: Callback<PointerEvent>,
 }
 
-/// Returns listeners that draw a line. A click on the background that draws none calls `onpress`.
+/// Returns listeners that draw a line. A click on the background that draws none clears the selection.
 #[hook]
 pub(crate) fn use_drawing(
     ring: &Rc<Ring>,
     view: &Rc<View>,
     drawn: &UseStateHandle<Option<Drawn>>,
-    onpress: Callback<()>,
+    setting: Setting,
+    oninput: &Callback<Input>,
 ) -> Drawing {
-    let dispatch = use_dispatch();
+    let oninput = oninput.clone();
     // The state of the component may lag behind the pointer, so the listeners use this copy of the line.
     let latest = use_mut_ref(|| None::<Drawn>);
     let set = {
@@ -95,7 +97,7 @@ pub(crate) fn use_drawing(
             if drawn.is_line() {
                 hold(&event);
             }
-            let parts = parted(&ring, &view, &drawn)
+            let parts = parted(&ring, &view, &drawn, setting)
                 .map(|groups| groups.iter().map(|group| crate::widgets::list(group)).collect::<Vec<_>>().join(" | "));
             set(Some(Drawn { parts, ..drawn }));
         })
@@ -110,16 +112,11 @@ pub(crate) fn use_drawing(
             if !drawn.is_line() {
                 // A message may have taken this click.
                 if is_ground(&event) && !event.default_prevented() {
-                    onpress.emit(());
+                    oninput.emit(Input::Select(Selection::Nothing));
                 }
                 return;
             }
-            dispatch.emit(if let Some(groups) = parted(&ring, &view, &drawn) {
-                RunAction::Do(Command::Partition { groups }).into()
-            } else {
-                let words = "All servers are on one side of this line. Draw it between them.".to_owned();
-                NoticeAction::Complain(About::Command, words).into()
-            });
+            oninput.emit(parted(&ring, &view, &drawn, setting).map_or(Input::MissedLine, Input::Partition));
         })
     };
     let onpointercancel = Callback::from(move |_: PointerEvent| set(None));
@@ -144,12 +141,12 @@ fn picture(event: &PointerEvent) -> Element {
 }
 
 /// Returns the groups of servers after a line. In the lab, it divides the groups that earlier lines have left.
-fn parted(ring: &Ring, view: &View, drawn: &Drawn) -> Option<Vec<Vec<NodeId>>> {
+fn parted(ring: &Ring, view: &View, drawn: &Drawn, setting: Setting) -> Option<Vec<Vec<NodeId>>> {
     if !drawn.is_line() {
         return None;
     }
     let earlier =
-        if !latest().place.is_learn() { Reach::of(view).groups() } else { vec![(0..view.servers.len()).collect()] };
+        if setting == Setting::Lab { Reach::of(view).groups() } else { vec![(0..view.servers.len()).collect()] };
     let sides = separated(ring, &drawn.points)?;
     // A short line stands for a long one, but it leaves alone the groups that it doesn't touch.
     let is_touched = |group: &Group| {

@@ -1,36 +1,40 @@
 //! The labels beside the servers: roles, votes, and the moments of a leader.
 //!
 //! A label has a role and a detail. If the ring has room for one line only, the more important one is shown. Many
-//! servers share one label, which is about the leader or the best candidate.
+//! servers share one label, which is about the leader or the best candidate. If a small ring has no room for all
+//! labels, the less important ones are left out.
 
 use std::rc::Rc;
 
-use raftarium_sim::core::{Instant, Role};
+use raftarium_sim::core::{Instant, NodeId, Role};
 use yew::prelude::*;
 
+use crate::picture::ring::Setting;
 use crate::picture::ring::disc::Disc;
 use crate::picture::ring::layout::{LINE_HEIGHT, Ring};
 use crate::picture::ring::moment::{Feat, Moment};
-use crate::picture::ring::obstacles::Area;
+use crate::picture::ring::obstacles::{Area, Obstacles};
 use crate::picture::ring::tally::Tally;
 use crate::widgets::geometry::{Point, px};
 use crate::widgets::term;
 
 /// The average width of a letter, relative to the size of the type.
 const LETTER: f64 = 0.54;
+/// The area of a label is larger than its words, so it may overlap another area by this many pixels.
+const PADDING: f64 = 4.0;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub(crate) ring: Rc<Ring>,
-    /// The servers that have a label.
+    /// The servers that may have a label.
     pub(crate) discs: Vec<Disc>,
     pub(crate) moments: Vec<Moment>,
 }
 
-/// Returns the servers that have a label.
-pub(crate) fn labelled(discs: &[Disc], ring: &Ring) -> Vec<Disc> {
+/// Returns the servers that may have a label.
+pub(crate) fn labelled(discs: &[Disc], ring: &Ring, setting: Setting) -> Vec<Disc> {
     if !ring.many {
-        return discs.iter().filter(|disc| disc.label().is_some()).cloned().collect();
+        return discs.iter().filter(|disc| setting == Setting::Lab || disc.label().is_some()).cloned().collect();
     }
 
     let leads = |disc: &Disc| disc.role == Some(Role::Leader);
@@ -49,24 +53,53 @@ pub(crate) fn Labels(props: &Props) -> Html {
 /// Screen readers skip the labels, because each server has a more detailed name.
 #[component]
 fn Shown(Props { ring, discs, moments }: &Props) -> Html {
-    let labels = discs.iter().map(|disc| {
-        let feat = moments.iter().find(|moment| moment.server == disc.id).map(|moment| &moment.feat);
-        let at = ring.plan.numbering.place(disc.id);
-        let (place, room) = (ring.servers[at], &ring.labels[if ring.many { 0 } else { at }]);
-        let lines = if ring.many { vec![headline(disc, feat)] } else { lines(disc, feat, ring.plan.lines()) };
-
-        let kind = feat.map(|_| "moment");
-        let glow = if ring.many { 2.2 * ring.radius + 6.0 } else { ring.radius + 13.0 };
-        html! {
-            <g key={disc.id.0} class={classes!("words", disc.classes(), term::class(disc.term), kind)}>
-                if feat.is_some() {
-                    <circle class="glow" cx={px(place.x)} cy={px(place.y)} r={px(glow)} />
-                }
-                { label(&lines, room, if ring.many { room.centre } else { place }, ring.plan.font()) }
-            </g>
-        }
-    });
+    let labels = arrange(ring, discs, moments).into_iter().map(|label| label.draw(ring));
     html! { <g aria-hidden="true">{ for labels }</g> }
+}
+
+/// The words beside one server, and their place.
+pub(super) struct Label<'a> {
+    pub(super) disc: &'a Disc,
+    pub(super) lines: Vec<String>,
+    pub(super) area: Area,
+    is_moment: bool,
+}
+
+/// Returns the labels that have room. Leaders choose first, then candidates, and then the others.
+pub(super) fn arrange<'a>(ring: &Ring, discs: &'a [Disc], moments: &[Moment]) -> Vec<Label<'a>> {
+    let servers = ring.servers.iter().map(|place| Area::disc(*place, ring.radius));
+    let mut taken = Obstacles(servers.chain(ring.clients.iter().map(|seat| seat.frame)).collect());
+
+    let mut labels = Vec::new();
+    for role in [Some(Role::Leader), Some(Role::Candidate), Some(Role::PreCandidate), None, Some(Role::Follower)] {
+        for disc in discs.iter().filter(|disc| disc.role == role) {
+            let feat = feat_of(disc, moments);
+            let lines = match recent_vote(disc, discs, moments) {
+                _ if ring.many => vec![headline(disc, feat)],
+                Some(candidate) => vec![format!("voted for {candidate}")],
+                None if disc.label().is_some() => lines(disc, feat, ring.plan.lines()),
+                None => continue,
+            };
+
+            let area = area_for(&lines, disc, ring);
+            if taken.gap(&area) >= -PADDING {
+                taken.0.push(area);
+                labels.push(Label { disc, lines, area, is_moment: feat.is_some() });
+            }
+        }
+    }
+    labels
+}
+
+fn feat_of<'a>(disc: &Disc, moments: &'a [Moment]) -> Option<&'a Feat> {
+    moments.iter().find(|moment| moment.server == disc.id).map(|moment| &moment.feat)
+}
+
+/// Returns the server that has the vote of `voter`, while the election of their term is open or has just been won.
+fn recent_vote(voter: &Disc, discs: &[Disc], moments: &[Moment]) -> Option<NodeId> {
+    let chosen = discs.iter().find(|disc| Some(disc.id) == voter.vote && disc.term == voter.term)?;
+    let has_won = matches!(feat_of(chosen, moments), Some(Feat::Won { .. }));
+    (has_won || chosen.role == Some(Role::Candidate)).then_some(chosen.id)
 }
 
 /// Returns at most `room` lines about a server.
@@ -104,22 +137,41 @@ fn votes(tallies: &[Tally]) -> String {
     tallies.iter().map(|tally| format!("{}{of}{}", tally.granted, tally.voters)).collect::<Vec<_>>().join(" and ")
 }
 
-/// Draws `lines` inside of `room`, as near to `server` as possible. The style sheet decides whether they have a frame.
-fn label(lines: &[String], room: &Area, server: Point, font: f64) -> Html {
+/// Returns the area of `lines` inside the room that the layout has kept, as near to their server as possible.
+fn area_for(lines: &[String], disc: &Disc, ring: &Ring) -> Area {
+    let at = ring.plan.numbering.place(disc.id);
+    let room = &ring.labels[if ring.many { 0 } else { at }];
+    let goal = if ring.many { room.centre } else { ring.servers[at] };
+
+    let font = ring.plan.font();
     let letters = lines.iter().map(String::len).max().unwrap_or(0) as f64;
     let width = (font * (letters * LETTER + 1.3)).min(2.0 * room.half.x);
     let height = font * (LINE_HEIGHT * lines.len() as f64 + 0.3);
-    let Point { x, y } = room.nearest(Point::new(width / 2.0, height / 2.0), server);
+    let half = Point::new(width / 2.0, height / 2.0);
+    Area::frame(room.nearest(half, goal), half)
+}
 
-    let top = y - height / 2.0;
-    let texts = lines.iter().zip(0..).map(|(line, row)| {
-        let y = top + font * (1.15 + LINE_HEIGHT * f64::from(row));
-        html! { <text class="label" x={px(x)} y={px(y)}>{ line }</text> }
-    });
-    html! {
-        <>
-            <rect class="plate" x={px(x - width / 2.0)} y={px(top)} width={px(width)} height={px(height)} rx="8" />
-            { for texts }
-        </>
+impl Label<'_> {
+    /// Draws the label. The style sheet decides whether it has a frame.
+    fn draw(self, ring: &Ring) -> Html {
+        let Self { disc, lines, area: Area { centre, half, .. }, is_moment } = self;
+        let place = ring.servers[ring.plan.numbering.place(disc.id)];
+        let glow = if ring.many { 2.2 * ring.radius + 6.0 } else { ring.radius + 13.0 };
+        let class = classes!("words", disc.classes(), term::class(disc.term), is_moment.then_some("moment"));
+
+        let (left, top) = (centre.x - half.x, centre.y - half.y);
+        let texts = lines.iter().zip(0..).map(|(line, row)| {
+            let y = top + ring.plan.font() * (1.15 + LINE_HEIGHT * f64::from(row));
+            html! { <text class="label" x={px(centre.x)} y={px(y)}>{ line }</text> }
+        });
+        html! {
+            <g key={disc.id.0} {class}>
+                if is_moment {
+                    <circle class="glow" cx={px(place.x)} cy={px(place.y)} r={px(glow)} />
+                }
+                <rect class="plate" x={px(left)} y={px(top)} width={px(2.0 * half.x)} height={px(2.0 * half.y)} rx="8" />
+                { for texts }
+            </g>
+        }
     }
 }

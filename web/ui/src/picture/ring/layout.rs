@@ -7,11 +7,11 @@
 use std::cell::OnceCell;
 use std::f64::consts::{FRAC_PI_2, PI};
 
+use crate::facts::ease::Ease;
 use crate::facts::numbering::Numbering;
 use crate::picture::ring::obstacles::{Area, Obstacles, best};
 use crate::picture::ring::route::Route;
 use crate::picture::ring::wait::WHOLE;
-use crate::state::Ease;
 use crate::widgets::geometry::{Point, Size};
 use crate::widgets::trig::{sin_cos, within};
 

@@ -9,16 +9,18 @@ use raftarium_sim::core::NodeId;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::browser::focus;
 use crate::browser::window;
-use crate::common::focus;
 use crate::facts::names::{self, LinkState};
+use crate::facts::selection::Selection;
 use crate::picture::ring::Cuts;
+use crate::picture::ring::Input;
 use crate::picture::ring::carries::{Oddity, Odds, Way};
 use crate::picture::ring::layout::Ring;
 use crate::picture::ring::route::{Route, Spot};
 use crate::picture::ring::server::press_key;
 use crate::picture::ring::wires::Wire;
-use crate::state::{PanelAction, RunAction, Selection, use_dispatch, use_side};
+use crate::picture::use_side;
 use crate::widgets::geometry::{Point, px, xy};
 
 #[derive(Properties, PartialEq)]
@@ -32,6 +34,7 @@ pub(super) struct Props {
     pub(super) selection: Selection,
     /// In a large cluster, only the drawn links and those of this server have buttons.
     pub(super) of: Option<NodeId>,
+    pub(super) oninput: Callback<Input>,
 }
 
 /// A link with a button.
@@ -48,7 +51,8 @@ struct Link {
 /// All links. Tab reaches one of them, and the arrow keys move to the others.
 #[component]
 pub(super) fn Links(props: &Props) -> Html {
-    let (dispatch, side) = (use_dispatch(), use_side());
+    let side = use_side();
+    let oninput = props.oninput.clone();
     let current = use_state_eq(|| 0_usize);
     let Props { ring, cuts, odds, selection, .. } = props;
 
@@ -67,7 +71,7 @@ pub(super) fn Links(props: &Props) -> Html {
     let links: Rc<[Link]> = links.into();
 
     let onclick = {
-        let (dispatch, current) = (dispatch.clone(), current.setter());
+        let (oninput, current) = (oninput.clone(), current.setter());
         let (links, wires) = (Rc::clone(&links), Rc::clone(&props.wires));
         Callback::from(move |event: MouseEvent| {
             let Some(at) = target(&event, &links) else { return };
@@ -76,8 +80,8 @@ pub(super) fn Links(props: &Props) -> Html {
 
             // A finger can't point at a link, so its first tap only shows an invisible one.
             let is_seen = is_drawn || wires.iter().any(|wire| wire.ends == places) || can_hover();
-            let select = PanelAction::Select(Selection::Link(a, b));
-            dispatch.emit(if is_seen { RunAction::CutOrHeal(a, b).into() } else { select.into() });
+            let select = Input::Select(Selection::Link(a, b));
+            oninput.emit(if is_seen { Input::CutOrHeal(a, b) } else { select });
         })
     };
     let onkeydown = {
@@ -85,7 +89,7 @@ pub(super) fn Links(props: &Props) -> Html {
         Callback::from(move |event: KeyboardEvent| {
             let Some(at) = target(&event, &links) else { return };
             let [a, b] = links[at].ends;
-            let toggle = dispatch.reform(move |()| RunAction::CutOrHeal(a, b).into());
+            let toggle = oninput.reform(move |()| Input::CutOrHeal(a, b));
             if let Some(next) = press_key(&event, at, links.len(), &toggle) {
                 current.set(next);
                 focus::move_to(&links[next].id);

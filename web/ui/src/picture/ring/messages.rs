@@ -11,10 +11,13 @@ use yew::prelude::*;
 
 use crate::browser::{document, on_event_first, place_in};
 use crate::facts::names;
+use crate::facts::pointed::Pointed;
+use crate::facts::selection::Selection;
+use crate::picture::ring::Input;
 use crate::picture::ring::draw::SHORTEST;
 use crate::picture::ring::layout::Ring;
 use crate::picture::ring::mark::{mark, marks, nearest};
-use crate::state::{PanelAction, Pointed, Selection, use_dispatch, use_side};
+use crate::picture::use_side;
 use crate::widgets::geometry::{Point, px};
 
 /// The maximum distance between the pointer and a message, in pixels.
@@ -28,6 +31,7 @@ pub(crate) struct Props {
     pub(crate) view: Rc<View>,
     pub(crate) selection: Selection,
     pub(crate) pointed: Pointed,
+    pub(crate) oninput: Callback<Input>,
 }
 
 /// The latest picture, for the event listeners.
@@ -51,13 +55,14 @@ impl Latest {
 /// An element for the selected message and the one under the pointer, with their names and menus.
 #[component]
 pub(crate) fn Messages(props: &Props) -> Html {
-    let (dispatch, side) = (use_dispatch(), use_side());
+    let side = use_side();
     let now = use_context::<Instant>().unwrap_or_default();
-    let Props { stage, ring, view, selection, pointed } = props;
+    let Props { stage, ring, view, selection, pointed, oninput } = props;
     let current = || Latest { ring: Rc::clone(ring), view: Rc::clone(view), now };
     let latest = use_mut_ref(current);
     *latest.borrow_mut() = current();
-    use_effect_with(stage.clone(), move |stage| {
+    use_effect_with((stage.clone(), oninput.clone()), move |(stage, oninput)| {
+        let oninput = oninput.clone();
         let listeners = stage.cast::<Element>().map(|stage| {
             // Returns the message under the pointer, if it is in this picture.
             let find = move |event: &Event| {
@@ -74,20 +79,20 @@ pub(crate) fn Messages(props: &Props) -> Html {
                 Point::new(f64::from(event.client_x()), f64::from(event.client_y()))
             };
             let press = {
-                let (dispatch, find, pressed) = (dispatch.clone(), Rc::clone(&find), Rc::clone(&pressed));
+                let (oninput, find, pressed) = (oninput.clone(), Rc::clone(&find), Rc::clone(&pressed));
                 move |event: Event| {
                     pressed.set(find(&event).map(|packet| (packet, place(&event))));
                     if let Some((packet, _)) = pressed.get() {
-                        dispatch.emit(PanelAction::Point(Pointed::packet(side, packet.id)).into());
+                        oninput.emit(Input::Point(Pointed::packet(side, packet.id)));
                     }
                 }
             };
             let point = {
-                let (dispatch, pressed) = (dispatch.clone(), Rc::clone(&pressed));
+                let (oninput, pressed) = (oninput.clone(), Rc::clone(&pressed));
                 move |event: Event| {
                     pressed.set(pressed.get().filter(|(_, from)| from.distance(place(&event)) < SHORTEST));
                     if let Some(packet) = find(&event) {
-                        dispatch.emit(PanelAction::Point(Pointed::packet(side, packet.id)).into());
+                        oninput.emit(Input::Point(Pointed::packet(side, packet.id)));
                     }
                 }
             };
@@ -96,7 +101,7 @@ pub(crate) fn Messages(props: &Props) -> Html {
                 move |event: Event| {
                     if let Some((packet, _)) = pressed.get() {
                         event.prevent_default();
-                        dispatch.emit(PanelAction::Select(Selection::Packet(packet)).into());
+                        oninput.emit(Input::Select(Selection::Packet(packet)));
                     }
                 }
             };

@@ -2,7 +2,7 @@
 //!
 //! [`Ring`] has the layout. An SVG has everything that changes with an event, and a canvas in front of it has
 //! everything that moves. Each part of the SVG is a component that gets only its own data, so a heartbeat draws none of
-//! them again.
+//! them again. The picture reports what the visitor does as an [`Input`].
 
 pub(crate) mod brush;
 pub(crate) mod canvas;
@@ -37,13 +37,17 @@ pub(crate) mod wires;
 use std::rc::Rc;
 
 use raftarium_sim::core::NodeId;
-use raftarium_sim::{Command, Protection, Setup, View, levels};
+use raftarium_sim::{PacketId, Protection, Setup, View, levels};
 use yew::prelude::*;
 
 use crate::browser::size::use_size;
+use crate::facts::ease::Ease;
 use crate::facts::names;
 use crate::facts::numbering::Numbering;
+use crate::facts::pointed::Pointed;
 use crate::facts::reach::Reach;
+use crate::facts::selection::Selection;
+use crate::facts::side::Side;
 use crate::picture::ring::canvas::Canvas;
 use crate::picture::ring::carries::Odds;
 use crate::picture::ring::client::{Clients, last_requests};
@@ -55,12 +59,10 @@ use crate::picture::ring::labels::{Labels, labelled};
 use crate::picture::ring::layout::{Plan, Ring};
 use crate::picture::ring::link::Links;
 use crate::picture::ring::messages::Messages;
-use crate::picture::ring::moment::{Moment, moments};
+use crate::picture::ring::moment::Moment;
 use crate::picture::ring::server::Servers;
 use crate::picture::ring::wires::{Wire, Wires, in_use};
-use crate::state::{
-    Cargo, Dispatch, Ease, PanelAction, Pointed, RunAction, Selection, Side, latest, on, use_dispatch, use_side,
-};
+use crate::picture::use_side;
 use crate::widgets::geometry::{Point, Size, px, px_hundredths};
 
 /// The size before the element is measured, as in the opening view. Browsers scale it.
@@ -69,8 +71,43 @@ const OPENING: Size = Size { width: 494.0, height: 638.0 };
 /// Beside smaller servers, the label of a message would cover them.
 const LABELS_RADIUS_MIN: f64 = 21.0;
 
+/// The labels of messages.
+pub(crate) type Cargo = Rc<[(PacketId, String)]>;
+
+/// Something that the visitor does in the picture.
+pub(crate) enum Input {
+    Select(Selection),
+    Point(Pointed),
+    CutOrHeal(NodeId, NodeId),
+    /// A drawn line leaves these groups.
+    Partition(Vec<Vec<NodeId>>),
+    /// A drawn line has all servers on one side.
+    MissedLine,
+    Heal,
+}
+
+/// The surroundings of the picture.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Setting {
+    /// Voters have labels, and a drawn line divides the groups that earlier lines have left.
+    Lab,
+    /// A text explains the votes, and a drawn line replaces the earlier ones.
+    Course,
+}
+
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
+    pub(crate) scene: Scene,
+    pub(crate) cargo: Cargo,
+    pub(crate) moments: Vec<Moment>,
+    pub(crate) protection: Protection,
+    pub(crate) setting: Setting,
+    pub(crate) oninput: Callback<Input>,
+}
+
+/// A cluster, and the way in which a place shows it.
+#[derive(Clone, Properties, PartialEq)]
+pub(crate) struct Scene {
     pub(crate) view: Rc<View>,
     pub(crate) setup: Rc<Setup>,
     pub(crate) selection: Selection,
@@ -100,13 +137,14 @@ pub(crate) enum Line {
 
 /// The ring of servers, with all clients, links and messages.
 #[component]
-pub(crate) fn Cluster(props: &Props) -> Html {
-    let (dispatch, side) = (use_dispatch(), use_side());
-    let Props { view, setup, selection, .. } = props;
+pub(crate) fn ClusterPicture(props: &Props) -> Html {
+    let side = use_side();
+    let Props { scene, protection, setting, oninput, .. } = props;
+    let Scene { view, setup, selection, .. } = scene;
     let node = use_node_ref();
     let size = use_size(node.clone()).unwrap_or(OPENING);
     let (servers, clients) = (view.servers.len(), setup.clients as usize);
-    let plan = Plan { size, servers, clients, numbering: Numbering::of(view), ease: props.ease };
+    let plan = Plan { size, servers, clients, numbering: Numbering::of(view), ease: scene.ease };
     let ring = use_memo(plan, |plan| Ring::new(*plan));
 
     let cuts = use_memo((view.cuts.clone(), plan), |(cuts, _)| Cuts::new(Reach::new(servers, cuts), &ring));
@@ -114,21 +152,21 @@ pub(crate) fn Cluster(props: &Props) -> Html {
         Odds::new(links, usual, *servers)
     });
     let wires: Rc<[Wire]> = in_use(&ring, view, &cuts.reach, &cuts.divide.bridges).into();
-    let discs = shown_discs(props, &cuts);
-    let Unseen { cargo, moments, protection } = Unseen::of(side, &ring);
+    let discs = shown_discs(scene, &cuts);
+    let has_cargo = !ring.many && ring.radius >= LABELS_RADIUS_MIN;
+    let cargo = if has_cargo { Rc::clone(&props.cargo) } else { Cargo::default() };
 
     let subject = use_mut_ref(|| NodeId(1));
     let leader = names::leader(view).map(|leader| leader.id);
-    let of = (ring.many || props.is_attacked).then(|| links_of(*selection, leader, &mut subject.borrow_mut()));
+    let of = (ring.many || scene.is_attacked).then(|| links_of(*selection, leader, &mut subject.borrow_mut()));
     let link = if matches!(selection, Selection::Link(..)) { *selection } else { Selection::Nothing };
 
     let drawn = use_state_eq(|| None::<Drawn>);
-    let onpress = on(&dispatch, PanelAction::Select(Selection::Nothing));
     let Drawing { onpointerdown, onpointermove, onpointerup, onpointercancel } =
-        use_drawing(&ring, view, &drawn, onpress);
+        use_drawing(&ring, view, &drawn, *setting, oninput);
 
     let (selection, longest) = (*selection, setup.raft.election_timeout_min);
-    let is_unnamed = side == Side::Only || props.is_attacked;
+    let is_unnamed = side == Side::Only || scene.is_attacked;
     html! {
         <section
             class={classes!("panel", "cluster", side.class())}
@@ -151,9 +189,9 @@ pub(crate) fn Cluster(props: &Props) -> Html {
                 >
                     <Ground cuts={Rc::clone(&cuts)} />
                     <Wires ring={Rc::clone(&ring)} wires={Rc::clone(&wires)} />
-                    <Labels ring={Rc::clone(&ring)} discs={labelled(&discs, &ring)} {moments} />
+                    <Labels ring={Rc::clone(&ring)} discs={labelled(&discs, &ring, *setting)} moments={props.moments.clone()} />
                     <Clients ring={Rc::clone(&ring)} requests={last_requests(&ring, view)} />
-                    <Servers ring={Rc::clone(&ring)} {discs} selected={selection.server()} {protection} />
+                    <Servers ring={Rc::clone(&ring)} {discs} selected={selection.server()} protection={*protection} {oninput} />
                     <Links
                         ring={Rc::clone(&ring)}
                         cuts={Rc::clone(&cuts)}
@@ -161,26 +199,28 @@ pub(crate) fn Cluster(props: &Props) -> Html {
                         {wires}
                         selection={link}
                         {of}
+                        {oninput}
                     />
                     <Messages
                         stage={node}
                         ring={Rc::clone(&ring)}
                         view={Rc::clone(view)}
                         {selection}
-                        pointed={props.pointed}
+                        pointed={scene.pointed}
+                        {oninput}
                     />
                     if let Some(drawn) = &*drawn {
                         { draw::line(drawn) }
-                    } else if let (true, Some(&first)) = (props.has_hand, ring.servers.first()) {
+                    } else if let (true, Some(&first)) = (scene.has_hand, ring.servers.first()) {
                         { hand::hand(&ring, first) }
                     }
                 </svg>
                 <Canvas ring={Rc::clone(&ring)} view={Rc::clone(view)} {selection} {longest} {cargo} />
                 if !view.cuts.is_empty() && side != Side::B {
-                    { heal_button(&dispatch, cuts.divide.handle) }
+                    { heal_button(oninput, cuts.divide.handle) }
                 }
             </div>
-            if let Some(words) = odds.said_of_all(protection) {
+            if let Some(words) = odds.said_of_all(*protection) {
                 <p class="everywhere">{ words }</p>
             } else {
                 <Key ..Situation::of(view) />
@@ -190,38 +230,16 @@ pub(crate) fn Cluster(props: &Props) -> Html {
 }
 
 /// Returns the servers, with the second line that the picture asks for.
-fn shown_discs(props: &Props, cuts: &Cuts) -> Vec<Disc> {
-    let besides = Besides { usual: &props.setup.disk, mistaken: &props.mistaken, cut_off: &cuts.cut_off };
-    let mut shown = discs(&props.view, &besides);
+fn shown_discs(scene: &Scene, cuts: &Cuts) -> Vec<Disc> {
+    let besides = Besides { usual: &scene.setup.disk, mistaken: &scene.mistaken, cut_off: &cuts.cut_off };
+    let mut shown = discs(&scene.view, &besides);
 
-    if props.line == Line::Write {
-        for (disc, server) in shown.iter_mut().zip(&props.view.servers) {
+    if scene.line == Line::Write {
+        for (disc, server) in shown.iter_mut().zip(&scene.view.servers) {
             disc.holds = Some(levels::holds(server));
         }
     }
     shown
-}
-
-/// The facts that a view lacks. They change only together with the view.
-struct Unseen {
-    cargo: Cargo,
-    moments: Vec<Moment>,
-    protection: Protection,
-}
-
-impl Unseen {
-    fn of(side: Side, ring: &Ring) -> Self {
-        let latest = latest();
-        let state = latest.run.other.as_ref().filter(|_| side == Side::B).map_or(&latest, |other| &other.state);
-        let (records, count) = (state.all_records(), state.record_count() as u64);
-        let past = &records[..records.partition_point(|record| record.id.0 < count)];
-
-        Self {
-            cargo: if ring.many || ring.radius < LABELS_RADIUS_MIN { Cargo::default() } else { state.cargo() },
-            moments: if state.is_examining() { Vec::new() } else { moments(&state.run.view, past) },
-            protection: state.with_world(|world| world.protection()),
-        }
-    }
 }
 
 /// The cut links and their shape. Computed only when a link is cut or healed.
@@ -292,10 +310,10 @@ fn links_of(selection: Selection, leader: Option<NodeId>, before: &mut NodeId) -
 }
 
 /// Returns the button that heals all links. It is at one end of the cut.
-fn heal_button(dispatch: &Dispatch, at: Point) -> Html {
+fn heal_button(oninput: &Callback<Input>, at: Point) -> Html {
     let style = format!("left:{}px;top:{}px", px(at.x), px(at.y));
     html! {
-        <button type="button" class="heal" {style} aria-label="Heal all links" aria-keyshortcuts="h" onclick={on(dispatch, RunAction::Do(Command::HealAll))}>
+        <button type="button" class="heal" {style} aria-label="Heal all links" aria-keyshortcuts="h" onclick={oninput.reform(|_: MouseEvent| Input::Heal)}>
             { "Heal" }
         </button>
     }

@@ -10,7 +10,7 @@ use raftarium_sim::{Record, ServerView, TraceEvent, View};
 
 use crate::facts::names;
 
-/// The length of a moment: two seconds at the default speed.
+/// The length of a moment: two seconds at the speed of an idle cluster, which is 1/20.
 pub(crate) const LASTS: Duration = Duration::from_millis(100);
 /// The longest write that fits into a label.
 const WRITE_MAX: usize = 5;
@@ -86,7 +86,7 @@ mod tests {
     use super::*;
     use crate::fixture;
 
-    /// Looks once per second at the default speed.
+    /// Looks once per second at the speed 1/20.
     fn watch(timeline: &mut Timeline, from: u64) -> Vec<Feat> {
         let look = |second: u64| {
             timeline.seek(Instant::from_millis(from + 50 * second));

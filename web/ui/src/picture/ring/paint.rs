@@ -4,16 +4,17 @@ use std::f64::consts::FRAC_PI_2;
 use std::time::Duration;
 
 use raftarium_sim::core::{Instant, Term, Timer};
-use raftarium_sim::{Address, PacketId, PacketKind, PacketView, ServerView, View};
+use raftarium_sim::{PacketId, PacketKind, ServerView, View};
 use web_sys::HtmlCanvasElement;
 
 use crate::browser::window;
+use crate::facts::selection::Selection;
+use crate::facts::traffic::is_quiet;
 use crate::picture::ring::brush::{Brush, CLEAR, Ink, Pose};
 use crate::picture::ring::layout::Ring;
 use crate::picture::ring::mark::{Mark, marks};
-use crate::picture::ring::packet::{CROSS, Shape, glyph, is_routine};
+use crate::picture::ring::packet::{CROSS, Shape, glyph};
 use crate::picture::ring::wait::{WHOLE, Wait, lease, wait};
-use crate::state::Selection;
 use crate::widgets::geometry::Point;
 use crate::widgets::term;
 use crate::widgets::trig::{angle, within};
@@ -111,7 +112,7 @@ pub(crate) fn paint<'a>(brush: &Brush<'a>, palette: &'a Palette, picture: &Pictu
         let Mark { packet, flight } = mark;
         let mut pose = Pose { scale: size, opacity: flight.strength, ..Pose::at(flight.place) };
         let write = picture.cargo.iter().find(|(id, _)| *id == packet.id && !flight.lost);
-        if is_quiet(picture, packet) {
+        if is_quiet(view, packet) {
             quiet(brush, palette, &pose, &mark);
         } else if let Some((_, write)) = write {
             pose.scale = within(ring.radius / 30.0, 1.0, 2.0);
@@ -124,17 +125,6 @@ pub(crate) fn paint<'a>(brush: &Brush<'a>, palette: &'a Palette, picture: &Pictu
             brush.shape(&pose, "M14 0A14 14 0 0 0-14 0A14 14 0 0 0 14 0", CLEAR, palette.accent(), 2.0);
         }
     }
-}
-
-/// Whether a message is a heartbeat, or a reply that tells the leader of no new copy.
-fn is_quiet(Picture { ring, view, .. }: &Picture<'_>, packet: &PacketView) -> bool {
-    let reports_copy = || {
-        let (Address::Server(from), Address::Server(to)) = (packet.from, packet.to) else { return None };
-        let [follower, leader] = [from, to].map(|id| view.servers.get(ring.plan.numbering.place(id)));
-        let known = leader?.followers.iter().find(|known| known.id == from)?;
-        Some(follower?.log.iter().rfind(|entry| entry.durable)?.id.index > known.matched)
-    };
-    packet.what.kind == PacketKind::Heartbeat || is_routine(packet.what.kind) && reports_copy() != Some(true)
 }
 
 /// Returns the size of the symbols, relative to their usual size.

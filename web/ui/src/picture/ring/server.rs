@@ -6,11 +6,13 @@ use raftarium_sim::Protection;
 use raftarium_sim::core::{NodeId, Role};
 use yew::prelude::*;
 
-use crate::common::focus;
+use crate::browser::focus;
+use crate::facts::selection::Selection;
+use crate::picture::ring::Input;
 use crate::picture::ring::disc::{Badge, Disc};
 use crate::picture::ring::layout::Ring;
 use crate::picture::ring::tally::gauges;
-use crate::state::{PanelAction, Selection, use_dispatch, use_side};
+use crate::picture::use_side;
 use crate::widgets::geometry::{Point, px, px_hundredths};
 use crate::widgets::term;
 
@@ -23,6 +25,7 @@ pub(crate) struct Props {
     pub(crate) discs: Vec<Disc>,
     pub(crate) selected: Option<NodeId>,
     pub(crate) protection: Protection,
+    pub(crate) oninput: Callback<Input>,
 }
 
 /// All servers. Tab reaches one of them, and the arrow keys move to the others.
@@ -42,6 +45,7 @@ pub(crate) fn Servers(props: &Props) -> Html {
                 is_selected={props.selected == Some(disc.id)}
                 is_reachable={at == reachable}
                 current={current.setter()}
+                oninput={&props.oninput}
             />
         }
     });
@@ -58,12 +62,14 @@ struct ServerProps {
     is_reachable: bool,
     /// Sets the server that Tab leads to.
     current: UseStateSetter<usize>,
+    oninput: Callback<Input>,
 }
 
 /// One server. It is a separate component, so a change of another server doesn't draw it again.
 #[component]
 fn Server(props: &ServerProps) -> Html {
-    let (dispatch, side) = (use_dispatch(), use_side());
+    let side = use_side();
+    let oninput = props.oninput.clone();
     let ServerProps { ring, disc: server, .. } = props;
     let (id, numbering, count) = (server.id, ring.plan.numbering, ring.servers.len());
     let at = numbering.place(id);
@@ -71,7 +77,7 @@ fn Server(props: &ServerProps) -> Html {
     let current = props.current.clone();
     let select = Callback::from(move |()| {
         current.set(at);
-        dispatch.emit(PanelAction::Select(Selection::Server(id)).into());
+        oninput.emit(Input::Select(Selection::Server(id)));
     });
     let onclick = select.reform(|_: MouseEvent| ());
     let current = props.current.clone();
@@ -164,6 +170,9 @@ fn badge(class: &'static str, icon: &'static str, place: Point, angle: f64, ring
 
 /// A disc with a smaller radius has space for the name only. Its colour shows the term.
 const TWO_LINES: f64 = 19.0;
+/// The radii that `S51` and `51` need in the smallest type, which has 11 px.
+const WHOLE_NAME: f64 = 12.0;
+const NUMBER: f64 = 6.5;
 
 /// Draws the name inside the disc, and below it the term or the newest write.
 fn words(server: &Disc, place: Point, ring: &Ring) -> Html {
@@ -172,30 +181,29 @@ fn words(server: &Disc, place: Point, ring: &Ring) -> Html {
         html! { <text {class} x={px(place.x)} y={px(place.y + dy)}>{ words }</text> }
     };
     if ring.many {
-        // A tiny disc has no space for the term, but its colour and the button's name still show it.
-        let room = radius >= 13.0;
-        let name = if radius >= 9.0 { server.id.to_string() } else { server.id.0.to_string() };
+        // Small discs get fewer words instead of smaller ones. The button's name has them all.
+        let name = if radius >= WHOLE_NAME { server.id.to_string() } else { server.id.0.to_string() };
         return html! {
-            <>
-                { text("name", if room { 0.0 } else { 2.5 }, name) }
-                if room {
-                    { text("term", radius * 0.55, format!("t{}", server.term)) }
-                }
-            </>
+            if radius >= TWO_LINES {
+                { text("name", -1.0, name) }
+                { text("term", radius * 0.62, format!("t{}", server.term)) }
+            } else if radius >= NUMBER {
+                { text("name", 4.0, name) }
+            }
         };
     }
     // A small disc has space for a short form only. The button's name has the full text.
     let (class, second) = match server.holds.as_deref() {
         Some("") => ("term", "empty".to_owned()),
         Some(write) => ("term write", write.to_owned()),
-        None if radius < 23.0 => ("term", format!("t{}", server.term)),
+        None if radius < 25.0 => ("term", format!("t{}", server.term)),
         None => ("term", format!("term {}", server.term)),
     };
     html! {
         <>
             { text("name", if radius >= TWO_LINES { radius * -0.02 } else { 5.0 }, server.id.to_string()) }
             if radius >= TWO_LINES {
-                { text(class, (radius * 0.4).max(11.0), second) }
+                { text(class, (radius * 0.4).max(12.0), second) }
             }
         </>
     }

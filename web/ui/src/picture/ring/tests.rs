@@ -2,14 +2,18 @@
 //!
 //! These checks walk along each line in small steps, and don't use the calculations of the layout.
 
-use raftarium_sim::core::{LogIndex, NodeId};
+use raftarium_sim::core::{LogIndex, NodeId, Role};
 
+use crate::facts::selection::{Entry, Selection};
+use crate::fixture;
+use crate::picture::ring::disc::{Besides, discs};
 use crate::picture::ring::divide::{Divide, HANDLE};
+use crate::picture::ring::labels::arrange;
 use crate::picture::ring::layout::{Plan, Ring};
 use crate::picture::ring::links_of;
+use crate::picture::ring::moment::moments;
 use crate::picture::ring::obstacles::Area;
 use crate::picture::ring::route::Route;
-use crate::state::{Entry, Selection};
 use crate::widgets::geometry::{Point, Size};
 
 /// The stages of windows with 390×844 (in the lab and in a lesson), 844×390, 1280×720 and 1920×1080 pixels.
@@ -89,6 +93,31 @@ fn servers_labels_and_clients_fit_and_do_not_overlap() {
 
     let plan = Ring::sample(STAGES[3], 5).plan;
     check((1..=9).map(|clients| Ring::new(Plan { clients, ..plan })), misplaced);
+}
+
+#[test]
+fn a_small_ring_names_the_voters_without_overlaps() {
+    let sizes = [(360.0, 150.0), (360.0, 170.0), (360.0, 190.0), (390.0, 200.0), (390.0, 220.0), (390.0, 240.0)];
+    let rings = sizes.map(|(width, height)| [3, 5, 7, 9].map(|servers| Ring::sample(Size { width, height }, servers)));
+
+    check(rings.into_iter().flatten(), |ring| {
+        let mut timeline = fixture::timeline(ring.servers.len() as u32);
+        while timeline.world().leader().is_none() {
+            timeline.step_forward();
+        }
+        let view = timeline.view();
+        let discs = discs(&view, &Besides { usual: &timeline.setup().disk, mistaken: &[], cut_off: &[] });
+        let labels = arrange(ring, &discs, &moments(&view, timeline.records()));
+
+        for (at, label) in labels.iter().enumerate() {
+            if labels[..at].iter().any(|other| overlap(&other.area, &label.area)) {
+                return Some(format!("{:?} covers another label", label.lines));
+            }
+        }
+        let has_winner = labels.iter().any(|label| label.disc.role == Some(Role::Leader));
+        let has_voters = discs.len() > 5 || labels.len() == discs.len();
+        (!has_winner || !has_voters).then(|| format!("only {} labels have room", labels.len()))
+    });
 }
 
 #[test]

@@ -3,16 +3,14 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use raftarium_sim::World;
 use raftarium_sim::core::Instant;
 use raftarium_sim::outlook::writes::Outcome;
 use yew::prelude::*;
 
-use crate::common::tried::use_tried_chronicle;
 use crate::facts::chronicle::{Chronicle, Note, Part, Tone, lasted};
 use crate::picture::time::axis::Axis;
+use crate::picture::time::input::Input;
 use crate::picture::time::slider::px_percent;
-use crate::state::{PlaybackAction, latest, on, use_dispatch};
 use crate::widgets::{keyed, seconds, term};
 
 /// Reigns that are shorter than this part of the axis are not drawn, in percent.
@@ -33,6 +31,10 @@ pub(crate) struct Props {
     pub(crate) end: Instant,
     /// The width of the axis, in units that grow with the font size.
     pub(crate) width: f64,
+    /// The latest stretch of the chronicle without a verdict. Verdicts are added in place, so only this shows a new one.
+    pub(crate) untried: Option<u64>,
+    /// Whether the run is a recording, which gets no verdicts.
+    pub(crate) is_recorded: bool,
 }
 
 /// Rounds a time down, so that the band changes only a few times per second.
@@ -43,16 +45,14 @@ pub(crate) const fn rounded(end: Instant) -> Instant {
 /// One coloured part for each leader that can commit. Times without a leader or without commits are hatched.
 #[component]
 pub(crate) fn Band(props: &Props) -> Html {
-    let Props { axis, end, width, .. } = props;
-    let chronicle = use_tried_chronicle();
-    let is_recorded = latest().with_world(World::is_recorded);
+    let Props { axis, chronicle, end, width, is_recorded, .. } = props;
 
     let all = chronicle.parts(*end);
     let parts = all.iter().enumerate().filter_map(|(number, part)| {
         let (from, to) = (axis.percent(part.first.from), axis.percent(part.until));
         // The slider covers the end of the last part, which is not known yet.
         let drawn = if number + 1 == all.len() && axis.has(part.until) { 100.0 } else { to };
-        let look = || if is_recorded { Look::of_reign(part) } else { Look::of(part) };
+        let look = || if *is_recorded { Look::of_reign(part) } else { Look::of(part) };
         (drawn - from >= LEAST).then(|| look().draw(part, from..drawn, (to - from) / 100.0 * width))
     });
 
@@ -140,13 +140,14 @@ pub(crate) struct NotesProps {
     pub(crate) width: f64,
     /// In a comparison: the time of the first difference.
     pub(crate) parting: Option<Instant>,
+    pub(crate) oninput: Callback<Input>,
 }
 
 /// The faults in words, as far as there is room. The others are small marks. Tab skips them, because the list of events
 /// has the same links.
 #[component]
 pub(crate) fn Notes(props: &NotesProps) -> Html {
-    let dispatch = use_dispatch();
+    let go_to = |at: Instant| props.oninput.reform(move |_: MouseEvent| Input::PauseAt(at));
     let axis = props.axis;
     let visible: Vec<&Note> = props.chronicle.notes().iter().filter(|note| axis.has(note.at)).collect();
     let places = placed(&visible, axis, props.width);
@@ -170,7 +171,7 @@ pub(crate) fn Notes(props: &NotesProps) -> Html {
         let words = AttrValue::from(Rc::clone(&note.words));
         let seen = if place == Place::Sign { "unseen" } else { "" };
         Some(html! {
-            <button key={note.event} type="button" class={classes!("note", class, side)} {style} tabindex="-1" title={words.clone()} onclick={on(&dispatch, PlaybackAction::PauseAt(note.at))}>
+            <button key={note.event} type="button" class={classes!("note", class, side)} {style} tabindex="-1" title={words.clone()} onclick={go_to(note.at)}>
                 <b aria-hidden="true">{ sign }</b><span class={seen} title={words.clone()}>{ words }</span><span class="unseen">{ format!("at {}", seconds(note.at)) }</span>
             </button>
         })
@@ -179,7 +180,7 @@ pub(crate) fn Notes(props: &NotesProps) -> Html {
         let style = format!("left:{}%", px_percent(axis.percent(at)));
         let words = format!("first difference between A and B, {}", seconds(at));
         html! {
-            <button type="button" class="note parting" {style} tabindex="-1" title={words.clone()} aria-label={words} onclick={on(&dispatch, PlaybackAction::PauseAt(at))}>{ "≠" }</button>
+            <button type="button" class="note parting" {style} tabindex="-1" title={words.clone()} aria-label={words} onclick={go_to(at)}>{ "≠" }</button>
         }
     });
     html! { <div class="notes">{ keyed(notes) }{ parting }</div> }

@@ -11,8 +11,8 @@ use crate::facts::branches::{Branches, Lane};
 use crate::facts::forks::{ROW, WIDE, fork};
 use crate::picture::time::axis::Axis;
 use crate::picture::time::glyph::{look, thinned};
+use crate::picture::time::input::Input;
 use crate::picture::time::slider::px_percent;
-use crate::state::{Action, RunAction, use_dispatch};
 use crate::widgets::geometry::px;
 use crate::widgets::icon::{Picture, icon};
 
@@ -23,6 +23,7 @@ const NAME_MAX: &str = "64";
 pub(crate) struct Props {
     pub(crate) axis: Axis,
     pub(crate) branches: Rc<Branches>,
+    pub(crate) oninput: Callback<Input>,
 }
 
 /// The form that is open for a branch.
@@ -35,7 +36,6 @@ enum About {
 /// One lane per branch. It starts where the branch leaves the bar or another lane. A click opens the branch.
 #[component]
 pub(crate) fn Lanes(props: &Props) -> Html {
-    let dispatch = use_dispatch();
     let about = use_state_eq(|| None::<About>);
     // The id of the element that gets the focus after the next rendering. The focused element may be gone by then.
     let wanted = use_mut_ref(|| None::<String>);
@@ -43,17 +43,17 @@ pub(crate) fn Lanes(props: &Props) -> Html {
         let wanted = Rc::clone(&wanted);
         move || wanted.borrow_mut().take().into_iter().for_each(|id| focus(&id))
     });
-    let Props { axis, branches } = props;
+    let Props { axis, branches, oninput } = props;
     let act = {
-        let (dispatch, about) = (dispatch.clone(), about.setter());
-        move |action: Option<Action>, next: Option<About>, then: String| {
+        let (oninput, about) = (oninput.clone(), about.setter());
+        move |action: Option<Input>, next: Option<About>, then: String| {
             *wanted.borrow_mut() = Some(then);
             about.set(next);
-            action.into_iter().for_each(|action| dispatch.emit(action));
+            action.into_iter().for_each(|action| oninput.emit(action));
         }
     };
     let button =
-        |class: &'static str, name: String, words: Html, action: Option<Action>, next: Option<About>, then: String| {
+        |class: &'static str, name: String, words: Html, action: Option<Input>, next: Option<About>, then: String| {
             let act = act.clone();
             let onclick = Callback::from(move |_: MouseEvent| act(action.clone(), next, then.clone()));
             html! { <button type="button" {class} aria-label={name.clone()} title={name} {onclick}>{ words }</button> }
@@ -64,7 +64,7 @@ pub(crate) fn Lanes(props: &Props) -> Html {
     };
     let named = |id: BranchId, name: &str, given: bool| {
         let act = act.clone();
-        let done = move |action: Option<Action>| act(action, None, mark(id));
+        let done = move |action: Option<Input>| act(action, None, mark(id));
         naming(id, if given { name } else { "" }, name, done)
     };
     let lane = |(at, lane): (usize, &Lane)| {
@@ -89,14 +89,13 @@ pub(crate) fn Lanes(props: &Props) -> Html {
             Some(About::Deleting(other)) if other == id => html! {
                 <span class="sure" role="group" aria-label={format!("Delete {}?", lane.name)}>
                     <span>{ format!("Delete {} and all its events?", lane.name) }</span>
-                    { asked("Delete", "branch-delete", act.clone(), Some(RunAction::DeleteBranch(id).into()), branches.id.map_or_else(String::new, mark)) }
+                    { asked("Delete", "branch-delete", act.clone(), Some(Input::DeleteBranch(id)), branches.id.map_or_else(String::new, mark)) }
                     { asked("Keep", "branch-keep", act.clone(), None, mark(id)) }
                 </span>
             },
             Some(_) | None => {
                 let act = act.clone();
-                let onclick =
-                    Callback::from(move |_: MouseEvent| act(Some(RunAction::SwitchBranch(id).into()), None, mark(id)));
+                let onclick = Callback::from(move |_: MouseEvent| act(Some(Input::SwitchBranch(id)), None, mark(id)));
                 html! {
                     <>
                         <button id={mark(id)} type="button" class="go" title="Open this branch (F2: rename, Delete: delete)" {onclick} {onkeydown}>
@@ -161,8 +160,8 @@ fn mark(id: BranchId) -> String {
 fn asked(
     words: &'static str,
     id: &'static str,
-    act: impl Fn(Option<Action>, Option<About>, String) + 'static,
-    action: Option<Action>,
+    act: impl Fn(Option<Input>, Option<About>, String) + 'static,
+    action: Option<Input>,
     then: String,
 ) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| act(action.clone(), None, then.clone()));
@@ -170,10 +169,10 @@ fn asked(
 }
 
 /// A text field for the name of a branch. Enter saves the name, and Escape keeps the old one.
-fn naming(id: BranchId, value: &str, name: &str, done: impl Fn(Option<Action>) + Clone + 'static) -> Html {
+fn naming(id: BranchId, value: &str, name: &str, done: impl Fn(Option<Input>) + Clone + 'static) -> Html {
     let take = {
         let done = done.clone();
-        move |input: HtmlInputElement| done(Some(RunAction::RenameBranch(id, input.value()).into()))
+        move |input: HtmlInputElement| done(Some(Input::RenameBranch(id, input.value())))
     };
     let onkeydown = {
         let take = take.clone();

@@ -3,5 +3,6 @@
 pub(crate) mod axis;
 pub(crate) mod band;
 pub(crate) mod glyph;
+pub(crate) mod input;
 pub(crate) mod lanes;
 pub(crate) mod slider;

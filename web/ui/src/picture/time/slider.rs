@@ -14,8 +14,8 @@ use crate::facts::branches::Branches;
 use crate::facts::chronicle::Chronicle;
 use crate::picture::time::axis::Axis;
 use crate::picture::time::band::{Band, Notes, rounded};
+use crate::picture::time::input::Input;
 use crate::picture::time::lanes::Lanes;
-use crate::state::{PlaybackAction, use_dispatch};
 use crate::widgets::seconds;
 
 /// The step of an arrow key, in microseconds.
@@ -27,6 +27,17 @@ const PINCH: f64 = 1.4;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
+    pub(crate) times: Times,
+    /// The latest stretch of the chronicle without a verdict. Verdicts are added in place, so only this shows a new one.
+    pub(crate) untried: Option<u64>,
+    /// Whether the run is a recording, which gets no verdicts.
+    pub(crate) is_recorded: bool,
+    pub(crate) oninput: Callback<Input>,
+}
+
+/// The current moment, and the history around it.
+#[derive(Clone, Properties, PartialEq)]
+pub(crate) struct Times {
     pub(crate) now: Instant,
     pub(crate) end: Instant,
     pub(crate) playing: bool,
@@ -78,14 +89,14 @@ impl Shown {
 /// The band with the leaders, and a thumb at the current time. The wheel, two fingers and buttons zoom.
 #[component]
 pub(crate) fn Slider(props: &Props) -> Html {
-    let dispatch = use_dispatch();
+    let Props { times, oninput, .. } = props;
     let track = use_node_ref();
     // The axis does not change while the thumb is dragged.
     let held = use_state_eq(|| None::<Axis>);
     let zoom = use_state_eq(|| None::<Axis>);
     let hands = use_mut_ref(Held::default);
-    let (now, end) = (props.now, props.end);
-    let whole = Axis::covering(props.branches.end(end));
+    let (now, end) = (times.now, times.end);
+    let whole = Axis::covering(times.branches.end(end));
     let zoomed = zoom.filter(|zoom| zoom.length < whole.length);
     let axis = held.unwrap_or_else(|| zoomed.map_or(whole, |zoom| zoom.showing(now)));
     let shown = use_mut_ref(|| Shown { axis, whole });
@@ -112,16 +123,16 @@ pub(crate) fn Slider(props: &Props) -> Html {
         });
     }
     let seek = {
-        let (dispatch, hands, track) = (dispatch.clone(), Rc::clone(&hands), track.clone());
+        let (oninput, hands, track) = (oninput.clone(), Rc::clone(&hands), track.clone());
         move |event: &PointerEvent| {
             if let (Some(axis), Some(part)) = (hands.borrow().axis, part(&track, event)) {
-                dispatch.emit(PlaybackAction::Seek(axis.at(part).min(end)).into());
+                oninput.emit(Input::PauseAt(axis.at(part).min(end)));
             }
         }
     };
     let onpointerdown = {
         let (hands, held, seek) = (Rc::clone(&hands), held.setter(), seek.clone());
-        let (dispatch, track) = (dispatch.clone(), track.clone());
+        let track = track.clone();
         Callback::from(move |event: PointerEvent| {
             if event.button() != 0 {
                 return;
@@ -140,7 +151,6 @@ pub(crate) fn Slider(props: &Props) -> Html {
             };
             if !second {
                 focus("time-slider");
-                dispatch.emit(PlaybackAction::Pause.into());
                 seek(&event);
             }
         })
@@ -180,7 +190,7 @@ pub(crate) fn Slider(props: &Props) -> Html {
         })
     };
     let onkeydown = {
-        let (dispatch, turn) = (dispatch.clone(), turn.clone());
+        let (oninput, turn) = (oninput.clone(), turn.clone());
         let here = axis.percent(now) / 100.0;
         Callback::from(move |event: KeyboardEvent| {
             // These steps are relative, because several keys can arrive before the next frame.
@@ -202,7 +212,7 @@ pub(crate) fn Slider(props: &Props) -> Html {
                 _ => return,
             };
             event.prevent_default();
-            dispatch.emit(PlaybackAction::SeekBy(by).into());
+            oninput.emit(Input::SeekBy(by));
         })
     };
     let button = |name: &'static str, face: Html, disabled: bool, change: Turn| {
@@ -215,7 +225,7 @@ pub(crate) fn Slider(props: &Props) -> Html {
     html! {
         <div class="timeline">
             <div class="track" ref={track} {onpointerdown} {onpointermove} onpointerup={release.clone()} onpointercancel={release}>
-                <Band {axis} chronicle={Rc::clone(&props.chronicle)} end={if props.playing { rounded(end) } else { end }} {width} />
+                <Band {axis} chronicle={Rc::clone(&times.chronicle)} end={if times.playing { rounded(end) } else { end }} {width} untried={props.untried} is_recorded={props.is_recorded} />
                 <div class="unknown" style={format!("scale:{} 1", hundredth(100.0 - whole_steps(axis.percent(end))))} />
                 if now < end {
                     <div class="later" style={between(axis.percent(now), axis.percent(end))} />
@@ -239,10 +249,10 @@ pub(crate) fn Slider(props: &Props) -> Html {
                 { button("Show less time", html! { "+" }, false, Turn::Closer(here)) }
                 { button("Show more time", html! { "−" }, axis == whole, Turn::Wider(here)) }
             </div>
-            <Notes {axis} chronicle={Rc::clone(&props.chronicle)} {width} parting={props.parting} />
+            <Notes {axis} chronicle={Rc::clone(&times.chronicle)} {width} parting={times.parting} {oninput} />
             <Ticks {axis} />
-            if !props.branches.lanes.is_empty() {
-                <Lanes {axis} branches={Rc::clone(&props.branches)} />
+            if !times.branches.lanes.is_empty() {
+                <Lanes {axis} branches={Rc::clone(&times.branches)} {oninput} />
             }
         </div>
     }

@@ -98,7 +98,7 @@ fn saved_ids() -> Vec<StopId> {
 ///
 /// If the stop doesn't fit. Its earlier text is gone then, because the address is newer.
 pub(crate) fn save(state: &State, link: &str) -> Result<(), Unsaved> {
-    let is_recording = !state.is_simulated() && state.cover().is_none();
+    let is_recording = !state.run.is_simulated() && state.cover().is_none();
     if link.is_empty() || is_recording || state.place.is_learn() || state.lectures.seat.is_some() {
         return Ok(());
     }

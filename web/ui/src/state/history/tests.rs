@@ -245,7 +245,10 @@ fn a_reload_after_an_hour_returns_to_its_moment_with_its_story() {
 
     assert_eq!((again.playback.now, work(&again)), (state.playback.now, work(&state)));
     assert!(!again.run.warns && again.notice.is_none());
-    assert!(again.story().finished().any(|line| line.at < Instant::from_millis(1_000)), "the first election is told");
+    assert!(
+        again.run.story().finished().any(|line| line.at < Instant::from_millis(1_000)),
+        "the first election is told"
+    );
 }
 
 #[test]

@@ -234,10 +234,10 @@ mod tests {
     use crate::facts::forms::presets::preset;
     use crate::facts::names::leader;
     use crate::fixture::{after, at, start};
-    use crate::state::{Action, PanelAction, PlaybackAction, RunAction};
+    use crate::state::{Action, PanelAction, PlaybackAction, RunAction, Speed};
 
     fn settled() -> Rc<State> {
-        after(start(), [at(1_000)])
+        after(start(), [PlaybackAction::SetSpeed(Speed::OneIn(20)).into(), at(1_000)])
     }
 
     fn commands(state: &State) -> usize {

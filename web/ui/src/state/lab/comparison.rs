@@ -167,11 +167,14 @@ mod tests {
     use super::*;
     use crate::fixture::{after, at, start};
     use crate::state::address::{self, Asked};
-    use crate::state::{Action, Extras, OpenAction, PlaybackAction, RunAction};
+    use crate::state::{Action, Extras, OpenAction, PlaybackAction, RunAction, Speed};
 
     fn compared() -> Rc<State> {
         let difference: Difference = "pre_vote:true".parse().expect("a valid difference");
-        after(start(), [at(1_000), RunAction::Compare(difference).into()])
+        after(
+            start(),
+            [PlaybackAction::SetSpeed(Speed::OneIn(20)).into(), at(1_000), RunAction::Compare(difference).into()],
+        )
     }
 
     fn other(state: &State) -> &Other {

@@ -270,18 +270,24 @@ mod tests {
     use super::*;
     use crate::fixture::after;
     use crate::state::address::Address;
-    use crate::state::{Action, PlaybackAction, RunAction};
+    use crate::state::{Action, PlaybackAction, RunAction, Speed};
 
     fn settled() -> Rc<State> {
         let mut setup = Address::default().setup();
         setup.servers = 5;
-        after(Rc::new(State::new(setup, false)), [PlaybackAction::Seek(Instant::from_millis(1_000)).into()])
+        after(
+            Rc::new(State::new(setup, false)),
+            [
+                PlaybackAction::SetSpeed(Speed::OneIn(20)).into(),
+                PlaybackAction::Seek(Instant::from_millis(1_000)).into(),
+            ],
+        )
     }
 
     /// Plays for some seconds.
     fn play(state: Rc<State>, seconds: u64) -> Rc<State> {
         let until = state.playback.now + Duration::from_secs(seconds);
-        let mut state = after(state, [PlaybackAction::SetSpeed(crate::state::Speed::of(1).expect("a speed")).into()]);
+        let mut state = after(state, [PlaybackAction::SetSpeed(Speed::of(1).expect("a speed")).into()]);
         while state.playback.now < until && state.playback.playing {
             state = after(state, [PlaybackAction::Frame(100_000).into()]);
         }

@@ -465,20 +465,19 @@ impl State {
         }
     }
 
-    /// Converts real time in microseconds to simulated time. Each beat has its own speed.
-    pub(crate) fn simulated(&self, real: u64) -> Duration {
+    /// Converts real time in microseconds to simulated time. Each beat has its own speed. `None` in the lab.
+    pub(crate) fn simulated(&self, real: u64) -> Option<Duration> {
         if let Some(per_second) = self.pace_of_attack() {
-            return Duration::from_micros(real.saturating_mul(per_second.as_micros() as u64) / 1_000_000);
+            return Some(Duration::from_micros(real.saturating_mul(per_second.as_micros() as u64) / 1_000_000));
         }
-        let beat = self.place.lesson().and_then(Taught::shown);
-        let Some(beat) = beat else { return Duration::from_micros(self.playback.speed.simulated(real)) };
+        let beat = self.place.lesson().and_then(Taught::shown)?;
         if self.playback.now < beat.from {
             let hurried =
                 Duration::from_micros(real.saturating_mul(self.playback.hurry.as_micros() as u64) / 1_000_000);
-            return hurried.max(Duration::from_micros(1)).min(beat.from.since(self.playback.now));
+            return Some(hurried.max(Duration::from_micros(1)).min(beat.from.since(self.playback.now)));
         }
         let length = beat.until.since(beat.from);
-        Duration::from_micros((u128::from(real) * length.as_micros() / playing_time(length).as_micros()) as u64)
+        Some(Duration::from_micros((u128::from(real) * length.as_micros() / playing_time(length).as_micros()) as u64))
     }
 
     /// Whether the lesson is about the clients' data: they count, or they read.

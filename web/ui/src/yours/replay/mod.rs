@@ -110,7 +110,7 @@ fn build(case: &Case) -> Option<Replay> {
             format!("The lab also tried {name}. It doesn't help: {numbers}.")
         });
     }
-    let speed = Speed::all().find(|speed| timeout * speed.one_in() as u32 <= WATCHED).or(Speed::of(1))?;
+    let speed = Speed::OneIn(Speed::FIXED.into_iter().find(|parts| timeout * *parts <= WATCHED).unwrap_or(1));
     let run = Shared { at: Some(Instant::ZERO + timeout * 3 / 4), ..trial.seeded(shown as u64).into() };
     Some(Replay { run, better, speed, says, names: cluster.names, notes })
 }

@@ -308,7 +308,7 @@ impl State {
             return Ok(Part::titled(title, content.ok_or("This lesson has no file.")?));
         }
 
-        if !self.is_simulated() {
+        if !self.run.is_simulated() {
             return Err("An exercise needs a simulated run, and this is a recording.".to_owned());
         }
         let own = Own::about_run(&self.run.timeline.borrow().run(), self.playback.now, self.playback.end)?;

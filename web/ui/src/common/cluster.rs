@@ -1,0 +1,46 @@
+//! Connects the ring to the state: adds the facts that a view lacks, and turns input into actions.
+
+use raftarium_sim::{Command, World};
+use yew::prelude::*;
+
+use crate::picture::ring::moment::moments;
+use crate::picture::ring::{ClusterPicture, Input, Scene, Setting};
+use crate::state::{About, Action, NoticeAction, PanelAction, RunAction, Side, latest, use_dispatch, use_side};
+
+/// The ring of the displayed run. The added facts change only together with the view.
+#[component]
+pub(crate) fn Cluster(scene: &Scene) -> Html {
+    let dispatch = use_dispatch();
+    let oninput = use_callback(dispatch, |input, dispatch| dispatch.emit(action(input)));
+    let side = use_side();
+    let page = latest();
+    let state = match &page.run.other {
+        Some(other) if side == Side::B => &other.state,
+        _ => &page,
+    };
+
+    let records = state.all_records();
+    let count = state.record_count() as u64;
+    let past = &records[..records.partition_point(|record| record.id.0 < count)];
+    // A label such as "commits x=1" would answer a question of the exam.
+    let moments = if state.is_examining() { Vec::new() } else { moments(&state.run.view, past) };
+
+    let cargo = state.cargo();
+    let protection = state.with_world(World::protection);
+    let setting = if page.place.is_learn() { Setting::Course } else { Setting::Lab };
+    html! { <ClusterPicture scene={scene.clone()} {cargo} {moments} {protection} {setting} {oninput} /> }
+}
+
+fn action(input: Input) -> Action {
+    match input {
+        Input::Select(selection) => PanelAction::Select(selection).into(),
+        Input::Point(pointed) => PanelAction::Point(pointed).into(),
+        Input::CutOrHeal(a, b) => RunAction::CutOrHeal(a, b).into(),
+        Input::Partition(groups) => RunAction::Do(Command::Partition { groups }).into(),
+        Input::Heal => RunAction::Do(Command::HealAll).into(),
+        Input::MissedLine => {
+            let words = "All servers are on one side of this line. Draw it between them.";
+            NoticeAction::Complain(About::Command, words.to_owned()).into()
+        }
+    }
+}

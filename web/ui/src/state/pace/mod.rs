@@ -1,0 +1,194 @@
+//! The speed "Auto", which follows the story.
+//!
+//! Raft waits for hundreds of milliseconds, and then decides within thirty. No fixed speed shows both well. "Auto" is
+//! slow while votes or entries travel, quick while somebody waits for a timeout, and calm in a healthy, idle cluster.
+//! All three speeds are derived from the latencies and timeouts of the run, so they suit other networks too.
+//!
+//! Traffic that never ends would keep the run slow for ever. [`Pace`] therefore counts how long the visitor has watched
+//! each kind of traffic, and speeds up when that gets long. The count falls again while that traffic rests.
+//!
+//! The pace only decides how far a frame advances. It reads the run, and never changes it.
+
+#[cfg(test)]
+mod tests;
+
+use std::time::Duration;
+
+use raftarium_sim::core::{Instant, Role, Timer};
+use raftarium_sim::{Address, PacketKind, PacketView, RequestStatus, ServerView, View};
+
+use crate::facts::names;
+use crate::facts::traffic::{is_quiet, server_at};
+use crate::state::LiveRun;
+
+/// The real seconds for the longest election timeout, while somebody waits and in an idle cluster. At a quicker idle
+/// speed, heartbeats would flicker, and the label of a commit would be gone before anybody has read it.
+const QUICK_TIMEOUT: f64 = 2.0;
+const CALM_TIMEOUT: f64 = 6.0;
+
+/// The real seconds in which endless traffic goes from the slow speed to the quick one.
+const SPEEDING_UP: f64 = 2.0;
+
+/// Messages that are worth watching.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Traffic {
+    Votes,
+    /// Entries, and all other messages that an idle cluster doesn't send.
+    Entries,
+}
+
+impl Traffic {
+    const fn of(kind: PacketKind) -> Self {
+        match kind {
+            PacketKind::VoteRequest
+            | PacketKind::VoteReply { .. }
+            | PacketKind::PreVoteRequest
+            | PacketKind::PreVoteReply { .. } => Self::Votes,
+            _ => Self::Entries,
+        }
+    }
+
+    /// Returns the real seconds for the flight of one message. An election has two flights and a write has four, so
+    /// both take about four seconds.
+    const fn flight(self) -> f64 {
+        match self {
+            Self::Votes => 1.7,
+            Self::Entries => 1.0,
+        }
+    }
+
+    /// Returns the real seconds after which the traffic speeds up. They are enough for a split vote and the next
+    /// election, or for one write.
+    const fn patience(self) -> f64 {
+        match self {
+            Self::Votes => 9.0,
+            Self::Entries => 6.0,
+        }
+    }
+}
+
+/// The memory of "Auto".
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Pace {
+    /// The real seconds for which the visitor has recently watched each kind of [`Traffic`].
+    watched: [f64; 2],
+}
+
+impl Pace {
+    /// Lets the visitor watch the results of an action slowly. `before` is the run before the action. Writes that
+    /// overlap are constant traffic, even if the visitor sends each of them.
+    pub(super) fn attend(&mut self, before: &LiveRun) {
+        self.watched[Traffic::Votes as usize] = 0.0;
+        if step_length(before, Traffic::Entries).is_none() {
+            self.watched[Traffic::Entries as usize] = 0.0;
+        }
+    }
+
+    /// Returns the simulated time for a frame that begins at `now`, and takes `real` time.
+    pub(super) fn advance(&mut self, run: &LiveRun, now: Instant, real: Duration) -> Duration {
+        let real = real.as_secs_f64();
+        let timers = Timers::of(run);
+        let quick = timers.election.as_secs_f64() / QUICK_TIMEOUT;
+        let calm = timers.election.as_secs_f64() / CALM_TIMEOUT;
+
+        // Speeds are in simulated seconds per real second. The slowest traffic of both compared clusters decides.
+        let mut slowest: Option<f64> = None;
+        for traffic in [Traffic::Votes, Traffic::Entries] {
+            let watched = &mut self.watched[traffic as usize];
+            let Some(length) = run.clusters().filter_map(|run| step_length(run, traffic)).min() else {
+                *watched = (*watched - real).max(0.0);
+                continue;
+            };
+            *watched = (*watched + real).min(traffic.patience() + SPEEDING_UP);
+
+            let slow = length.as_secs_f64() / traffic.flight();
+            let boredom = (*watched - traffic.patience()).max(0.0) / SPEEDING_UP;
+            slowest = Some(slowest.unwrap_or(quick).min(slow + (quick - slow) * boredom));
+        }
+        let is_waiting = run.clusters().any(|run| is_waiting(&run.view, now, timers.heartbeat));
+        let speed = slowest.unwrap_or(if is_waiting { quick } else { calm });
+
+        // On a slow device, one quick frame could skip half of an election.
+        let step = Duration::from_micros((speed * real * 1e6).ceil() as u64);
+        run.clusters().filter_map(|run| until_timeout(&run.view, now)).fold(step, Duration::min)
+    }
+}
+
+/// The current timers of a cluster.
+struct Timers {
+    /// The longest election timeout.
+    election: Duration,
+    heartbeat: Duration,
+}
+
+impl Timers {
+    fn of(run: &LiveRun) -> Self {
+        let timeline = run.timeline.borrow();
+        let current = run.view.servers.first().and_then(|server| timeline.world().settings(server.id));
+        let settings = current.unwrap_or(&run.setup.raft);
+        Self { election: settings.election_timeout_max, heartbeat: settings.heartbeat_interval }
+    }
+}
+
+/// Returns the simulated length of the quickest flight or disk write of this traffic. `None` if there is none.
+fn step_length(run: &LiveRun, traffic: Traffic) -> Option<Duration> {
+    let view = &run.view;
+    let link = run.setup.link;
+    let usual = (link.latency_min + link.latency_max) / 2;
+
+    let packets = view.packets.iter().filter(|packet| Traffic::of(packet.what.kind) == traffic);
+    let flights = packets.filter(|packet| brings_news(view, packet)).map(|packet| packet.arrives.since(packet.sent));
+    if let Some(flight) = flights.min() {
+        // All usual flights count alike. Otherwise, each arrival would change the speed of the other messages.
+        let is_usual = (link.latency_min..=link.latency_max).contains(&flight);
+        return Some(if is_usual { usual } else { flight }.max(Duration::from_micros(1)));
+    }
+
+    let savers = view.servers.iter().filter(|server| saves(server) == Some(traffic));
+    savers.map(|server| usual.max(server.disk.write_max + server.disk.sync_max)).min()
+}
+
+/// Whether a message will tell its receiver something new. A leader's retries to a crashed server don't, for example.
+fn brings_news(view: &View, packet: &PacketView) -> bool {
+    let is_heard = server_at(view, packet.to).is_none_or(|server| server.role.is_some() && !server.paused);
+    is_heard && packet.lost.is_none() && packet.held.is_none() && !is_quiet(view, packet)
+}
+
+/// Returns what a server is saving on its disk, before it can send its next message.
+fn saves(server: &ServerView) -> Option<Traffic> {
+    if server.writes == 0 || server.paused || server.disk.stalled || server.disk.full {
+        return None;
+    }
+    if server.log.last().is_some_and(|entry| !entry.durable) {
+        return Some(Traffic::Entries);
+    }
+    server.leader.is_none().then_some(Traffic::Votes)
+}
+
+/// Whether a server waits for an election, or a client for its answer.
+fn is_waiting(view: &View, now: Instant, heartbeat: Duration) -> bool {
+    names::leader(view).is_none()
+        || view.servers.iter().any(|server| misses_leader(view, server, now, heartbeat))
+        || view.requests.iter().any(|request| request.status == RequestStatus::Waiting)
+}
+
+/// Whether the election timer of a voter is likely to expire.
+fn misses_leader(view: &View, server: &ServerView, now: Instant, heartbeat: Duration) -> bool {
+    let Some(deadline) = server.deadline else { return false };
+    if deadline.timer != Timer::Election || server.paused || !server.membership.is_voter(server.id) {
+        return false;
+    }
+    let Some(leader) = server.leader.and_then(|id| server_at(view, Address::Server(id))) else { return true };
+
+    let is_cut = view.cuts.iter().any(|cut| cut.from == leader.id && cut.to == server.id);
+    // Latencies vary, so a heartbeat counts as missing only after half of another interval.
+    let is_overdue = now.since(deadline.since) > heartbeat * 3 / 2;
+    leader.role != Some(Role::Leader) || is_cut || is_overdue
+}
+
+/// Returns the time until the next election timer expires.
+fn until_timeout(view: &View, now: Instant) -> Option<Duration> {
+    let deadlines = view.servers.iter().filter_map(|server| server.deadline);
+    let coming = deadlines.filter(|deadline| deadline.timer == Timer::Election && deadline.at > now);
+    coming.map(|deadline| deadline.at.since(now)).min()
+}

@@ -1,0 +1,150 @@
+//! Watches runs with a fixed frame clock. `--nocapture` prints the durations.
+
+use std::rc::Rc;
+
+use raftarium_sim::core::{NodeId, Role};
+use raftarium_sim::{ClientId, Command, Op, RequestStatus, Setup, Timeline, View};
+
+use crate::facts::names::leader;
+use crate::fixture::{after, at, request};
+use crate::state::{PlaybackAction, RunAction, State};
+
+const FRAME_MS: u64 = 20;
+
+/// A visitor who watches a run at the default speed.
+struct Watcher(Rc<State>);
+
+impl Watcher {
+    fn of(seed: u64) -> Self {
+        Self(Rc::new(State::new(Setup { seed, ..Setup::default() }, true)))
+    }
+
+    fn act(&mut self, command: Command) {
+        self.0 = after(Rc::clone(&self.0), [RunAction::Do(command).into()]);
+    }
+
+    fn write(&mut self) {
+        self.act(request(ClientId(1), Op::Put { key: "x".into(), value: "1".into() }));
+    }
+
+    fn leader(&self) -> NodeId {
+        leader(&self.0.run.view).expect("there is a leader").id
+    }
+
+    /// Watches for some real milliseconds, and returns the simulated ones.
+    fn watch(&mut self, real: u64) -> u128 {
+        let start = self.0.playback.now;
+        let frames = (0..real / FRAME_MS).map(|_| PlaybackAction::Frame(FRAME_MS * 1_000).into());
+        self.0 = after(Rc::clone(&self.0), frames);
+        self.0.playback.now.since(start).as_millis()
+    }
+
+    /// Returns the real milliseconds until the view is as wanted.
+    fn until(&mut self, is_wanted: impl Fn(&View) -> bool) -> u64 {
+        let mut real = 0;
+        while !is_wanted(&self.0.run.view) {
+            assert!(real < 60_000, "seed {} is stuck at {:?}", self.0.run.setup.seed, self.0.playback.now);
+            self.watch(FRAME_MS);
+            real += FRAME_MS;
+        }
+        real
+    }
+
+    /// Watches terms until one has a leader. An election lasts from the first timeout to the win.
+    fn elect(&mut self, waits: &mut Vec<u64>, elections: &mut Vec<u64>) {
+        loop {
+            let old = self.0.run.view.servers.iter().map(|server| server.term).max().expect("there are servers");
+            waits.push(self.until(|view| view.servers.iter().any(|server| server.term > old)));
+
+            let is_won = |view: &View| view.servers.iter().any(|it| it.term > old && it.role == Some(Role::Leader));
+            let length = self.until(|view| is_won(view) || is_still(view));
+            if is_won(&self.0.run.view) {
+                elections.push(length);
+                self.watch(5_000);
+                return;
+            }
+        }
+    }
+}
+
+fn is_still(view: &View) -> bool {
+    view.packets.is_empty() && view.servers.iter().all(|server| server.writes == 0)
+}
+
+fn is_answered(view: &View) -> bool {
+    view.requests.iter().all(|request| request.status != RequestStatus::Waiting)
+}
+
+/// Returns the shortest duration, the 10th, 50th and 90th percentile, and the longest duration.
+fn spread(name: &str, mut all: Vec<u64>) -> [u64; 5] {
+    all.sort_unstable();
+    let spread = [0, 10, 50, 90, 100].map(|percent| all[(all.len() - 1) * percent / 100]);
+    println!("{} {name}: {spread:?} ms", all.len());
+    spread
+}
+
+#[test]
+fn writes_and_elections_take_three_to_five_seconds_and_waits_are_shorter() {
+    let (mut waits, mut elections, mut writes) = (Vec::new(), Vec::new(), Vec::new());
+    for seed in 0..40 {
+        let mut watcher = Watcher::of(seed);
+        watcher.elect(&mut waits, &mut elections);
+        watcher.write();
+        writes.push(watcher.until(is_answered));
+
+        let server = watcher.leader();
+        let groups = vec![vec![server, NodeId(server.0 % 5 + 1)]];
+        watcher.act(if seed % 2 == 0 { Command::Crash { server } } else { Command::Partition { groups } });
+        watcher.elect(&mut waits, &mut elections);
+    }
+
+    let [.., longest_wait] = spread("waits", waits);
+    // Latencies are random, and a second candidate delays the win, so a few durations lie outside.
+    for [shortest, low, _, high, longest] in [spread("writes", writes), spread("elections", elections)] {
+        assert!(low >= 3_000 && high <= 5_000);
+        assert!(shortest >= 2_500 && longest <= 7_000);
+    }
+    assert!(longest_wait <= 3_000);
+}
+
+#[test]
+fn constant_writes_are_no_slower_than_an_idle_cluster() {
+    let mut watcher = Watcher(after(Watcher::of(42).0, [at(1_000)]));
+    let idle = watcher.watch(4_000);
+
+    let mut simulated = Vec::new();
+    for _ in 0..30 {
+        watcher.write();
+        simulated.push(watcher.watch(400));
+    }
+    // The last ten writes take as much real time as the idle cluster got.
+    assert!(simulated[20..].iter().sum::<u128>() >= idle, "{simulated:?} against {idle}");
+
+    watcher.watch(2_000);
+    watcher.write();
+    assert!(watcher.until(is_answered) >= 3_000, "a single write is slow again");
+}
+
+#[test]
+fn retries_to_a_crashed_server_do_not_slow_the_run() {
+    let mut watcher = Watcher(after(Watcher::of(42).0, [at(1_000)]));
+    let idle = watcher.watch(4_000);
+
+    watcher.act(Command::Crash { server: NodeId(watcher.leader().0 % 5 + 1) });
+    watcher.write();
+    watcher.until(is_answered);
+    assert!(watcher.watch(4_000) >= idle * 9 / 10);
+}
+
+#[test]
+fn the_pace_does_not_change_the_run() {
+    let mut watcher = Watcher::of(7);
+    watcher.watch(12_000);
+    watcher.write();
+    watcher.act(Command::Crash { server: watcher.leader() });
+    watcher.watch(12_000);
+
+    let mut replayed = Timeline::replay(watcher.0.run.timeline.borrow().run()).expect("the run is valid");
+    replayed.seek(watcher.0.playback.now);
+    assert_eq!(replayed.hash(), watcher.0.run.view.hash);
+}
