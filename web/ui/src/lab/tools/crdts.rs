@@ -20,7 +20,7 @@ const BUYERS: u32 = TICKETS / 2 + 1;
 
 const SELL: Task = Task { name: "Split, and sell on both sides", stages: &[partition, sell] };
 const MERGE: Task =
-    Task { name: "Heal, and merge", stages: &[|state| Ok(vec![state.with_scene(|scene| scene.clear_faults())])] };
+    Task { name: "Heal, and merge", stages: &[|state| Ok(vec![state.with_scene(|scene| scene.heal())])] };
 
 pub(super) fn panel(dispatch: &Dispatch, state: &State) -> Html {
     let view = &state.run.view;

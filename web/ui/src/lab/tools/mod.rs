@@ -43,7 +43,7 @@ pub(crate) fn ToolPanel(Props { tool, state, hidden }: &Props) -> Html {
     });
 
     let content = match tool {
-        Tool::Quorum | Tool::Checks => quorum::panel(dispatch, state),
+        Tool::Quorum => quorum::panel(dispatch, state),
         Tool::Benchmarker => benchmarker::panel(dispatch, state),
         Tool::Crdts => crdts::panel(dispatch, state),
         Tool::Security => security::panel(dispatch, state),
