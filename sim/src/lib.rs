@@ -24,6 +24,8 @@ pub use raftarium_flight as flight;
 pub use raftarium_ops as ops;
 
 pub use checks::linear;
+#[doc(hidden)]
+pub use files::notation;
 pub use files::share::likeness::{Comparison, Likeness};
 pub use files::share::{ShareError, Shared};
 pub use files::stored::Stored;

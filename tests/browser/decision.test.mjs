@@ -9,7 +9,7 @@ const SIZES = [[640, 360], [390, 844], [844, 390], [1280, 720], [1920, 1080]];
 
 /** Returns the texts and drawings that reach out of their card, or out of the window. */
 function strays(picture) {
-  const leaves = [...picture.querySelectorAll("b, small, svg, th, button, .said, .caption, .weight > span")];
+  const leaves = [...picture.querySelectorAll("b, small, svg, th, button, .cell, .legend, .said, .caption, .weight > span")];
   const outside = (leaf) => {
     const box = leaf.getBoundingClientRect();
     const card = (leaf.closest(".comparison, .outcome-card, .later-on") ?? picture).getBoundingClientRect();

@@ -405,7 +405,7 @@ test("chaos continues until it is turned off, and then everything is healed", as
 
 test("what is in a list stays in place when the list grows", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#seed=42&at=2000");
-  for (const [tab, selector] of [["Logs", ".log [role=cell], .log [role=columnheader]"], ["Events", "#events li"]]) {
+  for (const [tab, selector] of [["Logs", ".log .place, .log [role=columnheader]"], ["Events", "#events li"]]) {
     await person.showTab(tab);
     await page.locator(selector).first().waitFor();
     const known = await page.evaluateHandle((all) => [...document.querySelectorAll(all)], selector);

@@ -149,7 +149,7 @@ async function measure({ entries, also, least }) {
     if (log.scrollLeft > 1 && !hasMark) report("the beginning of the logs", "is cut off");
   }
 
-  for (const selector of [".ledger :is(.told, .kept)", ".tickets tbody th", ".data dd"]) {
+  for (const selector of [".ledger .cell", ".tickets tbody th", ".data dd"]) {
     for (const element of all(selector)) report(`${selector} “${element.textContent}”`, flaw(element, least.type));
   }
   for (const selector of also) {

@@ -89,6 +89,6 @@ test("the lab and the whiteboard show all servers at 200 % zoom", async (t) => {
 
   await page.evaluate(() => (location.hash = "#whiteboard"));
   await new Whiteboard(page).answered();
-  assert.deepEqual(await hidden(page, { also: ['[aria-label="Logs by index"] tbody th'] }), []);
+  assert.deepEqual(await hidden(page, { also: ['[aria-label="Logs by index"] [role=rowheader]'] }), []);
   assert.deepEqual(problems, []);
 });

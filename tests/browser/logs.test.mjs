@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { startVisit } from "./harness.mjs";
+import { violations } from "./looks.mjs";
 import { box, eventually, meet } from "./person.mjs";
 
 let visit;
@@ -70,7 +71,7 @@ test("the logs of seven servers show ten columns beside a card, and eight on a p
 
 test("a commit is marked for a while, also after a jump in time", async (t) => {
   const { person, problems } = await meet(visit, t, "#seed=42&at=1000");
-  const mark = person.logGrid.locator(".place.fresh").first();
+  const mark = person.logGrid.locator(".indexes .just").first();
   await person.say("send 20 requests");
   await person.reach(1_060);
   await mark.waitFor();
@@ -80,4 +81,31 @@ test("a commit is marked for a while, also after a jump in time", async (t) => {
   await person.seek(1_020);
   await person.logGrid.getByRole("cell", { name: /^\d of the 3 copies that it needs$|^enough copies/ }).waitFor();
   assert.deepEqual(problems, []);
+});
+
+test("a write marks the copy that made the majority, and leaves older cells alone", async (t) => {
+  const { page, person, problems } = await meet(visit, t, "#seed=42&at=1000");
+  const isApplied = async (index) => (await person.entries()).filter((entry) => entry.index === index && entry.applied).length === 5;
+  await person.say("put x=1");
+  await person.playUntil("x=1 is applied", () => isApplied(2));
+  await page.evaluate(() => {
+    globalThis.changes = 0;
+    const observer = new MutationObserver((records) => (globalThis.changes += records.length));
+    for (const settled of document.querySelectorAll('.log :is(.names, [aria-colindex="2"])')) {
+      observer.observe(settled, { subtree: true, childList: true, attributes: true, characterData: true });
+    }
+  });
+
+  await person.say("put x=2");
+  await person.playUntil("x=2 is applied", () => isApplied(3));
+  assert.match(await person.logGrid.locator(".made-majority").getAttribute("aria-label"), /^S[2-5] index 3, x=2/);
+  await page.locator(".log .legend").getByText("made the majority").waitFor();
+  assert.equal(await page.evaluate(() => globalThis.changes), 0);
+  assert.deepEqual(problems, []);
+});
+
+test("the name of each button in a question contains its visible words", async (t) => {
+  const { page } = await meet(visit, t, "#practice=1.restart.1");
+  await page.locator("button.value").first().waitFor();
+  assert.deepEqual(await violations(page, { runOnly: ["label-content-name-mismatch"] }), []);
 });

@@ -363,8 +363,8 @@ export class Person {
     const cells = this.logGrid.getByRole("button", { name: /^S\d+ index / });
     const names = await cells.evaluateAll((all) => all.map((cell) => cell.getAttribute("aria-label")));
     return names.map((name) => {
-      const parts = /^(S\d+) index (\d+), (.*), term (\d+), (committed|not committed)(, not on disk yet)?(, applied)?$/.exec(name);
-      const [, server, index, what, term, committed, volatile, applied] = parts;
+      const parts = /^(S\d+) index (\d+), (?:(.*), )?term (\d+), (committed|not committed)(, not on disk yet)?(, applied)?(?:, safe|, doomed)?$/.exec(name);
+      const [, server, index, what = "", term, committed, volatile, applied] = parts;
       return {
         server,
         index: Number(index),

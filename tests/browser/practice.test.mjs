@@ -33,8 +33,9 @@ const summary = (page) =>
   page.locator(".quiz").evaluate((quiz) => {
     const texts = (owner, selector) => [...owner.querySelectorAll(selector)].map((part) => part.textContent);
     const values = [...quiz.querySelectorAll(".value")].map((value) => texts(value, "small, b").join(" "));
-    const rows = [...quiz.querySelectorAll(".line:has(.owner)")].map((row) =>
-      [texts(row, ".owner b, .box").join(" "), ...texts(row, ".owner small")].join(", "),
+    const entries = (row) => [...row.querySelectorAll(".cell")].map((cell) => cell.dataset.term + cell.textContent);
+    const rows = [...quiz.querySelectorAll(".log-row")].map((row) =>
+      [[...texts(row, "bdi"), ...entries(row)].join(" "), ...texts(row, ".owner small")].join(", "),
     );
     return [...values, ...rows].join("; ");
   });
@@ -49,9 +50,9 @@ const hidden = (page) =>
       });
     const easel = document.querySelector(".easel").getBoundingClientRect();
     const parts = [
-      ...outside(".quiz :is(.owner, .box, .value)", easel),
+      ...outside(".quiz :is(.owner, .cell, .value)", easel),
       // A narrow picture leaves out a result that the mark repeats.
-      ...outside(".quiz em", easel).filter((result) => result.checkVisibility()),
+      ...outside(".quiz :is(em, .remark)", easel).filter((result) => result.checkVisibility()),
       ...outside(".easel, .step-bar .button", new DOMRect(0, 0, innerWidth, innerHeight)),
     ];
     return parts.map((part) => part.textContent);
@@ -59,7 +60,7 @@ const hidden = (page) =>
 
 test("a wrong answer plays out, leads to the whiteboard, and is remembered", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#practice=1.safe.1", { size: { width: 390, height: 844 } });
-  const copies = page.locator(".quiz .box.t3:not(.deleted)");
+  const copies = page.locator(".quiz .cell.t3");
 
   // Entry 3 of term 3 is on three of the five servers.
   for (const name of ["S5 index 1", "S2 index 2", "S4 index 3"]) await choice(page, name).tap();
@@ -132,11 +133,11 @@ test("each kind has the native question, and fits five sizes before and after it
 test("on a projector, Page Down reveals the answer and then goes on", async (t) => {
   const { page, problems } = await meet(visit, t, "?view=present#practice=1.winners.1");
   await page.locator(".quiz").waitFor();
-  assert.equal(await page.locator(".quiz :is(.hit, .missed, em)").count(), 0);
+  assert.equal(await page.locator(".quiz :is(.hit, .missed, em, .remark)").count(), 0);
 
   await page.keyboard.press("PageDown");
   await says(page, "The answer");
-  assert.deepEqual(await page.locator(".quiz .hit .owner b").allTextContents(), ["S1", "S2", "S5"]);
+  assert.deepEqual(await page.locator(".quiz .owner.hit bdi").allTextContents(), ["S1", "S2", "S5"]);
   assert.deepEqual(await hidden(page), []);
 
   await page.keyboard.press("PageDown");

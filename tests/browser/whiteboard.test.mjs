@@ -140,7 +140,7 @@ test("messages wait for a click, and a bad line says why", async (t) => {
   await page.getByText(/^Line 2: S1 can't win/).waitFor();
   await board.logs.fill("S1: 1\nS2: 1\nS1: 2");
   await page.getByText(/^Line 3: S1 already has a log/).waitFor();
-  assert.equal(await page.locator("[inert] .box.t1[id]").count(), 4, "the last readable logs stay");
+  assert.equal(await page.locator("[inert] .cell.t1[id]").count(), 4, "the last readable logs stay");
   assert.deepEqual(problems, []);
 });
 

@@ -5,6 +5,7 @@ pub mod chart;
 pub mod gallery;
 #[cfg(feature = "lessons")]
 pub mod levels;
+pub mod notation;
 pub mod scenario;
 pub mod share;
 pub(crate) mod stored;

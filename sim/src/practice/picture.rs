@@ -121,7 +121,7 @@ impl Picture {
                 Role::Follower => None,
                 Role::Candidate => Some("candidate"),
                 Role::Leader => Some("leader"),
-                Role::Down => Some("down"),
+                Role::Down => Some("crashed"),
             };
             let facts = role.map(String::from).into_iter().chain([format!("term {}", state.term)]).collect();
             Row { facts, ..Row::new(&id_of(position), state.log.iter().map(|cell| cell.term)) }

@@ -54,7 +54,10 @@ fn a_diagram_has_only_the_messages_that_matter() {
 #[test]
 fn the_strip_of_figure_8_has_a_picture_for_each_part_with_whole_logs() {
     let svg = whiteboard(EXAMPLES.iter().find(|example| example.name == "figure-8").expect("an example").text).to_svg();
-    let pictures = Vec::from_iter(svg.split("<g transform").skip(1));
+    let (strip, legend) = svg.split_once(r#"aria-label="Legend""#).expect("a legend");
+    assert!(legend.contains(">not committed<") && !legend.contains("snapshot"), "{legend}");
+
+    let pictures = Vec::from_iter(strip.split("<g transform").skip(1));
     assert_eq!(Vec::from_iter(pictures.iter().map(|picture| picture.matches("<rect").count())), [5, 7, 8, 10, 10]);
 }
 

@@ -8,7 +8,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt::Write;
 
-use super::wrap::{LETTER, width_of, wrapped};
+use crate::files::notation::wrap::{LETTER, width_of, wrapped};
 use crate::model::address::position;
 use crate::whiteboard::Whiteboard;
 use crate::whiteboard::board::id_of;

@@ -4,6 +4,5 @@ mod markdown;
 mod mermaid;
 mod scenario;
 mod strip;
-mod wrap;
 
 pub use markdown::Topic;

@@ -44,6 +44,7 @@ use crate::browser::shape::use_shape;
 use crate::browser::{document, on_event};
 use crate::common::cluster::Cluster;
 use crate::common::library::dialog::{Library, use_wanted};
+use crate::common::logs::Log;
 use crate::common::paste::use_paste;
 use crate::common::share::use_drop;
 use crate::facts::progress::Progress;
@@ -66,7 +67,6 @@ use crate::learn::lesson::data::data;
 use crate::learn::lesson::result::ExamResult;
 use crate::learn::lesson::task::TaskBar;
 use crate::learn::lesson::{BeatPanel, LessonBar};
-use crate::picture::logs::Log;
 use crate::state::learn::attack::Attack;
 use crate::state::{
     Dialog, Dispatch, News, PanelAction, PlaybackAction, Pointed, Settings, State, Table, Viewpoint, VisitorAction,
@@ -286,7 +286,6 @@ fn classes(state: &State) -> Classes {
         ("inspected", is_lab && state.panels.fills_side()),
         ("picking", picks),
         ("awaiting", state.awaits_build()),
-        ("examining", state.is_examining()),
     ];
     let set = flags.into_iter().filter_map(|(name, is_set)| is_set.then_some(name));
     classes!("places", set.collect::<Classes>(), state.attack().map(Attack::class))

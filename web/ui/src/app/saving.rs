@@ -6,10 +6,10 @@ use yew::prelude::*;
 
 use crate::browser::picture::Drawing;
 use crate::browser::{document, files, picture};
+use crate::common::logs;
 use crate::common::share::{JSON, save_run, save_text, tell};
 use crate::lab::story::Told;
 use crate::lab::story::foot::said;
-use crate::picture::logs;
 use crate::state::{About, Dispatch, NoticeAction, PanelAction, State, latest, on, use_dispatch};
 use crate::widgets::dialog::use_modal;
 use crate::widgets::seconds;
@@ -111,7 +111,7 @@ fn drawn(state: &State) -> Option<String> {
         }
     };
     let copy = |selector| Drawing::of(&document().query_selector(selector).ok()??).ok().filter(|it| it.width > 0.0);
-    let logs = state.has_logs().then(|| logs::picture::draw(&state.run.view));
+    let logs = state.has_logs().then(|| logs::saved::draw(&state.run.view));
     let parts = Vec::from_iter([copy("#cluster .stage"), logs, copy(".space-time .diagram")].into_iter().flatten());
     picture::svg(&heading, &sentence.unwrap_or_default(), &parts).ok()
 }

@@ -4,6 +4,7 @@ pub(crate) mod cluster;
 pub(crate) mod header;
 mod key_focus;
 pub(crate) mod library;
+pub(crate) mod logs;
 pub(crate) mod margin;
 pub(crate) mod paste;
 pub(crate) mod pointing;

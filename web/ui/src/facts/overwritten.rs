@@ -1,4 +1,4 @@
-//! Deleted log entries stay visible for a short simulated time, and fade out.
+//! Deleted log entries stay visible for a short simulated time.
 
 use std::time::Duration;
 
@@ -7,8 +7,6 @@ use raftarium_sim::{Record, TraceEvent};
 
 /// The time for which a deleted entry stays visible.
 const SEEN: Duration = Duration::from_millis(160);
-/// The number of steps in which it fades out.
-const STEPS: u128 = 8;
 
 /// Entries that a server has just deleted, because they conflict with the leader's log (§5.3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,8 +16,6 @@ pub(crate) struct Overwritten {
     last: LogIndex,
     /// The term of the last entry. The trace does not contain the terms of the others.
     term: Term,
-    /// The opacity, from 1 to [`STEPS`].
-    left: u8,
 }
 
 /// Returns the entries that were deleted shortly before `now`. The last of `records` is the last one before `now`.
@@ -30,9 +26,7 @@ pub(crate) fn overwritten(records: &[Record], now: Instant) -> Vec<Overwritten> 
             let TraceEvent::Node { server, event: Event::Truncated { first, last, .. } } = &record.what else {
                 return None;
             };
-            let left = (SEEN - now.since(record.at)).as_micros() * STEPS;
-            let left = u8::try_from(left.div_ceil(SEEN.as_micros())).unwrap_or(1);
-            Some(Overwritten { server: *server, first: *first, last: last.index, term: last.term, left })
+            Some(Overwritten { server: *server, first: *first, last: last.index, term: last.term })
         })
         .collect();
     found.reverse();
@@ -40,10 +34,14 @@ pub(crate) fn overwritten(records: &[Record], now: Instant) -> Vec<Overwritten> 
 }
 
 impl Overwritten {
-    /// Returns the term and the opacity of the deleted entry at this index. The term is `None` if it is unknown.
-    pub(crate) fn at(&self, server: NodeId, index: LogIndex) -> Option<(Option<Term>, u8)> {
-        let here = self.server == server && (self.first..=self.last).contains(&index);
-        here.then_some(((index == self.last).then_some(self.term), self.left))
+    /// Whether a server's entry at this index is among the deleted ones.
+    pub(crate) fn covers(&self, server: NodeId, index: LogIndex) -> bool {
+        self.server == server && (self.first..=self.last).contains(&index)
+    }
+
+    /// Returns the term of the deleted entry at this index, if it is known.
+    pub(crate) fn term_at(&self, index: LogIndex) -> Option<Term> {
+        (index == self.last).then_some(self.term)
     }
 }
 
@@ -55,7 +53,7 @@ mod tests {
     use raftarium_sim::{ClientId, Command, Op};
 
     #[test]
-    fn entries_that_a_new_leader_overwrites_fade_out() {
+    fn entries_that_a_new_leader_overwrites_stay_for_a_while() {
         let mut timeline = fixture::settled(5);
         let old = names::leader(&timeline.view()).expect("a leader after a second").id;
         timeline.dispatch(Command::Partition { groups: vec![vec![old]] }).expect("the partition is valid");
@@ -70,11 +68,10 @@ mod tests {
             found = overwritten(timeline.records(), timeline.now());
         }
         let [gone] = found[..] else { panic!("expected one server with deleted entries: {found:?}") };
-        assert_eq!((gone.server, gone.left), (old, 8));
-        assert_eq!(gone.at(old, LogIndex(2)), Some((Some(gone.term), 8)));
-        assert_eq!(gone.at(old, LogIndex(1)), None);
+        assert!(gone.covers(old, LogIndex(2)) && !gone.covers(old, LogIndex(1)));
+        assert_eq!(gone.term_at(LogIndex(2)), Some(Term(1)));
         timeline.advance(SEEN / 2);
-        assert_eq!(overwritten(timeline.records(), timeline.now())[0].left, 4);
+        assert_eq!(overwritten(timeline.records(), timeline.now()), [gone]);
         timeline.advance(SEEN / 2);
         assert_eq!(overwritten(timeline.records(), timeline.now()), []);
     }

@@ -9,9 +9,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::common::cluster::Cluster;
+use crate::common::logs::Log;
 pub(crate) use crate::lab::comparison::choose::ChooseForm;
 pub(crate) use crate::lab::comparison::versus::versus;
-use crate::picture::logs::Log;
 use crate::state::{Action, Dispatch, PanelAction, Side, State, use_dispatch};
 
 /// Returns the rings of both clusters.

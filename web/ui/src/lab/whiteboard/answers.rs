@@ -1,16 +1,16 @@
 //! The cards with the three answers, their proofs, and the assumptions.
 
 use raftarium_sim::core::EntryId;
+use raftarium_sim::notation::Tile;
 use raftarium_sim::outlook::Fate;
 use raftarium_sim::whiteboard::{Answer, Assumption, Role, ServerAnswer};
 use yew::prelude::*;
 
-use super::logs::{fate_class, fate_word};
+use super::logs::focus_on;
 use super::shown::Shown;
-use super::tools::Spot;
-use crate::browser::focus;
+use crate::picture::logs::{Spot, single_tile};
 use crate::state::lab::whiteboard::{BoardAction, Chosen, Draft, Question};
-use crate::widgets::{list, term};
+use crate::widgets::list;
 
 pub(super) fn answers(shown: &Shown, onspot: &Callback<Option<Spot>>) -> Html {
     let card = |question: Question, title: &'static str, content: Option<Html>| {
@@ -37,13 +37,13 @@ fn entry(shown: &Shown) -> Html {
     let Some(entry) = shown.fate_of(id) else { return absent(shown, id) };
 
     let chosen = shown.with_entry(id);
-    let class = classes!("box", term::class(id.term), fate_class(entry.fate), entry.committed.then_some("committed"));
+    let tile = Tile { term: id.term, commitment: entry.committed.into(), fate: Some(entry.fate), ..Tile::default() };
     let first =
         if entry.fate == Fate::Open && shown.editor.board.lines.is_empty() { "button primary" } else { "button" };
     html! {
         <>
             <p class="headline">
-                <span {class} title={fate_word(entry.fate)} aria-hidden="true"><b>{ id.term.0 }</b></span>
+                { single_tile(&tile) }
                 <span>{ &entry.headline }</span>
             </p>
             <p>{ &entry.reason }</p>
@@ -137,7 +137,7 @@ fn origin(shown: &Shown, answer: &Answer, onspot: &Callback<Option<Spot>>) -> Ht
         move |_| {
             dispatch.emit(BoardAction::GoTo(0).into());
             onspot.emit(Some(spot));
-            focus(&spot.id());
+            focus_on(spot);
         }
     };
 

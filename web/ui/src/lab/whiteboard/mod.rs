@@ -7,6 +7,7 @@ pub(crate) mod copy;
 mod fields;
 mod hand;
 mod logs;
+mod picture;
 mod shown;
 pub(crate) mod solver;
 mod steps;
@@ -23,8 +24,9 @@ use self::logs::Logs;
 use self::shown::Shown;
 use self::solver::{Query, use_reply};
 use self::steps::Steps;
-use self::tools::{Spot, tools};
+use self::tools::tools;
 use crate::browser::{document, element, focus};
+use crate::picture::logs::Spot;
 use crate::picture::steps::NEXT;
 use crate::state::lab::whiteboard::{Editor, Field};
 use crate::state::{Notice, use_dispatch};
@@ -57,6 +59,7 @@ pub(crate) fn WhiteboardView(Props { editor, notice }: &Props) -> Html {
     let has_failed = is_current && solution.is_none();
     let shown = Shown { editor: Rc::clone(editor), solution, is_current, elections, dispatch, show_steps };
 
+    let picture = Rc::new(picture::picture(&shown, *spot));
     let is_unreadable = editor.error.is_some();
     let is_busy = !is_current && !is_unreadable;
     let question = editor.board.question.join(" ");
@@ -85,9 +88,9 @@ pub(crate) fn WhiteboardView(Props { editor, notice }: &Props) -> Html {
                         if !question.is_empty() {
                             <h2 class="asked" dir="auto" tabindex="0">{ question }</h2>
                         }
-                        <Logs shown={shown.clone()} spot={*spot} onspot={onspot.clone()} />
+                        <Logs shown={shown.clone()} picture={Rc::clone(&picture)} onspot={onspot.clone()} />
                         { votes::votes(&shown) }
-                        { tools(&shown, *spot, &onspot) }
+                        { tools(&shown, &picture.legend(), *spot, &onspot) }
                         <Steps shown={shown.clone()} />
                         { messages(&shown) }
                     </section>

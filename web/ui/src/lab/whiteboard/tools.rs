@@ -1,42 +1,22 @@
 //! The row below the logs: the legend, and the controls that change an entry or a server.
 
 use raftarium_sim::core::{LogIndex, Term};
-use raftarium_sim::outlook::Fate;
+use raftarium_sim::notation::Mark;
 use raftarium_sim::whiteboard::{SERVERS_MAX, Server, Status};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::logs::{fate_class, fate_word};
+use super::logs::focus_on;
 use super::shown::Shown;
 use super::{BOARD, fields};
 use crate::browser::focus;
+use crate::picture::logs::{Spot, legend};
 use crate::state::lab::whiteboard::{BoardAction, Edit, Field};
 use crate::state::on;
 use crate::widgets::choice::Choice;
 use crate::widgets::icon::{Picture, icon};
 
-/// A button in the table of the logs.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Spot {
-    /// The position in the list of servers.
-    pub(super) server: usize,
-    /// `None` for the server's name.
-    pub(super) index: Option<LogIndex>,
-}
-
-impl Spot {
-    pub(super) fn id(self) -> String {
-        format!("spot-{}-{}", self.server, self.index.unwrap_or_default())
-    }
-
-    pub(super) fn of_id(id: &str) -> Option<Self> {
-        let (server, index) = id.strip_prefix("spot-")?.split_once('-')?;
-        let index = LogIndex(index.parse().ok()?);
-        Some(Self { server: server.parse().ok()?, index: (index.0 > 0).then_some(index) })
-    }
-}
-
-pub(super) fn tools(shown: &Shown, spot: Option<Spot>, onspot: &Callback<Option<Spot>>) -> Html {
+pub(super) fn tools(shown: &Shown, marks: &[Mark], spot: Option<Spot>, onspot: &Callback<Option<Spot>>) -> Html {
     let board = &shown.editor.board;
     let form = spot.filter(|_| shown.is_start()).and_then(|spot| {
         let server = board.servers.get(spot.server)?;
@@ -45,7 +25,7 @@ pub(super) fn tools(shown: &Shown, spot: Option<Spot>, onspot: &Callback<Option<
             None => server_controls(shown, spot.server, server, onspot),
         };
         let close = onspot.reform(move |_| {
-            focus(&spot.id());
+            focus_on(spot);
             None
         });
         Some(html! {
@@ -79,7 +59,7 @@ pub(super) fn tools(shown: &Shown, spot: Option<Spot>, onspot: &Callback<Option<
                 <button type="button" class="button small to-text" onclick={|_| focus(fields::id(Field::Logs))}>
                     { "Type or paste logs" }
                 </button>
-                { legend(shown) }
+                { legend(marks) }
             </div>
             { form }
             if let Some(answer) = shown.answer().filter(|answer| answer.possible == Some(false)) {
@@ -92,39 +72,6 @@ pub(super) fn tools(shown: &Shown, spot: Option<Spot>, onspot: &Callback<Option<
     }
 }
 
-/// Returns the meaning of each kind of cell. Rare kinds appear only if the table has them.
-fn legend(shown: &Shown) -> Html {
-    let item = |class: Classes, word: &'static str, meaning: &'static str| {
-        html! {
-            <li>
-                <span class={classes!("box", "t0", class)} />
-                <b>{ word }</b>
-                <span class="meaning">{ meaning }</span>
-            </li>
-        }
-    };
-    let fate = |fate: Fate, meaning: &'static str| item(classes!(fate_class(fate)), fate_word(fate), meaning);
-
-    let entries = shown.answer().map_or(&[][..], |answer| &answer.entries);
-    let mut cells = shown.servers().iter().flat_map(|server| &server.state.log);
-    html! {
-        <ul class="kinds" aria-label="Legend">
-            { fate(Fate::Open, "can be lost") }
-            { fate(Fate::Safe, "can’t be lost") }
-            { item(classes!("is-safe", "committed"), "committed", "known to be safe") }
-            if entries.iter().any(|entry| entry.fate == Fate::Doomed) {
-                { fate(Fate::Doomed, "can’t commit") }
-            }
-            if entries.iter().any(|entry| entry.fate == Fate::Unknown) {
-                { fate(Fate::Unknown, "") }
-            }
-            if cells.any(|cell| cell.is_in_snapshot) {
-                { item(classes!("is-safe", "in-snapshot"), "in a snapshot", "") }
-            }
-        </ul>
-    }
-}
-
 /// `None` if the log has no such entry.
 fn entry_controls(shown: &Shown, position: usize, server: &Server, index: LogIndex) -> Option<Html> {
     let term = server.log.get(index.0 as usize - 1)?.term.0;
@@ -133,7 +80,7 @@ fn entry_controls(shown: &Shown, position: usize, server: &Server, index: LogInd
     let (lower, raise) = (set.reform(move |_| term - 1), set.reform(move |_| term + 1));
     let typed = Callback::from(move |term: Option<u64>| _ = term.map(|term| set.emit(term)));
     let remove = edit.reform(move |_| {
-        focus(&Spot { server: position, index: Some(index) }.id());
+        focus_on(Spot { server: position, index: Some(index) });
         Edit::RemoveEntry(index)
     });
 
@@ -164,7 +111,7 @@ fn server_controls(shown: &Shown, position: usize, server: &Server, onspot: &Cal
             </button>
         }
     };
-    let statuses = [(Status::Follower, "Follower"), (Status::Leader, "Leader"), (Status::Down, "Down")];
+    let statuses = [(Status::Follower, "Follower"), (Status::Leader, "Leader"), (Status::Down, "Crashed")];
 
     let named = servers.iter().enumerate().map(|(at, other)| (at.to_string().into(), other.name.clone().into()));
     let options: Vec<(AttrValue, AttrValue)> = [("".into(), "not stated".into())].into_iter().chain(named).collect();

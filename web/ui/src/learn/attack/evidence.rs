@@ -4,18 +4,16 @@
 
 use std::rc::Rc;
 
-use raftarium_sim::core::LogIndex;
-use raftarium_sim::levels::Receipt;
-use raftarium_sim::{ServerView, View};
+use raftarium_sim::View;
 use yew::prelude::*;
 
 use crate::common::words::with_names;
 use crate::facts::slip::Slip;
+use crate::picture::logs::{LogTable, legend};
 use crate::state::latest;
 use crate::state::learn::attack::damage::Figure;
-use crate::state::learn::attack::ledger::{COLUMNS, Cell, Ledger, Stored};
+use crate::state::learn::attack::ledger::Ledger;
 use crate::state::learn::attack::{Attack, Stage};
-use crate::widgets::term;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -43,7 +41,7 @@ pub(crate) fn Evidence(Props { attack, view }: &Props) -> Html {
                     { for figures.iter().map(figure) }
                 </div>
                 if !attack.is_first_look() {
-                    { latest().with_world(|world| logs(&Ledger::new(attack, view, world), view)) }
+                    { latest().with_world(|world| logs(&Ledger::new(attack, view, world))) }
                 }
             </div>
         </section>
@@ -69,74 +67,15 @@ fn figure(Figure { label, value }: &Figure) -> Html {
 }
 
 /// Returns the table of the logs. Its first row has the writes that the clients know to be confirmed.
-fn logs(ledger: &Ledger<'_>, view: &View) -> Html {
-    let indexes = ledger.indexes();
-    let skips = |at: usize| at > 0 && indexes.get(at).is_some_and(|index| indexes[at - 1].next() != *index);
-    let row = |name: Html, cell: &dyn Fn(LogIndex) -> Html| {
-        let cells = (0..COLUMNS).map(|at| {
-            html! { <td class={skips(at).then_some("skips")}>{ indexes.get(at).map(|index| cell(*index)) }</td> }
-        });
-        html! { <tr><th scope="row">{ name }</th>{ for cells }</tr> }
-    };
-
-    let receipts = row("Receipts".into(), &|index| ledger.receipt(index).map(confirmed).unwrap_or_default());
-    let servers = view.servers.iter().map(|it| row(name(ledger, it), &|index| place(ledger.cell(it, index))));
+fn logs(ledger: &Ledger<'_>) -> Html {
+    let picture = Rc::new(ledger.picture());
     html! {
-        <table class="ledger">
-            <caption>
-                <span class="unseen">{ "The confirmed writes, and the log of each server. " }</span>
-                { with_names(&ledger.legend()) }
-            </caption>
-            <thead>{ row("Index".into(), &|index| index.0.to_string().into()) }</thead>
-            <tbody>{ receipts }{ for servers }</tbody>
-        </table>
-    }
-}
-
-fn name(ledger: &Ledger<'_>, server: &ServerView) -> Html {
-    html! {
-        <>
-            <span translate="no" data-points={format!("server-{}", server.id.0)}>{ server.id.to_string() }</span>
-            if let Some(role) = ledger.role(server) {
-                <small>{ format!(" {role}") }</small>
+        <figure class="ledger">
+            <LogTable picture={Rc::clone(&picture)} label="The confirmed writes, and the log of each server" ids="" />
+            { legend(&picture.legend()) }
+            if let Some(caption) = ledger.caption() {
+                <figcaption>{ with_names(&caption) }</figcaption>
             }
-            if let Some(note) = ledger.note(server) {
-                <small class="fact">{ with_names(&format!(" {note}")) }</small>
-            }
-        </>
-    }
-}
-
-fn confirmed(receipt: &Receipt) -> Html {
-    let (class, fate) = if receipt.is_lost { ("told wrong", ", lost") } else { ("told", "") };
-    html! { <span {class}><span translate="no">{ &receipt.write }</span><span class="unseen">{ fate }</span></span> }
-}
-
-/// An erased write stays in its place, struck out.
-fn place(Cell { entry, erased }: Cell) -> Html {
-    let erased = erased.map(|write| {
-        html! { <><s translate="no">{ write }</s><span class="unseen">{ " is erased" }</span></> }
-    });
-    match (entry, erased) {
-        (Some(entry), erased) => stored(entry, erased),
-        (None, Some(erased)) => html! { <span class="erased">{ erased }</span> },
-        (None, None) => Html::default(),
-    }
-}
-
-fn stored(entry: Stored, erased: Option<Html>) -> Html {
-    let is_notable = entry.is_notable && erased.is_none();
-    let marks = [(entry.is_committed, "solid"), (is_notable, "notable"), (entry.is_wrong, "wrong")];
-    let marks: Classes = marks.into_iter().filter_map(|(is_so, class)| is_so.then_some(class)).collect();
-    let state = if entry.is_committed { "" } else { ", not committed" };
-
-    html! {
-        <span class={classes!("kept", term::class(entry.term), marks)}>
-            <span>{ with_names(&entry.write) }</span>
-            if let Some(small) = erased.or(entry.tag.map(Html::from)) {
-                <small>{ " " }{ small }</small>
-            }
-            <span class="unseen">{ state }</span>
-        </span>
+        </figure>
     }
 }

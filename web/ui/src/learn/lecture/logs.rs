@@ -1,14 +1,16 @@
 //! The logs beside a question on paper or in the editor. They have no marks for committed entries, because those are
 //! often the answer.
 
-use raftarium_sim::core::{LogIndex, Role};
+use std::rc::Rc;
+
+use raftarium_sim::core::LogIndex;
 use raftarium_sim::gallery::{Beat, Path};
+use raftarium_sim::notation::Picture;
 use raftarium_sim::story::commas;
-use raftarium_sim::{ServerView, Timeline, View};
+use raftarium_sim::{Timeline, View};
 use yew::prelude::*;
 
-use crate::facts::names::{carried, is_bare};
-use crate::widgets::term;
+use crate::picture::logs::{LogTable, cluster, legend};
 
 /// The most entries of a log that fit on paper. Earlier ones are left out.
 const COLUMNS_MAX: u64 = 14;
@@ -22,52 +24,28 @@ pub(crate) fn view_of(path: &Path, beat: &Beat) -> Option<View> {
 
 /// Returns a row for each server, and a sentence about the cut links.
 pub(crate) fn logs(view: &View) -> Html {
-    let last = view.servers.iter().map(|server| server.base.index.0 + server.log.len() as u64).max().unwrap_or(0);
-    let indexes = last.saturating_sub(COLUMNS_MAX) + 1..=last;
-    let row = |server: &ServerView| {
-        let role = match server.role {
-            None => "down, ",
-            Some(Role::Leader) => "leader, ",
-            Some(Role::Candidate) => "candidate, ",
-            Some(_) => "",
-        };
-        html! {
-            <tr>
-                <th scope="row" translate="no">{ server.id.to_string() }</th>
-                <td class="muted">{ format!("{role}term {}", server.term) }</td>
-                { for indexes.clone().map(|index| cell(server, LogIndex(index))) }
-            </tr>
-        }
-    };
+    let last = cluster::last_index(view);
+    let indexes = Vec::from_iter((last.saturating_sub(COLUMNS_MAX) + 1..=last).map(LogIndex));
 
+    let mut rows = Vec::new();
+    for server in &view.servers {
+        let mut row = cluster::row(view, server, &indexes);
+        row.facts.push(format!("term {}", server.term));
+        cluster::conceal_progress(&mut row);
+        // Paper has no tooltips, so memberships are written out.
+        row.tiles_mut().for_each(|tile| tile.voters = None);
+        rows.push(row);
+    }
+
+    let cells = rows.iter().flat_map(|row| &row.cells);
+    let longest = cells.filter_map(|cell| Some(cell.tile.as_ref()?.command.chars().count())).max().unwrap_or(0);
+    let picture = Rc::new(Picture::new(&indexes, rows));
     html! {
-        <div class="plain-logs">
-            <table>
-                if last > 0 {
-                    <tr>
-                        <td />
-                        <td class="muted">{ "index" }</td>
-                        { for indexes.clone().map(|index| html! { <th scope="col" class="muted">{ index }</th> }) }
-                    </tr>
-                }
-                { for view.servers.iter().map(row) }
-            </table>
+        <div class="plain-logs" style={format!("--longest:{longest}")}>
+            <LogTable picture={Rc::clone(&picture)} label="Logs" />
+            { legend(&picture.legend()) }
             { cuts(view) }
         </div>
-    }
-}
-
-fn cell(server: &ServerView, index: LogIndex) -> Html {
-    let Some(entry) = server.log.iter().find(|entry| entry.id.index == index) else {
-        return html! { <td class="muted">{ (index <= server.base.index).then_some("snapshot") }</td> };
-    };
-    html! {
-        <td class={classes!("entry", term::class(entry.id.term))} translate="no">
-            <strong>{ entry.id.term.to_string() }</strong>
-            if !is_bare(entry) {
-                { format!(" {}", carried(entry)) }
-            }
-        </td>
     }
 }
 

@@ -2,10 +2,15 @@
 //!
 //! The style sheet derives the size of the type from the numbers of rows and columns, so the picture always fits.
 
+use std::rc::Rc;
+
+use raftarium_sim::core::LogIndex;
+use raftarium_sim::notation::{self, Button, Cell, Commitment, Deleted, Pick, Remark, Storage};
 use raftarium_sim::practice::{Look, Picks, Picture, Question, Row, Tile, Value};
+use yew::html::onclick;
 use yew::prelude::*;
 
-use crate::widgets::term;
+use crate::picture::logs::{LogTable, Spot, as_button, legend, verdict};
 
 pub(super) struct Drawing<'a> {
     pub(super) question: &'a Question,
@@ -27,87 +32,65 @@ pub(super) enum Marks {
     },
 }
 
-/// A value, a row or an entry.
-struct Part {
-    class: Classes,
-    style: Option<String>,
-    label: String,
-    choice: Option<usize>,
-    /// Whether an earlier copy of the entry has the same choice. Tab skips the part then.
-    is_copy: bool,
-    content: Html,
-}
-
-fn columns(picture: &Picture) -> u64 {
-    picture.rows.iter().filter_map(|row| Some(row.tiles.last()?.index.0)).max().unwrap_or(0)
-}
-
 impl Drawing<'_> {
     pub(super) fn html(&self) -> Html {
-        let (picture, start) = (self.picture, &self.question.picture);
-        let columns = columns(picture).max(columns(start));
-        let style = format!("--columns:{columns};--rows:{}", picture.rows.len().max(start.rows.len()));
-        let has_commands = picture.rows.iter().flat_map(|row| &row.tiles).any(|tile| !tile.command.is_empty());
+        let picture = self.picture;
+        let start = &self.question.picture;
+        let logs = Rc::new(self.logs());
+
+        let style = format!("--columns:{};--rows:{}", logs.columns.len(), picture.rows.len().max(start.rows.len()));
+        let has_commands = tiles(&picture.rows).any(|tile| !tile.command.is_empty());
         let is_by_rows = start.rows.iter().any(|row| row.choice.is_some());
         let class = classes!("quiz", has_commands.then_some("commands"), is_by_rows.then_some("by-rows"));
+        // A sheet of paper has several questions, whose ids would collide.
+        let ids = self.onpick.is_some().then_some(AttrValue::Static("quiz-"));
 
         html! {
-            <div {class} {style} role="group" aria-label="Logs">
+            <div {class} {style}>
                 if !picture.values.is_empty() {
                     <div class="values" role="group" aria-label={picture.caption.clone()}>
                         <p>{ &picture.caption }</p>
                         { for picture.values.iter().map(|value| self.value(value)) }
                     </div>
                 }
-                <div class="line indexes" aria-hidden="true">
-                    <span>{ "index" }</span>
-                    { for (1..=columns).map(|index| html! { <span>{ index }</span> }) }
-                </div>
-                { for picture.rows.iter().enumerate().map(|(position, row)| self.row(position, row)) }
+                <LogTable picture={Rc::clone(&logs)} label="Logs" {ids} onpress={self.onpress()} />
+                { legend(&logs.legend()) }
             </div>
         }
     }
 
-    /// Returns the result of a choice in a few words, once the answer is visible.
-    fn brief(&self, choice: Option<usize>) -> Option<&str> {
-        choice.filter(|_| matches!(self.marks, Marks::Solved { .. })).map(|at| &*self.question.choices[at].brief)
+    fn onpress(&self) -> Callback<Spot> {
+        let rows = self.picture.rows.clone();
+        let onpick = self.onpick.clone().unwrap_or_default();
+        Callback::from(move |spot| {
+            if let Some(choice) = choice_at(&rows, spot) {
+                onpick.emit(choice);
+            }
+        })
     }
 
-    fn part(&self, Part { mut class, style, label, choice, is_copy, content }: Part) -> Html {
-        let Some(choice) = choice else {
-            return html! { <div {class} {style} role="group" aria-label={label}>{ content }</div> };
-        };
-
-        let is_right = self.question.choices[choice].is_right;
-        let (is_picked, state, words) = match self.marks {
-            Marks::None => (false, "", ""),
-            Marks::Picked(picks) => (picks.has(choice), if picks.has(choice) { "picked" } else { "" }, ""),
-            Marks::Solved { picks, explained } => {
-                class.push((explained == Some(choice)).then_some("explained"));
-                match (picks.has(choice), is_right) {
-                    (true, true) => (true, "hit", ", right"),
-                    (true, false) => (true, "amiss", ", wrongly marked"),
-                    (false, true) => (false, "missed", ", missed"),
-                    (false, false) => (false, "left", ""),
-                }
-            }
-        };
-        html! {
-            <button
-                type="button"
-                class={classes!(class, "choice", state)}
-                {style}
-                aria-label={label + words}
-                aria-pressed={is_picked.to_string()}
-                tabindex={(is_copy || self.onpick.is_none()).then_some("-1")}
-                onclick={self.onpick.as_ref().map(|onpick| onpick.reform(move |_| choice))}
-            >
-                <i class="tickbox" />
-                { content }
-            </button>
+    /// Returns the result of a choice in a few words, once the answer is visible.
+    fn brief(&self, choice: Option<usize>) -> Option<&str> {
+        match self.marks {
+            Marks::Solved { .. } => Some(&self.question.choices[choice?].brief),
+            Marks::None | Marks::Picked(_) => None,
         }
     }
 
+    fn button(&self, choice: usize) -> Button {
+        let is_right = self.question.choices[choice].is_right;
+        let pick = match self.marks {
+            Marks::Picked(picks) if picks.has(choice) => Pick::Picked,
+            Marks::Solved { picks, .. } if picks.has(choice) && is_right => Pick::Right,
+            Marks::Solved { picks, .. } if picks.has(choice) => Pick::Wrong,
+            Marks::Solved { .. } if is_right => Pick::Missed,
+            _ => Pick::Unpicked,
+        };
+        let is_current = matches!(self.marks, Marks::Solved { explained, .. } if explained == Some(choice));
+        Button { is_tab_stop: self.onpick.is_some(), is_current, pick: Some(pick) }
+    }
+
+    /// Draws a value. Its visible words are its accessible name, so that people can press it by voice.
     fn value(&self, Value { name, text, replaces, choice, .. }: &Value) -> Html {
         let content = html! {
             <>
@@ -121,69 +104,100 @@ impl Drawing<'_> {
                 <em>{ self.brief(*choice) }</em>
             </>
         };
-        let label = format!("{name} {text}");
-        self.part(Part { class: "value".into(), style: None, label, choice: *choice, is_copy: false, content })
+        let Some(choice) = *choice else { return html! { <div class="value">{ content }</div> } };
+
+        let button = self.button(choice);
+        let mut element = as_button(button, classes!("value"));
+        element.add_child(html! { <>{ content }<span class="unseen">{ verdict(button) }</span></> });
+        if let Some(onpick) = &self.onpick {
+            element.set_listeners(Box::new([Some(Rc::new(onclick::Wrapper::new(onpick.reform(move |_| choice))))]));
+        }
+        element.into()
     }
 
-    fn row(&self, position: usize, row: &Row) -> Html {
-        let outcome = match (&row.outcome, self.brief(row.choice)) {
-            (Some(outcome), _) => {
-                html! { <em class={if outcome.is_yes { "yes" } else { "no" }}>{ &outcome.text }</em> }
-            }
-            (None, Some(brief)) => html! { <em>{ brief }</em> },
-            (None, None) => Html::default(),
-        };
-        let above = &self.picture.rows[..position];
-        let is_copy = |tile: &Tile| above.iter().flat_map(|row| &row.tiles).any(|other| other.choice == tile.choice);
-        let content = html! {
-            <>
-                <span class="owner">
-                    <b translate="no">{ &row.name }</b>
-                    <span>{ for row.facts.iter().map(|fact| html! { <small>{ fact }</small> }) }</span>
-                </span>
-                { for row.tiles.iter().map(|tile| self.part(Part { is_copy: is_copy(tile), ..entry(row, tile) })) }
-                { outcome }
-            </>
+    /// Returns the logs. A scene keeps the columns of its question, so that the entries stay in their places.
+    fn logs(&self) -> notation::Picture {
+        let last = self.all_tiles().map(|tile| tile.index.0).max().unwrap_or(0);
+        let indexes = Vec::from_iter((1..=last).map(LogIndex));
+        let rows = (0..self.picture.rows.len()).map(|position| self.row(position, &indexes));
+        notation::Picture::new(&indexes, rows.collect())
+    }
+
+    fn all_tiles(&self) -> impl Iterator<Item = &Tile> {
+        tiles(&self.picture.rows).chain(tiles(&self.question.picture.rows))
+    }
+
+    fn row(&self, position: usize, indexes: &[LogIndex]) -> notation::Row {
+        let row = &self.picture.rows[position];
+        let cells = indexes.iter().map(|&index| match tile_at(row, index) {
+            Some(tile) => self.cell(tile, &self.picture.rows[..position]),
+            None => Cell::new(index, None),
+        });
+        let words = row.outcome.as_ref().map(|outcome| outcome.text.as_str()).or(self.brief(row.choice));
+
+        notation::Row {
+            number: position,
+            name: row.name.clone(),
+            facts: row.facts.clone(),
+            cells: cells.collect(),
+            commit: commit_index(row),
+            remark: words.map(|text| Remark { text: text.into(), abridged: None, is_result: row.outcome.is_some() }),
+            begins_group: row.begins_group,
+            is_aside: row.is_aside,
+            button: row.choice.map(|choice| self.button(choice)),
+            ..notation::Row::default()
+        }
+    }
+
+    fn cell(&self, tile: &Tile, rows_above: &[Row]) -> Cell {
+        if tile.look == Look::Deleted {
+            return Cell { deleted: Some(Deleted::of_term(tile.term)), ..Cell::new(tile.index, None) };
+        }
+
+        // One server's knowledge shows that an entry is committed, and a restart doesn't undo that.
+        let mut copies = self.all_tiles().filter(|other| other.index == tile.index && other.term == tile.term);
+        let entry = notation::Tile {
+            term: tile.term,
+            command: tile.command.clone(),
+            commitment: if copies.any(is_known_committed) { Commitment::Committed } else { Commitment::Unstated },
+            storage: if tile.look == Look::InSnapshot { Storage::Snapshot } else { Storage::Disk },
+            has_changed: tile.look == Look::New,
+            is_chosen: tile.look == Look::Watched,
+            is_harmed: tile.look == Look::Broken,
+            ..notation::Tile::default()
         };
 
-        let terms = Vec::from_iter(row.tiles.iter().map(|tile| tile.term.to_string())).join(" ");
-        let log = if terms.is_empty() { "empty".to_owned() } else { format!("terms {terms}") };
-        let label = [&row.name].into_iter().chain(&row.facts).fold(String::new(), |all, word| all + word + ", ") + &log;
-        let class = classes!("line", row.begins_group.then_some("apart"), row.is_aside.then_some("aside"));
-        self.part(Part { class, style: None, label, choice: row.choice, is_copy: false, content })
+        // The copies of an entry can share a choice. Tab then stops only at the first copy.
+        let mut button = tile.choice.map(|choice| self.button(choice));
+        if let Some(button) = &mut button {
+            button.is_tab_stop &= tiles(rows_above).all(|other| other.choice != tile.choice);
+        }
+        Cell { index: tile.index, tile: Some(entry), deleted: tile.replaces.map(Deleted::of_term), button }
     }
 }
 
-fn entry(row: &Row, tile: &Tile) -> Part {
-    let look = match tile.look {
-        Look::Committed => "committed",
-        Look::InSnapshot => "in-snapshot",
-        Look::New => "new",
-        Look::Watched => "watched",
-        Look::Broken => "breaks-a-rule",
-        Look::Deleted => "deleted",
-        _ => "",
-    };
-    let content = html! {
-        <>
-            <b>{ tile.term.0 }</b>
-            if !tile.command.is_empty() {
-                <small translate="no">{ &tile.command }</small>
-            }
-            if let Some(old) = tile.replaces {
-                <del>{ old.0 }</del>
-            }
-        </>
-    };
+fn tiles(rows: &[Row]) -> impl Iterator<Item = &Tile> {
+    rows.iter().flat_map(|row| &row.tiles)
+}
 
-    let label =
-        format!("{} index {}, term {} {} {}", row.name, tile.index, tile.term, tile.command, look.replace('-', " "));
-    Part {
-        class: classes!("box", term::class(tile.term), look),
-        style: Some(format!("grid-column:{}", tile.index.0 + 1)),
-        label: label.trim_end().to_owned(),
-        choice: tile.choice,
-        is_copy: false,
-        content,
+fn tile_at(row: &Row, index: LogIndex) -> Option<&Tile> {
+    row.tiles.iter().find(|tile| tile.index == index)
+}
+
+fn choice_at(rows: &[Row], spot: Spot) -> Option<usize> {
+    let row = rows.get(spot.server)?;
+    match spot.index {
+        Some(index) => tile_at(row, index)?.choice,
+        None => row.choice,
     }
+}
+
+const fn is_known_committed(tile: &Tile) -> bool {
+    matches!(tile.look, Look::Committed | Look::InSnapshot)
+}
+
+/// Returns the commit index of a row. `None` if another look hides whether the server knows of the next entry's commit.
+fn commit_index(row: &Row) -> Option<LogIndex> {
+    let last = row.tiles.iter().rfind(|tile| is_known_committed(tile))?.index;
+    tile_at(row, last.next()).is_none_or(|next| next.look == Look::Plain).then_some(last)
 }

@@ -1,150 +1,155 @@
-//! A cell in the table of the logs.
+//! A cell of the table: an entry with its term on top and its command below, as in Figure 6 of the paper.
+//!
+//! The style sheet draws the term and the marks from attributes, so an entry needs only two elements.
 
-use raftarium_sim::core::{LogIndex, NodeId};
+use raftarium_sim::notation::{Button, Cell, Commitment, Deleted, Mark, Tile};
 use yew::prelude::*;
+use yew::virtual_dom::VTag;
 
-use crate::picture::logs::grid::{Cell, Content, Shown};
-use crate::state::{Entry, Side};
-use crate::widgets::geometry::px_hundredths;
+use super::button::{Spot, as_button, verdict};
+use super::legend::class_of;
 use crate::widgets::term;
 
-/// The text of a no-op in a narrow cell.
-const NOTHING: &str = "–";
+/// The marks of an entry, in the order in which its accessible name lists them.
+const SPOKEN: [Mark; 10] = [
+    Mark::Committed,
+    Mark::NotCommitted,
+    Mark::NotOnDisk,
+    Mark::Applied,
+    Mark::InSnapshot,
+    Mark::Safe,
+    Mark::Doomed,
+    Mark::UnknownFate,
+    Mark::Harm,
+    Mark::Changed,
+];
+/// The other marks of an entry. The text beside the picture tells their meaning.
+const SILENT: [Mark; 3] = [Mark::Unstated, Mark::MadeMajority, Mark::Chosen];
+
+/// The number of narrow letters that fit into every column.
+const LETTERS_MIN: usize = 4;
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct Props {
-    pub(crate) side: Side,
-    pub(crate) this: Entry,
-    pub(crate) cell: Cell,
-    /// The number of letters that fit into it.
-    pub(crate) letters: usize,
-    /// Whether its entry was committed a moment ago.
-    pub(crate) fresh: bool,
-    /// Whether its name leaves out the progress of the entry, because the exam asks for it.
-    pub(crate) is_plain: bool,
-    pub(crate) selected: bool,
-    pub(crate) reachable: bool,
+pub(super) struct Props {
+    pub(super) cell: Cell,
+    /// The name and the number of the row.
+    pub(super) owner: AttrValue,
+    pub(super) server: usize,
+    pub(super) ids: Option<AttrValue>,
+    pub(super) is_commit_index: bool,
+    /// Whether the table skips indexes before this one.
+    pub(super) follows_gap: bool,
 }
 
-/// Shows the entry at an index, the leader's markers for it, and an entry that was just deleted there.
 #[component]
-pub(crate) fn Place(props: &Props) -> Html {
+pub(super) fn Place(props: &Props) -> Html {
     let cell = &props.cell;
-    let gone = cell.gone.map(|(term, left)| {
-        let class = classes!("gone", term.map_or("t0", term::class));
-        let style = format!("--left:{}", px_hundredths(f64::from(left) / 8.0));
-        html! { <span {class} {style} aria-hidden="true">{ term.map(|term| term.to_string()) }</span> }
-    });
-    let is_marked = cell.matched || cell.next || gone.is_some();
     let class = classes!(
         "place",
-        cell.commit.then_some("commit"),
-        is_marked.then_some("marked"),
-        props.fresh.then_some("fresh")
+        props.is_commit_index.then_some("commit"),
+        props.follows_gap.then_some("after-gap"),
+        cell.deleted.is_some().then_some("marked"),
+        cell.tile.as_ref().is_some_and(|tile| tile.has_changed).then_some("changed"),
     );
-
     html! {
-        <div {class} role="cell" aria-colindex={(cell.index + 1).to_string()}>
-            if let Some(entry) = &cell.entry {
-                { button(props, entry) }
-            }
-            if cell.matched {
-                <span class="match" aria-hidden="true" />
-            }
-            if cell.next {
-                <span class="next" aria-hidden="true" />
-            }
-            { gone.unwrap_or_default() }
+        <div {class} role="cell" aria-colindex={(cell.index.0 + 1).to_string()}>
+            { content(props) }
+            { cell.deleted.as_ref().map(deleted) }
         </div>
     }
 }
 
-fn button(props: &Props, entry: &Shown) -> Html {
-    let (term, words) = (entry.term.to_string(), entry.words.as_str());
-    let fits = words.len() <= props.letters;
-    let (kind, text, title) = match &entry.content {
-        Content::Bare => (Some("bare"), term.as_str(), format!("term {term}")),
-        Content::NoOp => {
-            let title = "no-op: the empty entry with which a leader begins its term";
-            (Some("no-op"), if fits { words } else { NOTHING }, title.to_owned())
-        }
-        Content::Members(_) if !fits => (Some("members"), "", words.to_owned()),
-        Content::Members(_) | Content::Command => ((!fits).then_some("long"), words, words.to_owned()),
-    };
-    let text = if text != words || fits && is_narrow(words) {
-        html! { text.to_owned() }
-    } else {
-        html! { <span class="cut">{ text.to_owned() }</span> }
-    };
+/// Draws an entry outside of a table.
+pub(crate) fn single_tile(tile: &Tile) -> Html {
+    entry(tile, None, "Entry").into()
+}
 
-    // Like the term, the number of voters is drawn by the style sheet. The name of the cell lists the members.
-    let count = if let Content::Members(count) = &entry.content { Some(count.clone()) } else { None };
-    let class = classes!(
-        "cell",
-        term::class(entry.term),
-        kind,
-        entry.committed.then_some("committed"),
-        (!entry.durable).then_some("volatile"),
-        entry.applied.then_some("applied"),
-        entry.doomed.then_some("doomed"),
-        props.selected.then_some("selected"),
-    );
+fn content(Props { cell, owner, server, ids, .. }: &Props) -> Option<Html> {
+    let mut element = match &cell.tile {
+        Some(tile) => entry(tile, cell.button, &format!("{owner} index {}", cell.index)),
+        None => plus(cell.button?, owner),
+    };
+    if let Some(prefix) = ids {
+        element.add_attribute("id", Spot { server: *server, index: Some(cell.index) }.id(prefix));
+    }
+    Some(element.into())
+}
+
+fn entry(tile: &Tile, button: Option<Button>, place: &str) -> VTag {
+    let mut class = classes!("cell", term::class(tile.term));
+    class.extend(SPOKEN.into_iter().chain(SILENT).filter(|mark| tile.has(*mark)).map(class_of));
+    class.push((tile.commitment == Commitment::Receipt).then_some("is-receipt"));
+
+    let mut element = if let Some(button) = button {
+        as_button(button, class)
+    } else {
+        let mut image = VTag::new("span");
+        image.add_attribute("class", class.to_string());
+        image.add_attribute("role", "img");
+        image
+    };
+    element.add_attribute("data-term", tile.term.to_string());
+    element.add_attribute("aria-label", accessible_name(tile, place) + button.map_or("", verdict));
+
+    if let Some(note) = tile.note {
+        element.add_child(html! { <mark>{ note }</mark> });
+    }
+    if !tile.command.is_empty() {
+        element.add_attribute("title", tile.command.clone());
+        element.add_child(command(tile));
+    }
+    element
+}
+
+fn command(tile: &Tile) -> Html {
+    let shown = tile.voters.as_ref().unwrap_or(&tile.command);
+    if shown.len() <= LETTERS_MIN && tile.voters.is_none() && shown.bytes().all(is_narrow) {
+        return html! { <span translate="no">{ shown }</span> };
+    }
+
+    // Shrinking and cutting a text costs time in every frame, so only long commands get this class.
+    let style = format!("--length:{}", shown.chars().count());
     html! {
-        <button
-            type="button"
-            id={props.side.id(&id(props.this))}
-            {class}
-            translate="no"
-            data-term={term}
-            data-count={count}
-            tabindex={if props.reachable { "0" } else { "-1" }}
-            {title}
-            aria-label={name(props, entry)}
-            aria-description={entry.doomed.then_some("can never commit")}
-        >
-            { text }
-        </button>
+        <span class="cut" {style} translate="no" dir="auto" data-voters={tile.voters.clone()}>
+            if tile.voters.is_none() {
+                { shown }
+            }
+        </span>
     }
 }
 
-/// Whether a text has no wide letters. The others may need to be cut, which costs time in every frame.
-fn is_narrow(words: &str) -> bool {
-    words.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'l' | b'n'..=b'v' | b'x'..=b'z' | b'=' | b'-'))
+const fn is_narrow(letter: u8) -> bool {
+    matches!(letter, b'0'..=b'9' | b'a'..=b'z' | b'=' | b'+' | b'-') && !matches!(letter, b'm' | b'w')
 }
 
-/// Returns the id of an entry's cell.
-pub(crate) fn id(entry: Entry) -> String {
-    format!("entry-{}-{}", entry.server.0, entry.index.0)
-}
-
-/// Returns the entry whose cell has this id.
-pub(crate) fn entry(id: &str) -> Option<Entry> {
-    let (server, index) = id.strip_prefix("entry-")?.split_once('-')?;
-    Some(Entry { server: NodeId(server.parse().ok()?), index: LogIndex(index.parse().ok()?) })
-}
-
-/// `S1 index 3, x=1, term 2, committed, applied`.
-fn name(props: &Props, entry: &Shown) -> String {
-    let this = props.this;
-    let committed = if entry.committed { "committed" } else { "not committed" };
-    let durable = if entry.durable { "" } else { ", not on disk yet" };
-    let applied = if entry.applied { ", applied" } else { "" };
-    let words = if entry.words.is_empty() { "no data" } else { &entry.words };
-    let name = format!("{} index {}, {words}, term {}", this.server, this.index, entry.term);
-
-    if props.is_plain { name } else { format!("{name}, {committed}{durable}{applied}") }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_cell_is_found_by_its_id() {
-        let this = Entry { server: NodeId(51), index: LogIndex(1_234) };
-        assert_eq!(entry(&id(this)), Some(this));
-        for other in ["entry-1", "entry-x-1", "server-1", "entry-1-1-1", ""] {
-            assert_eq!(entry(other), None, "{other}");
+/// Returns a name such as `S1 index 3, x=1, term 2, committed, applied`.
+fn accessible_name(tile: &Tile, place: &str) -> String {
+    let term = format!("term {}", tile.term);
+    let mut parts = vec![place];
+    if !tile.command.is_empty() {
+        parts.push(&tile.command);
+    }
+    parts.push(&term);
+    parts.extend(tile.note);
+    for mark in SPOKEN {
+        if tile.has(mark) {
+            parts.push(mark.words());
         }
+    }
+    parts.join(", ")
+}
+
+fn plus(button: Button, owner: &str) -> VTag {
+    let mut element = as_button(button, classes!("plus"));
+    element.add_attribute("aria-label", format!("Add an entry to {owner}"));
+    element.add_attribute("title", "Add an entry");
+    element.add_child("+".into());
+    element
+}
+
+fn deleted(deleted: &Deleted) -> Html {
+    let class = classes!("gone", deleted.is_harmed.then_some(class_of(Mark::Harm)));
+    html! {
+        <del {class}><span translate="no">{ &deleted.text }</span><span class="unseen">{ " deleted" }</span></del>
     }
 }

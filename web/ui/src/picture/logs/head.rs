@@ -1,71 +1,66 @@
 //! The row of indexes. The copies of an entry add up below its index, and the index lights up at its commit.
 
-use std::ops::Range;
-use std::rc::Rc;
-
+use raftarium_sim::notation::{Column, Copies};
 use yew::prelude::*;
 
-use crate::picture::logs::grid::Metrics;
-use crate::picture::logs::marks::{Copies, Tally};
-use crate::widgets::{keyed, term};
+use crate::widgets::keyed;
 
 /// The most pips that fit above a column. A larger majority is a bar.
-pub(super) const PIPS_MAX: usize = 4;
+const PIPS_MAX: usize = 4;
 
-#[derive(Properties, PartialEq)]
-pub(super) struct Props {
-    pub(super) metrics: Metrics,
-    /// The first index in the table.
-    pub(super) first: u64,
-    /// One item for each column.
-    pub(super) tallies: Rc<[Option<Tally>]>,
-    /// The visible indexes that were committed a moment ago.
-    pub(super) fresh: Range<u64>,
-    /// The last index of the table.
-    pub(super) last: u64,
-}
-
-#[component]
-pub(super) fn Head(props: &Props) -> Html {
-    let indexes = (props.first..=props.last).zip(props.tallies.iter()).map(|(index, tally)| {
-        let title = tally.as_ref().map(Tally::short);
-        let waits = tally.as_ref().is_some_and(|tally| tally.majorities.is_empty() && !tally.committed);
-        html! {
-            <span key={index} role="columnheader" aria-colindex={(index + 1).to_string()} {title}>
-                <span class={props.fresh.contains(&index).then_some("just")}>{ index }</span>
-                if waits {
-                    <span class="waits">{ "waits" }</span>
-                } else {
-                    { tally.as_ref().map(pips) }
-                }
-            </span>
-        }
+/// Draws the row. An excerpt leaves room for the `skipped` columns before its first one.
+pub(super) fn indexes(columns: &[Column], skipped: Option<u64>) -> Html {
+    let indexes = columns.iter().enumerate().map(|(position, column)| {
+        let follows_gap = position > 0 && columns[position - 1].index.next() != column.index;
+        html! { <Index key={column.index.0} column={column.clone()} {follows_gap} /> }
     });
-    let skipped = props.metrics.left(props.first) - props.metrics.side;
+    let style = skipped.map(|skipped| format!("margin-right:calc({skipped} * var(--column))"));
 
     html! {
-        <div class="indexes" role="row" aria-rowindex="1" style={format!("--skipped:{skipped}px")}>
-            <span class="servers" role="columnheader" aria-colindex="1">
-                <span class="unseen">{ "Server" }</span><span aria-hidden="true">{ "Logs" }</span>
+        <div class="indexes" role="row" aria-rowindex="1">
+            <span class="index-title" role="columnheader" aria-colindex="1" {style}>
+                <span class="unseen">{ "Server" }</span><span aria-hidden="true">{ "index" }</span>
             </span>
             { keyed(indexes) }
         </div>
     }
 }
 
-/// Shows one pip for each copy that an entry needs, and fills those that it has.
-pub(super) fn pips(tally: &Tally) -> Html {
-    let has_pips = matches!(tally.majorities[..], [only] if only.needed <= PIPS_MAX);
-    let majority = |&Copies { saved, needed }: &Copies| {
-        if has_pips {
-            (0..needed).map(|pip| html! { <i class={(pip < saved).then_some("saved")} /> }).collect()
-        } else {
-            html! { <i style={format!("--saved:{}%", 100 * saved / needed)} /> }
-        }
-    };
+#[derive(Properties, PartialEq)]
+struct Props {
+    column: Column,
+    follows_gap: bool,
+}
+
+#[component]
+fn Index(Props { column, follows_gap }: &Props) -> Html {
+    let class = follows_gap.then_some("after-gap");
     html! {
-        <span class={classes!(if has_pips { "pips" } else { "bars" }, term::class(tally.term))} aria-hidden="true">
-            { for tally.majorities.iter().map(majority) }
+        <span {class} role="columnheader" aria-colindex={(column.index.0 + 1).to_string()}>
+            <span class={column.is_just_committed.then_some("just")}>{ column.index.0 }</span>
+            if column.waits {
+                <span class="waits">{ "waits" }</span>
+            } else if !column.copies.is_empty() {
+                { count(&column.copies) }
+            }
         </span>
     }
+}
+
+/// Shows one pip for each copy that an entry needs, and fills those that it has.
+fn count(majorities: &[Copies]) -> Html {
+    let counts = majorities.iter().map(|copies| format!("{} of {} copies", copies.saved, copies.needed));
+    let title = Vec::from_iter(counts).join(" and ");
+
+    match majorities {
+        [only] if only.needed <= PIPS_MAX => {
+            let pips = (0..only.needed).map(|pip| html! { <i class={(pip < only.saved).then_some("saved")} /> });
+            html! { <span class="pips" {title} aria-hidden="true">{ for pips }</span> }
+        }
+        _ => html! { <span class="bars" {title} aria-hidden="true">{ for majorities.iter().map(bar) }</span> },
+    }
+}
+
+fn bar(copies: &Copies) -> Html {
+    html! { <i style={format!("--saved:{}%", 100 * copies.saved / copies.needed)} /> }
 }

@@ -1,44 +1,48 @@
-//! The line below the logs. It explains only the looks that matter now, so that it stays one line.
+//! The legend. Its samples have the classes of real entries, so they always look like them.
 
+use raftarium_sim::notation::Mark;
 use yew::prelude::*;
 
-use crate::picture::logs::grid::{Content, Grid, Shown};
-
-/// A look and its meaning.
-#[derive(Clone, Copy)]
-struct Key {
-    class: &'static str,
-    words: &'static str,
+/// Explains some marks, usually those that `Picture::legend` has found.
+pub(crate) fn legend(marks: &[Mark]) -> Html {
+    html! { <Legend marks={marks.to_vec()} /> }
 }
 
-const fn key(class: &'static str, words: &'static str) -> Key {
-    Key { class, words }
+#[derive(Properties, PartialEq)]
+struct Props {
+    marks: Vec<Mark>,
 }
 
-const ENTRIES: [Key; 2] = [key("committed", "committed"), key("open", "not committed")];
-/// With further keys, the line would wrap beside a card.
-const KEYS_MAX: usize = 4;
-/// The marks of a selected server. Only a leader has the last two.
-const SERVER: [Key; 4] =
-    [key("commit", "commit index"), key("applied", "applied"), key("match", "match index"), key("next", "next index")];
+/// Screen readers skip the legend, because the name of each entry has the same words.
+#[component]
+fn Legend(Props { marks }: &Props) -> Html {
+    let keys = marks.iter().map(|&mark| {
+        let class = classes!("cell-sample", "t0", class_of(mark));
+        html! { <li key={mark.words()}><span {class} />{ mark.words() }</li> }
+    });
+    html! { <ul class="legend" aria-hidden="true">{ for keys }</ul> }
+}
 
-pub(super) fn legend(grid: &Grid) -> Html {
-    let has = |fits: fn(&Shown) -> bool| grid.entries().any(fits);
-    let special = [
-        has(|entry| entry.doomed).then_some(key("doomed", "can never commit")),
-        has(|entry| matches!(entry.content, Content::Members(_))).then_some(key("members", "number of voters")),
-        has(|entry| entry.content == Content::NoOp).then_some(key("no-op", "opens a term")),
-        Some(key("volatile", "not on disk")),
-    ];
-
-    let keys: Vec<Key> = if grid.rows.iter().any(|row| row.progress.is_some()) {
-        SERVER.into()
-    } else if grid.rows.iter().any(|row| row.chosen) {
-        ENTRIES.iter().chain(&SERVER[..2]).copied().collect()
-    } else {
-        ENTRIES.into_iter().chain(special.into_iter().flatten()).take(KEYS_MAX).collect()
-    };
-    let keys =
-        keys.iter().map(|key| html! { <span><span class={classes!("swatch", key.class)} />{ key.words }</span> });
-    html! { <p class="legend" aria-hidden="true">{ for keys }</p> }
+/// Returns the class by which `log-table.css` draws a mark.
+pub(super) const fn class_of(mark: Mark) -> &'static str {
+    match mark {
+        Mark::MatchIndex => "matchIndex",
+        Mark::NextIndex => "nextIndex",
+        Mark::Applied => "applied",
+        Mark::Committed => "committed",
+        Mark::NotCommitted => "uncommitted",
+        Mark::Harm => "harmed",
+        Mark::Safe => "is-safe",
+        Mark::Doomed => "doomed",
+        Mark::UnknownFate => "is-unknown",
+        Mark::Deleted => "deleted",
+        Mark::MadeMajority => "made-majority",
+        Mark::CommitIndex => "commit",
+        Mark::NotOnDisk => "volatile",
+        Mark::InSnapshot => "in-snapshot",
+        Mark::Changed => "has-changed",
+        Mark::Chosen => "selected",
+        Mark::Unstated => "unstated",
+        Mark::Term => "of-term",
+    }
 }

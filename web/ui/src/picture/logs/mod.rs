@@ -1,80 +1,119 @@
-//! The logs of all servers, one above the other.
+//! The one picture of logs on the page.
 //!
-//! [`Log`] finds the marks of the moment, [`table`] scrolls and takes input, and [`grid`] selects the data that
-//! [`rows`] draws.
+//! Each place describes its logs as a [`Picture`], and [`LogTable`] draws it. `log-table.css` has the notation. The
+//! style sheet of a place sets only the sizes `--row`, `--column`, `--head` and `--side`.
+//!
+//! Rows, cells and indexes are components whose properties are their own data, so a write redraws only the cells that
+//! it changes. The table consists of `div`s, because in an HTML table each new entry changes the layout of all rows.
 
-pub(crate) mod cell;
-pub(crate) mod grid;
+mod button;
+mod cell;
+pub(crate) mod cluster;
 mod head;
 mod legend;
-pub(crate) mod marks;
-pub(crate) mod picture;
-mod pins;
-pub(crate) mod rows;
-mod table;
+mod row;
+#[cfg(test)]
+mod tests;
 
 use std::rc::Rc;
 
-use raftarium_sim::View;
-use raftarium_sim::core::Instant;
+use raftarium_sim::notation::Picture;
 use yew::prelude::*;
 
-use crate::facts::overwritten::Overwritten;
-use crate::picture::logs::grid::Setting;
-use crate::picture::logs::marks::{Marks, Strays, doomed, just_committed};
-use crate::picture::logs::pins::Pins;
-use crate::picture::logs::table::Table;
-use crate::state::learn::lesson::Taught;
-use crate::state::{Selection, Side, State, latest, use_side};
+pub(crate) use self::button::{Spot, as_button, verdict};
+pub(crate) use self::cell::single_tile;
+pub(crate) use self::legend::legend;
+use self::row::{Line, Name};
+use crate::widgets::keyed;
 
-/// The frames between two questions to the outlook while time runs. A change of the stray entries asks at once.
-const OUTLOOK_FRAMES: u64 = 30;
+/// The position of a picture within logs that are too large to draw whole.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Excerpt {
+    pub(crate) rows_above: usize,
+    pub(crate) rows_below: usize,
+    /// The last index of the whole table.
+    pub(crate) last_index: u64,
+}
+
+/// A key that was pressed on a button of the table.
+pub(crate) struct KeyPress {
+    pub(crate) spot: Spot,
+    pub(crate) event: KeyboardEvent,
+}
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) view: Rc<View>,
-    pub(crate) selection: Selection,
-    /// The entries that were just deleted.
-    pub(crate) gone: Rc<Vec<Overwritten>>,
-    /// Whether rows are low, because other panels need the space.
-    pub(crate) low: bool,
-    /// Whether cells are large, because the page shows little else.
+    pub(crate) picture: Rc<Picture>,
+    /// The accessible name.
+    pub(crate) label: &'static str,
+    /// The prefix for the ids of names and cells. Only a table with callbacks or an excerpt needs ids.
     #[prop_or_default]
-    pub(crate) roomy: bool,
+    pub(crate) ids: Option<AttrValue>,
+    #[prop_or_default]
+    pub(crate) excerpt: Option<Excerpt>,
+    #[prop_or_default]
+    pub(crate) onpress: Callback<Spot>,
+    #[prop_or_default]
+    pub(crate) onkey: Callback<KeyPress>,
 }
 
-/// A table with a row for each server and a column for each index.
+/// A table with a row for each log and a column for each index.
 #[component]
-pub(crate) fn Log(props: &Props) -> Html {
-    // The mark of a commit ends with time, also while the view stays the same.
-    let _now = use_context::<Instant>();
-    let (side, page) = (use_side(), latest());
-    let state: &State = page.run.other.as_ref().filter(|_| side == Side::B).map_or(&page, |other| &other.state);
+pub(crate) fn LogTable(props: &Props) -> Html {
+    let Props { picture, ids, excerpt, .. } = props;
+    let onclick = props.onpress.filter_reform(|event: MouseEvent| Spot::of_event(&event));
+    let onkeydown = props.onkey.filter_reform(|event: KeyboardEvent| {
+        let spot = Spot::of_event(&event)?;
+        Some(KeyPress { spot, event })
+    });
 
-    let fresh = use_memo(page.panel_version, |_| just_committed(state));
-    let strays = use_memo(page.panel_version, |_| Strays::of(state));
-    let playing = page.playback.playing.then_some(page.panel_version / OUTLOOK_FRAMES);
-    let moment = playing.ok_or(state.run.view.hash);
-    let doomed = use_memo((Rc::clone(&strays), page.run.version, moment), |_| doomed(state, &strays));
+    // An excerpt leaves room for the rows and columns that it doesn't draw.
+    let above = excerpt.map_or(0, |excerpt| excerpt.rows_above);
+    let below = excerpt.map_or(0, |excerpt| excerpt.rows_below);
+    let skipped = excerpt.and(picture.columns.first()).map(|first| first.index.0 - 1);
 
-    let setting = match (props.roomy, props.low) {
-        (true, _) => Setting::Lesson,
-        (false, true) => Setting::Crowded,
-        (false, false) => Setting::Lab,
-    };
-
-    // These marks would answer many questions.
-    let doomed = if page.place.lesson().is_some_and(Taught::has_choice) { Vec::new() } else { doomed.to_vec() };
+    let lines = picture.rows.iter().zip(above..).map(|(row, position)| {
+        html! { <Line key={row.number} row={row.clone()} ids={ids.clone()} {position} {skipped} /> }
+    });
 
     html! {
-        <ContextProvider<Pins> context={Pins::new(&props.view, &page)}>
-            <Table
-                view={Rc::clone(&props.view)}
-                selection={props.selection}
-                gone={Rc::clone(&props.gone)}
-                marks={Marks { fresh: (*fresh).clone(), doomed }}
-                {setting}
-            />
-        </ContextProvider<Pins>>
+        <div
+            class="log-table"
+            onclick={move |event| _ = onclick.emit(event)}
+            onkeydown={move |event| _ = onkeydown.emit(event)}
+        >
+            if skipped.is_some() {
+                { floating_names(props, above) }
+            }
+            <div
+                role="table"
+                aria-label={props.label}
+                aria-rowcount={(1 + above + picture.rows.len() + below).to_string()}
+                aria-colcount={excerpt.map(|excerpt| (excerpt.last_index + 1).to_string())}
+            >
+                { head::indexes(&picture.columns, skipped) }
+                { empty_rows(above) }
+                { keyed(lines) }
+                { empty_rows(below) }
+            </div>
+        </div>
+    }
+}
+
+/// Draws all names in one box, which stays visible while an excerpt scrolls. If each row kept its own name visible,
+/// the browser would need a layer for each.
+fn floating_names(props: &Props, rows_above: usize) -> Html {
+    let names = props.picture.rows.iter().map(|row| {
+        let name = row::name_of(row, props.ids.as_deref());
+        html! { <Name key={row.number} ..name /> }
+    });
+    html! { <div class="names">{ empty_rows(rows_above) }{ keyed(names) }</div> }
+}
+
+fn empty_rows(count: usize) -> Html {
+    html! {
+        if count > 0 {
+            <div style={format!("height:calc({count} * var(--row))")} />
+        }
     }
 }

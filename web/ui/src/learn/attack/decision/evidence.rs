@@ -1,20 +1,23 @@
 //! The origin of the compared values: logs side by side, or the servers that count.
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
-use raftarium_sim::EntryView;
 use raftarium_sim::core::{LogIndex, NodeId};
 use raftarium_sim::levels::{Count, Decision, entry_at};
+use raftarium_sim::notation::{self, Cell, Picture, Tile};
+use raftarium_sim::{EntryView, Op};
 use yew::prelude::*;
 
-use super::shapes::{entry_after, server, vacancy};
+use super::shapes::{server, tile, vacancy};
+use crate::picture::logs::{LogTable, legend};
 
 /// The number of indexes that fit side by side.
 const COLUMNS_MAX: usize = 5;
 
 /// A row of entries.
 pub(super) struct Row<'a> {
-    pub(super) label: Html,
+    pub(super) label: String,
     pub(super) entries: Vec<&'a EntryView>,
     /// The compared entries, which get a frame.
     pub(super) compared: Vec<LogIndex>,
@@ -28,7 +31,23 @@ impl<'a> Row<'a> {
         let entries = Vec::from_iter(server(decision, id).into_iter().flat_map(|server| &server.log));
         let is_lost = |entry: &&&EntryView| decision.stake.as_ref().is_some_and(|stake| stake.entry == entry.id);
         let endangered = entries.iter().filter(is_lost).map(|entry| entry.id.index).collect();
-        Self { label: name(id), entries, compared: Vec::from_iter(compared), endangered }
+        Self { label: id.to_string(), entries, compared: Vec::from_iter(compared), endangered }
+    }
+
+    fn entry(&self, index: LogIndex) -> Option<&'a EntryView> {
+        self.entries.iter().copied().find(|entry| entry.id.index == index)
+    }
+
+    fn tile(&self, index: LogIndex) -> Option<Tile> {
+        let entry = self.entry(index)?;
+        let repeats_previous = self.entry(index.prev()).is_some_and(|previous| previous.op == entry.op);
+        let is_retry = repeats_previous && matches!(entry.op, Some(Op::Put { .. }));
+        Some(Tile {
+            note: is_retry.then_some("retry"),
+            is_chosen: self.compared.contains(&index),
+            is_harmed: self.endangered.contains(&index),
+            ..tile(entry)
+        })
     }
 }
 
@@ -45,45 +64,27 @@ pub(super) fn fork(decision: &Decision, one: NodeId, other: NodeId) -> Option<Lo
 
 /// Draws rows of entries below their indexes. `wanted` has the most important indexes first.
 pub(super) fn logs(rows: &[Row], wanted: &[LogIndex]) -> Html {
-    let at = |row: &Row, index: LogIndex| row.entries.iter().position(|entry| entry.id.index == index);
-    let columns = columns(wanted.iter().copied().filter(|index| rows.iter().any(|row| at(row, *index).is_some())));
+    let indexes = columns(wanted.iter().copied().filter(|index| rows.iter().any(|row| row.entry(*index).is_some())));
 
-    let head = columns.iter().map(|column| html! { <th>{ column.map(|index| index.to_string()) }</th> });
-    let cell = |row: &Row, column: Option<LogIndex>, next: Option<LogIndex>| match column {
-        Some(index) => {
-            let marks = [(&row.compared, "is-compared"), (&row.endangered, "is-endangered")];
-            let class = Classes::from_iter(marks.into_iter().filter(|(all, _)| all.contains(&index)).map(|it| it.1));
-            let previous = at(row, index.prev()).map(|at| row.entries[at]);
-            html! { <td {class}>{ at(row, index).map_or_else(vacancy, |at| entry_after(previous, row.entries[at])) }</td> }
-        }
-        None => html! { <td class="skipped">{ next.and_then(|next| at(row, next.prev())).map(|_| "…") }</td> },
-    };
-    let row = |row: &Row| {
-        let next = columns.iter().copied().skip(1).chain([None]);
-        let cells = columns.iter().zip(next).map(|(column, next)| cell(row, *column, next));
-        html! { <tr><th scope="row">{ row.label.clone() }</th>{ for cells }</tr> }
-    };
+    let mut picture = Picture::new(&indexes, Vec::new());
+    for (number, row) in rows.iter().enumerate() {
+        let cells = indexes.iter().map(|&index| Cell::new(index, row.tile(index))).collect();
+        picture.rows.push(notation::Row { number, name: row.label.clone(), cells, ..notation::Row::default() });
+    }
 
-    html! { <table class="grounds"><tr><th>{ "index" }</th>{ for head }</tr>{ for rows.iter().map(row) }</table> }
+    let legend = legend(&picture.legend());
+    html! { <div class="compared-logs"><LogTable picture={Rc::new(picture)} label="The compared logs" />{ legend }</div> }
 }
 
-/// Returns the first wanted indexes that fit, in order. `None` stands for skipped indexes between them.
-fn columns(wanted: impl Iterator<Item = LogIndex>) -> Vec<Option<LogIndex>> {
+/// Returns the first wanted indexes that fit, in order.
+fn columns(wanted: impl Iterator<Item = LogIndex>) -> Vec<LogIndex> {
     let mut chosen = BTreeSet::new();
     for index in wanted {
         if chosen.len() < COLUMNS_MAX {
             chosen.insert(index);
         }
     }
-
-    let mut columns = Vec::new();
-    for index in &chosen {
-        if !columns.is_empty() && !chosen.contains(&index.prev()) {
-            columns.push(None);
-        }
-        columns.push(Some(*index));
-    }
-    columns
+    chosen.into_iter().collect()
 }
 
 /// Draws a place for each voter, with the counted ones first, and a bracket as wide as a majority, or as the
@@ -134,7 +135,6 @@ mod tests {
     #[test]
     fn the_most_important_indexes_get_a_column() {
         let columns = columns([4, 18, 4, 5, 17, 3, 16].into_iter().map(LogIndex));
-        let indexes = Vec::from_iter(columns.iter().map(|column| column.map(|index| index.0)));
-        assert_eq!(indexes, [Some(3), Some(4), Some(5), None, Some(17), Some(18)]);
+        assert_eq!(columns, [3, 4, 5, 17, 18].map(LogIndex));
     }
 }

@@ -2,17 +2,17 @@
 
 use raftarium_sim::core::Role;
 use raftarium_sim::levels::{Compared, Decision, Stake};
+use raftarium_sim::notation::{Commitment, Tile};
 use yew::prelude::*;
 
 use super::shapes::{Mark, change, vacancy};
-use crate::widgets::term;
+use crate::picture::logs::single_tile;
 
 /// Returns the band below the picture. It is empty if the damage is no lost write.
 pub(super) fn later(decision: &Decision) -> Option<Html> {
     let Stake { write, entry, holders, eraser, .. } = decision.stake.as_ref()?;
-    let copy = html! {
-        <span class={classes!("brick", "is-committed", term::class(entry.term))}><b translate="no">{ write }</b></span>
-    };
+    let tile = Tile { term: entry.term, command: write.clone(), commitment: Commitment::Committed, ..Tile::default() };
+    let copy = single_tile(&tile);
     let servers = decision.before.servers.iter().map(|server| {
         let erases = Some(server.id) == *eraser;
         html! {

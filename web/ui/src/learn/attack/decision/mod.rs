@@ -19,8 +19,8 @@ use self::shapes::{Mark, actor};
 use crate::state::Side;
 
 /// The words that a newcomer needs for every rule.
-const KEY: &str = "A log is a list of writes, and an index a place in it. A term is one election, with its own colour. \
-     A dashed write isn’t safe yet. A candidate asks for votes. The winner leads, and its followers copy its log.";
+const KEY: &str = "A log is a list of writes, and an index a place in it. A term is one election, with a bold number and a colour. \
+     A dashed write isn’t committed. A candidate asks for votes. The winner leads, and its followers copy its log.";
 
 #[derive(Properties)]
 pub(crate) struct Props {

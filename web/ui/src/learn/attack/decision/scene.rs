@@ -233,13 +233,13 @@ impl Decider<'_> {
         let (write, end) = (self.write(memory), memory.index);
         // New entries are not in the log yet, and come from the leader's.
         let log = Row::of(self.decision, leader.unwrap_or(self.id), None).entries;
-        let row = |mark: Mark, label: &'static str, last: LogIndex| Row {
-            label: html! { <>{ mark.draw() }{ label }</> },
+        let row = |label: &str, last: LogIndex| Row {
+            label: label.to_owned(),
             endangered: if last > disk { vec![end] } else { Vec::new() },
             entries: log.iter().copied().filter(|entry| entry.id.index <= last).collect(),
             compared: vec![last],
         };
-        let rows = [row(Mark::Memory, "memory", end), row(Mark::Disk, "disk", disk)];
+        let rows = [row("memory", end), row("disk", disk)];
 
         let (arrival, without) = match leader {
             Some(leader) => (

@@ -2,9 +2,11 @@
 
 use raftarium_sim::core::{NodeId, Role, Term};
 use raftarium_sim::levels::Decision;
-use raftarium_sim::{EntryView, Op, ServerView};
+use raftarium_sim::notation::{Storage, Tile};
+use raftarium_sim::{EntryView, ServerView};
 use yew::prelude::*;
 
+use crate::picture::logs::{cluster, single_tile};
 use crate::widgets::term;
 
 /// A small drawing. As in the lab, a block carries entries, a diamond is a vote, a hollow shape is a reply, and a
@@ -22,8 +24,6 @@ pub(super) enum Mark {
     Cross,
     Play,
     Person,
-    Memory,
-    Disk,
 }
 
 impl Mark {
@@ -43,8 +43,6 @@ impl Mark {
             Self::Cross => ("bare", "m5 5 14 14M19 5 5 19", ""),
             Self::Play => ("solid", "M7 5v14l11-7z", ""),
             Self::Person => ("bare", "M4 21a8 7 0 0 1 16 0M12 3a4 4 0 1 0 .01 0", ""),
-            Self::Memory => ("bare", "M6 6h12v12H6z", "M10 2v4m4-4v4m-4 12v4m4-4v4M2 10h4m-4 4h4m12-4h4m-4 4h4"),
-            Self::Disk => ("bare", "M4 6c0-4 16-4 16 0v12c0 4-16 4-16 0z", "M4 6c0 4 16 4 16 0M4 12c0 4 16 4 16 0"),
         };
         html! {
             <svg class={classes!("token", class)} viewBox="0 0 24 24" aria-hidden="true">
@@ -69,7 +67,7 @@ pub(super) fn actor_as(id: NodeId, role: Option<Role>, term: Term) -> Html {
         Some(Role::Leader) => ("leads", "leader"),
         Some(Role::Candidate | Role::PreCandidate) => ("campaigns", "candidate"),
         Some(Role::Follower) => ("follows", "follower"),
-        None => ("is-down", "down"),
+        None => ("is-down", "crashed"),
     };
     html! {
         <span class={classes!("actor", class, term::class(term))}>
@@ -100,25 +98,12 @@ pub(super) fn change(words: &str) -> Html {
 
 /// Draws an entry with its write and its term.
 pub(super) fn entry(entry: &EntryView) -> Html {
-    entry_after(None, entry)
+    single_tile(&tile(entry))
 }
 
-/// Like [`entry`], but tells if a client has sent the write of the `previous` entry again.
-pub(super) fn entry_after(previous: Option<&EntryView>, entry: &EntryView) -> Html {
-    let is_retry = matches!(entry.op, Some(Op::Put { .. })) && previous.is_some_and(|it| it.op == entry.op);
-    let class = classes!("brick", term::class(entry.id.term), entry.committed.then_some("is-committed"));
-    html! {
-        <span {class}>
-            if is_retry {
-                <small>{ "retry" }</small>
-            } else if let Some(op) = &entry.op {
-                <b translate="no">{ op.to_string() }</b>
-            } else {
-                <small>{ if entry.membership.is_some() { "members" } else { "empty" } }</small>
-            }
-            <small>{ format!("term {}", entry.id.term) }</small>
-        </span>
-    }
+/// Describes an entry without the progress of its server, because a decision can show it in the place of another copy.
+pub(super) fn tile(entry: &EntryView) -> Tile {
+    Tile { storage: Storage::Disk, is_applied: false, ..cluster::tile(entry) }
 }
 
 /// Draws the place of a missing entry or vote.

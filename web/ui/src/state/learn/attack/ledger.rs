@@ -1,19 +1,21 @@
-//! The receipts of the clients above the logs of the servers, as data for a table.
+//! The receipts of the clients above the logs of the servers, as a picture of logs.
 //!
 //! The table has a few columns: first those that the damage or the [`Topic`] needs, and then the most telling others.
-//! The topic also decides the small words under each entry and each server. Red comes only from the [`Harm`].
+//! The topic also decides the small words at each entry and each server. Red comes only from the [`Harm`].
 
-use raftarium_sim::core::{LogIndex, Membership, Mistake, Role, Term};
+use raftarium_sim::core::{LogIndex, Mistake};
 use raftarium_sim::levels::{self, Receipt, entry_at, receipts, telling_indexes};
+use raftarium_sim::notation::{Cell, Commitment, Deleted, Picture, Row, Tile};
 use raftarium_sim::{EntryView, Op, ServerView, View, World};
 
 use crate::facts::names::{is_no_op, leader};
 use crate::facts::slip::has;
+use crate::picture::logs::cluster;
 use crate::state::learn::attack::damage::{Damage, Harm, first_copy, server};
 use crate::state::learn::attack::{Attack, Stage, Topic};
 
 /// The number of entries that each log shows.
-pub(crate) const COLUMNS: usize = 4;
+const COLUMNS: usize = 4;
 
 /// The table of one moment.
 pub(crate) struct Ledger<'a> {
@@ -23,25 +25,6 @@ pub(crate) struct Ledger<'a> {
     damage: Option<&'a Damage>,
     /// Newest first. A receipt is lost if the leader of the damage lacks its write.
     receipts: Vec<Receipt>,
-}
-
-/// A place in the log of a server.
-pub(crate) struct Cell {
-    pub(crate) entry: Option<Stored>,
-    /// The confirmed write that the loss has erased here.
-    pub(crate) erased: Option<String>,
-}
-
-/// An entry.
-pub(crate) struct Stored {
-    pub(crate) write: String,
-    pub(crate) term: Term,
-    /// The fact about the entry that the topic needs, such as "term 2".
-    pub(crate) tag: Option<String>,
-    /// Whether this fact is the danger of the level: the entry is only in memory, or repeats a request.
-    pub(crate) is_notable: bool,
-    pub(crate) is_committed: bool,
-    pub(crate) is_wrong: bool,
 }
 
 impl<'a> Ledger<'a> {
@@ -59,8 +42,29 @@ impl<'a> Ledger<'a> {
         Self { attack, view, world, damage, receipts }
     }
 
+    /// Returns the row of the receipts, and below it the logs.
+    pub(crate) fn picture(&self) -> Picture {
+        let indexes = self.indexes();
+        let receipts = indexes.iter().map(|&index| Cell::new(index, self.receipt(index))).collect();
+        let mut rows = vec![Row { name: "Receipts".to_owned(), cells: receipts, ..Row::default() }];
+
+        for server in &self.view.servers {
+            let mut row = cluster::row(self.view, server, &indexes);
+            row.facts.extend(self.note(server));
+            for cell in &mut row.cells {
+                cell.deleted = self.erased(server, cell.index);
+                if let (Some(tile), Some(entry)) = (&mut cell.tile, entry_at(server, cell.index)) {
+                    tile.is_harmed = self.is_harmed(entry);
+                    self.annotate(tile, server, entry);
+                }
+            }
+            rows.push(row);
+        }
+        Picture::new(&indexes, rows)
+    }
+
     /// Returns the indexes of the columns, in order. They stay the same while a loss plays out.
-    pub(crate) fn indexes(&self) -> Vec<LogIndex> {
+    fn indexes(&self) -> Vec<LogIndex> {
         let view = self.damage.map_or(self.view, |damage| &damage.view);
         let mut wanted = self.indexes_of_damage();
         wanted.extend(self.indexes_of_topic(view));
@@ -112,87 +116,80 @@ impl<'a> Ledger<'a> {
     }
 
     /// Returns the write that a client knows to be confirmed at an index.
-    pub(crate) fn receipt(&self, index: LogIndex) -> Option<&Receipt> {
+    fn receipt(&self, index: LogIndex) -> Option<Tile> {
         let here = || self.receipts.iter().filter(|receipt| receipt.entry.index == index);
-        here().find(|receipt| receipt.is_lost).or_else(|| here().next())
-    }
-
-    /// Returns the word beside the name of a server.
-    pub(crate) fn role(&self, server: &ServerView) -> Option<&'static str> {
-        match server.role {
-            None => Some("down"),
-            Some(Role::Leader) if self.view.is_old_leader(server) => Some("old leader"),
-            Some(Role::Leader) => Some("leader"),
-            Some(_) => None,
-        }
+        let receipt = here().find(|receipt| receipt.is_lost).or_else(|| here().next())?;
+        Some(Tile {
+            term: receipt.entry.term,
+            command: receipt.write.clone(),
+            commitment: Commitment::Receipt,
+            is_harmed: receipt.is_lost,
+            ..Tile::default()
+        })
     }
 
     /// Returns the fact about a server that the topic needs.
-    pub(crate) fn note(&self, server: &ServerView) -> Option<String> {
+    fn note(&self, server: &ServerView) -> Option<String> {
         match self.attack.topic() {
             Topic::Copies | Topic::Disk => None,
             Topic::Votes => Some(server.vote.map_or_else(|| "no vote".to_owned(), |id| format!("voted for {id}"))),
             Topic::Terms => Some(format!("in term {}", server.term)),
             Topic::Requests => Some(levels::holds(server)).filter(|it| !it.is_empty()).map(|it| format!("has {it}")),
-            Topic::Members => Some(format!("uses {}", members(&server.membership))),
+            Topic::Members => Some(format!("uses {}", cluster::voters(&server.membership))),
         }
     }
 
-    pub(crate) fn cell(&self, of: &ServerView, index: LogIndex) -> Cell {
-        let entry = entry_at(of, index);
-        let before = self.damage.and_then(|damage| entry_at(server(&damage.view, of.id)?, index));
-        let erased = before.filter(|before| self.is_lost(before) && entry.is_none_or(|now| now.id != before.id));
-
-        Cell {
-            entry: entry.map(|entry| self.stored(of, entry)),
-            erased: erased.and_then(|entry| entry.op.as_ref()).map(ToString::to_string),
+    /// Returns the confirmed write that the loss has erased from a log at this index.
+    fn erased(&self, of: &ServerView, index: LogIndex) -> Option<Deleted> {
+        let before = entry_at(server(&self.damage?.view, of.id)?, index)?;
+        let is_kept = entry_at(of, index).is_some_and(|now| now.id == before.id);
+        if is_kept || !self.is_lost(before) {
+            return None;
         }
+        Some(Deleted { text: before.op.as_ref()?.to_string(), is_harmed: true })
     }
 
     fn is_lost(&self, entry: &EntryView) -> bool {
         self.receipts.iter().any(|receipt| receipt.is_lost && receipt.entry == entry.id)
     }
 
-    fn stored(&self, of: &ServerView, entry: &EntryView) -> Stored {
-        let topic = self.attack.topic();
-        let is_repeated = topic == Topic::Requests && first_copy(of, entry, self.world).is_some();
-        let number = || self.world.request_in(entry.id)?.sequence;
-        let tag = match topic {
-            Topic::Copies | Topic::Votes => None,
-            Topic::Terms => Some(format!("term {}", entry.id.term)),
-            Topic::Disk => Some(if entry.durable { "on disk" } else { "memory" }.to_owned()),
-            Topic::Requests if is_repeated => number().map(|number| format!("#{} again", number.0)),
-            Topic::Requests => number().map(|number| format!("#{}", number.0)),
-            Topic::Members => entry.membership.as_ref().map(|_| "members".to_owned()),
-        };
+    /// Adds the fact about an entry that the topic needs.
+    fn annotate(&self, tile: &mut Tile, of: &ServerView, entry: &EntryView) {
+        match self.attack.topic() {
+            Topic::Disk => tile.note = (!entry.durable).then_some("memory"),
+            Topic::Requests => {
+                if let Some(number) = self.world.request_in(entry.id).and_then(|request| request.sequence) {
+                    tile.command = format!("{} #{}", tile.command, number.0);
+                    tile.note = first_copy(of, entry, self.world).map(|_| "again");
+                }
+            }
+            Topic::Copies | Topic::Votes | Topic::Terms | Topic::Members => {}
+        }
+    }
 
-        let is_wrong = match self.damage.map(|damage| (&damage.harm, &damage.view)) {
+    fn is_harmed(&self, entry: &EntryView) -> bool {
+        match self.damage.map(|damage| (&damage.harm, &damage.view)) {
             Some((&Harm::Differ { index, odd, .. }, view)) => {
                 server(view, odd).and_then(|odd| entry_at(odd, index)).is_some_and(|odd| odd.id == entry.id)
             }
             Some((&Harm::Twice { second, .. }, _)) => entry.id.index == second,
             _ => self.is_lost(entry),
-        };
-        let write = entry.op.as_ref().map(ToString::to_string).or_else(|| entry.membership.as_ref().map(members));
-        Stored {
-            write: write.unwrap_or_else(|| "empty".to_owned()),
-            term: entry.id.term,
-            tag,
-            is_notable: is_repeated || topic == Topic::Disk && !entry.durable,
-            is_committed: entry.committed,
-            is_wrong,
         }
     }
 
-    /// Explains the marks in the table.
-    pub(crate) fn legend(&self) -> String {
-        let Some(damage) = self.damage else { return self.legend_of_topic().to_owned() };
+    /// Tells which harm the red entries show, or else what the topic adds to the table.
+    pub(crate) fn caption(&self) -> Option<String> {
+        self.caption_of_harm().or_else(|| self.caption_of_topic().map(str::to_owned))
+    }
+
+    fn caption_of_harm(&self) -> Option<String> {
+        let damage = self.damage?;
         let is_stored = |receipt: &Receipt| self.view.servers.iter().any(|server| has(server, receipt));
         // The newest leader prevails only if servers refuse older terms. Otherwise, the leaders race.
         let terms_decide = self.attack.mistake() != Some(Mistake::ObeyEarlierTerms);
         let is_unrivalled = |id| terms_decide && leader(&damage.view).is_some_and(|newest| newest.id == id);
 
-        match &damage.harm {
+        Some(match &damage.harm {
             Harm::Lost { .. } if !self.receipts.iter().any(|receipt| receipt.is_lost && is_stored(receipt)) => {
                 "Red: confirmed, and erased.".to_owned()
             }
@@ -202,17 +199,17 @@ impl<'a> Ledger<'a> {
             Harm::Lost { leader, .. } => format!("Red: confirmed, but {leader} lacks it."),
             Harm::Differ { odd, .. } => format!("Red: {odd} keeps a wrong entry."),
             Harm::Twice { .. } => "Red: the same request again.".to_owned(),
-            Harm::TwoLeaders { .. } | Harm::Other(_) => self.legend_of_topic().to_owned(),
-        }
+            Harm::TwoLeaders { .. } | Harm::Other(_) => return None,
+        })
     }
 
-    fn legend_of_topic(&self) -> &'static str {
+    fn caption_of_topic(&self) -> Option<&'static str> {
         match self.attack.topic() {
-            Topic::Disk => "A crash erases the memory, but not the disk.",
-            Topic::Requests => "The client gives each request a number.",
-            Topic::Members => "A list of members is an entry, too.",
-            _ if self.view.servers.iter().any(has_retry) => "Dashed: not committed yet, so the client retries.",
-            Topic::Copies | Topic::Votes | Topic::Terms => "Dashed: not committed yet.",
+            Topic::Disk => Some("A crash erases the memory, but not the disk."),
+            Topic::Requests => Some("The client gives each request a number."),
+            Topic::Members => Some("A list of members is an entry, too."),
+            _ if self.view.servers.iter().any(has_retry) => Some("Dashed: not committed yet, so the client retries."),
+            Topic::Copies | Topic::Votes | Topic::Terms => None,
         }
     }
 }
@@ -226,12 +223,4 @@ fn lacks(leader: &ServerView, receipt: &Receipt) -> bool {
 fn has_retry(server: &ServerView) -> bool {
     let mut open = server.log.iter().rev().take_while(|entry| !entry.committed).map(|entry| entry.op.as_ref());
     open.next().is_some_and(|last| matches!(last, Some(Op::Put { .. })) && open.next() == Some(last))
-}
-
-/// Returns the voters in short: `S1–S3`, or `S1,2,5`.
-fn members(membership: &Membership) -> String {
-    match membership.voters() {
-        all @ [first, .., last] if last.0.abs_diff(first.0) + 1 == all.len() as u64 => format!("{first}–{last}"),
-        all => format!("S{}", all.iter().map(|id| id.0.to_string()).collect::<Vec<_>>().join(",")),
-    }
 }

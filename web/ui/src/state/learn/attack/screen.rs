@@ -12,7 +12,7 @@ pub(super) struct Cell {
     pub(super) row: String,
     pub(super) column: usize,
     pub(super) write: String,
-    /// All words in the cell.
+    /// The accessible name, from the command on.
     pub(super) words: String,
     pub(super) is_red: bool,
 }
@@ -47,7 +47,7 @@ impl Screen {
         let html = &attack_as_html(state);
         let figure = parts(html, "class=\"actual\"", "</div>");
         let rest = figure.fold(html.clone(), |rest, figure| rest.replace(figure, ""));
-        let blocks = [("<h2", "</h2>"), ("<p ", "</p>"), ("<caption", "</caption>")];
+        let blocks = [("<h2", "</h2>"), ("<p ", "</p>"), ("<figcaption", "</figcaption>")];
         let blocks = blocks.into_iter().flat_map(|(start, end)| parts(&rest, start, end));
         let is_claim =
             |part: &&str| !["\"write\"", "\"hint\"", "\"best\"", "\"reason\""].iter().any(|class| part.contains(class));
@@ -60,7 +60,10 @@ impl Screen {
             sentences: sentences.collect(),
             torn: write.map(words),
             figures: parts(html, "class=\"actual\"", "</div>").map(|it| words(&it.replace("</p>", " </p>"))).collect(),
-            cells: parts(html, "<tr", "</tr>").flat_map(cells).collect(),
+            cells: parts(html, "class=\"ledger\"", "</figure>")
+                .flat_map(|table| table.split("log-row").skip(1))
+                .flat_map(cells)
+                .collect(),
         }
     }
 
@@ -71,10 +74,18 @@ impl Screen {
 
 fn cells(row: &str) -> Vec<Cell> {
     let name = texts(row).next().unwrap_or_default();
-    let cell = |(column, cell): (usize, &str)| {
-        let shown = cell.split_once("class=\"kept").or_else(|| cell.split_once("class=\"told"))?.1;
-        let is_red = shown.split('"').next()?.contains("wrong");
-        Some(Cell { row: name.to_owned(), column, write: texts(shown).next()?.to_owned(), words: words(shown), is_red })
-    };
-    parts(row, "<td", "</td>").enumerate().filter_map(cell).collect()
+
+    let mut cells = Vec::new();
+    for (column, place) in parts(row, "role=\"cell\"", "</div>").enumerate() {
+        let Some(label) = parts(place, "aria-label=\"", "\"").next() else { continue };
+        let (_, words) = label.split_once(", ").expect("the name begins with the place");
+        cells.push(Cell {
+            row: name.to_owned(),
+            column,
+            write: words.split([' ', ',']).next().unwrap_or_default().to_owned(),
+            words: words.to_owned(),
+            is_red: parts(place, "class=\"cell ", "\"").any(|classes| classes.contains("harmed")),
+        });
+    }
+    cells
 }

@@ -201,7 +201,7 @@ impl Facts<'_> {
         let shows = |row: &str, column, write: &str| {
             screen
                 .cell(row, column)
-                .is_some_and(|cell| cell.write == write || [&*cell.write, write] == ["empty", "nothing"])
+                .is_some_and(|cell| cell.write == write || [&*cell.write, write] == ["no-op", "nothing"])
         };
         let all_hold = |value: &str| self.view.servers.iter().all(|server| Self::holds(server, value));
         let is_newest = |name: &str, write: &str| {

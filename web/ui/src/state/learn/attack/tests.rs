@@ -155,9 +155,12 @@ fn an_attack_without_a_decision_plays_again_with_the_rule() {
 
 #[test]
 fn each_level_draws_its_topic() {
-    for (number, stop, words) in
-        [(6, 0, "x=3 term 2"), (7, 0, "x=3 memory"), (8, 1, "x+1 #3 again"), (9, 0, "S1–S3 members")]
-    {
+    for (number, stop, words) in [
+        (6, 0, "x=3, term 2"),
+        (7, 0, "x=3, term 1, memory"),
+        (8, 1, "x+1 #3, term 1, again"),
+        (9, 0, "members 1 2 3,"),
+    ] {
         let screen = Screen::of(&stops(numbered(number, ""))[stop]);
         assert!(screen.cells.iter().any(|cell| cell.words.starts_with(words)), "{number}: {:?}", screen.cells);
     }

@@ -1,17 +1,17 @@
-//! Breaks the texts of pictures into lines. The font is unknown, so widths are estimates, in pixels of the SVG strip.
+//! Breaks the texts of pictures into lines. The font is unknown, so widths are estimates, in pixels at a size of 12.
 
 use alloc::string::String;
 use alloc::vec::Vec;
 
 /// The width of a Latin letter, rounded up. Other letters can be twice as wide.
-pub(super) const LETTER: usize = 7;
+pub(crate) const LETTER: usize = 7;
 
-pub(super) fn width_of(text: &str) -> usize {
+pub(crate) fn width_of(text: &str) -> usize {
     text.chars().map(|letter| if letter < '\u{2e80}' { LETTER } else { 2 * LETTER }).sum()
 }
 
 /// Breaks a text at spaces, and a word that is too long anywhere.
-pub(super) fn wrapped(text: &str, width: usize) -> Vec<String> {
+pub(crate) fn wrapped(text: &str, width: usize) -> Vec<String> {
     let (mut lines, mut line) = (Vec::new(), String::new());
     for word in text.split_inclusive(' ') {
         if !line.is_empty() && width_of(&line) + width_of(word.trim_end()) > width {

@@ -8,7 +8,7 @@ use raftarium_sim::{EntryView, Op, View};
 
 use crate::browser::shape::Shape;
 use crate::facts::names;
-use crate::picture::logs::grid::last_index;
+use crate::picture::logs::cluster::{last_index, short_membership};
 use crate::widgets::geometry::Size;
 use crate::widgets::trig::within;
 
@@ -33,11 +33,15 @@ const TYPE_MAX: f64 = 17.0;
 /// The height of a row and of the indexes, as multiples of the size of the type.
 const ROW_PER_TYPE: f64 = 2.5;
 const HEAD_PER_TYPE: f64 = 2.25;
+/// The height of the indexes on a phone, where five logs must fit into 160 pixels.
+const HEAD_MIN: f64 = 20.0;
 /// The lowest row with two lines, and the lowest with one. `learn.css` gives each log at least the latter.
 const TWO_LINES: f64 = 28.0;
 const ONE_LINE: f64 = 18.0;
 /// The smallest column of a lesson. It holds a term of two figures.
 const TERM_ONLY: f64 = 20.0;
+/// The smallest cell with a line for the names of pins.
+const NAMED_PINS: Size = Size { width: 60.0, height: 48.0 };
 
 /// The purpose of the logs on the page.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -113,7 +117,8 @@ impl Metrics {
         let column = within((room - side) / demand.last.max(1.0), narrowest, widest).floor();
 
         let text = largest_text.min(TYPE * column.max(COLUMN) / COLUMN).floor();
-        Self { column, row, head: (text * HEAD_PER_TYPE).floor(), side, text, has_words: true }
+        let head = if text > TYPE_MIN { (text * HEAD_PER_TYPE).floor() } else { HEAD_MIN };
+        Self { column, row, head, side, text, has_words: true }
     }
 
     /// Returns the largest sizes with which the logs fit into a frame. If none do, the logs scroll at the smallest.
@@ -148,15 +153,27 @@ impl Metrics {
         Self { column: column.floor(), row, head, side, text, has_words }
     }
 
+    /// Returns the sizes as the style of an element around the table.
+    pub(crate) fn style(self) -> String {
+        let Self { column, row, head, side, text, .. } = self;
+        format!("--row:{row}px;--column:{column}px;--head:{head}px;--side:{side}px;font-size:{text}px")
+    }
+
+    /// Whether pins have room for their names. The table below the logs of a lesson always has the names.
+    pub(crate) fn has_named_pins(self) -> bool {
+        self.row >= NAMED_PINS.height && self.column >= NAMED_PINS.width
+    }
+
     /// Whether only one line fits into a row.
     pub(crate) fn is_flat(self) -> bool {
         self.row < TWO_LINES
     }
 
     /// Returns the height of a row in the lab.
-    pub(crate) fn row(servers: usize, setting: Setting, shape: Shape) -> f64 {
-        let is_crowded = setting == Setting::Crowded || shape.narrow || shape.large && !shape.high;
+    fn row(servers: usize, setting: Setting, shape: Shape) -> f64 {
+        let is_crowded = setting == Setting::Crowded || shape.large && !shape.high;
         let usual: f64 = match servers {
+            _ if shape.narrow => TWO_LINES,
             0..=5 if !is_crowded => 36.0,
             0..=7 if !is_crowded => 33.0,
             _ => 30.0,
@@ -225,7 +242,7 @@ fn width(letters: f64, text: f64) -> f64 {
 
 /// Returns the width of the names beside cells with this size of the type.
 fn names_width(text: f64) -> f64 {
-    (NAMES * text / TYPE).floor()
+    (NAMES * text / TYPE).floor().max(NAMES)
 }
 
 /// Estimates the length of an entry's text. Most entries need no formatting for this.
@@ -240,8 +257,9 @@ fn length(entry: &EntryView) -> usize {
         Some(Op::Get { key } | Op::Read { key, .. }) => key.len() + 5,
         Some(Op::Delete { key }) => key.len() + 7,
         None => match (&entry.membership, &entry.command) {
-            (Some(membership), _) => names::members(membership).len(),
-            (None, command) => command.as_ref().map_or(0, String::len),
+            (Some(membership), _) => short_membership(membership).chars().count(),
+            // "no-op" is as wide as four figures.
+            (None, command) => command.as_ref().map_or(4, String::len),
         },
     }
 }

@@ -1,23 +1,13 @@
 //! Counts the copies of an entry on the disks of the voters.
 
-use raftarium_sim::core::{NodeId, Term};
+use raftarium_sim::core::NodeId;
+use raftarium_sim::levels::entry_at;
+use raftarium_sim::notation::Copies;
 use raftarium_sim::{EntryView, ServerView, View};
-
-use crate::picture::logs::grid::entry_at;
-
-/// The copies among one set of voters.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Copies {
-    /// The number of voters with the entry on disk, up to `needed`.
-    pub(crate) saved: usize,
-    /// The majority of the voters.
-    pub(crate) needed: usize,
-}
 
 /// The progress of an entry in a leader's log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Tally {
-    pub(crate) term: Term,
     pub(crate) committed: bool,
     /// One count for each majority that the entry needs: during a joint membership, the old one and the new one. Empty
     /// for an entry of an earlier term, because copies don't commit it (§5.4.2).
@@ -30,7 +20,7 @@ impl Tally {
         let index = entry.id.index;
         let has_saved = |server: &&ServerView| {
             entry.committed && index <= server.base.index
-                || entry_at(server, index.0).is_some_and(|copy| copy.id == entry.id && copy.durable)
+                || entry_at(server, index).is_some_and(|copy| copy.id == entry.id && copy.durable)
         };
         let copies = |voters: &[NodeId]| {
             let needed = voters.len() / 2 + 1;
@@ -41,7 +31,7 @@ impl Tally {
         let members = &leader.membership;
         let sets = [members.outgoing(), members.voters()].into_iter();
         let majorities = sets.filter(|voters| !voters.is_empty() && entry.id.term == leader.term).map(copies).collect();
-        (!members.voters().is_empty()).then_some(Self { term: entry.id.term, committed: entry.committed, majorities })
+        (!members.voters().is_empty()).then_some(Self { committed: entry.committed, majorities })
     }
 
     /// Describes the progress in a line.

@@ -34,22 +34,22 @@ fn split(group: impl IntoIterator<Item = u64>) -> Command {
     Command::Partition { groups: vec![group.into_iter().map(NodeId).collect()] }
 }
 
-/// Returns the remarks of all rows that have one.
+/// Returns the remarks about progress and doom.
 fn remarks(state: &State) -> Vec<String> {
-    let (view, marks) = (&state.run.view, Marks::of(state));
-    let line = |server: &ServerView| Some(format!("{}: {}", server.id, marks.after(view, server)?.long));
+    let (view, marks) = (&state.run.view, Marks { maker: None, ..Marks::of(state) });
+    let line = |server: &ServerView| Some(format!("{}: {}", server.id, marks.after(view, server)?.text));
     view.servers.iter().filter_map(line).collect()
 }
 
 fn above(state: &State, index: u64) -> Option<String> {
-    Marks::of(state).above(&state.run.view, index).map(|tally| tally.short())
+    Marks::of(state).above(&state.run.view, LogIndex(index)).map(|tally| tally.short())
 }
 
 #[test]
 fn a_no_op_is_named_until_the_first_write() {
     let mut state = page(Setup::default());
     play(&mut state, [], 500);
-    assert_eq!(remarks(&state), ["S1: no write: this empty entry opens term 1"]);
+    assert_eq!(remarks(&state), ["S1: this no-op opens term 1"]);
 
     play(&mut state, [write(1, S1)], 500);
     assert_eq!(remarks(&state), [""; 0]);
@@ -63,7 +63,7 @@ fn copies_add_up_to_a_commit_that_stays_marked_for_a_while() {
     let (mut seen, mut committed) = (Vec::new(), None);
     while committed.is_none() {
         state.go(|timeline| assert!(timeline.step_forward()));
-        seen.extend(remarks(&state).into_iter().filter(|remark| !remark.contains("no write")));
+        seen.extend(remarks(&state).into_iter().filter(|remark| !remark.contains("no-op")));
         committed = Marks::of(&state).fresh.contains(&2).then_some(state.playback.now);
     }
     seen.dedup();
@@ -78,6 +78,47 @@ fn copies_add_up_to_a_commit_that_stays_marked_for_a_while() {
         state.go(|timeline| timeline.seek(Instant::from_micros(micros)));
         assert_eq!(Marks::of(&state).fresh, fresh, "at {micros} µs");
     }
+}
+
+/// Returns the servers whose copy of entry 2 the leader knows of.
+fn counted(state: &State) -> Vec<NodeId> {
+    let leader = names::leader(&state.run.view).expect("a leader after a second");
+    let followers = leader.followers.iter().filter(|follower| follower.matched >= LogIndex(2));
+    let has_own = leader.log.get(1).is_some_and(|entry| entry.durable);
+    followers.map(|follower| follower.id).chain(has_own.then_some(leader.id)).collect()
+}
+
+#[test]
+fn the_copy_that_the_leader_counts_last_makes_the_majority() {
+    for (seed, servers) in (0..9).zip([1, 3, 5].into_iter().cycle()) {
+        let mut state = page(Setup { seed, servers, ..Setup::default() });
+        let leader = names::leader(&state.run.view).expect("a leader after a second").id;
+        play(&mut state, [write(1, leader)], 0);
+
+        let mut minority = Vec::new();
+        while counted(&state).len() <= servers as usize / 2 {
+            assert!(Marks::of(&state).maker.is_none_or(|maker| maker.entry.index < LogIndex(2)));
+            minority = counted(&state);
+            state.go(|timeline| assert!(timeline.step_forward()));
+        }
+        let last = counted(&state).into_iter().find(|server| !minority.contains(server));
+
+        // The later acknowledgements must not move the mark.
+        play(&mut state, [], 500);
+        assert_eq!(Marks::of(&state).maker.map(|maker| maker.server), last, "seed {seed}");
+    }
+}
+
+#[test]
+fn an_entry_on_all_disks_is_safe_when_its_leader_crashes_before_the_commit() {
+    let mut state = page(Setup::default());
+    play(&mut state, [write(1, S1)], 0);
+    while state.run.view.servers[1..].iter().all(|server| server.log.len() < 2) {
+        state.go(|timeline| assert!(timeline.step_forward()));
+    }
+
+    play(&mut state, [Command::Crash { server: S1 }], 60);
+    assert_eq!(Marks::of(&state).fates.safe, [EntryId::new(LogIndex(2), Term(1))]);
 }
 
 #[test]
@@ -115,8 +156,8 @@ fn copies_of_an_entry_of_an_older_term_are_not_counted() {
     view.servers.iter_mut().for_each(|server| server.log[0].committed = false);
 
     let remark = Marks::default().after(&view, &view.servers[0]).expect("S1 leads");
-    assert_eq!(remark.long, "from an older term: copies alone don’t commit it");
-    assert_eq!(remark.tally.map(|tally| tally.majorities), Some(Vec::new()));
+    assert_eq!(remark.text, "from an older term: copies alone don’t commit it");
+    assert_eq!(Marks::default().above(&view, LogIndex(1)).map(|tally| tally.majorities), Some(Vec::new()));
 }
 
 #[test]
@@ -129,9 +170,9 @@ fn the_write_of_a_minority_is_doomed_after_the_majority_has_moved_on() {
 
     play(&mut state, [], 1_500);
     assert_eq!(state.run.view.servers.iter().filter(|server| is_leader(server)).count(), 2);
-    let told = ["S1: x=1 can never commit: too many logs are newer", "S3: no write: this empty entry opens term 2"];
+    let told = ["S1: doomed: x=1 can never commit", "S3: this no-op opens term 2"];
     assert_eq!(remarks(&state), told);
-    assert_eq!(Marks::of(&state).doomed, [EntryId::new(LogIndex(2), Term(1))]);
+    assert_eq!(Marks::of(&state).fates.doomed, [EntryId::new(LogIndex(2), Term(1))]);
     assert_eq!(above(&state, 2), None);
 }
 
@@ -171,10 +212,10 @@ fn the_shortcuts_agree_with_the_outlook_and_with_the_commit_indexes() {
             assert!(marks.fresh.clone().eq(before + 1..=known), "seed {seed}, sample {sample}: {marks:?}");
             for server in &view.servers {
                 let is_doomed = |entry: &&EntryView| !entry.committed && state.prospect(entry.id).fate == Fate::Doomed;
-                let first = server.log.iter().find(is_doomed).map(|entry| entry.id.index.0);
-                assert_eq!(marks.doomed_from(server), first, "seed {seed}, sample {sample}, {}", server.id);
+                let first = server.log.iter().find(is_doomed).map(|entry| entry.id.index);
+                assert_eq!(marks.fates.doomed_from(server), first, "seed {seed}, sample {sample}, {}", server.id);
             }
-            doomed += marks.doomed.len();
+            doomed += marks.fates.doomed.len();
             fresh += marks.fresh.count();
         }
     }

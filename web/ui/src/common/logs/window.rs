@@ -2,7 +2,7 @@
 
 use std::ops::{Range, RangeInclusive};
 
-use crate::picture::logs::grid::Metrics;
+use super::metrics::Metrics;
 
 /// The number of hidden columns and rows that are drawn on each side. They prevent gaps while the user scrolls.
 const AROUND: usize = 2;

@@ -2,30 +2,36 @@
 
 use std::rc::Rc;
 
-use raftarium_sim::View;
 use raftarium_sim::core::{LogIndex, NodeId};
+use raftarium_sim::gallery::Beat;
+use raftarium_sim::notation::{Button, Mark, Picture, Remark};
+use raftarium_sim::{ServerView, View};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use super::marks::Marks;
+use super::metrics::{LAPTOP, Metrics, Setting, Space};
+use super::scene::{Detail, Scene};
+use super::subject::first_in_question;
+use super::window::{Extent, Scroll};
 use crate::browser::shape::shape;
 use crate::browser::size::use_size;
 use crate::browser::{IN_BROWSER, element, focus, window};
 use crate::facts::numbering::Numbering;
 use crate::facts::overwritten::Overwritten;
-use crate::facts::progress::EXAM;
-use crate::picture::logs::cell;
-use crate::picture::logs::grid::{
-    Extent, Frame, Grid, LAPTOP, Metrics, Scroll, Setting, Space, first_in_question, last_index,
-};
-use crate::picture::logs::legend::legend;
-use crate::picture::logs::marks::Marks;
-use crate::picture::logs::rows::Rows;
-use crate::state::learn::lesson::Taught;
-use crate::state::{Entry, PanelAction, Selection, Side, latest, use_dispatch, use_side};
+use crate::picture::logs::cluster::{end_of, last_index};
+use crate::picture::logs::{Excerpt, KeyPress, LogTable, Spot, legend};
+use crate::picture::use_side;
+use crate::state::{Entry, PanelAction, Selection, Side, use_dispatch};
 use crate::widgets::geometry::Size;
 
 /// The width of a thin scroll bar, rounded up.
 const SCROLL_BAR: f64 = 10.0;
+/// The width of a letter in the legend, and of a sample with its gaps, at the usual size of the type.
+const LEGEND_LETTER: f64 = 5.8;
+const LEGEND_SAMPLE: f64 = 28.0;
+/// The letters of running text that fit into the width of one letter of a command.
+const TEXT_DENSITY: f64 = 1.12;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
@@ -34,24 +40,24 @@ pub(super) struct Props {
     pub(super) gone: Rc<Vec<Overwritten>>,
     pub(super) marks: Marks,
     pub(super) setting: Setting,
+    pub(super) detail: Detail,
+    /// The displayed part of a lesson.
+    pub(super) beat: Option<Beat>,
 }
 
 #[component]
-pub(super) fn Table(props: &Props) -> Html {
+pub(super) fn Panel(props: &Props) -> Html {
     let (dispatch, side, redraw) = (use_dispatch(), use_side(), use_force_update());
     let node = use_node_ref();
     let outer = use_size(node.clone()).unwrap_or(Size { width: 540.0, height: 260.0 });
     let window_width = *use_memo(outer, |_| window_width());
     let scroll = use_mut_ref(Scroll::default);
-    let current = use_state_eq(|| Entry { server: NodeId(1), index: LogIndex(1) });
+    let current = use_state_eq(|| Spot { server: 1, index: Some(LogIndex(1)) });
     // The entry that was reached with the arrow keys. It gets the focus after it is rendered.
-    let wanted = use_mut_ref(|| None::<Entry>);
+    let wanted = use_mut_ref(|| None::<Spot>);
 
     let view = &props.view;
-    let state = latest();
-    let taught = state.place.lesson();
-    let is_exercise = taught.is_some_and(|taught| taught.number() >= EXAM || taught.own.is_some());
-    let setting = if is_exercise { Setting::Exercise } else { props.setting };
+    let setting = props.setting;
     let metrics = Metrics::of(view, setting, Space { window: window_width, frame: outer }, shape());
     let has_bar = metrics.head + view.servers.len() as f64 * metrics.row > outer.height + 1.0;
     let size = Size { width: outer.width - if has_bar { SCROLL_BAR } else { 0.0 }, ..outer };
@@ -62,18 +68,25 @@ pub(super) fn Table(props: &Props) -> Html {
     let (fitting, last) = (metrics.columns_in(size.width), last_index(view));
 
     // Each beat finds its own entries, wherever the reader has scrolled before.
-    let beat = taught.and_then(Taught::shown).filter(|_| last > fitting);
-    let subject = beat.and_then(|beat| first_in_question(beat, view));
+    let beat = if last > fitting { props.beat.as_ref() } else { None };
+    let subject = beat.and_then(|beat| first_in_question(beat, view, fitting));
     use_memo(beat.map(|beat| (beat.from, subject, fitting)), |_| scroll.borrow_mut().follow());
     let extent = Extent { fitting, last, selected: selected.map(|entry| entry.index.0).or(subject) };
     scroll.borrow_mut().fit(extent);
 
-    let frame = Frame { metrics, scroll: *scroll.borrow(), size };
-    let hidden = frame.scroll.hidden;
-    let grid = Grid::new(view, frame, &props.marks, &props.gone, props.selection.server());
-    let reachable = Some(*current)
-        .filter(|entry| grid.has(entry.server, entry.index))
-        .or_else(|| grid.first().map(|(server, index)| Entry { server, index }));
+    let hidden = scroll.borrow().hidden;
+    let drawn = scroll.borrow().window(metrics, size.height, view.servers.len());
+    let excerpt = Excerpt {
+        rows_above: drawn.rows.start,
+        rows_below: view.servers.len() - drawn.rows.end,
+        last_index: last.max(fitting),
+    };
+
+    let scene =
+        Scene { view, marks: &props.marks, detail: &props.detail, gone: &props.gone, selection: props.selection };
+    let mut picture = scene.picture(&drawn);
+    fit_row_ends(&mut picture, &view.servers[drawn.rows], metrics, hidden, size.width);
+    add_buttons(&mut picture, *current);
 
     // Even reading the position costs the browser a new layout, so this happens only after a change.
     use_effect_with((node.clone(), hidden, metrics.column, outer.width), |(node, hidden, column, _)| {
@@ -91,7 +104,7 @@ pub(super) fn Table(props: &Props) -> Html {
         let wanted = Rc::clone(&wanted);
         move || {
             let place = *wanted.borrow();
-            if let Some(id) = place.map(|place| side.id(&cell::id(place))).filter(|id| element(id).is_some()) {
+            if let Some(id) = place.map(|place| place.id(&side.id(""))).filter(|id| element(id).is_some()) {
                 focus(&id);
                 *wanted.borrow_mut() = None;
             }
@@ -116,26 +129,28 @@ pub(super) fn Table(props: &Props) -> Html {
             }
         })
     };
-    let onclick = {
+    let onpress = {
         let current = current.setter();
-        Callback::from(move |event: MouseEvent| {
-            if let Some(entry) = pressed(&event) {
-                current.set(entry);
+        Callback::from(move |spot: Spot| {
+            if let Some(entry) = entry_of(spot) {
+                current.set(spot);
                 dispatch.emit(PanelAction::Select(Selection::Entry(entry)).into());
             }
         })
     };
-    let onkeydown = {
+    let onkey = {
         let (node, view, scroll, redraw) = (node.clone(), Rc::clone(view), Rc::clone(&scroll), redraw.clone());
-        Callback::from(move |event: KeyboardEvent| {
-            let Some(to) = pressed(&event).and_then(|from| step(&view, from, &event.key())) else { return };
+        Callback::from(move |KeyPress { spot, event }| {
+            let Some(to) = entry_of(spot).and_then(|from| step(&view, from, &event.key())) else { return };
             event.prevent_default();
-            *wanted.borrow_mut() = Some(to);
+
+            let spot = Spot { server: to.server.0 as usize, index: Some(to.index) };
+            *wanted.borrow_mut() = Some(spot);
             scroll.borrow_mut().show(to.index.0);
             if let Some(frame) = node.cast::<Element>() {
                 uncover_row(&frame, metrics, Numbering::of(&view).place(to.server));
             }
-            current.set(to);
+            current.set(spot);
             redraw.force_update();
         })
     };
@@ -144,12 +159,18 @@ pub(super) fn Table(props: &Props) -> Html {
         redraw.force_update();
     });
 
-    let legend = legend(&grid);
+    let legend = legend(&one_line_legend(&picture, outer.width));
+    let has_labels = props.detail != Detail::Lab && picture.rows.iter().any(|row| !row.pins.is_empty());
+    // With this width, the first visible column is whole at the end of the scroll bar.
+    let style = format!("width:calc(100% + {}px);{}", extent.overflow() as f64 * metrics.column, metrics.style());
     let class = classes!(
         "scroll",
         (extent.overflow() == 0).then_some("whole"),
         (hidden > 0).then_some("skips"),
         metrics.is_flat().then_some("flat"),
+        (!metrics.has_words).then_some("terms-only"),
+        has_labels.then_some("pinned"),
+        (has_labels && metrics.has_named_pins()).then_some("named-pins"),
     );
     html! {
         <section
@@ -166,10 +187,17 @@ pub(super) fn Table(props: &Props) -> Html {
                 role="region"
                 aria-label={side.name("Log entries")}
                 {onscroll}
-                {onclick}
-                {onkeydown}
             >
-                <Rows {grid} {selected} {reachable} {hidden} {extent} />
+                <div class="table" {style}>
+                    <LogTable
+                        picture={Rc::new(picture)}
+                        label="Logs: one row per server, one column per index"
+                        ids={side.id("")}
+                        {excerpt}
+                        {onpress}
+                        {onkey}
+                    />
+                </div>
             </div>
             <div class="below">
                 { legend }
@@ -181,6 +209,59 @@ pub(super) fn Table(props: &Props) -> Html {
             </div>
         </section>
     }
+}
+
+/// Adapts the end of each row to a frame of this `width`, from which `hidden` columns have scrolled away.
+fn fit_row_ends(picture: &mut Picture, servers: &[ServerView], metrics: Metrics, hidden: u64, width: f64) {
+    for (row, server) in picture.rows.iter_mut().zip(servers) {
+        let end = end_of(server);
+        if (1..=hidden).contains(&end.0) {
+            row.hidden_end = Some(end);
+            row.remark = None;
+        }
+
+        if let (Some(remark), Some(last)) = (&mut row.remark, row.cells.last()) {
+            let spare = width - metrics.left(last.index.0 + 1 - hidden);
+            abridge(remark, metrics.letters_in(spare * TEXT_DENSITY));
+        }
+    }
+}
+
+/// Chooses the longest form of a remark with at most this many letters. That may be no text at all.
+fn abridge(remark: &mut Remark, letters: usize) {
+    if remark.text.chars().count() <= letters {
+        remark.abridged = None;
+    } else if remark.abridged.as_ref().is_none_or(|short| short.chars().count() > letters) {
+        remark.abridged = Some(String::new());
+    }
+}
+
+/// Makes each entry a button. Tab stops at the `current` entry, or at the first one if that is not drawn.
+fn add_buttons(picture: &mut Picture, current: Spot) {
+    let mut tab_stop = None;
+    for row in &mut picture.rows {
+        for cell in row.cells.iter_mut().filter(|cell| cell.tile.is_some()) {
+            let spot = Spot { server: row.number, index: Some(cell.index) };
+            let button = cell.button.insert(Button::default());
+            if tab_stop.is_none() || spot == current {
+                tab_stop = Some(button);
+            }
+        }
+    }
+    if let Some(button) = tab_stop {
+        button.is_tab_stop = true;
+    }
+}
+
+/// Returns as much of the legend as fits into one line. A second line would move the panels below it.
+fn one_line_legend(picture: &Picture, width: f64) -> Vec<Mark> {
+    let mut spare = width / shape().type_scale;
+    let mut marks = picture.legend();
+    marks.retain(|mark| {
+        spare -= LEGEND_SAMPLE + mark.words().len() as f64 * LEGEND_LETTER;
+        spare >= 0.0
+    });
+    marks
 }
 
 fn window_width() -> f64 {
@@ -199,10 +280,8 @@ fn uncover_row(frame: &Element, metrics: Metrics, place: usize) {
     frame.set_scroll_top(f64::from(frame.scroll_top()).max(least).min(top) as i32);
 }
 
-/// Returns the entry whose cell an event came from.
-fn pressed(event: &Event) -> Option<Entry> {
-    let button = event.target_dyn_into::<Element>()?.closest("button").ok()??;
-    cell::entry(Side::without(&button.id()))
+fn entry_of(spot: Spot) -> Option<Entry> {
+    Some(Entry { server: NodeId(spot.server as u64), index: spot.index? })
 }
 
 /// Returns the entry that a key leads to. `None` if there is no entry there.

@@ -1,0 +1,98 @@
+//! The logs of the running cluster, in the lab, in comparisons and in lessons.
+//!
+//! [`Log`] reads the state and finds the [`marks`] of the moment. [`panel`] scrolls and takes input, with the sizes of
+//! [`metrics`]. [`scene`] describes the visible part as a picture, which `picture::logs` draws. [`saved`] gives the
+//! same picture to the SVG writer.
+
+mod marks;
+mod metrics;
+mod panel;
+pub(crate) mod saved;
+mod scene;
+mod subject;
+mod window;
+
+use std::rc::Rc;
+
+use raftarium_sim::View;
+use raftarium_sim::core::Instant;
+use yew::prelude::*;
+
+use self::marks::{Candidates, Fates, Marks, just_committed, majority_maker, settled_entry};
+use self::metrics::Setting;
+use self::panel::Panel;
+use self::scene::Detail;
+use crate::facts::overwritten::Overwritten;
+use crate::facts::progress::EXAM;
+use crate::picture::use_side;
+use crate::state::{Selection, Side, State, latest};
+
+/// The frames between two questions to the outlook while time runs. A change of the candidates asks at once.
+const OUTLOOK_FRAMES: u64 = 30;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) view: Rc<View>,
+    pub(crate) selection: Selection,
+    /// The entries that were just deleted.
+    pub(crate) gone: Rc<Vec<Overwritten>>,
+    /// Whether rows are low, because other panels need the space.
+    pub(crate) low: bool,
+    /// Whether cells are large, because the page shows little else.
+    #[prop_or_default]
+    pub(crate) roomy: bool,
+}
+
+/// The panel with the logs of all servers.
+#[component]
+pub(crate) fn Log(props: &Props) -> Html {
+    // The mark of a commit ends with time, also while the view stays the same.
+    let _now = use_context::<Instant>();
+    let page = latest();
+    let marks = use_marks(&page);
+
+    let lesson = page.place.lesson();
+    let setting = match lesson {
+        Some(lesson) if lesson.number() >= EXAM || lesson.own.is_some() => Setting::Exercise,
+        _ if props.roomy => Setting::Lesson,
+        _ if props.low => Setting::Crowded,
+        _ => Setting::Lab,
+    };
+    let detail = match lesson {
+        Some(lesson) if lesson.is_test() => Detail::Exam,
+        Some(lesson) => Detail::Lesson(lesson.variables()),
+        None => Detail::Lab,
+    };
+
+    html! {
+        <Panel
+            view={Rc::clone(&props.view)}
+            selection={props.selection}
+            gone={Rc::clone(&props.gone)}
+            beat={lesson.and_then(|lesson| lesson.shown().cloned())}
+            {marks}
+            {setting}
+            {detail}
+        />
+    }
+}
+
+/// Returns the same marks as [`Marks::of`], but repeats each search only when its result can have changed.
+#[hook]
+fn use_marks(page: &State) -> Marks {
+    let side = use_side();
+    let state: &State = match &page.run.other {
+        Some(other) if side == Side::B => &other.state,
+        _ => page,
+    };
+
+    let fresh = use_memo(page.panel_version, |_| just_committed(state));
+    let maker = use_memo((settled_entry(&state.run.view), page.run.version), |_| majority_maker(state));
+
+    let candidates = use_memo(page.panel_version, |_| Candidates::of(state));
+    let playing = page.playback.playing.then_some(page.panel_version / OUTLOOK_FRAMES);
+    let moment = playing.ok_or(state.run.view.hash);
+    let fates = use_memo((Rc::clone(&candidates), page.run.version, moment), |_| Fates::of(state, &candidates));
+
+    Marks { fresh: (*fresh).clone(), fates: (*fates).clone(), maker: *maker }
+}

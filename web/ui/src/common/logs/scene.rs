@@ -1,0 +1,191 @@
+//! Describes a moment of the cluster as a picture of logs. The panel and the saved picture both start from here.
+
+use raftarium_sim::core::{EntryId, LogIndex};
+use raftarium_sim::notation::{Cell, Column, Deleted, Picture, Pin, Remark, Row};
+use raftarium_sim::{ServerView, View};
+
+use super::marks::{EntryCopy, Marks};
+use super::window::Window;
+use crate::facts::overwritten::Overwritten;
+use crate::picture::logs::cluster::{self, end_of};
+use crate::state::learn::lesson::Variable;
+use crate::state::{Entry, Selection};
+
+/// How much a picture tells.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Detail {
+    /// All marks, with remarks after the rows.
+    Lab,
+    /// The entries, their copies, and the variables that the text names. The text tells the rest.
+    Lesson(Vec<Variable>),
+    /// Only the terms and the commands.
+    Exam,
+}
+
+pub(super) struct Scene<'a> {
+    pub(super) view: &'a View,
+    pub(super) marks: &'a Marks,
+    pub(super) detail: &'a Detail,
+    /// The entries that were just deleted.
+    pub(super) gone: &'a [Overwritten],
+    pub(super) selection: Selection,
+}
+
+impl Scene<'_> {
+    /// Returns a part of the logs. Each remark has both its forms.
+    pub(super) fn picture(&self, window: &Window) -> Picture {
+        let indexes = Vec::from_iter(window.columns.clone().map(LogIndex));
+        let servers = &self.view.servers[window.rows.clone()];
+        Picture {
+            columns: indexes.iter().map(|index| self.column(*index)).collect(),
+            rows: servers.iter().map(|server| self.row(server, &indexes)).collect(),
+        }
+    }
+
+    fn column(&self, index: LogIndex) -> Column {
+        let mut column = Column { index, ..Column::default() };
+        if *self.detail == Detail::Exam {
+            return column;
+        }
+
+        column.is_just_committed = self.marks.fresh.contains(&index.0);
+        if let Some(tally) = self.marks.above(self.view, index) {
+            column.waits = *self.detail == Detail::Lab && tally.majorities.is_empty() && !tally.committed;
+            column.copies = tally.majorities;
+        }
+        column
+    }
+
+    fn row(&self, server: &ServerView, indexes: &[LogIndex]) -> Row {
+        let mut row = cluster::row(self.view, server, indexes);
+        for cell in &mut row.cells {
+            self.mark(server, cell);
+        }
+
+        // The remark follows the last cell that shows something.
+        let last = row.cells.iter().rposition(|cell| cell.tile.is_some() || cell.deleted.is_some());
+        row.cells.truncate(last.map_or(0, |last| last + 1));
+
+        match self.detail {
+            Detail::Lab => {
+                row.commit = indexes.contains(&server.commit).then_some(server.commit);
+                row.shows_applied = self.selection.server() == Some(server.id);
+                row.pins = self.pins_of_selected_leader(server);
+                row.remark = self.remark(server, indexes);
+            }
+            Detail::Lesson(variables) => {
+                row.shows_applied = variables.contains(&Variable::LastApplied);
+                row.pins = self.pins_of_lesson(server, variables);
+            }
+            Detail::Exam => cluster::conceal_progress(&mut row),
+        }
+        row
+    }
+
+    fn mark(&self, server: &ServerView, cell: &mut Cell) {
+        let index = cell.index;
+        if let Some(gone) = self.gone.iter().rfind(|gone| gone.covers(server.id, index)) {
+            cell.deleted = Some(gone.term_at(index).map(Deleted::of_term).unwrap_or_default());
+        }
+
+        let Some(tile) = &mut cell.tile else { return };
+        tile.is_chosen = self.selection == Selection::Entry(Entry { server: server.id, index });
+        if *self.detail == Detail::Lab {
+            let entry = EntryId::new(index, tile.term);
+            tile.fate = self.marks.fates.of_entry(server, entry);
+            tile.made_majority = self.marks.maker == Some(EntryCopy { server: server.id, entry });
+        }
+    }
+
+    /// A remark is about the end of a log, so only the part with that end has it.
+    fn remark(&self, server: &ServerView, indexes: &[LogIndex]) -> Option<Remark> {
+        if indexes.contains(&end_of(server)) { self.marks.after(self.view, server) } else { None }
+    }
+
+    fn pins_of_selected_leader(&self, server: &ServerView) -> Vec<Pin> {
+        let selected = self.view.servers.iter().find(|other| Some(other.id) == self.selection.server());
+        let progress = selected.and_then(|leader| leader.followers.iter().find(|follower| follower.id == server.id));
+        progress.map_or_else(Vec::new, |progress| vec![Pin::Match(progress.matched), Pin::Next(progress.next)])
+    }
+
+    fn pins_of_lesson(&self, server: &ServerView, variables: &[Variable]) -> Vec<Pin> {
+        let value = |wanted: Variable| variables.iter().find(|named| **named == wanted)?.index(server, self.view);
+
+        // These two pins would cover each other.
+        let end = value(Variable::MatchIndex).map(Pin::Match).or(value(Variable::CommitIndex).map(Pin::Commit));
+        end.into_iter().chain(value(Variable::NextIndex).map(Pin::Next)).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use raftarium_sim::core::{Instant, NodeId};
+    use raftarium_sim::notation::Mark;
+    use raftarium_sim::{ClientId, Command, Op};
+
+    use super::*;
+    use crate::facts::names;
+    use crate::fixture;
+
+    /// Returns the picture of the lab, with the leader selected.
+    fn picture(view: &View) -> Picture {
+        let selection = Selection::Server(names::leader(view).expect("a leader after a second").id);
+        let scene = Scene { view, marks: &Marks::default(), detail: &Detail::Lab, gone: &[], selection };
+        scene.picture(&Window { columns: 1..=10, rows: 0..view.servers.len() })
+    }
+
+    fn put(value: &str) -> Command {
+        fixture::request(ClientId(1), Op::Put { key: "x".into(), value: value.into() })
+    }
+
+    #[test]
+    fn all_copies_commit_at_once_and_older_cells_stay_the_same() {
+        let mut timeline = fixture::settled(3);
+        let before = picture(&timeline.view());
+        timeline.dispatch(put("1")).expect("the client is idle");
+
+        let mut seen = Vec::new();
+        let mut has_lagged = false;
+        while timeline.now() < Instant::from_millis(1_200) {
+            let rows = picture(&timeline.view()).rows;
+            let is_committed = rows.iter().any(|row| row.commit == Some(LogIndex(2)));
+            for (row, old) in rows.iter().zip(&before.rows) {
+                assert_eq!(row.cells[0], old.cells[0]);
+                let Some(copy) = row.cells.get(1).and_then(|cell| cell.tile.as_ref()) else { continue };
+                assert_eq!(copy.has(Mark::Committed), is_committed);
+                has_lagged |= is_committed && row.commit == Some(LogIndex(1));
+                seen.push([Mark::NotOnDisk, Mark::Committed, Mark::Applied].map(|mark| copy.has(mark)));
+            }
+            assert!(timeline.step_forward());
+        }
+
+        assert!(has_lagged, "a follower learns of the commit later");
+        assert_eq!(seen.first(), Some(&[true, false, false]));
+        assert_eq!(seen.last(), Some(&[false, true, true]));
+    }
+
+    #[test]
+    fn followers_have_marks_for_match_index_and_next_index() {
+        for row in picture(&fixture::settled(3).view()).rows {
+            let of_follower = [Pin::Match(LogIndex(1)), Pin::Next(LogIndex(2))];
+            let expected: &[Pin] = if row.facts == ["leader"] { &[] } else { &of_follower };
+            assert_eq!(row.pins, expected, "{}", row.name);
+        }
+    }
+
+    #[test]
+    fn a_snapshot_is_one_block() {
+        let mut timeline = fixture::settled(1);
+        for command in [put("1"), put("2"), Command::Compact { server: NodeId(1) }, put("3")] {
+            timeline.dispatch(command).expect("the server is the leader");
+            timeline.advance(Duration::from_millis(300));
+        }
+
+        let row = &picture(&timeline.view()).rows[0];
+        let snapshot = row.snapshot.expect("the log has a snapshot");
+        assert_eq!((snapshot.columns, snapshot.last.index), (3, LogIndex(3)));
+        assert_eq!(Vec::from_iter(row.cells.iter().map(|cell| cell.index)), [LogIndex(4)]);
+    }
+}

@@ -1,0 +1,90 @@
+//! Describes the displayed step as a picture of logs, with the fates of the entries and the changes of the step.
+
+use raftarium_sim::core::{EntryId, LogIndex};
+use raftarium_sim::notation::{Button, Deleted, Mark, Picture, Row};
+use raftarium_sim::whiteboard::{INDEX_MAX, State};
+
+use super::logs::cell_at;
+use super::shown::Shown;
+use crate::picture::logs::Spot;
+
+/// Returns the picture. `used` is the name or the cell that was used last.
+pub(super) fn picture(shown: &Shown, used: Option<Spot>) -> Picture {
+    let servers = shown.servers();
+    let earlier = (0..servers.len()).filter_map(|position| shown.before(position));
+    let states = servers.iter().map(|server| &server.state).chain(earlier);
+    let longest = states.map(|state| state.log.len() as u64).max().unwrap_or(0);
+    // One more column has the buttons that add an entry.
+    let indexes = Vec::from_iter((shown.first_index()..=longest + 1).map(LogIndex));
+
+    let mut rows = Vec::new();
+    for (position, server) in servers.iter().enumerate() {
+        let mut row = server.state.to_row(position, &server.name, &indexes);
+        add_answers(&mut row, shown);
+        if let Some(before) = shown.before(position) {
+            add_changes(&mut row, before, &server.state);
+        }
+        add_buttons(&mut row, shown, used);
+        rows.push(row);
+    }
+    Picture::new(&indexes, rows)
+}
+
+fn add_answers(row: &mut Row, shown: &Shown) {
+    let broken = match shown.answer() {
+        Some(answer) if shown.is_start() => &answer.origin.entries[..],
+        _ => &[],
+    };
+    // A preselected entry would distract from the entries that break a rule.
+    let chosen = if broken.is_empty() || shown.chosen().entry.is_some() { shown.entry() } else { None };
+
+    for cell in &mut row.cells {
+        let Some(tile) = &mut cell.tile else { continue };
+        let id = EntryId::new(cell.index, tile.term);
+        tile.fate = shown.fate_of(id).map(|answer| answer.fate);
+        tile.is_harmed = broken.iter().any(|place| place.server == row.number && place.index == id.index);
+        tile.is_chosen = chosen == Some(id);
+    }
+}
+
+fn add_changes(row: &mut Row, before: &State, now: &State) {
+    row.has_changed = before.role != now.role || before.term != now.term;
+
+    for cell in &mut row.cells {
+        let old = before.log.get(cell.index.0 as usize - 1);
+        if let Some(tile) = &mut cell.tile {
+            let is_committed = tile.has(Mark::Committed);
+            tile.has_changed = old.is_none_or(|old| old.term != tile.term || old.is_committed != is_committed);
+        }
+        if let Some(old) = old
+            && cell.tile.as_ref().is_none_or(|tile| tile.term != old.term)
+        {
+            cell.deleted = Some(Deleted::of_term(old.term));
+        }
+    }
+}
+
+fn add_buttons(row: &mut Row, shown: &Shown, used: Option<Spot>) {
+    // Tab reaches only one button. Arrow keys reach the others.
+    let tab_stop = used.filter(|spot| exists(shown, *spot)).unwrap_or_default();
+    let name = Spot { server: row.number, index: None };
+    row.button = Some(Button { is_tab_stop: name == tab_stop, ..Button::default() });
+
+    let is_editable = shown.is_start();
+    let next_index = shown.servers()[row.number].state.log.len() as u64 + 1;
+    for cell in &mut row.cells {
+        let spot = Spot { index: Some(cell.index), ..name };
+        let can_append = is_editable && cell.index.0 == next_index && next_index <= INDEX_MAX;
+        if cell.tile.is_some() || can_append {
+            let is_current = is_editable && used == Some(spot);
+            cell.button = Some(Button { is_tab_stop: spot == tab_stop, is_current, pick: None });
+        }
+    }
+}
+
+fn exists(shown: &Shown, spot: Spot) -> bool {
+    match spot.index {
+        None => spot.server < shown.servers().len(),
+        Some(_) => cell_at(shown, spot).is_some(),
+    }
+}

@@ -1,0 +1,167 @@
+//! A row of the table: the name, the snapshot, the cells, the pins and the remark.
+
+use raftarium_sim::core::LogIndex;
+use raftarium_sim::notation::{Button, Pin, Remark, Row, Snapshot};
+use yew::prelude::*;
+
+use super::button::{Spot, as_button, verdict};
+use super::cell::Place;
+use crate::widgets::{keyed, term};
+
+/// The number of columns from which a block has room for the word "snapshot".
+const WIDE_SNAPSHOT: usize = 3;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct LineProps {
+    pub(super) row: Row,
+    pub(super) ids: Option<AttrValue>,
+    /// The number of rows above this one.
+    pub(super) position: usize,
+    /// In an excerpt, the number of columns before the first one. The name then floats outside of the row.
+    pub(super) skipped: Option<u64>,
+}
+
+#[component]
+pub(super) fn Line(LineProps { row, ids, position, skipped }: &LineProps) -> Html {
+    let owner = AttrValue::from(row.name.clone());
+    let cells = row.cells.iter().enumerate().map(|(column, cell)| {
+        html! {
+            <Place
+                key={cell.index.0}
+                cell={cell.clone()}
+                owner={owner.clone()}
+                server={row.number}
+                ids={ids.clone()}
+                is_commit_index={row.commit == Some(cell.index)}
+                follows_gap={column > 0 && row.cells[column - 1].index.next() != cell.index}
+            />
+        }
+    });
+
+    let name = name_of(row, ids.as_deref());
+    let floating_name = skipped.and(name.id.clone());
+    let style = skipped.map(|skipped| format!("padding-left:{}", edge_after(skipped)));
+    let class = classes!(
+        "log-row",
+        row.shows_applied.then_some("shows-applied"),
+        row.begins_group.then_some("apart"),
+        row.is_aside.then_some("is-aside"),
+    );
+    html! {
+        <div {class} {style} role="row" aria-rowindex={(position + 2).to_string()} aria-owns={floating_name}>
+            if skipped.is_none() {
+                <Name ..name />
+            }
+            { row.snapshot.map(|snapshot| block(row, snapshot)) }
+            { keyed(cells) }
+            { keyed(row.pins.iter().copied().map(pin)) }
+            { row.remark.as_ref().map(remark) }
+        </div>
+    }
+}
+
+/// The part of a row that its header shows. A new entry doesn't change it.
+#[derive(Properties, PartialEq)]
+pub(super) struct NameProps {
+    id: Option<String>,
+    name: String,
+    facts: Vec<String>,
+    pins: Vec<Pin>,
+    hidden_end: Option<LogIndex>,
+    has_changed: bool,
+    button: Option<Button>,
+}
+
+pub(super) fn name_of(row: &Row, ids: Option<&str>) -> NameProps {
+    NameProps {
+        id: ids.map(|prefix| Spot { server: row.number, index: None }.id(prefix)),
+        name: row.name.clone(),
+        facts: row.facts.clone(),
+        pins: row.pins.clone(),
+        hidden_end: row.hidden_end,
+        has_changed: row.has_changed,
+        button: row.button,
+    }
+}
+
+#[component]
+pub(super) fn Name(props: &NameProps) -> Html {
+    let pins = Vec::from_iter(props.pins.iter().map(|pin| match pin {
+        Pin::Match(index) => format!("match {index}"),
+        Pin::Next(index) => format!("next {index}"),
+        Pin::Commit(index) => format!("commit {index}"),
+    }));
+    let spoken = pins.join(", ") + props.button.map_or("", verdict);
+    let words = html! {
+        <>
+            <bdi translate="no">{ &props.name }</bdi>
+            { for props.facts.iter().map(|fact| html! { <>{ " " }<small>{ fact }</small></> }) }
+            if let Some(end) = props.hidden_end {
+                { " " }<span class="behind">{ format!("ends at index {end}") }</span>
+            }
+            if !spoken.is_empty() {
+                <span class="unseen">{ spoken }</span>
+            }
+        </>
+    };
+
+    let class = classes!("owner", props.has_changed.then_some("has-changed"));
+    let Some(button) = props.button else {
+        let class = classes!("whose", class);
+        return html! { <div {class} id={props.id.clone()} role="rowheader" aria-colindex="1">{ words }</div> };
+    };
+
+    let mut element = as_button(button, class);
+    if let Some(id) = &props.id {
+        element.add_attribute("id", id.clone());
+    }
+    element.add_child(words);
+    html! { <div class="whose" role="rowheader" aria-colindex="1">{ Html::from(element) }</div> }
+}
+
+/// Returns the distance from the start of a row to the end of this many columns, as CSS.
+fn edge_after(columns: u64) -> String {
+    format!("calc(var(--side) + {columns} * var(--column))")
+}
+
+/// Draws the block in place of the entries in a snapshot: `snapshot …8`, or `…8` in a narrow block.
+fn block(row: &Row, Snapshot { last, columns }: Snapshot) -> Html {
+    let name = format!("{} snapshot up to index {}, term {}", row.name, last.index, last.term);
+    let word = if columns >= WIDE_SNAPSHOT { "snapshot " } else { "" };
+    let class = classes!("place", (row.commit == Some(last.index)).then_some("commit"));
+    let style = format!("width:calc({columns} * var(--column))");
+
+    html! {
+        <div {class} {style} role="cell" aria-colspan={columns.to_string()}>
+            <div class={classes!("snapshot", term::class(last.term))} title={name.clone()}>
+                <span aria-hidden="true">{ format!("{word}…{}", last.index) }</span>
+                <span class="unseen">{ name }</span>
+            </div>
+        </div>
+    }
+}
+
+/// Draws a pin at the border between two entries. `matchIndex` and `commitIndex` end there and `nextIndex` begins
+/// there, so two pins of a row never overlap.
+fn pin(pin: Pin) -> Html {
+    let (name, value, columns_before) = match pin {
+        Pin::Match(index) => ("matchIndex", index, index.0),
+        Pin::Commit(index) => ("commitIndex", index, index.0),
+        Pin::Next(index) => ("nextIndex", index, index.0.saturating_sub(1)),
+    };
+    let style = format!("--at:{}", edge_after(columns_before));
+    html! {
+        <span key={name} class={classes!("pin", name)} {style} translate="no" aria-hidden="true">
+            <span>{ format!("{name} ") }</span><b>{ value.0 }</b>
+        </span>
+    }
+}
+
+fn remark(remark: &Remark) -> Html {
+    let class = classes!("remark", remark.is_result.then_some("is-result"));
+    html! {
+        <div {class} role="cell" aria-label={remark.text.clone()}>
+            { remark.abridged.as_ref().unwrap_or(&remark.text) }
+        </div>
+    }
+}

@@ -1,0 +1,58 @@
+use raftarium_sim::core::LogIndex;
+use raftarium_sim::notation::{Cell, Commitment, Mark, Picture, Row, Tile};
+use raftarium_sim::outlook::Fate;
+
+use super::legend::class_of;
+use super::{Spot, cluster};
+use crate::fixture;
+
+#[test]
+fn a_button_is_found_by_its_id() {
+    for index in [None, Some(LogIndex(1_234))] {
+        let spot = Spot { server: 51, index };
+        assert_eq!(Spot::of_id(&spot.id("")), Some(spot));
+        assert_eq!(Spot::of_id(&spot.id("b-")), Some(spot));
+    }
+    for other in ["entry-1", "entry-x-1", "server-1", "entry-1-1-1", ""] {
+        assert_eq!(Spot::of_id(other), None, "{other}");
+    }
+}
+
+#[test]
+fn each_mark_has_its_own_words_and_its_own_style() {
+    let styles = include_str!("../../../../../static/styles/log-table.css");
+    for (position, mark) in Mark::ALL.into_iter().enumerate() {
+        assert!(styles.contains(&format!(".{}", class_of(mark))), "{mark:?} has no style");
+        for &other in &Mark::ALL[..position] {
+            assert!(mark.words() != other.words() && class_of(mark) != class_of(other), "{mark:?} and {other:?}");
+        }
+    }
+}
+
+#[test]
+fn the_legend_follows_the_picture() {
+    let cases = [
+        (Commitment::NotCommitted, Fate::Open, None),
+        (Commitment::NotCommitted, Fate::Safe, Some(Mark::Safe)),
+        (Commitment::NotCommitted, Fate::Doomed, Some(Mark::Doomed)),
+        (Commitment::Committed, Fate::Safe, None),
+    ];
+    for (commitment, fate, mark) in cases {
+        let tile = Tile { commitment, fate: Some(fate), ..Tile::default() };
+        let row = Row { cells: vec![Cell::new(LogIndex(1), Some(tile))], ..Row::default() };
+
+        let expected = [Mark::Committed, Mark::NotCommitted].into_iter().chain(mark).chain([Mark::Term]);
+        assert_eq!(Picture::new(&[LogIndex(1)], vec![row]).legend(), Vec::from_iter(expected));
+    }
+    assert_eq!(Picture::default().legend(), []);
+}
+
+#[test]
+fn the_logs_of_a_question_give_nothing_away() {
+    let view = fixture::settled(3).view();
+    let mut row = cluster::row(&view, &view.servers[0], &[LogIndex(1)]);
+    row.shows_applied = true;
+
+    cluster::conceal_progress(&mut row);
+    assert_eq!(Picture::new(&[LogIndex(1)], vec![row]).legend(), [Mark::Unstated, Mark::Term]);
+}
