@@ -5,6 +5,7 @@ use web_sys::{Element, HtmlDialogElement};
 use yew::prelude::*;
 
 use crate::browser::on_event;
+use crate::widgets::drop::close_panel;
 use crate::widgets::icon::{Picture, icon};
 
 /// Controls a `<dialog>` element.
@@ -23,6 +24,8 @@ pub(crate) fn use_modal(closed: Callback<()>) -> Modal {
     let own = modal.clone();
     use_effect_with((), move |()| {
         let listeners = own.node.cast::<HtmlDialogElement>().map(|dialog| {
+            // A dialog returns the focus to its opener, which must not be an item of a panel that has closed.
+            close_panel();
             let _ = dialog.show_modal();
             let closed = own.closed.clone();
             // The event of a cancelled file chooser rises to the dialog. The dialog's own event doesn't rise.

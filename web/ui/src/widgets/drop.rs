@@ -1,6 +1,10 @@
 //! Buttons that open a small panel. The browser closes the panel after a click elsewhere, and after Escape.
 
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
 use yew::prelude::*;
+
+use crate::browser::document;
 
 /// Returns a button with `face`, and the panel that it opens. `id` is the id of the panel.
 pub(crate) fn drop_down(id: &'static str, name: &'static str, face: Html, content: Html) -> Html {
@@ -26,5 +30,12 @@ pub(crate) fn drop_item(
                 <kbd aria-hidden="true">{ key }</kbd>
             }
         </button>
+    }
+}
+
+/// Closes the open panel, which gives the focus back to its button.
+pub(crate) fn close_panel() {
+    if let Ok(Some(panel)) = document().query_selector(":popover-open") {
+        let _ = panel.unchecked_into::<HtmlElement>().hide_popover();
     }
 }
