@@ -2,8 +2,10 @@
 //!
 //! They use the shapes and the style rules of the pictures themselves, so they change together with them.
 
+use raftarium_sim::notation::Mark;
 use yew::prelude::*;
 
+use crate::picture::logs::legend;
 use crate::picture::ring::disc::Badge;
 use crate::picture::ring::packet::{CROSS, Shape};
 
@@ -60,6 +62,8 @@ pub(super) fn symbols() -> Html {
             <ul>{ for ROLES.map(role) }{ for MARKS.map(outline) }{ for BADGES.map(badge) }</ul>
             <h3>{ "Messages" }</h3>
             <ul>{ for MESSAGES.map(outline) }</ul>
+            <h3>{ "Log entries, with their term on top" }</h3>
+            { legend(&Mark::ALL) }
         </section>
     }
 }

@@ -216,7 +216,7 @@ pub(crate) fn ClusterPicture(props: &Props) -> Html {
                     }
                 </svg>
                 <Canvas ring={Rc::clone(&ring)} view={Rc::clone(view)} {selection} {longest} {cargo} />
-                if !view.cuts.is_empty() && side != Side::B {
+                if scene.is_attacked && !view.cuts.is_empty() && side != Side::B {
                     { heal_button(oninput, cuts.divide.handle) }
                 }
             </div>
