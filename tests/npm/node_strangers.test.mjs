@@ -72,10 +72,15 @@ test("a server keeps the ID of its cluster, and refuses the messages of others",
     return message;
   };
   const ours = await start(path.join(folder, "2"), { id: 2, voters: [1, 2], cluster: "ours" });
+  const warn = t.mock.method(console, "warn", () => {});
+  const warnings = () => warn.mock.calls.filter((call) => call.arguments.join().includes("`cluster`"));
+  assert.equal(ours.receive(BYTE).code, "invalid-message");
+  assert.equal(warnings().length, 0);
   // Records without an ID get one, and keep it without the option.
   for (const [place, cluster, code] of [["a", undefined, "invalid-message"], ["a", "ours"], ["a"], ["b", "theirs", "invalid-message"]]) {
     assert.equal(ours.receive(await firstMessage(place, cluster))?.code, code, `${place}: ${cluster}`);
   }
+  assert.equal(warnings().length, 1);
   await ours.close();
   await assert.rejects(start(path.join(folder, "a"), { cluster: "theirs" }), { code: "foreign-storage", message: /"ours"/ });
 

@@ -152,7 +152,9 @@ export class RaftNode {
       if (notice) this.#hearOfLoss(notice);
       else this.#input((core, now) => core.receive(now, bytes));
     } catch (error) {
-      if (error?.message?.includes("the sender belongs to cluster")) {
+      if (error?.code === "foreign-cluster") {
+        // Only the warning needs this code. Programs get the same code for every refused message.
+        error.code = "invalid-message";
         const own = JSON.stringify(this.#options.cluster) ?? "none";
         warn(`server ${this.id} refuses messages of a server with another option \`cluster\`. Its own is ${own}.`);
       }

@@ -108,11 +108,12 @@ impl Core {
     ///
     /// If no correct server sends this message to this one.
     pub fn receive(&mut self, now: f64, message: &[u8]) -> Result<(), JsValue> {
-        let refused = |story: &str| Refusal::new("invalid-message", format!("the message was refused: {story}"));
         // The copy is shared by the log and the outgoing messages.
         let decoded = postcard::take_from_bytes::<Message>(message);
-        let Ok((message, [])) = decoded else { return Err(refused("the bytes are not a message of Raft").into()) };
-        Ok(self.node.receive(time(now), message).map_err(|error| refused(&error.to_string()))?)
+        let Ok((message, [])) = decoded else {
+            return Err(Refusal::of_message("the bytes are not a message of Raft").into());
+        };
+        Ok(self.node.receive(time(now), message).map_err(Refusal::from)?)
     }
 
     /// Tells the node the time, at its deadline.

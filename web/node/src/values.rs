@@ -6,7 +6,8 @@ use core::time::Duration;
 
 use js_sys::{Array, Object, Reflect, Uint8Array};
 use raftarium_core::{
-    ClusterId, ForwardError, Membership, MembershipChangeError, NodeId, ProposeError, Settings, UnknownReason,
+    ClusterId, ForwardError, Membership, MembershipChangeError, NodeId, ProposeError, Rejection, Settings,
+    UnknownReason,
 };
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -81,6 +82,10 @@ impl Refusal {
         Self { code, message: message.to_string() }
     }
 
+    pub(crate) fn of_message(reason: &str) -> Self {
+        Self::new("invalid-message", format!("the message was refused: {reason}"))
+    }
+
     pub(crate) fn superseded() -> Self {
         Self::new("superseded", "another leader's entry took the place of the command, so no server will apply it")
     }
@@ -89,6 +94,17 @@ impl Refusal {
 impl From<Refusal> for JsValue {
     fn from(refusal: Refusal) -> Self {
         object([("code", refusal.code.into()), ("message", refusal.message.into())])
+    }
+}
+
+impl From<Rejection> for Refusal {
+    fn from(rejection: Rejection) -> Self {
+        let refusal = Self::of_message(&rejection.to_string());
+        match rejection {
+            // `RaftNode` warns about this mistake in the options.
+            Rejection::WrongCluster { .. } => Self { code: "foreign-cluster", ..refusal },
+            _ => refusal,
+        }
     }
 }
 
