@@ -13,6 +13,8 @@ import { importInstalled, repository } from "./harness.mjs";
 import { compile, errorOf, runStep, solutionOf, START, STEPS } from "./own_rafts.mjs";
 import { PLANTED, plant } from "./planted.mjs";
 
+const { Harm } = await importInstalled("testing/raft/harm.js");
+const { History } = await importInstalled("testing/raft/history.js");
 const { Judge } = await importInstalled("testing/raft/judge.js");
 const { scopeOfStep } = await importInstalled("testing/raft/scope.js");
 
@@ -107,6 +109,19 @@ test("each planted mistake is found in its step, with its harm", async (t) => {
   }
 });
 
+test("a leader that raises its commitIndex to an entry of its own term commits an older entry with it", () => {
+  const harm = new Harm(new History([1, 2, 3]));
+  const commitAll = (id, terms) => {
+    const log = [0, ...terms].map((term) => ({ term, command: "null" }));
+    const after = { role: "leader", term: terms.at(-1), log, commit: terms.length };
+    harm.see({ number: id, at: 0, id, before: { commit: 0 }, after });
+  };
+
+  commitAll(1, [1]);
+  commitAll(2, [2, 4]);
+  assert.match(harm.final.sentences.at(-1), /S2 commits entry 2 of its own term, and entry 1 with it\.$/);
+});
+
 test("each attack of the course harms the Raft that lacks its rule, and the files have its title", () => {
   const folder = path.join(repository, "static/attacks");
   const levels = readdirSync(folder)
@@ -138,6 +153,8 @@ test("the solution of step 6 loses a committed entry as in Figure 8", async () =
     sentences.join(" "),
     /^S1 commits entry 2 .* The task says: Count copies .* S5 leads term 4 without this entry/,
   );
+  // y=2 is from term 2, so its own copies can't be the reason for its commit in term 4.
+  assert.match(sentences.at(-1), /stores entry 2 .* own term, .* entry 1 \(y=2\) with it/);
   assert.match(
     moments.map(({ words }) => words).join(" "),
     /Wrong step: S1 commits entry 1 \(x=1\).*deletes its own entry 1 \(x=1\)/,
@@ -253,7 +270,7 @@ test("mistakes that need a long backlog, or a server that stays down, are found"
       ["slice(prevLogIndex + 1)", "slice(prevLogIndex + 1, prevLogIndex + 11)"],
     ],
     [
-      /refuses its vote to S2\. Its own log ends with entry 3 of term 1[^]*Only S\d is down, but after 10 s there is still no leader/,
+      /refuses its vote to S2\. Its own log ends with entry 3 of term 1[^]*Only S\d is still crashed, but after 10 s there is still no leader/,
       ["&& isUpToDate", "&& lastLogTerm >= ownTerm && lastLogIndex >= this.log.length - 1"],
     ],
   ]) {

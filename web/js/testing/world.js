@@ -21,12 +21,12 @@ import { between, randomOf } from "./random.js";
 const DELAY_MIN = 20;
 const DELAY_MAX = 700;
 
-/** @param {number[]} ids */
-export const names = (ids) =>
-  ids
-    .map((id) => `S${id}`)
-    .join(", ")
-    .replace(/, (S\d+)$/, " and $1");
+/** Returns words such as "S1, S2 and S3". @param {number[]} ids */
+export function names(ids) {
+  const all = ids.map((id) => `S${id}`);
+  const last = all.pop() ?? "";
+  return all.length > 0 ? `${all.join(", ")} and ${last}` : last;
+}
 
 export class World {
   now = 0;

@@ -243,7 +243,7 @@ export class Cluster {
   /** @param {Machine} machine @param {unknown} delay */
   #setTimer(machine, delay) {
     if (typeof delay !== "number" || !(delay >= 1 && delay <= TIMER_MAX)) {
-      refuse("The time for setTimer", delay, `1 to ${TIMER_MAX} milliseconds`);
+      refuse({ name: "The time for setTimer" }, delay, `1 to ${TIMER_MAX} milliseconds`);
     }
     this.longestTimer = Math.max(this.longestTimer, delay);
     machine.timer = { since: this.world.now, at: this.world.now + delay };
@@ -254,10 +254,14 @@ export class Cluster {
   #send({ id: from, boot, server, state }, to, call, given) {
     if (!server) throw new Misuse("A server can send from onStart on, but not in its constructor.");
     if (typeof to !== "number" || to === from || !this.world.ids.includes(to)) {
-      refuse("The receiver in send", to, "one of this.peers");
+      refuse({ name: "The receiver in send" }, to, "one of this.peers");
     }
     if (call !== "RequestVote" && call !== "AppendEntries") {
-      refuse("The call in send", call, '"RequestVote" or "AppendEntries". Other messages need a field of your own');
+      refuse(
+        { name: "The call in send" },
+        call,
+        '"RequestVote" or "AppendEntries". Other messages need a field of your own',
+      );
     }
 
     this.trace?.spelling.see(given);

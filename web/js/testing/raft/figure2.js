@@ -55,10 +55,17 @@ export class Misuse extends Error {
   variable;
 }
 
-/** @param {string} name @param {unknown} value @param {string} allowed @returns {never} */
-export function refuse(name, value, allowed) {
-  const misuse = new Misuse(`${name} is ${show(value)}, but must be ${allowed}.`);
-  throw Object.assign(misuse, { variable: /^this\.(\w+)/.exec(name)?.[1] });
+/** @typedef {{ name: string, variable?: string }} Place The place of a value. Build marks the lines that set `variable`. */
+
+/** Returns the place of a variable of the server. @param {string} variable @returns {Place} */
+const inServer = (variable) => ({ name: `this.${variable}`, variable });
+
+/** Returns the place of an item in a list. @param {Place} list @param {number} index @returns {Place} */
+const itemOf = (list, index) => ({ ...list, name: `${list.name}[${index}]` });
+
+/** @param {Place} place @param {unknown} value @param {string} allowed @returns {never} */
+export function refuse({ name, variable }, value, allowed) {
+  throw Object.assign(new Misuse(`${name} is ${show(value)}, but must be ${allowed}.`), { variable });
 }
 
 /** @param {Entry | undefined} one @param {Entry | undefined} other */
@@ -81,10 +88,10 @@ export function entryName(entry, index) {
   return command ? `entry ${index} (${command})` : `entry ${index}`;
 }
 
-/** @param {string} name @param {unknown} value */
-function whole(name, value) {
+/** @param {Place} place @param {unknown} value */
+function whole(place, value) {
   const isWhole = Number.isSafeInteger(value) && Number(value) >= 0;
-  return isWhole ? Number(value) : refuse(name, value, "a whole number from 0");
+  return isWhole ? Number(value) : refuse(place, value, "a whole number from 0");
 }
 
 /** @param {any} entry @returns {Entry} */
@@ -95,11 +102,11 @@ export const entryOf = (entry) => ({
   source: { entry, command: entry.command },
 });
 
-/** @param {string} name @param {number} index @param {any} entry */
-function checkedEntry(name, index, entry) {
+/** @param {Place} list @param {number} index @param {any} entry */
+function checkedEntry(list, index, entry) {
   if (Number.isSafeInteger(entry?.term) && entry.term > 0) return entryOf(entry);
   const hint = entry?.term === 0 ? ". The placeholder log[0] is no entry" : "";
-  return refuse(`${name}[${index}]`, entry, `an entry { term, command } with a term from 1${hint}`);
+  return refuse(itemOf(list, index), entry, `an entry { term, command } with a term from 1${hint}`);
 }
 
 /** @param {Entry | undefined} copy @param {any} entry @returns {copy is Entry} */
@@ -118,7 +125,7 @@ function checkLength(name, entries) {
 /** Returns the earlier copy if nothing has changed. @param {any} log @param {Entry[]} earlier */
 function copyLog(log, earlier) {
   if (!Array.isArray(log) || log[0]?.term !== 0) {
-    refuse("this.log", log, "a list that begins with the placeholder { term: 0 }");
+    refuse(inServer("log"), log, "a list that begins with the placeholder { term: 0 }");
   }
   checkLength("this.log", log);
 
@@ -128,15 +135,16 @@ function copyLog(log, earlier) {
 
   const copy = earlier.slice(0, same);
   for (let index = same; index < log.length; index += 1) {
-    copy.push(index === 0 ? entryOf(log[0]) : checkedEntry("this.log", index, log[index]));
+    copy.push(index === 0 ? entryOf(log[0]) : checkedEntry(inServer("log"), index, log[index]));
   }
   return copy;
 }
 
 /** @param {Server} server @param {number[]} ids @param {Saved | undefined} earlier @returns {Saved} */
 export function savedOf({ currentTerm, votedFor, log }, ids, earlier) {
-  if (votedFor !== null && !ids.includes(votedFor)) refuse("this.votedFor", votedFor, "null or the id of a server");
-  return { term: whole("this.currentTerm", currentTerm), vote: votedFor, log: copyLog(log, earlier?.log ?? []) };
+  if (votedFor !== null && !ids.includes(votedFor))
+    refuse(inServer("votedFor"), votedFor, "null or the id of a server");
+  return { term: whole(inServer("currentTerm"), currentTerm), vote: votedFor, log: copyLog(log, earlier?.log ?? []) };
 }
 
 /** Returns the variables with which a server starts. @param {Saved} saved */
@@ -151,13 +159,13 @@ export function stateOf(server, ids, earlier) {
   const { term, vote, log } = savedOf(server, ids, earlier);
   const { role } = server;
   if (role !== "follower" && role !== "candidate" && role !== "leader") {
-    refuse("this.role", role, '"follower", "candidate" or "leader"');
+    refuse(inServer("role"), role, '"follower", "candidate" or "leader"');
   }
 
-  const commit = whole("this.commitIndex", server.commitIndex);
+  const commit = whole(inServer("commitIndex"), server.commitIndex);
   // A server that deletes a committed entry breaks a rule, which tells more.
   if (commit >= log.length && commit !== earlier?.commit) {
-    refuse("this.commitIndex", commit, `at most the index of the last entry, which is ${log.length - 1}`);
+    refuse(inServer("commitIndex"), commit, `at most the index of the last entry, which is ${log.length - 1}`);
   }
   return { term, vote, log, role, commit, matches: role === "leader" ? matchesOf(server, ids) : [] };
 }
@@ -168,7 +176,7 @@ function matchesOf({ id: own, matchIndex }, ids) {
   const matches = [];
   for (const id of ids) {
     const index = matchIndex instanceof Map ? matchIndex.get(id) : matchIndex?.[id];
-    if (id !== own && index !== undefined) matches[id] = whole(`this.matchIndex[${id}]`, index);
+    if (id !== own && index !== undefined) matches[id] = whole(itemOf(inServer("matchIndex"), id), index);
   }
   return matches;
 }
@@ -181,16 +189,17 @@ function matchesOf({ id: own, matchIndex }, ids) {
  * @returns {Fields}
  */
 export function fieldsOf(call, request, sender, log) {
-  if (typeof request !== "object" || request === null) refuse(`The request of ${call}`, request, "an object");
+  if (typeof request !== "object" || request === null) refuse({ name: `The request of ${call}` }, request, "an object");
   const idName = call === "RequestVote" ? "candidateId" : "leaderId";
-  if (request[idName] !== sender) refuse(`${idName} in ${call}`, request[idName], `this.id, which is ${sender}`);
+  if (request[idName] !== sender)
+    refuse({ name: `${idName} in ${call}` }, request[idName], `this.id, which is ${sender}`);
 
   const known = FIELDS[call];
-  const needed = (/** @type {string} */ name) => whole(`${name} in ${call}`, request[name]);
+  const needed = (/** @type {string} */ name) => whole({ name: `${name} in ${call}` }, request[name]);
   const optional = (/** @type {string} */ name) => (name in request && known.includes(name) ? needed(name) : undefined);
 
   const { entries = [] } = call === "AppendEntries" ? request : {};
-  if (!Array.isArray(entries)) refuse(`entries in ${call}`, entries, "a list");
+  if (!Array.isArray(entries)) refuse({ name: `entries in ${call}` }, entries, "a list");
   checkLength("entries", entries);
   const place = (/** @type {string} */ name) => (entries.length > 0 ? needed(name) : (optional(name) ?? 0));
   const prevLogIndex = place("prevLogIndex");
@@ -204,7 +213,7 @@ export function fieldsOf(call, request, sender, log) {
     prevLogTerm: place("prevLogTerm"),
     entries: Array.from(entries, (entry, at) => {
       const copy = log[prevLogIndex + 1 + at];
-      return isCopyOf(copy, entry) ? copy : checkedEntry("entries", at, entry);
+      return isCopyOf(copy, entry) ? copy : checkedEntry({ name: "entries" }, at, entry);
     }),
     leaderCommit: optional("leaderCommit"),
     own: ownNames.length > 0 ? JSON.stringify(ownNames.map((name) => [name, request[name]])) : "",
@@ -214,8 +223,9 @@ export function fieldsOf(call, request, sender, log) {
 /** @param {Call} call @param {any} reply @returns {Answer} */
 export function answerOf(call, reply) {
   const name = ANSWERS[call];
-  if (typeof reply !== "object" || reply === null) refuse(`The result of on${call}`, reply, `{ term, ${name} }`);
-  if (typeof reply[name] !== "boolean") refuse(`${name} in the reply`, reply[name], "true or false");
-  const term = whole("term in the reply", reply.term);
+  if (typeof reply !== "object" || reply === null)
+    refuse({ name: `The result of on${call}` }, reply, `{ term, ${name} }`);
+  if (typeof reply[name] !== "boolean") refuse({ name: `${name} in the reply` }, reply[name], "true or false");
+  const term = whole({ name: "term in the reply" }, reply.term);
   return { term, accepts: reply[name], hasOwnFields: Object.keys(reply).length > 2 };
 }

@@ -31,11 +31,9 @@ export class Harm {
 
   /** @param {Event} event */
   see(event) {
-    const { id, before, after, answer } = event;
+    const { before, after, answer } = event;
     if (after.role === "leader") this.#checkLeader(event);
-    if (after.commit > before.commit) {
-      this.#commit(event, after.log, before.commit + 1, after.commit, (name) => `S${id} commits ${name}`);
-    }
+    if (after.commit > before.commit) this.#raiseCommitIndex(event);
     if (answer?.call === "AppendEntries" && answer.reply?.accepts) this.#countCopies(event);
   }
 
@@ -61,6 +59,18 @@ export class Harm {
     }
   }
 
+  /** @param {Event} event */
+  #raiseCommitIndex(event) {
+    const { id, before, after } = event;
+    const { log, term, commit } = after;
+    const isOwn = after.role === "leader" && log[commit]?.term === term;
+
+    this.#commit(event, log, before.commit + 1, commit, (name, entry) => {
+      if (!isOwn || entry.term === term) return `S${id} commits ${name}`;
+      return `S${id} commits ${entryName(log[commit], commit)} of its own term, and ${name} with it`;
+    });
+  }
+
   /**
    * An entry is committed once a majority has accepted it in its own term, even if nobody knows (§5.3).
    *
@@ -76,13 +86,12 @@ export class Harm {
       (other === reign.id ? reign.saved : (reign.accepted[other] ?? 0)) >= last;
     const group = this.#history.ids.filter(has);
     if (!this.#history.isMajority(group.length)) return;
-    this.#commit(
-      event,
-      reign.log,
-      1,
-      last,
-      (name) => `the majority of ${names(group)} stores ${name}, so it counts as committed`,
-    );
+
+    // Copies commit only the entry of the leader's own term. For an older entry, they would prove nothing (Figure 8).
+    const counted = entryName(reign.log[last], last);
+    const reason = `a majority (${names(group)}) stores ${counted} from the leader's own term, so it counts as committed`;
+    this.#commit(event, reign.log, 1, last - 1, (name) => `${reason}, and ${name} with it`);
+    this.#commit(event, reign.log, last, last, () => reason);
   }
 
   /**
@@ -90,14 +99,14 @@ export class Harm {
    * @param {Entry[]} log
    * @param {number} first
    * @param {number} last
-   * @param {(entry: string) => string} tell
+   * @param {(name: string, entry: Entry) => string} tell
    */
   #commit({ number, at, id, after: { term } }, log, first, last, tell) {
     for (let index = first; index <= last; index += 1) {
       const [entry, earlier] = [/** @type {Entry} */ (log[index]), this.#commits[index]];
       if (isSameEntry(entry, earlier?.entry)) continue;
 
-      const words = tell(entryName(entry, index));
+      const words = tell(entryName(entry, index), entry);
       if (!earlier) {
         this.#commits[index] = { entry, term, event: number, how: `In term ${term}, ${words}.` };
         continue;

@@ -68,7 +68,7 @@ class Run {
 
     const down = cluster.machines.find(({ server }) => !server);
     if (down) {
-      this.#reachGoal((waited) => `Only S${down.id} is down, but after ${waited}`);
+      this.#reachGoal((waited) => `Only S${down.id} is still crashed, but after ${waited}`);
       network.restart(down.id);
     }
     const ended = seconds(world.now);

@@ -185,7 +185,7 @@ export const SENTENCES = {
     says:
       "After each success, the leader raises `this.commitIndex` to the last entry " +
       "that more than half of all servers have, itself included.",
-    why: "Each later leader needs a vote from one of these servers.",
+    why: "Each later leader needs a vote from one of these servers. That protects only entries of the current term, as step 7 shows.",
   },
   announce: {
     step: 6,

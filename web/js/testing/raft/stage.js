@@ -139,7 +139,7 @@ export class Stage {
   /** Delivers a message, even for a second time. @param {Message} message */
   deliver(message) {
     const [event] = this.deliverAll([message]);
-    need(event, `S${message.to} is down`);
+    need(event, `S${message.to} has crashed`);
     return event;
   }
 

@@ -109,7 +109,11 @@ function expectCommitAfter(stage, success, index) {
   if (event.after.commit < index) stage.wake(1);
 
   const { commit } = stage.state(1);
-  expect(commit === index, event, `knows that a majority has entry ${index}, but its commitIndex stays ${commit}`);
+  expect(
+    commit === index,
+    event,
+    `knows that a majority has entry ${index} of its own term, but its commitIndex stays ${commit}`,
+  );
 }
 
 /** @param {Stage} stage */
