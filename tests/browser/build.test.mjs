@@ -80,7 +80,7 @@ test("a failure shows its cause in the code, then Figure 8, and opens in the lab
   const isInSight = (line) =>
     line.getBoundingClientRect().bottom <= line.closest("#story").getBoundingClientRect().bottom;
   assert.ok(await story.locator(".latest").evaluate(isInSight));
-  await page.locator(".cell.rival").first().waitFor();
+  await page.locator(".cell.harm").first().waitFor();
   await button("Show the wrong step").click();
   assert.match(await story.locator(".latest").innerText(), /Wrong step: S1 commits entry 1/);
 

@@ -178,6 +178,16 @@ test("every commit is reported once, and the logs show the latest entries", asyn
   assert.deepEqual(await log.locator(".cell").allTextContents(), ["1x=16", "1x=17", "1x=18", "1x=19", "1x=20", "1x=1"]);
 });
 
+test("a no-op has its name, and the legend has the marks of the picture", async () => {
+  const page = await browser.open("plain.html", { body: '<raft-cluster seed="42" servers="3" paused></raft-cluster>' });
+  const legend = () => page.locator(".legend > span").allTextContents();
+  assert.deepEqual(await legend(), []);
+
+  await first(page, ({ simulation }) => simulation.advance(1_000));
+  assert.deepEqual(await page.locator(".cell span").allTextContents(), ["no-op", "no-op", "no-op"]);
+  assert.deepEqual(await legend(), ["committed", "commit index"]);
+});
+
 test("a lesson from a URL plays from beat to beat", async () => {
   const lesson = readFileSync(path.join(repository, "static/scenarios/08-figure-8.json"), "base64");
   const body = `<raft-cluster lesson="data:application/json;base64,${lesson}" beat="1"></raft-cluster>`;
@@ -201,7 +211,7 @@ test("a lesson from a URL plays from beat to beat", async () => {
   await first(page, (element) => element.setAttribute("beat", "6"));
   await says("(d) S5 leads term 5");
   await page.getByRole("button", { name: "Next" }).click();
-  await page.locator("button:disabled", { hasText: "Next" }).waitFor();
+  await page.getByRole("button", { name: "Next", disabled: true }).waitFor();
   const logs = await first(page, ({ simulation }) =>
     simulation.view().servers.map(({ log }) => log.map(({ term }) => term)),
   );

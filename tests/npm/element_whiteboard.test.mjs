@@ -37,7 +37,7 @@ test("the text can be the content, a child or the attribute, with any indentatio
   for (const element of await page.locator("raft-cluster").all()) {
     assert.deepEqual(await drawn(element), ["1 2", "1 2", "1 3"]);
     assert.match(await said(element), /^Is entry 2 safe\?/);
-    assert.equal(await element.locator("footer span").textContent(), "0 of 2");
+    assert.equal(await element.locator("footer span").textContent(), "The start");
   }
   assert.deepEqual([page.errors, page.warnings], [[], []]);
 });
@@ -88,6 +88,56 @@ test("Next plays a line, and an impossible line is the last beat", async () => {
   assert.ok(await next.isDisabled());
 });
 
+test("the picture has the author's names and commands", async () => {
+  const text = "S0: 1:add 2:x=3 2\nS1: 1:add\nS2: 1:add 3\nS2 wins with S1";
+  const page = await open(`<raft-cluster whiteboard="${text}"></raft-cluster>`);
+  assert.doesNotMatch(await said(page), /S\d/, "the opening translates no names");
+  assert.deepEqual(await page.getByRole("img", { name: "S0:" }).locator(".cell span").allTextContents(), ["add", "x=3", ""]);
+
+  await goTo(page, 1);
+  assert.deepEqual(await page.locator(".row[role=img] b").allInnerTexts(), ["S0", "S1", "S2\nleader"]);
+  assert.equal(await page.getByRole("button", { name: "Cut the link between S0 and S2" }).count(), 1);
+  const leader = page.getByRole("button", { name: "Crash S2, a leader" });
+  assert.equal(await leader.locator("text").first().textContent(), "S2");
+
+  await leader.click();
+  assert.equal(await change(page, ({ simulation }) => simulation.view().servers[2].role), null);
+});
+
+test("the keys of the step bar press Back and Next, and reach the page when no step is left", async () => {
+  const page = await open(`<raft-cluster whiteboard="${LOST}"></raft-cluster>`, { reducedMotion: "reduce" });
+  const passed = await page.evaluateHandle(() => {
+    const keys = [];
+    addEventListener("keydown", ({ key }) => keys.push(key));
+    return keys;
+  });
+  await page.getByRole("button", { name: "Next" }).focus();
+
+  for (const [key, position] of [
+    ["ArrowRight", "Step 1 of 2"],
+    ["Backspace", "The start"],
+    ["PageDown", "Step 1 of 2"],
+    ["PageDown", "Step 2 of 2"],
+    ["ArrowRight", "Step 2 of 2"],
+    ["ArrowLeft", "Step 1 of 2"],
+    ["PageUp", "The start"],
+  ]) {
+    await page.keyboard.press(key);
+    assert.equal(await page.locator("footer span").textContent(), position, key);
+  }
+  assert.deepEqual(await passed.jsonValue(), ["ArrowRight"]);
+});
+
+test("a figure without steps has a step bar only to undo the visitor's change", async () => {
+  const page = await open('<raft-cluster whiteboard="S1: 1\nS2: 1"></raft-cluster>');
+  const back = page.getByRole("button", { name: "Back" });
+  assert.equal(await back.count(), 0);
+
+  await page.getByRole("button", { name: "Crash S1" }).click();
+  await back.click();
+  assert.equal(await page.getByRole("button", { name: "Crash S1" }).count(), 1);
+});
+
 test("logs that can't arise say why", async () => {
   const page = await open('<raft-cluster whiteboard="impossible"></raft-cluster>');
   assert.match(await said(page), /These logs can't arise\. \w/);
@@ -108,7 +158,7 @@ test("an unusable text shows its problem, and a new text replaces it", async () 
       // A framework changes attributes in the same turn.
       element.setAttribute("theme", "dark");
     }, LOST);
-    await page.getByText("0 of 2").waitFor();
+    await page.getByText("The start", { exact: true }).waitFor();
     assert.deepEqual([await drawn(page), page.errors], [["1 2", "1 2", "1 3"], []]);
   }
 });

@@ -90,7 +90,7 @@ class Attack {
   #open() {
     const [bench, { run, script, departure }] = [this.#bench, this.#recorder];
     const aim = "Can you get two leaders in one term, or lose a committed entry?";
-    const how = "Click a server to crash it, or a link to cut it. Draw a line to split the network.";
+    const how = "Click a server to crash it, or a link to cut it. Draw a line to partition the network.";
     const keys = "The servers and the links follow this text. Arrow keys move among them, and Enter acts.";
     say("Attack it", [make("p", {}, aim), make("p", { class: "muted" }, how), make("p", { class: "unseen" }, keys)]);
     if (departure) this.#report();

@@ -1,6 +1,7 @@
 // @ts-check
 // The keys of the lab, for the player and for an attack. They never act while people type.
 
+import { STEP_KEYS } from "../js/element/steps.js";
 import { hasLetterKeys, setHelp, showHelp } from "./header.js";
 import { looksAt } from "./run.js";
 
@@ -40,13 +41,13 @@ function playerKeys({ player, hand }) {
   const back = () => player.goTo(run.story.findLast((one) => one < place) ?? 0);
   const forward = () => player.goTo(run.story.find((one) => one > place) ?? last);
   const beforeFault = () => player.goTo(run.steps.findLastIndex(({ weight }, at) => weight === 2 && at <= place) - 1);
+  const steps = Object.entries(STEP_KEYS).map(([key, direction]) => [key, () => player.goTo(place + direction)]);
   return {
+    ...Object.fromEntries(steps),
     " ": () => player.toggle(),
-    ArrowLeft: () => player.goTo(place - 1),
-    ArrowRight: () => player.goTo(place + 1),
     ",": back,
     ".": forward,
-    // Clickers for presentations send these two.
+    // A presenter's clicker skips the events that the story leaves out.
     PageUp: back,
     PageDown: forward,
     Home: () => player.goTo(0),

@@ -1,6 +1,6 @@
 // @ts-check
-// Draws a moment of a run with the ring and the logs of `<raft-cluster>`. It adds the roles in words, the server that
-// acts, each server's own commitIndex, and a key.
+// Draws a moment of a run with the ring and the logs of `<raft-cluster>`. It turns the run into the plain data that they
+// take, with a caption for each role, and a mark for the server that acts.
 
 import { drawLogs } from "../js/element/logs.js";
 import { createRing } from "../js/element/ring.js";
@@ -18,7 +18,8 @@ const COLUMNS = 6;
 const FLYING_MAX = 100;
 /** A message stops at this part of its way, so that it is visible in the step that handles it. */
 const ARRIVED = 0.88;
-const BOX = "M-7 -6H7V6H-7Z";
+/** The room for the roles above and below the ring, in units of the picture. */
+const CAPTION_MARGIN = 18;
 
 /** @param {string} words @param {string} looks @param {string} d */
 const symbol = (words, looks, d) =>
@@ -31,70 +32,62 @@ export class Picture {
   selected = 0;
   #svg = /** @type {SVGSVGElement} */ (make("svg", { role: "group", "aria-label": "Cluster" }));
   #stage = /** @type {HTMLElement} */ (make("div", { class: "stage" }, this.#svg));
-  #logs = make("div");
-  #rival = /** @type {HTMLElement} */ (symbol("replaces a committed entry", "box rival", BOX));
-  #table;
+  #logs = /** @type {HTMLElement} */ (make("div"));
   #ring;
   #run = emptyRun();
+  #place = -1;
   #commits = new Commits(this.#run);
   #view = { servers: /** @type {Server[]} */ ([]), cuts: [{ from: 0, to: 0 }] };
 
   /** @param {HTMLElement} host @param {(move: Move) => void} act */
   constructor(host, act) {
-    this.#ring = createRing(this.#svg, act);
+    this.#ring = createRing(this.#svg, act, { margin: CAPTION_MARGIN });
     drawToSplit(this.#svg, (group) => act({ type: "split", group }));
 
     const messages = legend(
       symbol("vote", "packet", "M0 -8L8 0L0 8L-8 0Z"),
       symbol("heartbeat", "packet", "M4 0A4 4 0 1 1 4 -.01Z"),
-      symbol("entries", "packet", BOX),
+      symbol("entries", "packet", "M-7 -6H7V6H-7Z"),
       symbol("reply", "hollow", "M5 0A5 5 0 1 1 5 -.01Z"),
       symbol("lost", "lost", "M-6 -6L6 6M6 -6L-6 6"),
     );
-    const entries = legend(
-      symbol("committed", "box", BOX),
-      symbol("not committed", "box open", BOX),
-      symbol("own commitIndex", "bar", "M0 -8V8"),
-      this.#rival,
-    );
-    this.#table = /** @type {HTMLElement} */ (make("div", { class: "table" }, this.#logs, entries));
 
-    host
-      .attachShadow({ mode: "open" })
-      .append(make("style", {}, STYLE + OWN_STYLE), this.#stage, messages, this.#table);
+    host.attachShadow({ mode: "open" }).append(make("style", {}, STYLE + OWN_STYLE), this.#stage, messages, this.#logs);
   }
 
   /** @param {Run} run @param {"live" | "finished"} kind People can act on the ring of a live run. */
   open(run, kind) {
     [this.#run, this.#commits] = [run, new Commits(run)];
-    this.#table.hidden = kind !== "live" && !run.steps.some(({ server }) => server?.log.length);
-    this.#rival.hidden = run.harm === undefined;
+    this.#logs.hidden = kind !== "live" && !run.steps.some(({ server }) => server?.log.length);
     this.#stage.inert = kind !== "live";
     this.#stage.classList.toggle("live", kind === "live");
-    this.select(0);
+    this.selected = 0;
   }
 
   /** @param {number} id */
   select(id) {
     this.selected = id;
-    for (const [at, group] of this.#groups().entries()) group.setAttribute("data-selected", String(at + 1 === id));
+    this.show(this.#place);
   }
 
   /** Draws the servers after a step, and returns words about them. @param {number} place */
   show(place) {
+    this.#place = place;
     const looks = looksAt(this.#run, place);
-    const servers = looks.map((look, at) => this.#serverOf(look, at + 1, place));
+    const newestTerm = Math.max(...looks.map((look) => (look?.role === "leader" ? look.term : 0)));
+    const servers = looks.map((look, at) => ({
+      ...this.#serverOf(look, at + 1, place),
+      ...this.#labelsOf(look, at + 1, newestTerm),
+    }));
     const cuts = (this.#run.steps[place]?.cuts ?? []).flatMap((cut) => [cut, { from: cut.to, to: cut.from }]);
     this.#view = { servers, cuts };
 
     this.#ring.update(this.#view);
-    this.#labelServers(looks, place);
-    drawLogs(this.#logs, { servers }, COLUMNS);
-    this.#markCommits();
+    drawLogs(this.#logs, { servers }, { columnsMax: COLUMNS, command: commandOf });
 
     const each = servers.map(({ id, role, term, log }) => {
       const terms = log.length > 0 ? `, with entries of the terms ${log.map((entry) => entry.term).join(", ")}` : "";
-      return `S${id} is ${role ? `a ${role}` : "down"} in term ${term}${terms}.`;
+      return `S${id} ${role ? `is a ${role}` : "has crashed"} in term ${term}${terms}.`;
     });
     return each.join(" ");
   }
@@ -115,8 +108,6 @@ export class Picture {
     this.#ring.move({ ...this.#view, packets }, now);
   }
 
-  #groups = () => Array.from(this.#svg.querySelectorAll("g:has(> .disc)"));
-
   /**
    * Returns a server in the form that the element draws.
    *
@@ -128,8 +119,8 @@ export class Picture {
   #serverOf(look, id, place) {
     const { role = "follower", term = 0, commitIndex = 0, log = [], timer = null } = look ?? {};
     const entries = log.map((entry) => {
-      const [state, [key, value]] = [this.#commits.stateOf(entry, place), entry.command.split("=")];
-      return { ...entry, state, committed: state !== "open", op: entry.command ? { key, value, type: "" } : undefined };
+      const state = this.#commits.stateOf(entry, place);
+      return { ...entry, committed: state !== "open", harm: state === "rival", op: writeOf(entry) };
     });
     const voters = role === "candidate" ? votersOf(this.#run, place, { id, term }) : [];
     const drawn = {
@@ -141,47 +132,39 @@ export class Picture {
     return { id, role: role === "down" ? null : role, term, commitIndex, log: entries, ...drawn };
   }
 
-  /** @param {(import("./run.js").Look | undefined)[]} looks @param {number} place */
-  #labelServers(looks, place) {
-    const { servers } = this.#view;
+  /**
+   * Returns the words and the marks of a server in the ring.
+   *
+   * @param {import("./run.js").Look | undefined} look
+   * @param {number} id
+   * @param {number} newestTerm The highest term that has a leader.
+   */
+  #labelsOf(look, id, newestTerm) {
     const { steps, wrong, harm } = this.#run;
-    const newest = Math.max(...servers.map(({ role, term }) => (role === "leader" ? term : 0)));
-    const mark = place === wrong?.place || place === harm ? "wrong" : "acting";
+    const { role = "follower", term = 0 } = look ?? {};
+    const isAbsent = steps.length > 0 && !look;
+    const isWrong = this.#place === wrong?.place || this.#place === harm;
 
-    for (const [at, group] of this.#groups().entries()) {
-      const { id, role, term } = /** @type {Server} */ (servers[at]);
-      const isAbsent = steps.length > 0 && !looks[at];
-      const word = role === "leader" && term < newest ? "old leader" : (role ?? "");
-      (group.querySelector(".role") ?? this.#addLabel(group, at)).textContent = isAbsent ? "" : word;
-      group.setAttribute("data-is", isAbsent ? "absent" : steps[place]?.server?.id === id ? mark : "");
-      // Voice control needs the visible words of a server in its name, in their order.
-      group.setAttribute("aria-label", role ? `Crash S${id}, term ${term}, ${word}` : `Restart S${id}, crashed`);
-    }
+    const classes = [];
+    if (isAbsent) classes.push("absent");
+    if (id === steps[this.#place]?.server?.id) classes.push(isWrong ? "wrong" : "acting");
+    if (id === this.selected) classes.push("selected");
+    const marks = classes.join(" ");
+
+    // Voice control needs the visible words of a server in its name, in their order.
+    if (role === "down") return { marks, spoken: `Restart S${id}, crashed` };
+    const word = role === "leader" && term < newestTerm ? "old leader" : role;
+    return { marks, caption: isAbsent ? "" : word, spoken: `Crash S${id}, term ${term}, ${word}` };
   }
+}
 
-  /** Completes a new server, and returns the text for its role. @param {Element} group @param {number} at */
-  #addLabel(group, at) {
-    const { servers } = this.#run;
-    // The element's picture has wide margins at its sides, and none for the words above and below it.
-    if (at === 0) this.#svg.setAttribute("viewBox", `18 -18 324 ${this.#svg.viewBox.baseVal.height + 36}`);
-    group.prepend(make("circle", { class: "halo", r: 43 }));
-    group.querySelector("text")?.append(" ");
+/** The tests always give a command, so an entry without one is the program's no-op. @param {{ command: string }} entry */
+const commandOf = ({ command }) => command || "no-op";
 
-    const isLow = Math.cos((2 * Math.PI * at) / servers) < -0.1;
-    const label = make("text", { class: "role", y: isLow ? 62 : -53 });
-    group.append(" ", label);
-    return label;
-  }
-
-  #markCommits() {
-    const [head, ...rows] = this.#logs.children;
-    const first = Number(head?.children[1]?.textContent);
-    for (const [at, { commitIndex, log }] of this.#view.servers.entries()) {
-      const cellOf = (/** @type {number} */ index) => rows[at]?.children[index - first + 1];
-      cellOf(commitIndex)?.classList.add("known");
-      for (const { index, state } of log) if (state === "rival" && index >= first) cellOf(index)?.classList.add(state);
-    }
-  }
+/** Returns the write that the ring names at a commit. @param {{ command: string }} entry */
+function writeOf({ command }) {
+  const [key, value] = command.split("=");
+  return command ? { key, value } : undefined;
 }
 
 /**
@@ -190,5 +173,5 @@ export class Picture {
  * @property {string | null} role
  * @property {number} term
  * @property {number} commitIndex
- * @property {{ index: number, term: number, state: string }[]} log
+ * @property {{ index: number, term: number }[]} log
  */

@@ -86,7 +86,7 @@ export const STEPS = [
     handlers: ["onAppendEntries", "onAppendEntriesReply"],
     tests: [
       { name: "A calm network", goal: "stable", faults: [], disk, runs: 20 },
-      { name: "Crashes and splits", goal: "stable", faults: ["crashes", "splits", "loss"], disk, runs: 60 },
+      { name: "Crashes and partitions", goal: "stable", faults: ["crashes", "splits", "loss"], disk, runs: 60 },
       { name: "Late and repeated messages", goal: "stable", faults: LATE, disk, runs: 150 },
     ],
     passed: "Your cluster keeps its leader, and replaces a lost one. Now it can take commands.",
@@ -140,7 +140,7 @@ export const STEPS = [
     tests: [
       { name: "Leaders crash", goal: "copied", faults: ["crashes"], disk, runs: 80 },
       {
-        name: "The network splits",
+        name: "Partitions",
         goal: "copied",
         faults: ["splits", "loss", "crashes", "timeouts"],
         disk,

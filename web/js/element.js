@@ -238,8 +238,9 @@ export class RaftCluster extends Base {
       this.#hash = sim.hash;
       const columns = shown ? undefined : beats ? LESSON_COLUMNS : COLUMNS;
       this.#view = sim.view({ last: columns });
+      this.#view.servers.forEach((server, place) => (server.name = shown?.names[place]));
       this.#ring.update(this.#view);
-      drawLogs(this.#panel.logs, this.#view, columns, shown);
+      drawLogs(this.#panel.logs, this.#view, shown ?? { columnsMax: columns });
     }
     this.#ring.move(this.#view, sim.now);
     const text = beats ? beats[beat].text : describe(this.#view);

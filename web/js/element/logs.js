@@ -1,12 +1,19 @@
-// Shows the end of each server's log, or the whole logs of a whiteboard.
+// Draws logs in the notation of the page: an entry has its term on top and its command below. It is solid and filled once
+// any server has committed it, and dashed until then. The legend names only the marks that are in the picture.
 
-import { make, set, termClass } from "./dom.js";
+import { make, termClass } from "./dom.js";
 import { tally } from "./tally.js";
-import { findLeader } from "./words.js";
+import { commandOf, findLeader, nameOf, roleOf } from "./words.js";
 
 const COLUMNS_MIN = 6;
-// Longer texts do not fit into a cell.
-const TEXT_MAX = 6;
+// The class of each mark, and its words in the legend.
+const MARKS = {
+  committed: "committed",
+  open: "not committed",
+  unsaved: "not on disk",
+  harm: "lost or wrong",
+  known: "commit index",
+};
 
 // Returns the index of the last entry. The log may lack its beginning.
 export const lastIndex = ({ base, log }) => log.at(-1)?.index ?? base.index;
@@ -14,51 +21,63 @@ export const lastIndex = ({ base, log }) => log.at(-1)?.index ?? base.index;
 // Returns the index of the last committed entry. `commitIndex` is lower until the server learns of the commit.
 export const lastCommitted = ({ log, commitIndex }) => log.findLast((entry) => entry.committed)?.index ?? commitIndex;
 
-// Without `columnsMax`, the logs are whole from the index `first` on.
-export function drawLogs(table, { servers }, columnsMax, { first = 1, hasCommands = true } = {}) {
-  const ends = servers.map(lastIndex);
-  const last = Math.max(first - 1 + COLUMNS_MIN, ...ends);
-  const columns = Math.min(last - first + 1, columnsMax ?? Infinity);
+// Draws the last `columnsMax` indexes from `first` on. `command` returns the text below the term of an entry.
+// A server can have a `name`, and an entry with `harm` gets a red edge.
+/** @param {{ columnsMax?: number, first?: number, command?: (entry: any) => string }} options */
+export function drawLogs(table, { servers }, options) {
+  const { columnsMax = Infinity, first = 1, command = commandOf } = options;
+  const last = Math.max(first - 1 + COLUMNS_MIN, ...servers.map(lastIndex));
+  const columns = Math.min(last - first + 1, columnsMax);
   const indexes = Array.from({ length: columns }, (_, place) => last - columns + 1 + place);
-  set(table, { class: columns > COLUMNS_MIN ? "logs dense" : "logs" });
-  table.classList.toggle("whole", !columnsMax);
-  table.style.setProperty("--columns", columns);
-  const rows = servers.map(({ id, role, base, log, commitIndex }, place) =>
-    make(
-      "div",
-      {
-        class: role ? "row" : "row down",
-        role: "img",
-        "aria-label": `S${id}: ${ends[place]} entries, ${commitIndex} committed`,
-      },
-      make("b", {}, `S${id}`),
-      ...indexes.map((index) => cell(log[log.length - 1 + index - ends[place]], index <= base.index, hasCommands)),
-    ),
-  );
+  const letters = Math.max(...servers.map((server) => nameOf(server).length));
+  table.className = "logs";
+  table.style.cssText = `--columns:${columns};--name:${letters}ch`;
+
   const numbers = indexes.map((index) => make("span", {}, index, copies(servers, index)));
-  table.replaceChildren(make("div", { class: "row head", "aria-hidden": true }, make("b"), ...numbers), ...rows);
+  const head = make("div", { class: "row head", "aria-hidden": true }, make("b"), ...numbers);
+  table.replaceChildren(head, ...servers.map((server) => row(server, indexes, command)));
+
+  const marks = Object.keys(MARKS).filter((mark) => table.querySelector(`.${mark}`));
+  const keys = marks.map((mark) => make("span", {}, make("span", { class: `key t t0 ${mark}` }), MARKS[mark]));
+  table.append(make("p", { class: "legend", "aria-hidden": true }, ...keys));
 }
+
+function row(server, indexes, command) {
+  const name = nameOf(server);
+  const role = roleOf(server);
+  return make(
+    "div",
+    { class: "row", role: "img", "aria-label": `${name}: ${lastIndex(server)} entries, ${server.commitIndex} committed` },
+    make("b", {}, name, make("small", {}, role === "follower" ? "" : role)),
+    ...indexes.map((index) => cell(server, index, command)),
+  );
+}
+
+const entryAt = (server, index) => server?.log.find((entry) => entry.index === index);
 
 // Shows how far the copies of the leader's entry have added up towards the mark for the majority. Copies don't commit an
 // entry of an earlier term.
 function copies(servers, index) {
-  const entryOf = (server) => server?.log.find((entry) => entry.index === index);
   const leader = findLeader({ servers });
-  const entry = entryOf(leader);
+  const entry = entryAt(leader, index);
   if (!entry || entry.committed || entry.term !== leader.term) return make("u");
 
   const hasSaved = (copy) => copy?.term === entry.term && copy.durable !== false;
-  const { has, needed } = tally(leader.membership, (id) => hasSaved(entryOf(servers[id - 1])));
+  const { has, needed } = tally(leader.membership, (id) => hasSaved(entryAt(servers[id - 1], index)));
   const bar = make("u", { title: `${has} of the ${needed} copies that it needs` });
   bar.style.cssText = `--has:${has};--needed:${needed}`;
   return bar;
 }
 
-function cell(entry, isInSnapshot, hasCommands) {
-  if (!entry) return make("span", isInSnapshot ? { class: "cell saved", title: "in the snapshot" } : {});
-  const { term, op, committed } = entry;
-  const text = op && hasCommands ? (op.value ? `${op.key}=${op.value}` : `${op.key} ${op.type}`) : "";
-  const looks = `cell ${termClass(term)}${committed ? "" : " open"}`;
-  const short = text.length > TEXT_MAX ? "" : text;
-  return make("span", { class: looks, title: text }, make("i", {}, term), make("span", {}, short));
+function cell(server, index, command) {
+  const entry = entryAt(server, index);
+  if (!entry) return make("span", index <= server.base.index ? { class: "cell saved", title: "in the snapshot" } : {});
+
+  const marks = [termClass(entry.term), entry.committed ? "committed" : "open"];
+  if (entry.durable === false) marks.push("unsaved");
+  if (entry.harm) marks.push("harm");
+  if (index === server.commitIndex) marks.push("known");
+
+  const text = command(entry);
+  return make("span", { class: `cell ${marks.join(" ")}`, title: text }, make("i", {}, entry.term), make("span", {}, text));
 }

@@ -18,7 +18,7 @@ export function findFeat(before, { role, term, commitIndex, log }) {
   if (!before || role !== "leader") return undefined;
   if (before.role !== role || before.term !== term) return `wins term ${term}`;
 
-  // The empty entry follows every election at once, and would hide the win.
+  // The no-op follows every election at once, and would hide the win.
   const op = commitIndex > before.commitIndex && log.find(({ index }) => index === commitIndex)?.op;
   if (!op) return undefined;
   const write = `${op.key}=${op.value}`;

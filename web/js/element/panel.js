@@ -1,12 +1,16 @@
 // The parts of the element around the picture: messages, the sentence and the buttons.
 
 import { isHidden, make, set } from "./dom.js";
+import { position, STEP_KEYS } from "./steps.js";
+
+// A button with `disabled` would lose the focus at the first and at the last step.
+const isAvailable = (button) => !button.matches("[hidden],[aria-disabled=true]");
 
 // `actions` has a function for each button.
 export function createPanel(root, actions) {
   const button = (text, action) => {
     const made = make("button", {}, text);
-    made.onclick = action;
+    made.onclick = () => isAvailable(made) && action();
     return made;
   };
   const problem = make("p", { role: "alert" });
@@ -20,11 +24,22 @@ export function createPanel(root, actions) {
   const play = button("Play", actions.play);
   const controls = [play, button("Step back", actions.stepBack), button("Restart", actions.restart)];
   const write = button("Write", actions.write);
-  const bar = make("footer", {}, previous, next, count, ...controls, write);
+  const bar = make("footer", {}, previous, count, next, ...controls, write);
   const body = make("div", {}, say, make("main", {}, picture, logs), bar);
   set(next, { class: "main" });
-  // These keys press a button, and must not also go to the next slide.
-  bar.onkeydown = (event) => /^( |Enter)$/.test(event.key) && !isHidden(bar) && event.stopPropagation();
+  const showSteps = (hasSteps) => (previous.hidden = count.hidden = next.hidden = !hasSteps);
+  bar.onkeydown = (event) => {
+    if (isHidden(bar) || event.altKey || event.ctrlKey || event.metaKey) return;
+
+    const direction = STEP_KEYS[event.key];
+    const step = direction > 0 ? next : previous;
+    if (direction && isAvailable(step)) {
+      step.click();
+      event.preventDefault();
+    } else if (!/^( |Enter)$/.test(event.key)) return;
+    // This key presses a button, and must not also go to the next slide.
+    event.stopPropagation();
+  };
   // A click or a tap leaves the focus where it is, so the keys still turn the slides.
   picture.onmousedown = bar.onmousedown = (event) => event.preventDefault();
   root.append(problem, body);
@@ -41,18 +56,20 @@ export function createPanel(root, actions) {
       say.replaceChildren(said, ...texts.map((text) => make("span", { "aria-hidden": true }, text)));
     },
     showButtons(lesson, hasControls) {
-      for (const part of [previous, next, count]) part.hidden = !lesson;
+      if (!lesson) showSteps(false);
       for (const part of controls) part.hidden = !hasControls;
       write.hidden = lesson || !hasControls;
     },
-    update(text, playing, { beats, beat, finished }) {
+    update(text, playing, { beats, beat, finished, changed }) {
       // Screen readers read the text again whenever it is set.
       if (said.textContent !== text) said.textContent = text;
       play.textContent = playing ? "Pause" : "Play";
       if (!beats) return;
-      previous.disabled = !beat;
-      next.disabled = finished;
-      count.textContent = `${beat} of ${beats.length - 1}`;
+      const isAtStart = !beat && !changed;
+      showSteps(!(isAtStart && finished));
+      set(previous, { "aria-disabled": isAtStart });
+      set(next, { "aria-disabled": finished });
+      count.textContent = position(beat, beats.length - 1);
     },
   };
 }

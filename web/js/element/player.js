@@ -12,7 +12,7 @@ export class Player {
   #begin;
   #end;
 
-  // `beats` belongs to a lesson or a whiteboard. `shown` describes the logs of a whiteboard.
+  // `beats` belongs to a lesson or a whiteboard. `shown` has the names and the options for the logs of a whiteboard.
   constructor({ sim, beats, shown }) {
     this.sim = sim;
     this.beats = beats;

@@ -4,6 +4,7 @@ import { drawDivide, findSides } from "./divide.js";
 import { isHidden, make, set, termClass } from "./dom.js";
 import { findFeat, LASTS } from "./moment.js";
 import { tally } from "./tally.js";
+import { nameOf, roleOf } from "./words.js";
 
 const WIDTH = 360;
 // Messages keep this distance to the right of a link, so that those in opposite directions do not overlap.
@@ -18,8 +19,9 @@ function shape(type) {
   return /^(append|snapshot)$/.test(type) ? "M-7 -6H7V6H-7Z" : "M5 0A5 5 0 1 1 5 -.01Z";
 }
 
-// Draws into `picture`. `act` receives the commands for the simulation.
-export function createRing(picture, act) {
+// Draws into `picture`. `act` receives the commands for the simulation. `margin` moves room from the sides of the picture
+// to its top and bottom, where the captions of servers need it.
+export function createRing(picture, act, { margin = 0 } = {}) {
   const messages = make("g");
   const divide = make("path", { class: "divide" });
   let servers = [];
@@ -35,7 +37,7 @@ export function createRing(picture, act) {
     around = count > 1 ? WIDTH / 2 - radius - 25 : 0;
     // An odd number of servers has a flat bottom.
     const height = around * (1 + (count % 2 ? Math.cos(Math.PI / count) : 1)) + 2 * edge;
-    set(picture, { viewBox: `0 0 ${WIDTH} ${height}` });
+    set(picture, { viewBox: `${margin} ${-margin} ${WIDTH - 2 * margin} ${height + 2 * margin}` });
     set(divide, { transform: `translate(${WIDTH / 2} ${edge + around})` });
     servers = Array.from({ length: count }, (_, place) => {
       const angle = (2 * Math.PI * place) / count;
@@ -43,21 +45,28 @@ export function createRing(picture, act) {
       const timer = make("circle", { class: "timer", r: radius + 6, pathLength: 1, transform: "rotate(-90)" });
       const votes = make("circle", { class: "votes", r: radius, transform: "rotate(-90)" });
       const majority = make("path", { class: "majority", d: `M0 ${7 - radius}v-14` });
+      const name = make("text", { y: -2 });
       const label = make("text", { y: 14 });
+      const caption = make("text", { class: "caption", y: Math.cos(angle) < -0.1 ? radius + 25 : -radius - 16 });
       const group = button(
-        () => ({ type: servers[place].down ? "restart" : "crash", server: place + 1 }),
+        () => ({ type: servers[place].state.role ? "crash" : "restart", server: place + 1 }),
+        make("circle", { class: "halo", r: radius + 6 }),
         timer,
         make("circle", { class: "disc", r: radius }),
         make("circle", { class: "core", r: radius - 6 }),
         votes,
         majority,
-        make("text", { y: -2 }, `S${place + 1}`),
+        // Voice control needs spaces between the visible words.
+        name,
+        " ",
         label,
+        " ",
+        caption,
       );
       const feat = make("g", { "aria-hidden": true }, make("path", { d: "M-40 0H40" }), make("text", { y: 4 }));
       set(group, { transform: `translate(${at})` });
       set(feat, { transform: `translate(${at[0]} ${at[1] - radius})` });
-      return { group, at, timer, votes, majority, label, feat };
+      return { group, at, timer, votes, majority, name, label, caption, feat };
     });
     links = servers.flatMap(({ at: [x1, y1] }, from) =>
       servers.slice(from + 1).map(({ at: [x2, y2] }, more) => {
@@ -103,21 +112,26 @@ export function createRing(picture, act) {
   }
 
   return {
-    // Draws the servers and the links of a view.
+    // Draws the servers and the links of a view. A server can have a `name`, a `caption` outside the ring, more classes
+    // as `marks`, and its own words for screen readers as `spoken`.
     update(view) {
       if (servers.length !== view.servers.length) build(view.servers.length);
       view.servers.forEach((state, place) => {
-        const { id, role, term, votes, membership } = state;
+        const { role, term, votes, membership, caption, marks = "", spoken } = state;
         const server = servers[place];
         server.news = findFeat(server.state, state);
         server.state = state;
-        server.down = !role;
-        const kind = role ? role.replace("preC", "c") : "down";
+        const kind = roleOf(state);
+        const name = nameOf(state);
         set(server.group, {
-          class: `${kind} ${termClass(term)}`,
-          "aria-label": role ? `Crash S${id}, a ${kind} in term ${term}` : `Restart S${id}`,
+          class: `${kind} ${termClass(term)} ${marks}`,
+          "aria-label": spoken ?? (role ? `Crash ${name}, a ${kind} in term ${term}` : `Restart ${name}`),
         });
-        server.label.textContent = role ? `term ${term}` : "crashed";
+        server.name.textContent = name;
+        // A bold letter is about 0.7 of its size wide. A long name shrinks towards the width of the disc, but stays readable.
+        server.name.style.fontSize = `clamp(12px,${(2.7 * radius) / name.length}px,16px)`;
+        server.label.textContent = role ? `term ${term}` : kind;
+        server.caption.textContent = caption;
         if (kind !== "candidate") return;
 
         // The votes fill the rim, towards the mark for the majority.
@@ -136,7 +150,7 @@ export function createRing(picture, act) {
         const user = both.find(({ role, term }) => role !== "follower" && both.every((it) => it.role && it.term <= term));
         set(group, {
           class: link.cut ? (sides ? "" : "cut") : user ? `used ${termClass(user.term)}` : "",
-          "aria-label": `${link.cut ? "Heal" : "Cut"} the link between S${from} and S${to}`,
+          "aria-label": `${link.cut ? "Heal" : "Cut"} the link between ${both.map(nameOf).join(" and ")}`,
         });
       }
     },

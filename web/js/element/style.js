@@ -15,6 +15,8 @@ export const STYLE = `
 .t3{--term:#009e73}
 .t4{--term:#cc79a7}
 .t5{--term:#0072b2}
+.t6{--term:#8b7fd1}
+.t7{--term:#9a8f2e}
 p{margin:0}
 [role=alert]{color:var(--bad)}
 .say{display:grid;font-size:1.2em}
@@ -23,7 +25,7 @@ p{margin:0}
 :host>div{display:flex;flex-direction:column;flex:auto;min-height:0;max-height:100%}
 main{display:grid;flex:auto;min-height:0;grid-auto-rows:minmax(0,auto);gap:.8em;align-items:center;margin:.4em 0 .8em}
 :host([hide-logs]:not([hide-logs=false])) main{grid-template-columns:1fr;--logs:none}
-svg{width:100%;height:100%;max-height:27em;user-select:none}
+svg{width:100%;height:100%;max-height:27em;overflow:visible;user-select:none}
 text{fill:var(--ink);font-size:16px;font-weight:600;text-anchor:middle}
 text+text{fill:var(--dim);font-size:12px;font-weight:400}
 button,[role=button]{cursor:pointer;outline:0}
@@ -37,8 +39,8 @@ circle{fill:none}
 .candidate .disc{stroke-width:2;stroke-dasharray:6 4}
 .candidate .votes{stroke:var(--edge);stroke-width:7}
 .candidate .majority{stroke:var(--ink);stroke-width:3}
-.down .disc{fill:var(--back);stroke:var(--dim);stroke-dasharray:1 5;stroke-width:2.5}
-.down text{fill:var(--dim)}
+.crashed .disc{fill:var(--back);stroke:var(--dim);stroke-dasharray:1 5;stroke-width:2.5}
+.crashed text{fill:var(--dim)}
 .timer{stroke:var(--dim);stroke-width:2;opacity:.45}
 .used .wire{stroke:var(--edge);stroke-width:1.5}
 .divide{fill:none}
@@ -51,24 +53,31 @@ circle{fill:none}
 .packet{pointer-events:none;fill:var(--edge);stroke:var(--back);stroke-width:1.5}
 .hollow{fill:var(--back);stroke:var(--edge);stroke-width:2.2}
 .lost{fill:none;stroke:var(--bad);stroke-width:3}
-.logs{display:var(--logs,grid);max-height:100%;overflow:auto;gap:5px;font-size:.95em}
-.row{display:grid;grid-template-columns:2em repeat(var(--columns),minmax(0,1fr));gap:4px;align-items:center;min-height:2.75em}
-.whole .row{grid-template-columns:2rem repeat(var(--columns),minmax(1.25rem,1fr));gap:2px}
-.whole .cell{overflow:hidden}
-.row.down{opacity:.5}
-.head{min-height:0;color:var(--dim);font-size:.85em;text-align:center}
-.cell{display:grid;place-content:center;box-sizing:border-box;height:3.2em;border:1.5px solid var(--edge);border-radius:7px;background:var(--tint);font:.86em/1.2 ui-monospace,monospace;text-align:center}
+.logs{display:var(--logs,grid);max-height:100%;overflow:auto;gap:5px;font-size:.85em;line-height:1.15}
+.row{display:grid;grid-template-columns:clamp(4.2em,var(--name) + 1em,8em) repeat(var(--columns),minmax(1.35em,1fr));gap:4px;align-items:center;min-height:2.8em;padding-right:4px}
+b{overflow-wrap:anywhere}
+small{display:block;color:var(--dim);font-weight:400}
+.head{min-height:0;color:var(--dim);text-align:center}
+.cell,.key{position:relative;display:grid;align-content:center;border:1.5px dashed var(--edge);border-radius:.45em;text-align:center}
+.cell{align-self:stretch;container-type:inline-size}
+.cell span{overflow:hidden;text-overflow:ellipsis;white-space:pre;font-size:clamp(11px,33cqw,1em)}
 u{display:block;height:6px;margin:0 12%}
 u[title]{border-right:2px solid var(--ink);background:repeating-linear-gradient(90deg,var(--back) 0 2px,#0000 0 calc(100%/var(--needed))),linear-gradient(90deg,var(--ink) calc(100%*var(--has)/var(--needed)),var(--line) 0)}
-i{opacity:.75;font-style:normal}
-.open{border-style:dashed;background:none}
-.cell.hatched{background-image:repeating-linear-gradient(45deg,var(--tint) 0 2px,var(--disc) 2px 7px)}
+i{font-size:1.1em;font-style:normal;font-weight:700}
+.committed{border-style:solid;background:color-mix(in srgb,var(--term) 42%,var(--back))}
+.unsaved{border-style:dotted}
+.harm{border:3px solid var(--bad)}
+.known:after{content:"";position:absolute;inset:0 -4px 0 auto;border-left:2px solid var(--ink)}
+.legend,.legend>*{display:flex;flex-wrap:wrap;gap:0 .6em;align-items:center;color:var(--dim)}
+.logs .legend{min-height:2.4em;font-size:.9em}
+.key{width:1em;height:.8em;border-radius:3px}
+.key.known{width:0;border:0}
 .saved{background:var(--line)}
 footer{display:flex;flex-wrap:wrap;gap:.4em;align-items:center}
 button{min-height:40px;padding:0 .55em;border:1px solid var(--line);border-radius:9px;background:var(--disc);color:inherit;font:inherit;font-size:.95em}
-button:disabled{opacity:.45}
+[aria-disabled=true]{opacity:.45}
 .main{border-color:#0000;background:var(--blue);color:var(--back);font-weight:600}
 button:focus-visible{outline:2px solid var(--blue);outline-offset:2px}
-@container (max-width:639px){.dense .cell span{display:none}}
+@container (max-width:22px){.cell span{display:none}}
 @container (min-width:640px){main{grid-template-columns:1fr 1fr;gap:2em}}
 `;

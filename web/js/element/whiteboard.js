@@ -2,6 +2,7 @@
 // Turns the text of a whiteboard into a simulation with beats: one for the start, and one for each line.
 
 import { ask, Simulation, whiteboardExamples } from "../index.js";
+import { commandOf } from "./words.js";
 
 /** An impossible line changes nothing, but its beat needs a time of its own. In simulated milliseconds. */
 const REFUSAL_PAUSE = 1;
@@ -24,7 +25,7 @@ export function readWhiteboard(element) {
 }
 
 /**
- * Returns the simulation at its end, the beats, and the visible part of the logs.
+ * Returns the simulation at its end, the beats, and the options for the picture.
  *
  * @param {string} given The name of an example, or a text.
  */
@@ -37,7 +38,9 @@ export function playWhiteboard(given) {
   /** @type {{ steps: { at: number, say?: string }[] }} */
   const { steps } = JSON.parse(scenario);
   const told = steps.filter(({ say }) => say !== undefined);
-  const beats = told.map(({ at, say }, place) => ({ at, text: place ? say : say + flaw }));
+  // The scenario's own opening is for the lab, which calls the servers S1, S2 and so on.
+  const opening = [...answer.question, "These are the logs at the start."].join(" ") + flaw;
+  const beats = told.map(({ at, say }, place) => ({ at, text: place ? say : opening }));
 
   const refused = answer.steps[answer.step];
   if (refused) {
@@ -45,9 +48,16 @@ export function playWhiteboard(given) {
     beats.push({ at: sim.now, text: `“${refused.text}” is impossible. ${refused.sentences.join(" ")} ${refused.note}`.trim() });
   }
 
-  const hasCommands = answer.servers.some(({ state }) => state.log.some(({ command }) => command));
-  return { sim, beats, shown: { first: answer.firstIndex, hasCommands } };
+  const names = answer.servers.map(({ name }) => name);
+  return { sim, beats, shown: { names, first: answer.firstIndex, command: givenCommand } };
 }
+
+/**
+ * Returns the author's command. The simulation stores an entry without one as a no-op, which the author never wrote.
+ *
+ * @param {import("../index.js").LogEntry} entry
+ */
+const givenCommand = (entry) => (entry.op || entry.membership ? commandOf(entry) : "");
 
 /** @param {string} name */
 function example(name) {

@@ -4,6 +4,19 @@
 export const findLeader = ({ servers }) =>
   servers.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term)[0];
 
+// The author of a whiteboard names its servers.
+export const nameOf = ({ id, name }) => name ?? `S${id}`;
+
+export const roleOf = ({ role }) => (role === "preCandidate" ? "candidate" : (role ?? "crashed"));
+
+// Returns the text below the term of an entry.
+export function commandOf({ index, op, membership }) {
+  if (!op) return membership ? "members" : "no-op";
+  // In given logs, the simulation stores the command `add` as `entry=add`, and a bare term as `entry=INDEX`.
+  if (op.key === "entry" && op.value) return op.value === `${index}` ? "" : op.value;
+  return op.value ? `${op.key}=${op.value}` : `${op.key} ${op.type}`;
+}
+
 export function describe(view) {
   const { servers } = view;
   const up = servers.filter(({ role }) => role);
