@@ -46,14 +46,14 @@ pub use model::kv::Kv;
 pub use model::link::{LinkSettings, Spread};
 pub use model::op::{Op, OpError, ReadBy, TEXT_MAX};
 pub use model::packet::{Glimpse, PacketClass, PacketId, PacketKind};
-#[doc(hidden)]
-pub use model::reason;
 pub use model::request::{Answer, Request, RequestId, RequestStatus, Retries};
 pub use model::rule::{Check, Rule, Violation};
 pub use model::run::{RUN_END, Run, RunError};
 pub use model::run_check::RunCheck;
 pub use model::setup::{CERTAIN_PPM, CLIENTS_MAX, DURATION_MAX, SERVERS_MAX, Setup, SetupError};
 pub use model::trace::{LossReason, Record, RecordId, TraceEvent, TraceHash};
+#[doc(hidden)]
+pub use model::{paper, reason};
 pub use timeline::compare::{self, Difference, DifferenceError, Lockstep, Parting};
 pub use timeline::{
     BRANCH_NAME_MAX, BUDGET, BUDGET_MIN, BranchError, BranchId, BranchInfo, Memory, Replay, Timeline, UnknownRecord,

@@ -21,6 +21,8 @@ pub(crate) mod name;
 pub(crate) mod op;
 pub(crate) mod packet;
 #[doc(hidden)]
+pub mod paper;
+#[doc(hidden)]
 pub mod reason;
 pub(crate) mod request;
 pub(crate) mod rule;

@@ -8,6 +8,7 @@ use super::{Held, Machine, Process, Running, Server, Stop};
 use crate::checks::Checks;
 use crate::model::host::HostSettings;
 use crate::model::kv::Kv;
+use crate::model::paper::Votes;
 use crate::model::trace::{RecordId, TraceEvent};
 use crate::world::disk::{Content, Disk, Snapshot};
 use crate::world::environment::Environment;
@@ -24,6 +25,7 @@ impl Server {
         if gets_none && running.node.waits_for_snapshot() {
             running.node.withdraw_snapshot_request(now);
         }
+        let votes = Votes::of(running.node.config().settings());
         let stop = loop {
             if self.fuse == Some(0) {
                 break Some(Stop::PowerFailure);
@@ -51,10 +53,13 @@ impl Server {
                     environment.record_event(cause, server, event, running.node.take_reason());
                 }
                 Output::Send { message, after: None } => {
+                    let message = votes.outgoing(message);
                     checks.sent(&message);
                     environment.send_message(message, cause);
                 }
-                Output::Send { message, after: Some(after) } => running.held.push(Held { message, after }),
+                Output::Send { message, after: Some(after) } => {
+                    running.held.push(Held { message: votes.outgoing(message), after });
+                }
                 Output::Persist { .. } | Output::TakeSnapshot(_) if self.disk.settings().full => {
                     break Some(Stop::DiskFull);
                 }

@@ -4,6 +4,7 @@ use std::num::NonZeroU64;
 use std::time::Duration;
 
 use raftarium_sim::core::Settings;
+use raftarium_sim::paper;
 
 /// Settings for a whole cluster.
 pub(crate) struct Preset {
@@ -29,8 +30,7 @@ pub(crate) static PRESETS: [Preset; 4] = [
             election_timeout_min: ms(150),
             election_timeout_max: ms(300),
             heartbeat_interval: ms(50),
-            no_op_on_election: false,
-            ..flags(now, [false; 6])
+            ..paper::settings(flags(now, [false; 6]))
         },
     },
     Preset {
@@ -91,6 +91,8 @@ fn flags(now: &Settings, on: [bool; 6]) -> Settings {
         snapshot_after_entries: None,
         snapshot_after_bytes: None,
         keep_compacted_entries: 0,
+        // The paper's Raft has its own value.
+        max_uncommitted_bytes: Settings::plain().max_uncommitted_bytes,
         ..now.clone()
     }
 }
@@ -122,6 +124,12 @@ mod tests {
         for one in &PRESETS {
             assert_eq!((one.of)(&Settings::default()).no_op_on_election, one.id != "paper", "{}", one.name);
         }
+    }
+
+    #[test]
+    fn the_paper_has_the_same_rules_as_the_whiteboard() {
+        let settings = (preset("paper").expect("a preset").of)(&Settings::default());
+        assert_eq!(settings, paper::settings(Settings::plain()));
     }
 
     #[test]
