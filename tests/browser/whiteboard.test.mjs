@@ -26,14 +26,14 @@ async function open(t, address, options) {
 const QUESTIONS = {
   "can-this-happen": [/These logs can arise/, /S3 learns of term 4/],
   "late-append": [/the log keeps entry 3/],
-  "high-term": [/ends the leadership of term 1/, /S3 appends entries 2 and 3/],
-  "figure-8": [/doesn't commit it/, /S5 leads term 5/],
+  "high-term": [/steps down as the leader of term 1/, /S3 appends entries 2 and 3/],
+  "figure-8": [/doesn't commit it/, /S5 is elected leader of term 5/],
   "figure-7": [/\(a\) can win: it gets 4 of 7/, /\(d\) can win/, /\(f\) can't win: it gets 1 of 7/],
   "repeated-rejection": [/nextIndex of S2 stays 3/],
   "old-heartbeat": [/matchIndex of S2 stays 3/],
   "repeated-vote": [/each server counts once/],
   "empty-disk": [/must be replaced by a new member/],
-  snapshot: [/discards its whole log/],
+  snapshot: [/replaces its log with the leader’s snapshot/],
 };
 
 test("each of ten questions takes one paste and three clicks, and the copied text has the answer", async (t) => {

@@ -80,7 +80,7 @@ test("Next plays a line, and an impossible line is the last beat", async () => {
 
   await next.click();
   await page.getByText("1 of 2").waitFor();
-  assert.match(await said(page), /^S1 is down\..* <b>Oh$/);
+  assert.match(await said(page), /^S1 has crashed\..* <b>Oh$/);
 
   await next.click();
   await page.getByText("2 of 2").waitFor();

@@ -88,6 +88,11 @@ fn compared_logs(candidate: NodeId, theirs: EntryId, voter: NodeId, own: EntryId
     format!("{candidate}’s log is {age} than {voter}’s ({values})")
 }
 
+/// Words why no number of copies lets the leader of `term` commit an entry (§5.4.2).
+pub(crate) fn earlier_term(entry: EntryId, term: Term) -> String {
+    format!("the entry is from term {}, not from its own term {term}", entry.term)
+}
+
 fn counted_copies(leader: NodeId, entry: EntryId, term: Term, copies: &Share) -> String {
     let count = format!("{leader} counts entry {} on {}", entry.index, counted(copies, "disks"));
     if !copies.is_majority() {
@@ -95,7 +100,7 @@ fn counted_copies(leader: NodeId, entry: EntryId, term: Term, copies: &Share) ->
     } else if entry.term == term {
         format!("{count}, and the entry is from its own term {term}")
     } else {
-        format!("{count}, but the entry is from term {}, not from its own term {term}", entry.term)
+        format!("{count}, but {}", earlier_term(entry, term))
     }
 }
 

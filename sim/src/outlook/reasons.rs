@@ -9,6 +9,7 @@ use raftarium_core::{EntryId, LogIndex, NodeId};
 use super::barrier::Barrier;
 use super::log::{Log, majority};
 use super::plan::{Plan, voters};
+use crate::model::reason::{Reason, because};
 use crate::model::text::{count, list, subject};
 
 /// Voters with their logs.
@@ -32,25 +33,15 @@ pub(crate) fn ends(last: EntryId) -> String {
     }
 }
 
-/// Compares the last entries of a candidate and of a voter (§5.4.1): `its last term is 1, and that of S2 is 2`.
-pub(crate) fn comparison(candidate: EntryId, voter: NodeId, last: EntryId) -> String {
-    if candidate == last {
-        format!("{voter} has the same log")
-    } else if candidate.index == LogIndex::ZERO {
-        format!("its log is empty, and that of {voter} {}", ends(last))
-    } else if last.index == LogIndex::ZERO {
-        format!("the log of {voter} is empty")
-    } else if candidate.term == last.term {
-        let (term, own, others) = (last.term, candidate.index, last.index);
-        format!("both logs end in term {term}, its own at index {own} and that of {voter} at index {others}")
-    } else {
-        format!("its last term is {}, and that of {voter} is {}", candidate.term, last.term)
-    }
-}
-
 impl Cluster<'_> {
     fn names(&self, servers: impl IntoIterator<Item = usize>) -> Vec<NodeId> {
         servers.into_iter().map(|server| self.ids[server]).collect()
+    }
+
+    /// Words the comparison that a voter would make for a candidate (§5.4.1).
+    pub(crate) fn comparison(&self, candidate: usize, voter: usize) -> String {
+        let theirs = self.logs[candidate].last();
+        because(self.ids[voter], &Reason::Logs { candidate: self.ids[candidate], theirs, own: self.logs[voter].last() })
     }
 
     /// Counts the votes of a candidate in a new term.
@@ -59,27 +50,19 @@ impl Cluster<'_> {
         let granted = voters(self.logs, candidate);
         let mut sentences = Vec::from([format!("The log of {id} {}.", ends(last))]);
 
-        let objection = |voter: usize| match self.logs[voter].last() {
-            theirs if theirs.term == last.term => {
-                format!("the same last term, and a longer log, up to index {}", theirs.index)
-            }
-            theirs => format!("a later last term, {}", theirs.term),
-        };
-        let mut refusers =
-            Vec::from_iter((0..self.ids.len()).filter(|voter| *voter != candidate && !granted.contains(voter)));
-        refusers.sort_by_key(|&voter| self.logs[voter].rank());
-        for same in refusers.chunk_by(|&one, &other| objection(one) == objection(other)) {
-            let mut names = self.names(same.iter().copied());
-            names.sort_unstable();
-            sentences.push(format!("{} {}.", subject(&names, "has", "have"), objection(same[0])));
+        // The oldest log among the refusing voters is the closest case, so it explains the others, too.
+        let refusers = (0..self.ids.len()).filter(|voter| *voter != candidate && !granted.contains(voter));
+        if let Some(oldest) = refusers.clone().min_by_key(|&voter| self.logs[voter].rank()) {
+            let refuse = subject(&self.names(refusers), "refuses:", "refuse. For example,");
+            sentences.push(format!("{refuse} {}.", self.comparison(candidate, oldest)));
         }
 
         let (votes, needed) = (granted.len() + 1, majority(self.ids.len()));
         sentences.push(if granted.is_empty() {
-            format!("It gets only its own vote, and needs {needed} (§5.4.1).")
+            format!("{id} gets only its own vote, and needs {needed} (§5.4.1).")
         } else {
             let have = subject(&self.names(granted), "has", "have");
-            format!("{have} no newer log. With its own vote, it gets {votes}, and needs {needed} (§5.4.1).")
+            format!("{have} no newer log. With its own vote, {id} gets {votes}, and needs {needed} (§5.4.1).")
         });
         sentences.join(" ")
     }
@@ -129,7 +112,7 @@ impl Cluster<'_> {
         format!("{have}, and the others are too few for a majority (§5.4.1). {}", lasting(barrier))
     }
 
-    /// Explains how the last leader of a plan wins: `S5 can win with the votes of S2 and S3: its last term is …`.
+    /// Explains how the last leader of a plan wins: `S5 can win with the votes of S2 and S3, which have …`.
     pub(crate) fn way(&self, plan: &Plan) -> String {
         let victory = plan.victory();
         let id = self.ids[victory.leader];
@@ -150,7 +133,7 @@ impl Cluster<'_> {
         };
         let (own, theirs) = (self.logs[victory.leader].last(), self.logs[newest].last());
         let compared =
-            if own == theirs { String::new() } else { format!(": {}", comparison(own, self.ids[newest], theirs)) };
+            if own == theirs { String::new() } else { format!(": {}", self.comparison(victory.leader, newest)) };
 
         let votes = if voters.len() == 1 { "vote" } else { "votes" };
         let logs = if voters.len() == 1 { "which has" } else { "which have" };

@@ -10,7 +10,6 @@ use super::Misconception::{LogsNeverConflict, MatchingSuffices, RisingTermsSuffi
 use super::logs::{Shape, asking, board, terms};
 use super::scenes::Demo;
 use super::{Choice, Kind, Look, Picks, Picture, Question, Row, Scene, first, traps};
-use crate::model::address::position;
 use crate::model::text::count;
 use crate::swarm::dice::Dice;
 use crate::whiteboard::{Board, Verdict};
@@ -136,12 +135,15 @@ fn choice(name: &str, board: Board, sort: Sort) -> Option<Choice> {
         | (Verdict::Impossible(flaw), Sort::NoElection) => {
             let whole = Picture::of_board(&board);
             let mut broken = whole.clone();
-            flaw.entries.iter().for_each(|&(server, index)| broken.rows[position(server)].show(index, Look::Broken));
+            for place in flaw.places(&board) {
+                broken.rows[place.server].show(place.index, Look::Broken);
+            }
 
+            let reason = flaw.text(&board);
             let text = String::from("Then some run must lead to these three logs.");
             let supposed = Scene { title: format!("Suppose that S3 has log {name}"), text, picture: whole };
-            let refuted = Scene { title: "No run leads here".into(), text: flaw.reason.clone(), picture: broken };
-            ("can't arise", flaw.reason, Demo::Known(Vec::from([supposed, refuted])))
+            let refuted = Scene { title: "No run leads here".into(), text: reason.clone(), picture: broken };
+            ("can't arise", reason, Demo::Known(Vec::from([supposed, refuted])))
         }
         _ => return None,
     };

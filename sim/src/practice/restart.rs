@@ -17,7 +17,7 @@ use super::scenes::Demo;
 use super::{Choice, Kind, Look, Misconception, Picks, Picture, Question, Row, Scene, Value, first, traps};
 use crate::model::address::position;
 use crate::swarm::dice::Dice;
-use crate::whiteboard::walk::Walk;
+use crate::whiteboard::walk::{Step, Walk};
 use crate::whiteboard::{id_of, read};
 use crate::world::view::ServerView;
 
@@ -198,22 +198,23 @@ fn draft(dice: &mut Dice, stay: [bool; SHOWN]) -> Option<Question> {
     let (leader, server) = (id_of(dice.position(3)), id_of(dice.position(3)));
     let board = read(&story(dice, leader, server)).ok()?;
     let walk = &mut Walk::start(&board)?;
-    let mut play = |lines: &[&str]| {
-        lines.iter().try_for_each(|line| walk.play(line).map(|_| ()))?;
+    let mut play = |steps: &[Step]| {
+        walk.play(steps)?;
         Some(Moment::of(walk, server))
     };
 
-    let lines = Vec::from_iter(board.lines.iter().map(|line| line.text.as_str()));
-    let (life, restart) = lines.split_at(lines.len() - 2);
+    let steps = board.steps();
+    let (life, restart) = steps.split_at(steps.len() - 2);
     let (before, after) = (play(life)?, play(restart)?);
     let variables = choose(dice, stay, &before, &after)?;
 
-    let spread = format!("{leader} replicates to all");
-    let recovered = if server == leader {
-        play(&[&format!("{leader} wins"), &format!("{leader} appends an entry"), &spread])?
-    } else {
-        play(&[&spread])?
-    };
+    if server == leader {
+        play(&[
+            Step::Wins { server, term: None, voters: None },
+            Step::Appends { server, entries: 1, command: String::new() },
+        ])?;
+    }
+    let recovered = play(&[Step::Replicates { server: leader, followers: None, through: None }])?;
 
     let is_kept = |variable: &Variable| before.text(variable) == after.text(variable);
     let believed = |belief: Misconception| {

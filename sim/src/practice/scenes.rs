@@ -3,13 +3,14 @@
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::mem::discriminant;
 
-use raftarium_core::{EntryId, LogIndex};
+use raftarium_core::{EntryId, Event, LogIndex};
 
+use super::logs;
 use super::picture::{Look, Outcome, Picture};
-use crate::outlook::reasons;
-use crate::whiteboard::walk::Walk;
-use crate::whiteboard::{Board, Role, Whiteboard, id_of, read};
+use crate::whiteboard::walk::{Change, Deed, Effect, Handling, Messages, Step, Walk};
+use crate::whiteboard::{Board, Role, id_of};
 
 /// One step of a reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,23 +46,38 @@ impl Demo {
     }
 }
 
-/// Plays some lines as one scene, with the sentences of the whiteboard.
-fn scene(walk: &mut Walk, title: String, lines: &[String]) -> Option<Scene> {
-    let (before, mut sentences) = (walk.states(), Vec::new());
-    for line in lines {
-        sentences.extend(walk.play(line)?);
-    }
+/// Plays some steps as one scene, with the sentences of the whiteboard.
+fn scene(walk: &mut Walk, title: String, steps: &[Step]) -> Option<Scene> {
+    let before = walk.states();
+    let mut effects = walk.play(steps)?;
 
-    // The picture shows the new terms.
-    sentences.retain(|sentence| !sentence.contains(" learn"));
-    Some(Scene { title, text: sentences.join(" "), picture: Picture::of_step(&before, &walk.states()) })
+    // A scene has room for few sentences. The picture shows the new terms, and the entries that replace deleted ones.
+    let has_deletion = effects.iter().any(|effect| matches!(decision(effect), Some(Event::Truncated { .. })));
+    effects.retain(|effect| match effect {
+        Effect::Changed { change: Change::Term { .. }, .. } => false,
+        Effect::Changed { change: Change::Appended(_), .. } | Effect::NotCommitted { .. } => !has_deletion,
+        _ => true,
+    });
+    // One vote or deletion explains the rule for the others.
+    effects.dedup_by(|next, kept| {
+        decision(kept).is_some() && decision(next).map(discriminant) == decision(kept).map(discriminant)
+    });
+
+    let text = Vec::from_iter(effects.iter().map(Effect::text)).join(" ");
+    Some(Scene { title, text, picture: Picture::of_step(&before, &walk.states()) })
+}
+
+/// Returns the outcome if an effect is a decision of the core.
+const fn decision(effect: &Effect) -> Option<&Event> {
+    if let Effect::Changed { change: Change::Decided(event, _), .. } = effect { Some(event) } else { None }
 }
 
 fn election(board: &Board, candidate: usize) -> Option<Vec<Scene>> {
     let (id, walk) = (id_of(candidate), &mut Walk::start(board)?);
-    let call = scene(walk, format!("{id} calls an election"), &[format!("{id} times out")])?;
+    let call = scene(walk, format!("{id} calls an election"), &[Step::Does { server: id, what: Deed::TimesOut }])?;
 
-    let mut vote = scene(walk, "Each voter compares the last entries".into(), &[format!("deliver {id} -> all")])?;
+    let requests = Step::Handles { how: Handling::Deliver, messages: Messages::All { from: Some(id), to: None } };
+    let mut vote = scene(walk, "Each voter compares the last entries".into(), &[requests])?;
     vote.text = board.elections().swap_remove(candidate).reason;
     let votes = Vec::from_iter(walk.states().iter().map(|state| state.vote == Some(candidate)));
     for (row, &is_yes) in vote.picture.rows.iter_mut().zip(&votes) {
@@ -69,7 +85,8 @@ fn election(board: &Board, candidate: usize) -> Option<Vec<Scene>> {
         row.outcome = Some(Outcome { is_yes, text: if is_yes { format!("votes for {id}") } else { "refuses".into() } });
     }
 
-    let mut count = scene(walk, format!("{id} counts the votes"), &[format!("deliver all -> {id}")])?;
+    let replies = Step::Handles { how: Handling::Deliver, messages: Messages::All { from: None, to: Some(id) } };
+    let mut count = scene(walk, format!("{id} counts the votes"), &[replies])?;
     let is_yes = walk.states()[candidate].role == Role::Leader;
     let share = format!("{} of {} votes", votes.iter().filter(|is_yes| **is_yes).count(), votes.len());
     count.text = format!("{id} has {share}, and {}.", if is_yes { "leads" } else { "loses the election" });
@@ -77,41 +94,32 @@ fn election(board: &Board, candidate: usize) -> Option<Vec<Scene>> {
     Some(Vec::from([call, vote, count]))
 }
 
+/// Returns one scene for each step that leads to the loss of an entry.
 fn loss(board: &Board, entry: EntryId) -> Option<Vec<Scene>> {
-    let answer = Whiteboard::new(board.clone()).answer();
-    let mut lines = answer.entries.into_iter().find(|it| EntryId::new(it.index, it.term) == entry)?.lost_by;
-    if lines.is_empty() {
-        // The entry is doomed, so any winner replaces it.
-        let winner = answer.can_win.first()?;
-        lines = ["wins", "appends an entry", "replicates to all"].map(|step| format!("{winner} {step}")).into();
-    }
-
     let walk = &mut Walk::start(board)?;
-    let step = |line: String| {
-        let mut scene = scene(walk, line.clone(), &[line])?;
-        let copies = scene.picture.tiles().filter(|tile| tile.id() == entry && tile.look != Look::Deleted);
-        let mut copies = Vec::from_iter(copies);
-        copies.iter_mut().for_each(|tile| tile.look = Look::Watched);
 
-        if copies.is_empty() {
-            let lost = reasons::entry(entry);
-            scene.text =
-                format!("The leader's entries replace all that conflict (§5.3). No server has {lost} any more.");
+    let mut scenes = Vec::new();
+    for step in walk.steps_to_lose(entry) {
+        let title = walk.line(&step);
+        let mut scene = scene(walk, title, &[step])?;
+        for copy in scene.picture.tiles().filter(|tile| tile.id() == entry && tile.look != Look::Deleted) {
+            copy.look = Look::Watched;
         }
-        Some(scene)
-    };
-    lines.into_iter().map(step).collect()
+        scenes.push(scene);
+    }
+    Some(scenes)
 }
 
 /// Returns one scene for each term that leads to the logs.
 fn history(board: &Board) -> Option<Vec<Scene>> {
-    let history = read(&Whiteboard::new(board.clone()).answer().origin.history?).ok()?;
-    let walk = &mut Walk::start(&history)?;
-    let lines = Vec::from_iter(history.lines.into_iter().map(|line| line.text).filter(|text| !text.is_empty()));
+    let empty = logs::board(board.servers.iter().map(|_| Vec::new()));
+    let walk = &mut Walk::start(&empty)?;
 
-    let term = |lines: &[String]| {
-        let text = Vec::from_iter(lines[1..].iter().map(|line| format!("{line}."))).join(" ");
-        Some(Scene { text, ..scene(walk, lines[0].clone(), lines)? })
-    };
-    lines.chunk_by(|_, next| !next.contains(" wins ")).map(term).collect()
+    let mut scenes = Vec::new();
+    for term in board.history()?.chunk_by(|_, next| !matches!(next, Step::Wins { .. })) {
+        let title = walk.line(&term[0]);
+        let text = Vec::from_iter(term[1..].iter().map(|step| format!("{}.", walk.line(step)))).join(" ");
+        scenes.push(Scene { text, ..scene(walk, title, term)? });
+    }
+    Some(scenes)
 }

@@ -27,7 +27,7 @@ pub(super) fn of(board: &Board, states: &[State]) -> Vec<Assumption> {
         assumptions.push(assume("Nobody leads.".into(), "Write “leader” after a log."));
     }
     if lacks(Status::Down) {
-        assumptions.push(assume("All servers run.".into(), "Write “down” after a log."));
+        assumptions.push(assume("All servers run.".into(), "Write “crashed” after a log."));
     }
     if states.iter().all(|state| state.commit.0 == 0) {
         assumptions.push(assume("No server knows of a committed entry.".into(), "Write “commit 2” after a log."));
@@ -36,7 +36,7 @@ pub(super) fn of(board: &Board, states: &[State]) -> Vec<Assumption> {
     assumptions.push(assume("No message is under way at the start.".into(), "Add a step such as “S1 times out”."));
     assumptions.push(assume("Disks keep their data.".into(), "Add the step “S1 loses its disk”."));
     assumptions.push(assume(
-        "A new leader appends no empty entry, as in Figure 2.".into(),
+        "A new leader doesn't append a no-op, as in Figure 2.".into(),
         "Add the step “S1 appends an entry”.",
     ));
     assumptions

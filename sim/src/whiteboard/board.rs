@@ -184,7 +184,7 @@ impl Board {
 
         let status = match server.status {
             Status::Leader => Some("leader"),
-            Status::Down => Some("down"),
+            Status::Down => Some("crashed"),
             Status::Follower => super::read::implies_leader(&server.name).then_some("follower"),
         };
         let facts = [

@@ -8,9 +8,11 @@ use raftarium_core::EntryId;
 
 use super::answer::{EntryAnswer, Role, ServerAnswer, State};
 use super::board::{Members, id_of};
+use super::elections::{self, Chance};
 use super::names::Names;
 use super::proof::{self, Goal, Opening};
 use super::stage::Stage;
+use super::step::Step;
 use crate::outlook::doubt::Doubt;
 use crate::outlook::log::{Log, majority};
 use crate::outlook::{Fate, Outlook, Prospect};
@@ -41,13 +43,18 @@ impl<'a> Futures<'a> {
     }
 
     /// Returns the steps to a leader whose log fits, and on to the goal.
-    fn proof(&self, candidate: impl Fn(usize, &Log) -> bool, goal: Goal) -> Vec<String> {
+    pub(super) fn steps(&self, candidate: &dyn Fn(usize, &Log) -> bool, goal: Goal) -> Vec<Step> {
         let Ok((stage, outlook)) = &self.known else { return Vec::new() };
         let Some(way) = outlook.way(candidate) else { return Vec::new() };
 
         let opening = self.openings.iter().find(|(start, _)| *start == way.start).map(|(_, opening)| opening);
         let steps = proof::steps(opening.map_or(stage, |opening| &opening.stage), &way, goal);
-        opening.iter().flat_map(|opening| &opening.steps).chain(&steps).map(|step| step.text(self.names)).collect()
+        opening.iter().flat_map(|opening| &opening.steps).cloned().chain(steps).collect()
+    }
+
+    /// Returns the [steps](Self::steps) as lines.
+    fn proof(&self, candidate: &dyn Fn(usize, &Log) -> bool, goal: Goal) -> Vec<String> {
+        self.steps(candidate, goal).iter().map(|step| step.text(self.names)).collect()
     }
 
     /// Adds the steps that elect each server, and tells whether a loser can win later.
@@ -56,7 +63,7 @@ impl<'a> Futures<'a> {
         for (position, server) in servers.iter_mut().enumerate() {
             let log = &outlook.cluster(0).logs[position];
             let is_it = |other: usize, others: &Log| other == position && others == log;
-            server.elected_by = self.proof(is_it, Goal::Victory);
+            server.elected_by = self.proof(&is_it, Goal::Victory);
 
             let later = match outlook.way(is_it) {
                 _ if server.can_win != Some(false) => None,
@@ -68,7 +75,7 @@ impl<'a> Futures<'a> {
                 None => outlook.is_barred(log).then(|| "With this log, it can't win in any later term, either.".into()),
             };
             if server.can_win == Some(false) && !server.elected_by.is_empty() {
-                server.headline = server.headline.replace("can't win:", "can't win yet:");
+                server.headline = elections::headline(&server.name, Chance::AfterOtherSteps, &server.votes);
             }
             later.into_iter().for_each(|later| server.reason += &format!(" {}", self.names.apply(&later)));
         }
@@ -95,7 +102,7 @@ impl<'a> Futures<'a> {
             Err(doubt) => (*doubt).into(),
         };
         let proof_if = |is_wanted: bool, has_it: bool, goal| {
-            if is_wanted { self.proof(|_, log| log.contains(id) == has_it, goal) } else { Vec::new() }
+            if is_wanted { self.proof(&|_, log| log.contains(id) == has_it, goal) } else { Vec::new() }
         };
         let lost_by = proof_if(fate == Fate::Open, false, Goal::Loss(id));
         let committed_by = proof_if(matches!(fate, Fate::Safe | Fate::Open) && !committed, true, Goal::Commit);

@@ -45,7 +45,7 @@ pub(super) enum Outcome {
 
 /// An election that nobody can have won.
 #[derive(Clone, Debug)]
-pub(super) struct Obstacle {
+pub(crate) struct Obstacle {
     pub(super) term: Term,
     /// The last entry of the winner's log at its election.
     pub(super) base: EntryId,

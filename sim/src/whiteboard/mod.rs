@@ -46,6 +46,7 @@ pub use self::answer::{
     Answer, Assumption, Cell, EntryAnswer, MessageAnswer, OriginAnswer, Outcome, Place, Role, ServerAnswer, State,
     StepAnswer, Vote,
 };
+#[cfg(feature = "lessons")]
 pub(crate) use self::board::id_of;
 pub use self::board::{Board, Entry, INDEX_MAX, LINES_MAX, Line, Members, SERVERS_MAX, Server, Status, TERM_MAX};
 pub use self::copy::Topic;
@@ -54,9 +55,7 @@ use self::futures::Futures;
 use self::origin::Origin;
 pub(crate) use self::origin::Verdict;
 pub use self::read::{ReadError, TEXT_MAX, read};
-use self::stage::{Refusal, Report, Stage};
-use self::step::{Handling, Step};
-use crate::model::address::position;
+use self::stage::{Call, Refusal, Report, Stage};
 use crate::model::text::count;
 use crate::outlook::plan::Reign;
 
@@ -201,7 +200,7 @@ impl Whiteboard {
         let answer = |(place, line): (usize, &Line)| {
             let (outcome, sentences) = match self.frames.get(place) {
                 Some(frame) => {
-                    (Outcome::Played, frame.report.sentences.iter().map(|sentence| names.apply(sentence)).collect())
+                    (Outcome::Played, frame.report.effects.iter().map(|effect| names.apply(&effect.text())).collect())
                 }
                 None if place == self.frames.len() => (Outcome::Impossible, Vec::from_iter(self.refusal.clone())),
                 None => (Outcome::NotReached, Vec::new()),
@@ -219,37 +218,44 @@ impl Whiteboard {
         };
         let (headline, reason, entries) = match &self.origin.verdict {
             Verdict::Possible(reigns) if reigns.is_empty() => {
-                ("Each cluster begins with empty logs.".into(), String::new(), &[][..])
+                ("Each cluster begins with empty logs.".into(), String::new(), Vec::new())
             }
             Verdict::Possible(reigns) => {
                 let last = self.origin.last_term();
                 let deposed = self.origin.leaders.iter().filter(|leader| leader.term < last);
                 let deposed = deposed.map(|leader| {
-                    format!(" {} is then a deposed leader, and hasn't heard of term {last}.", id_of(leader.server))
+                    format!(
+                        " {} is then a deposed leader, and hasn't heard of term {last}.",
+                        self.board.servers[leader.server].name
+                    )
                 });
                 let reason = format!(
                     "It takes {}.{}",
                     count(reigns.len() as u64, "election", "elections"),
                     deposed.collect::<String>()
                 );
-                (format!("{logs} can arise."), reason, &[][..])
+                (format!("{logs} can arise."), reason, Vec::new())
             }
             Verdict::Impossible(flaw) => {
-                let reason =
-                    format!("{} The other answers are about servers that start with these logs anyway.", flaw.reason);
-                (format!("{logs} can't arise."), reason, &flaw.entries[..])
+                let reason = format!(
+                    "{} The other answers are about servers that start with these logs anyway.",
+                    flaw.text(&self.board)
+                );
+                (format!("{logs} can't arise."), reason, flaw.places(&self.board))
             }
-            Verdict::Contradictory(flaw) => (format!("{logs} can't arise."), flaw.reason.clone(), &flaw.entries[..]),
+            Verdict::Contradictory(flaw) => {
+                (format!("{logs} can't arise."), flaw.text(&self.board), flaw.places(&self.board))
+            }
             Verdict::Unknown(reason) => {
-                (format!("{logs} may or may not arise: the whiteboard can't tell."), reason.to_string(), &[][..])
+                (format!("{logs} may or may not arise: the whiteboard can't tell."), reason.to_string(), Vec::new())
             }
         };
 
         OriginAnswer {
             headline,
-            reason: self.board.names().apply(&reason),
+            reason,
             history: self.origin.history().filter(|reigns| !reigns.is_empty()).map(|reigns| self.history_text(reigns)),
-            entries: entries.iter().map(|&(server, index)| Place { server: position(server), index }).collect(),
+            entries,
         }
     }
 
@@ -271,17 +277,17 @@ impl Whiteboard {
 
     fn messages(&self, stage: &Stage) -> Vec<MessageAnswer> {
         let names = self.board.names();
-        let answer = |(waiting, messages): (stage::Waiting, _)| {
-            let line = Step::Handles { how: Handling::Drop, messages }.text(&names);
-            MessageAnswer {
+        let mut answers = Vec::new();
+        for (waiting, choice) in stage.waiting().into_iter().zip(proof::waiting_places(stage)) {
+            answers.push(MessageAnswer {
                 from: names.of(waiting.message.from).into(),
                 to: names.of(waiting.message.to).into(),
-                text: stage::call(&waiting.message),
-                words: line.split_once(' ').unwrap_or_default().1.into(),
+                text: Call::of(&waiting.message).to_string(),
+                words: choice.text(&names),
                 delayed: waiting.is_delayed,
-            }
-        };
-        stage.waiting().into_iter().zip(proof::waiting_places(stage)).map(answer).collect()
+            });
+        }
+        answers
     }
 }
 

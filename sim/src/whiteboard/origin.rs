@@ -75,7 +75,7 @@ fn judge(board: &Board, logs: &[Log], leaders: &[Leader]) -> Verdict {
     leaders.iter().for_each(|leader| last_terms[leader.server] = leader.term);
     match history::search(logs, &Facts { last_terms, leaders: leaders.into() }) {
         Outcome::Found(reigns) => Verdict::Possible(reigns),
-        Outcome::Impossible(obstacle) => Verdict::Impossible(flaws::in_election(logs, &obstacle)),
+        Outcome::Impossible(obstacle) => Verdict::Impossible(Flaw::NoElection(obstacle)),
         Outcome::Unknown => Verdict::Unknown("The search has found no history, and no rule that forbids one."),
     }
 }

@@ -13,7 +13,7 @@ use crate::model::text::list;
 
 /// One line of a run by hand.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Step {
+pub(crate) enum Step {
     /// Without `voters`, all running servers get the request.
     Wins {
         server: NodeId,
@@ -49,7 +49,7 @@ pub(super) enum Step {
 
 /// A step without arguments.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Deed {
+pub(crate) enum Deed {
     TimesOut,
     SendsHeartbeats,
     Crashes,
@@ -60,7 +60,7 @@ pub(super) enum Deed {
 
 /// An action on waiting messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Handling {
+pub(crate) enum Handling {
     Deliver,
     Drop,
     Copy,
@@ -69,7 +69,7 @@ pub(super) enum Handling {
 
 /// A choice of waiting messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Messages {
+pub(crate) enum Messages {
     /// The messages that aren't delayed. `None` means any server.
     All { from: Option<NodeId>, to: Option<NodeId> },
     /// The message at a place on its link, from 1.
@@ -123,7 +123,6 @@ impl Step {
 
     pub(super) fn text(&self, names: &Names) -> String {
         let all = |servers: &[NodeId]| Vec::from_iter(servers.iter().map(|server| names.of(*server))).join(" ");
-        let or_all = |server: Option<NodeId>| server.map_or("all", |server| names.of(server));
 
         match self {
             Self::Wins { server, term, voters } => {
@@ -154,15 +153,20 @@ impl Step {
                 format!("{} proposes {}", names.of(*server), if command.is_empty() { "an entry" } else { command })
             }
             Self::Does { server, what } => format!("{} {}", names.of(*server), first_word(&DEEDS, *what)),
-            Self::Handles { how, messages } => {
-                let which = match *messages {
-                    Messages::All { from: None, to: None } => "all".into(),
-                    Messages::All { from, to } => format!("{} -> {}", or_all(from), or_all(to)),
-                    Messages::One { from, to, place: 1 } => format!("{} -> {}", names.of(from), names.of(to)),
-                    Messages::One { from, to, place } => format!("{} -> {} ({place})", names.of(from), names.of(to)),
-                };
-                format!("{} {which}", first_word(&HANDLINGS, *how))
-            }
+            Self::Handles { how, messages } => format!("{} {}", first_word(&HANDLINGS, *how), messages.text(names)),
+        }
+    }
+}
+
+impl Messages {
+    /// Returns the words that choose these messages in a step, such as `S1 -> S2 (2)`.
+    pub(super) fn text(self, names: &Names) -> String {
+        let or_all = |server: Option<NodeId>| server.map_or("all", |server| names.of(server));
+        match self {
+            Self::All { from: None, to: None } => "all".into(),
+            Self::All { from, to } => format!("{} -> {}", or_all(from), or_all(to)),
+            Self::One { from, to, place: 1 } => format!("{} -> {}", names.of(from), names.of(to)),
+            Self::One { from, to, place } => format!("{} -> {} ({place})", names.of(from), names.of(to)),
         }
     }
 }

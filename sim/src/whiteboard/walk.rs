@@ -1,14 +1,19 @@
-//! The whiteboard for a caller that writes its steps one by one, and needs no answers in between.
+//! The whiteboard for a caller that plays its steps one by one, and needs no answers in between.
 
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use raftarium_core::EntryId;
+
 use super::answer::State;
-use super::board::Board;
+use super::board::{Board, Members};
+use super::futures::Futures;
 use super::names::Names;
 use super::origin::{Origin, Verdict};
+use super::proof::{self, Goal};
 use super::stage::Stage;
-use super::step::Step;
+pub(crate) use super::stage::effects::{Change, Effect};
+pub(crate) use super::step::{Deed, Handling, Messages, Step};
 use crate::world::view::View;
 
 /// The real core, at some step after the logs of a board.
@@ -22,6 +27,26 @@ impl Board {
     pub(crate) fn verdict(&self) -> Verdict {
         Origin::of(self).verdict
     }
+
+    /// Explains why the logs can't arise. `None` if they can, or if the whiteboard can't tell.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn flaw(&self) -> Option<String> {
+        match self.verdict() {
+            Verdict::Impossible(flaw) | Verdict::Contradictory(flaw) => Some(flaw.text(self)),
+            Verdict::Possible(_) | Verdict::Unknown(_) => None,
+        }
+    }
+
+    /// Returns the steps that lead from empty logs to these logs. `None` if no such steps are known.
+    pub(crate) fn history(&self) -> Option<Vec<Step>> {
+        Some(proof::history(self, Origin::of(self).history()?))
+    }
+
+    /// Returns the steps in the board's lines.
+    pub(crate) fn steps(&self) -> Vec<Step> {
+        self.lines.iter().filter_map(|line| line.step.clone()?.ok()).collect()
+    }
 }
 
 impl Walk {
@@ -30,10 +55,24 @@ impl Walk {
         Some(Self { names: board.names(), stage: Stage::start(board, &Origin::of(board)).ok()? })
     }
 
-    /// Plays a step, and returns the sentences about its effects. `None` if it is impossible.
-    pub(crate) fn play(&mut self, line: &str) -> Option<Vec<String>> {
-        let step = Step::read(line, &self.names)?.ok()?;
-        Some(self.stage.play(&step).ok()?.sentences)
+    /// Plays steps, and returns their effects. `None` if a step is impossible.
+    pub(crate) fn play(&mut self, steps: &[Step]) -> Option<Vec<Effect>> {
+        let mut effects = Vec::new();
+        for step in steps {
+            effects.extend(self.stage.play(step).ok()?.effects);
+        }
+        Some(effects)
+    }
+
+    /// Returns further steps after which no server has an entry. Empty if the entry is safe.
+    pub(crate) fn steps_to_lose(&self, entry: EntryId) -> Vec<Step> {
+        let futures = Futures::of(Some(&self.stage), &self.names, Members::Fixed);
+        futures.steps(&|_, log| !log.contains(entry), Goal::Loss(entry))
+    }
+
+    /// Returns a step as a line of the whiteboard.
+    pub(crate) fn line(&self, step: &Step) -> String {
+        step.text(&self.names)
     }
 
     pub(crate) fn states(&self) -> Vec<State> {

@@ -9,9 +9,12 @@ fn the_copied_text_has_the_answer_and_its_reason() {
     let questions: [(&str, &[&str]); 13] = [
         ("can-this-happen", &["These logs can arise.", "S3 learns of term 4", "entry 12 of term 5"]),
         ("late-append", &["the log keeps entry 3: only a conflict deletes entries"]),
-        ("high-term", &["S1 learns of term 9, which ends the leadership of term 1", "S3 appends entries 2 and 3"]),
-        ("figure-8", &["but S1 doesn't commit it: it counts copies only for term 4", "They were never committed"]),
-        ("figure-8-e", &["S1 commits up to index 3", "S5 can't win: its last term is 3, and that of S2 is 4"]),
+        ("high-term", &["S1 learns of term 9, and steps down as the leader of term 1", "S3 appends entries 2 and 3"]),
+        ("figure-8", &["but S1 doesn't commit it", "not from its own term 4", "They were never committed"]),
+        (
+            "figure-8-e",
+            &["S1 commits up to index 3", "S5 can't win: S5’s log is older than S2’s (last term 3 against 4)"],
+        ),
         (
             "figure-7",
             &[
@@ -29,7 +32,10 @@ fn the_copied_text_has_the_answer_and_its_reason() {
             "empty-disk",
             &["must be replaced by a new member", "no longer counts S3", "Raft assumes that disks keep their data"],
         ),
-        ("snapshot", &["discards its whole log", "No server has entries 3 and 4 of term 1 any more"]),
+        (
+            "snapshot",
+            &["replaces its log with the leader’s snapshot", "No server has entries 3 and 4 of term 1 any more"],
+        ),
         ("impossible", &["These logs can't arise.", "That leaves 1 of the 2 votes"]),
     ];
     for (name, phrases) in questions {
@@ -55,11 +61,11 @@ fn a_delivered_snapshot_gets_the_rules_of_figure_13() {
 #[test]
 fn an_impossible_line_says_why_and_ends_the_run() {
     let cases = [
-        ("S4 wins", "its last term is 1, and that of S1 is 4"),
+        ("S4 wins", "S4’s log is older than S1’s (last term 1 against 4)"),
         ("S2 wins with S1 S3", "can't win with the vote of S1"),
         ("S1 wins with S2", "it has 2 of the 3 votes"),
         ("S1 wins term 4", "S1 is in term 4 already"),
-        ("S5 wins", "S5 is down"),
+        ("S5 wins", "S5 has crashed"),
         ("S1 appends x=1", "S1 doesn't lead"),
         ("S1 wins with S9", "“S9” is no server"),
         ("S1 jumps", "This is no step"),
@@ -112,6 +118,22 @@ fn the_run_begins_with_each_stated_commit_index() {
             .iter()
             .any(|assumption| assumption.text == "Unlike in the text, S2 begins with commit index 1.")
     );
+}
+
+#[test]
+fn an_election_commits_nothing() {
+    // With S3 as the candidate, the replies know of the commit. With S1, the request does.
+    for winner in ["S3", "S1"] {
+        let answer = super::played(&format!("S1: 1 commit 1\nS2: 1 commit 1\nS3: 1\n{winner} wins"));
+        assert_eq!(answer.servers[2].state.commit.0, 0, "{winner}");
+    }
+}
+
+#[test]
+fn each_copy_of_a_committed_entry_is_committed_before_any_run() {
+    let board = raftarium_sim::whiteboard::read("S1: 2 commit 1\nS2: 2\nS3: 1").expect("a board");
+    let committed = Vec::from_iter(board.elections().iter().map(|server| server.state.log[0].is_committed));
+    assert_eq!(committed, [true, true, false]);
 }
 
 #[test]

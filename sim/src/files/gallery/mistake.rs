@@ -89,10 +89,11 @@ fn first_look(trial: &Trial, found: Instant) -> Instant {
     }
 }
 
+/// Returns a finding as a sentence. The story of a broken rule is a clause, and any other story is a whole sentence.
 fn found(finding: &Finding) -> String {
     let Finding { broken, story, .. } = finding;
     match broken {
-        Broken::Rule(rule) => format!("{} is broken: {}.", rule.name(), story.trim_end_matches('.')),
-        Broken::Liveness(_) => format!("{}.", story.trim_end_matches('.')),
+        Broken::Rule(rule) => format!("{} is broken: {story}.", rule.name()),
+        Broken::Liveness(_) => story.clone(),
     }
 }

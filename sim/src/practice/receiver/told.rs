@@ -14,6 +14,8 @@ use crate::practice::{Look, Outcome, Picture, Row, Scene, Tile, Value};
 
 /// The position of the rule that compares an entry with the message, among the rules of AppendEntries.
 const MATCH_RULE: usize = 1;
+/// The caption names the sender of a message, and its entries have their own row.
+const SHOWN_ELSEWHERE: [&str; 3] = ["leaderId", "candidateId", "entries"];
 
 impl Form {
     /// Returns the positions of the receiver's rules that the question is about.
@@ -52,7 +54,7 @@ impl Situation {
     /// Returns the message above its receivers, which are the last rows.
     pub(super) fn picture(&self) -> Option<Picture> {
         let (call, figure) = (&self.call, self.call.figure(self.receivers.first()?)?);
-        let fields = figure.fields.iter().filter(|(name, _)| !name.ends_with("Id") && *name != "entries");
+        let fields = figure.fields.iter().filter(|(name, _)| !SHOWN_ELSEWHERE.contains(name));
         let values = fields.map(|(name, value)| Value::new(name, value)).collect();
 
         let mut rows = Vec::from_iter(self.receivers.iter().map(|receiver| call.form.row(receiver)));
@@ -88,8 +90,7 @@ impl Situation {
 
             let mut picture = aside.clone();
             picture.rows[place] = row;
-            let text = finds.strip_prefix("term").map_or_else(|| finds.clone(), |rest| format!("Term{rest}"));
-            Scene { title: asks.into(), text, picture }
+            Scene { title: asks.into(), text: finds.clone(), picture }
         };
         let mut scenes = Vec::from_iter(reached.map(scene));
 

@@ -12,6 +12,8 @@ use crate::files::notation::wrap::{LETTER, width_of, wrapped};
 use crate::model::address::position;
 use crate::whiteboard::Whiteboard;
 use crate::whiteboard::board::id_of;
+use crate::whiteboard::stage::Call;
+use crate::whiteboard::step::{Messages, Step};
 
 /// The text that fits between two neighbouring servers at Mermaid's default distance of 200 pixels.
 const GAP: usize = 24 * LETTER;
@@ -32,13 +34,15 @@ impl Whiteboard {
         };
         let note_width = GAP * names.all().len().saturating_sub(1).max(1);
         for (line, frame) in self.board.lines.iter().zip(&self.frames).take(self.step) {
-            if !line.text.is_empty() && (frame.report.arrows.len() != 1 || !line.text.contains("->")) {
+            // The arrow of a single message says as much as its line.
+            let is_one_message = matches!(line.step, Some(Ok(Step::Handles { messages: Messages::One { .. }, .. })));
+            if !line.text.is_empty() && (frame.report.arrows.is_empty() || !is_one_message) {
                 _ = writeln!(text, "    Note over {all}: {}", paragraph(&line.text.replace("->", "→"), note_width));
             }
             for arrow in &frame.report.arrows {
                 let (shaft, head) = (if arrow.is_reply { "--" } else { "-" }, if arrow.is_lost { "x" } else { ">>" });
                 let gaps = position(arrow.from).abs_diff(position(arrow.to)).max(1);
-                _ = writeln!(text, "    {}{shaft}{head}{}: {}", arrow.from, arrow.to, label(&arrow.text, gaps * GAP));
+                _ = writeln!(text, "    {}{shaft}{head}{}: {}", arrow.from, arrow.to, label(&arrow.call, gaps * GAP));
             }
             if !line.note.is_empty() {
                 _ = writeln!(text, "    Note over {all}: {}", paragraph(&line.note, note_width));
@@ -49,16 +53,19 @@ impl Whiteboard {
 }
 
 /// Breaks the text of a message between its fields, so that "prevLogIndex 1" stays on one line.
-fn label(text: &str, width: usize) -> String {
-    let (kind, fields) = text.split_at(text.find('(').unwrap_or(text.len()));
+fn label(call: &Call, width: usize) -> String {
+    let mut lines = Vec::new();
+    let mut line = format!("{} ", call.name);
+    for (place, field) in call.fields.iter().enumerate() {
+        let before = if place == 0 { "(" } else { "" };
+        let after = if place + 1 == call.fields.len() { ")" } else { ", " };
+        let field = format!("{before}{field}{after}");
 
-    let (mut lines, mut line) = (Vec::new(), String::from(kind));
-    for field in fields.split_inclusive(", ") {
         if width_of(&line) + width_of(field.trim_end()) > width {
             lines.push(paragraph(&line, width));
             line.clear();
         }
-        line.push_str(field);
+        line.push_str(&field);
     }
 
     lines.push(paragraph(&line, width));

@@ -4,15 +4,18 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use raftarium_core::{AppendReply, Body, EntryId, LogIndex, NodeId, Progress, Term};
+use raftarium_core::{
+    AppendReply, Ballot, Body, EntryId, Event, Header, LogIndex, Message, NodeId, Output, Progress, Term, VoteRequest,
+};
 
-use super::effects::{Arrow, Report};
+use super::arrows::Arrow;
+use super::effects::{Effect, Report};
 use super::{Refusal, Stage, Waiting};
 use crate::model::address::position;
 use crate::model::command::Command;
+use crate::model::reason::{because, section};
 use crate::model::text::list;
 use crate::outlook::log::{Log, majority};
-use crate::outlook::reasons::{comparison, ends, entry};
 
 /// The limits of a replication.
 #[derive(Clone, Copy)]
@@ -31,7 +34,7 @@ impl Stage {
         term: Option<Term>,
         voters: Option<&[NodeId]>,
     ) -> Result<Report, Refusal> {
-        let last = self.running(server)?.log().last();
+        self.running(server)?;
         let (own, term) = (self.term(server), term.unwrap_or(self.last_term().next()));
         if term <= own {
             return Err(format!("{server} is in term {own} already, and each election begins a higher term (§5.2)."));
@@ -40,13 +43,13 @@ impl Stage {
 
         let mut report = Report::default();
         if self.leads(server) {
-            report.sentences.push(format!("{server} restarts, and so gives up term {own}."));
+            report.effects.push(Effect::GaveUp { server, term: own });
         }
-        let newest = voters.iter().filter_map(|voter| Some((*voter, self.world.node(*voter)?.log().last())));
-        let newest = newest.max_by_key(|(_, last)| (last.term, last.index));
 
         report.arrows = self.without_leftovers(|stage| {
             stage.reach_term(server, Term(term.0 - 1))?;
+            // A single server wins each term that it skips.
+            stage.decisions.clear();
             stage.campaign(server)?;
             let is_request = |waiting: &Waiting| waiting.message.from == server && voters.contains(&waiting.message.to);
             let requests = stage.deliver_all(|waiting| waiting.message.term == term && is_request(waiting))?;
@@ -58,14 +61,6 @@ impl Stage {
         if !self.leads(server) {
             return Err(format!("{server} hasn't got a majority in term {term}."));
         }
-
-        let (votes, servers) = (voters.len() + 1, self.ids().count());
-        let newest = newest.filter(|(_, theirs)| *theirs != last);
-        let newest = newest.map(|(voter, theirs)| format!(": that of {voter} {}", ends(theirs))).unwrap_or_default();
-        report.sentences.push(format!(
-            "{server} leads term {term} with {votes} of {servers} votes. Its log {}, and no voter has a newer one{newest} (§5.4.1).",
-            ends(last)
-        ));
         Ok(report)
     }
 
@@ -97,19 +92,23 @@ impl Stage {
         })
     }
 
-    /// Returns the reason why a voter doesn't vote for a candidate.
+    /// Asks a copy of a voter for its vote, and returns the reason if it refuses.
     fn refusal(&self, candidate: NodeId, term: Term, voter: NodeId) -> Option<String> {
-        let Some(node) = self.world.node(voter) else { return Some(format!("{voter} is down")) };
-        let (state, theirs) = (node.hard_state(), node.log().last());
-        let own = self.world.node(candidate)?.log().last();
+        let Some(mut node) = self.world.node(voter).cloned() else { return Some(format!("{voter} has crashed")) };
 
-        if state.term > term {
-            Some(format!("{voter} is in term {} already (§5.1)", state.term))
-        } else if let Some(other) = state.vote.filter(|vote| state.term == term && *vote != candidate) {
-            Some(format!("{voter} has voted for {other} in term {term} (§5.2)"))
-        } else {
-            (!own.is_up_to_date_with(theirs)).then(|| format!("{} (§5.4.1)", comparison(own, voter, theirs)))
+        let last = self.world.node(candidate)?.log().last();
+        let request = VoteRequest { ballot: Ballot::Vote, last, commit: EntryId::ZERO, priority: 0, round: 0 };
+        let body = Body::VoteRequest(request);
+        node.receive(self.world.now(), Message { header: Header::default(), from: candidate, to: voter, term, body })
+            .ok()?;
+
+        while let Some(output) = node.poll() {
+            if let Output::Event(Event::VoteRefused { .. }) = output {
+                let reason = node.take_reason()?;
+                return Some(format!("{} ({})", because(voter, &reason), section(&reason)));
+            }
         }
+        None
     }
 
     /// Lets a server lose elections until it is in a term.
@@ -159,22 +158,19 @@ impl Stage {
             |id: &NodeId| *id != leader && self.is_up(*id) && followers.is_none_or(|named| named.contains(id));
         let followers = Vec::from_iter(self.ids().filter(is_meant));
 
-        let (term, before) = (self.term(leader), self.logs());
+        let before = self.logs();
         let target = before[position(leader)].prefix(sent).last();
-        let later = followers.iter().copied().filter(|follower| self.term(*follower) > term);
-        let mut sentences = Vec::from_iter(later.map(|follower| {
-            format!("{follower} is in term {}, and refuses a leader of term {term} (§5.1).", self.term(follower))
-        }));
 
         let reach = Reach { sent, heard: LogIndex::MAX };
         let delivered = self.without_leftovers(|stage| stage.replicate(leader, &followers, reach))?;
-        sentences.extend(followers.iter().filter_map(|follower| self.remark(leader, *follower, target, &delivered)));
-        if sentences.is_empty() && self.logs() == before {
-            sentences.push("No follower needs an entry.".into());
+        let mut effects =
+            Vec::from_iter(followers.iter().filter_map(|follower| self.remark(leader, *follower, target, &delivered)));
+        if effects.is_empty() && self.leads(leader) && self.logs() == before {
+            effects.push(Effect::NothingToSend);
         }
 
         let remark = self.uncommitted_on_majority(leader, &before);
-        Ok(Report { sentences, remark, arrows: Arrow::of_replication(&delivered, &before), is_complete: false })
+        Ok(Report { effects, remark, arrows: Arrow::of_replication(&delivered, &before), is_complete: false })
     }
 
     /// Exchanges messages between a leader and its followers until none is left. Returns them.
@@ -241,13 +237,10 @@ impl Stage {
     }
 
     /// Explains a snapshot, or why a follower hasn't got the entries.
-    fn remark(&self, leader: NodeId, follower: NodeId, target: EntryId, delivered: &[Waiting]) -> Option<String> {
+    fn remark(&self, leader: NodeId, follower: NodeId, target: EntryId, delivered: &[Waiting]) -> Option<Effect> {
         let known = self.world.node(leader)?.followers().iter().find(|known| known.id() == follower);
         if known.is_some_and(Progress::has_lost_data) && !self.logs()[position(follower)].contains(target) {
-            return Some(format!(
-                "{follower} has lost entries that it had acknowledged. matchIndex never decreases, so {leader} doesn't send them \
-                 again, and no longer counts {follower}."
-            ));
+            return Some(Effect::LostAcknowledged { leader, follower });
         }
 
         let snapshot = delivered.iter().filter(|waiting| waiting.message.to == follower).find_map(|waiting| {
@@ -256,15 +249,11 @@ impl Stage {
                 _ => None,
             }
         })?;
-        Some(format!(
-            "{leader} has compacted the entries that {follower} needs, and sends its snapshot, which {}. A follower without that \
-             entry discards its whole log (§7, Figure 13).",
-            ends(snapshot)
-        ))
+        Some(Effect::SentSnapshot { leader, follower, last: snapshot })
     }
 
     /// Explains why a leader doesn't commit an old entry that a majority has, unless the step has only spread later ones.
-    fn uncommitted_on_majority(&self, leader: NodeId, before: &[Log]) -> Option<String> {
+    fn uncommitted_on_majority(&self, leader: NodeId, before: &[Log]) -> Option<Effect> {
         let (node, logs) = (self.leader(leader).ok()?, self.logs());
         let is_on_majority =
             |logs: &[Log], id| logs.iter().filter(|log| log.contains(id)).count() >= majority(logs.len());
@@ -274,11 +263,7 @@ impl Stage {
         }
 
         let term = node.hard_state().term;
-        (last.term < term && !self.world.checks.is_committed(last)).then(|| {
-            format!(
-                "A majority has {}, but {leader} doesn't commit it: it counts copies only for term {term} (§5.4.2).",
-                entry(last)
-            )
-        })
+        let is_held_back = last.term < term && !self.world.checks.is_committed(last);
+        is_held_back.then_some(Effect::NotCommitted { leader, term, entry: last })
     }
 }

@@ -3,10 +3,12 @@
 //! All links between servers are clogged, the timers are hours long, and disks are instant. Each step becomes ordinary commands
 //! of the simulator, so the result is an ordinary run of the real core.
 
-mod effects;
+mod arrows;
+pub(super) mod effects;
 mod large;
 mod small;
 mod start;
+mod words;
 
 use alloc::collections::BTreeMap;
 use alloc::format;
@@ -16,16 +18,18 @@ use core::time::Duration;
 
 use raftarium_core::{EntryId, Instant, LogIndex, Message, Node, NodeId, Settings, Term};
 
-use self::effects::Disks;
-pub(super) use self::effects::{Report, call};
+pub(super) use self::arrows::Call;
+pub(super) use self::effects::Report;
+use self::effects::{Decided, Disks, Effect};
 use super::answer::{Cell, Role, State};
 use super::board::id_of;
 use super::step::Step;
 use crate::model::address::position;
 use crate::model::command::{Command, PacketAct, Timed};
-
 use crate::model::packet::PacketId;
+use crate::model::paper;
 use crate::model::run::Run;
+use crate::model::trace::TraceEvent;
 use crate::outlook::log::Log;
 use crate::outlook::pending::Logs;
 use crate::world::World;
@@ -49,6 +53,8 @@ pub(super) struct Stage {
     delayed: Vec<PacketId>,
     /// The commands of entries, as people wrote them.
     labels: BTreeMap<(LogIndex, Term), String>,
+    /// The decisions of the servers during the current step.
+    decisions: Vec<Decided>,
 }
 
 /// A message between servers that waits for a step.
@@ -57,11 +63,6 @@ pub(super) struct Waiting {
     pub(super) id: PacketId,
     pub(super) message: Message,
     pub(super) is_delayed: bool,
-}
-
-/// Returns the settings of Figure 2: no empty entry after an election, and no hints in rejections.
-fn paper() -> Settings {
-    Settings { no_op_on_election: false, use_reject_hints: false, ..Settings::plain() }
 }
 
 impl Stage {
@@ -88,6 +89,8 @@ impl Stage {
     /// Plays a step. After a refusal, the stage is of no further use.
     pub(super) fn play(&mut self, step: &Step) -> Result<Report, Refusal> {
         let (before, violations) = (self.states(), self.world.violations().len());
+        self.decisions.clear();
+
         let mut report = match step {
             Step::Wins { server, term, voters } => self.wins(*server, *term, voters.as_deref())?,
             Step::Appends { server, entries, command } => self.appends(*server, *entries, command)?,
@@ -104,18 +107,18 @@ impl Stage {
             let after = self.states();
             let has_lost_disk = self.commands.iter().any(|timed| matches!(timed.command, Command::Wipe { .. }));
             let disks = if has_lost_disk { Disks::OneWasLost } else { Disks::Intact };
-            report.sentences.extend(effects::changes(&before, &after, disks));
+            report.effects.extend(effects::changes(&before, &after, &self.decisions));
+            report.effects.extend(effects::losses(&before, &after, disks));
         }
-        report.sentences.extend(report.remark.take());
-        let broken = self.world.violations()[violations..].iter();
-        report.sentences.extend(broken.map(|violation| format!("A rule is broken: {}.", violation.story)));
+        report.effects.extend(report.remark.take());
+        report.effects.extend(self.world.violations()[violations..].iter().cloned().map(Effect::Broken));
         Ok(report)
     }
 
     /// Starts the timers and the network. Returns the moment after that.
     pub(super) fn let_it_run(&mut self) -> Result<Instant, Refusal> {
         for server in self.ids() {
-            self.command(Command::Configure { server, settings: paper().into() })?;
+            self.command(Command::Configure { server, settings: paper::settings(Settings::plain()).into() })?;
         }
         self.pairs().try_for_each(|(from, to)| self.command(Command::Unclog { from, to, both: true }))?;
         Ok(self.world.now())
@@ -186,7 +189,7 @@ impl Stage {
     }
 
     fn running(&self, server: NodeId) -> Result<&Node, Refusal> {
-        self.world.node(server).ok_or_else(|| format!("{server} is down. Write “{server} restarts” first."))
+        self.world.node(server).ok_or_else(|| format!("{server} has crashed. Write “{server} restarts” first."))
     }
 
     fn leader(&self, server: NodeId) -> Result<&Node, Refusal> {
@@ -207,6 +210,7 @@ impl Stage {
 
         let at = self.world.earliest_command();
         self.world.execute(at, &command);
+        self.collect_decisions();
         self.commands.push(Timed { at, command });
         self.pass(Duration::ZERO);
         Ok(())
@@ -216,9 +220,20 @@ impl Stage {
         let until = self.world.now() + time;
         while self.world.next_event_at().is_some_and(|at| at <= until) {
             self.world.step();
+            self.collect_decisions();
         }
         self.world.rest_until(until);
-        self.world.show_records(|_| {});
+    }
+
+    /// Keeps the decisions of the world's last event or command, and drops its other records.
+    fn collect_decisions(&mut self) {
+        for record in self.world.take_records() {
+            if let TraceEvent::Node { server, event } = record.what
+                && let Some(decision) = self.world.decisions().iter().find(|decision| decision.record == record.id)
+            {
+                self.decisions.push(Decided { server, event, reason: decision.reason.clone() });
+            }
+        }
     }
 
     /// Lets messages travel together, and waits until they have arrived.

@@ -1,18 +1,18 @@
 //! The small steps. The messages that they cause wait.
 
 use alloc::format;
-use alloc::string::{String, ToString};
+use alloc::string::ToString;
 use alloc::vec::Vec;
 
-use raftarium_core::{LogIndex, NodeId};
+use raftarium_core::{EntryId, LogIndex, NodeId};
 
-use super::effects::{Arrow, Report, call};
+use super::arrows::Arrow;
+use super::effects::{Effect, Report};
 use super::{HEARTBEAT, Refusal, Stage, Waiting};
 use crate::model::address::{Address, ClientId};
 use crate::model::command::{Command, PacketAct};
 use crate::model::op::Op;
-use crate::model::text::{count, list};
-use crate::outlook::reasons::ends;
+use crate::model::text::count;
 use crate::whiteboard::board::INDEX_MAX;
 use crate::whiteboard::step::{Deed, Handling, Messages};
 use crate::words::figure;
@@ -50,10 +50,7 @@ impl Stage {
         needless.retain(|waiting| served.contains(&waiting.message.to));
         self.act_on(&needless, PacketAct::Drop)?;
 
-        let remark = format!(
-            "{server} has no reply from {} yet, and sends the entry only after one to its heartbeat.",
-            list(&probed)
-        );
+        let remark = Effect::AwaitsReplies { leader: server, followers: probed };
         Ok(Report { remark: Some(remark), ..Report::default() })
     }
 
@@ -74,44 +71,28 @@ impl Stage {
     }
 
     pub(super) fn does(&mut self, server: NodeId, what: Deed) -> Result<Report, Refusal> {
-        let sentence = match what {
+        match what {
             Deed::TimesOut => {
                 self.running(server)?;
                 self.command(Command::TimeOut { server })?;
-                format!("{server} begins term {}, votes for itself, and asks the others (§5.2).", self.term(server))
             }
-            Deed::SendsHeartbeats => {
-                self.send_heartbeats(server)?;
-                format!("{server} sends AppendEntries to each follower (§5.2).")
-            }
-            Deed::Crashes => {
-                self.command(Command::Crash { server })?;
-                format!("{server} is down. Its disk keeps the term, the vote and the log.")
-            }
-            Deed::Restarts => {
-                self.restart(server)?;
-                format!("{server} runs as a follower in term {}.", self.term(server))
-            }
+            Deed::SendsHeartbeats => self.send_heartbeats(server)?,
+            Deed::Crashes => self.command(Command::Crash { server })?,
+            Deed::Restarts => self.restart(server)?,
             Deed::LosesDisk => {
                 self.stop(server)?;
                 self.command(Command::Wipe { server })?;
                 self.restart(server)?;
-                format!(
-                    "{server} starts with an empty disk, and has forgotten its votes and acknowledgements. Raft assumes that this \
-                     never happens: {server} could now vote twice in a term, or elect a leader that lacks committed entries. Such \
-                     a server must be replaced by a new member."
-                )
             }
             Deed::TakesSnapshot => {
                 self.running(server)?;
                 self.command(Command::Compact { server })?;
-                format!(
-                    "{server} replaces its committed entries by a snapshot, which {} (§7).",
-                    ends(self.running(server)?.log().snapshot())
-                )
             }
-        };
-        Ok(Report { sentences: Vec::from([sentence]), is_complete: what != Deed::TimesOut, ..Report::default() })
+        }
+
+        let snapshot = self.world.node(server).map_or(EntryId::ZERO, |node| node.log().snapshot());
+        let effect = Effect::Did { server, what, term: self.term(server), snapshot };
+        Ok(Report { effects: Vec::from([effect]), is_complete: what != Deed::TimesOut, ..Report::default() })
     }
 
     pub(super) fn send_heartbeats(&mut self, server: NodeId) -> Result<(), Refusal> {
@@ -130,35 +111,28 @@ impl Stage {
 
     pub(super) fn handles(&mut self, how: Handling, messages: Messages) -> Result<Report, Refusal> {
         let chosen = self.chosen(messages)?;
-        let what = match chosen.as_slice() {
-            [only] => format!("{} from {} to {}", call(&only.message), only.message.from, only.message.to),
-            _ => count(chosen.len() as u64, "message", "messages"),
-        };
+        let messages = chosen.iter().map(|waiting| waiting.message.clone()).collect();
         let arrows = || chosen.iter().filter_map(|waiting| Arrow::of(&waiting.message));
 
-        let mut report = Report::default();
+        let mut report = Report { effects: Vec::from([Effect::Handled { how, messages }]), ..Report::default() };
         match how {
             Handling::Deliver => {
                 let is_up = |arrow: &Arrow| self.is_up(arrow.to);
                 report.arrows = arrows().map(|arrow| Arrow { is_lost: !is_up(&arrow), ..arrow }).collect();
-                report.sentences.push(format!("Delivered: {what}."));
                 if let [only] = chosen.as_slice() {
-                    report.sentences.extend(self.rules_for(only));
+                    report.effects.extend(self.rules_for(only));
                     report.is_complete = true;
                 }
                 self.deliver(&chosen)?;
             }
             Handling::Drop => {
                 report.arrows = arrows().map(|arrow| Arrow { is_lost: true, ..arrow }).collect();
-                report.sentences.push(format!("Lost: {what}."));
                 self.act_on(&chosen, PacketAct::Drop)?;
             }
             Handling::Copy => {
-                report.sentences.push(format!("The network will deliver this twice: {what}."));
                 self.act_on(&chosen, PacketAct::Double)?;
             }
             Handling::Delay => {
-                report.sentences.push(format!("Later messages can overtake this: {what}."));
                 self.delayed.retain(|id| chosen.iter().all(|waiting| waiting.id != *id));
                 self.delayed.extend(chosen.iter().map(|waiting| waiting.id));
             }
@@ -191,10 +165,10 @@ impl Stage {
     }
 
     /// Returns the receiver's rules of Figure 2 or Figure 13, with their answers.
-    fn rules_for(&self, waiting: &Waiting) -> Vec<String> {
+    fn rules_for(&self, waiting: &Waiting) -> Vec<Effect> {
         let Some((figure, _)) = figure::on_arrival(&self.world, &waiting.message, self.world.now()) else {
-            return Vec::from([format!("{} is down, so the message is lost.", waiting.message.to)]);
+            return Vec::from([Effect::NotReceived { server: waiting.message.to }]);
         };
-        figure.rules.into_iter().filter_map(|rule| Some(format!("{} {}", rule.asks, rule.finds?))).collect()
+        figure.rules.into_iter().filter(|rule| rule.finds.is_some()).map(Effect::Ruled).collect()
     }
 }

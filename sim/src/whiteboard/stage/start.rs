@@ -13,12 +13,13 @@ use raftarium_core::{EntryId, LogIndex, NodeId, Settings, Term};
 
 use super::large::Reach;
 use super::small::write;
-use super::{ELECTION_TIMEOUT, HEARTBEAT, PAUSE, Refusal, Stage, paper, sentence};
+use super::{ELECTION_TIMEOUT, HEARTBEAT, PAUSE, Refusal, Stage, sentence};
 use crate::model::address::position;
 use crate::model::command::Command;
 use crate::model::disk::DiskSettings;
 use crate::model::host::HostSettings;
 use crate::model::initial::{Initial, InitialContent, InitialEntry};
+use crate::model::paper;
 use crate::model::setup::Setup;
 use crate::outlook::log::{Log, majority};
 use crate::whiteboard::board::{Board, Status, id_of};
@@ -86,7 +87,7 @@ impl Stage {
             // A follower can then get any part of a log.
             max_append_entries: 1,
             max_in_flight_appends: IN_FLIGHT,
-            ..paper()
+            ..paper::settings(Settings::plain())
         };
         let disk = DiskSettings { write_min: Duration::ZERO, write_max: Duration::ZERO, ..DiskSettings::default() };
         let hosts = Vec::from([HostSettings { chunk_bytes: CHUNK_BYTES, ..HostSettings::default() }]);
@@ -96,7 +97,7 @@ impl Stage {
         let entries =
             board.servers.iter().flat_map(|server| server.entries()).filter(|(_, entry)| !entry.command.is_empty());
         let labels = BTreeMap::from_iter(entries.map(|(id, entry)| ((id.index, id.term), entry.command.clone())));
-        let mut stage = Self { world, commands: Vec::new(), delayed: Vec::new(), labels };
+        let mut stage = Self { world, commands: Vec::new(), delayed: Vec::new(), labels, decisions: Vec::new() };
         stage.pairs().try_for_each(|(from, to)| stage.command(Command::Clog { from, to, both: true }))?;
         Ok(stage)
     }

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use raftarium_sim::Rule;
 use raftarium_sim::gallery::Gallery;
 use raftarium_sim::scenario::{Group, IndexScenario};
 use serde::Deserialize;
@@ -105,9 +106,11 @@ impl Cards {
                 let runs = count(mistake.seeds, "random run", "random runs");
                 format!("Breaks “{}” after {runs}.", mistake.finds)
             };
+            // The list identifies each check by its name. A check that is no safety rule is about liveness.
+            let breaks_safety = Rule::ALL.iter().any(|rule| rule.name() == mistake.finds);
             cards.push(Card {
                 name: stem(&mistake.file),
-                group: usize::from(mistake.finds.starts_with("Liveness")),
+                group: usize::from(!breaks_safety),
                 title: mistake.title,
                 source: mistake.section,
                 look: mistake.look,

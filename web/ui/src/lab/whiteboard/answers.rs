@@ -82,7 +82,7 @@ fn election(shown: &Shown) -> Html {
     let candidate = &servers[position];
 
     let name = |server: &ServerAnswer| match server.state.role {
-        Role::Down => format!("{} (down)", server.name),
+        Role::Down => format!("{} (crashed)", server.name),
         _ => server.name.clone(),
     };
     let winners = Vec::from_iter(servers.iter().filter(|server| server.can_win == Some(true)).map(name));

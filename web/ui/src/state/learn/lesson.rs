@@ -10,7 +10,7 @@ use std::time::Duration;
 use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::gallery::{Beat, Choice, Lesson, LessonKind, Path, Question};
 use raftarium_sim::scenario::Focus;
-use raftarium_sim::whiteboard::{Board, Whiteboard};
+use raftarium_sim::whiteboard::Board;
 use raftarium_sim::{Command, Op, Run, Shared, Timed, Timeline};
 
 use crate::facts::progress::{EXAM, Progress};
@@ -342,9 +342,7 @@ fn warning(lesson: &Lesson) -> Option<String> {
     }
 
     let board = Board::of_moment(&Timeline::new(lesson.run.setup.clone()).ok()?).ok()?;
-    let answer = Whiteboard::new(board).answer();
-    let reason = answer.origin.reason.split(" The other answers").next()?;
-    (answer.possible == Some(false)).then(|| format!("These logs can't arise. {reason}"))
+    board.flaw().map(|flaw| format!("These logs can't arise. {flaw}"))
 }
 
 impl State {
