@@ -2,7 +2,6 @@
 
 pub(crate) mod cluster;
 pub(crate) mod header;
-mod key_focus;
 pub(crate) mod library;
 pub(crate) mod logs;
 pub(crate) mod margin;
