@@ -45,6 +45,8 @@ svg { height: auto; min-height: 0; max-height: var(--ring); }
 .logs { gap: 3px; overflow: visible; font-size: max(0.82rem, 12px); line-height: 1.05; }
 .row:not(.head) { min-height: 2.5em; }
 small { font-size: 0.92em; }
+.harm { border: 3px solid var(--bad); }
+.harm.known::after { right: -6px; }
 
 .legend, .logs .legend {
   flex: none;

@@ -22,7 +22,7 @@ export const lastIndex = ({ base, log }) => log.at(-1)?.index ?? base.index;
 export const lastCommitted = ({ log, commitIndex }) => log.findLast((entry) => entry.committed)?.index ?? commitIndex;
 
 // Draws the last `columnsMax` indexes from `first` on. `command` returns the text below the term of an entry.
-// A server can have a `name`, and an entry with `harm` gets a red edge.
+// A server can have a `name`, and an entry can have `harm`, which Build draws as a red edge.
 /** @param {{ columnsMax?: number, first?: number, command?: (entry: any) => string }} options */
 export function drawLogs(table, { servers }, options) {
   const { columnsMax = Infinity, first = 1, command = commandOf } = options;

@@ -8,7 +8,7 @@ export const STYLE = `
 @media (prefers-color-scheme:dark){:host(:not([theme=light])){${DARK}}}
 :host([theme=dark]){${DARK}}
 :host([hidden]),[hidden]{display:none!important}
-.t{--edge:color-mix(in srgb,var(--term) var(--part),#000);--tint:color-mix(in oklab,var(--term) 32%,var(--disc))}
+.t{--edge:color-mix(in srgb,var(--term) var(--part),#000)}
 .t0{--term:var(--dim)}
 .t1{--term:#56b4e9}
 .t2{--term:#e69f00}
@@ -31,10 +31,10 @@ text+text{fill:var(--dim);font-size:12px;font-weight:400}
 button,[role=button]{cursor:pointer;outline:0}
 .touch{stroke:#0000;stroke-width:18}
 @media(hover:none){.wire{stroke:#8884}}
-circle{fill:none}
+circle,.divide{fill:none}
 .disc{fill:var(--disc);stroke:var(--edge);stroke-width:1.5}
 .leader .disc{stroke-width:5}
-.leader .core{fill:var(--tint)}
+.leader .core{fill:color-mix(in oklab,var(--term) 32%,var(--disc))}
 .leader.hatched .core{stroke:var(--edge);stroke-dasharray:4}
 .candidate .disc{stroke-width:2;stroke-dasharray:6 4}
 .candidate .votes{stroke:var(--edge);stroke-width:7}
@@ -43,7 +43,6 @@ circle{fill:none}
 .crashed text{fill:var(--dim)}
 .timer{stroke:var(--dim);stroke-width:2;opacity:.45}
 .used .wire{stroke:var(--edge);stroke-width:1.5}
-.divide{fill:none}
 .cut .wire,.divide{stroke:var(--bad);stroke-width:2;stroke-dasharray:3 7}
 :is(:hover,:focus-visible)>:is(.wire,.disc){stroke:var(--blue);stroke-width:4}
 .feat{pointer-events:none}
@@ -66,7 +65,6 @@ u[title]{border-right:2px solid var(--ink);background:repeating-linear-gradient(
 i{font-size:1.1em;font-style:normal;font-weight:700}
 .committed{border-style:solid;background:color-mix(in srgb,var(--term) 42%,var(--back))}
 .unsaved{border-style:dotted}
-.harm{border:3px solid var(--bad)}
 .known:after{content:"";position:absolute;inset:0 -4px 0 auto;border-left:2px solid var(--ink)}
 .legend,.legend>*{display:flex;flex-wrap:wrap;gap:0 .6em;align-items:center;color:var(--dim)}
 .logs .legend{min-height:2.4em;font-size:.9em}
