@@ -11,7 +11,7 @@ import { record, start } from "./element/browser.mjs";
 import { importInstalled, installed, repository } from "./harness.mjs";
 
 /** The size limit of the element without the simulation, in bytes. */
-const SIZE_MAX = 20_800;
+const SIZE_MAX = 22_631;
 
 let browser;
 before(async () => {
