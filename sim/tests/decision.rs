@@ -132,7 +132,11 @@ fn check_values(decision: &Decision, without: &Played, with: &Played) {
         assert!(wrong.commit == entry.index && right.commit < entry.index);
     };
     let check_copies = |entry: EntryId, copies: &Count| {
-        let known = wrong.followers.iter().filter(|follower| follower.matched >= entry.index).count();
+        // Further replies can arrive in the same microsecond. The rule has not counted them.
+        let is_commit = |it: &TraceEvent| matches!(it, TraceEvent::Node { event: Event::Committed { .. }, .. });
+        let afterwards = without.events.iter().skip_while(|it| !is_commit(it));
+        let late = afterwards.filter(|it| matches!(it, TraceEvent::Node { event: Event::Matched { matched, .. }, .. } if *matched >= entry.index));
+        let known = wrong.followers.iter().filter(|follower| follower.matched >= entry.index).count() - late.count();
         assert_eq!((copies.counted.len(), &copies.voters[..]), (known + 1, was.membership.voters()));
         assert!(copies.counted.iter().all(|id| has(server(before, *id), entry)));
     };

@@ -1,14 +1,18 @@
 //! The story of a run: its sentences grow and remain, and the state of the world confirms each of them.
 
+mod reasons;
+
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use raftarium_sim::core::{Change, Instant, Mistake, NodeId, Role, Transition};
+use raftarium_sim::core::{Change, Event, Instant, Mistake, NodeId, Role, Transition};
+use raftarium_sim::reason::{Decision, Reason, Share};
 use raftarium_sim::story::{Line, Story, Topic};
 use raftarium_sim::swarm::{self, Profile};
 use raftarium_sim::why::why;
 use raftarium_sim::{
-    Answer, ClientId, Command, DiskSettings, Op, RequestStatus, Retries, Run, ServerView, Setup, Timeline, View,
+    Answer, ClientId, Command, DiskSettings, Op, RequestStatus, Retries, Run, ServerView, Setup, Timeline, TraceEvent,
+    View,
 };
 
 const FAULTS: Duration = Duration::from_millis(1_500);
@@ -105,20 +109,26 @@ fn the_write_of_a_minority_waits_and_is_then_lost() {
     assert!(finished.iter().any(|text| text.ends_with("The old leader S1 doesn’t know yet.")), "{finished:#?}");
     assert_eq!(
         finished[finished.len() - 1],
-        format!("y=1 never committed: S1 counted only 2 of 5 copies. So {new} may drop it.")
+        format!("y=1 never committed, and {new} has gone on without it. S1 and S2 delete it.")
     );
     assert!(watched.running().is_empty());
 }
 
 #[test]
-fn one_sentence_counts_the_elections_of_a_lonely_server() {
+fn one_sentence_tells_the_elections_of_a_lonely_server() {
     let mut watched = Watched::new(Setup::default());
 
     watched.act(Command::Isolate { server: NodeId(4) }, 3_000);
 
-    let attempts = watched.timeline.view().servers[3].term.0 - 2;
+    let term = watched.timeline.view().servers[3].term.0 - 1;
     assert_eq!(watched.finished().len(), 3);
-    assert!(watched.finished()[2].ends_with(&format!(" {attempts} such failures in a row.")));
+    assert_eq!(
+        watched.finished()[2],
+        format!(
+            "S4 gets only 1 of 5 votes in term {term}, because no vote arrives from S1, S2, S3 and S5. \
+             Such attempts began in term 2."
+        )
+    );
     assert_eq!(
         watched.story.finished().last().and_then(|line| line.question),
         None,
@@ -246,61 +256,45 @@ fn run(seed: u64) -> Run {
     }
 }
 
-fn named<'a>(text: &str, view: &'a View) -> Vec<&'a ServerView> {
-    let numbers = text.split(|letter: char| !letter.is_alphanumeric()).filter_map(|word| word.strip_prefix('S'));
-    numbers.filter_map(|number| view.servers.get(number.parse::<usize>().ok()? - 1)).collect()
-}
-
-fn between<'a>(text: &'a str, before: &str, after: &str) -> Option<&'a str> {
-    Some(text.split_once(before)?.1.split_once(after)?.0)
-}
-
-/// Whether `words` such as "3 of 5" count exactly the `servers`, and these are a majority for `leader`.
-fn is_majority(words: &str, servers: &[&ServerView], leader: &ServerView) -> bool {
+/// Whether `share` counts exactly its servers, and these are a majority for `leader`.
+fn is_majority(share: &Share, leader: &ServerView) -> bool {
     let voters = leader.membership.voters().len();
-    // Many servers have no names, and a commit can end a joint membership in the same step.
-    if servers.is_empty() || words.contains("old") {
-        return true;
-    }
-    words == format!("{} of {voters}", servers.len()) && 2 * servers.len() > voters
+    // A commit can end a joint membership in the same step.
+    share.outgoing.is_some()
+        || share.to_string() == format!("{} of {voters}", share.servers.len()) && 2 * share.servers.len() > voters
 }
 
 /// Checks a sentence that the last step has finished. Returns its kind.
 fn check(line: &Line, timeline: &Timeline) -> Result<&'static str, String> {
     let view = &timeline.view();
     let holds = |kind, is_true: bool| if is_true { Ok(kind) } else { Err(format!("{} {}", line.text, line.reason)) };
-    let first = named(&line.text, view).first().copied();
+    let server = |id: &NodeId| &view.servers[id.0 as usize - 1];
+    let Some(Decision { record, server: decider, reason }) = line.decisions.first() else { return Ok("other") };
+    let leader = server(decider);
 
-    if let Some(share) = between(&line.text, " gets ", " votes, a majority") {
-        let leader = first.expect("the winner");
-        let term: u64 = between(&line.text, "leads term ", ".").and_then(|term| term.parse().ok()).expect("its term");
-        let voters = named(between(&line.reason, ". ", " voted for it").expect("the voters"), view);
-        let has_voted = |voter: &&ServerView| voter.term.0 != term || voter.vote.is_none_or(|vote| vote == leader.id);
-        let leads = leader.role.is_none() || leader.role == Some(Role::Leader) && leader.term.0 == term;
-        return holds("won", leads && voters.iter().all(has_voted) && is_majority(share, &voters, leader));
-    }
-
-    let is_later = line.text.contains(" and a later entry are ");
-    if let Some(share) = between(&line.text, " confirmed on ", " disks, a majority") {
-        let (leader, name) = (first.expect("the leader"), line.text.split(' ').next().expect("the write"));
-        let is_it = |op: &Op| !matches!(op, Op::Put { .. }) || op.to_string() == name || name.contains('…');
-        let copies = named(between(&line.reason, "the disks of ", ". ").expect("the disks"), view);
-        let entries = leader.log.iter().filter(|entry| entry.committed && entry.op.as_ref().is_some_and(is_it));
-        let mut everywhere = entries.filter(|entry| {
+    match (reason, &timeline.record(*record).expect("a short run").what) {
+        (Reason::Votes { votes }, &TraceEvent::Node { event: Event::BecameLeader { term }, .. }) => {
+            let has_voted = |voter: &ServerView| voter.term != term || voter.vote.is_none_or(|vote| vote == leader.id);
+            let leads = leader.role.is_none() || leader.role == Some(Role::Leader) && leader.term == term;
+            holds("won", leads && votes.servers.iter().map(server).all(has_voted) && is_majority(votes, leader))
+        }
+        // A sentence names the count only if it claims that the copies are on the disks.
+        (Reason::Copies { entry, copies, .. }, _)
+            if line.topic == Topic::Done && line.text.contains(&copies.to_string()) =>
+        {
             // A slow host tells its node only later that a write is durable.
             let is_slow = !timeline.setup().hosts.is_empty();
-            let has =
-                |server: &&ServerView| server.log.iter().any(|its| its.id == entry.id && (its.durable || is_slow));
-            copies.iter().all(|server| has(server) || server.base.index >= entry.id.index)
-        });
-        let is_there = everywhere.next().is_some() || leader.base.index == leader.commit || leader.role.is_none();
-        return holds(
-            if is_later { "committed later" } else { "committed" },
-            is_there && is_majority(share, &copies, leader),
-        );
+            let has = |server: &ServerView| {
+                server.base.index >= entry.index
+                    || server.log.iter().any(|its| its.id == *entry && (its.durable || is_slow))
+            };
+            let is_there = copies.servers.iter().map(server).all(has) || leader.role.is_none();
+            let is_later = leader.log.iter().any(|own| own.id == *entry && own.op.is_none());
+            holds(if is_later { "committed later" } else { "committed" }, is_there && is_majority(copies, leader))
+        }
+        (Reason::EntryTerms { leader, own, .. }, _) if line.topic == Topic::Failed => holds("lost", leader != own),
+        _ => Ok("other"),
     }
-
-    Ok(if line.text.contains(" never committed") && line.topic == Topic::Failed { "lost" } else { "other" })
 }
 
 /// Checks the sentences of a whole run against the answers of its clients.
@@ -318,7 +312,7 @@ fn check_answers(lines: &[Line], view: &View, seed: u64) {
             assert!(is_done, "seed {seed}: no sentence tells that {name} is committed");
         }
 
-        let is_lost = lines.iter().any(|line| line.text.starts_with(&format!("{name} never committed")));
+        let is_lost = lines.iter().filter(is_about).any(|line| line.topic == Topic::Failed && line.question.is_none());
         if is_lost && request.tries == 1 && !is_done {
             let mut entries = view.servers.iter().flat_map(|server| &server.log);
             let is_committed = entries.any(|entry| entry.committed && entry.op.as_ref() == Some(&request.op));

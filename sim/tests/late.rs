@@ -5,9 +5,9 @@ use std::num::{NonZeroU32, NonZeroU64};
 use std::time::Duration;
 
 use raftarium_kit::{Part, test_in_two_parts};
-use raftarium_sim::core::{AppendReply, Body, Instant, Message, Node, NodeId, Progress, Role, Settings, random};
+use raftarium_sim::core::{AppendReply, Body, Event, Instant, Message, Node, NodeId, Progress, Role, Settings, random};
 use raftarium_sim::figure::{Ruling, figure};
-use raftarium_sim::story::sentence;
+use raftarium_sim::story::{Ignored, ignored};
 use raftarium_sim::{ClientId, Command, HostSettings, Op, PacketAct, PacketId, Setup, Timeline, TraceEvent};
 
 const STEP: Duration = Duration::from_millis(10);
@@ -109,22 +109,29 @@ impl<'a> Effect<'a> {
         }
     }
 
-    /// Whether the sentence about an ignored or repeated message is true.
-    fn allows(&self, words: &str) -> bool {
-        let (term, own) = (self.message.term, self.before.hard_state().term);
-        let claims = [
-            ("an old message", term < own),
-            ("already won", self.before.is_leader() && term == own),
-            ("already counted", self.before.votes().any(|(voter, _)| voter == self.message.from)),
-            ("answers an earlier request", self.before.is_leader() && term == own),
-            ("a snapshot is on its way", self.follower(self.before).and_then(Progress::pending_snapshot).is_some()),
-            ("only a leader needs it", !self.after.is_leader()),
-            ("the election is over", self.after.role() != Role::Candidate),
-            ("the pre-vote is over", self.after.role() != Role::PreCandidate),
-            ("gets the vote", self.before.votes().all(|(voter, _)| voter != self.message.from)),
-            ("a late message", false),
-        ];
-        claims.iter().all(|(part, is_true)| *is_true || !words.contains(part))
+    /// Whether the stated reason for ignoring the message is true.
+    fn confirms(&self, event: &Event, reason: Option<Ignored>) -> bool {
+        let Self { message, before, after } = *self;
+        let own = before.hard_state().term;
+        let is_counted = before.votes().any(|(voter, _)| voter == message.from);
+        match reason {
+            Some(Ignored::OldTerm(stated)) => stated == own && message.term < own,
+            Some(Ignored::AlreadyCounted) => is_counted,
+            Some(Ignored::AlreadyWon | Ignored::EarlierRequest) => before.is_leader() && message.term == own,
+            Some(Ignored::ElectionOver) => after.role() != Role::Candidate,
+            Some(Ignored::PreVoteOver) => after.role() != Role::PreCandidate,
+            Some(Ignored::OtherPreVote) => after.role() == Role::PreCandidate && before.votes().eq(after.votes()),
+            Some(Ignored::NotLeader) => !after.is_leader(),
+            Some(Ignored::NoVoter) => !before.membership().is_voter(message.from),
+            Some(Ignored::NoMember) => !before.membership().has(message.from),
+            Some(Ignored::SendsSnapshot) => self.follower(before).and_then(Progress::pending_snapshot).is_some(),
+            Some(Ignored::NewerSnapshot) => matches!(message.body, Body::SnapshotChunk(_)) && message.term == own,
+            None => match event {
+                Event::StaleIgnored { .. } => false,
+                Event::VoteCounted { .. } | Event::PreVoteCounted { .. } => !is_counted,
+                _ => true,
+            },
+        }
     }
 }
 
@@ -150,8 +157,10 @@ fn check(seed: u64, seen: &mut BTreeSet<(&'static str, &'static str)>) {
         let (Some(before), Some(after)) = (world.node(message.to), timeline.world().node(message.to)) else { continue };
 
         let effect = Effect { message, before, after };
-        for words in new.iter().map(|record| sentence(record, timeline.records())) {
-            assert!(effect.allows(&words), "seed {seed}: “{words}” about {message:?}");
+        for record in new {
+            let TraceEvent::Node { event, .. } = &record.what else { continue };
+            let reason = ignored(record, timeline.records());
+            assert!(effect.confirms(event, reason), "seed {seed}: {event:?} for {reason:?} about {message:?}");
         }
 
         // A card takes long, and most messages are alike.
@@ -163,8 +172,8 @@ fn check(seed: u64, seen: &mut BTreeSet<(&'static str, &'static str)>) {
 
         let (rule, rules) = deciding_rule(&timeline, packet);
         assert!(kind.1.iter().any(|asks| rule.asks.starts_with(asks)), "seed {seed}: {message:?}: {rules:?}");
-        assert!(!format!("{rules:?}").contains("this rule is off"), "seed {seed}: {rules:?}");
-        if rule.asks.starts_with("Does the log have") {
+        assert!(!rules.iter().any(|rule| rule.is_off), "seed {seed}: {rules:?}");
+        if after.log().snapshot() != before.log().snapshot() {
             let deletes = format!("{rules:?}").contains("Delete entr");
             assert_eq!(deletes, !before.log().after_snapshot().is_empty(), "seed {seed}: {rules:?}");
         }

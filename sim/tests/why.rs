@@ -158,17 +158,12 @@ fn an_entry_of_a_minority_leader_lacks_copies_and_is_replaced() {
     for about in [entry, Thing::Entry { server: beside, index }] {
         let explanation = ask(&timeline, Asks::NotCommitted, about);
         let names = raftarium_sim::story::list(&both);
-        has(
-            &timeline,
-            &explanation,
-            &format!("{names} have it on disk: 2 of 5 voters; a majority is 3 (§5.3)"),
-            is_appended,
-        );
+        has(&timeline, &explanation, &format!("on 2 of 5 servers ({names}), less than a majority (§5.3)"), is_appended);
         has(&timeline, &explanation, "the network is cut there", is_command);
     }
     let waiting = ask(&timeline, Asks::Unanswered, Thing::Request(RequestId(0)));
     says(&waiting, "answers when it is committed");
-    says(&waiting, "2 of 5 voters");
+    says(&waiting, "2 of 5 servers");
 
     timeline.advance(ms(1_500));
     let new = leader(&timeline);
@@ -212,8 +207,9 @@ fn an_entry_of_an_earlier_term_is_not_committed_by_counting_copies() {
     let new = leader(&timeline);
     let entry = last(&timeline, new);
     let explanation = ask(&timeline, Asks::NotCommitted, entry);
-    says(&explanation, "2 of 3 voters; a majority is 2 (§5.3)");
-    has(&timeline, &explanation, "A majority has this entry", is_elected);
+    says(&explanation, "on 2 of 3 servers");
+    says(&explanation, "a majority, but the entry is from term");
+    has(&timeline, &explanation, "An entry of an earlier term is committed once", is_elected);
     says(&explanation, "(§5.4.2)");
 }
 
@@ -232,7 +228,7 @@ fn the_explanation_of_a_missing_copy_names_the_fault() {
     let stalled =
         |server, _| Command::SetDisk { server, settings: DiskSettings { stalled: true, ..DiskSettings::default() } };
     let cases = [
-        Case { name: "down", done: |server, _| Command::Crash { server }, says: "is down.", shows: is_crash },
+        Case { name: "down", done: |server, _| Command::Crash { server }, says: "has crashed.", shows: is_crash },
         Case { name: "paused", done: |server, _| Command::Pause { server }, says: "is paused", shows: is_command },
         Case {
             name: "cut",
@@ -331,8 +327,8 @@ fn the_explanation_names_the_missing_majority_of_a_joint_membership() {
     act(&mut timeline, Command::ChangeMembership { server: leads, changes, how: Transition::Joint });
     timeline.advance(ms(150));
     let explanation = ask(&timeline, Asks::NotCommitted, last(&timeline, leads));
-    says(&explanation, "1 of 3 old voters");
-    says(&explanation, "a majority of both groups (§6)");
+    says(&explanation, "1 of 3 old and 3 of 3 new servers");
+    says(&explanation, "each group needs a majority (§6)");
     has(&timeline, &explanation, "the network is cut there", is_command);
 }
 
@@ -351,7 +347,7 @@ fn a_follower_does_not_campaign_while_it_hears_from_a_leader() {
     says(&ask(&timeline, Asks::NotCandidate, Thing::Server(leads)), "is already the leader");
     has(&timeline, &ask(&timeline, Asks::NotLeader, Thing::Server(follower)), "was elected leader", is_elected);
     let leads = ask(&timeline, Asks::Leads, Thing::Server(leads));
-    has(&timeline, &leads, "with the votes of", is_elected);
+    has(&timeline, &leads, "a majority (§5.2)", is_elected);
     says(&leads, "because CheckQuorum is off (§5.1)");
 }
 
@@ -397,7 +393,7 @@ fn a_voter_refuses_a_candidate_with_an_outdated_log() {
     });
     let candidate = ask(&timeline, Asks::Candidate, Thing::Server(rest[0]));
     says(&candidate, "does not vote for");
-    has(&timeline, &candidate, "is down", is_crash);
+    has(&timeline, &candidate, "has crashed", is_crash);
     let none = ask(&timeline, Asks::NoLeader, Thing::Cluster);
     has(&timeline, &none, "The last leader was", is_elected);
     has(&timeline, &none, "crashes.", is_crash);
@@ -539,7 +535,7 @@ fn the_explanation_of_a_refusal_names_the_leader_or_the_crash() {
     act(&mut timeline, Command::Request { client: ClientId(2), server: Some(rest[0]), op });
     timeline.advance(ms(100));
     let down = ask(&timeline, Asks::Refused, Thing::Request(RequestId(1)));
-    has(&timeline, &down, "is down", |what| matches!(what, TraceEvent::Answered { .. }));
+    has(&timeline, &down, "has crashed", |what| matches!(what, TraceEvent::Answered { .. }));
     has(&timeline, &down, "crashes.", is_crash);
 }
 

@@ -48,7 +48,7 @@ test("an impossible shortcut shows a message", async (t) => {
   await person.select("S1");
   assert.match(await refused(person, () => page.keyboard.press("t")), /S1 is already the leader/);
   await person.shortcut("c");
-  assert.match(await refused(person, () => page.keyboard.press("t")), /S1 is down; restart it first/);
+  assert.match(await refused(person, () => page.keyboard.press("t")), /S1 has crashed; restart it first/);
   assert.deepEqual(problems, []);
 });
 

@@ -180,7 +180,7 @@ test("a lesson opens the card of a message by click, touch and key, and shows th
   }
 
   for (const key of ["PageDown", "."]) await page.keyboard.press(key);
-  await card.getByText("The log ends at 2, before prevLogIndex 4: refuse.").waitFor();
+  await card.getByText(/^prevLogIndex is 4\. S\d’s log ends at index 2, and has no entry 4: refuse\.$/).waitFor();
   assert.equal(await pins(), "matchIndex 4, nextIndex 5");
   await person.server("S2").click();
   await card.getByRole("table", { name: "Followers" }).waitFor();

@@ -25,7 +25,7 @@ test("four buttons lead through a commit, a split and a lost write", async (t) =
   await person.playUntilTold(/^x=2 is on (only )?2 of 5 disks/);
 
   await person.button("Heal").click();
-  await person.playUntilTold(/^x=2 never committed: S1 counted only 2 of 5 copies/);
+  await person.playUntilTold(/^x=2 never committed, .* S1 and S2 delete it/);
 
   const { id } = await person.leader();
   await person.button("Crash the leader").click();
@@ -35,7 +35,7 @@ test("four buttons lead through a commit, a split and a lost write", async (t) =
   const [now, story] = [await person.now(), page.getByRole("region", { name: "Story" })];
   const first = story.getByRole("listitem").first();
   await first.getByRole("button", { name: /^Why\? / }).click();
-  assert.match(await first.innerText(), /S1, S\d and S\d voted for it/);
+  assert.match(await first.innerText(), /3 of 5 votes \(S1, S\d and S\d\)/);
   assert.equal(await person.now(), now);
   await first.getByRole("button", { name: "Show the causes" }).click();
   assert.equal((await person.answer()).question, "Why is S1 the leader?");

@@ -124,7 +124,7 @@ test("a message shows its fields, the rule that decides, and the way of its repl
   const { prevLogIndex, prevLogTerm, leaderCommit } = await person.facts();
   assert.deepEqual([prevLogIndex, prevLogTerm, leaderCommit], ["1", "1", "1"]);
   await card.getByRole("button", { name: /do with it/ }).click();
-  await card.getByRole("listitem").filter({ hasText: "This rule decides." }).getByText("prevLogIndex 1 has term 1 here, too: accept.").waitFor();
+  await card.getByRole("listitem").filter({ hasText: "This rule decides." }).getByText("entry 1 has term 1, like the leader’s: accept.").waitFor();
   await card.getByRole("button", { name: "Step through" }).click();
   await card.getByText("accept.").waitFor({ state: "detached" });
   await card.getByRole("button", { name: "What does S1 do with the reply?" }).click();

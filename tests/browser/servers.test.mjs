@@ -43,7 +43,7 @@ test("a crashed server loses messages, and restarts with the data on its disk", 
   await person.playUntil("the other servers commit", async () => (await person.committedOn("x=1")).length === 4);
   await person.shortcut("e");
   await person.events.getByRole("button", { name: "Messages", exact: true }).click();
-  assert.ok((await person.sentences()).some(({ words }) => words.includes("is lost: its receiver is down")));
+  assert.ok((await person.sentences()).some(({ words }) => words.includes("is lost: its receiver has crashed")));
   await person.shortcut("e");
 
   await person.button("Restart").click();

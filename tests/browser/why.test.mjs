@@ -28,7 +28,7 @@ test("the inspector explains why an entry is not committed, and leads to the cau
   await person.inspector.getByRole("button", { name: "Why is it not committed?" }).click();
   const { question, causes } = await person.answer();
   assert.equal(question, "Why is entry 2 on S1 not committed?");
-  assert.match(causes[0].words, /1 of 5 voters; a majority is 3 \(§5\.3\)\.$/);
+  assert.match(causes[0].words, /1 of 5 servers \(S1\), less than a majority \(§5\.3\)\.$/);
   const cut = causes.find(({ words }) => words.includes("the network is cut there"));
   assert.match(await page.evaluate(() => document.activeElement.textContent), /^Why is entry 2/);
 
@@ -57,7 +57,7 @@ test("menus, the palette, the sentence and the events have questions, too", asyn
   await person.reach(1_050);
   assert.equal(await person.say("why S3 refuse vote"), "Why did S3 refuse to vote?");
   const refusal = await person.answer();
-  assert.equal(refusal.causes[0].words, "S3 does not vote for S2: it has already voted for S3 (§5.2).");
+  assert.equal(refusal.causes[0].words, "S3 does not vote for S2, because S3 has already voted for itself (§5.2).");
   for (const key of ["Tab", "Tab", "Enter"]) await page.keyboard.press(key);
   await eventually("the page shows the moment of the refusal", async () => Math.floor(await person.now()) === refusal.causes[0].at);
 

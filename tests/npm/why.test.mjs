@@ -31,7 +31,7 @@ test("the causes of an uncommitted entry contain the missing copies and the part
   assert.equal(question, `Why is entry ${index} on S${leader} not committed?`);
   assert.equal(at, sim.now);
   assert.ok(causes.length >= 2 && causes.length <= 6);
-  assert.match(causes[0].words, /2 of 5 voters; a majority is 3 \(§5\.3\)/);
+  assert.match(causes[0].words, /2 of 5 servers \(S\d and S\d\), less than a majority \(§5\.3\)/);
   const cut = causes.find(({ words }) => words.includes("the network is cut"));
   assert.equal(cut.at, cutAt);
   assert.equal(sim.events(cut.event).events[0].command.type, "partition");

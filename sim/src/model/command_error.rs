@@ -32,7 +32,7 @@ pub enum CommandError {
         clients: u32,
     },
     /// The server is down, and the command needs a running one.
-    #[error("{server} is down; restart it first")]
+    #[error("{server} has crashed; restart it first")]
     Down {
         /// The server.
         server: NodeId,

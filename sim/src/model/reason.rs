@@ -13,6 +13,10 @@ pub use raftarium_core::{Reason, Share, Tally};
 use crate::model::text::{entries, list};
 use crate::model::trace::RecordId;
 
+pub(crate) const ELECTION_RULE: &str = "A candidate needs the votes of a majority.";
+pub(crate) const COMMIT_RULE: &str =
+    "A leader commits an entry of its own term, and all entries before it, once a majority has acknowledged it.";
+
 /// The reason of an event in the trace. It is kept beside the trace, and doesn't change the hash.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Decision {
@@ -30,7 +34,7 @@ pub struct Decision {
 pub fn because(server: NodeId, reason: &Reason) -> String {
     match reason {
         Reason::StaleTerm { request, own } => {
-            format!("{server} is already in term {own}, and the request has term {request}")
+            format!("{server} is already in term {own}, and the message has term {request}")
         }
         Reason::AlreadyVoted { to } if *to == server => format!("{server} has already voted for itself"),
         Reason::AlreadyVoted { to } => format!("{server} has already voted for {to}"),
@@ -94,7 +98,7 @@ pub(crate) fn earlier_term(entry: EntryId, term: Term) -> String {
 }
 
 fn counted_copies(leader: NodeId, entry: EntryId, term: Term, copies: &Share) -> String {
-    let count = format!("{leader} counts entry {} on {}", entry.index, counted(copies, "disks"));
+    let count = format!("{leader} counts entry {} on {}", entry.index, counted(copies, "servers"));
     if !copies.is_majority() {
         count
     } else if entry.term == term {
@@ -105,9 +109,13 @@ fn counted_copies(leader: NodeId, entry: EntryId, term: Term, copies: &Share) ->
 }
 
 /// Returns `3 of 5 votes (S1, S2 and S4), a majority`.
-fn counted(share: &Share, things: &str) -> String {
+pub(crate) fn counted(share: &Share, things: &str) -> String {
     let servers = if share.servers.is_empty() { String::new() } else { format!(" ({})", list(&share.servers)) };
-    let verdict = if share.is_majority() { "a majority" } else { "less than a majority" };
+    let verdict = match share.outgoing {
+        _ if share.is_majority() => "a majority",
+        Some(_) => "but each group needs a majority",
+        None => "less than a majority",
+    };
     format!("{share} {things}{servers}, {verdict}")
 }
 
@@ -138,12 +146,10 @@ pub const fn rule(reason: &Reason) -> &'static str {
         Reason::Logs { .. } => "A server never votes for a candidate whose log is older than its own.",
         Reason::Outranked { .. } => "A candidate with a lower priority needs a newer log.",
         Reason::LeaderActive { .. } => "A server ignores candidates while a leader may be at work.",
-        Reason::Votes { .. } => "A candidate needs the votes of a majority.",
+        Reason::Votes { .. } => ELECTION_RULE,
         Reason::LogEnds { .. } => "A follower accepts new entries only if it has the entry before them.",
         Reason::EntryTerms { .. } => "Where two logs conflict, the leader’s entries replace the follower’s.",
-        Reason::Copies { .. } => {
-            "A leader commits an entry of its own term, and all entries before it, once a majority has acknowledged it."
-        }
+        Reason::Copies { .. } => COMMIT_RULE,
         Reason::LeaderCommit { .. } | Reason::ToldCommitted { .. } => {
             "Only a leader counts copies. The other servers learn of a commit from messages."
         }
@@ -205,6 +211,13 @@ fn outcome(event: &Event, reason: Option<&Reason>) -> Option<String> {
         Event::VoteIgnored { from, term, .. } => format!("ignores the vote request from {from} for term {term}"),
         Event::BecameLeader { term } => format!("is elected leader of term {term}"),
         Event::StaleIgnored { from, .. } if reason.is_some() => format!("rejects the request from {from}"),
+        // A bare trace has only the leader's side of these two comparisons.
+        Event::AppendRefused { leader, prev, .. } if reason.is_none() => {
+            format!("lacks entry {} of term {}, and rejects the entries after it from {leader}", prev.index, prev.term)
+        }
+        Event::Truncated { first, last, by } if reason.is_none() => {
+            format!("deletes {} to make room for the leader’s entry of term {}", entries(*first, last.index), by.term)
+        }
         Event::AppendRefused { leader, prev, .. } => {
             format!("rejects entries from {leader} after index {}", prev.index)
         }

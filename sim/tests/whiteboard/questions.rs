@@ -52,7 +52,9 @@ fn a_delivered_snapshot_gets_the_rules_of_figure_13() {
 
     let said = answer.steps.iter().flat_map(|step| &step.sentences);
     assert!(
-        said.into_iter().any(|sentence| sentence.ends_with("Index 3 has term 1 here, not 2: discard the whole log.")),
+        said.into_iter()
+            .any(|sentence| sentence
+                .ends_with("entry 3 has term 1, but the leader’s has term 2: discard the whole log.")),
         "{:#?}",
         answer.steps
     );

@@ -4,11 +4,11 @@ use raftarium_sim::core::{Event, Instant, NodeId, Role, Term, Timer};
 use raftarium_sim::{Address, Command, LossReason, PacketKind, Record, RecordId, ServerView, TraceEvent};
 
 use super::facts::{Facts, is_of_leader};
-use super::sentences::{Case, Kind};
+use super::sentences::{Case, Kind, has_count};
 use super::template::Found;
 
-const VOTES: &str = "For term {n}, {s} has the votes of {S}: {n} of {n}{*}, and {n} are needed ({*}).";
-const PRE_VOTES: &str = "For term {n}, {s} has the pre-votes of {S}: {n} of {n}{*}, and {n} are needed ({*}).";
+const VOTES: &str = "For term {n}, {s} has {*} votes{*} majority ({*}).";
+const PRE_VOTES: &str = "For term {n}, {s} has {*} pre-votes{*} majority ({*}).";
 
 pub(super) const KINDS: &[Kind] = &[
     (
@@ -265,17 +265,6 @@ pub(super) const KINDS: &[Kind] = &[
     ("{s} was elected leader of term {n}, and still leads (§5.2).", |case, found| {
         leads(case, found.s(0)) && won(case, found.s(0), found.n(0))
     }),
-    ("{s} was elected leader of term {n} with the votes of {S} (§5.2).", |case, found| {
-        let (id, of) = (found.s(0), Term(found.n(0)));
-        let voted = |from: &NodeId| {
-            *from == id
-                || case.facts.records.iter().any(|record| {
-                    matches!(&record.what, TraceEvent::Node { server, event: Event::VoteGranted { to, term } }
-                        if (server, *to, *term) == (from, id, of))
-                })
-        };
-        won(case, id, of.0) && found.all(1).iter().all(voted)
-    }),
     ("{s} was elected leader of term {n} (§5.2).", |case, found| won(case, found.s(0), found.n(0))),
     (
         "{s} is the leader of the higher term {n}. {s} steps down when it learns about that term (§5.1).",
@@ -344,7 +333,9 @@ pub(super) const KINDS: &[Kind] = &[
                 && case.shows(|what| matches!(what, TraceEvent::Node { event: Event::SteppedDown { .. }, .. }))
         },
     ),
-    ("{S} {*} down.", |case, found| was_down(case, found.all(0))),
+    ("{S} has crashed.", |case, found| was_down(case, found.all(0))),
+    ("{S} have crashed.", |case, found| was_down(case, found.all(0))),
+    ("{S} had crashed.", |case, found| was_down(case, found.all(0))),
     ("{S} was paused.", |case, found| pauses(case, found.s(0))),
     ("{S} were paused.", |case, found| found.all(0).iter().any(|id| pauses(case, *id))),
     ("Messages from {S} did not reach {S}: the network was cut.", |case, found| cut_then(case, found)),
@@ -392,14 +383,11 @@ fn counts(case: &mut Case<'_>, found: &Found, role: Role) -> bool {
     let server = case.facts.server(found.s(0));
     case.candidate = Some(server.id);
     let granted = |from: &NodeId| server.votes.iter().any(|vote| vote.from == *from && vote.granted);
-    let [of, needed] = [found.n(2), found.n(3)];
     let term = if role == Role::PreCandidate { server.term.next() } else { server.term };
-    let groups = [server.membership.voters(), server.membership.outgoing()];
-    let group = groups.into_iter().filter(|group| group.len() as u64 == of).find(|group| {
-        let voted: Vec<NodeId> = group.iter().copied().filter(granted).collect();
-        voted == found.all(1) && voted.len() as u64 == found.n(1)
-    });
-    server.role == Some(role) && term.0 == found.n(0) && group.is_some() && needed == of / 2 + 1
+    let things = if role == Role::PreCandidate { "pre-votes" } else { "votes" };
+    server.role == Some(role)
+        && term.0 == found.n(0)
+        && has_count(&case.cause.words, things, &server.membership, granted)
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -557,7 +545,7 @@ fn resignation(case: &Case<'_>) -> RecordId {
 
 /// Whether servers are down, or were down at the step-down that the answer explains.
 fn was_down(case: &Case<'_>, ids: &[NodeId]) -> bool {
-    let now = !case.cause.words.contains(" was ") && !case.cause.words.contains(" were ");
+    let now = !case.cause.words.ends_with(" had crashed.");
     let down = |id: &NodeId| {
         if now {
             return case.facts.is_down(*id);

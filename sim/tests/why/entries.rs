@@ -1,25 +1,24 @@
 //! The sentences about entries: copies, commitment, disks and state machines.
 
-use raftarium_sim::core::{EntryId, Event, LogIndex, NodeId, ProgressState, Role, Term};
+use raftarium_sim::core::{EntryId, Event, LogIndex, Mistake, NodeId, Progress, ProgressState, Role, Term};
 use raftarium_sim::{Command, PacketClass, PacketKind, ServerView, TraceEvent};
 
 use super::facts::Facts;
-use super::sentences::{Case, Kind, at};
+use super::sentences::{Case, Kind, at, has_count};
 use super::template::Found;
 
 pub(super) const KINDS: &[Kind] = &[
     // Commitment.
-    ("The leader, {s}, knows that {S} {*} it on disk: {n} of {n} voters; a majority is {n} (§5.3).", tally),
-    (
-        "The leader, {s}, knows that {S} {*} it on disk: {n} of {n} new voters; a majority is {n}, and a joint \
-         membership needs a majority of both groups (§6).",
-        tally,
-    ),
-    (
-        "The leader, {s}, knows that {S} {*} it on disk: {n} of {n} old voters; a majority is {n}, and a joint \
-         membership needs a majority of both groups (§6).",
-        tally,
-    ),
+    ("{s} counts entry {n} on {*}, less than a majority (§5.3).", tally),
+    ("{s} counts entry {n} on {*}, but each group needs a majority (§6).", tally),
+    ("{s} counts entry {n} on {*}, and the entry is from its own term {n} ({*}).", |case, found| {
+        tally(case, found) && it(case).term.0 == found.n(1) && leads_in(case, found.s(0), found.n(1))
+    }),
+    ("{s} counts entry {n} on {*}, but the entry is from term {n}, not from its own term {n} ({*}).", |case, found| {
+        let is_true = tally(case, found) && it(case).term.0 == found.n(1) && leads_in(case, found.s(0), found.n(2));
+        case.has_majority = true;
+        is_true && found.n(1) < found.n(2)
+    }),
     ("{s} knows of enough copies, and will commit the entry next.", |case, found| {
         leads(case, found.s(0)) && case.facts.server(found.s(0)).commit < it(case).index
     }),
@@ -69,38 +68,19 @@ pub(super) const KINDS: &[Kind] = &[
         |case, found| newer(case, found) && at(case.facts, found.s(0), it(case).index.0).is_none(),
     ),
     (
-        "A majority has this entry, but it is from term {n}, so copies alone cannot commit it. It is committed once \
-         {s} commits entry {n}, its first of term {n} (§5.4.2).",
+        "An entry of an earlier term is committed once {s} commits entry {n}, its first of term {n} (§5.4.2).",
         |case, found| {
-            let own = it(case);
+            let is_earlier = it(case).term.0 < found.n(1);
             let first = first_of_term(case, found.s(0));
-            let holders =
-                case.facts.view.servers.iter().filter(|server| case.facts.has_on_disk(server.id, own)).count();
-            case.entry = first;
-            own.term.0 == found.n(0)
-                && first.is_some_and(|first| (first.index.0, first.term.0) == (found.n(1), found.n(2)))
-                && holders > case.facts.server(found.s(0)).membership.voters().len() / 2
+            if case.has_majority {
+                case.entry = first;
+            }
+            is_earlier && first.is_some_and(|first| (first.index.0, first.term.0) == (found.n(0), found.n(1)))
         },
     ),
-    (
-        "A majority has this entry, but it is from term {n}, so copies alone cannot commit it. It is committed once \
-         {s} commits an entry of term {n} (§5.4.2).",
-        |case, found| it(case).term.0 == found.n(0) && first_of_term(case, found.s(0)).is_none(),
-    ),
-    (
-        "This entry is from term {n}, so copies alone cannot commit it. It is committed once {s} commits entry {n}, \
-         its first of term {n} (§5.4.2).",
-        |case, found| {
-            let first = first_of_term(case, found.s(0));
-            it(case).term.0 == found.n(0)
-                && first.is_some_and(|first| (first.index.0, first.term.0) == (found.n(1), found.n(2)))
-        },
-    ),
-    (
-        "This entry is from term {n}, so copies alone cannot commit it. It is committed once {s} commits an entry of \
-         term {n} (§5.4.2).",
-        |case, found| it(case).term.0 == found.n(0) && first_of_term(case, found.s(0)).is_none(),
-    ),
+    ("An entry of an earlier term is committed once {s} commits an entry of term {n} (§5.4.2).", |case, found| {
+        it(case).term.0 < found.n(0) && first_of_term(case, found.s(0)).is_none()
+    }),
     // The future. `tests/whiteboard/runs.rs` compares these claims with the rest of the run.
     ("The entry is safe all the same: no server without it can win an election (§5.4.1).", |case, _| {
         let voters =
@@ -227,17 +207,11 @@ pub(super) const KINDS: &[Kind] = &[
         first.is_some_and(|first| first.id.index.0 == found.n(0))
     }),
     // Entries that are gone.
-    (
-        "If two logs conflict, the leader’s entries count. Here, the leader has an entry of term {n} (§5.3).",
-        |case, found| {
-            let raftarium_sim::why::Thing::Entry { server, index } = case.question.about else { return false };
-            let truncated = |event: &Event| {
-                matches!(event, Event::Truncated { first, last, by }
-                    if (*first..=last.index).contains(&index) && by.term.0 == found.n(0))
-            };
-            case.facts.event_before(server, case.facts.end(), truncated).is_some()
-        },
-    ),
+    ("Where two logs conflict, the leader’s entries replace the follower’s.", |case, _| {
+        let raftarium_sim::why::Thing::Entry { server, index } = case.question.about else { return false };
+        let truncated = |event: &Event| matches!(event, Event::Truncated { first, last, .. } if (*first..=last.index).contains(&index));
+        case.facts.event_before(server, case.facts.end(), truncated).is_some()
+    }),
     ("A crash loses everything that is not on disk.", |_, _| true),
     ("{s} has never had an entry {n}, as far as is known. Its log ends at {n}.", |case, found| {
         let server = case.facts.server(found.s(0));
@@ -265,19 +239,23 @@ fn is_command(case: &Case<'_>) -> bool {
 
 /// Checks who has the entry on disk, as far as the leader knows.
 fn tally(case: &mut Case<'_>, found: &Found) -> bool {
-    let (leader, with) = (found.s(0), found.all(1));
+    let leader = found.s(0);
     case.leader = Some(leader);
-    let membership = &case.facts.server(leader).membership;
-    let groups = [membership.voters(), membership.outgoing()];
-    let known = |id: &NodeId| {
-        let mut followers = case.facts.server(leader).followers.iter();
-        *id == leader || followers.any(|follower| follower.id == *id && follower.matched >= it(case).index)
-    };
+    let Some(node) = case.facts.timeline.world().node(leader) else { return false };
+    let counts_memory = node.config().settings().mistakes.has(Mistake::AcknowledgeBeforeFsync);
+    let index = it(case).index;
+    let has_copy =
+        |id| case.facts.has_on_disk(id, it(case)) || id == leader && counts_memory && case.facts.has(id, it(case));
+
+    let acknowledged = node.followers().iter().filter(|it| it.matched() >= index && !it.has_lost_data());
+    let mut with = Vec::from_iter(acknowledged.map(Progress::id));
+    with.extend((counts_memory || node.durable_index() >= index).then_some(leader));
+    with.retain(|id| node.membership().is_voter(*id));
+
     leads(case, leader)
-        && with.iter().all(|id| known(id) && (has_lost(case.facts, *id) || case.facts.has_on_disk(*id, it(case))))
-        && with.len() as u64 == found.n(0)
-        && groups.into_iter().any(|group| group.len() as u64 == found.n(1) && with.iter().all(|id| group.contains(id)))
-        && found.n(2) == found.n(1) / 2 + 1
+        && index.0 == found.n(0)
+        && with.iter().all(|id| has_lost(case.facts, *id) || has_copy(*id))
+        && has_count(&case.cause.words, "servers", node.membership(), |id| with.contains(id))
 }
 
 /// Whether a server's disk may have lost entries that the server had acknowledged.

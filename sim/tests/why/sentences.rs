@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use raftarium_sim::core::{EntryId, Event, LogIndex, NodeId, Role};
+use raftarium_sim::core::{EntryId, Event, LogIndex, Membership, NodeId, Role};
 use raftarium_sim::story::sentence;
 use raftarium_sim::why::{Asks, Cause, Explanation, Question, Thing};
-use raftarium_sim::{Record, RecordId, TraceEvent};
+use raftarium_sim::{Record, RecordId, TraceEvent, reason};
 
 use super::facts::Facts;
 use super::template::{Found, fit};
@@ -28,6 +28,8 @@ pub(super) struct Case<'a> {
     pub(super) leader: Option<NodeId>,
     /// The entry that “it” means.
     pub(super) entry: Option<EntryId>,
+    /// Whether an old entry has enough copies. The later sentences are then about the leader's own entry.
+    pub(super) has_majority: bool,
 }
 
 impl Case<'_> {
@@ -70,8 +72,17 @@ pub(super) fn check(facts: &Facts<'_>, explanation: &Explanation, seen: &mut BTr
         _ => (None, None),
     };
     let Some(first) = causes.first() else { return vec!["has no causes".into()] };
-    let mut case =
-        Case { facts, question: *question, cause: first, record: None, stood: None, candidate: None, leader, entry };
+    let mut case = Case {
+        facts,
+        question: *question,
+        cause: first,
+        record: None,
+        stood: None,
+        candidate: None,
+        leader,
+        entry,
+        has_majority: false,
+    };
     let mut problems = Vec::new();
     if !answers(facts, *question, first) {
         problems.push(format!("begins with another subject: {first:?}"));
@@ -121,7 +132,11 @@ fn kind(case: &mut Case<'_>) -> Option<(String, bool)> {
 
 /// Whether a text is the sentence of `record`, perhaps with the source of a rule, or with an introduction.
 fn tells(facts: &Facts<'_>, text: &str, record: &Record) -> bool {
-    let own = sentence(record, facts.records);
+    let decision = match &record.what {
+        TraceEvent::Node { server, event } => reason::sentence(*server, event, facts.timeline.reason(record.id)),
+        _ => None,
+    };
+    let own = decision.unwrap_or_else(|| sentence(record, facts.records));
     let text = text.strip_prefix("Earlier, the entry was there: ").unwrap_or(text);
     let with_rule = text.strip_prefix(own.trim_end_matches('.')).is_some_and(|rest| {
         let rule = rest.strip_prefix(" (").and_then(|rest| rest.strip_suffix(")."));
@@ -197,4 +212,25 @@ fn answers(facts: &Facts<'_>, question: Question, first: &Cause) -> bool {
 /// Returns the entry of a server at an index.
 pub(super) fn at(facts: &Facts<'_>, server: NodeId, index: u64) -> Option<EntryId> {
     facts.entry(server, LogIndex(index))
+}
+
+/// Whether a sentence counts exactly the voters for which `counts` holds, as in `2 of 5 votes (S1 and S2), less than a
+/// majority`.
+pub(super) fn has_count(text: &str, things: &str, membership: &Membership, counts: impl Fn(&NodeId) -> bool) -> bool {
+    let among = |group: &[NodeId]| group.iter().filter(|id| counts(id)).count();
+    let (new, old) = (membership.voters(), membership.outgoing());
+    let mut numbers = format!("{} of {}", among(new), new.len());
+    if !old.is_empty() {
+        numbers = format!("{} of {} old and {numbers} new", among(old), old.len());
+    }
+
+    let counted = Vec::from_iter(membership.all().into_iter().filter(|id| membership.is_voter(*id) && counts(id)));
+    let names = if counted.is_empty() { String::new() } else { format!(" ({})", raftarium_sim::story::list(&counted)) };
+    let is_majority = [new, old].iter().all(|group| group.is_empty() || 2 * among(group) > group.len());
+    let verdict = match old {
+        _ if is_majority => "a majority",
+        [] => "less than a majority",
+        _ => "but each group needs a majority",
+    };
+    text.contains(&format!(" {numbers} {things}{names}, {verdict}"))
 }

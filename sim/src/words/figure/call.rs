@@ -1,26 +1,40 @@
-//! A message that a copy of its receiver has handled. The outputs decide, and the node before the message has the
-//! values.
+//! A message that a copy of its receiver has handled. Its decisions come with their reasons. A rule that
+//! lets the message pass reports nothing, and takes its values from the node before the message.
 
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use raftarium_core::{Body, Event, Instant, LogIndex, Message, Node, Output, Rejection};
+use raftarium_core::{Body, Event, Instant, Message, Node, Output, Rejection};
 
-use self::Finding::{Accepts, Ends, Passes};
+use self::Verdict::{Ends, Passes};
 use super::Ruling;
+use crate::model::reason::{Reason, because, breaks_rule};
 
 pub(super) const TERM: &str = "Is the term current?";
-pub(super) const OFF: &str = "but this rule is off.";
 
 /// The answer to a rule.
-pub(super) enum Finding {
+pub(super) struct Finding {
+    verdict: Verdict,
+    pub(super) text: String,
+    reason: Option<Reason>,
+    is_off: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Verdict {
     /// The next rule follows.
-    Passes(String),
+    Passes,
     /// The rule decides, and the next one follows.
-    Accepts(String),
+    Accepts,
     /// The rule decides, and ends the call.
-    Ends(String),
+    Ends,
+}
+
+impl Verdict {
+    pub(super) const fn saying(self, text: String) -> Finding {
+        Finding { verdict: self, text, reason: None, is_off: false }
+    }
 }
 
 /// The rules as questions, with their answers.
@@ -37,7 +51,10 @@ pub(super) use find;
 pub(super) struct Call<'a> {
     pub(super) message: &'a Message,
     pub(super) before: &'a Node,
+    pub(super) after: Node,
     pub(super) events: Vec<Event>,
+    /// The reason of each event, if it has one.
+    reasons: Vec<Option<Reason>>,
     pub(super) reply: Option<Message>,
     /// Whether the receiver has kept a part of a snapshot.
     pub(super) has_kept_part: bool,
@@ -49,12 +66,25 @@ impl<'a> Call<'a> {
     /// Gives the message to a copy of a node that has no pending outputs.
     pub(super) fn make(before: &'a Node, now: Instant, message: &'a Message) -> Result<Self, Rejection> {
         let mut node = before.clone();
+        node.explain();
         node.receive(now, message.clone())?;
 
-        let mut call = Self { message, before, events: Vec::new(), reply: None, has_kept_part: false, next_part: None };
-        while let Some(output) = node.poll() {
+        let mut call = Self {
+            message,
+            before,
+            after: node,
+            events: Vec::new(),
+            reasons: Vec::new(),
+            reply: None,
+            has_kept_part: false,
+            next_part: None,
+        };
+        while let Some(output) = call.after.poll() {
             match output {
-                Output::Event(event) => call.events.push(event),
+                Output::Event(event) => {
+                    call.events.push(event);
+                    call.reasons.push(call.after.take_reason());
+                }
                 // A slow disk sends an early reply first.
                 Output::Send { message: sent, .. } if sent.to == message.from && is_reply(&sent) => {
                     call.reply = Some(sent);
@@ -80,16 +110,39 @@ impl<'a> Call<'a> {
         };
 
         let mut has_ended = false;
-        let ruling = |(asks, finding)| match finding {
-            _ if has_ended => Ruling { asks, finds: None, decides: false },
-            Passes(finds) => Ruling { asks, finds: Some(finds), decides: false },
-            Accepts(finds) => Ruling { asks, finds: Some(finds), decides: true },
-            Ends(finds) => {
-                has_ended = true;
-                Ruling { asks, finds: Some(finds), decides: true }
-            }
-        };
-        findings.into_iter().map(ruling).collect()
+        let mut rulings = Vec::new();
+        for (asks, Finding { verdict, text, reason, is_off }) in findings {
+            rulings.push(if has_ended {
+                Ruling::unanswered(asks)
+            } else {
+                Ruling { asks, finds: Some(text), decides: verdict != Passes, reason, is_off }
+            });
+            has_ended |= verdict == Ends;
+        }
+        rulings
+    }
+
+    /// Answers a rule with the last `wanted` decision of the receiver, and its consequence. `None` if there is none.
+    pub(super) fn decided(&self, wanted: fn(&Event) -> bool, verdict: Verdict, then: &str) -> Option<Finding> {
+        let place = self.events.iter().rposition(wanted)?;
+        let reason = self.reasons[place].clone()?;
+        Some(if breaks_rule(&self.events[place], &reason) {
+            self.disregarded(reason, verdict, then)
+        } else {
+            self.compared(reason, verdict, then)
+        })
+    }
+
+    /// Answers a rule with its compared values, and their consequence.
+    pub(super) fn compared(&self, reason: Reason, verdict: Verdict, then: &str) -> Finding {
+        let text = format!("{}: {then}.", because(self.message.to, &reason));
+        Finding { verdict, text, reason: Some(reason), is_off: false }
+    }
+
+    /// Answers a rule that the receiver breaks on purpose.
+    pub(super) fn disregarded(&self, reason: Reason, verdict: Verdict, then: &str) -> Finding {
+        let text = format!("{}. But this rule is off: {then}.", because(self.message.to, &reason));
+        Finding { verdict, text, reason: Some(reason), is_off: true }
     }
 
     pub(super) fn is_ignored(&self) -> bool {
@@ -99,26 +152,38 @@ impl<'a> Call<'a> {
     /// Compares the terms of a request that the receiver has not refused for its term.
     pub(super) fn term_passes(&self) -> Finding {
         let (theirs, ours) = (self.message.term, self.before.hard_state().term);
-        Passes(match find!(self.events, Event::TermAdvanced { .. } => ()) {
-            Some(()) => format!("term {theirs} is newer than currentTerm {ours}: adopt it as a follower."),
-            None if theirs < ours => format!("term {theirs} is older than currentTerm {ours}, {OFF}"),
-            None => format!("term {theirs} is not older than currentTerm {ours}."),
-        })
+        match find!(self.events, Event::TermAdvanced { .. } => ()) {
+            Some(()) => {
+                Passes.saying(format!("Term {theirs} is newer than currentTerm {ours}: adopt it as a follower."))
+            }
+            None if theirs < ours => self.disregarded(self.terms(), Passes, "go on"),
+            None => Passes.saying(format!("Term {theirs} is not older than currentTerm {ours}.")),
+        }
     }
 
     pub(super) fn older(&self, then: &str) -> Finding {
-        let (theirs, ours) = (self.message.term, self.before.hard_state().term);
-        let is = if theirs < ours { "is older than" } else { "is not newer than" };
-        Ends(format!("term {theirs} {is} currentTerm {ours}: {then}."))
+        self.compared(self.terms(), Ends, then)
     }
 
-    pub(super) fn commit(&self, reason: impl Fn(LogIndex) -> String) -> Finding {
+    fn terms(&self) -> Reason {
+        Reason::StaleTerm { request: self.message.term, own: self.before.hard_state().term }
+    }
+
+    pub(super) fn commit(&self) -> Finding {
         let before = self.before.hard_state().commit;
-        let through = self.events.iter().rev().collect::<Vec<_>>();
-        Passes(match find!(through, Event::Committed { through } => through.index) {
-            Some(index) => format!("{}: commitIndex goes from {before} to {index}.", reason(index)),
-            None => format!("commitIndex stays {before}."),
-        })
+        let through = self.after.hard_state().commit;
+        let moves = format!("commitIndex goes from {before} to {through}");
+        if let Some(finding) = self.decided(|event| matches!(event, Event::Committed { .. }), Passes, &moves) {
+            return finding;
+        }
+
+        // A leader also tells why a new copy commits nothing.
+        let stays = format!("commitIndex stays {before}");
+        let matched = find!(self.events, Event::Matched { matched, .. } => *matched).filter(|index| *index > before);
+        match matched.and_then(|index| self.after.count_copies(index)) {
+            Some(copies) => self.compared(copies, Passes, &stays),
+            None => Passes.saying(stays + "."),
+        }
     }
 }
 

@@ -15,6 +15,7 @@ use raftarium_core::{AppendReply, Ballot, Body, Entry, Instant, Message, Node};
 
 use self::call::Call;
 use crate::model::packet::PacketId;
+use crate::model::reason::Reason;
 use crate::model::trace::{Record, TraceEvent};
 use crate::timeline::Timeline;
 use crate::world::World;
@@ -35,6 +36,9 @@ pub struct Figure {
     pub rules: Vec<Ruling>,
     /// The reply, if the receiver sends one.
     pub reply: Option<PacketView>,
+    /// The figure of the paper that describes the call, such as `Figure 2`.
+    #[doc(hidden)]
+    pub source: &'static str,
 }
 
 /// A rule of the receiver.
@@ -47,6 +51,18 @@ pub struct Ruling {
     pub finds: Option<String>,
     /// Whether this rule has decided the outcome.
     pub decides: bool,
+    /// The compared values that `finds` states.
+    #[doc(hidden)]
+    pub reason: Option<Reason>,
+    /// Whether the receiver breaks this rule on purpose.
+    #[doc(hidden)]
+    pub is_off: bool,
+}
+
+impl Ruling {
+    const fn unanswered(asks: &'static str) -> Self {
+        Self { asks, finds: None, decides: false, reason: None, is_off: false }
+    }
 }
 
 /// Describes a packet at the current moment. `None` if it is no call of the paper, or is neither in flight nor delivered.
@@ -103,7 +119,8 @@ pub(crate) fn judge(before: &Node, now: Instant, message: &Message) -> Option<(F
     let (rules, reply) = match Call::make(before, now, message) {
         Ok(call) => (call.rulings(), call.reply),
         Err(why) => {
-            (vec![Ruling { asks: "Is the message valid?", finds: Some(format!("No: {why}.")), decides: true }], None)
+            let rule = Ruling::unanswered("Is the message valid?");
+            (vec![Ruling { finds: Some(format!("No: {why}.")), decides: true, ..rule }], None)
         }
     };
     Some((Figure { rules, ..figure }, reply))
@@ -177,7 +194,9 @@ pub(crate) fn describe(message: &Message) -> Option<Figure> {
         _ => return None,
     };
     let fields = [field("term", &message.term)].into_iter().chain(own).collect();
-    Some(Figure { name, fields, rules: Vec::new(), reply: None })
+    let is_snapshot = matches!(message.body, Body::SnapshotChunk(_) | Body::SnapshotReply(_));
+    let source = if is_snapshot { "Figure 13" } else { "Figure 2" };
+    Some(Figure { name, source, fields, rules: Vec::new(), reply: None })
 }
 
 fn entries(entries: &[Entry]) -> String {

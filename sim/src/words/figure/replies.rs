@@ -5,8 +5,8 @@ use alloc::{format, vec};
 
 use raftarium_core::{AppendReply, Event, LogIndex, Progress, ProgressState, Role, SnapshotReply, VoteReply};
 
-use super::call::Finding::{self, Accepts, Ends, Passes};
-use super::call::{Call, Findings, TERM, find};
+use super::call::Verdict::{Accepts, Ends, Passes};
+use super::call::{Call, Finding, Findings, TERM, find};
 
 const ACCEPTED: &str = "Has the follower accepted?";
 
@@ -14,7 +14,7 @@ impl Call<'_> {
     fn term_of_reply(&self) -> Finding {
         let (theirs, ours) = (self.message.term, self.before.hard_state().term);
         if find!(self.events, Event::TermAdvanced { .. } => ()).is_some() {
-            return Ends(format!("term {theirs} is newer than currentTerm {ours}: adopt it as a follower."));
+            return Ends.saying(format!("Term {theirs} is newer than currentTerm {ours}: adopt it as a follower."));
         }
         if theirs < ours && self.is_ignored() { self.older("ignore the reply") } else { self.term_passes() }
     }
@@ -26,9 +26,9 @@ impl Call<'_> {
         match self.before.followers().iter().find(|follower| follower.id() == from) {
             Some(known) => rules.extend(rest(known)),
             None if self.before.is_leader() => {
-                rules.push(("Is the sender a member?", Ends(format!("No: {to} ignores the reply of {from}."))));
+                rules.push(("Is the sender a member?", Ends.saying(format!("No: {to} ignores the reply of {from}."))));
             }
-            None => rules.push(("Does this server lead?", Ends(format!("No: {to} ignores the reply.")))),
+            None => rules.push(("Does this server lead?", Ends.saying(format!("No: {to} ignores the reply.")))),
         }
         rules
     }
@@ -46,20 +46,19 @@ impl Call<'_> {
             Some(matched) => format!("Yes: matchIndex of {from} goes from {before} to {matched}."),
             None => format!("Yes, and that is no news: matchIndex of {from} stays {before}."),
         };
-        let commit = self.commit(|index| format!("Index {index} has enough copies"));
-        vec![(ACCEPTED, Accepts(accepted)), ("Does a majority have an entry of this term?", commit)]
+        let commit = self.commit();
+        vec![(ACCEPTED, Accepts.saying(accepted)), ("Does a majority have an entry of this term?", commit)]
     }
 
     fn rejection(&self, known: &Progress, prev: LogIndex) -> Findings {
         let (from, matched) = (known.id(), known.matched());
         let stays = format!("nextIndex of {from} stays {}.", known.next());
         let current = match known.state() {
-            _ if !self.is_ignored() => Passes("Yes.".into()),
-            ProgressState::Snapshot { .. } => Ends(format!("No: the leader now sends a snapshot to {from}.")),
-            _ if prev <= matched => {
-                Ends(format!("No, it answers an earlier request: {from} has acknowledged index {matched}. {stays}"))
-            }
-            _ => Ends(format!(
+            _ if !self.is_ignored() => Passes.saying("Yes.".into()),
+            ProgressState::Snapshot { .. } => Ends.saying(format!("No: the leader now sends a snapshot to {from}.")),
+            _ if prev <= matched => Ends
+                .saying(format!("No, it answers an earlier request: {from} has acknowledged index {matched}. {stays}")),
+            _ => Ends.saying(format!(
                 "No, it answers an earlier request, with prevLogIndex {prev}, which the leader has left: {stays}"
             )),
         };
@@ -70,21 +69,21 @@ impl Call<'_> {
                 format!("No, although it had acknowledged index {matched}: {from} has lost data, and no longer counts.")
             }
         };
-        vec![("Does it answer the current request?", current), (ACCEPTED, Ends(outcome))]
+        vec![("Does it answer the current request?", current), (ACCEPTED, Ends.saying(outcome))]
     }
 
     pub(super) fn snapshot_reply(&self, reply: &SnapshotReply) -> Findings {
         self.as_leader(|known| {
             let is_current = known.pending_snapshot() == Some(reply.last);
             let current = if is_current {
-                Passes("Yes.".into())
+                Passes.saying("Yes.".into())
             } else {
-                Ends(format!("No: the leader no longer sends this snapshot to {}.", known.id()))
+                Ends.saying(format!("No: the leader no longer sends this snapshot to {}.", known.id()))
             };
 
             let next = match self.next_part {
-                Some(offset) => Accepts(format!("Yes: send the part at offset {offset}.")),
-                None => Ends(format!("No: the leader already knows of these {} bytes.", reply.received)),
+                Some(offset) => Accepts.saying(format!("Yes: send the part at offset {offset}.")),
+                None => Ends.saying(format!("No: the leader already knows of these {} bytes.", reply.received)),
             };
             vec![("Is it about the current snapshot?", current), ("Does the follower need another part?", next)]
         })
@@ -101,38 +100,43 @@ impl Call<'_> {
 
         let term = match self.term_of_reply() {
             _ if reply.pre_vote && find!(self.events, Event::TermAdvanced { .. } => ()).is_none() => {
-                Passes(format!("A pre-vote leaves currentTerm at {}.", self.before.hard_state().term))
+                Passes.saying(format!("A pre-vote leaves currentTerm at {}.", self.before.hard_state().term))
             }
             term => term,
         };
-        let waits = if counted.is_some() { Passes("Yes.".into()) } else { self.needs_no_vote(reply) };
+        let waits = if counted.is_some() { Passes.saying("Yes.".into()) } else { self.needs_no_vote(reply) };
 
         let counted = counted.unwrap_or_default();
         let first = if self.before.votes().any(|(voter, _)| voter == from) {
-            Ends(format!("No: {from} is already counted, and each server counts once: still {counted}"))
+            Ends.saying(format!("No: {from} is already counted, and each server counts once: still {counted}"))
         } else {
-            Passes("Yes.".into())
+            Passes.saying("Yes.".into())
         };
-        let granted = Accepts(format!("{}: {counted}", if reply.granted { "Yes" } else { "No" }));
+        let granted = Accepts.saying(format!("{}: {counted}", if reply.granted { "Yes" } else { "No" }));
 
-        let won = self.events.iter().rev().find_map(|event| match event {
-            Event::BecameLeader { term } => Some(format!("Yes: lead term {term}.")),
-            Event::ElectionStarted { term, .. } => Some(format!("Yes: start the election of term {term}.")),
-            _ => None,
-        });
         vec![
             (TERM, term),
             ("Does this server still wait for it?", waits),
             ("Is it the first reply of this voter?", first),
             ("Is the vote granted?", granted),
-            ("Has it won?", Passes(won.unwrap_or_else(|| "It does not lead so far.".into()))),
+            ("Has it won?", self.victory()),
         ]
+    }
+
+    fn victory(&self) -> Finding {
+        let term = self.after.hard_state().term;
+        let won =
+            self.decided(|event| matches!(event, Event::BecameLeader { .. }), Passes, &format!("lead term {term}"));
+        won.unwrap_or_else(|| match find!(self.events, Event::ElectionStarted { .. } => ()) {
+            Some(()) => Passes.saying(format!("Yes: start the election of term {term}.")),
+            None => Passes.saying("It does not lead so far.".into()),
+        })
     }
 
     fn needs_no_vote(&self, reply: &VoteReply) -> Finding {
         let (from, to) = (self.message.from, self.message.to);
         let asking = if reply.pre_vote { Role::PreCandidate } else { Role::Candidate };
-        Ends(match self.before.role() {
+        Ends.saying(match self.before.role() {
             Role::Leader => format!("No: {to} has already won term {}.", self.before.hard_state().term),
             role if role != asking && reply.pre_vote => "No: the pre-vote is over.".into(),
             role if role != asking => "No: the election is over.".into(),

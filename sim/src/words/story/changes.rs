@@ -16,7 +16,9 @@ use crate::model::link::{LinkSettings, Spread};
 use crate::model::setup::Setup;
 use crate::model::trace::{Record, TraceEvent};
 
-/// Describes the change of settings in `record`. The settings before come from earlier commands in `records`, or else
+/// Describes the change of settings in `record`, without a full stop.
+///
+/// The settings before come from earlier commands in `records`, or else
 /// from `setup`. If the setup is unknown, it is probably the default one. Returns `None` for other records, and for changes
 /// that remain unknown.
 pub(super) fn changed(record: &Record, records: &[Record], setup: Option<&Setup>) -> Option<String> {
@@ -31,7 +33,7 @@ pub(super) fn changed(record: &Record, records: &[Record], setup: Option<&Setup>
             });
             let is_known = is_known || before.is_some();
             configured(*server, before.unwrap_or(&setup.raft), settings)
-                .or_else(|| is_known.then(|| format!("{server} keeps its settings.")))
+                .or_else(|| is_known.then(|| format!("{server} keeps its settings")))
         }
         Command::SetDisk { server, settings } => {
             let before = last(record, records, |earlier| match earlier {
@@ -40,7 +42,7 @@ pub(super) fn changed(record: &Record, records: &[Record], setup: Option<&Setup>
             });
             let subject = format!("The disk of {server}");
             if *settings == setup.disk {
-                return Some(format!("{subject} works normally again."));
+                return Some(format!("{subject} works normally again"));
             }
             now(&subject, &disk(before.unwrap_or(&setup.disk), settings))
         }
@@ -90,15 +92,15 @@ fn configured(server: NodeId, before: &Settings, settings: &Settings) -> Option<
     let changed: Vec<(&str, String)> = values.filter(|(before, now)| before != now).map(|(_, now)| now).collect();
     Some(match &changed[..] {
         [] => return None,
-        [(name, value)] if value == ON || value == OFF => format!("{server} turns {name} {value}."),
-        [(name, value)] => format!("{server}’s {name} is now {value}."),
+        [(name, value)] if value == ON || value == OFF => format!("{server} turns {name} {value}"),
+        [(name, value)] => format!("{server}’s {name} is now {value}"),
         all => {
             let mut words: Vec<String> = all.iter().map(|(name, value)| format!("{name} {value}")).collect();
             if all.len() > NAMED + 1 {
                 words.truncate(NAMED);
                 words.push(format!("{} more", all.len() - NAMED));
             }
-            format!("{server} gets new settings: {}.", list(&words))
+            format!("{server} gets new settings: {}", list(&words))
         }
     })
 }
@@ -201,7 +203,7 @@ fn disk(before: &DiskSettings, now: &DiskSettings) -> Vec<String> {
 
 fn link(subject: &str, before: Option<&LinkSettings>, now_: &LinkSettings, setup: &Setup) -> Option<String> {
     if *now_ == setup.link {
-        return Some(format!("{subject} has its usual latency and loss again."));
+        return Some(format!("{subject} has its usual latency and loss again"));
     }
     let before = before.unwrap_or(&setup.link);
     let share = |ppm: u32| if ppm == 0 { "no".to_owned() } else { format!("{} of all", percent(ppm)) };
@@ -233,7 +235,7 @@ fn link(subject: &str, before: Option<&LinkSettings>, now_: &LinkSettings, setup
 
 /// Returns the sentence for a change, or `None` if nothing changed.
 fn now(subject: &str, changes: &[String]) -> Option<String> {
-    (!changes.is_empty()).then(|| format!("{subject} now {}.", list(changes)))
+    (!changes.is_empty()).then(|| format!("{subject} now {}", list(changes)))
 }
 
 /// Formats a duration: `400 ms`, `1.9 s`.

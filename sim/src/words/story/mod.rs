@@ -16,6 +16,11 @@ use crate::model::text::shorten;
 pub use crate::model::text::{commas, count, list, seconds, thousands};
 use crate::model::trace::{Record, TraceEvent};
 pub use episodes::{LINES_KEPT, Line, Story, Topic};
+#[doc(hidden)]
+pub use sentence::late::{Ignored, ignored};
+pub(crate) use sentence::stepped_down;
+#[doc(hidden)]
+pub use sentence::{command_clause, command_label, is_new_server};
 pub use sentence::{commanded, sentence, sentence_in};
 
 /// Whether the start of a server is a restart. The first start has no cause.

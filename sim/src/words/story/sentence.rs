@@ -1,6 +1,6 @@
 //! Describes events and commands in sentences.
 
-mod late;
+pub(super) mod late;
 
 use alloc::borrow::ToOwned;
 use alloc::format;
@@ -10,11 +10,9 @@ use core::num::NonZeroU32;
 use core::time::Duration;
 
 use raftarium_core::{
-    Change, ElectionReason, Event, LogIndex, Membership, Mistake, NodeId, ReadFailure, Role, StepDownReason, Timer,
-    TransferEnd, VoteRefusal,
+    Change, ElectionReason, Event, Membership, Mistake, NodeId, ReadFailure, Role, StepDownReason, Timer, TransferEnd,
 };
 
-use self::late::Past;
 use super::{asked, changes, count, is_restart, list, packet};
 use crate::model::address::Address;
 use crate::model::attack::{Attack, Protection};
@@ -22,9 +20,10 @@ use crate::model::command::{Command, Pace, PacketAct};
 use crate::model::crdt::{LocalChange, Tickets};
 use crate::model::key::KeyOutput;
 use crate::model::packet::{Glimpse, PacketId};
+use crate::model::reason;
 use crate::model::request::{Answer, Retries};
 use crate::model::setup::Setup;
-use crate::model::text::{shorten, subject};
+use crate::model::text::{entries, shorten, subject};
 use crate::model::trace::{LossReason, Record, TraceEvent};
 
 /// Returns the sentence for `record` of the trace `records`.
@@ -44,27 +43,16 @@ pub fn sentence_in(record: &Record, records: &[Record], setup: &Setup) -> String
 
 fn told(record: &Record, records: &[Record], setup: Option<&Setup>) -> String {
     match &record.what {
-        TraceEvent::Commanded(command) => {
-            changes::changed(record, records, setup).unwrap_or_else(|| commanded(command))
-        }
+        TraceEvent::Commanded(command) => command_label(command, record, records, setup) + ".",
         TraceEvent::Node { server, event: Event::MembershipChanged { membership } }
             if is_caught_up(record, records) =>
         {
             format!("{server} has caught up by snapshot, which also names the members: {}.", voting(membership))
         }
-        TraceEvent::Node { server, event: event @ Event::StaleIgnored { from, term } } => {
-            Past::of(*server, record, records).ignored(*from, *term).unwrap_or_else(|| node(*server, event))
-        }
-        TraceEvent::Node {
-            server,
-            event: Event::VoteCounted { from, votes, needed, .. } | Event::PreVoteCounted { from, votes, needed, .. },
-        } if Past::of(*server, record, records).has_counted(*from) => {
-            format!(
-                "{server} has already counted the reply of {from}, and stays at {votes} of the {needed} that it needs."
-            )
-        }
         TraceEvent::CommandRefused { error, .. } => format!("The command failed: {error}."),
-        TraceEvent::Started { server, .. } if is_new(record, records) => format!("{server} starts with an empty disk."),
+        TraceEvent::Started { server, .. } if is_new_server(record, records) => {
+            format!("{server} starts with an empty disk.")
+        }
         TraceEvent::Started { server, hard_state, last } if is_restart(record) => {
             format!("{server} restarts in term {} with {}.", hard_state.term, count(last.0, "entry", "entries"))
         }
@@ -95,7 +83,7 @@ fn told(record: &Record, records: &[Record], setup: Option<&Setup>) -> String {
             match reason {
                 LossReason::Cut => format!("{what} is lost: the link is cut."),
                 LossReason::Chance => format!("{what} is lost by chance."),
-                LossReason::ReceiverDown => format!("{what} is lost: its receiver is down."),
+                LossReason::ReceiverDown => format!("{what} is lost: its receiver has crashed."),
                 LossReason::Filtered => format!("{what} is lost: the link blocks messages of this kind."),
                 LossReason::QueueFull => format!("{what} is lost: the queue of the link is full."),
                 LossReason::Dropped => format!("{what} is dropped."),
@@ -131,8 +119,8 @@ fn told(record: &Record, records: &[Record], setup: Option<&Setup>) -> String {
             format!("{server} fails to write a snapshot up to entry {through}.")
         }
         TraceEvent::Called { what, .. } | TraceEvent::Noted { what, .. } => what.clone(),
-        TraceEvent::Applied { server, first, last } => format!("{server} applies {}.", span(*first, *last)),
-        TraceEvent::Node { server, event } => node(*server, event),
+        TraceEvent::Applied { server, first, last } => format!("{server} applies {}.", entries(*first, *last)),
+        TraceEvent::Node { server, event } => late::sentence(record, records).unwrap_or_else(|| node(*server, event)),
         TraceEvent::TimedOut { client, .. } => format!("{client} stops waiting for an answer. The outcome is unknown."),
         TraceEvent::Asked { client, op, .. } => format!("{client} sends a request: {}.", asked(op)),
         TraceEvent::Retried { client, server, .. } => {
@@ -156,7 +144,8 @@ fn timer_fired(server: NodeId, timer: Timer) -> String {
 }
 
 /// Whether a command has added the server that starts.
-fn is_new(record: &Record, records: &[Record]) -> bool {
+#[must_use]
+pub fn is_new_server(record: &Record, records: &[Record]) -> bool {
     let first = records.first().map_or(0, |first| first.id.0);
     let place = record.cause.and_then(|cause| usize::try_from(cause.0.checked_sub(first)?).ok());
     let cause = place.and_then(|place| records.get(place));
@@ -183,84 +172,96 @@ fn sending(id: PacketId, record: &Record, records: &[Record]) -> Option<(Address
 /// changed: see [`sentence`].
 #[must_use]
 pub fn commanded(command: &Command) -> String {
+    command_clause(command) + "."
+}
+
+/// Returns the [sentence](sentence_in) for the command in `record` without its full stop, as a label needs it.
+#[must_use]
+pub fn command_label(command: &Command, record: &Record, records: &[Record], setup: Option<&Setup>) -> String {
+    changes::changed(record, records, setup).unwrap_or_else(|| command_clause(command))
+}
+
+/// Returns the [sentence for a command](commanded) without its full stop.
+#[must_use]
+pub fn command_clause(command: &Command) -> String {
     match command {
-        Command::Crash { server } => format!("{server} loses power."),
-        Command::Restart { server } => format!("{server} is restarted."),
-        Command::TimeOut { server } => format!("{server} stops waiting for a leader and starts an election."),
+        Command::Crash { server } => format!("{server} loses power"),
+        Command::Restart { server } => format!("{server} is restarted"),
+        Command::TimeOut { server } => format!("{server} stops waiting for a leader and starts an election"),
         Command::Request { client, server: Some(server), op } => {
-            format!("{client} sends a request to {server}: {}.", asked(op))
+            format!("{client} sends a request to {server}: {}", asked(op))
         }
         Command::Request { client, server: None, op } => {
-            format!("{client} sends a request to the leader: {}.", asked(op))
+            format!("{client} sends a request to the leader: {}", asked(op))
         }
         Command::Enqueue { client: Some(client), op, .. } => {
-            format!("A request is queued for {client}: {}.", asked(op))
+            format!("A request is queued for {client}: {}", asked(op))
         }
         Command::Enqueue { client: None, op, .. } => {
-            format!("A request is queued for the next free client: {}.", asked(op))
+            format!("A request is queued for the next free client: {}", asked(op))
         }
-        Command::GiveUp { client } => format!("{client} stops waiting for answers."),
+        Command::GiveUp { client } => format!("{client} stops waiting for answers"),
         Command::Requests { client, server, ops, pace } => {
             let whom = server.map_or("the leader".to_owned(), |server| format!("{server}"));
             let what = count(ops.len() as u64, "request", "requests");
             match pace {
-                Pace::Answered => format!("{client} sends {what} to {whom}, one after the other."),
-                Pace::Every(time) => format!("{client} sends {what} to {whom}, one every {} ms.", time.as_millis()),
+                Pace::Answered => format!("{client} sends {what} to {whom}, one after the other"),
+                Pace::Every(time) => format!("{client} sends {what} to {whom}, one every {} ms", time.as_millis()),
             }
         }
-        Command::Cut { from, to, both: true } => format!("The link between {from} and {to} is cut."),
-        Command::Cut { from, to, both: false } => format!("The link from {from} to {to} is cut."),
-        Command::Heal { from, to, both: true } => format!("The link between {from} and {to} is healed."),
-        Command::Heal { from, to, both: false } => format!("The link from {from} to {to} is healed."),
+        Command::Cut { from, to, both: true } => format!("The link between {from} and {to} is cut"),
+        Command::Cut { from, to, both: false } => format!("The link from {from} to {to} is cut"),
+        Command::Heal { from, to, both: true } => format!("The link between {from} and {to} is healed"),
+        Command::Heal { from, to, both: false } => format!("The link from {from} to {to} is healed"),
         Command::Partition { groups } => {
             let names: Vec<String> = groups.iter().map(|group| list(group)).collect();
             match (&groups[..], &names[..]) {
-                ([group], [only]) if group.len() == 1 => format!("{only} is cut off from the others."),
-                ([_], [only]) => format!("{only} are cut off from the others."),
-                _ => format!("A partition splits the network: {}.", names.join(" | ")),
+                ([group], [only]) if group.len() == 1 => format!("{only} is cut off from the others"),
+                ([_], [only]) => format!("{only} are cut off from the others"),
+                _ => format!("A partition splits the network: {}", names.join(" | ")),
             }
         }
-        Command::HealAll => "All links are healed.".to_owned(),
-        Command::SetLink { from, to, .. } => format!("The link between {from} and {to} gets new settings."),
-        Command::SetAllLinks { .. } => "All links get new settings.".to_owned(),
-        Command::Isolate { server } => format!("{server} is cut off from the others."),
-        Command::Clog { from, to, .. } => format!("The link between {from} and {to} holds all messages."),
-        Command::Unclog { from, to, .. } => format!("The link between {from} and {to} delivers messages again."),
+        Command::HealAll => "All links are healed".to_owned(),
+        Command::SetLink { from, to, .. } => format!("The link between {from} and {to} gets new settings"),
+        Command::SetAllLinks { .. } => "All links get new settings".to_owned(),
+        Command::Isolate { server } => format!("{server} is cut off from the others"),
+        Command::Clog { from, to, .. } => format!("The link between {from} and {to} holds all messages"),
+        Command::Unclog { from, to, .. } => format!("The link between {from} and {to} delivers messages again"),
         Command::Filter { from, to, both, classes } | Command::Delay { from, to, both, classes, .. } => {
             let (does, how) =
                 if matches!(command, Command::Filter { .. }) { ("blocks", "") } else { ("delays", " in time") };
             let kinds: Vec<&str> = classes.iter().map(|class| packet::plural(*class)).collect();
             let link = changes::subject_link(*from, *to, *both);
             match &kinds[..] {
-                [] => format!("{link} delivers all kinds of messages{how} again."),
-                [_] | [_, _] | [_, _, _] => format!("{link} {does} {}.", list(&kinds)),
-                many => format!("{link} {does} {} kinds of messages.", many.len()),
+                [] => format!("{link} delivers all kinds of messages{how} again"),
+                [_] | [_, _] | [_, _, _] => format!("{link} {does} {}", list(&kinds)),
+                many => format!("{link} {does} {} kinds of messages", many.len()),
             }
         }
-        Command::Kill { server } => format!("The process of {server} is killed."),
-        Command::CrashAfter { server, .. } => format!("{server} will lose power after a few more messages and writes."),
-        Command::Pause { server } => format!("{server} is paused."),
-        Command::Resume { server } => format!("{server} is resumed."),
-        Command::Wipe { server } => format!("The disk of {server} is wiped."),
-        Command::SetDisk { server, .. } => format!("The disk of {server} gets new settings."),
-        Command::FlipBit { server, .. } => format!("A bit flips on the disk of {server}."),
-        Command::SetClock { server, drift_ppm: 0 } => format!("The clock of {server} runs at the right speed again."),
+        Command::Kill { server } => format!("The process of {server} is killed"),
+        Command::CrashAfter { server, .. } => format!("{server} will lose power after a few more messages and writes"),
+        Command::Pause { server } => format!("{server} is paused"),
+        Command::Resume { server } => format!("{server} is resumed"),
+        Command::Wipe { server } => format!("The disk of {server} is wiped"),
+        Command::SetDisk { server, .. } => format!("The disk of {server} gets new settings"),
+        Command::FlipBit { server, .. } => format!("A bit flips on the disk of {server}"),
+        Command::SetClock { server, drift_ppm: 0 } => format!("The clock of {server} runs at the right speed again"),
         Command::SetClock { server, drift_ppm } => {
             let (share, how) =
                 (changes::percent(drift_ppm.unsigned_abs()), if *drift_ppm > 0 { "fast" } else { "slowly" });
-            format!("The clock of {server} now runs {share} too {how}.")
+            format!("The clock of {server} now runs {share} too {how}")
         }
         Command::JumpClock { server, by_us } => {
             let by = changes::time(Duration::from_micros(by_us.unsigned_abs()));
-            format!("The clock of {server} is set {} by {by}.", if *by_us < 0 { "back" } else { "forward" })
+            format!("The clock of {server} is set {} by {by}", if *by_us < 0 { "back" } else { "forward" })
         }
-        Command::Configure { server, .. } => format!("{server} gets new settings."),
+        Command::Configure { server, .. } => format!("{server} gets new settings"),
         Command::MakeMistakes { server, mistakes } if mistakes.is_empty() => {
-            format!("{server} follows all rules again.")
+            format!("{server} follows all rules again")
         }
         Command::MakeMistakes { server, mistakes } => {
             let names: Vec<&str> = mistakes.iter().map(Mistake::name).collect();
-            format!("{server} now makes mistakes: {}.", names.join(", "))
+            format!("{server} now makes mistakes: {}", names.join(", "))
         }
         Command::SetRetries { client, retries } => {
             let what = match retries {
@@ -268,39 +269,39 @@ pub fn commanded(command: &Command) -> String {
                 Retries::Plain => "retries",
                 Retries::Session => "retries in a session",
             };
-            format!("From now on, {client} {what} if it gets no answer.")
+            format!("From now on, {client} {what} if it gets no answer")
         }
-        Command::AddServer => "A server is added.".to_owned(),
+        Command::AddServer => "A server is added".to_owned(),
         Command::ChangeMembership { server, changes, .. } => {
             let changes: Vec<String> = changes.iter().map(changed).collect();
-            format!("{server} is asked to change the membership: {}.", changes.join(", "))
+            format!("{server} is asked to change the membership: {}", changes.join(", "))
         }
-        Command::LeaveJoint { server } => format!("{server} is asked to leave the joint membership."),
-        Command::Transfer { server, to } => format!("{server} is asked to transfer its leadership to {to}."),
-        Command::ForgetLeader { server } => format!("{server} is asked to forget its leader."),
-        Command::Compact { server } => format!("{server} is asked to take a snapshot."),
-        Command::RequestSnapshot { server } => format!("{server} is asked to request a snapshot from its leader."),
+        Command::LeaveJoint { server } => format!("{server} is asked to leave the joint membership"),
+        Command::Transfer { server, to } => format!("{server} is asked to transfer its leadership to {to}"),
+        Command::ForgetLeader { server } => format!("{server} is asked to forget its leader"),
+        Command::Compact { server } => format!("{server} is asked to take a snapshot"),
+        Command::RequestSnapshot { server } => format!("{server} is asked to request a snapshot from its leader"),
         Command::Attack { from, to, attack } => match attack {
-            Attack::Read => format!("An attacker reads the last message from {from} to {to}."),
-            Attack::Change => format!("An attacker changes a message from {from} to {to}."),
-            Attack::Replay => format!("An attacker repeats the last message from {from} to {to}."),
-            Attack::Term => format!("An attacker sends {to} a message with a much higher term, in the name of {from}."),
-            Attack::Vote => format!("An attacker sends {to} a vote in the name of {from}."),
-            Attack::Entry => format!("An attacker sends {to} an entry in the name of {from}."),
+            Attack::Read => format!("An attacker reads the last message from {from} to {to}"),
+            Attack::Change => format!("An attacker changes a message from {from} to {to}"),
+            Attack::Replay => format!("An attacker repeats the last message from {from} to {to}"),
+            Attack::Term => format!("An attacker sends {to} a message with a much higher term, in the name of {from}"),
+            Attack::Vote => format!("An attacker sends {to} a vote in the name of {from}"),
+            Attack::Entry => format!("An attacker sends {to} an entry in the name of {from}"),
         },
         Command::ChangeLocally { server, change } => changed_locally(*server, change),
-        Command::Protect { by: Protection::None } => "From now on, the servers believe every message.".to_owned(),
-        Command::Protect { by: Protection::Checksum } => "From now on, each message has a checksum.".to_owned(),
+        Command::Protect { by: Protection::None } => "From now on, the servers believe every message".to_owned(),
+        Command::Protect { by: Protection::Checksum } => "From now on, each message has a checksum".to_owned(),
         Command::Protect { by: Protection::Channel } => {
-            "From now on, all messages between servers are encrypted.".to_owned()
+            "From now on, all messages between servers are encrypted".to_owned()
         }
         Command::Packet { act, .. } => match act {
-            PacketAct::Drop => "A message is dropped.".to_owned(),
-            PacketAct::Double => "A message is duplicated.".to_owned(),
-            PacketAct::Hold => "A message is held.".to_owned(),
-            PacketAct::Release => "A message is released.".to_owned(),
-            PacketAct::Delay(_) => "A message is delayed.".to_owned(),
-            PacketAct::Deliver => "A message is delivered at once.".to_owned(),
+            PacketAct::Drop => "A message is dropped".to_owned(),
+            PacketAct::Double => "A message is duplicated".to_owned(),
+            PacketAct::Hold => "A message is held".to_owned(),
+            PacketAct::Release => "A message is released".to_owned(),
+            PacketAct::Delay(_) => "A message is delayed".to_owned(),
+            PacketAct::Deliver => "A message is delivered at once".to_owned(),
         },
     }
 }
@@ -309,17 +310,17 @@ fn changed_locally(server: NodeId, change: &LocalChange) -> String {
     let tickets = |number: &NonZeroU32| count(number.get().into(), "ticket", "tickets");
     match change {
         LocalChange::Sell { from: Tickets::Counter, count } => {
-            format!("{server} sells {} without asking the others.", tickets(count))
+            format!("{server} sells {} without asking the others", tickets(count))
         }
         LocalChange::Sell { from: Tickets::Shares, count } => {
-            format!("{server} sells {} from its own share.", tickets(count))
+            format!("{server} sells {} from its own share", tickets(count))
         }
-        LocalChange::Give { to, count } => format!("{server} gives {to} {} from its share.", tickets(count)),
-        LocalChange::Add(element) => format!("{server} adds {element} to its set."),
-        LocalChange::Remove(element) => format!("{server} removes {element} from its set."),
-        LocalChange::Set { key, value: Some(value) } => format!("{server} sets {key} = {value} in its map."),
-        LocalChange::Set { key, value: None } => format!("{server} removes {key} from its map."),
-        LocalChange::ForgetRemoved => format!("{server} forgets which keys were removed from its map."),
+        LocalChange::Give { to, count } => format!("{server} gives {to} {} from its share", tickets(count)),
+        LocalChange::Add(element) => format!("{server} adds {element} to its set"),
+        LocalChange::Remove(element) => format!("{server} removes {element} from its set"),
+        LocalChange::Set { key, value: Some(value) } => format!("{server} sets {key} = {value} in its map"),
+        LocalChange::Set { key, value: None } => format!("{server} removes {key} from its map"),
+        LocalChange::ForgetRemoved => format!("{server} forgets which keys were removed from its map"),
     }
 }
 
@@ -359,64 +360,31 @@ fn node(server: NodeId, event: &Event) -> String {
         Event::ElectionStarted { term, reason: ElectionReason::Transfer, .. } => {
             format!("{server} starts an election for term {term}, because the leader transfers its leadership.")
         }
-        Event::PreVoteGranted { to, term } => format!("{server} would vote for {to} in term {term}."),
-        Event::VoteIgnored { from, term, leader: Some(leader) } => {
-            format!(
-                "{server} ignores the vote request from {from} for term {term}: it hears from the leader, {leader}."
-            )
-        }
-        Event::VoteIgnored { from, term, leader: None } => {
-            format!("{server} ignores the vote request from {from} for term {term}: it recently heard from a leader.")
-        }
+        Event::VoteGranted { .. }
+        | Event::PreVoteGranted { .. }
+        | Event::VoteRefused { .. }
+        | Event::VoteIgnored { .. }
+        | Event::BecameLeader { .. }
+        | Event::AppendRefused { .. }
+        | Event::Truncated { .. }
+        | Event::Committed { .. }
+        | Event::SnapshotInstalled { .. } => reason::sentence(server, event, None).unwrap_or_default(),
         Event::LeaderForgotten { leader } => format!("{server} forgets that {leader} is the leader."),
-        Event::VoteGranted { to, term } => format!("{server} votes for {to} in term {term}."),
-        Event::VoteRefused { to, reason } => format!("{server} does not vote for {to}: {}.", refusal(*reason)),
         Event::VoteCounted { from, granted: true, votes, needed } => {
             format!("{server} gets the vote of {from}, and has {votes} of the {needed} votes that it needs.")
         }
         Event::VoteCounted { from, granted: false, votes, needed } => {
             format!("{server} does not get the vote of {from}, and has {votes} of the {needed} votes that it needs.")
         }
-        Event::BecameLeader { term } => format!("{server} is elected leader of term {term}."),
-        Event::SteppedDown { was, reason, .. } => {
-            let was = match was {
-                Role::Leader => "steps down as leader",
-                Role::PreCandidate => "stops asking for pre-votes",
-                Role::Candidate => "gives up its election",
-                Role::Follower => "remains a follower",
-            };
-            match reason {
-                StepDownReason::HigherTerm { from } => format!("{server} {was}: {from} is in a higher term."),
-                StepDownReason::LeaderFound { leader } => format!("{server} {was}: {leader} is the leader."),
-                StepDownReason::QuorumLost => format!("{server} {was}: it has not heard from a majority in time."),
-                StepDownReason::DiskStalled => format!("{server} {was}: its disk has not finished a write in time."),
-                StepDownReason::Removed => format!("{server} {was}: it is no longer a voter."),
-            }
-        }
+        Event::SteppedDown { was, reason, .. } => stepped_down(server, *was, *reason) + ".",
         Event::LeaderFound { leader, term } => format!("{server} follows {leader} in term {term}."),
-        Event::Appended { first, last } => format!("{server} appends {}.", span(*first, last.index)),
-        Event::Truncated { first, last, by } => {
-            format!("{server} deletes {}: the leader has an entry of term {} there.", span(*first, last.index), by.term)
-        }
-        Event::AppendRefused { leader, prev, .. } => {
-            format!("{server} rejects entries from {leader}: it does not have the entry before them, {prev}.")
-        }
+        Event::Appended { first, last } => format!("{server} appends {}.", entries(*first, last.index)),
         Event::Matched { peer, matched } => format!("{server} learns that {peer} has the log up to entry {matched}."),
         Event::Backtracked { peer, from, to } => {
             format!("{server} will send the log to {peer} again from entry {to}, not {from}.")
         }
-        Event::Committed { through } => format!("{server} learns that entry {} is committed.", through.index),
         Event::Compacted { through } => {
             format!("{server} deletes its log up to entry {}, which is in its snapshot.", through.index)
-        }
-        Event::SnapshotInstalled { last, keep_suffix: true } => {
-            format!(
-                "{server} installs the leader’s snapshot up to entry {}, and keeps the entries after it.",
-                last.index
-            )
-        }
-        Event::SnapshotInstalled { last, keep_suffix: false } => {
-            format!("{server} replaces its log with the leader’s snapshot up to entry {}.", last.index)
         }
         Event::MembershipChanged { membership } => format!("{server} uses a new membership: {}.", voting(membership)),
         Event::TransferStarted { to } => format!("{server} starts to transfer its leadership to {to}."),
@@ -446,6 +414,23 @@ fn node(server: NodeId, event: &Event) -> String {
     }
 }
 
+/// Tells why a server steps down, without a full stop.
+pub(crate) fn stepped_down(server: NodeId, was: Role, reason: StepDownReason) -> String {
+    let was = match was {
+        Role::Leader => "steps down as leader",
+        Role::PreCandidate => "stops asking for pre-votes",
+        Role::Candidate => "gives up its election",
+        Role::Follower => "remains a follower",
+    };
+    match reason {
+        StepDownReason::HigherTerm { from } => format!("{server} {was}: {from} is in a higher term"),
+        StepDownReason::LeaderFound { leader } => format!("{server} {was}: {leader} is the leader"),
+        StepDownReason::QuorumLost => format!("{server} {was}: it has not heard from a majority in time"),
+        StepDownReason::DiskStalled => format!("{server} {was}: its disk has not finished a write in time"),
+        StepDownReason::Removed => format!("{server} {was}: it is no longer a voter"),
+    }
+}
+
 /// Describes a membership: `S1, S2 and S4 vote, and decisions also need a majority of S1, S2 and S3; S5 is a learner`.
 fn voting(membership: &Membership) -> String {
     let mut text = subject(membership.voters(), "votes", "vote");
@@ -456,21 +441,6 @@ fn voting(membership: &Membership) -> String {
         text += &format!("; {}", subject(membership.learners(), "is a learner", "are learners"));
     }
     text
-}
-
-fn refusal(reason: VoteRefusal) -> String {
-    match reason {
-        VoteRefusal::StaleTerm { candidate, ours } => {
-            format!("the request is from term {candidate}, but this is term {ours}")
-        }
-        VoteRefusal::AlreadyVoted { to } => format!("it has already voted for {to}"),
-        VoteRefusal::LogBehind { candidate, ours } => {
-            format!("the log of the candidate ends at {candidate}, and its own log at {ours}")
-        }
-        VoteRefusal::Outranked { candidate, ours } => {
-            format!("the candidate has priority {candidate}, and its own priority is {ours}")
-        }
-    }
 }
 
 pub(super) fn answered(answer: &Answer) -> String {
@@ -495,7 +465,7 @@ pub(super) fn answered(answer: &Answer) -> String {
             format!("{server} is not the leader, and does not know the leader")
         }
         Answer::Busy { server } => format!("{server} is busy, because too many entries are not committed yet"),
-        Answer::Down { server } => format!("{server} is down"),
+        Answer::Down { server } => format!("{server} has crashed"),
         Answer::Superseded { entry, by } => {
             format!("its entry {} was replaced by an entry of term {by}", entry.index)
         }
@@ -510,10 +480,6 @@ fn before(result: &KeyOutput) -> String {
             format!("{}, ", shorten(result))
         }
     }
-}
-
-fn span(first: LogIndex, last: LogIndex) -> String {
-    if first == last { format!("entry {first}") } else { format!("entries {first} to {last}") }
 }
 
 #[cfg(test)]

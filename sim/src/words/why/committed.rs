@@ -1,15 +1,14 @@
 //! Explains why an entry is not committed (§5.3, §5.4.2, §6).
 
 use alloc::format;
-use alloc::string::String;
 use alloc::vec::Vec;
 
-use raftarium_core::{EntryId, Event, LogIndex, NodeId, Role, Term, quorum};
+use raftarium_core::{EntryId, Event, LogIndex, NodeId, Role, Term};
 
 use super::lack::lacks;
 use super::look::Look;
-use super::words::names;
 use super::{Cause, NotSo, Thing, otherwise};
+use crate::model::reason::{Reason, Share, because, section};
 use crate::model::text::subject;
 use crate::outlook::{self, Fate, Prospect};
 use crate::world::view::{EntryView, ServerView};
@@ -58,63 +57,53 @@ fn obstacles(look: &Look<'_>, server: &ServerView, entry: &EntryView) -> Result<
         causes.extend(cut_off(look, server));
         return Ok(causes);
     };
-    let mut causes = Vec::new();
-    let newer = look.leader().filter(|newest| newest.term > leader.term);
-    let own = look.node(leader.id).map_or(LogIndex::ZERO, |node| node.durable_index());
-    let counts = |voter: NodeId| {
-        if voter == leader.id {
-            return own >= id.index;
-        }
-        let known = look.node(leader.id).and_then(|node| node.followers().iter().find(|other| other.id() == voter));
-        known.is_some_and(|known| known.matched() >= id.index && !known.has_lost_data())
-    };
-    let groups = [leader.membership.voters(), leader.membership.outgoing()];
-    let joint = leader.membership.is_joint();
-    let mut missing: Vec<NodeId> = Vec::new();
-    let mut all_agree = true;
-    for (at, voters) in groups.into_iter().enumerate().filter(|(_, voters)| !voters.is_empty()) {
-        let (with, without): (Vec<NodeId>, Vec<NodeId>) = voters.iter().partition(|voter| counts(**voter));
-        let needed = quorum::majority(voters.len());
-        let enough = with.len() >= needed;
-        all_agree &= enough;
-        if !enough || !joint {
-            let words = tally(leader.id, at, joint, voters, &with, needed);
-            let began = look.last_event(leader.id, &|event| appended(event, id));
-            let about = Thing::Entry { server: leader.id, index: id.index };
-            causes.push(Cause::new(words, about).when(began.as_ref()));
-        }
-        if !enough {
-            missing.extend(without);
-        }
-    }
-    missing.sort_unstable();
-    missing.dedup();
-    if let Some(newer) = newer {
+    Ok(at_leader(look, leader, id))
+}
+
+/// Explains why a leader that has an entry does not commit it, by the leader's own count of the copies.
+fn at_leader(look: &Look<'_>, leader: &ServerView, id: EntryId) -> Vec<Cause> {
+    let count = |index| look.node(leader.id)?.count_copies(index);
+    let Some(reason @ Reason::Copies { copies, .. }) = &count(id.index) else { return Vec::new() };
+
+    let words = format!("{} ({}).", because(leader.id, reason), section(reason));
+    let began = look.last_event(leader.id, &|event| appended(event, id));
+    let about = Thing::Entry { server: leader.id, index: id.index };
+    let mut causes = Vec::from([Cause::new(words, about).when(began.as_ref())]);
+
+    if let Some(newer) = look.leader().filter(|newest| newest.term > leader.term) {
         causes.push(outdated(look, leader, newer, id));
     }
     if id.term < leader.term {
-        causes.push(of_earlier_term(look, leader, id, all_agree));
-    } else if all_agree {
+        causes.push(of_earlier_term(look, leader));
+    } else if copies.is_majority() {
         let words = format!("{} knows of enough copies, and will commit the entry next.", leader.id);
         causes.push(Cause::new(words, Thing::Server(leader.id)));
     }
-    causes.extend(lacks(look, leader, &missing, id));
-    if id.term < leader.term && all_agree {
-        let first = leader.log.iter().find(|own| own.id.term == leader.term).map(|own| own.id);
-        let behind = |voter: &NodeId| first.is_some_and(|first| !acknowledges(look, leader, *voter, first.index));
-        let voters: Vec<NodeId> = leader.membership.voters().iter().copied().filter(behind).collect();
-        causes.extend(first.map(|first| lacks(look, leader, &voters, first)).unwrap_or_default());
+    causes.extend(lacks(look, leader, &missing(leader, copies), id));
+
+    // An old entry with enough copies waits for the copies of the leader's first own entry.
+    if id.term < leader.term
+        && copies.is_majority()
+        && let Some(first) = leader.log.iter().find(|own| own.id.term == leader.term)
+        && let Some(Reason::Copies { copies, .. }) = count(first.id.index)
+    {
+        causes.extend(lacks(look, leader, &missing(leader, &copies), first.id));
     }
-    Ok(causes)
+    causes
 }
 
-fn acknowledges(look: &Look<'_>, leader: &ServerView, voter: NodeId, index: LogIndex) -> bool {
-    let Some(node) = look.node(leader.id) else { return false };
-    if voter == leader.id {
-        return node.durable_index() >= index;
-    }
-    let known = node.followers().iter().find(|other| other.id() == voter);
-    known.is_some_and(|known| known.matched() >= index && !known.has_lost_data())
+/// Returns the voters without a copy, in the groups that have no majority.
+fn missing(leader: &ServerView, copies: &Share) -> Vec<NodeId> {
+    let membership = &leader.membership;
+    let needs_new = copies.voters.missing() > 0;
+    let needs_old = copies.outgoing.is_some_and(|old| old.missing() > 0);
+
+    let missing = Share::of(membership, |id| {
+        let is_needed =
+            needs_new && membership.voters().contains(&id) || needs_old && membership.outgoing().contains(&id);
+        is_needed && !copies.servers.contains(&id)
+    });
+    missing.servers
 }
 
 /// Returns the term of a server's entry at an index. `None` if the entry does not exist, or is in the snapshot and not
@@ -128,26 +117,6 @@ fn term_at(server: &ServerView, index: LogIndex) -> Option<Term> {
 
 fn appended(event: &Event, id: EntryId) -> bool {
     matches!(event, Event::Appended { first, last } if (*first..=last.index).contains(&id.index) && last.term >= id.term)
-}
-
-/// Counts the copies of an entry, as in `The leader, S1, knows that S1 and S2 have it on disk: 2 of 5 voters; a
-/// majority is 3 (§5.3).`
-fn tally(leader: NodeId, group: usize, joint: bool, voters: &[NodeId], with: &[NodeId], needed: usize) -> String {
-    let whose = match (joint, group) {
-        (false, _) => "voters",
-        (true, 0) => "new voters",
-        (true, _) => "old voters",
-    };
-    let rule = if joint { "a joint membership needs a majority of both groups (§6)" } else { "§5.3" };
-    let rule =
-        if joint { format!("a majority is {needed}, and {rule}") } else { format!("a majority is {needed} ({rule})") };
-    format!(
-        "The leader, {leader}, knows that {} {} it on disk: {} of {} {whose}; {rule}.",
-        names(with),
-        if with.len() > 1 { "have" } else { "has" },
-        with.len(),
-        voters.len(),
-    )
 }
 
 /// Explains an entry at an index that `other` knows to be committed.
@@ -252,13 +221,8 @@ fn outdated(look: &Look<'_>, leader: &ServerView, newer: &ServerView, id: EntryI
 }
 
 /// Explains that a leader counts copies only for entries of the current term.
-fn of_earlier_term(look: &Look<'_>, leader: &ServerView, id: EntryId, all_agree: bool) -> Cause {
+fn of_earlier_term(look: &Look<'_>, leader: &ServerView) -> Cause {
     let elected = look.election_of(leader.id, leader.term);
-    let but = if all_agree {
-        format!("A majority has this entry, but it is from term {}, so copies alone cannot commit it.", id.term)
-    } else {
-        format!("This entry is from term {}, so copies alone cannot commit it.", id.term)
-    };
     let first = leader.log.iter().find(|entry| entry.id.term == leader.term);
     let until = match first {
         Some(first) => {
@@ -268,7 +232,7 @@ fn of_earlier_term(look: &Look<'_>, leader: &ServerView, id: EntryId, all_agree:
             format!("an entry of term {}", leader.term)
         }
     };
-    let words = format!("{but} It is committed once {} commits {until} (§5.4.2).", leader.id);
+    let words = format!("An entry of an earlier term is committed once {} commits {until} (§5.4.2).", leader.id);
     let about =
         first.map_or(Thing::Server(leader.id), |first| Thing::Entry { server: leader.id, index: first.id.index });
     Cause::new(words, about).when(elected.as_ref())

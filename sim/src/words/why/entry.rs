@@ -8,6 +8,7 @@ use raftarium_core::{Event, LogIndex};
 use super::look::Look;
 use super::{Cause, NotSo, Thing, committed, otherwise, server};
 use crate::model::command::Command;
+use crate::model::reason;
 use crate::model::trace::{Record, RecordId, TraceEvent};
 use crate::world::view::{EntryView, ServerView};
 
@@ -134,11 +135,7 @@ pub(super) fn gone(look: &Look<'_>, server: &ServerView, index: LogIndex) -> Res
     };
     let mut causes = [look.told(&found)].to_vec();
     if let TraceEvent::Node { event: Event::Truncated { by, .. }, .. } = &found.what {
-        let words = format!(
-            "If two logs conflict, the leader’s entries count. Here, the leader has an entry of term {} (§5.3).",
-            by.term
-        );
-        causes.push(Cause::new(words, about));
+        causes.extend(look.timeline.reason(found.id).map(|compared| Cause::new(reason::rule(compared), about)));
         let elected = look.last_before(found.id, &|record| {
             matches!(&record.what, TraceEvent::Node { event: Event::BecameLeader { term }, .. } if *term == by.term)
         });

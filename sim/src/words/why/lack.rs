@@ -217,7 +217,7 @@ fn words(lack: &Lack, leader: NodeId, ids: &[NodeId]) -> String {
     let who = list(ids);
     let s = |one: &str, many: &str| subject(ids, one, many);
     match lack {
-        Lack::Down => format!("{} down.", s("is", "are")),
+        Lack::Down => format!("{} crashed.", s("has", "have")),
         Lack::Paused => format!("{} paused and cannot process messages.", s("is", "are")),
         Lack::CutThere => format!("Messages from {leader} do not reach {who}: the network is cut there."),
         Lack::StoppedThere => format!("The network holds all messages from {leader} to {who}."),

@@ -153,7 +153,8 @@ fn defeat(look: &Look<'_>, server: &ServerView) -> Vec<Cause> {
     let words = format!("{id} started the {round} for term {term}, and lost it (§5.2).");
     let ended = look.last_event(id, &|event| matches!(event, Event::SteppedDown { .. }));
     let ended = ended.filter(|ended| ended.id > stood.id).map(|ended| look.told(&ended));
-    [Cause::new(words, Thing::Server(id)).when(Some(&stood))].into_iter().chain(ended).collect()
+    let refused = round::first_refusal(look, server, &stood, term).map(|refused| look.told(&refused));
+    [Cause::new(words, Thing::Server(id)).when(Some(&stood))].into_iter().chain(refused).chain(ended).collect()
 }
 
 /// Explains an election, as in `S2 was elected leader of term 3 (§5.2).`
@@ -170,27 +171,10 @@ pub(super) fn is(look: &Look<'_>, server: &ServerView) -> Result<Vec<Cause>, Not
     let term = server.term;
     let elected = look.election_of(id, term);
     let stood = look.last_event(id, &|event| matches!(event, Event::ElectionStarted { term: of, .. } if *of == term));
-    let mut voters = [id].to_vec();
-    let kept = stood.as_ref().is_some_and(|stood| look.timeline.record(stood.id).is_some());
-    if let (true, Some(elected), Some(stood)) = (kept, &elected, &stood) {
-        let records = look.timeline.records();
-        let between = records.iter().filter(|record| stood.id < record.id && record.id < elected.id);
-        for record in between {
-            if let TraceEvent::Node { server, event: Event::VoteCounted { from, granted: true, .. } } = &record.what
-                && *server == id
-                && !voters.contains(from)
-            {
-                voters.push(*from);
-            }
-        }
-        voters.sort_unstable();
-    }
-    let words = if voters.len() > 1 {
-        format!("{id} was elected leader of term {term} with the votes of {} (§5.2).", list(&voters))
-    } else {
-        format!("{id} was elected leader of term {term} (§5.2).")
-    };
-    let mut causes = [Cause::new(words, Thing::Server(id)).when(elected.as_ref())].to_vec();
+    let mut causes = Vec::from([match &elected {
+        Some(elected) => look.told(elected),
+        None => Cause::new(format!("{id} was elected leader of term {term} (§5.2)."), Thing::Server(id)),
+    }]);
     if let Some(stood) = stood {
         causes.push(look.told(&stood));
         causes.extend(candidate::before(look, &stood, id));

@@ -1,5 +1,6 @@
 //! Access to the current state, and searches back through the trace.
 
+use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -8,6 +9,7 @@ use raftarium_core::{Event, Instant, Node, NodeId, Role, Term};
 use super::{Cause, Thing};
 use crate::model::address::Address;
 use crate::model::command::Command;
+use crate::model::reason;
 use crate::model::trace::{Record, RecordId, TraceEvent};
 use crate::timeline::Timeline;
 use crate::words::story::sentence;
@@ -199,9 +201,16 @@ impl<'a> Look<'a> {
         self.last(&|record| commanded(record).is_some_and(wanted))
     }
 
+    /// Tells the decision in a record, with its compared values and the source of its rule.
+    fn decision(&self, record: &Record) -> Option<String> {
+        let TraceEvent::Node { server, event } = &record.what else { return None };
+        let reason = self.timeline.reason(record.id).cloned().or_else(|| reason::in_event(event))?;
+        Some(format!("{} ({}).", reason::clause(*server, event, Some(&reason))?, reason::section(&reason)))
+    }
+
     /// Converts a record to a cause.
     pub(super) fn told(&self, record: &Record) -> Cause {
-        let words = sentence(record, self.timeline.records());
+        let words = self.decision(record).unwrap_or_else(|| sentence(record, self.timeline.records()));
         Cause::new(words, about(record)).when(Some(record))
     }
 }

@@ -4,15 +4,15 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use raftarium_core::quorum::{self, VoteResult};
+use raftarium_core::quorum::VoteResult;
 use raftarium_core::{Deadline, Event, NodeId, Role, Term, Timer};
 
 use super::look::Look;
-use super::words::names;
 use super::{Cause, Thing, server};
 use crate::model::address::Address;
 use crate::model::command::Command;
 use crate::model::packet::{PacketId, PacketKind};
+use crate::model::reason::{Reason, Share, counted, section};
 use crate::model::text::subject;
 use crate::model::trace::{LossReason, Record, RecordId, TraceEvent};
 use crate::words::story::{list, seconds};
@@ -50,8 +50,7 @@ pub(super) fn missing(look: &Look<'_>, server: &ServerView) -> Vec<Cause> {
         Event::PreVoteStarted { term: of, .. } => pre && *of == term,
         _ => false,
     });
-    let mut causes = tallies(server, pre);
-    causes.iter_mut().for_each(|cause| *cause = cause.clone().when(stood.as_ref()));
+    let mut causes = Vec::from([tally(server, term).when(stood.as_ref())]);
     causes.extend(server::paused(look, server));
     let Some(stood) = stood else { return causes };
     let membership = &server.membership;
@@ -105,26 +104,18 @@ pub(super) fn missing(look: &Look<'_>, server: &ServerView) -> Vec<Cause> {
     causes
 }
 
-/// Counts the votes of each group that must agree: `For term 3, S1 has the votes of S1 and S2: 2 of 5, and 3 are needed
-/// (§5.2).`
-fn tallies(server: &ServerView, pre: bool) -> Vec<Cause> {
-    let (id, membership) = (server.id, &server.membership);
-    let has = if pre { "has the pre-votes" } else { "has the votes" };
-    let term = if pre { server.term.next() } else { server.term };
-    let groups = [(membership.voters(), "new voters"), (membership.outgoing(), "old voters")];
-    let tally = |(voters, whose): (&[NodeId], &str)| {
-        let granted = server.votes.iter().filter(|vote| vote.granted && voters.contains(&vote.from));
-        let granted: Vec<NodeId> = granted.map(|vote| vote.from).collect();
-        let (of, needed) = (voters.len(), quorum::majority(voters.len()));
-        let (whose, rule) = if membership.is_joint() { (format!(" {whose}"), "§6") } else { (String::new(), "§5.2") };
-        let words = format!(
-            "For term {term}, {id} {has} of {}: {} of {of}{whose}, and {needed} are needed ({rule}).",
-            names(&granted),
-            granted.len(),
-        );
-        Cause::new(words, Thing::Server(id))
-    };
-    groups.into_iter().filter(|(voters, _)| !voters.is_empty()).map(tally).collect()
+/// Returns the first refusal in the round that began in `stood`.
+pub(super) fn first_refusal(look: &Look<'_>, server: &ServerView, stood: &Record, term: Term) -> Option<Record> {
+    let voters = server.membership.all().into_iter();
+    voters.filter_map(|voter| Asked::of(look, stood, term, server.id, voter).refused).min_by_key(|record| record.id)
+}
+
+/// Counts the votes or pre-votes that a server has for `term`.
+fn tally(server: &ServerView, term: Term) -> Cause {
+    let votes = Share::of(&server.membership, |id| server.votes.iter().any(|vote| vote.from == id && vote.granted));
+    let count = counted(&votes, if server.role == Some(Role::PreCandidate) { "pre-votes" } else { "votes" });
+    let words = format!("For term {term}, {} has {count} ({}).", server.id, section(&Reason::Votes { votes }));
+    Cause::new(words, Thing::Server(server.id))
 }
 
 /// The way of a vote request and its reply in the current round.
@@ -221,7 +212,7 @@ impl Asked {
 fn words(silence: Silence, candidate: NodeId, ids: &[NodeId]) -> String {
     let who = list(ids);
     match silence {
-        Silence::Down => format!("{} down.", subject(ids, "is", "are")),
+        Silence::Down => format!("{} crashed.", subject(ids, "has", "have")),
         Silence::Paused => format!("{} paused and cannot process messages.", subject(ids, "is", "are")),
         Silence::NotAsked => {
             format!("{candidate} has not asked {who} yet. It first saves its term and its vote on disk (Figure 2).")

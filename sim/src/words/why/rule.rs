@@ -19,7 +19,7 @@ pub(super) fn broken(look: &Look<'_>, number: u32) -> Result<Vec<Cause>, NotSo> 
     let words = format!(
         "{} is broken: {} ({}).",
         violation.rule.name(),
-        with_requests(violation.story.trim_end_matches('.'), &look.view.requests),
+        with_requests(&violation.story, &look.view.requests),
         violation.rule.source()
     );
     let after = look.record(violation.after);

@@ -30,7 +30,7 @@ pub(super) fn stopped(look: &Look<'_>, server: &ServerView) -> Vec<Cause> {
             | TraceEvent::StartImpossible { server, .. } if *server == id)
     };
     let Some(last) = look.last(&ended) else {
-        return [Cause::new(format!("{id} is down."), about)].to_vec();
+        return [Cause::new(format!("{id} has crashed."), about)].to_vec();
     };
     let mut causes = [look.told(&last)].to_vec();
     causes.extend(trigger(look, &last, id).map(|by| look.told(&by)));

@@ -12,7 +12,7 @@ use crate::model::command::Command;
 use crate::model::packet::PacketKind;
 use crate::model::text::subject;
 use crate::model::trace::{Record, TraceEvent};
-use crate::words::story::list;
+use crate::words::story::{list, stepped_down};
 use crate::world::view::ServerView;
 
 /// Explains why a server last stepped down as leader. A crash also ends the leadership.
@@ -26,7 +26,7 @@ pub(super) fn last(look: &Look<'_>, server: &ServerView) -> Result<Vec<Cause>, N
     let Some(record) = look.last(&ends) else {
         return otherwise(format!("As far as is known, {id} has not stepped down as leader."));
     };
-    let TraceEvent::Node { event: Event::SteppedDown { term, reason, .. }, .. } = &record.what else {
+    let TraceEvent::Node { event: Event::SteppedDown { was, term, reason }, .. } = &record.what else {
         let term = led_before(look, &record, id).unwrap_or(server.term);
         let words = format!("{id} led term {term} until it crashed.");
         let mut causes = [Cause::new(words, Thing::Server(id)).when(Some(&record))].to_vec();
@@ -34,7 +34,7 @@ pub(super) fn last(look: &Look<'_>, server: &ServerView) -> Result<Vec<Cause>, N
         return Ok(causes);
     };
     let first = look.told(&record);
-    let words = format!("{} ({}).", first.words.trim_end_matches('.'), rule(*reason));
+    let words = format!("{} ({}).", stepped_down(id, *was, *reason), rule(*reason));
     let mut causes = [Cause { words, ..first }].to_vec();
     match reason {
         StepDownReason::HigherTerm { from } => causes.extend(later_term(look, &record, *from, *term)),
@@ -170,7 +170,7 @@ fn unheard(look: &Look<'_>, record: &Record, server: &ServerView) -> Vec<Cause> 
             (_, ids) => ids.first().map_or(Thing::Cluster, |first| Thing::Server(*first)),
         };
         let words = match why {
-            Why::Down => format!("{} down.", subject(&ids, "was", "were")),
+            Why::Down => format!("{} had crashed.", list(&ids)),
             Why::Paused => format!("{} paused.", subject(&ids, "was", "were")),
             Why::CutBack => {
                 format!("Messages from {} did not reach {id}: the network was cut.", list(&ids))

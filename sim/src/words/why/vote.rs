@@ -1,7 +1,6 @@
 //! Explains why a server refused its vote (§5.2, §5.4.1).
 
 use alloc::format;
-use alloc::string::String;
 use alloc::vec::Vec;
 
 use raftarium_core::{Event, NodeId, Term, VoteRefusal};
@@ -25,14 +24,11 @@ pub(super) fn no(look: &Look<'_>, server: &ServerView) -> Result<Vec<Cause>, Not
 /// Explains a refusal, its reason, and the election for which the vote was requested.
 pub(super) fn refusal(look: &Look<'_>, id: NodeId, record: &Record) -> Vec<Cause> {
     let TraceEvent::Node { event, .. } = &record.what else { return Vec::new() };
-    let mut causes = Vec::new();
-    let first = look.told(record);
+    let mut causes = Vec::from([look.told(record)]);
     let candidate = if let Event::VoteRefused { to, reason } = event {
-        causes.push(Cause { words: with_rule(&first.words, rule(*reason)), ..first });
         causes.extend(ground(look, id, record, *reason));
         *to
     } else if let Event::VoteIgnored { from, leader, .. } = event {
-        causes.push(Cause { words: with_rule(&first.words, "§4.2.3 of the dissertation"), ..first });
         if let Some(leader) = leader {
             let heard = look.last_before(record.id, &|record| {
                 matches!(&record.what, TraceEvent::Delivered { to: Address::Server(to), .. } if *to == id)
@@ -58,20 +54,6 @@ pub(super) fn refusal(look: &Look<'_>, id: NodeId, record: &Record) -> Vec<Cause
         causes.extend(super::candidate::before(look, &stood, candidate));
     }
     causes
-}
-
-/// Adds the source of the rule, as in `S1 does not vote for S2: it voted for S3 (§5.2).`
-fn with_rule(words: &str, rule: &str) -> String {
-    format!("{} ({rule}).", words.trim_end_matches('.'))
-}
-
-const fn rule(reason: VoteRefusal) -> &'static str {
-    match reason {
-        VoteRefusal::StaleTerm { .. } => "§5.1",
-        VoteRefusal::AlreadyVoted { .. } => "§5.2",
-        VoteRefusal::LogBehind { .. } => "§5.4.1",
-        VoteRefusal::Outranked { .. } => "a setting",
-    }
 }
 
 /// Explains the event that led to a refusal.

@@ -1,13 +1,8 @@
 //! The wording of subjects and questions.
 
-use alloc::borrow::ToOwned;
-use alloc::string::String;
 use core::fmt;
 
-use raftarium_core::NodeId;
-
 use super::{Asks, Question, Thing};
-use crate::words::story::list;
 
 impl fmt::Display for Thing {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -48,7 +43,7 @@ impl Asks {
             Self::Candidate => ("is", "a candidate"),
             Self::SteppedDown => ("did", "step down"),
             Self::VotedNo => ("did", "refuse to vote"),
-            Self::Down => ("is", "down"),
+            Self::Down => ("has", "crashed"),
             Self::Lags => ("does", "lag behind"),
             Self::NotCommitted => ("is", "not committed"),
             Self::NotApplied => ("is", "not applied"),
@@ -63,9 +58,4 @@ impl Asks {
             Self::Blocked => ("does", "not deliver all messages"),
         }
     }
-}
-
-/// Joins servers, as in `S1 and S2`. Returns `no server` for an empty list.
-pub(super) fn names(ids: &[NodeId]) -> String {
-    if ids.is_empty() { "no server".to_owned() } else { list(ids) }
 }

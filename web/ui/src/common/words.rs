@@ -1,4 +1,6 @@
-//! Gives the servers, writes and terms in a sentence the colours of their objects. Under the pointer, a word lights its object.
+//! Gives the servers and writes in a sentence the colours of their objects. Under the pointer, a word lights its object.
+//!
+//! Teachers write lessons in any language, so this module knows only the notations `S1` and `x=1`, and no English word.
 
 use raftarium_sim::View;
 use raftarium_sim::core::Term;
@@ -15,14 +17,11 @@ struct Named {
     object: Pointed,
 }
 
-/// Returns the object that a word names. `before` is the previous word.
-fn named(word: &str, before: &str, view: &View) -> Option<Named> {
+/// Returns the object that a word names.
+fn named(word: &str, view: &View) -> Option<Named> {
     if let Some(number) = word.strip_prefix('S') {
         let server = view.servers.iter().find(|server| number.parse() == Ok(server.id.0))?;
         return Some(Named { class: "of-server", term: server.term, object: Pointed::Server(server.id) });
-    }
-    if before == "term" {
-        return Some(Named { class: "of-write", term: Term(word.parse().ok()?), object: Pointed::Nothing });
     }
     word.split_once('=').filter(|(key, value)| !key.is_empty() && !value.is_empty())?;
     let found = view.servers.iter().find_map(|server| {
@@ -36,15 +35,15 @@ fn named(word: &str, before: &str, view: &View) -> Option<Named> {
 
 /// Splits a text into plain parts and names.
 fn parts<'a>(text: &'a str, view: &View) -> Vec<(&'a str, Option<Named>)> {
-    let (mut parts, mut plain, mut at, mut before) = (Vec::new(), 0, 0, "");
+    let (mut parts, mut plain, mut at) = (Vec::new(), 0, 0);
 
     for piece in text.split_inclusive(is_border) {
         let word = piece.trim_end_matches(is_border);
-        if let Some(named) = named(word, before, view) {
+        if let Some(named) = named(word, view) {
             parts.extend([(&text[plain..at], None), (word, Some(named))]);
             plain = at + word.len();
         }
-        (at, before) = (at + piece.len(), piece.trim_end_matches(' '));
+        at += piece.len();
     }
     parts.push((&text[plain..], None));
     parts
@@ -98,6 +97,6 @@ mod tests {
         let parts = parts(text, &view);
         assert_eq!(parts.iter().map(|(words, _)| *words).collect::<String>(), text);
         let names: Vec<_> = parts.iter().filter_map(|(words, named)| Some((*words, named.as_ref()?.term.0))).collect();
-        assert_eq!(names, [("S1", 1), ("x=1", 0), ("2", 2), ("S3", 1)]);
+        assert_eq!(names, [("S1", 1), ("x=1", 0), ("S3", 1)]);
     }
 }

@@ -1,7 +1,7 @@
 //! The branches of a run, as shown below the time bar.
 
 use raftarium_sim::core::Instant;
-use raftarium_sim::story::commanded;
+use raftarium_sim::story::command_clause;
 use raftarium_sim::{BranchId, BranchInfo, Timeline};
 
 use crate::facts::digest::Mark;
@@ -95,10 +95,10 @@ fn name(branch: &BranchInfo) -> String {
 fn what(timeline: &Timeline, id: BranchId, left: BranchId, from: Instant) -> String {
     let first = |id: BranchId| {
         let commands = timeline.run_of(id).map(|run| run.commands).unwrap_or_default();
-        commands.iter().find(|timed| timed.at >= from).map(|timed| commanded(&timed.command))
+        commands.iter().find(|timed| timed.at >= from).map(|timed| command_clause(&timed.command))
     };
-    let without = || first(left).map(|other| format!("Without “{}”", other.trim_end_matches('.')));
-    first(id).or_else(without).unwrap_or_else(|| "No actions.".to_owned())
+    let without = || first(left).map(|other| format!("Without “{other}”"));
+    first(id).map(|own| own + ".").or_else(without).unwrap_or_else(|| "No actions.".to_owned())
 }
 
 #[cfg(test)]

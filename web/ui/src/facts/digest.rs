@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use raftarium_sim::core::{Event, Instant, LogIndex, NodeId, Role, Term};
 use raftarium_sim::outlook::writes;
-use raftarium_sim::story::{is_restart, sentence_in};
+use raftarium_sim::story::{command_label, is_new_server, is_restart};
 use raftarium_sim::why::Asks;
 use raftarium_sim::{Command, PacketAct, Record, RecordId, Setup, TraceEvent};
 
@@ -130,23 +130,27 @@ impl Digest {
             Some(MarkKind::Mend) => Tone::Mend,
             _ => return,
         };
-        let words = self.words(record, all);
-        let words = words.trim_end_matches('.').into();
-        Rc::make_mut(&mut self.chronicle).note(Note { event, at, tone, words });
+        if let Some(words) = self.words(record, all) {
+            Rc::make_mut(&mut self.chronicle).note(Note { event, at, tone, words: words.into() });
+        }
     }
 
     /// Describes a fault, or its end, in a few words.
-    fn words(&self, record: &Record, all: &[Record]) -> String {
-        match &record.what {
+    fn words(&self, record: &Record, all: &[Record]) -> Option<String> {
+        Some(match &record.what {
             TraceEvent::Crashed { server, .. } => format!("{server} crashes"),
-            TraceEvent::Started { .. } => sentence_in(record, all, &self.setup).split(" in term ").take(1).collect(),
+            TraceEvent::Started { server, .. } if is_new_server(record, all) => {
+                format!("{server} starts with an empty disk")
+            }
+            TraceEvent::Started { server, .. } => format!("{server} restarts"),
             TraceEvent::StartRefused { server, .. } | TraceEvent::StartImpossible { server, .. } => {
                 format!("{server} does not start")
             }
             TraceEvent::DiskFull { server } => format!("The disk of {server} is full"),
             TraceEvent::Violated(violation) => format!("{} is broken", violation.rule.name()),
-            _ => sentence_in(record, all, &self.setup),
-        }
+            TraceEvent::Commanded(command) => command_label(command, record, all, Some(&self.setup)),
+            _ => return None,
+        })
     }
 
     fn mark(&self, record: &Record) -> Option<MarkKind> {

@@ -1,6 +1,6 @@
 //! Selects the sentences that a screen reader announces.
 
-use raftarium_sim::core::Event;
+use raftarium_sim::core::{Event, NodeId};
 use raftarium_sim::story::Topic;
 use raftarium_sim::{Record, TraceEvent};
 
@@ -36,6 +36,52 @@ pub(crate) enum Weight {
 pub(crate) struct Sentence {
     pub(crate) weight: Weight,
     pub(crate) text: String,
+    /// The votes that the sentence tells, so that further votes can join them.
+    votes: Option<Votes>,
+}
+
+/// Servers that have granted the same vote or pre-vote.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Votes {
+    event: Event,
+    voters: Vec<NodeId>,
+}
+
+impl Sentence {
+    pub(crate) const fn new(weight: Weight, text: String) -> Self {
+        Self { weight, text, votes: None }
+    }
+
+    /// Returns the sentence about a record that [is a step](is_step).
+    pub(crate) fn of_step(what: &TraceEvent, text: String) -> Self {
+        let votes = match what {
+            TraceEvent::Node { server, event: event @ (Event::VoteGranted { .. } | Event::PreVoteGranted { .. }) } => {
+                Some(Votes { event: event.clone(), voters: vec![*server] })
+            }
+            _ => None,
+        };
+        Self { weight: Weight::Step, text, votes }
+    }
+
+    /// Makes this sentence tell `next` as well, if that repeats the step or adds a vote: `S1 and S4 vote for S3`.
+    fn absorbs(&mut self, next: &Self) -> bool {
+        let (Some(votes), Some(more)) = (&mut self.votes, &next.votes) else {
+            return self.weight == Weight::Step && self == next;
+        };
+        if votes.event != more.event {
+            return false;
+        }
+        if more.voters.iter().all(|voter| votes.voters.contains(voter)) {
+            return true;
+        }
+
+        votes.voters.extend(&more.voters);
+        if let Event::VoteGranted { to, term } | Event::PreVoteGranted { to, term } = votes.event {
+            let vote = if matches!(votes.event, Event::VoteGranted { .. }) { "vote" } else { "would vote" };
+            self.text = format!("{} {vote} for {to} in term {term}.", list(&votes.voters));
+        }
+        true
+    }
 }
 
 /// The amount of detail that is announced.
@@ -118,8 +164,11 @@ pub(crate) struct Waiting {
 
 impl Waiting {
     pub(crate) fn hear(&mut self, told: &[Sentence]) {
-        self.told.extend_from_slice(told);
-        self.told = merged(&self.told);
+        for next in told {
+            if !self.told.iter_mut().any(|earlier| earlier.absorbs(next)) {
+                self.told.push(next.clone());
+            }
+        }
         self.skip_to(WAITING_MAX);
     }
 
@@ -158,40 +207,6 @@ pub(crate) fn pause_ms(words: &str) -> u32 {
     letters.saturating_mul(LETTER_MS).max(PAUSE_MS_MIN)
 }
 
-/// Merges sentences that differ only in their subject: `S1 votes for S3.` and `S4 votes for S3.` become
-/// `S1 and S4 vote for S3.`
-fn merged(told: &[Sentence]) -> Vec<Sentence> {
-    let mut merged: Vec<(Sentence, Vec<&str>, &str)> = Vec::new();
-    for told in told {
-        let (who, rest) = told.text.split_once(' ').unwrap_or(("", &told.text));
-        let same = merged.iter_mut().find(|(other, who, same)| {
-            told.weight == Weight::Step && other.weight == Weight::Step && *same == rest && !who.is_empty()
-        });
-        match same {
-            Some((_, all, _)) if all.contains(&who) => {}
-            Some((_, all, _)) => all.push(who),
-            None => merged.push((told.clone(), vec![who], rest)),
-        }
-    }
-    let together = |(told, who, rest): (Sentence, Vec<&str>, &str)| match *who {
-        [_] => told,
-        _ => Sentence { text: format!("{} {}", list(&who), plural(rest)), ..told },
-    };
-    merged.into_iter().map(together).collect()
-}
-
-/// Puts the verb into the plural: `votes for S3` becomes `vote for S3`.
-fn plural(rest: &str) -> String {
-    let (verb, rest) = rest.split_once(' ').unwrap_or((rest, ""));
-    let verb = match verb {
-        "is" => "are",
-        "has" => "have",
-        "does" => "do",
-        _ => verb.strip_suffix('s').unwrap_or(verb),
-    };
-    format!("{verb} {rest}")
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -199,7 +214,7 @@ mod tests {
     use crate::state::VisitorAction;
 
     fn told(weight: Weight, text: &str) -> Sentence {
-        Sentence { weight, text: text.to_owned() }
+        Sentence::new(weight, text.to_owned())
     }
 
     fn said(all: &[Sentence]) -> String {
@@ -212,16 +227,17 @@ mod tests {
 
     #[test]
     fn votes_for_the_same_candidate_are_merged() {
-        let vote = |who: &str, whom: &str| told(Weight::Step, &format!("{who} votes for {whom} in term 2."));
-        let words = said(&[vote("S1", "S3"), vote("S2", "S4"), vote("S5", "S3"), vote("S6", "S3")]);
-        assert_eq!(words, "S1, S5 and S6 vote for S3 in term 2. S2 votes for S4 in term 2.");
-        assert_eq!(
-            said(&[
-                told(Weight::Step, "S1 does not vote for S2: no."),
-                told(Weight::Step, "S3 does not vote for S2: no.")
-            ]),
-            "S1 and S3 do not vote for S2: no."
-        );
+        let vote = |who, whom| {
+            let event = Event::VoteGranted { to: NodeId(whom), term: raftarium_sim::core::Term(2) };
+            let text = format!("S{who} votes for S{whom} in term 2.");
+            Sentence::of_step(&TraceEvent::Node { server: NodeId(who), event }, text)
+        };
+
+        let mut waiting = Waiting::default();
+        waiting.hear(&[vote(1, 3), vote(2, 4), vote(5, 3)]);
+        waiting.hear(&[vote(5, 3), vote(6, 3)]);
+
+        assert_eq!(waiting.say(), "S1, S5 and S6 vote for S3 in term 2. S2 votes for S4 in term 2.");
     }
 
     #[test]

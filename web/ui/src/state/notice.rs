@@ -62,7 +62,7 @@ impl State {
 
     /// Lets screen readers announce `text` before all events.
     pub(super) fn announce(&mut self, text: String) {
-        let told = vec![Sentence { weight: Weight::First, text }];
+        let told = vec![Sentence::new(Weight::First, text)];
         self.news = Rc::new(News { number: self.news.number + 1, told });
     }
 }

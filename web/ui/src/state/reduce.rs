@@ -259,14 +259,14 @@ impl State {
             let steps =
                 timeline.records_from(first).iter().take_while(|record| record.id < end).filter(|it| is_step(it));
             let text = |record| self.sentence(record, timeline.all_records());
-            news.extend(steps.map(|record| (record.id, Sentence { weight: Weight::Step, text: text(record) })));
+            news.extend(steps.map(|record| (record.id, Sentence::of_step(&record.what, text(record)))));
         }
         for line in story.finished().filter(|line| line.record >= first) {
             let weight = Weight::of(line.topic);
             // An attack tells its damage in its own words.
             if self.visitor.voice.says(weight) && (weight != Weight::First || self.attack().is_none()) {
                 let place = news.partition_point(|(record, _)| *record <= line.record);
-                news.insert(place, (line.record, Sentence { weight, text: line.text.clone() }));
+                news.insert(place, (line.record, Sentence::new(weight, line.text.clone())));
             }
         }
         news.into_iter().map(|(_, sentence)| sentence).collect()
@@ -470,7 +470,7 @@ mod tests {
         let down = after(start(), [RunAction::Do(Command::Crash { server: NodeId(1) }).into()]);
         let state = after(Rc::clone(&down), [RunAction::Do(Command::TimeOut { server: NodeId(1) }).into()]);
         let notice = state.notice.as_ref().expect("a notice");
-        assert_eq!((notice.about, notice.text.as_str()), (About::Command, "S1 is down; restart it first."));
+        assert_eq!((notice.about, notice.text.as_str()), (About::Command, "S1 has crashed; restart it first."));
         assert_eq!((state.run.view.hash, state.playback.now), (down.run.view.hash, down.playback.now));
     }
 

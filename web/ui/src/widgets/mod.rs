@@ -23,10 +23,15 @@ pub(crate) fn keyed(items: impl IntoIterator<Item = Html>) -> Html {
 
 /// Turns `text` into a sentence, with a capital letter and a full stop.
 pub(crate) fn sentence(text: &str) -> String {
+    capitalized(text) + "."
+}
+
+/// Begins `text` with a capital letter.
+pub(crate) fn capitalized(text: &str) -> String {
     let mut characters = text.chars();
     // Our texts start with ASCII letters. The Unicode tables would make the page larger.
     let first = characters.next().map(|first| first.to_ascii_uppercase());
-    first.into_iter().chain(characters).chain(['.']).collect()
+    first.into_iter().chain(characters).collect()
 }
 
 /// Returns a title without its number.

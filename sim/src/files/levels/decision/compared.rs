@@ -1,11 +1,14 @@
 //! The values that each rule compares.
 
+use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
 use raftarium_core::quorum::majority;
 use raftarium_core::sessions::Sequence;
 use raftarium_core::{EntryId, LogIndex, NodeId, Term};
+
+use crate::model::reason::{Reason, Share, Tally, because};
 
 /// The values that a rule compares, as the deciding server knows them. `ours` is its own value, and `theirs` comes with
 /// a message.
@@ -109,6 +112,29 @@ pub enum Compared {
 }
 
 impl Compared {
+    /// Returns the comparison of `server` as a sentence.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn sentence(&self, server: NodeId) -> String {
+        let reason = match *self {
+            Self::Copies { entry, ref copies } => Reason::Copies { entry, term: entry.term, copies: copies.share() },
+            Self::EntryTerm { entry, term, ref copies } => Reason::Copies { entry, term, copies: copies.share() },
+            Self::Votes { ref votes, .. } => Reason::Votes { votes: votes.share() },
+            Self::Previous { theirs, ours, .. } => {
+                Reason::EntryTerms { index: ours.index, leader: theirs.term, own: ours.term }
+            }
+            Self::Logs { candidate, theirs, ours, .. } => Reason::Logs { candidate, theirs, own: ours },
+            Self::Terms { theirs, ours, .. } => Reason::StaleTerm { request: theirs, own: ours },
+            Self::Members { ref new, .. } => {
+                return format!("Among the new members, {}.", because(server, &Reason::Votes { votes: new.share() }));
+            }
+            // The host and the state machine keep these two rules, so the core has no reason for them.
+            Self::Disk { .. } => return format!("{server} checks whether the entry would survive a crash."),
+            Self::Request { .. } => return format!("{server} checks whether it knows the request."),
+        };
+        because(server, &reason) + "."
+    }
+
     /// Returns the entry that the decision is about, if it is about a single one.
     #[must_use]
     pub const fn entry(&self) -> Option<EntryId> {
@@ -139,6 +165,11 @@ pub struct Count {
 impl Count {
     pub(super) fn among(voters: &[NodeId], counts: impl Fn(NodeId) -> bool) -> Self {
         Self { counted: voters.iter().copied().filter(|voter| counts(*voter)).collect(), voters: voters.to_vec() }
+    }
+
+    fn share(&self) -> Share {
+        let voters = Tally { counted: self.counted.len(), all: self.voters.len() };
+        Share { servers: self.counted.clone(), voters, outgoing: None }
     }
 
     /// Returns the size of a majority.

@@ -1,5 +1,8 @@
 //! Finds the moments at which a server acts against a rule.
 //!
+//! Votes and commits come with the values that the core has compared. A check that a mistake skips reports nothing, and
+//! needs the state of the server.
+//!
 //! A run is played twice, one moment apart. So each moment has the state before it, its records, and the state after
 //! it, and no world needs to be copied. A moment is a whole microsecond, because commands can't come between its
 //! events.
@@ -10,13 +13,15 @@ use alloc::vec::Vec;
 
 use raftarium_core::sessions::{Envelope, Request, Sequence, SessionId};
 use raftarium_core::{
-    AppendReply, AppendRequest, Body, Entry, EntryId, Event, Instant, Message, Mistake, Mistakes, Node, NodeId, Payload,
+    AppendReply, AppendRequest, Body, Entry, EntryId, Event, Instant, Message, Mistake, Mistakes, Node, NodeId,
+    Payload, Term,
 };
 
 use super::compared::{Compared, Count};
 use crate::model::address::{Address, position};
 use crate::model::kv::Kv;
 use crate::model::log_command::LogCommand;
+use crate::model::reason::{Decision, Reason};
 use crate::model::run::Run;
 use crate::model::trace::TraceEvent;
 use crate::world::World;
@@ -59,11 +64,14 @@ impl Watch {
         let (mut lapses, mut events) = (Vec::new(), Vec::new());
         while self.ahead.step(limit, |record| events.push(record.what.clone())) {
             let at = self.ahead.world().now();
-            self.ahead.run_until(at, |record| events.push(record.what.clone()));
+            let mut decisions = self.ahead.world().decisions().to_vec();
+            while self.ahead.step(at, |record| events.push(record.what.clone())) {
+                decisions.extend_from_slice(self.ahead.world().decisions());
+            }
 
             let (before, after) = (self.behind.world(), self.ahead.world());
             for server in after.servers() {
-                let Some(turn) = Turn::of(server.id, before, &events, after) else { continue };
+                let Some(turn) = Turn::of(server.id, before, &events, &decisions, after) else { continue };
                 let found = self.mistakes.iter().find_map(|mistake| turn.lapse(mistake));
                 lapses.extend(found.map(|compared| Lapse { at, server: server.id, compared }));
             }
@@ -83,6 +91,13 @@ impl Watch {
     }
 }
 
+/// The leader of `term` commits an entry.
+struct Commit {
+    entry: EntryId,
+    term: Term,
+    copies: Count,
+}
+
 /// One moment of one running server.
 struct Turn<'a> {
     id: NodeId,
@@ -92,11 +107,19 @@ struct Turn<'a> {
     is: &'a Node,
     /// The events of all servers.
     all: &'a [TraceEvent],
+    /// The reasons for these events.
+    decisions: &'a [Decision],
 }
 
 impl<'a> Turn<'a> {
-    fn of(id: NodeId, before: &'a World, all: &'a [TraceEvent], after: &'a World) -> Option<Self> {
-        Some(Self { id, before, after, was: before.node(id)?, is: after.node(id)?, all })
+    fn of(
+        id: NodeId,
+        before: &'a World,
+        all: &'a [TraceEvent],
+        decisions: &'a [Decision],
+        after: &'a World,
+    ) -> Option<Self> {
+        Some(Self { id, before, after, was: before.node(id)?, is: after.node(id)?, all, decisions })
     }
 
     fn lapse(&self, mistake: Mistake) -> Option<Compared> {
@@ -114,19 +137,18 @@ impl<'a> Turn<'a> {
     }
 
     fn commits_alone(&self) -> Option<Compared> {
-        let entry = self.commits()?;
-        let copies = self.copies(entry);
+        let Commit { entry, copies, .. } = self.commit()?;
         (!copies.is_majority()).then_some(Compared::Copies { entry, copies })
     }
 
     fn commits_earlier_term(&self) -> Option<Compared> {
-        let (entry, term) = (self.commits()?, self.is.hard_state().term);
-        (entry.term < term).then(|| Compared::EntryTerm { entry, term, copies: self.copies(entry) })
+        let Commit { entry, term, copies } = self.commit()?;
+        (entry.term < term).then_some(Compared::EntryTerm { entry, term, copies })
     }
 
     fn commits_memory(&self) -> Option<Compared> {
-        let (memory, disk) = (self.commits()?, self.is.durable_index());
-        let copies = self.copies(memory);
+        let Commit { entry: memory, copies, .. } = self.commit()?;
+        let disk = self.is.durable_index();
         let needs_own = copies.counted.len() == copies.needed();
         (disk < memory.index && needs_own).then_some(Compared::Disk { leader: None, memory, disk })
     }
@@ -147,11 +169,12 @@ impl<'a> Turn<'a> {
             _ => None,
         })?;
 
-        let has_voted = |voter: NodeId| {
-            let arrives =
-                |event: &Event| matches!(event, Event::VoteCounted { from, granted: true, .. } if *from == voter);
-            self.was.votes().any(|vote| vote == (voter, true)) || self.events().any(arrives)
-        };
+        let votes = self.reasons().find_map(|reason| match reason {
+            Reason::Votes { votes } => Some(votes),
+            _ => None,
+        })?;
+
+        let has_voted = |voter: NodeId| voter == self.id || votes.servers.contains(&voter);
         let logged = self.was.log().entries().iter().rev().find_map(|entry| match &entry.payload {
             Payload::Membership(membership) => Some(membership.voters()),
             Payload::NoOp | Payload::Command(_) => None,
@@ -166,12 +189,13 @@ impl<'a> Turn<'a> {
     }
 
     fn votes_for_older_log(&self) -> Option<Compared> {
-        let ours = self.was.log().last();
-        self.received().find_map(|message| {
-            let Body::VoteRequest(request) = &message.body else { return None };
-            let (candidate, term, theirs) = (message.from, message.term, request.last);
-            let votes = self.events().any(|event| *event == Event::VoteGranted { to: candidate, term });
-            (votes && !theirs.is_up_to_date_with(ours)).then_some(Compared::Logs { candidate, term, theirs, ours })
+        self.reasons().find_map(|reason| {
+            let Reason::Logs { candidate, theirs, own: ours } = *reason else { return None };
+            let term = self.events().find_map(|event| match *event {
+                Event::VoteGranted { to, term } if to == candidate => Some(term),
+                _ => None,
+            })?;
+            (!theirs.is_up_to_date_with(ours)).then_some(Compared::Logs { candidate, term, theirs, ours })
         })
     }
 
@@ -224,18 +248,17 @@ impl<'a> Turn<'a> {
         })
     }
 
-    /// Returns the entry that this server commits as a leader.
-    fn commits(&self) -> Option<EntryId> {
-        self.events().find_map(|event| match event {
-            Event::Committed { through } if self.is.is_leader() => Some(*through),
-            _ => None,
+    /// Returns what this server commits as a leader.
+    fn commit(&self) -> Option<Commit> {
+        self.reasons().find_map(|reason| {
+            let Reason::Copies { entry, term, copies } = reason else { return None };
+            let copies = Count::among(self.is.membership().voters(), |voter| copies.servers.contains(&voter));
+            Some(Commit { entry: *entry, term: *term, copies })
         })
     }
 
-    /// Counts the copies of an entry that this leader knows, with its own.
-    fn copies(&self, entry: EntryId) -> Count {
-        let has_matched = |id| self.is.followers().iter().any(|it| it.id() == id && it.matched() >= entry.index);
-        Count::among(self.is.membership().voters(), |voter| voter == self.id || has_matched(voter))
+    fn reasons(&self) -> impl Iterator<Item = &'a Reason> {
+        self.decisions.iter().filter(|decision| decision.server == self.id).map(|decision| &decision.reason)
     }
 
     fn own(&self) -> impl Iterator<Item = &'a TraceEvent> {

@@ -1,152 +1,171 @@
-//! Words the episodes that have ended.
+//! The last finished episodes.
+//!
+//! Most episodes are forgotten before anybody reads them, so they are kept as facts and worded later.
 
+use alloc::boxed::Box;
+use alloc::collections::VecDeque;
 use alloc::format;
-use alloc::string::String;
 
-use raftarium_core::{ElectionReason, EntryId, NodeId, Role};
+use raftarium_core::{Instant, NodeId};
 
-use super::reader::{Campaign, End, Episode, Write};
-use super::requests::{find, is_read};
-use super::share::{Share, names};
-use super::{Line, Topic};
-use crate::model::op::Op;
-use crate::model::request::{Answer, Request};
-use crate::model::text::shorten;
+use super::catch_up::CatchUp;
+use super::election::{Defeat, Failure, Victory, ended_pre_vote};
+use super::events::Happening;
+use super::members::MemberChange;
+use super::requests::find;
+use super::words::{Words, name};
+use super::write::{Commit, Write};
+use super::{LINES_KEPT, Line, Topic};
+use crate::model::request::{Answer, Request, RequestId};
+use crate::model::trace::{Record, RecordId};
 use crate::timeline::Timeline;
 use crate::words::story::sentence::answered;
-use crate::words::why::{Asks, Question, Thing};
+use crate::words::why::{Asks, Thing};
 
-pub(super) const ONE_VOTE: &str = "Each server has one vote per term, so only one candidate can get a majority.";
-pub(super) const MAJORITIES_OVERLAP: &str = "A leader commits a write when a majority has it on disk. Any two majorities \
-     share a server, so no server without the write can then win an election.";
 pub(super) const ONLY_LEADERS: &str =
     "Only the leader puts requests into the log. Other servers send the client on to it.";
 
-/// The parts of a [`Line`] that depend on its episode.
-pub(super) struct Words {
-    pub(super) topic: Topic,
-    pub(super) text: String,
-    pub(super) reason: String,
-    pub(super) question: Option<Question>,
+/// The finished episodes, oldest first.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Ended(VecDeque<Episode>);
+
+#[derive(Clone, Debug)]
+struct Episode {
+    began: RecordId,
+    record: RecordId,
+    at: Instant,
+    end: End,
+    line: Option<Line>,
 }
 
-pub(super) fn line(episode: &Episode, timeline: &Timeline) -> Option<Line> {
-    let Words { topic, text, reason, question } = match &episode.end {
-        End::Won { campaign, votes, old_leader } => won(campaign, votes.as_ref(), *old_leader),
-        End::NotWon { campaign, votes, in_a_row, tries_again } => {
-            let words = not_won(campaign, votes.as_ref(), *in_a_row);
-            // The answer would be about the next election.
-            Words { question: words.question.filter(|_| !tries_again), ..words }
+/// The end of an episode.
+#[derive(Clone, Debug)]
+pub(super) enum End {
+    Won(Victory),
+    NotWon(Failure),
+    PreVote(Defeat),
+    Committed {
+        write: Write,
+        commit: Commit,
+    },
+    Lost {
+        write: Write,
+        by: NodeId,
+    },
+    /// A request has ended before the story knew its entry. Without an answer, its client has stopped waiting.
+    Answered {
+        request: RequestId,
+        answer: Option<Answer>,
+    },
+    CaughtUp(CatchUp),
+    Members(Box<MemberChange>),
+    Happened(Happening),
+}
+
+impl Ended {
+    /// Adds an episode that ends in `record`. It replaces an earlier sentence about the same episode.
+    pub(super) fn push(&mut self, began: RecordId, record: &Record, end: End) {
+        if let Some(last) = self.0.back_mut()
+            && last.end.absorbs(&end)
+        {
+            last.line = None;
+            return;
         }
-        End::Committed { write, by, through, copies } => committed(write, *by, *through, copies.as_ref()),
-        End::Lost { write, by } => lost(write, *by),
-        End::Answered { request, answer } => outcome(find(timeline.world(), *request)?, answer.as_ref()),
-        End::Happened(happening) => happening.words(timeline),
-    };
-    Some(Line { began: episode.began, record: episode.record, at: episode.at, topic, text, reason, question })
-}
 
-/// Names an operation as the logs do: `x=1`.
-pub(super) fn name(op: &Op) -> String {
-    if matches!(op, Op::Put { .. }) { shorten(op) } else { format!("“{}”", shorten(op)) }
-}
-
-/// Returns the sentence about the start of an election.
-pub(super) fn cause(campaign: &Campaign) -> String {
-    let candidate = campaign.candidate;
-    match campaign.reason {
-        ElectionReason::Timeout => format!("{candidate} heard from no leader before its timer ran out."),
-        ElectionReason::Requested => format!("{candidate} was told to start an election."),
-        ElectionReason::Transfer => format!("The leader asked {candidate} to take over."),
-    }
-}
-
-fn won(campaign: &Campaign, votes: Option<&Share>, old_leader: Option<NodeId>) -> Words {
-    let Campaign { candidate, term, .. } = *campaign;
-    let mut text = match votes {
-        Some(votes) => format!("{candidate} gets {votes} votes, a majority, so it leads term {term}."),
-        None => format!("{candidate} wins the election, and leads term {term}."),
-    };
-    if let Some(old) = old_leader {
-        text += &format!(" The old leader {old} doesn’t know yet.");
-    }
-
-    let voters = votes.map(|votes| format!(" {} voted for it.", names(&votes.voters))).unwrap_or_default();
-    let reason = format!("{}{voters} {ONE_VOTE}", cause(campaign));
-    let question = Question { asks: Asks::Leads, about: Thing::Server(candidate) };
-    Words { topic: Topic::Won, text, reason, question: Some(question) }
-}
-
-fn not_won(campaign: &Campaign, votes: Option<&Share>, in_a_row: u32) -> Words {
-    let Campaign { candidate, term, .. } = *campaign;
-    let mut text = match votes {
-        _ if campaign.role == Role::PreCandidate => format!("{candidate} ends its pre-vote, and starts no election."),
-        Some(votes) => format!("{candidate} gets only {votes} votes, so it doesn’t lead term {term}."),
-        None => format!("{candidate} doesn’t become the leader of term {term}."),
-    };
-    if in_a_row > 1 {
-        text += &format!(" The cluster has had {in_a_row} such failures in a row.");
-    }
-
-    let reason = format!("{} It needed the votes of a majority before its election ended. {ONE_VOTE}", cause(campaign));
-    let question = Question { asks: Asks::NotLeader, about: Thing::Server(candidate) };
-    Words { topic: Topic::Deposed, text, reason, question: Some(question) }
-}
-
-fn committed(write: &Write, by: NodeId, through: EntryId, copies: Option<&Share>) -> Words {
-    let name = name(&write.op);
-    let Some(copies) = copies else {
-        let text = format!("{by} commits {name}.");
-        return Words { topic: Topic::Done, text, reason: MAJORITIES_OVERLAP.into(), question: None };
-    };
-
-    let counted = format!("{by} had confirmations from the disks of {}.", names(&copies.voters));
-    let (text, rule) = if through == write.entry {
-        (format!("{name} is confirmed on {copies} disks, a majority, so {by} commits it."), MAJORITIES_OVERLAP)
-    } else {
-        (
-            format!("{name} and a later entry are confirmed on {copies} disks, a majority, so {by} commits both."),
-            "A leader counts only the copies of entries from its own term. Each commit includes all entries before it.",
-        )
-    };
-    Words { topic: Topic::Done, text, reason: format!("{counted} {rule}"), question: None }
-}
-
-fn lost(write: &Write, by: NodeId) -> Words {
-    let (name, leader) = (name(&write.op), write.leader);
-    let text = match write.confirmed.as_ref().filter(|confirmed| !confirmed.is_majority()) {
-        Some(confirmed) => {
-            format!("{name} never committed: {leader} counted only {confirmed} copies. So {by} may drop it.")
+        self.0.retain(|episode| episode.began != began);
+        if self.0.len() == LINES_KEPT {
+            self.0.pop_front();
         }
-        None => format!("{name} never committed, so {by} may drop it."),
-    };
-    let reason = format!(
-        "Only a commit is a promise. {by} won an election without {name}, and has committed other entries. Each server \
-         that follows it deletes {name}."
-    );
-    Words { topic: Topic::Failed, text, reason, question: None }
+        self.0.push_back(Episode { began, record: record.id, at: record.at, end, line: None });
+    }
+
+    /// Removes the latest episode that is `wanted`.
+    pub(super) fn take(&mut self, wanted: &dyn Fn(&End) -> bool) -> Option<End> {
+        let place = self.0.iter().rposition(|episode| wanted(&episode.end))?;
+        self.0.remove(place).map(|episode| episode.end)
+    }
+
+    /// Removes the last episode, if it is `wanted`.
+    pub(super) fn take_last(&mut self, wanted: &dyn Fn(&End) -> bool) -> Option<End> {
+        if wanted(&self.0.back()?.end) { self.take(wanted) } else { None }
+    }
+
+    /// Offers each episode to `change`, which returns whether the episode needs new words.
+    pub(super) fn amend(&mut self, change: &mut dyn FnMut(&mut End) -> bool) {
+        for episode in &mut self.0 {
+            if change(&mut episode.end) {
+                episode.line = None;
+            }
+        }
+    }
+
+    pub(super) fn word_new_episodes(&mut self, timeline: &Timeline) {
+        for episode in self.0.iter_mut().filter(|episode| episode.line.is_none()) {
+            let words = episode.end.words(timeline);
+            episode.line = words.map(|words| words.into_line(episode.began, episode.record, episode.at));
+        }
+    }
+
+    pub(super) fn lines(&self) -> impl DoubleEndedIterator<Item = &Line> {
+        self.0.iter().filter_map(|episode| episode.line.as_ref())
+    }
+}
+
+impl End {
+    /// Makes this sentence tell `next` as well, if that is the same news about another server or link.
+    fn absorbs(&mut self, next: &Self) -> bool {
+        match (self, next) {
+            (Self::Happened(first), Self::Happened(next)) => first.absorbs(next),
+            (Self::CaughtUp(first), Self::CaughtUp(next)) => first.absorbs(next),
+            _ => false,
+        }
+    }
+
+    fn words(&self, timeline: &Timeline) -> Option<Words> {
+        Some(match self {
+            Self::Won(victory) => victory.words(),
+            Self::NotWon(failure) => failure.words()?,
+            Self::PreVote(defeat) => ended_pre_vote(defeat),
+            Self::Committed { write, commit } => write.committed(commit),
+            Self::Lost { write, by } => write.lost(*by),
+            Self::Answered { request, answer } => outcome(find(timeline.world(), *request)?, answer.as_ref()),
+            Self::CaughtUp(catch_up) => catch_up.words(),
+            Self::Members(change) => change.words(),
+            Self::Happened(happening) => happening.words(timeline),
+        })
+    }
 }
 
 fn outcome(request: &Request, answer: Option<&Answer>) -> Words {
-    let (client, name) = (request.client, name(&request.op));
-    let question = |asks| Some(Question { asks, about: Thing::Request(request.id) });
-    let Some(answer) = answer else {
-        let text = format!("{client} gets no answer about {name}, and stops waiting.");
-        let reason = "Without an answer, a client can’t tell whether its request has taken effect, or still will.";
-        return Words { topic: Topic::Failed, text, reason: reason.into(), question: question(Asks::Unanswered) };
+    let client = request.client;
+    let name = name(&request.op);
+    let mut words = match answer {
+        Some(answer) if answer.is_success() => {
+            Words::new(Topic::Done, format!("{client} gets its answer to {name}: {}.", answered(answer)))
+        }
+        Some(answer) => Words::new(Topic::Failed, format!("{name} fails: {}.", answered(answer))),
+        None => Words::new(Topic::Failed, format!("{client} gets no answer about {name}, and stops waiting.")),
     };
 
-    if !answer.is_success() {
-        let text = format!("{name} fails: {}.", answered(answer));
-        let reason = "A request needs a running leader that reaches a majority. The client may try again.";
-        return Words { topic: Topic::Failed, text, reason: reason.into(), question: question(Asks::Refused) };
+    words.add_rule(rule_of(answer));
+    if words.topic == Topic::Failed {
+        words.ask(if answer.is_some() { Asks::Refused } else { Asks::Unanswered }, Thing::Request(request.id));
     }
+    words
+}
 
-    let text = format!("{client} gets its answer to {name}: {}.", answered(answer));
-    let reason = if is_read(&request.op) {
-        "A server answers a read from its own data. The data is current only if the server has checked who leads."
-    } else {
-        MAJORITIES_OVERLAP
-    };
-    Words { topic: Topic::Done, text, reason: reason.into(), question: None }
+const fn rule_of(answer: Option<&Answer>) -> &'static str {
+    match answer {
+        None | Some(Answer::SessionEnded { .. }) => {
+            "Without a result, a client can’t tell whether its request has taken effect, or still will."
+        }
+        Some(Answer::Committed { .. } | Answer::Opened { .. } | Answer::Superseded { .. }) => {
+            "A request in the log takes effect only when its entry is committed."
+        }
+        Some(Answer::Read { .. } | Answer::ReadFailed { .. } | Answer::NoLeases { .. }) => {
+            "A server answers a read from its own data. The data is current only if the server has checked who leads."
+        }
+        Some(Answer::NotLeader { .. }) => ONLY_LEADERS,
+        Some(Answer::Busy { .. } | Answer::Down { .. }) => "The server did not take the request. The client may retry.",
+    }
 }

@@ -1,20 +1,20 @@
 //! The episodes that consist of one event: faults, their repairs, and other changes of the cluster.
 
 use alloc::format;
-use alloc::string::String;
 use alloc::vec::Vec;
 use core::time::Duration;
 
 use raftarium_core::{Event, NodeId, Role, StepDownReason};
 
 use super::Topic;
-use super::ended::Words;
+use super::members::MEMBERS;
 use super::servers::Servers;
-use super::share::{Share, names};
+use super::words::{Decided, Words, names};
 use crate::model::command::Command;
+use crate::model::reason::Share;
 use crate::model::trace::{LossReason, Record, TraceEvent};
 use crate::timeline::Timeline;
-use crate::words::story::{is_restart, sentence_in};
+use crate::words::story::{is_new_server, is_restart, sentence_in};
 use crate::words::why::{Asks, Question, Thing};
 
 const CRASH: &str = "A crashed server loses its memory, but keeps its disk. Nobody is told. The cluster goes on as long as \
@@ -23,7 +23,7 @@ const LEADER_CRASH: &str = "Nobody is told about a crash. The heartbeats of the 
      down. The first one to run out starts an election.";
 const RESTART: &str = "A server reads its term, its vote and its log from its disk. It starts as a follower, and gets the \
      entries that it has missed from the leader.";
-const SPLIT: &str = "No message crosses a cut link, and nobody is told. Elections and commits need a majority of all voters, \
+const PARTITION: &str = "No message crosses a cut link, and nobody is told. Elections and commits need a majority of all voters, \
      so at most one side can go on. Clients still reach both sides.";
 const HEAL: &str =
     "Messages flow again. A server that meets a higher term adopts it and follows, even if it was a leader.";
@@ -33,7 +33,6 @@ const WIPE: &str = "Raft assumes that a disk keeps its data. This server has for
      be replaced.";
 const FULL: &str = "A server may answer only after it has saved its state. If it can’t save, it stops.";
 const CLOCK: &str = "A server can’t tell a slow server from a dead one. It only notices that its own timer runs out.";
-const MEMBERS: &str = "The list of members is an entry of the log. Majorities are counted among its voters.";
 const SNAPSHOT: &str = "A snapshot replaces the start of a log. A follower that needs those entries gets the snapshot.";
 const ATTACK: &str = "Raft believes every message. Only a secure channel keeps forged ones out.";
 const COMMAND: &str = "This came from outside of Raft: from you, or from the author of this run.";
@@ -52,7 +51,7 @@ pub(super) struct Happening {
 impl Happening {
     /// `None` if the record gets no sentence.
     pub(super) fn of(record: &Record, servers: &Servers) -> Option<Self> {
-        if !is_episode(record, servers) {
+        if !is_episode(record) {
             return None;
         }
 
@@ -60,7 +59,7 @@ impl Happening {
         let side = leader.zip(groups(&record.what)).and_then(|(leader, groups)| {
             let is_grouped = |id| groups.iter().any(|group| group.contains(&id));
             let is_beside = |id| groups.iter().any(|group| group.contains(&id) && group.contains(&leader));
-            servers.share(leader, |id| is_beside(id) || !is_grouped(id) && !is_grouped(leader))
+            Some(Share::of(servers.membership(leader)?, |id| is_beside(id) || !is_grouped(id) && !is_grouped(leader)))
         });
         Some(Self { record: record.clone(), leader, side, repeats: 0 })
     }
@@ -86,6 +85,12 @@ impl Happening {
         absorbs
     }
 
+    /// Returns the server that starts for the first time, if that is what happens.
+    pub(super) fn new_server(&self, timeline: &Timeline) -> Option<NodeId> {
+        let TraceEvent::Started { server, .. } = self.record.what else { return None };
+        is_new_server(&self.record, timeline.records()).then_some(server)
+    }
+
     pub(super) fn words(&self, timeline: &Timeline) -> Words {
         let what = &self.record.what;
         let is_leader = self.leader.is_some() && what.server() == self.leader;
@@ -108,15 +113,21 @@ impl Happening {
             TraceEvent::Node { event: Event::SteppedDown { .. }, .. } => Topic::Deposed,
             _ => Topic::Change,
         };
-        let reason = match what {
-            TraceEvent::Crashed { .. } if is_leader => LEADER_CRASH.into(),
-            _ => reason(what),
-        };
-        Words { topic, text, reason, question: question(what) }
+        let mut words = Words::new(topic, text);
+        if let Some(decided) = Decided::of(&self.record, timeline) {
+            words.add_decision(&decided);
+        }
+        words.add_rule(match what {
+            TraceEvent::Crashed { .. } if is_leader => LEADER_CRASH,
+            _ if self.new_server(timeline).is_some() => MEMBERS,
+            _ => background(what),
+        });
+        words.question = question(what);
+        words
     }
 }
 
-fn is_episode(record: &Record, servers: &Servers) -> bool {
+fn is_episode(record: &Record) -> bool {
     match &record.what {
         // The effects of these commands tell them.
         TraceEvent::Commanded(command) => !matches!(
@@ -125,6 +136,8 @@ fn is_episode(record: &Record, servers: &Servers) -> bool {
                 | Command::Kill { .. }
                 | Command::Restart { .. }
                 | Command::AddServer
+                | Command::ChangeMembership { .. }
+                | Command::LeaveJoint { .. }
                 | Command::TimeOut { .. }
                 | Command::Request { .. }
                 | Command::Enqueue { .. }
@@ -133,7 +146,6 @@ fn is_episode(record: &Record, servers: &Servers) -> bool {
         ),
         TraceEvent::Started { .. } => is_restart(record),
         TraceEvent::Lost { reason, .. } => matches!(reason, LossReason::Forged | LossReason::Repeated),
-        TraceEvent::Node { server, event: Event::MembershipChanged { .. } } => servers.leads(*server).is_some(),
         TraceEvent::Node { event, .. } => matches!(
             event,
             Event::SteppedDown { was: Role::Leader, .. } | Event::SnapshotInstalled { .. } | Event::Removed { .. }
@@ -172,10 +184,11 @@ fn groups(what: &TraceEvent) -> Option<Vec<Vec<NodeId>>> {
     }
 }
 
-fn reason(what: &TraceEvent) -> String {
-    let reason = match what {
+/// Tells a newcomer what such an event means for Raft.
+fn background(what: &TraceEvent) -> &'static str {
+    match what {
         TraceEvent::Violated(violation) => violation.rule.statement(),
-        TraceEvent::Commanded(command) => reason_of_command(command),
+        TraceEvent::Commanded(command) => background_of_command(command),
         TraceEvent::Crashed { .. } => CRASH,
         TraceEvent::Started { .. } => RESTART,
         TraceEvent::StartRefused { .. } | TraceEvent::StartImpossible { .. } => DISK,
@@ -193,13 +206,12 @@ fn reason(what: &TraceEvent) -> String {
         TraceEvent::Node { event: Event::SnapshotInstalled { .. }, .. } => SNAPSHOT,
         TraceEvent::Node { .. } => MEMBERS,
         _ => COMMAND,
-    };
-    reason.into()
+    }
 }
 
-const fn reason_of_command(command: &Command) -> &'static str {
+const fn background_of_command(command: &Command) -> &'static str {
     match command {
-        Command::Partition { .. } | Command::Isolate { .. } | Command::Cut { .. } => SPLIT,
+        Command::Partition { .. } | Command::Isolate { .. } | Command::Cut { .. } => PARTITION,
         Command::Heal { .. } | Command::HealAll | Command::Unclog { .. } => HEAL,
         Command::SetLink { .. }
         | Command::SetAllLinks { .. }
@@ -210,7 +222,6 @@ const fn reason_of_command(command: &Command) -> &'static str {
         Command::Wipe { .. } => WIPE,
         Command::SetDisk { .. } | Command::FlipBit { .. } => DISK,
         Command::Pause { .. } | Command::Resume { .. } | Command::SetClock { .. } | Command::JumpClock { .. } => CLOCK,
-        Command::ChangeMembership { .. } | Command::LeaveJoint { .. } => MEMBERS,
         Command::Compact { .. } | Command::RequestSnapshot { .. } => SNAPSHOT,
         Command::Attack { .. } | Command::Protect { .. } => ATTACK,
         Command::CrashAfter { .. } => CRASH,

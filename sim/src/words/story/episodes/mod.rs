@@ -1,16 +1,24 @@
-//! Tells a run as a story: each election, request and fault is one sentence, which grows and then remains.
+//! Tells a run as a story: each term, request and fault is one sentence, which grows and then remains.
 //!
 //! A [`Story`] reads the trace up to the current moment of a timeline, and never beyond it. So it needs no history of its
 //! own: after a step back or a change of the branch, it reads the trace again. `reader.rs` finds the episodes in the trace.
-//! `ended.rs` words the finished ones. `running.rs` words the others from the [`View`], so their numbers match the picture.
+//! `ended.rs` keeps the finished ones. `running.rs` words the others from the [`View`], so their numbers match the picture.
+//!
+//! The story has no reasons of its own for votes, refusals, commits and deletions. It states the decisions of the core.
 
+mod campaign;
+mod catch_up;
+mod election;
 mod ended;
 mod events;
+mod members;
 mod reader;
 mod requests;
 mod running;
 mod servers;
-mod share;
+mod terms;
+mod words;
+mod write;
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -18,6 +26,7 @@ use alloc::vec::Vec;
 use raftarium_core::Instant;
 
 use self::reader::Reader;
+use crate::model::reason::Decision;
 use crate::model::trace::{Record, RecordId};
 use crate::timeline::{BranchId, Timeline};
 use crate::words::why::Question;
@@ -55,10 +64,13 @@ pub struct Line {
     pub topic: Topic,
     /// The sentence. A second short one may follow it.
     pub text: String,
-    /// The rule behind the sentence, in words for a newcomer.
+    /// The decisions and the rules behind the sentence, in words for a newcomer.
     pub reason: String,
     /// A question that leads to the causes: at `record` for a finished sentence, and otherwise now.
     pub question: Option<Question>,
+    /// The decisions that `reason` states.
+    #[doc(hidden)]
+    pub decisions: Vec<Decision>,
 }
 
 /// The kinds of sentences in a [`Story`].
@@ -90,9 +102,10 @@ impl Story {
         });
 
         // The records of another Raft lack the events that these sentences count.
-        if !timeline.world().is_foreign() {
-            unread.iter().for_each(|record| self.reader.read(record, timeline.world()));
-            self.reader.word_new_episodes(timeline);
+        if !timeline.world().is_foreign() && !unread.is_empty() {
+            unread.iter().for_each(|record| self.reader.read(record, timeline));
+            self.reader.assess_writes(timeline);
+            self.reader.ended.word_new_episodes(timeline);
         }
 
         let last = timeline.records().last().cloned();
@@ -101,7 +114,7 @@ impl Story {
 
     /// Returns the last [`LINES_KEPT`] finished sentences, oldest first.
     pub fn finished(&self) -> impl DoubleEndedIterator<Item = &Line> {
-        self.reader.lines()
+        self.reader.ended.lines()
     }
 
     /// Returns at most `most` sentences that still grow, oldest first. `view` is that of the followed moment.

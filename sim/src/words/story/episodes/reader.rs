@@ -1,109 +1,42 @@
 //! Finds the beginning and the end of each episode in a trace.
 
-use alloc::collections::VecDeque;
+use alloc::boxed::Box;
 use alloc::vec::Vec;
 
 use raftarium_core::sorted::SortedSet;
-use raftarium_core::{ElectionReason, EntryId, Event, Instant, NodeId, Role, Term};
+use raftarium_core::{EntryId, Event, Membership, NodeId};
 
+use super::LINES_KEPT;
+use super::catch_up::Absentees;
+use super::ended::{End, Ended};
 use super::events::Happening;
+use super::members::{ChangeProgress, MemberChange};
 use super::requests::{Requests, is_read};
 use super::servers::Servers;
-use super::share::Share;
-use super::{LINES_KEPT, Line, ended};
-use crate::model::op::Op;
+use super::terms::Terms;
+use super::words::Decided;
+use super::write::{Commit, Standing, Write};
+use crate::model::reason::{Reason, Share};
 use crate::model::request::{Answer, Request, RequestId};
-use crate::model::trace::{Record, RecordId, TraceEvent};
+use crate::model::trace::{Record, TraceEvent};
+use crate::outlook::{Fate, Outlook};
 use crate::timeline::Timeline;
-use crate::world::World;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Reader {
     servers: Servers,
     pub(super) requests: Requests,
-    pub(super) campaigns: Vec<Campaign>,
+    pub(super) terms: Terms,
     /// The writes that are in a log, but neither committed nor lost.
     pub(super) writes: Vec<Write>,
+    /// The latest change of the members, until it is committed or lost.
+    change: Option<Box<MemberChange>>,
+    absentees: Absentees,
     /// The requests whose answer would be news: a retry or a late answer can undo a failure, and a read has a value.
     untold: SortedSet<RequestId>,
-    episodes: VecDeque<Episode>,
+    pub(super) ended: Ended,
     /// Whether a safety rule is broken. Then equal indexes no longer prove equal entries.
     is_broken: bool,
-}
-
-/// An election, from the point of view of one candidate.
-#[derive(Clone, Debug)]
-pub(super) struct Campaign {
-    pub(super) began: RecordId,
-    pub(super) at: Instant,
-    pub(super) candidate: NodeId,
-    /// [`Role::Candidate`], or [`Role::PreCandidate`] for a pre-vote.
-    pub(super) role: Role,
-    pub(super) term: Term,
-    pub(super) reason: ElectionReason,
-    votes: Vec<NodeId>,
-}
-
-#[derive(Clone, Debug)]
-pub(super) struct Write {
-    pub(super) began: RecordId,
-    /// The time of `news`.
-    pub(super) at: Instant,
-    request: RequestId,
-    pub(super) op: Op,
-    pub(super) entry: EntryId,
-    /// The leader that has appended it.
-    pub(super) leader: NodeId,
-    /// The confirmations that this leader had at the end of its term.
-    pub(super) confirmed: Option<Share>,
-    /// The later leader that has committed a log without it.
-    pub(super) replaced_by: Option<NodeId>,
-    /// The record of that commit. Until then, `began`.
-    pub(super) news: RecordId,
-}
-
-/// A finished episode. Most are forgotten before anybody reads them, so the words come later.
-#[derive(Clone, Debug)]
-pub(super) struct Episode {
-    pub(super) began: RecordId,
-    pub(super) record: RecordId,
-    pub(super) at: Instant,
-    pub(super) end: End,
-    line: Option<Line>,
-}
-
-/// The end of an episode. A share is `None` if the trace doesn't prove it.
-#[derive(Clone, Debug)]
-pub(super) enum End {
-    Won {
-        campaign: Campaign,
-        votes: Option<Share>,
-        old_leader: Option<NodeId>,
-    },
-    NotWon {
-        campaign: Campaign,
-        votes: Option<Share>,
-        in_a_row: u32,
-        /// Whether the candidate has begun its next election in the same step.
-        tries_again: bool,
-    },
-    /// `through` is the entry whose copies the leader has counted.
-    Committed {
-        write: Write,
-        by: NodeId,
-        through: EntryId,
-        copies: Option<Share>,
-    },
-    Lost {
-        write: Write,
-        by: NodeId,
-    },
-    /// A request has ended before the story knew its entry. Without an answer, its client has stopped waiting.
-    Answered {
-        request: RequestId,
-        answer: Option<Answer>,
-    },
-    Happened(Happening),
 }
 
 impl Reader {
@@ -111,20 +44,35 @@ impl Reader {
         Self { servers: Servers::at_start(timeline), requests: Requests::new(timeline.setup()), ..Self::default() }
     }
 
-    /// Reads the next record. `world` is at this record or after it.
-    pub(super) fn read(&mut self, record: &Record, world: &World) {
+    /// Reads the next record. `timeline` is at this record or after it.
+    pub(super) fn read(&mut self, record: &Record, timeline: &Timeline) {
+        // These two need the servers as they were before the record.
         if let Some(happening) = Happening::of(record, &self.servers) {
-            self.finish(record.id, record, End::Happened(happening));
+            self.ended.push(record.id, record, End::Happened(happening));
         }
-        self.servers.read(&record.what);
-        let appended = self.requests.read(record, world);
+        if let TraceEvent::Node { server, event: Event::MembershipChanged { membership } } = &record.what {
+            self.begin_change(*server, membership, record, timeline);
+        }
 
+        self.servers.read(&record.what);
+        self.terms.read(record, &self.servers, timeline, &mut self.ended);
+        self.follow_copies(record, timeline);
+        if let Some(catch_up) = self.absentees.read(record, &self.servers, timeline) {
+            self.ended.push(record.id, record, End::CaughtUp(catch_up));
+        }
+
+        let appended = self.requests.read(record, timeline.world());
         match &record.what {
             TraceEvent::Node { server, event: Event::Appended { last, .. } } => {
                 appended.into_iter().for_each(|request| self.begin_write(request, *server, *last, record));
             }
-            TraceEvent::Node { server, event } => self.read_event(*server, event, record, world),
-            TraceEvent::Crashed { server, .. } | TraceEvent::DiskFull { server } => self.step_down(*server, record),
+            TraceEvent::Node { server, event: Event::Committed { through } } => {
+                self.commit(*server, *through, record, timeline);
+                self.end_change(*through, record, timeline);
+            }
+            TraceEvent::Node { event: Event::SteppedDown { .. }, .. } | TraceEvent::Crashed { .. } => {
+                self.end_lost_writes(record);
+            }
             TraceEvent::Answered { request, answer, .. } => self.end_request(*request, Some(answer), record),
             TraceEvent::TimedOut { request, .. } => self.end_request(*request, None, record),
             TraceEvent::Violated(_) => self.is_broken = true,
@@ -132,91 +80,82 @@ impl Reader {
         }
     }
 
-    pub(super) fn word_new_episodes(&mut self, timeline: &Timeline) {
-        for episode in self.episodes.iter_mut().filter(|episode| episode.line.is_none()) {
-            episode.line = ended::line(episode, timeline);
+    /// Asks the current world what decides about the latest open writes.
+    pub(super) fn assess_writes(&mut self, timeline: &Timeline) {
+        let world = timeline.world();
+        // The outlook compares all logs, so it is computed only for a write that needs it.
+        let mut outlook = None;
+
+        for (age, write) in self.writes.iter_mut().rev().enumerate() {
+            write.standing = if age >= LINES_KEPT {
+                Standing::Unknown
+            } else if self.servers.leads(write.leader) == Some(write.entry.term) {
+                let copies = world.node(write.leader).and_then(|leader| leader.count_copies(write.entry.index));
+                copies.map_or(Standing::Unknown, Standing::Counted)
+            } else {
+                match outlook.get_or_insert_with(|| Outlook::of(world, timeline.commands())) {
+                    Ok(outlook) => Standing::Orphaned(outlook.prospect(write.entry)),
+                    Err(_) => Standing::Unknown,
+                }
+            };
         }
     }
 
-    pub(super) fn lines(&self) -> impl DoubleEndedIterator<Item = &Line> {
-        self.episodes.iter().filter_map(|episode| episode.line.as_ref())
+    fn begin_change(&mut self, leader: NodeId, after: &Membership, record: &Record, timeline: &Timeline) {
+        let Some(term) = self.servers.leads(leader) else { return };
+
+        // The start of a new server is part of the change that follows it.
+        self.ended.take_last(
+            &|end| matches!(end, End::Happened(start) if start.new_server(timeline).is_some_and(|new| after.has(new))),
+        );
+
+        let change = Box::new(MemberChange {
+            began: record.id,
+            leader,
+            entry: EntryId::new(self.servers.last_index(leader), term),
+            before: self.servers.membership(leader).cloned(),
+            after: after.clone(),
+            progress: ChangeProgress::Appended,
+        });
+        self.ended.push(record.id, record, End::Members(change.clone()));
+        self.change = Some(change);
     }
 
-    fn read_event(&mut self, server: NodeId, event: &Event, record: &Record, world: &World) {
-        match *event {
-            Event::PreVoteStarted { term, reason } => self.campaign(server, Role::PreCandidate, term, reason, record),
-            Event::ElectionStarted { term, reason, .. } => self.campaign(server, Role::Candidate, term, reason, record),
-            Event::VoteCounted { from, granted: true, .. } | Event::PreVoteCounted { from, granted: true, .. } => {
-                let its = self.campaigns.iter_mut().filter(|campaign| campaign.candidate == server);
-                its.for_each(|campaign| campaign.votes.push(from));
-            }
-            Event::BecameLeader { .. } => self.win(server, record),
-            Event::SteppedDown { .. } => self.step_down(server, record),
-            Event::Committed { through } => self.commit(server, through, record, world),
-            _ => {}
-        }
-    }
-
-    fn campaign(&mut self, candidate: NodeId, role: Role, term: Term, reason: ElectionReason, record: &Record) {
-        let (mut began, mut at) = (record.id, record.at);
-        match self.take_campaign(candidate) {
-            // A pre-vote is only the first part of its election.
-            Some(before) if before.role == Role::PreCandidate => (began, at) = (before.began, before.at),
-            Some(before) => self.fail(before, record),
-            None => {}
-        }
-        self.campaigns.push(Campaign { began, at, candidate, role, term, reason, votes: Vec::from([candidate]) });
-    }
-
-    fn win(&mut self, server: NodeId, record: &Record) {
-        let Some(campaign) = self.take_campaign(server) else { return };
-        let votes = self.votes(&campaign).filter(Share::is_majority);
-        let is_older = |other: &NodeId| self.servers.leads(*other) < Some(campaign.term);
-        let old_leader = self.servers.leaders().into_iter().rfind(is_older);
-        self.finish(campaign.began, record, End::Won { campaign, votes, old_leader });
-    }
-
-    fn fail(&mut self, campaign: Campaign, record: &Record) {
-        // Servers without a majority try again and again. One sentence counts these elections.
-        let before = match self.episodes.back().map(|last| &last.end) {
-            Some(End::NotWon { in_a_row, .. }) => *in_a_row,
-            _ => 0,
+    fn end_change(&mut self, through: EntryId, record: &Record, timeline: &Timeline) {
+        let Some(change) = &mut self.change else { return };
+        change.progress = match fate(change.entry, through, timeline) {
+            Fate::Safe => ChangeProgress::Committed(Decided::of(record, timeline)),
+            Fate::Doomed => ChangeProgress::Lost,
+            Fate::Open | Fate::Unknown => return,
         };
-        if before > 0 {
-            self.episodes.pop_back();
-        }
-
-        let votes = self.votes(&campaign).filter(|votes| !votes.is_majority());
-        let tries_again = matches!(
-            record.what,
-            TraceEvent::Node { event: Event::ElectionStarted { .. } | Event::PreVoteStarted { .. }, .. }
-        );
-        self.finish(
-            campaign.began,
-            record,
-            End::NotWon { campaign, votes, in_a_row: before.saturating_add(1), tries_again },
-        );
+        self.ended.push(change.began, record, End::Members(change.clone()));
+        self.change = None;
     }
 
-    fn take_campaign(&mut self, candidate: NodeId) -> Option<Campaign> {
-        let place = self.campaigns.iter().position(|campaign| campaign.candidate == candidate)?;
-        Some(self.campaigns.remove(place))
-    }
-
-    fn votes(&self, campaign: &Campaign) -> Option<Share> {
-        self.servers.share(campaign.candidate, |voter| campaign.votes.contains(&voter))
-    }
-
-    /// Ends the election or the leadership of a server.
-    fn step_down(&mut self, server: NodeId, record: &Record) {
-        if let Some(campaign) = self.take_campaign(server) {
-            self.fail(campaign, record);
+    /// Follows the copies of the open and the lost writes. The deletion of a lost write is news.
+    fn follow_copies(&mut self, record: &Record, timeline: &Timeline) {
+        // Most records are about messages and disks, and change no log.
+        if !matches!(record.what, TraceEvent::Node { .. } | TraceEvent::Started { .. } | TraceEvent::Commanded(_)) {
+            return;
+        }
+        for write in &mut self.writes {
+            write.follow_copies(record, timeline);
         }
 
-        for write in self.writes.iter_mut().filter(|write| write.leader == server && write.confirmed.is_none()) {
-            write.confirmed = self.servers.confirmed(server, write.entry.index);
+        let mut deleted = Vec::new();
+        self.ended.amend(&mut |end| {
+            let End::Lost { write, by } = end else { return false };
+            let has_changed = write.follow_copies(record, timeline);
+            if let Some(deletion) = write.deletions.last().filter(|deletion| deletion.decision.record == record.id) {
+                // This sentence already tells that the follower takes the leader's log.
+                self.absentees.forget(deletion.decision.server);
+                deleted.push((write.clone(), *by));
+            }
+            has_changed
+        });
+        for (write, by) in deleted {
+            self.ended.push(write.began, record, End::Lost { write, by });
         }
-        self.end_lost_writes(record);
     }
 
     fn begin_write(&mut self, request: &Request, leader: NodeId, entry: EntryId, record: &Record) {
@@ -232,35 +171,42 @@ impl Reader {
             op: request.op.clone(),
             entry,
             leader,
-            confirmed: None,
+            holders: Vec::from([leader]),
+            deletions: Vec::new(),
+            standing: Standing::Unknown,
             replaced_by: None,
             news: began,
         });
     }
 
-    fn commit(&mut self, by: NodeId, through: EntryId, record: &Record, world: &World) {
+    fn commit(&mut self, by: NodeId, through: EntryId, record: &Record, timeline: &Timeline) {
         for mut write in core::mem::take(&mut self.writes) {
-            let is_reached = write.entry.index <= through.index;
-            if is_reached && write.entry.term <= through.term && world.checks.is_committed(write.entry) {
-                let through = if through.term == write.entry.term { write.entry } else { through };
-                let is_proof = |copies: &Share| copies.is_majority() && !self.is_broken;
-                let copies = self.servers.copies(by, through.index).filter(is_proof);
+            let fate = fate(write.entry, through, timeline);
+            if fate == Fate::Safe {
                 if is_read(&write.op) {
                     self.untold.insert(write.request);
                 } else {
                     self.untold.remove(&write.request);
                 }
-                self.finish(write.began, record, End::Committed { write, by, through, copies });
+                let copies = self.proven_copies(timeline.reason(record.id));
+                let commit = Commit { by, through, decided: Decided::of(record, timeline), copies };
+                self.ended.push(write.began, record, End::Committed { write, commit });
                 continue;
             }
 
-            // Terms never fall along a log, so an entry of a later term before the write rules it out, too.
-            if write.replaced_by.is_none() && (is_reached || write.entry.term < through.term) {
+            if fate == Fate::Doomed && write.replaced_by.is_none() {
                 (write.replaced_by, write.news, write.at) = (Some(by), record.id, record.at);
             }
             self.writes.push(write);
         }
         self.end_lost_writes(record);
+    }
+
+    /// Returns the majority that a leader has counted, unless a broken rule or a lost disk has deceived it.
+    fn proven_copies(&self, reason: Option<&Reason>) -> Option<Share> {
+        let Some(Reason::Copies { entry, copies, .. }) = reason else { return None };
+        let are_durable = copies.servers.iter().all(|server| self.servers.has_saved(*server, entry.index));
+        (copies.is_majority() && are_durable && !self.is_broken).then(|| copies.clone())
     }
 
     /// Ends the replaced writes whose leaders no longer try to commit them.
@@ -269,7 +215,7 @@ impl Reader {
             match write.replaced_by {
                 Some(by) if self.servers.leads(write.leader) != Some(write.entry.term) => {
                     self.untold.insert(write.request);
-                    self.finish(write.began, record, End::Lost { write, by });
+                    self.ended.push(write.began, record, End::Lost { write, by });
                 }
                 _ => self.writes.push(write),
             }
@@ -287,22 +233,16 @@ impl Reader {
         if answer.is_none() {
             self.untold.insert(request);
         }
-        self.finish(began, record, End::Answered { request, answer: answer.cloned() });
+        self.ended.push(began, record, End::Answered { request, answer: answer.cloned() });
     }
+}
 
-    fn finish(&mut self, began: RecordId, record: &Record, end: End) {
-        // One action can be many commands, such as new settings for each server.
-        if let (Some(last), End::Happened(next)) = (self.episodes.back_mut(), &end)
-            && let End::Happened(first) = &mut last.end
-            && first.absorbs(next)
-        {
-            last.line = None;
-            return;
-        }
-
-        if self.episodes.len() == LINES_KEPT {
-            self.episodes.pop_front();
-        }
-        self.episodes.push_back(Episode { began, record: record.id, at: record.at, end, line: None });
+/// Tells what the commit of `through` means for an entry.
+fn fate(entry: EntryId, through: EntryId, timeline: &Timeline) -> Fate {
+    let is_reached = entry.index <= through.index;
+    if is_reached && entry.term <= through.term && timeline.world().checks.is_committed(entry) {
+        return Fate::Safe;
     }
+    // Terms never fall along a log, so an entry of a later term before this one rules it out, too.
+    if is_reached || entry.term < through.term { Fate::Doomed } else { Fate::Open }
 }

@@ -6,13 +6,20 @@ use alloc::vec::Vec;
 
 use raftarium_core::{EntryId, Instant, NodeId, Role};
 
-use super::ended::{MAJORITIES_OVERLAP, ONE_VOTE, ONLY_LEADERS, Words, cause, name};
-use super::reader::{Campaign, Reader, Write};
+use super::campaign::{Campaign, candidates, is_split_vote};
+use super::election::EXPLAINED_MAX;
+use super::ended::ONLY_LEADERS;
+use super::reader::Reader;
 use super::requests::Waiting;
-use super::share::{Share, names};
+use super::terms::Terms;
+use super::words::{Words, missing, name, names};
+use super::write::{Standing, Write};
 use super::{Line, Topic};
+use crate::model::reason::{COMMIT_RULE, ELECTION_RULE, Share, because};
+use crate::model::text::list;
 use crate::model::trace::RecordId;
-use crate::words::why::{Asks, Question, Thing};
+use crate::outlook::Fate;
+use crate::words::why::{Asks, Thing};
 use crate::world::view::{CutView, ServerView, View};
 
 enum Running<'a> {
@@ -31,41 +38,100 @@ struct Episode<'a> {
 /// Returns the sentences of the `most` latest episodes, oldest first.
 pub(super) fn lines(reader: &Reader, view: &View, most: usize) -> Vec<Line> {
     let episode = |began, news, at, running| Episode { began, news, at, running };
-    let campaigns = reader.campaigns.iter().map(|it| episode(it.began, it.began, it.at, Running::Campaign(it)));
+    let campaigns = reader.terms.campaigns.iter().filter(|it| opens_sentence(it, &reader.terms));
+    let campaigns = campaigns.map(|it| episode(it.began, it.began, it.at, Running::Campaign(it)));
     let requests = reader.requests.waiting.iter().map(|it| episode(it.began, it.began, it.at, Running::Request(it)));
     let writes = reader.writes.iter().map(|it| episode(it.began, it.news, it.at, Running::Write(it)));
     let mut episodes: Vec<Episode<'_>> = campaigns.chain(requests).chain(writes).collect();
     episodes.sort_unstable_by_key(|episode| (episode.news, episode.began));
 
     let line = |episode: &Episode<'_>| {
-        let Words { topic, text, reason, question } = match episode.running {
-            Running::Campaign(it) => campaign(it, view),
+        let words = match episode.running {
+            Running::Campaign(it) => election(it, &reader.terms, view),
             Running::Request(it) => request(it, view),
             Running::Write(it) => write(it, view),
         }?;
-        Some(Line { began: episode.began, record: episode.news, at: episode.at, topic, text, reason, question })
+        Some(words.into_line(episode.began, episode.news, episode.at))
     };
     episodes[episodes.len().saturating_sub(most)..].iter().filter_map(line).collect()
 }
 
-fn campaign(campaign: &Campaign, view: &View) -> Option<Words> {
-    let server = server(view, campaign.candidate)?;
-    let (candidate, term) = (campaign.candidate, campaign.term);
-    let votes = Share::of(&server.membership, |id| server.votes.iter().any(|vote| vote.from == id && vote.granted));
+/// Whether a campaign has a sentence. The candidates of one term share the sentence of the first.
+fn opens_sentence(campaign: &Campaign, terms: &Terms) -> bool {
+    !campaign.is_beaten && contest(campaign, terms)[0].began == campaign.began
+}
 
+/// Returns a campaign together with its running rivals, oldest first. A pre-vote has no rivals.
+fn contest<'a>(campaign: &'a Campaign, terms: &'a Terms) -> Vec<&'a Campaign> {
+    if campaign.role == Role::PreCandidate {
+        return Vec::from([campaign]);
+    }
+    terms.campaigns.iter().filter(|other| other.runs_for(campaign.term) && !other.is_beaten).collect()
+}
+
+fn election(first: &Campaign, terms: &Terms, view: &View) -> Option<Words> {
+    let mut campaigns = contest(first, terms);
+    let running: Vec<&ServerView> = campaigns.iter().filter_map(|it| server(view, it.candidate)).collect();
+    let term = first.term;
+
+    // A split vote remains one when its first candidate goes on to the next term.
+    if first.role == Role::Candidate {
+        campaigns.extend(terms.defeats.iter().map(|defeat| &defeat.campaign).filter(|it| it.term == term));
+    }
+
+    let text = if is_split_vote(&campaigns) && !running.iter().any(|candidate| can_win(view, candidate)) {
+        format!("{} split the vote in term {term}. The next timeout starts a new election.", candidates(&campaigns))
+    } else if let [candidate] = running[..] {
+        lone_candidate(first, candidate, view)
+    } else {
+        let counts: Vec<String> = running.iter().map(|it| format!("{} has {}", it.id, votes(it))).collect();
+        format!("{} candidates want to lead term {term}. {} votes.", counts.len(), list(&counts))
+    };
+
+    let mut words = Words::new(Topic::Running, text);
+    for campaign in campaigns.iter().take(EXPLAINED_MAX) {
+        words.add_reason(campaign.cause());
+        campaign.explain_refusals(&mut words);
+    }
+    words.add_rule(ELECTION_RULE);
+    words.ask(Asks::NotLeader, Thing::Server(running.first()?.id));
+    Some(words)
+}
+
+fn lone_candidate(campaign: &Campaign, server: &ServerView, view: &View) -> String {
+    let Campaign { candidate, term, .. } = *campaign;
+    let votes = votes(server);
     let so_far = if campaign.role == Role::PreCandidate {
-        format!("{candidate} asks whether it could win term {term}, and has {votes} pre-votes.")
+        format!("{candidate} asks whether it could win term {term}, and has {votes} pre-votes")
     } else {
-        format!("{candidate} wants to lead term {term}, and has {votes} votes.")
-    };
-    let next = if votes.is_majority() {
-        "It waits for its disk.".into()
-    } else {
-        format!("It needs {}{}.", votes.missing(), obstacle(view, server))
+        format!("{candidate} wants to lead term {term}, and has {votes} votes")
     };
 
-    let question = Question { asks: Asks::NotLeader, about: Thing::Server(candidate) };
-    Some(words(format!("{so_far} {next}"), format!("{} {ONE_VOTE}", cause(campaign)), Some(question)))
+    match campaign.deciding_refusal() {
+        _ if votes.is_majority() => format!("{so_far}. It waits for its disk."),
+        Some(refusal) if !can_win(view, server) => {
+            format!(
+                "{candidate} gets no majority for term {term}, because {}.",
+                because(refusal.server, &refusal.reason)
+            )
+        }
+        _ => format!("{so_far}. It needs {}{}.", missing(&votes), obstacle(view, server)),
+    }
+}
+
+fn votes(candidate: &ServerView) -> Share {
+    Share::of(&candidate.membership, |voter| reply(candidate, voter) == Some(true))
+}
+
+/// Returns whether a voter has granted its vote. `None` if its reply has not arrived.
+fn reply(candidate: &ServerView, voter: NodeId) -> Option<bool> {
+    candidate.votes.iter().find(|vote| vote.from == voter).map(|vote| vote.granted)
+}
+
+/// Whether the reachable voters that have not replied yet could complete a majority.
+fn can_win(view: &View, candidate: &ServerView) -> bool {
+    let may_count = |voter| reply(candidate, voter).unwrap_or_else(|| reaches(view, candidate.id, voter));
+    Share::of(&candidate.membership, may_count).is_majority()
 }
 
 fn request(waiting: &Waiting, view: &View) -> Option<Words> {
@@ -81,8 +147,10 @@ fn request(waiting: &Waiting, view: &View) -> Option<Words> {
     } else {
         format!("The client {client} looks for a leader to take {name}, but there is none.")
     };
-    let question = Question { asks: Asks::Unanswered, about: Thing::Request(request.id) };
-    Some(words(text, ONLY_LEADERS.into(), Some(question)))
+    let mut words = Words::new(Topic::Running, text);
+    words.add_rule(ONLY_LEADERS);
+    words.ask(Asks::Unanswered, Thing::Request(request.id));
+    Some(words)
 }
 
 fn write(write: &Write, view: &View) -> Option<Words> {
@@ -91,36 +159,63 @@ fn write(write: &Write, view: &View) -> Option<Words> {
     let copies = Share::of(&leader.membership, |voter| server(view, voter).is_some_and(|it| has(it, write.entry)));
 
     if leader.role != Some(Role::Leader) || leader.term != write.entry.term {
-        let text =
-            format!("{name} is on {copies} disks, but the term of {id} as leader is over. A later leader decides.");
-        let reason =
-            "A later leader that has the write commits it with an entry of its own. One without it replaces it.";
-        return Some(words(text, reason.into(), None));
+        return Some(orphaned(write, &copies));
     }
 
     let text = if let Some(by) = write.replaced_by.filter(|_| !copies.is_majority()) {
-        format!("{name} is on only {copies} disks, and will never commit: {by} has gone on without it.")
+        format!("{name} is on only {copies} disks, and is doomed: {by} has gone on without it.")
     } else if copies.is_majority() {
         format!("{name} is on a majority of the disks. {id} waits for the confirmations{}.", obstacle(view, leader))
-    } else if copies.voters.is_empty() && obstacle(view, leader).is_empty() {
+    } else if copies.servers.is_empty() && obstacle(view, leader).is_empty() {
         format!("{id} adds {name} to its log, and sends copies to the others.")
     } else {
-        format!("{name} is on {copies} disks. {id} needs {}{}.", copies.missing(), obstacle(view, leader))
+        format!("{name} is on {copies} disks. {id} needs {}{}.", missing(&copies), obstacle(view, leader))
     };
-    let question = Question { asks: Asks::NotCommitted, about: Thing::Entry { server: id, index: write.entry.index } };
-    Some(words(text, MAJORITIES_OVERLAP.into(), Some(question)))
+
+    let mut words = Words::new(Topic::Running, text);
+    match write.replaced_by {
+        Some(by) => write.explain_replacement(by, &mut words),
+        None => write.locate(&mut words),
+    }
+    if let Standing::Counted(reason) = &write.standing {
+        words.add_reason(format!("{}.", because(id, reason)));
+    }
+    words.add_rule(COMMIT_RULE);
+    words.ask(Asks::NotCommitted, Thing::Entry { server: id, index: write.entry.index });
+    Some(words)
+}
+
+/// Words a write whose leader no longer leads. The entry's card has the same verdict and reason.
+fn orphaned(write: &Write, copies: &Share) -> Words {
+    let prospect = if let Standing::Orphaned(prospect) = &write.standing { Some(prospect) } else { None };
+    let verdict = match prospect.map(|prospect| prospect.fate) {
+        Some(Fate::Safe) => "It is not committed yet, but it is safe: every later leader has it",
+        Some(Fate::Open) => "It is not committed, and can still be lost",
+        Some(Fate::Doomed) => "It is doomed: no later leader has it",
+        Some(Fate::Unknown) | None => "It is not committed",
+    };
+
+    let mut words = Words::new(Topic::Running, format!("{} is on {copies} disks. {verdict}.", name(&write.op)));
+    words.add_reason(format!("{} stopped leading before it could commit the write.", write.leader));
+    if let Some(prospect) = prospect {
+        words.add_reason(prospect.reason.clone());
+    }
+    words
 }
 
 /// Names the voters that a server can't reach, if the others are no majority: `, but can’t reach S3 and S4`.
 fn obstacle(view: &View, from: &ServerView) -> String {
-    let is_cut = |from, to| view.cuts.contains(&CutView { from, to });
-    let runs = |id| server(view, id).is_some_and(|server| server.role.is_some() && !server.paused);
-    let reaches = |id| id == from.id || runs(id) && !is_cut(from.id, id) && !is_cut(id, from.id);
-
-    if Share::of(&from.membership, reaches).is_majority() {
+    if Share::of(&from.membership, |id| reaches(view, from.id, id)).is_majority() {
         return String::new();
     }
-    format!(", but can’t reach {}", names(&Share::of(&from.membership, |id| !reaches(id)).voters))
+    format!(", but can’t reach {}", names(&Share::of(&from.membership, |id| !reaches(view, from.id, id)).servers))
+}
+
+/// Whether a request would get a reply.
+fn reaches(view: &View, from: NodeId, to: NodeId) -> bool {
+    let runs = server(view, to).is_some_and(|server| server.role.is_some() && !server.paused);
+    let is_cut = view.cuts.contains(&CutView { from, to }) || view.cuts.contains(&CutView { from: to, to: from });
+    from == to || runs && !is_cut
 }
 
 fn has(server: &ServerView, entry: EntryId) -> bool {
@@ -130,8 +225,4 @@ fn has(server: &ServerView, entry: EntryId) -> bool {
 
 fn server(view: &View, id: NodeId) -> Option<&ServerView> {
     view.servers.iter().find(|server| server.id == id)
-}
-
-const fn words(text: String, reason: String, question: Option<Question>) -> Words {
-    Words { topic: Topic::Running, text, reason, question }
 }

@@ -1,11 +1,9 @@
-//! The facts about each server that the trace tells: its members, its disk, and a leader's count of copies.
+//! The facts about each server that the trace tells: its role, its members and its disk.
 
 use alloc::vec::Vec;
 
-use raftarium_core::sorted::Sorted;
 use raftarium_core::{Event, LogIndex, Membership, NodeId, PersistId, Term};
 
-use super::share::Share;
 use crate::model::command::Command;
 use crate::model::trace::TraceEvent;
 use crate::timeline::Timeline;
@@ -24,8 +22,6 @@ struct Server {
     /// The log is known to be on the disk up to here.
     durable: LogIndex,
     writes: Vec<Write>,
-    /// The confirmations that the server has got since its last election.
-    matched: Sorted<NodeId, LogIndex>,
 }
 
 #[derive(Clone, Debug)]
@@ -95,26 +91,19 @@ impl Servers {
         leaders
     }
 
-    /// Counts among the voters that `server` knows. `None` if the trace doesn't tell them.
-    pub(super) fn share(&self, server: NodeId, counts: impl Fn(NodeId) -> bool) -> Option<Share> {
+    /// Returns the members that `server` knows. `None` if the trace doesn't tell them.
+    pub(super) fn membership(&self, server: NodeId) -> Option<&Membership> {
         let membership = &self.get(server)?.memberships.last()?.membership;
-        (!membership.voters().is_empty()).then(|| Share::of(membership, counts))
+        (!membership.voters().is_empty()).then_some(membership)
     }
 
-    /// Returns the voters that have confirmed the entry at `index` to `leader`, and the leader itself.
-    pub(super) fn confirmed(&self, leader: NodeId, index: LogIndex) -> Option<Share> {
-        self.share(leader, |id| self.has_confirmed(id, leader, index))
+    pub(super) fn last_index(&self, server: NodeId) -> LogIndex {
+        self.get(server).map_or(LogIndex::ZERO, |server| server.last)
     }
 
-    /// Returns those of them whose disks are known to have written it.
-    pub(super) fn copies(&self, leader: NodeId, index: LogIndex) -> Option<Share> {
-        let is_durable = |id| self.get(id).is_some_and(|server| server.durable >= index);
-        self.share(leader, |id| self.has_confirmed(id, leader, index) && is_durable(id))
-    }
-
-    fn has_confirmed(&self, server: NodeId, leader: NodeId, index: LogIndex) -> bool {
-        let matched = self.get(leader).and_then(|leader| leader.matched.get(&server));
-        server == leader || matched.is_some_and(|matched| *matched >= index)
+    /// Whether the log of a server is known to be on its disk up to `index`.
+    pub(super) fn has_saved(&self, server: NodeId, index: LogIndex) -> bool {
+        self.get(server).is_some_and(|server| server.durable >= index)
     }
 
     fn get(&self, server: NodeId) -> Option<&Server> {
@@ -133,7 +122,7 @@ impl Servers {
 impl Server {
     fn read(&mut self, event: &Event) {
         match event {
-            Event::BecameLeader { term } => (self.leads, self.matched) = (Some(*term), Sorted::default()),
+            Event::BecameLeader { term } => self.leads = Some(*term),
             Event::SteppedDown { .. } => self.leads = None,
             Event::Appended { last, .. } => self.last = last.index,
             Event::Truncated { first, .. } => self.cut_after(LogIndex(first.0.saturating_sub(1))),
@@ -141,7 +130,6 @@ impl Server {
                 self.cut_after(LogIndex::ZERO);
                 self.last = last.index;
             }
-            Event::Matched { peer, matched } => _ = self.matched.insert(*peer, *matched),
             Event::MembershipChanged { membership } => {
                 self.memberships.push(Members { since: self.last, membership: Membership::clone(membership) });
             }

@@ -9,56 +9,120 @@ use raftarium_core::{Event, NodeId, Role, Term};
 
 use crate::model::address::Address;
 use crate::model::packet::{Glimpse, PacketKind};
+use crate::model::reason::{Reason, because};
 use crate::model::trace::{Record, TraceEvent};
 use crate::words::story::packet;
 
+/// Why a message has no effect on its receiver.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ignored {
+    /// The receiver is in this later term.
+    OldTerm(Term),
+    /// The candidate has counted an earlier reply of the same voter.
+    AlreadyCounted,
+    /// The candidate has won without this reply.
+    AlreadyWon,
+    /// The receiver is no longer a candidate.
+    ElectionOver,
+    /// The receiver no longer asks for pre-votes.
+    PreVoteOver,
+    /// The reply does not belong to the current pre-vote.
+    OtherPreVote,
+    /// The reply belongs to an earlier request.
+    EarlierRequest,
+    /// The reply is for a leader.
+    NotLeader,
+    /// The sender of a vote is no voter.
+    NoVoter,
+    /// The sender is no member.
+    NoMember,
+    /// The leader already sends a snapshot to this follower.
+    SendsSnapshot,
+    /// The follower already receives a newer snapshot.
+    NewerSnapshot,
+}
+
+/// Returns why the message in `record` has no effect. `None` if it has one, or if the records don't tell.
+#[must_use]
+pub fn ignored(record: &Record, records: &[Record]) -> Option<Ignored> {
+    let TraceEvent::Node { server, event } = &record.what else { return None };
+    let past = Past::of(*server, record, records);
+    match *event {
+        Event::StaleIgnored { from, term } => past.ignored(from, term),
+        Event::VoteCounted { from, .. } | Event::PreVoteCounted { from, .. } => {
+            past.has_counted(from).then_some(Ignored::AlreadyCounted)
+        }
+        _ => None,
+    }
+}
+
+/// Returns the sentence about a message that is [`ignored`].
+pub(super) fn sentence(record: &Record, records: &[Record]) -> Option<String> {
+    let ignored = ignored(record, records)?;
+    let TraceEvent::Node { server, ref event } = record.what else { return None };
+    if let Event::VoteCounted { from, votes, needed, .. } | Event::PreVoteCounted { from, votes, needed, .. } = event {
+        return Some(format!(
+            "{server} has already counted the reply of {from}, and stays at {votes} of the {needed} that it needs."
+        ));
+    }
+
+    let Event::StaleIgnored { from, term } = *event else { return None };
+    let what = Past::of(server, record, records).arrived(from, term)?;
+    let reason: &str = match ignored {
+        Ignored::OldTerm(own) => &because(server, &Reason::StaleTerm { request: term, own }),
+        Ignored::AlreadyWon if what.kind == (PacketKind::VoteReply { granted: true }) => {
+            return Some(format!("{server} has already won term {term}, and no longer needs the vote of {from}."));
+        }
+        Ignored::AlreadyWon => "the election is already won",
+        Ignored::AlreadyCounted => "it is already counted",
+        Ignored::ElectionOver => "the election is over",
+        Ignored::OtherPreVote => "it doesn't belong to the current pre-vote",
+        Ignored::PreVoteOver => "the pre-vote is over",
+        Ignored::EarlierRequest => "it answers an earlier request",
+        Ignored::NotLeader => "only a leader needs it",
+        Ignored::NoVoter => "the sender is no voter",
+        Ignored::NoMember => "the sender is no member",
+        Ignored::SendsSnapshot => "a snapshot is on its way",
+        Ignored::NewerSnapshot => "a newer snapshot is arriving",
+    };
+    Some(format!("{server} ignores {} from {from}: {reason}.", packet::with_article(what)))
+}
+
 /// The records before an event of a server.
-pub(super) struct Past<'a> {
+struct Past<'a> {
     server: NodeId,
     record: &'a Record,
     before: &'a [Record],
 }
 
 impl<'a> Past<'a> {
-    pub(super) fn of(server: NodeId, record: &'a Record, records: &'a [Record]) -> Self {
+    fn of(server: NodeId, record: &'a Record, records: &'a [Record]) -> Self {
         Self { server, record, before: &records[..records.partition_point(|earlier| earlier.id < record.id)] }
     }
 
     /// Explains why the server ignores a message of `term`. `None` if the records don't tell.
-    pub(super) fn ignored(&self, from: NodeId, term: Term) -> Option<String> {
-        let (server, what) = (self.server, self.arrived(from, term)?);
+    fn ignored(&self, from: NodeId, term: Term) -> Option<Ignored> {
+        let what = self.arrived(from, term)?;
         let (role, own) = (self.role(), self.term()?);
-        let reason = match what.kind {
+        Some(match what.kind {
             // The term of a pre-vote belongs to no election.
-            PacketKind::PreVoteReply { .. } if role == Role::PreCandidate => {
-                "it doesn't belong to the current pre-vote"
-            }
-            PacketKind::PreVoteReply { .. } => "the pre-vote is over",
-            _ if term < own => {
-                return Some(format!(
-                    "{server} ignores an old message from {from}: term {term} is older than term {own}."
-                ));
-            }
-            PacketKind::VoteReply { granted: true } if role == Role::Leader => {
-                return Some(format!("{server} has already won term {term}, and no longer needs the vote of {from}."));
-            }
-            PacketKind::VoteReply { .. } if role == Role::Leader => "the election is already won",
-            PacketKind::VoteReply { .. } if role == Role::Candidate => "the sender is no voter",
-            PacketKind::VoteReply { .. } => "the election is over",
-            PacketKind::AppendReply { .. } | PacketKind::SnapshotReply if role != Role::Leader => {
-                "only a leader needs it"
-            }
-            PacketKind::AppendReply { accepted: false } if self.sends_snapshot(from) => "a snapshot is on its way",
-            PacketKind::AppendReply { accepted: false } if !self.has_removed(from) => "it answers an earlier request",
-            PacketKind::AppendReply { .. } | PacketKind::SnapshotReply => "the sender is no member",
-            PacketKind::Snapshot { .. } => "a newer snapshot is arriving",
-            _ => "it no longer applies",
-        };
-        Some(format!("{server} ignores {} from {from}: {reason}.", packet::with_article(what)))
+            PacketKind::PreVoteReply { .. } if role == Role::PreCandidate => Ignored::OtherPreVote,
+            PacketKind::PreVoteReply { .. } => Ignored::PreVoteOver,
+            _ if term < own => Ignored::OldTerm(own),
+            PacketKind::VoteReply { .. } if role == Role::Leader => Ignored::AlreadyWon,
+            PacketKind::VoteReply { .. } if role == Role::Candidate => Ignored::NoVoter,
+            PacketKind::VoteReply { .. } => Ignored::ElectionOver,
+            PacketKind::AppendReply { .. } | PacketKind::SnapshotReply if role != Role::Leader => Ignored::NotLeader,
+            PacketKind::AppendReply { accepted: false } if self.sends_snapshot(from) => Ignored::SendsSnapshot,
+            PacketKind::AppendReply { accepted: false } if !self.has_removed(from) => Ignored::EarlierRequest,
+            PacketKind::AppendReply { .. } | PacketKind::SnapshotReply => Ignored::NoMember,
+            PacketKind::Snapshot { .. } => Ignored::NewerSnapshot,
+            _ => return None,
+        })
     }
 
     /// Whether the server has already counted a reply of `voter` in its current election or pre-vote.
-    pub(super) fn has_counted(&self, voter: NodeId) -> bool {
+    fn has_counted(&self, voter: NodeId) -> bool {
         let counted = self.events().find_map(|event| match event {
             Event::VoteCounted { from, .. } | Event::PreVoteCounted { from, .. } if *from == voter => Some(true),
             Event::ElectionStarted { .. } | Event::PreVoteStarted { .. } => Some(false),

@@ -1,4 +1,4 @@
-//! The story of the run: one sentence for each election, request and fault.
+//! The story of the run: one sentence for each term, request and fault.
 //!
 //! The simulator words the sentences. They stand in the order of their moments, so one moves down when its episode ends.
 
@@ -38,7 +38,7 @@ impl Told {
         let mut lines: Vec<Line> = finished.chain(story.running(&state.run.view, RUNNING_MAX)).collect();
         lines.sort_by_key(|line| line.record);
 
-        // The losers of an election give up a moment after the win, which remains the news.
+        // An old leader steps down a moment after the win, which remains the news.
         let win = lines.iter().rposition(|line| line.topic != Topic::Deposed);
         let latest = win.filter(|place| lines[*place].topic == Topic::Won).or(lines.len().checked_sub(1));
         Self { lines, latest }

@@ -372,7 +372,7 @@ mod tests {
         let server = NodeId(1);
         assert!(!state.dispatch_all(vec![Command::Crash { server }, Command::AddServer, Command::Pause { server }]));
         assert_eq!((state.run.view.hash, state.run.view.servers.len(), commands(&state)), (hash, 5, 0));
-        assert!(state.notice.as_ref().is_some_and(|notice| notice.text == "S1 is down; restart it first."));
+        assert!(state.notice.as_ref().is_some_and(|notice| notice.text == "S1 has crashed; restart it first."));
         assert!(state.dispatch_all(vec![Command::Crash { server }, Command::AddServer]));
         assert_eq!(state.run.view.servers.len(), 6);
     }

@@ -51,7 +51,7 @@ impl State {
         // Screen readers announce an answer before all events.
         let all = explanation.causes.iter().map(|cause| cause.words.clone());
         let sentences = std::iter::once(question.to_string()).chain(all);
-        let told = sentences.map(|text| Sentence { weight: Weight::First, text }).collect();
+        let told = sentences.map(|text| Sentence::new(Weight::First, text)).collect();
         self.news = Rc::new(News { number: self.news.number + 1, told });
 
         let asked = Moment::of(&self.run.timeline.borrow());

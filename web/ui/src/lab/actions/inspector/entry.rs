@@ -83,7 +83,7 @@ fn future(state: &State, entry: &EntryView, durable: &[NodeId]) -> Future {
     }
 
     let is_empty = entry.op.is_none() && entry.membership.is_none() && entry.command.is_none();
-    let purpose = if is_empty { " A new leader starts its term with an empty entry." } else { "" };
+    let purpose = if is_empty { " A new leader starts its term with a no-op." } else { "" };
     let verdict = match fate {
         Fate::Safe => "It is safe: no leader can replace it, although no leader has committed it yet.",
         Fate::Open => "It is not committed, and can still be lost.",

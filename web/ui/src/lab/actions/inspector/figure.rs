@@ -41,7 +41,7 @@ pub(super) fn FigureCard(props: &Props) -> Html {
     });
     let can_arrive = props.is_in_flight && packet.lost.is_none() && packet.held.is_none();
     html! {
-        <section class="figure" aria-label={label(found)}>
+        <section class="figure" aria-label={found.source}>
             <h3 translate="no">{ found.name }</h3>
             { rules(found, packet, shown) }
             <div class="actions">
@@ -55,11 +55,6 @@ pub(super) fn FigureCard(props: &Props) -> Html {
             { fields(found) }
         </section>
     }
-}
-
-/// Returns the figure of the paper that describes a call.
-pub(super) fn label(figure: &Figure) -> &'static str {
-    if figure.name.starts_with("InstallSnapshot") { "Figure 13" } else { "Figure 2" }
 }
 
 pub(super) fn fields(figure: &Figure) -> Html {

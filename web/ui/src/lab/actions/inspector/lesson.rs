@@ -8,7 +8,7 @@ use raftarium_sim::{PacketView, View};
 use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
-use crate::lab::actions::inspector::figure::{fields, label, rules};
+use crate::lab::actions::inspector::figure::{fields, rules};
 use crate::lab::actions::inspector::server::state_facts;
 use crate::state::learn::lesson::{Taught, Turn};
 use crate::state::{PlaceAction, Selection, latest, on, use_dispatch};
@@ -82,7 +82,7 @@ fn Message(props: &MessageProps) -> Html {
                 <span class="tag">{ format!("{} → {}", packet.from, packet.to) }</span>
             </div>
             if let Some(figure) = figure {
-                <section class="figure" aria-label={label(figure)}>
+                <section class="figure" aria-label={figure.source}>
                     { fields(figure) }
                     { rules(figure, packet, usize::MAX) }
                 </section>

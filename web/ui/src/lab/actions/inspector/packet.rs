@@ -25,7 +25,7 @@ pub(crate) fn packet_facts(dispatch: &Dispatch, state: &State, selected: PacketV
         None if packet.sent >= state.playback.now => "not sent yet",
         None => "delivered",
     };
-    let arrives = if standing == "delivered" { "Arrived" } else { "Arrives" };
+    let arrives = if now.is_none() && packet.sent < state.playback.now { "Arrived" } else { "Arrives" };
     let class = packet.what.term.map_or("", term::class);
     let recorded = state.run.foreign.as_ref().and_then(|foreign| foreign.fields(packet.id));
     html! {

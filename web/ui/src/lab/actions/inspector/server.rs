@@ -146,7 +146,7 @@ fn waits_for(dispatch: &Dispatch, server: &ServerView) -> Html {
         if server.role.is_some() {
             return html! { <p class="why">{ format!("{id} has no vote, so it starts no election. It waits for messages from a leader.") }</p> };
         }
-        return html! { <p class="why">{ format!("{id} is down. It lost everything that was not on its disk, and reads the rest when it restarts.") }</p> };
+        return html! { <p class="why">{ format!("{id} has crashed. It lost everything that was not on its disk, and reads the rest when it restarts.") }</p> };
     };
     if server.paused {
         return html! { <p class="why">{ format!("{id} is paused, as if its computer stood still. It does nothing until it resumes.") }</p> };

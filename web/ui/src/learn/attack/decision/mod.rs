@@ -88,7 +88,7 @@ fn comparison(decision: &Decision, scene: &Scene) -> Html {
 
     html! {
         <div class="comparison">
-            <div class="caption explains">{ format!("{} {}.", decision.server, scene.does) }</div>
+            <div class="caption explains">{ decision.compared.sentence(decision.server) }</div>
             <div class="weights">
                 { value(&scene.left) }<b class="relation" translate="no">{ scene.sign }</b>{ value(&scene.right) }
             </div>

@@ -12,8 +12,6 @@ use crate::widgets::{count, term};
 
 /// The parts of a picture.
 pub(super) struct Scene {
-    /// The comparison in words, without the name of the server.
-    pub(super) does: &'static str,
     /// The message that leads to the decision, if it is known.
     pub(super) arrival: Option<Arrival>,
     pub(super) left: Value,
@@ -113,7 +111,6 @@ impl Decider<'_> {
         let draw = |id| if copies.counted.contains(&id) { copy.clone() } else { vacancy() };
 
         Scene {
-            does: "counts the copies",
             arrival: has_write.then(|| Arrival::from_client(&format!("Write {write}"))),
             left: Value::plain(format!("known copies of {write}"), copies.counted.len()),
             sign: "<",
@@ -127,7 +124,6 @@ impl Decider<'_> {
     fn votes(&self, votes: &Count) -> Scene {
         let draw = |id| if votes.counted.contains(&id) { self.vote() } else { vacancy() };
         Scene {
-            does: "counts its votes",
             arrival: self.last_vote(),
             left: Value::plain(format!("votes for {}", self.id), votes.counted.len()),
             sign: "<",
@@ -151,14 +147,13 @@ impl Decider<'_> {
         let fork = fork(self.decision, id, leader).unwrap_or(index);
 
         Scene {
-            does: "checks the entry before the new ones",
             arrival: self.arrival_of(class, Mark::Entries, &words),
             left: Value::term(format!("{leader} at index {index}"), theirs.term),
             sign: "≠",
             right: Value::term(format!("{id} at index {index}"), ours.term),
             evidence: evidence::logs(&rows, &[index, index.next(), fork, fork.prev(), index.next().next()]),
             without: self.answers("accepts", Mark::Accepted, "Yes, that fits", leader),
-            with: self.answers("refuses", Mark::Refused, "No, we differ there", leader),
+            with: self.answers("refuses", Mark::Refused, "No, that doesn’t fit", leader),
         }
     }
 
@@ -172,16 +167,14 @@ impl Decider<'_> {
             [(candidate, theirs), (self.id, ours)].map(|(id, last)| Row::of(self.decision, id, Some(last.index)));
         let wanted = [theirs.index, ours.index, theirs.index.next(), theirs.index.prev(), ours.index.prev()];
 
-        let refusal = if is_tie { "No, your log is shorter" } else { "No, your log is older" };
         Scene {
-            does: if is_tie { "sees equal last terms, and compares the lengths" } else { "compares the last terms" },
             arrival: Some(self.arrival(candidate, Mark::VoteRequest, term, "Vote for me")),
             left: value(candidate, theirs),
             sign: "<",
             right: value(self.id, ours),
             evidence: evidence::logs(&rows, &wanted),
             without: self.answers("agrees", Mark::Vote, "You have my vote", candidate),
-            with: self.answers("refuses", Mark::VoteRefused, refusal, candidate),
+            with: self.answers("refuses", Mark::VoteRefused, "You don’t get my vote", candidate),
         }
     }
 
@@ -193,17 +186,15 @@ impl Decider<'_> {
         let start = replaces.or(entries.first().map(|entry| entry.index)).unwrap_or(their_end);
         let words = if entries.is_empty() { "I am the leader" } else { "Take my entries" };
         let reply = if replaces.is_some() { "Yes, I erased mine" } else { "Yes, I obey" };
-        let refusal = format!("No, it is term {} now", self.term);
 
         Scene {
-            does: "checks whether the leader is the newest",
             arrival: Some(self.arrival(leader, Mark::Entries, theirs, words)),
             left: Value::term(format!("the old leader {leader}"), theirs),
             sign: "<",
             right: Value::term(format!("{} itself", self.id), self.term),
             evidence: evidence::logs(&rows, &[start, our_end, start.prev(), start.next(), our_end.prev()]),
             without: self.answers("obeys", Mark::Accepted, reply, leader),
-            with: self.outcome("refuses", Mark::Refused, &refusal, actor(self.decision, leader)),
+            with: self.outcome("refuses", Mark::Refused, "No, I don’t obey", actor(self.decision, leader)),
         }
     }
 
@@ -218,7 +209,6 @@ impl Decider<'_> {
         };
 
         Scene {
-            does: "checks the age of the entry",
             arrival: self.last_copy(&write),
             left: Value::term(format!("{write} is from"), entry.term),
             sign: "<",
@@ -249,7 +239,6 @@ impl Decider<'_> {
             None => (self.last_copy(&write), self.confirms(&write)),
         };
         Scene {
-            does: "checks whether the entry would survive a crash",
             arrival,
             left: Value::entries("in memory", end),
             sign: ">",
@@ -279,7 +268,6 @@ impl Decider<'_> {
         };
 
         Scene {
-            does: "checks whether it knows the request",
             arrival: Some(Arrival::from_client(&format!("No answer, so {number} again: {write}"))),
             left,
             sign,
@@ -293,7 +281,6 @@ impl Decider<'_> {
     fn members(&self, old: &Count, new: &Count) -> Scene {
         let share = |votes: &Count| format!("{} of {}", votes.counted.len(), votes.voters.len());
         Scene {
-            does: "counts only the votes of members",
             arrival: self.last_vote(),
             left: Value::plain("votes of new members", new.counted.len()),
             sign: "<",

@@ -14,7 +14,7 @@ use raftarium_sim::{
 
 use crate::facts::slip::{Promise, Slip, has};
 use crate::state::learn::attack::Stage;
-use crate::widgets::{list, sentence};
+use crate::widgets::{capitalized, list};
 
 /// How long a run with the rule continues after the moment of the damage, so that people see the next leader.
 const AFTERMATH: Duration = Duration::from_millis(400);
@@ -214,8 +214,8 @@ impl Damage {
         }
 
         let attempt = |commands: &[Command], deed: String| {
-            let trigger = sentence(&[&deeds[..], &[deed]].concat().join(", then "));
-            self.play(followed_by(&self.run, self.at, commands.iter().cloned()), trigger.trim_end_matches('.'))
+            let trigger = capitalized(&[&deeds[..], &[deed]].concat().join(", then "));
+            self.play(followed_by(&self.run, self.at, commands.iter().cloned()), &trigger)
         };
         match &self.harm {
             Harm::Twice { .. } => attempt(&commands, "let all servers count".to_owned()),

@@ -1,0 +1,146 @@
+//! The one sentence of a term: its winner, or the reason why its candidates have lost.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use raftarium_core::{NodeId, Term};
+
+use super::Topic;
+use super::campaign::{Campaign, candidates, is_split_vote};
+use super::words::{Decided, Words, names};
+use crate::model::reason::{ELECTION_RULE, Reason, because};
+use crate::words::why::{Asks, Thing};
+
+/// The most candidates whose refusals one line explains. More would fill a phone's screen.
+pub(super) const EXPLAINED_MAX: usize = 2;
+
+/// A term that a candidate has won.
+#[derive(Clone, Debug)]
+pub(super) struct Victory {
+    pub(super) campaign: Campaign,
+    pub(super) decided: Option<Decided>,
+    /// A server that still believes that it leads an earlier term.
+    pub(super) old_leader: Option<NodeId>,
+    pub(super) rivals: Vec<Defeat>,
+}
+
+/// A term whose candidates have all lost.
+#[derive(Clone, Debug)]
+pub(super) struct Failure {
+    pub(super) term: Term,
+    /// The candidates, in the order of their defeats.
+    pub(super) defeats: Vec<Defeat>,
+    /// The first term of a series in which the candidates reached too few voters.
+    pub(super) since: Term,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Defeat {
+    pub(super) campaign: Campaign,
+    pub(super) ending: Ending,
+}
+
+/// The way in which a candidate leaves its election.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Ending {
+    TriesAgain,
+    StepsDown,
+    Crashes,
+}
+
+impl Victory {
+    pub(super) fn words(&self) -> Words {
+        let Campaign { candidate, term, .. } = self.campaign;
+        let mut text = match self.decided.as_ref().map(|decided| &decided.decision.reason) {
+            Some(Reason::Votes { votes }) if votes.is_majority() => {
+                format!("{candidate} gets {votes} votes, a majority, so it leads term {term}.")
+            }
+            _ => format!("{candidate} wins the election, and leads term {term}."),
+        };
+        if let Some(old) = self.old_leader {
+            text += &format!(" The old leader {old} doesn’t know yet.");
+        }
+
+        let mut words = Words::new(Topic::Won, text);
+        words.add_reason(self.campaign.cause());
+        if let Some(decided) = &self.decided {
+            words.add_decision(decided);
+        }
+        for rival in self.rivals.iter().take(EXPLAINED_MAX) {
+            words.add_reason(format!("{} was also a candidate in this term.", rival.campaign.candidate));
+            rival.campaign.explain_refusals(&mut words);
+        }
+        words.ask(Asks::Leads, Thing::Server(candidate));
+        words
+    }
+}
+
+impl Failure {
+    /// Whether each candidate has lost because it reached too few voters.
+    pub(super) fn is_unanswered(&self) -> bool {
+        self.defeats
+            .iter()
+            .all(|defeat| defeat.ending != Ending::Crashes && defeat.campaign.deciding_refusal().is_none())
+    }
+
+    pub(super) fn words(&self) -> Option<Words> {
+        let campaigns: Vec<&Campaign> = self.defeats.iter().map(|defeat| &defeat.campaign).collect();
+        let closest =
+            self.defeats.iter().max_by_key(|defeat| defeat.campaign.votes().map(|votes| votes.servers.len()))?;
+        let mut text = if is_split_vote(&campaigns) {
+            format!("{} split the vote, so nobody wins term {}.", candidates(&campaigns), self.term)
+        } else {
+            closest.sentence()
+        };
+        if self.since < self.term {
+            text += &format!(" Such attempts began in term {}.", self.since);
+        }
+
+        let mut words = Words::new(Topic::Deposed, text);
+        closest.explain(&mut words);
+        let others = self.defeats.iter().filter(|other| other.campaign.candidate != closest.campaign.candidate);
+        for other in others.take(EXPLAINED_MAX - 1) {
+            other.explain(&mut words);
+        }
+        words.add_rule(ELECTION_RULE);
+
+        // For a candidate that has gone on, the answer would be about its next election.
+        let last = self.defeats.last()?;
+        if last.ending != Ending::TriesAgain {
+            words.ask(Asks::NotLeader, Thing::Server(last.campaign.candidate));
+        }
+        Some(words)
+    }
+}
+
+impl Defeat {
+    fn sentence(&self) -> String {
+        let Campaign { candidate, term, .. } = self.campaign;
+        let Some(votes) = self.campaign.votes().filter(|votes| !votes.is_majority()) else {
+            return format!("{candidate} doesn’t become the leader of term {term}.");
+        };
+
+        let cause = match self.campaign.deciding_refusal() {
+            Some(refusal) => format!("because {}", because(refusal.server, &refusal.reason)),
+            None if self.ending == Ending::Crashes => "and then crashes".into(),
+            None => format!("because no vote arrives from {}", names(&self.campaign.silent_voters())),
+        };
+        format!("{candidate} gets only {votes} votes in term {term}, {cause}.")
+    }
+
+    fn explain(&self, words: &mut Words) {
+        words.add_reason(self.campaign.cause());
+        self.campaign.explain_refusals(words);
+    }
+}
+
+/// Words a pre-vote that has not led to an election.
+pub(super) fn ended_pre_vote(defeat: &Defeat) -> Words {
+    let candidate = defeat.campaign.candidate;
+    let mut words = Words::new(Topic::Deposed, format!("{candidate} ends its pre-vote, and starts no election."));
+    defeat.explain(&mut words);
+    words.add_rule(ELECTION_RULE);
+    words.ask(Asks::NotLeader, Thing::Server(candidate));
+    words
+}

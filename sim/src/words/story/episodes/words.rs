@@ -1,0 +1,98 @@
+//! Collects the words of a line, together with the decisions that they state.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use raftarium_core::{Event, Instant, NodeId};
+
+use super::{Line, Topic};
+use crate::model::op::Op;
+use crate::model::reason::{self, Decision, Share};
+use crate::model::text::{list, shorten};
+use crate::model::trace::{Record, RecordId, TraceEvent};
+use crate::timeline::Timeline;
+use crate::words::why::{Asks, Question, Thing};
+
+/// More names than these don't fit into a line.
+const NAMES_MAX: usize = 5;
+
+/// An event with its reason. The story keeps both, because the timeline may drop their record.
+#[derive(Clone, Debug)]
+pub(super) struct Decided {
+    pub(super) event: Event,
+    pub(super) decision: Decision,
+}
+
+impl Decided {
+    /// Returns `None` if the record is no decision.
+    pub(super) fn of(record: &Record, timeline: &Timeline) -> Option<Self> {
+        let TraceEvent::Node { server, event } = &record.what else { return None };
+        let reason = timeline.reason(record.id)?.clone();
+        Some(Self { event: event.clone(), decision: Decision { record: record.id, server: *server, reason } })
+    }
+}
+
+/// The parts of a [`Line`] that depend on its episode.
+pub(super) struct Words {
+    pub(super) topic: Topic,
+    pub(super) text: String,
+    pub(super) question: Option<Question>,
+    /// The sentences behind "Why?".
+    reasons: Vec<String>,
+    /// The general rules, which follow the reasons. Each appears once.
+    rules: Vec<&'static str>,
+    decisions: Vec<Decision>,
+}
+
+impl Words {
+    pub(super) const fn new(topic: Topic, text: String) -> Self {
+        Self { topic, text, question: None, reasons: Vec::new(), rules: Vec::new(), decisions: Vec::new() }
+    }
+
+    pub(super) const fn ask(&mut self, asks: Asks, about: Thing) {
+        self.question = Some(Question { asks, about });
+    }
+
+    pub(super) fn add_reason(&mut self, sentence: String) {
+        self.reasons.push(sentence);
+    }
+
+    pub(super) fn add_rule(&mut self, rule: &'static str) {
+        if !self.rules.contains(&rule) {
+            self.rules.push(rule);
+        }
+    }
+
+    /// States a decision with its compared values and its rule.
+    pub(super) fn add_decision(&mut self, Decided { event, decision }: &Decided) {
+        self.reasons.extend(reason::sentence(decision.server, event, Some(&decision.reason)));
+        self.add_rule(reason::rule(&decision.reason));
+        self.decisions.push(decision.clone());
+    }
+
+    pub(super) fn into_line(self, began: RecordId, record: RecordId, at: Instant) -> Line {
+        let Self { topic, text, question, mut reasons, rules, decisions } = self;
+        reasons.extend(rules.into_iter().map(String::from));
+        Line { began, record, at, topic, text, reason: reasons.join(" "), question, decisions }
+    }
+}
+
+/// Names an operation as the logs do: `x=1`.
+pub(super) fn name(op: &Op) -> String {
+    if matches!(op, Op::Put { .. }) { shorten(op) } else { format!("“{}”", shorten(op)) }
+}
+
+/// Names a few servers, or counts many.
+pub(super) fn names(servers: &[NodeId]) -> String {
+    if servers.len() > NAMES_MAX { format!("{} servers", servers.len()) } else { list(servers) }
+}
+
+/// Describes the rest of the way to a majority: `one more`.
+pub(super) fn missing(share: &Share) -> String {
+    match share.voters.missing() {
+        _ if share.outgoing.is_some() => "a majority of both".into(),
+        1 => "one more".into(),
+        missing => format!("{missing} more"),
+    }
+}
