@@ -133,10 +133,10 @@ impl Playback {
         Ok(())
     }
 
-    /// Plays the results of the visitor's action, unless the visitor holds the run. `before` is the run without it.
-    pub(super) fn show_action(&mut self, before: &LiveRun) {
+    /// Plays the results of the visitor's action, unless the visitor holds the run.
+    pub(super) fn show_action(&mut self) {
         self.playing |= !self.is_held;
-        self.pace.attend(before);
+        self.pace.attend();
     }
 
     /// Returns the simulated time for a frame that takes `real` time, at the chosen speed.

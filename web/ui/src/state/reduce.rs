@@ -144,7 +144,9 @@ impl State {
     }
 
     fn reduce_run(&mut self, action: RunAction) {
-        let before = action.acts_on_cluster().then(|| self.run.clone());
+        let acts_on_cluster = action.acts_on_cluster();
+        let version = self.run.version;
+
         match action {
             RunAction::Ask { client, server, op, retries } => self.ask(client, server, op, retries),
             RunAction::Do(command) => _ = self.dispatch_all(vec![command]),
@@ -164,8 +166,8 @@ impl State {
         }
 
         // A refused action leaves the version as it was.
-        if let Some(before) = before.filter(|before| before.version != self.run.version) {
-            self.playback.show_action(&before);
+        if acts_on_cluster && self.run.version != version {
+            self.playback.show_action();
         }
     }
 

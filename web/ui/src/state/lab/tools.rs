@@ -329,14 +329,7 @@ mod tests {
         let crash = |number| Action::from(RunAction::Do(Command::Crash { server: NodeId(number) }));
         let voters = |state: &State| state.run.view.status().membership.voters().len();
         for (voters_min, left) in [(5, 5), (4, 4), (3, 4)] {
-            let state = after(
-                settled(),
-                [
-                    RunAction::Operate(Order::Autopilot(Some(voters_min))).into(),
-                    crash(5),
-                    PlaybackAction::PlayOrPause.into(),
-                ],
-            );
+            let state = after(settled(), [RunAction::Operate(Order::Autopilot(Some(voters_min))).into(), crash(5)]);
             assert_eq!(voters(&play(state, 6)), left, "at least {voters_min}");
         }
     }

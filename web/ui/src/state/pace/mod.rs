@@ -29,6 +29,9 @@ const CALM_TIMEOUT: f64 = 6.0;
 /// The real seconds in which endless traffic goes from the slow speed to the quick one.
 const SPEEDING_UP: f64 = 2.0;
 
+/// Writes with fewer real seconds between them are constant traffic, even if the visitor sends each of them.
+const BURST: f64 = 2.0;
+
 /// Messages that are worth watching.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Traffic {
@@ -57,11 +60,11 @@ impl Traffic {
         }
     }
 
-    /// Returns the real seconds after which the traffic speeds up. They are enough for a split vote and the next
+    /// Returns the real seconds after which the traffic speeds up. They are enough for two split votes and the next
     /// election, or for one write.
     const fn patience(self) -> f64 {
         match self {
-            Self::Votes => 9.0,
+            Self::Votes => 15.0,
             Self::Entries => 6.0,
         }
     }
@@ -72,21 +75,25 @@ impl Traffic {
 pub(crate) struct Pace {
     /// The real seconds for which the visitor has recently watched each kind of [`Traffic`].
     watched: [f64; 2],
+    /// The real seconds for which the run has played since the visitor's last action.
+    since_action: f64,
 }
 
 impl Pace {
-    /// Lets the visitor watch the results of an action slowly. `before` is the run before the action. Writes that
-    /// overlap are constant traffic, even if the visitor sends each of them.
-    pub(super) fn attend(&mut self, before: &LiveRun) {
+    /// Lets the visitor watch the results of an action slowly.
+    pub(super) fn attend(&mut self) {
         self.watched[Traffic::Votes as usize] = 0.0;
-        if step_length(before, Traffic::Entries).is_none() {
+        if self.since_action >= BURST {
             self.watched[Traffic::Entries as usize] = 0.0;
         }
+        self.since_action = 0.0;
     }
 
     /// Returns the simulated time for a frame that begins at `now`, and takes `real` time.
     pub(super) fn advance(&mut self, run: &LiveRun, now: Instant, real: Duration) -> Duration {
         let real = real.as_secs_f64();
+        self.since_action += real;
+
         let timers = Timers::of(run);
         let quick = timers.election.as_secs_f64() / QUICK_TIMEOUT;
         let calm = timers.election.as_secs_f64() / CALM_TIMEOUT;

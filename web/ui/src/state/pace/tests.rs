@@ -6,10 +6,10 @@ use raftarium_sim::core::{NodeId, Role};
 use raftarium_sim::{ClientId, Command, Op, RequestStatus, Setup, Timeline, View};
 
 use crate::facts::names::leader;
-use crate::fixture::{after, at, request};
+use crate::fixture::{after, at};
 use crate::state::{PlaybackAction, RunAction, State};
 
-const FRAME_MS: u64 = 20;
+const FRAME_MS: u64 = 40;
 
 /// A visitor who watches a run at the default speed.
 struct Watcher(Rc<State>);
@@ -24,7 +24,9 @@ impl Watcher {
     }
 
     fn write(&mut self) {
-        self.act(request(ClientId(1), Op::Put { key: "x".into(), value: "1".into() }));
+        let op = Op::Put { key: "x".into(), value: "1".into() };
+        let ask = RunAction::Ask { client: ClientId(1), server: None, op, retries: None };
+        self.0 = after(Rc::clone(&self.0), [ask.into()]);
     }
 
     fn leader(&self) -> NodeId {
@@ -102,7 +104,7 @@ fn writes_and_elections_take_three_to_five_seconds_and_waits_are_shorter() {
     // Latencies are random, and a second candidate delays the win, so a few durations lie outside.
     for [shortest, low, _, high, longest] in [spread("writes", writes), spread("elections", elections)] {
         assert!(low >= 3_000 && high <= 5_000);
-        assert!(shortest >= 2_500 && longest <= 7_000);
+        assert!(shortest >= 2_500 && longest <= 5_500);
     }
     assert!(longest_wait <= 3_000);
 }
