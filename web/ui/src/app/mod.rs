@@ -202,7 +202,7 @@ fn Page(PageProps { state }: &PageProps) -> Html {
                 {moment}
                 {viewpoint}
                 wanted={state.opening.wanted.clone()}
-                settings={state.settings()}
+                settings={Settings::of(&state.playback, &state.panels)}
                 progress={state.progress_to_save()}
                 news={Rc::clone(&state.news)}
             />

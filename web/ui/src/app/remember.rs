@@ -20,10 +20,10 @@ pub(crate) fn last_visit(mut state: State) -> State {
     if location::text().len() <= 1 && state.opening.wanted.is_none() {
         state.opening.offer = storage::get(LAST).as_deref().and_then(Offer::read).map(Rc::new);
     }
-    match storage::get(SETTINGS) {
-        Some(text) => state.with(Settings::read(&text)),
-        None => state,
+    if let Some(text) = storage::get(SETTINGS) {
+        Settings::read(&text).apply(&mut state.playback, &mut state.panels);
     }
+    state
 }
 
 /// Saves the settings and the progress in the course when they change, and the run when the user leaves the page.

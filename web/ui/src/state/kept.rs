@@ -7,7 +7,7 @@ use raftarium_sim::Shared;
 
 use crate::facts::jump::Jump;
 use crate::state::address::{self, Asked};
-use crate::state::{BoardAction, Selection, Speed, State, Table};
+use crate::state::{BoardAction, Panels, Playback, Selection, Speed, State, Table};
 use crate::widgets::{count, seconds};
 
 /// The stored words for the tabs. Earlier versions could store several of them, and then the first one counts.
@@ -31,6 +31,16 @@ pub(crate) struct Offer {
 }
 
 impl Settings {
+    pub(crate) const fn of(playback: &Playback, panels: &Panels) -> Self {
+        Self { speed: playback.speed, jump: playback.jump, table: panels.table }
+    }
+
+    pub(crate) fn apply(self, playback: &mut Playback, panels: &mut Panels) {
+        playback.speed = self.speed;
+        playback.jump = self.jump;
+        panels.table = self.table.or_tickets(panels.table);
+    }
+
     /// Returns the stored form: words with spaces between them, in any order.
     pub(crate) fn to_text(self) -> String {
         let mut text = format!("speed={} jump={}", self.speed.code(), self.jump.name());
@@ -76,19 +86,6 @@ impl Offer {
 }
 
 impl State {
-    /// Returns the current settings.
-    pub(crate) fn settings(&self) -> Settings {
-        Settings { speed: self.playback.speed, jump: self.playback.jump, table: self.panels.table }
-    }
-
-    /// Applies `settings`.
-    pub(crate) fn with(mut self, settings: Settings) -> Self {
-        let Settings { speed, jump, table } = settings;
-        (self.playback.speed, self.playback.jump) = (speed, jump);
-        self.panels.table = table.or_tickets(self.panels.table);
-        self
-    }
-
     /// Returns the link to store for the next visit. `None` if there are no commands, no lesson and no own whiteboard.
     pub(crate) fn link_to_keep(&self) -> Option<String> {
         let learns = self.place.lesson().is_some() || self.attack().is_some();
@@ -127,6 +124,10 @@ mod tests {
     use crate::fixture::start;
     use crate::state::{Action, OpenAction, PanelAction, PlaybackAction, RunAction};
 
+    fn settings(state: &State) -> Settings {
+        Settings::of(&state.playback, &state.panels)
+    }
+
     #[test]
     fn settings_survive_storage() {
         let changed = [
@@ -135,16 +136,19 @@ mod tests {
             PlaybackAction::SetJump(Jump::Violation).into(),
         ];
         let state = changed.into_iter().fold(start(), State::reduce);
-        let text = state.settings().to_text();
-        assert_eq!(Settings::read(&text), state.settings());
-        assert_eq!(State::clone(&start()).with(Settings::read(&text)).settings(), state.settings());
-        assert_ne!(state.settings(), start().settings());
+        let text = settings(&state).to_text();
+        assert_eq!(Settings::read(&text), settings(&state));
+
+        let mut next = State::clone(&start());
+        Settings::read(&text).apply(&mut next.playback, &mut next.panels);
+        assert_eq!(settings(&next), settings(&state));
+        assert_ne!(settings(&state), settings(&start()));
     }
 
     #[test]
     fn unknown_settings_get_their_defaults() {
         for text in ["", "speed=3 jump=nowhere", "speed= =", "loud"] {
-            assert_eq!(Settings::read(text), start().settings(), "{text}");
+            assert_eq!(Settings::read(text), settings(&start()), "{text}");
         }
     }
 

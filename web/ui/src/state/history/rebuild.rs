@@ -10,7 +10,7 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::{BranchId, BranchInfo, Setup, Timed, Timeline};
 use serde::{Deserialize, Serialize};
 
-use crate::state::State;
+use crate::state::{LiveRun, State};
 
 /// The highest number of a branch. It bounds the work for a damaged text.
 const NUMBER_MAX: u32 = 10_000;
@@ -32,6 +32,31 @@ pub(super) struct SavedBranch {
 }
 
 impl SavedBranch {
+    pub(super) fn all_of(run: &LiveRun) -> Vec<Self> {
+        let all = run.timeline.borrow().branches();
+        all.iter().map(|branch| Self::of(run, &all, branch)).collect()
+    }
+
+    fn of(run: &LiveRun, all: &[BranchInfo], branch: &BranchInfo) -> Self {
+        let timeline = run.timeline.borrow();
+        let from = parting(&timeline, all, branch);
+        let mut commands = commands_of(&timeline, branch.id);
+        commands.retain(|timed| timed.at >= from);
+
+        // The run itself has the data of the displayed branch.
+        let kept = run.kept.iter().find(|kept| kept.id == branch.id);
+        Self {
+            id: branch.id.0,
+            name: branch.name.clone(),
+            parent: branch.parent.map_or(0, |parent| parent.0),
+            from,
+            end: branch.end,
+            commands,
+            together: kept.map_or(&run.together, |kept| &kept.together).to_vec(),
+            turns: kept.map_or(&run.turns, |kept| &kept.turns).to_vec(),
+        }
+    }
+
     /// Returns the time that a reload must simulate.
     pub(super) fn length(&self) -> Duration {
         self.end.since(self.from.min(self.end))
@@ -54,30 +79,6 @@ fn parting(timeline: &Timeline, all: &[BranchInfo], branch: &BranchInfo) -> Inst
 }
 
 impl State {
-    pub(super) fn saved_branches(&self) -> Vec<SavedBranch> {
-        let (timeline, here) = (self.run.timeline.borrow(), self.kept_here());
-        let all = timeline.branches();
-
-        let saved = |branch: &BranchInfo| {
-            let kept = self.run.kept.iter().find(|kept| kept.id == branch.id).unwrap_or(&here);
-            let from = parting(&timeline, &all, branch);
-            let mut commands = commands_of(&timeline, branch.id);
-            commands.retain(|timed| timed.at >= from);
-
-            SavedBranch {
-                id: branch.id.0,
-                name: branch.name.clone(),
-                parent: branch.parent.map_or(0, |parent| parent.0),
-                from,
-                end: branch.end,
-                commands,
-                together: kept.together.to_vec(),
-                turns: kept.turns.to_vec(),
-            }
-        };
-        all.iter().map(saved).collect()
-    }
-
     /// Plays all branches, and shows the one called `shown`. `None` if they don't fit together.
     pub(super) fn of_branches(setup: &Setup, branches: &[SavedBranch], shown: BranchId) -> Option<Self> {
         let mut state = Self::of(Timeline::new(setup.clone()).ok()?, false);
@@ -90,7 +91,7 @@ impl State {
         // A branch inherits the commands after the end of its parent, so these come last.
         for branch in branches.iter().filter(|branch| branch.commands.last().is_some_and(|last| last.at > branch.end)) {
             state.switch_branch(BranchId(branch.id));
-            state.schedule_all(branch.commands.iter().filter(|timed| timed.at > branch.end))?;
+            schedule_all(&state.run, branch.commands.iter().filter(|timed| timed.at > branch.end))?;
         }
 
         state.switch_branch(shown);
@@ -118,7 +119,7 @@ impl State {
             return None;
         }
 
-        self.schedule_all(branch.commands.iter().filter(|timed| timed.at <= branch.end))?;
+        schedule_all(&self.run, branch.commands.iter().filter(|timed| timed.at <= branch.end))?;
         self.replay_until(branch.end);
         (self.run.together, self.run.turns) = (Rc::new(branch.together.clone()), Rc::new(branch.turns.clone()));
         self.run.timeline.borrow_mut().rename(id, branch.name.as_deref()).ok()
@@ -131,9 +132,9 @@ impl State {
             None => _ = timeline.seek_event(at, 0),
         });
     }
+}
 
-    fn schedule_all<'a>(&self, mut commands: impl Iterator<Item = &'a Timed>) -> Option<()> {
-        let mut timeline = self.run.timeline.borrow_mut();
-        commands.try_for_each(|timed| timeline.schedule(timed.at, timed.command.clone())).ok()
-    }
+fn schedule_all<'a>(run: &LiveRun, mut commands: impl Iterator<Item = &'a Timed>) -> Option<()> {
+    let mut timeline = run.timeline.borrow_mut();
+    commands.try_for_each(|timed| timeline.schedule(timed.at, timed.command.clone())).ok()
 }

@@ -162,7 +162,7 @@ pub(super) fn write(state: &State, link: &str) -> Result<String, Unsaved> {
             playing: state.playback.playing,
             chaos: state.run.chaos.map(|chaos| chaos.name().to_owned()),
             branch: state.run.timeline.borrow().branch().0,
-            branches: state.saved_branches(),
+            branches: SavedBranch::all_of(&state.run),
             task: lab.task.map(Task::to_text),
             told: lab.told.as_deref().cloned(),
             replaced: lab.replaced,
