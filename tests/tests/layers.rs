@@ -21,19 +21,7 @@ const LAYERS: [(&str, &[&str]); 2] = [
             "practice",
         ],
     ),
-    (
-        "web/ui/src",
-        &[
-            "browser widgets",
-            "facts",
-            "state",
-            "common",
-            "decision",
-            "actions attack clients cluster compare explore learn lecture logs map operate practice sheet stories story \
-             teach time whiteboard yours",
-            "app",
-        ],
-    ),
+    ("web/ui/src", &["browser widgets", "facts", "picture", "state", "common", "learn lab yours", "app"]),
 ];
 
 fn files(folder: &Path) -> Vec<PathBuf> {
@@ -64,6 +52,36 @@ fn each_layer_uses_only_lower_layers() {
                 assert!(fits, "{place} uses crate::{used}");
             }
         }
+    }
+}
+
+fn page_source() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../web/ui/src")
+}
+
+#[test]
+fn the_places_of_the_page_do_not_use_each_other() {
+    const PLACES: [&str; 3] = ["learn", "lab", "yours"];
+
+    for place in PLACES {
+        for file in files(&page_source().join(place)) {
+            let text = fs::read_to_string(&file).expect("a text");
+            let other = used_modules(&text).find(|used| *used != place && PLACES.contains(used));
+            assert_eq!(other, None, "{} uses another place", file.display());
+        }
+    }
+}
+
+#[test]
+fn only_the_files_that_compose_the_parts_add_methods_to_the_state() {
+    const COMPOSERS: [&str; 6] =
+        ["mod.rs", "link.rs", "screen.rs", "reduce", "history/reduce.rs", "viewpoint/reduce.rs"];
+
+    let state = page_source().join("state");
+    for file in files(&page_source()) {
+        let composes = COMPOSERS.iter().any(|composer| file.starts_with(state.join(composer)));
+        let adds_methods = fs::read_to_string(&file).expect("a text").contains("impl State {");
+        assert!(composes || !adds_methods, "{} must give its methods to a part of the state", file.display());
     }
 }
 

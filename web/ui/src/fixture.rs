@@ -64,7 +64,7 @@ struct Props {
 
 #[component]
 fn ShownAttack(Props { state }: &Props) -> Html {
-    let attack = state.attack().expect("an attack");
+    let attack = state.place.attack().expect("an attack");
     html! {
         <ContextProvider<Dispatch> context={Dispatch::noop()}>
             <ContextProvider<Instant> context={state.playback.now}>

@@ -1,25 +1,14 @@
 //! The page: a Raft cluster to watch, break and rewind.
 //!
-//! Each place on the page has its own folder, with its data and its components:
+//! The folders are layers, and each layer uses only those below it:
 //!
-//! - `app`: the whole page, its top bar and its settings
-//! - `cluster`, `logs`, `story` and `time`: the parts that are always visible
-//! - `clients`: the form for any request, and the list of requests
-//! - `actions`: the inspector, menus, forms and the search
-//! - `attack`: people attack a cluster in which a rule is off
-//! - `decision`: the values that a rule compares, and its outcome
-//! - `learn`: lessons, scenarios and broken rules, told in beats
-//! - `map`, `sheet`, `practice`: the path through the course, its rules, and generated questions
-//! - `lecture`: a teacher plans and presents a lecture
-//! - `explore`: the tools around Raft, each with a first task
-//! - `operate`: plans, the autopilot and measurements
-//! - `stories`: the library
-//! - `teach`: own exercises, and the results of a class
-//! - `compare`: two clusters side by side
-//! - `whiteboard`: logs and steps by hand, and the answers about them
-//!
-//! `common` has the parts that several places use. `state` holds the displayed run, and every change is an `Action`.
-//! `facts` has plain data about a run. `facts`, `widgets` and `browser` know nothing of the state.
+//! - `app`: the shell, with the header, the keys and the settings
+//! - `learn`, `lab` and `yours`: the places that a visitor sees, which don't use each other
+//! - `common`: the views that several places share, and the adapters from the state to the pictures
+//! - `state`: everything on the screen, which changes only through an `Action`
+//! - `picture`: the ring, the log table, the time bar and the step bar, which take plain data and callbacks
+//! - `facts`: plain data about a run
+//! - `widgets` and `browser`: small components, and access to the browser
 //!
 //! The page contains no protocol code. It only shows the simulation, through a `View`.
 

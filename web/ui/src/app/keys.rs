@@ -9,10 +9,10 @@ use crate::app::wishes;
 use crate::browser::document;
 use crate::lab::actions::press;
 use crate::lab::actions::verbs::by_key;
+use crate::lab::actions::verbs::scene::{action_of, with_scene};
 use crate::learn::attack::keys::in_attack;
-use crate::learn::lecture;
 use crate::learn::lesson::keys::in_lesson;
-use crate::learn::practice;
+use crate::learn::{lecture, practice};
 use crate::picture::steps::StepKey;
 use crate::state::learn::lecture::Edit;
 use crate::state::{
@@ -61,7 +61,7 @@ pub(crate) fn meaning(event: &KeyboardEvent, state: &State) -> Option<Action> {
     if let Some(editor) = state.whiteboard() {
         return on_whiteboard(event, focus, editor.draft.step).map(Action::from);
     }
-    if let Some(attack) = state.attack() {
+    if let Some(attack) = state.place.attack() {
         return in_attack(&event.key(), focus, attack);
     }
     if state.place.is_learn() {
@@ -159,10 +159,10 @@ fn action(key: &str, focus: Focus, state: &State) -> Option<Action> {
                     .then_some(PanelAction::Select(Selection::Server(NodeId(digit))).into());
             }
             let subject = Subject::of(state.panels.selection);
-            let found = state.with_scene(|scene| by_key(scene, subject, key));
+            let found = with_scene(state, |scene| by_key(scene, subject, key));
             // Without a better question, `w` asks for the missing leader. If there is one, the answer says so.
             let no_leader = || Action::from(PanelAction::Why(Question { asks: Asks::NoLeader, about: Thing::Cluster }));
-            let found = found.map(|(verb, subject)| state.action(verb, subject));
+            let found = found.map(|(verb, subject)| action_of(state, verb, subject));
             found.or_else(|| (key == "w").then(no_leader))
         }
     }

@@ -107,7 +107,7 @@ fn Page(PageProps { state }: &PageProps) -> Html {
     let dispatch = use_dispatch();
     let calm = use_memo(state.panel_version, |_| State::clone(state));
     let gone = use_memo(state.panel_version, |_| calm.overwritten());
-    let mistaken = use_memo(Rc::clone(&state.run.view), |_| state.mistaken());
+    let mistaken = use_memo(Rc::clone(&state.run.view), |_| state.run.mistaken());
     let told = use_memo(state.panel_version, |_| (!calm.place.is_learn()).then(|| story::Props::of(&calm)));
     let first = use_memo(state.panel_version, |_| first::Props::of(&calm.shown()));
     let shape = use_shape();
@@ -145,7 +145,7 @@ fn Page(PageProps { state }: &PageProps) -> Html {
                 { note_bar(&dispatch, &state.place.note()) }
                 <Repeats schedule={Rc::clone(&state.run.schedule)} chaos={state.run.chaos} />
                 <main class={classes(state)} data-now={state.playback.now.as_micros().to_string()}>
-                    if let Some(attack) = state.attack() {
+                    if let Some(attack) = state.place.attack() {
                         { clusters(state, attack) }
                     } else if state.run.other.is_some() {
                         { versus(&dispatch, state) }
@@ -164,7 +164,7 @@ fn Page(PageProps { state }: &PageProps) -> Html {
                             <Tickets view={Rc::clone(&calm.run.view)} clients={state.run.setup.clients} />
                         } else if is_lab {
                             { views(&calm, logs) }
-                        } else if state.has_logs() {
+                        } else if state.place.has_logs() {
                             { logs }
                         }
                     }
@@ -226,7 +226,7 @@ fn Page(PageProps { state }: &PageProps) -> Html {
 
 /// Returns the view for the ring. In the exam, the answers to the clients would tell which entries are committed.
 fn cluster_view(state: &State) -> Rc<View> {
-    if !state.is_examining() {
+    if !state.place.is_examining() {
         return Rc::clone(&state.run.view);
     }
 
@@ -239,7 +239,7 @@ fn cluster_view(state: &State) -> Rc<View> {
 /// Returns the bar above the cluster.
 fn header(dispatch: &Dispatch, state: &State) -> Html {
     html! {
-        if let Some(attack) = state.attack() {
+        if let Some(attack) = state.place.attack() {
             { attack_bar(dispatch, attack) }
         } else if let Some(learning) = state.place.learning() {
             <LessonBar learning={Rc::clone(learning)} />
@@ -258,7 +258,7 @@ fn header(dispatch: &Dispatch, state: &State) -> Html {
 /// Returns the panel below the cluster. `calm` may be a few frames old.
 fn footer(state: &State, calm: &State) -> Html {
     html! {
-        if let Some(attack) = state.attack() {
+        if let Some(attack) = state.place.attack() {
             { attack_panel(state, attack) }
         } else if let Some(learning) = state.place.learning() {
             <BeatPanel
@@ -281,14 +281,14 @@ fn classes(state: &State) -> Classes {
     let flags = [
         ("comparing", is_lab && state.run.other.is_some()),
         ("learning", !is_lab),
-        ("taught", !is_lab && state.attack().is_none()),
+        ("taught", !is_lab && state.place.attack().is_none()),
         ("playing", state.playback.playing),
         ("inspected", is_lab && state.panels.fills_side()),
         ("picking", picks),
-        ("awaiting", state.awaits_build()),
+        ("awaiting", state.opening.awaits_build()),
     ];
     let set = flags.into_iter().filter_map(|(name, is_set)| is_set.then_some(name));
-    classes!("places", set.collect::<Classes>(), state.attack().map(Attack::class))
+    classes!("places", set.collect::<Classes>(), state.place.attack().map(Attack::class))
 }
 
 fn dialog(state: &State, open: Dialog) -> Html {

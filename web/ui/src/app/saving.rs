@@ -111,7 +111,7 @@ fn drawn(state: &State) -> Option<String> {
         }
     };
     let copy = |selector| Drawing::of(&document().query_selector(selector).ok()??).ok().filter(|it| it.width > 0.0);
-    let logs = state.has_logs().then(|| logs::saved::draw(&state.run.view));
+    let logs = state.place.has_logs().then(|| logs::saved::draw(&state.run.view));
     let parts = Vec::from_iter([copy("#cluster .stage"), logs, copy(".space-time .diagram")].into_iter().flatten());
     picture::svg(&heading, &sentence.unwrap_or_default(), &parts).ok()
 }

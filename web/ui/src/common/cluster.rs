@@ -19,14 +19,14 @@ pub(crate) fn Cluster(scene: &Scene) -> Html {
         _ => &page,
     };
 
-    let records = state.all_records();
-    let count = state.record_count() as u64;
+    let records = state.run.all_records();
+    let count = state.run.record_count() as u64;
     let past = &records[..records.partition_point(|record| record.id.0 < count)];
     // A label such as "commits x=1" would answer a question of the exam.
-    let moments = if state.is_examining() { Vec::new() } else { moments(&state.run.view, past) };
+    let moments = if state.place.is_examining() { Vec::new() } else { moments(&state.run.view, past) };
 
-    let cargo = state.cargo();
-    let protection = state.with_world(World::protection);
+    let cargo = state.run.cargo();
+    let protection = state.run.with_world(World::protection);
     let setting = if page.place.is_learn() { Setting::Course } else { Setting::Lab };
     html! { <ClusterPicture scene={scene.clone()} {cargo} {moments} {protection} {setting} {oninput} /> }
 }

@@ -101,7 +101,7 @@ pub(crate) fn open_file(dispatch: &Dispatch, panel: &'static str) -> Html {
 /// Passes the link to the current moment to `act`. Without a link, reports the reason.
 pub(crate) fn with_link(dispatch: &Dispatch, act: fn(&Dispatch, &str)) {
     let state = latest();
-    if state.with_world(World::is_recorded) {
+    if state.run.with_world(World::is_recorded) {
         return dispatch.emit(NoticeAction::Complain(About::Command, recorded::UNCHANGED.to_owned()).into());
     }
     match state.link_to_share(state.time_of_link()) {
@@ -149,7 +149,7 @@ pub(crate) fn copy_start(dispatch: &Dispatch, link: &str) {
 /// Copies the link to the displayed attack. Its page has a picture for previews, and leads here.
 pub(crate) fn copy_attack(dispatch: &Dispatch) {
     let state = latest();
-    let Some(attack) = state.attack() else { return };
+    let Some(attack) = state.place.attack() else { return };
     let Some(name) = &attack.name else { return };
     let link = for_others(&format!("{}/{name}.html#moves={}", Shelf::Attacks.folder(), attack.moves));
     copy(dispatch, &link, "Link copied. It shows your attack, and asks for a better one.", MISSED);
@@ -184,7 +184,7 @@ pub(crate) fn embed(dispatch: &Dispatch, link: &str) {
 }
 
 pub(crate) fn save_run(dispatch: &Dispatch, state: &State) {
-    let stored = state.stored((state.playback.now > Instant::ZERO).then_some(state.playback.now));
+    let stored = state.run.stored((state.playback.now > Instant::ZERO).then_some(state.playback.now));
     let name = format!("raftarium-{}.json", state.run.setup.seed);
     save_text(dispatch, "The run", &name, &stored.to_json());
 }

@@ -86,16 +86,20 @@ impl Question {
     }
 
     fn case(self, state: &State) -> Case {
-        Case { question: self, setup: Rc::clone(&state.run.setup), circumstances: state.with_world(Circumstances::of) }
+        Case {
+            question: self,
+            setup: Rc::clone(&state.run.setup),
+            circumstances: state.run.with_world(Circumstances::of),
+        }
     }
 
     /// Returns the work on the answer in the latest state. Each call does a piece of it.
     fn work(self) -> impl FnMut() -> Option<Tried> {
         let state = self.state();
         let case = self.case(&state);
-        let progress = state.with_world(|world| (!writes::is_plain(world)).then(|| writes::progress(world)));
+        let progress = state.run.with_world(|world| (!writes::is_plain(world)).then(|| writes::progress(world)));
 
-        let mut advance = state.with_world(|world| self.begin(world));
+        let mut advance = state.run.with_world(|world| self.begin(world));
         move || advance().map(|answer| Tried { case: case.clone(), progress, answer })
     }
 
@@ -129,7 +133,7 @@ fn use_answer(question: Question) -> Option<Answer> {
     let case = question.case(&state);
     let known = tried.as_ref().filter(|tried| tried.case == case);
 
-    let outdated = known.and_then(|known| known.progress).filter(|old| *old != state.with_world(writes::progress));
+    let outdated = known.and_then(|known| known.progress).filter(|old| *old != state.run.with_world(writes::progress));
     let is_due = known.is_none() || outdated.is_some();
     let setter = tried.setter();
     use_effect_with(is_due.then_some((case, outdated)), move |due| {
@@ -190,7 +194,7 @@ pub(crate) fn use_tried_chronicle() -> Rc<Chronicle> {
 /// Returns the work on the latest stretch without a verdict. Each call does a piece, and returns whether more is left.
 pub(crate) fn try_stretch(state: &State) -> Option<impl FnMut() -> bool + use<>> {
     let stretch = state.run.digest.chronicle.untried()?.clone();
-    let mut attempt = state.attempt_through(stretch.record(), stretch.leader.as_ref()?.server);
+    let mut attempt = state.run.attempt_through(stretch.record(), stretch.leader.as_ref()?.server);
 
     Some(move || {
         let unknown = Verdict { outcome: Outcome::Unknown, cause: None };

@@ -9,8 +9,8 @@ use raftarium_sim::why::Asks;
 use raftarium_sim::{Command, PacketAct, Record, RecordId, Setup, TraceEvent};
 
 use crate::facts::chronicle::{Chronicle, Leader, Note, Tone};
+use crate::facts::lives::Lives;
 use crate::facts::sorts::Sort;
-use crate::lab::messages::lives::Lives;
 
 /// A summary of a trace. It grows with the trace.
 #[derive(Clone, Debug, PartialEq, Default)]

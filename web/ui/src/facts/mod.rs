@@ -2,13 +2,13 @@
 
 pub(crate) mod branches;
 pub(crate) mod chronicle;
-pub(crate) mod clients;
 pub(crate) mod diagram;
 pub(crate) mod digest;
 pub(crate) mod ease;
 pub(crate) mod forks;
 pub(crate) mod forms;
 pub(crate) mod jump;
+pub(crate) mod lives;
 pub(crate) mod names;
 pub(crate) mod numbering;
 pub(crate) mod overwritten;

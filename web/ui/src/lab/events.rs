@@ -6,10 +6,10 @@ use raftarium_sim::{Record, RecordId};
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::common::questions::of_record;
 use crate::facts::chronicle::{Reign, lasted};
 use crate::facts::numbering::Numbering;
 use crate::facts::sorts::{Sort, concerns};
+use crate::lab::questions::of_record;
 use crate::state::{PanelAction, PlaybackAction, State, latest, on, use_dispatch};
 use crate::widgets::choice::Choice;
 use crate::widgets::{keyed, seconds, term};
@@ -140,7 +140,7 @@ enum Row {
 
 /// Returns the events around the current moment, which comes after `count` records.
 fn find(state: &State, wanted: Wanted, count: usize) -> Found {
-    let records = state.all_records();
+    let records = state.run.all_records();
     let first = records.first().map_or(0, |record| record.id.0 as usize);
     let get = |id: RecordId| records.get((id.0 as usize).checked_sub(first)?);
     let fits = |id: &RecordId| get(*id).is_some_and(|record| wanted.has(record));
@@ -178,7 +178,7 @@ fn find(state: &State, wanted: Wanted, count: usize) -> Found {
         rows.extend(get(id).map(|record| Row::Event {
             id,
             at: record.at,
-            words: state.sentence(record, &records),
+            words: state.run.sentence(record, &records),
             question: of_record(record),
         }));
     }

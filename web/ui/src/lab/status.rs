@@ -6,9 +6,9 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::{Check, Rule, TraceHash, View};
 use yew::prelude::*;
 
-use crate::common::margin;
-use crate::common::time_link::time_link;
 use crate::common::tried::use_margin;
+use crate::lab::margin;
+use crate::lab::time_link::time_link;
 use crate::lab::tools::operate::calculate::Calculate;
 use crate::lab::tools::operate::task::Kind;
 use crate::state::panels::Tool;

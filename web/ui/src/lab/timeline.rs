@@ -15,7 +15,7 @@ pub(crate) fn Timeline(times: &Times) -> Html {
     let oninput = use_callback(dispatch, |input, dispatch| dispatch.emit(action(input)));
     let chronicle = use_tried_chronicle();
     let untried = chronicle.untried().map(|stretch| stretch.event);
-    let is_recorded = latest().with_world(World::is_recorded);
+    let is_recorded = latest().run.with_world(World::is_recorded);
 
     html! { <Slider times={Times { chronicle, ..times.clone() }} {untried} {is_recorded} {oninput} /> }
 }

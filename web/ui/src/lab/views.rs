@@ -68,7 +68,7 @@ fn messages(state: &State, logs: Html) -> Html {
 fn events(state: &State) -> Html {
     html! {
         <Events
-            count={state.record_count()}
+            count={state.run.record_count()}
             run={state.run.version}
             servers={state.run.view.servers.len()}
             numbering={Numbering::of(&state.run.view)}

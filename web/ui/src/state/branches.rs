@@ -2,13 +2,12 @@
 
 use std::rc::Rc;
 
+use raftarium_sim::BranchId;
 use raftarium_sim::core::Instant;
-use raftarium_sim::{BranchError, BranchId};
 
 use crate::facts::branches::Branches;
 use crate::facts::digest::{Digest, Mark};
-use crate::state::{About, LiveRun, State, last_run};
-use crate::widgets::sentence;
+use crate::state::LiveRun;
 
 /// The data of an inactive branch.
 #[derive(Clone)]
@@ -20,19 +19,34 @@ pub(crate) struct Kept {
     pub(super) turns: Rc<Vec<Instant>>,
 }
 
-impl State {
+impl LiveRun {
+    /// Takes the stored data of the branch that has just become active.
+    pub(super) fn restore_branch(&mut self, id: BranchId) {
+        let kept = Rc::make_mut(&mut self.kept);
+        let found = match kept.iter().position(|kept| kept.id == id) {
+            Some(position) => kept.swap_remove(position),
+            None => Kept { id, digest: Rc::default(), read: 0, together: Rc::default(), turns: Rc::default() },
+        };
+
+        self.digest = found.digest;
+        self.read = found.read;
+        self.together = found.together;
+        self.turns = found.turns;
+        self.undone = false;
+    }
+
     /// Returns the data of the active branch.
     pub(crate) fn kept_here(&self) -> Kept {
-        let LiveRun { digest, read, together, turns, .. } = &self.run;
-        let id = self.run.timeline.borrow().branch();
+        let Self { digest, read, together, turns, .. } = self;
+        let id = self.timeline.borrow().branch();
         Kept { id, digest: Rc::clone(digest), read: *read, together: Rc::clone(together), turns: Rc::clone(turns) }
     }
 
     /// Stores `left` if another branch is active now. Returns whether it did.
     pub(crate) fn keep_if_left(&mut self, left: Kept) -> bool {
-        let has_left = left.id != self.run.timeline.borrow().branch();
+        let has_left = left.id != self.timeline.borrow().branch();
         if has_left {
-            Rc::make_mut(&mut self.run.kept).push(left);
+            Rc::make_mut(&mut self.kept).push(left);
         }
         has_left
     }
@@ -41,68 +55,19 @@ impl State {
     pub(crate) fn look_at_branches(&mut self) {
         const NONE: &[Mark] = &[];
         let marks =
-            |id: BranchId| self.run.kept.iter().find(|kept| kept.id == id).map_or(NONE, |kept| &kept.digest.marks[..]);
-        self.run.branches = Rc::new(Branches::of(&self.run.timeline.borrow(), marks));
-    }
-
-    pub(crate) fn switch_branch(&mut self, to: BranchId) {
-        let left = self.kept_here();
-        let switched = self.run.timeline.borrow_mut().switch(to);
-        if let Err(error) = switched {
-            return self.refuse_branch(&error);
-        }
-        if left.id == to {
-            return;
-        }
-        let kept = Rc::make_mut(&mut self.run.kept);
-        let found = kept.iter().position(|kept| kept.id == to).map(|at| kept.swap_remove(at));
-        let fresh = || Kept { id: to, digest: Rc::default(), read: 0, together: Rc::default(), turns: Rc::default() };
-        let found = found.unwrap_or_else(fresh);
-        (self.run.digest, self.run.read, self.run.together, self.run.turns) =
-            (found.digest, found.read, found.together, found.turns);
-        self.run.undone = false;
-        (self.panels.sheet, self.panels.why) = (None, None);
-        self.notice = None;
-        self.run.version += 1;
-        last_run::begin(self.run.timeline.borrow().run());
-        self.keep_if_left(left);
-        let before = self.record_count();
-        self.look(before);
-        self.look_at_branches();
-        self.announce(format!("Now showing: {}.", self.run.branches.name));
-    }
-
-    pub(crate) fn rename_branch(&mut self, id: BranchId, name: &str) {
-        let name = Some(name.trim()).filter(|name| !name.is_empty());
-        let renamed = self.run.timeline.borrow_mut().rename(id, name);
-        match renamed {
-            Ok(()) => self.look_at_branches(),
-            Err(error) => self.refuse_branch(&error),
-        }
-    }
-
-    pub(crate) fn delete_branch(&mut self, id: BranchId) {
-        let deleted = self.run.timeline.borrow_mut().delete(id);
-        if let Err(error) = deleted {
-            return self.refuse_branch(&error);
-        }
-        Rc::make_mut(&mut self.run.kept).retain(|kept| kept.id != id);
-        self.look_at_branches();
-    }
-
-    fn refuse_branch(&mut self, error: &BranchError) {
-        self.complain(About::Command, sentence(&error.to_string()));
+            |id: BranchId| self.kept.iter().find(|kept| kept.id == id).map_or(NONE, |kept| &kept.digest.marks[..]);
+        self.branches = Rc::new(Branches::of(&self.timeline.borrow(), marks));
     }
 }
 
 #[cfg(test)]
 mod tests {
+    use raftarium_sim::Command;
     use raftarium_sim::core::NodeId;
 
     use super::*;
     use crate::fixture::{after, at, start};
-    use crate::state::{Action, PanelAction, RunAction};
-    use raftarium_sim::Command;
+    use crate::state::{Action, PanelAction, RunAction, State};
 
     fn crash(id: u64) -> Action {
         RunAction::Do(Command::Crash { server: NodeId(id) }).into()
@@ -130,17 +95,17 @@ mod tests {
     #[test]
     fn a_branch_returns_unchanged() {
         let (first, second) = forked();
-        let (digest, run) = (second.run.digest.clone(), second.shared(None));
+        let (digest, run) = (second.run.digest.clone(), second.run.shared(None));
         let version = second.run.version;
         let back = after(second, [RunAction::SwitchBranch(BranchId(0)).into(), at(2_000)]);
         assert_ne!(back.run.version, version, "the address changes");
         assert_eq!(
-            (&back.run.view, &back.run.digest, back.shared(None)),
-            (&first.run.view, &first.run.digest, first.shared(None))
+            (&back.run.view, &back.run.digest, back.run.shared(None)),
+            (&first.run.view, &first.run.digest, first.run.shared(None))
         );
         assert_eq!(back.run.branches.lanes[0].what, "S2 loses power.");
         let there = after(back, [RunAction::SwitchBranch(BranchId(1)).into(), at(2_500)]);
-        assert_eq!((&there.run.digest, there.shared(None)), (&digest, run));
+        assert_eq!((&there.run.digest, there.run.shared(None)), (&digest, run));
     }
 
     #[test]

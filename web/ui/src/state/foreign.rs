@@ -8,13 +8,11 @@ use std::rc::Rc;
 use raftarium_readers::recording::{Broken, Checked, Source, Summary};
 use raftarium_readers::tested::Verdict;
 use raftarium_sim::core::Instant;
-use raftarium_sim::story::sentence_in;
-use raftarium_sim::{PacketId, Record, Timeline};
+use raftarium_sim::{PacketId, Timeline};
 use web_sys::File;
 
 use crate::state::foreign::script::Writer;
-use crate::state::foreign::script::tested::{Appended, plain_sentence};
-use crate::state::{About, State};
+use crate::state::foreign::script::tested::Appended;
 
 /// A recording to read.
 #[derive(Clone, Debug, PartialEq)]
@@ -103,49 +101,6 @@ impl Foreign {
     }
 }
 
-impl State {
-    /// Returns the sentence for a record among the `records` of this run.
-    pub(crate) fn sentence(&self, record: &Record, records: &[Record]) -> String {
-        self.plain_sentence(record).unwrap_or_else(|| sentence_in(record, records, &self.run.setup))
-    }
-
-    /// Returns the sentence for an event whose usual causes may be untrue, because its Raft has failed a test.
-    pub(super) fn plain_sentence(&self, record: &Record) -> Option<String> {
-        if self.is_tested() { plain_sentence(record) } else { None }
-    }
-
-    /// Whether the run is a recording with the verdict of its own test.
-    pub(crate) fn is_tested(&self) -> bool {
-        self.run.foreign.as_ref().is_some_and(|foreign| foreign.verdict.is_some())
-    }
-
-    /// Opens the test that a reader has described, just before its first impossible step or the line of its verdict.
-    pub(super) fn open_foreign(&mut self, name: &str, file: Rc<File>, checked: Checked) {
-        let link = self.opening.reading.take().and_then(|request| request.link);
-        let is_new = !self.run.foreign.as_ref().is_some_and(|before| Rc::ptr_eq(&before.file, &file));
-        let news = match link {
-            Some(_) => "This is the run from “Build”. The browser's Back button returns to the code.".to_owned(),
-            None => format!("Opened the recording in {name}. {}", checked.notes.join(" ")),
-        };
-
-        let Imported { timeline, foreign } = match Foreign::import(checked, file, link) {
-            Ok(imported) => imported,
-            Err(error) => return self.complain(About::Address, format!("{name} cannot be shown: {error}.")),
-        };
-        let mut fresh = Self::at_end(timeline, &mut |_| ());
-        if let Some(at) = foreign.moment {
-            fresh.go(|timeline| timeline.seek(Instant::from_micros(at.as_micros().saturating_sub(1))));
-        }
-        foreign.appended.correct(Rc::make_mut(&mut fresh.run.view));
-        fresh.run.foreign = Some(Rc::new(foreign));
-
-        self.open_in_lab(fresh);
-        if is_new {
-            self.complain(About::Success, news);
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use raftarium_readers::{Text, recording};
@@ -156,7 +111,7 @@ mod tests {
 
     use super::*;
     use crate::fixture::{after, start};
-    use crate::state::{OpenAction, PanelAction, PlaybackAction};
+    use crate::state::{OpenAction, PanelAction, PlaybackAction, State};
 
     fn opened(bytes: &[u8]) -> Rc<State> {
         let checked = Box::new(recording::read(&Text { name: "run.jsonl", bytes }, None).expect("a recording"));

@@ -4,15 +4,10 @@
 //!
 //! "Build" also sends the links here that a chat has changed, because it has no parser of its own.
 
-use std::rc::Rc;
-
 use base64ct::{Base64UrlUnpadded, Encoding};
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 
-use crate::browser::{files, storage};
 use crate::facts::route::Route;
-use crate::state::foreign::Request;
-use crate::state::{About, State};
 
 /// The name of the route of a run. Its value is an ID.
 pub(super) const FROM_BUILD: &str = "build-run";
@@ -21,7 +16,7 @@ pub(super) const PROGRAM: &str = "raft";
 /// The largest recording, in bytes. The sandbox of "Build" returns at most 12 million characters.
 const TEXT_MAX: usize = 36_000_000;
 
-fn unpack(packed: &str) -> Option<String> {
+pub(in crate::state) fn unpack(packed: &str) -> Option<String> {
     let bytes = Base64UrlUnpadded::decode_vec(packed).ok()?;
     String::from_utf8(decompress_to_vec_zlib_with_limit(&bytes, TEXT_MAX).ok()?).ok()
 }
@@ -46,24 +41,6 @@ fn program_link(route: &Route) -> Option<String> {
     // The checksum decides between the readings of a dash.
     unpack(packed)?;
     Some(format!("#{PROGRAM}={version}.{packed}"))
-}
-
-impl State {
-    pub(super) fn open_from_build(&mut self, id: &str) {
-        let Some(text) = storage::of_tab(&format!("raftarium-build-run:{id}")).as_deref().and_then(unpack) else {
-            let text = "This tab doesn't have the run from “Build”. Open it there again, or drop its file here.";
-            return self.complain(About::Address, text.to_owned());
-        };
-
-        let file = Rc::new(files::of_text("run.jsonl", &text));
-        self.opening.reading = Some(Request { file, test: None, link: Some(format!("#{FROM_BUILD}={id}")) });
-        self.playback.playing = false;
-    }
-
-    /// Whether the displayed run only waits for the one from "Build".
-    pub(crate) fn awaits_build(&self) -> bool {
-        self.opening.reading.as_ref().is_some_and(|request| request.link.is_some())
-    }
 }
 
 #[cfg(test)]

@@ -1,13 +1,12 @@
 //! The settings and the last run, stored in the browser for the next visit.
 
 use std::fmt::Write;
-use std::rc::Rc;
 
 use raftarium_sim::Shared;
 
 use crate::facts::jump::Jump;
 use crate::state::address::{self, Asked};
-use crate::state::{BoardAction, Panels, Playback, Selection, Speed, State, Table};
+use crate::state::{Panels, Playback, Speed, Table};
 use crate::widgets::{count, seconds};
 
 /// The stored words for the tabs. Earlier versions could store several of them, and then the first one counts.
@@ -85,44 +84,17 @@ impl Offer {
     }
 }
 
-impl State {
-    /// Returns the link to store for the next visit. `None` if there are no commands, no lesson and no own whiteboard.
-    pub(crate) fn link_to_keep(&self) -> Option<String> {
-        let learns = self.place.lesson().is_some() || self.attack().is_some();
-        let begun = match self.whiteboard() {
-            Some(editor) => editor.draft.example().is_none(),
-            None => learns || !self.run.timeline.borrow().commands().is_empty(),
-        };
-        if begun && self.opening.wanted.is_none() && self.place.page().is_none() {
-            self.link(Some(self.playback.now)).ok()
-        } else {
-            None
-        }
-    }
-
-    /// Continues the run of the last visit.
-    pub(crate) fn take_offer(&mut self) {
-        let Some(offer) = self.opening.offer.take() else { return };
-        self.panels.selection = Selection::Nothing;
-        match offer.asked.clone() {
-            Asked::Lesson(wanted) => self.opening.wanted = Some(Rc::new(wanted)),
-            Asked::Whiteboard(draft) => self.reduce_whiteboard(BoardAction::Open(draft)),
-            Asked::Lecture(bookmark) => self.enter_lecture(bookmark),
-            Asked::Page(_) | Asked::Result(_) | Asked::FromBuild(_) | Asked::Lab => {}
-            Asked::Run(stored, extras) => self.open_run(*stored, extras, self.playback.playing),
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
+    use std::rc::Rc;
+
     use raftarium_sim::Command;
     use raftarium_sim::core::{Instant, NodeId};
     use yew::Reducible;
 
     use super::*;
     use crate::fixture::start;
-    use crate::state::{Action, OpenAction, PanelAction, PlaybackAction, RunAction};
+    use crate::state::{Action, OpenAction, PanelAction, PlaybackAction, RunAction, State};
 
     fn settings(state: &State) -> Settings {
         Settings::of(&state.playback, &state.panels)

@@ -62,9 +62,10 @@ fn sent(records: &[Record], packet: PacketId) -> Option<(Instant, [Address; 2])>
 
 #[cfg(test)]
 mod tests {
+    use raftarium_sim::{ClientId, Command, Op, PacketKind};
+
     use super::*;
     use crate::fixture;
-    use raftarium_sim::{ClientId, Command, Op, PacketKind};
 
     #[test]
     fn every_message_is_found() {

@@ -1,9 +1,6 @@
 //! The messages of the page to the visitor: a visible notice, and announcements for screen readers.
 
-use std::rc::Rc;
-
-use crate::state::State;
-use crate::state::news::{Sentence, Weight};
+use crate::state::news::Sentence;
 
 /// An error message.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,28 +38,4 @@ pub(crate) enum NoticeAction {
     DismissNotice,
     /// Hides the warning that this version plays the run differently.
     DismissWarning,
-}
-
-impl State {
-    pub(super) fn reduce_notice(&mut self, action: NoticeAction) {
-        match action {
-            NoticeAction::Tell(text) => {
-                self.complain(About::Success, text.clone());
-                self.announce(text);
-            }
-            NoticeAction::Complain(about, text) => self.complain(about, text),
-            NoticeAction::DismissNotice => self.notice = None,
-            NoticeAction::DismissWarning => self.run.warns = false,
-        }
-    }
-
-    pub(crate) fn complain(&mut self, about: About, text: String) {
-        self.notice = Some(Rc::new(Notice { about, text, number: self.version }));
-    }
-
-    /// Lets screen readers announce `text` before all events.
-    pub(super) fn announce(&mut self, text: String) {
-        let told = vec![Sentence::new(Weight::First, text)];
-        self.news = Rc::new(News { number: self.news.number + 1, told });
-    }
 }

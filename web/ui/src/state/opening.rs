@@ -10,8 +10,7 @@ use crate::state::address::Address;
 use crate::state::foreign::Request;
 use crate::state::history::StopId;
 use crate::state::learn::attack::OpenedLevel;
-use crate::state::learn::lesson::Learning;
-use crate::state::{About, Extras, Lab, NoticeAction, Offer, Opened, Place, State, Wanted};
+use crate::state::{Extras, Offer, Opened, Wanted};
 
 /// The runs that may replace the displayed one. A new run cancels all of them.
 #[derive(Clone, Default)]
@@ -54,74 +53,9 @@ pub(crate) enum OpenAction {
     TakeOffer,
 }
 
-impl State {
-    pub(super) fn reduce_opening(&mut self, action: OpenAction) {
-        match action {
-            OpenAction::Begin(address) => self.begin(address),
-            OpenAction::Open(stored, extras) => {
-                // A story that still loads must not replace the newer choice.
-                self.opening.wanted = None;
-                self.open_run(*stored, extras, self.playback.playing);
-            }
-            OpenAction::Arrive(stop, link) => self.arrive(stop, &link),
-            OpenAction::OpenRecordings(files) => self.open_recordings(files),
-            OpenAction::ReadRecording(request) => self.opening.reading = request,
-            OpenAction::OpenForeign { name, file, checked } => self.open_foreign(&name, file, *checked),
-            OpenAction::Want(wanted) => self.opening.wanted = Some(Rc::new(wanted)),
-            OpenAction::CannotFetch(why) => self.give_up_fetching(why),
-            OpenAction::OpenLesson(opened) => self.open_lesson(*opened),
-            OpenAction::OpenLevel(opened) => self.open_level(*opened),
-            OpenAction::TakeOffer => self.take_offer(),
-        }
-    }
-
-    /// Starts a new run in the lab. A comparison continues with it.
-    fn begin(&mut self, address: Address) {
-        let compared = self.run.other.as_ref().map(|other| other.difference().clone());
-        self.open_in_lab(Self::new(address.setup(), self.playback.playing));
-        self.place = Place::Lab(Lab { replaced: Some(self.history.of_run()), ..Lab::default() });
-        if let Some(difference) = compared {
-            self.begin_comparing(difference);
-        }
-
-        if self.notice.is_none() {
-            self.reduce_notice(NoticeAction::Tell(
-                "This is a new run. Undo (z) returns to the previous one.".to_owned(),
-            ));
-        }
-    }
-
-    fn give_up_fetching(&mut self, why: String) {
-        self.stop_loading();
-        self.complain(About::Address, why);
-    }
-
-    /// Forgets the file that is being fetched, and the screen that waits for it.
-    pub(super) fn stop_loading(&mut self) {
-        let place = self.place.of_run_mut();
-        if place.learning().is_some_and(|learning| **learning == Learning::Loading) {
-            *place = Place::default();
-        }
-        self.opening.wanted = None;
-    }
-
-    /// Goes to the lab, and shows the run of `fresh` there.
-    pub(super) fn open_in_lab(&mut self, fresh: Self) {
-        self.place = Place::default();
-        self.replace_by(fresh);
-    }
-
-    /// Replaces the run, and keeps the settings of the page. A lesson or an attack continues with the new run.
-    pub(super) fn replace_by(&mut self, fresh: Self) {
-        let Self { mut run, playback, panels, place, opening, notice, .. } = fresh;
-        run.version = self.run.version + 1;
-
-        self.playback = self.playback.carried_to(playback);
-        self.panels = self.panels.for_new_run(run.setup.servers, panels.table);
-        (self.run, self.opening, self.notice) = (run, opening, notice);
-        self.panel_version = self.version;
-        if !self.place.is_learn() {
-            self.place = place;
-        }
+impl Opening {
+    /// Whether the displayed run only waits for the one from "Build".
+    pub(crate) fn awaits_build(&self) -> bool {
+        self.reading.as_ref().is_some_and(|request| request.link.is_some())
     }
 }

@@ -5,11 +5,11 @@ use std::rc::Rc;
 
 use raftarium_sim::core::Instant;
 use raftarium_sim::why::{Cause, Question};
-use raftarium_sim::{ClientId, RecordId};
+use raftarium_sim::{ClientId, PacketClass, RecordId};
 
 use crate::facts::forms::{Form, Sheet};
 use crate::state::learn::teaching::Teaching;
-use crate::state::{Explained, Pointed, Selection, Shelf, Side, State, Subject, Table};
+use crate::state::{Explained, Pointed, Selection, Shelf, Side, Subject, Table};
 
 /// Everything that is selected or open around the cluster.
 #[derive(Clone)]
@@ -173,7 +173,7 @@ impl Panels {
         }
     }
 
-    fn select(&mut self, selection: Selection) {
+    pub(in crate::state) fn select(&mut self, selection: Selection) {
         // The answer to a question about something else would be in the way.
         if selection == Selection::Nothing || selection != self.selection {
             self.why = None;
@@ -186,13 +186,13 @@ impl Panels {
     }
 
     /// Moves the focus to the client form, and preselects a client there.
-    const fn prepare_request(&mut self, client: Option<ClientId>) {
+    pub(in crate::state) const fn prepare_request(&mut self, client: Option<ClientId>) {
         self.request_focus += 1;
         self.ask_as = client;
         self.requests_open = true;
     }
 
-    fn show_tool(&mut self, tool: Option<Tool>) {
+    pub(in crate::state) fn show_tool(&mut self, tool: Option<Tool>) {
         self.tool = tool;
         if tool.is_some() {
             (self.selection, self.sheet, self.why, self.panel) = (Selection::Nothing, None, None, None);
@@ -252,50 +252,10 @@ impl Panels {
     pub(crate) fn inspects(&self) -> bool {
         self.selection != Selection::Nothing || self.sheet.is_some() || self.why.is_some()
     }
-}
 
-impl State {
-    pub(super) fn reduce_panels(&mut self, action: PanelAction) {
-        let panels = &mut self.panels;
-        match action {
-            PanelAction::Select(selection) => panels.select(selection),
-            PanelAction::NextMessage(forward) => self.select_next_message(forward),
-            PanelAction::Point(pointed) => panels.pointed = pointed,
-            PanelAction::Why(question) => self.ask_why(question),
-            PanelAction::WhyOf(record, at, question) => {
-                self.go_to_record(Some(record), Some(at));
-                self.ask_why(question);
-            }
-            PanelAction::GoTo(record, at) => self.go_to_record(Some(record), Some(at)),
-            PanelAction::Follow(cause) => self.follow(&cause),
-            PanelAction::WhyAgain => self.why_again(),
-            PanelAction::CloseWhy => panels.why = None,
-            PanelAction::Fill(form) => self.fill(form),
-            PanelAction::CloseForm => panels.sheet = None,
-            PanelAction::AskAs(client) => panels.prepare_request(Some(client)),
-            PanelAction::LookInto(side) => panels.side = side,
-            PanelAction::ShowMenu(menu) => panels.menu = menu,
-            PanelAction::Choose(open) => panels.show_panel(Panel::Compare, open),
-            PanelAction::ShowNewRun(open) => panels.show_panel(Panel::NewRun, open),
-            PanelAction::ShowTool(tool) => panels.show_tool(tool),
-            PanelAction::ShowRequests(true) => panels.prepare_request(None),
-            PanelAction::ShowRequests(false) => panels.requests_open = false,
-            PanelAction::ShowTable(table) => panels.table = table,
-            PanelAction::ShowPalette(open) => panels.show_dialog(Dialog::Palette, open),
-            PanelAction::ShowSaving(open) => panels.show_dialog(Dialog::Saving, open),
-            PanelAction::ShowAnswer(open) => panels.show_dialog(Dialog::Answer, open),
-            // The library closes after a choice, while the story still loads.
-            PanelAction::ShowLibrary(None) => panels.show_dialog(Dialog::Library(Shelf::Lessons), false),
-            PanelAction::ShowLibrary(Some(shelf)) => {
-                panels.show_dialog(Dialog::Library(shelf), true);
-                self.opening.wanted = None;
-            }
-            PanelAction::ShowSavedEvents(open) => panels.show_dialog(Dialog::SavedEvents, open),
-            PanelAction::ShowHelp(open) => panels.show_dialog(Dialog::Help, open),
-            PanelAction::ShowResult(open) => panels.show_dialog(Dialog::Result, open),
-            PanelAction::Teach(open) => {
-                panels.show_dialog(Dialog::Teaching(open.unwrap_or(Teaching::Class)), open.is_some());
-            }
-        }
+    /// Returns the kind of the message whose card is open in the lab.
+    pub(in crate::state) fn open_message(&self) -> Option<PacketClass> {
+        let Selection::Packet(packet) = self.selection else { return None };
+        Some(packet.what.kind.class())
     }
 }

@@ -3,17 +3,15 @@
 use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
-
 use yew::AttrValue;
 
+use crate::facts::results::Given;
 use crate::facts::tasks::Task;
 use crate::state::history::{StopId, Undone};
 use crate::state::learn::attack::{Attack, AttackAction};
 use crate::state::learn::lesson::{Learning, Taught, Turn};
 use crate::state::learn::practice::Practice;
 use crate::state::page::Page;
-use crate::state::viewpoint::note_of;
-use crate::state::{Action, BoardAction, State};
 
 /// A place of the page, with the data that exists only there.
 #[derive(Clone)]
@@ -199,40 +197,23 @@ impl Place {
             None => left,
         };
     }
-}
 
-impl State {
-    /// Returns the actions that lead to the lab. The cluster of a lesson or an attack comes along, and the whiteboard
-    /// gives way to the run.
-    pub(crate) fn steps_to_lab(&self) -> Vec<Action> {
-        let mut steps = Vec::new();
-        if self.place.page().is_some() {
-            steps.push(PlaceAction::ShowPage(None).into());
-        }
-        if self.whiteboard().is_some() {
-            steps.push(BoardAction::Close.into());
-        }
-        if self.place.of_run().is_learn() {
-            steps.push(PlaceAction::Learn(Turn::Lab).into());
-        }
-        steps
+    /// Whether the displayed stage has a future.
+    pub(in crate::state) fn can_play(&self) -> bool {
+        self.attack().is_some_and(|attack| !attack.is_over)
     }
 
-    pub(super) fn reduce_place(&mut self, action: PlaceAction) {
-        match action {
-            PlaceAction::Learn(turn) => self.turn(turn),
-            PlaceAction::Attack(action) => self.reduce_attack(action),
-            PlaceAction::ShowPage(page) => self.show_page(page),
-            PlaceAction::CloseTask => self.place.set_task(None),
-            PlaceAction::SetNote(text) => self.place.set_note(note_of(&text)),
-        }
+    /// Whether a question of the exam or of a teacher waits for its answer. The picture must not give it away.
+    pub(crate) fn is_examining(&self) -> bool {
+        self.lesson().is_some_and(Taught::is_test)
     }
 
-    /// Opens a page in front of the run. `None` closes it.
-    pub(super) fn show_page(&mut self, page: Option<Page>) {
-        self.place.cover_with(page);
-        self.playback.playing = false;
-        self.run.version += 1;
+    /// Returns the first answers in the displayed lesson or question.
+    pub(crate) fn given(&self) -> Vec<Given> {
+        if let Some(Page::Practice(practice)) = self.page() {
+            return Vec::from_iter(practice.given());
+        }
+        self.lesson().map_or_else(Vec::new, |taught| taught.given.clone())
     }
 }
 
@@ -240,6 +221,7 @@ impl State {
 mod tests {
     use super::*;
     use crate::fixture::{after, start};
+    use crate::state::State;
     use crate::state::page::YOURS;
 
     #[test]
@@ -248,10 +230,10 @@ mod tests {
         attack.welcome();
 
         let yours = after(Rc::new(attack), vec![PlaceAction::ShowPage(Some(Page::yours())).into(); 2]);
-        assert!(yours.place.is_yours() && yours.attack().is_none());
+        assert!(yours.place.is_yours() && yours.place.attack().is_none());
         assert_eq!(yours.link(None).as_deref(), Ok(YOURS));
 
         let back = after(yours, [PlaceAction::ShowPage(None).into()]);
-        assert!(back.attack().is_some());
+        assert!(back.place.attack().is_some());
     }
 }

@@ -1,63 +1,20 @@
 //! Recordings of real clusters. The page shows them like a run, but nobody can change them.
 
-use std::time::Duration;
-
-use raftarium_sim::core::Instant;
-use raftarium_sim::story::{count, list};
-use raftarium_sim::{Timeline, View};
-
-use crate::state::{About, State};
-
 /// The answer to a person who wants to change or share a recording.
 pub(crate) const UNCHANGED: &str = "This is a recording of a real cluster. \
     You can look at every moment, but not change it. To share it, send its files.";
-/// The shortest step in which the page reads a recording, and the largest number of steps. The page must see each event
-/// to mark it in the time bar, and it keeps only the latest ones.
-const STEP: (Duration, u32) = (Duration::from_millis(500), 500);
-
-impl State {
-    /// Plays a recording to its end, and passes some of its moments to `see`.
-    pub(super) fn at_end(timeline: Timeline, see: &mut dyn FnMut(&View)) -> Self {
-        let end = timeline.world().last_moment();
-        let (mut fresh, step) = (Self::of(timeline, false), STEP.0.max(end.since(Instant::ZERO) / STEP.1));
-        while fresh.playback.now < end {
-            let next = fresh.playback.now + step;
-            fresh.go(|timeline| timeline.seek(next));
-            see(&fresh.run.view);
-        }
-        fresh
-    }
-
-    /// Opens the recordings of real servers, at their end.
-    pub(crate) fn open_recordings(&mut self, files: Vec<(String, Vec<u8>)>) {
-        let replay = match Timeline::of_recordings(files.into_iter().map(|(name, bytes)| (name, bytes.into()))) {
-            Ok(replay) => replay,
-            Err(error) => return self.complain(About::Address, format!("The recording cannot be shown: {error}.")),
-        };
-        let mut known = Vec::new();
-        let fresh = Self::at_end(replay.timeline, &mut |view| {
-            known.extend(view.servers.iter().filter(|server| server.role.is_some()).map(|server| server.id));
-        });
-        known.sort_unstable();
-        known.dedup();
-        self.open_in_lab(fresh);
-        let length = count(self.playback.now.since(Instant::ZERO).as_secs(), "second", "seconds");
-        let notes: String = replay.notes.iter().map(|note| format!(" {note}")).collect();
-        self.complain(About::Success, format!("Opened a recording of {} with {length}.{notes}", list(&known)));
-    }
-}
 
 #[cfg(test)]
 mod tests {
     use std::rc::Rc;
 
     use raftarium_sim::Command;
-    use raftarium_sim::core::{NodeId, Role};
+    use raftarium_sim::core::{Instant, NodeId, Role};
     use raftarium_sim::why::{Asks, Question, Thing};
 
     use super::*;
     use crate::fixture::{after, start};
-    use crate::state::{OpenAction, PanelAction, PlaybackAction, RunAction};
+    use crate::state::{OpenAction, PanelAction, PlaybackAction, RunAction, State};
 
     /// The recording of a leader, without those of the other servers.
     fn opened() -> Rc<State> {

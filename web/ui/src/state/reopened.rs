@@ -1,17 +1,12 @@
 //! A run from a link or a file, and whether this version plays it differently.
 
 use std::rc::Rc;
-use std::time::Duration;
 
 use raftarium_sim::core::Instant;
-use raftarium_sim::{Comparison, Likeness, RunError, Shared, Stored};
+use raftarium_sim::{Comparison, Likeness, RunError, Stored};
 
+use crate::state::LiveRun;
 use crate::state::address::AHEAD_MAX;
-use crate::state::{About, Extras, LiveRun, Scheduled, State};
-use crate::widgets::seconds;
-
-/// A long run is played in pieces of this length. The timeline keeps the records of a piece even with 51 servers.
-const PIECE: Duration = Duration::from_secs(5);
 
 /// The stored data of the displayed run.
 #[derive(Debug)]
@@ -43,57 +38,11 @@ impl Reopened {
     }
 }
 
-impl State {
-    /// Opens a stored run like [`State::open`], and compares it with its saved results.
-    ///
-    /// # Errors
-    ///
-    /// If a command of the run is invalid.
-    fn reopen(stored: Stored, schedule: Vec<Scheduled>, playing: bool) -> Result<Self, RunError> {
-        let at = stored.shared.at.map(|at| at.min(AHEAD_MAX));
-        let first_piece = at.map(|at| at.min(Instant::ZERO + PIECE));
-        let mut state = Self::open(Shared { at: first_piece, ..stored.shared.clone() }, playing)?;
-        if let Some(at) = at.filter(|at| *at > state.playback.now) {
-            state.replay_until(at);
-        }
-
-        Reopened::compare(stored, &mut state.run)?;
-        state.run.schedule = Rc::new(schedule);
-        Ok(state)
-    }
-
-    /// Plays the run up to `end`. The timeline drops old records, so the story and the time bar read them on the way.
-    pub(super) fn replay_until(&mut self, end: Instant) {
-        let mut next = self.playback.now + PIECE;
-        while next < end {
-            self.go(|timeline| timeline.seek(next));
-            next = next + PIECE;
-        }
-        self.go(|timeline| timeline.seek(end));
-    }
-
-    /// Opens a run in the lab.
-    pub(crate) fn open_run(&mut self, stored: Stored, Extras { schedule, viewpoint }: Extras, playing: bool) {
-        let too_late = stored.shared.at.filter(|at| *at > AHEAD_MAX);
-        match Self::reopen(stored, schedule, playing) {
-            Ok(fresh) => {
-                self.open_in_lab(fresh);
-                self.take_viewpoint(viewpoint);
-                if let Some(at) = too_late {
-                    let (saved, limit) = (seconds(at), seconds(AHEAD_MAX));
-                    let text =
-                        format!("The run was saved at {saved}, but opens only up to {limit}. Play it to see the rest.");
-                    self.complain(About::Address, text);
-                }
-            }
-            Err(error) => self.complain(About::Address, format!("The run cannot be shown: {error}.")),
-        }
-    }
-
+impl LiveRun {
     /// Returns the run for a link or a file, with the time `at` and with its check.
     pub(crate) fn stored(&self, at: Option<Instant>) -> Stored {
-        let (shared, check) = (self.shared(at), self.run.timeline.borrow().check());
-        match &self.run.reopened {
+        let (shared, check) = (self.shared(at), self.timeline.borrow().check());
+        match &self.reopened {
             Some(it) => it.stored.continued(shared, check, || it.comparison.likeness == Likeness::Same),
             None => Stored::new(shared, check),
         }
@@ -107,7 +56,7 @@ mod tests {
 
     use super::*;
     use crate::fixture::{after, at, start};
-    use crate::state::{Action, NoticeAction, OpenAction, RunAction};
+    use crate::state::{About, Action, Extras, NoticeAction, OpenAction, RunAction, State};
 
     fn crash(server: u64) -> Action {
         RunAction::Do(Command::Crash { server: NodeId(server) }).into()
@@ -126,9 +75,9 @@ mod tests {
     #[test]
     fn the_address_checks_the_whole_known_run() {
         let rewound = after(start(), [at(1_000), crash(1), at(3_000), at(500)]);
-        let again = opened(rewound.stored(Some(rewound.playback.now)));
-        let later = after(opened(rewound.stored(None)), [at(4_000)]);
-        let changed = after(opened(rewound.stored(None)), [at(100), crash(2), at(700)]);
+        let again = opened(rewound.run.stored(Some(rewound.playback.now)));
+        let later = after(opened(rewound.run.stored(None)), [at(4_000)]);
+        let changed = after(opened(rewound.run.stored(None)), [at(100), crash(2), at(700)]);
         for (state, until) in [(rewound, "3.000"), (again, "3.000"), (later, "4.000"), (changed, "0.700")] {
             assert!(!state.run.warns);
             assert_eq!(
@@ -140,7 +89,7 @@ mod tests {
 
     #[test]
     fn a_link_to_a_late_moment_keeps_its_story_and_tells_where_it_stops() {
-        let mut stored = start().stored(None);
+        let mut stored = start().run.stored(None);
         stored.shared.at = Some(Instant::from_millis(3_600_000));
 
         let state = opened(stored);
@@ -153,7 +102,7 @@ mod tests {
 
     #[test]
     fn the_address_keeps_a_warning_until_the_run_changes() {
-        let mut stored = after(start(), [at(1_000), crash(1), at(2_000)]).stored(None);
+        let mut stored = after(start(), [at(1_000), crash(1), at(2_000)]).run.stored(None);
         stored.shared.run.setup.seed += 1;
         let state = opened(stored);
         assert!(state.run.warns);

@@ -3,17 +3,23 @@
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 
-use raftarium_sim::core::{Instant, NodeId};
-use raftarium_sim::story::Story;
+use raftarium_sim::core::{Body, EntryId, Instant, NodeId};
+use raftarium_sim::levels::entry_at;
+use raftarium_sim::outlook::Prospect;
+use raftarium_sim::story::{Story, sentence_in};
 use raftarium_sim::swarm::Chaos;
 use raftarium_sim::{
-    BranchId, ClientId, Command, Difference, Op, Record, RecordId, Retries, Setup, Timeline, TraceEvent, View,
+    BranchId, ClientId, Command, Difference, Op, PacketView, Record, RecordId, RequestId, Retries, Setup, Shared,
+    Timeline, TraceEvent, View, World, outlook,
 };
 
 use crate::facts::branches::Branches;
+use crate::facts::diagram::first_wrong;
 use crate::facts::digest::Digest;
 use crate::facts::forms::{Fault, Field};
 use crate::facts::names::LinkState;
+use crate::picture::ring::Cargo;
+use crate::state::foreign::script::tested::plain_sentence;
 use crate::state::lab::tools::Order;
 use crate::state::{Operating, Other, Scheduled, Side, branches, foreign, reopened};
 
@@ -208,6 +214,79 @@ impl LiveRun {
     /// Whether the run takes commands. A recording doesn't.
     pub(crate) fn is_simulated(&self) -> bool {
         self.foreign.is_none() && !self.timeline.borrow().world().is_recorded()
+    }
+
+    /// Returns the sentence for a record among the `records` of this run.
+    pub(crate) fn sentence(&self, record: &Record, records: &[Record]) -> String {
+        self.plain_sentence(record).unwrap_or_else(|| sentence_in(record, records, &self.setup))
+    }
+
+    /// Returns the sentence for an event whose usual causes may be untrue, because its Raft has failed a test.
+    pub(in crate::state) fn plain_sentence(&self, record: &Record) -> Option<String> {
+        if self.is_tested() { plain_sentence(record) } else { None }
+    }
+
+    /// Whether the run is a recording with the verdict of its own test.
+    pub(crate) fn is_tested(&self) -> bool {
+        self.foreign.as_ref().is_some_and(|foreign| foreign.verdict.is_some())
+    }
+
+    /// Returns the first and the last time of the action with a command at `at`.
+    pub(in crate::state) fn press_at(&self, at: Instant) -> (Instant, Instant) {
+        let here = |(first, last): &&(Instant, Instant)| (*first..=*last).contains(&at);
+        self.together.iter().find(here).copied().unwrap_or((at, at))
+    }
+
+    /// Returns the run with the time `at`, but without its check.
+    pub(crate) fn shared(&self, at: Option<Instant>) -> Shared {
+        let with = self.other.as_ref().map(|other| other.difference().clone());
+        Shared { at, with, ..self.timeline.borrow().run().into() }
+    }
+
+    /// Returns the stored part of the trace. The position of a record in it may differ from its id.
+    pub(crate) fn all_records(&self) -> Ref<'_, [Record]> {
+        Ref::map(self.timeline.borrow(), Timeline::all_records)
+    }
+
+    /// Returns the servers that break a rule on purpose.
+    pub(crate) fn mistaken(&self) -> Vec<NodeId> {
+        let timeline = self.timeline.borrow();
+        let errs = |id: &NodeId| timeline.world().settings(*id).is_some_and(|settings| !settings.mistakes.is_empty());
+        self.view.servers.iter().map(|server| server.id).filter(errs).collect()
+    }
+
+    /// Returns the last write in each message with entries, if it is short enough for a label.
+    pub(crate) fn cargo(&self) -> Cargo {
+        let timeline = self.timeline.borrow();
+        let label = |packet: &PacketView| {
+            let Body::AppendRequest(request) = &timeline.world().message(packet.id)?.body else { return None };
+            let last = request.entries.last()?.id;
+            let mut stored = self.view.servers.iter().filter_map(|server| entry_at(server, last.index));
+            let write = stored.find(|entry| entry.id == last)?.op.as_ref()?.to_string();
+            let more = if request.entries.len() > 1 { "… " } else { "" };
+            (write.len() <= 6).then(|| (packet.id, format!("{more}{write}")))
+        };
+        self.view.packets.iter().filter_map(label).collect()
+    }
+
+    /// Returns the first request with an answer that is not linearizable.
+    pub(crate) fn first_wrong(&self) -> Option<RequestId> {
+        first_wrong(&self.view, &self.all_records())
+    }
+
+    /// Returns the future of an entry at the displayed moment.
+    pub(crate) fn prospect(&self, entry: EntryId) -> Prospect {
+        outlook::entry(&self.timeline.borrow(), entry)
+    }
+
+    /// Returns the number of records up to now.
+    pub(crate) fn record_count(&self) -> usize {
+        usize::try_from(self.timeline.borrow().world().record_count()).unwrap_or(usize::MAX)
+    }
+
+    /// Calls `look` with the simulated world.
+    pub(crate) fn with_world<T>(&self, look: impl FnOnce(&World) -> T) -> T {
+        look(self.timeline.borrow().world())
     }
 }
 

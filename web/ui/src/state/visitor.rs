@@ -7,7 +7,6 @@ use yew::AttrValue;
 use crate::browser::storage;
 use crate::facts::ease::Ease;
 use crate::facts::progress::Progress;
-use crate::state::State;
 use crate::state::news::Voice;
 
 /// The key of the progress in the store.
@@ -41,31 +40,11 @@ pub(crate) enum VisitorAction {
     AddResults(String),
 }
 
-impl State {
-    pub(super) fn reduce_visitor(&mut self, action: VisitorAction) {
-        match action {
-            VisitorAction::SetVoice(voice) => self.visitor.voice = voice,
-            VisitorAction::SetEase(ease) => self.visitor.ease = ease,
-            VisitorAction::SyncWork => {
-                self.sync_progress();
-                self.refresh_practice();
-                self.lectures.answers.refresh();
-            }
-            VisitorAction::ForgetExam => Rc::make_mut(&mut self.visitor.progress).forget_exam(),
-            VisitorAction::SetResults(text) => self.visitor.results = text.into(),
-            VisitorAction::AddResults(text) => self.add_results(&text),
-        }
-    }
-
-    /// Returns the progress to save. `None` until a first visitor has decided how to begin.
-    pub(crate) fn progress_to_save(&self) -> Option<Rc<Progress>> {
-        let has_decided = !self.place.of_run().attack().is_some_and(|attack| attack.welcomes);
-        has_decided.then(|| Rc::clone(&self.visitor.progress))
-    }
-
-    fn sync_progress(&mut self) {
-        let base = self.visitor.stored_progress.as_deref();
-        let stored = match self.progress_to_save() {
+impl Visitor {
+    /// Saves the progress of this tab, if it has any `to_save`, and takes over the progress of other tabs.
+    pub(in crate::state) fn sync_progress(&mut self, to_save: Option<Rc<Progress>>) {
+        let base = self.stored_progress.as_deref();
+        let stored = match to_save {
             Some(own) if base != Some(&*own) => {
                 Some(storage::save(COURSE, base.map(Progress::to_text).as_deref(), &own.to_text()))
             }
@@ -74,8 +53,8 @@ impl State {
 
         let is_first_visit = stored.is_none() && base.is_none();
         if !is_first_visit {
-            self.visitor.progress = Rc::new(Progress::read(&stored.unwrap_or_default()));
-            self.visitor.stored_progress = Some(Rc::clone(&self.visitor.progress));
+            self.progress = Rc::new(Progress::read(&stored.unwrap_or_default()));
+            self.stored_progress = Some(Rc::clone(&self.progress));
         }
     }
 }

@@ -4,18 +4,19 @@ use raftarium_sim::World;
 use yew::prelude::*;
 
 use crate::lab::actions::press;
+use crate::lab::actions::verbs::scene::{action_of, with_scene};
 use crate::lab::actions::verbs::{Group, Item, menu};
 use crate::state::{Dispatch, Menu, PanelAction, State, Subject, on};
 
 /// Returns the buttons for `subject`. Labels call it `name`. A recording has only questions.
 pub(crate) fn buttons(dispatch: &Dispatch, state: &State, subject: Subject, name: &str) -> Html {
-    let groups = state.with_scene(|scene| menu(scene, subject));
+    let groups = with_scene(state, |scene| menu(scene, subject));
     let buttons = groups.iter().take(1).flat_map(|(_, items)| items).map(|item| button(dispatch, state, item));
     let asks = groups.iter().filter(|(group, _)| *group == Group::Why).flat_map(|(_, items)| items);
     let asks: Vec<Html> = asks.map(|item| question(dispatch, state, item)).collect();
     html! {
         <>
-        if !state.with_world(World::is_recorded) {
+        if !state.run.with_world(World::is_recorded) {
             <div class="actions" role="group" aria-label={format!("Actions for {name}")}>
                 { for buttons }
                 if groups.len() > 1 {
@@ -42,7 +43,7 @@ pub(crate) fn open_menu(dispatch: &Dispatch, subject: Subject) -> Callback<Mouse
 fn question(dispatch: &Dispatch, state: &State, item: &Item) -> Html {
     html! {
         <li key={item.verb.name}>
-            <button type="button" class="ask-why" title={item.verb.says} aria-keyshortcuts={item.verb.key} onclick={on(dispatch, state.action(item.verb, item.subject))}>{ item.verb.name }</button>
+            <button type="button" class="ask-why" title={item.verb.says} aria-keyshortcuts={item.verb.key} onclick={on(dispatch, action_of(state, item.verb, item.subject))}>{ item.verb.name }</button>
         </li>
     }
 }
@@ -58,7 +59,7 @@ fn button(dispatch: &Dispatch, state: &State, item: &Item) -> Html {
             aria-disabled={item.refusal.as_ref().map(|_| "true")}
             aria-keyshortcuts={item.verb.key}
             {title}
-            onclick={on(dispatch, state.action(item.verb, item.subject))}
+            onclick={on(dispatch, action_of(state, item.verb, item.subject))}
         >
             { &item.name }
         </button>

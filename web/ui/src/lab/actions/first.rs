@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::facts::names;
 use crate::facts::repairs::repairs;
+use crate::lab::actions::verbs::scene::with_scene;
 use crate::state::{About, Action, NoticeAction, RunAction, State, latest, use_dispatch};
 
 #[derive(Clone, Properties, PartialEq)]
@@ -17,7 +18,7 @@ pub(crate) struct Props {
 impl Props {
     pub(crate) fn of(state: &State) -> Self {
         let view = &state.run.view;
-        let has_faults = state.with_world(|world| !repairs(world, view).is_empty());
+        let has_faults = state.run.with_world(|world| !repairs(world, view).is_empty());
         Self { has_leader: names::leader(view).is_some(), needs_healing: has_faults || !state.run.schedule.is_empty() }
     }
 }
@@ -73,7 +74,7 @@ pub(crate) fn FirstButtons(props: &Props) -> Html {
 }
 
 fn write(state: &State) -> Action {
-    state.with_scene(|scene| scene.write(None))
+    with_scene(state, |scene| scene.write(None))
 }
 
 fn crash_leader(view: &View) -> Action {
@@ -99,7 +100,7 @@ pub(crate) fn split(view: &View) -> Action {
 }
 
 fn heal(state: &State) -> Action {
-    state.with_scene(|scene| scene.heal())
+    with_scene(state, |scene| scene.heal())
 }
 
 fn cannot(reason: &str) -> Action {
@@ -170,7 +171,7 @@ mod tests {
         let state = after(start(), [at(1_000), RunAction::DoAll(faults).into()]);
         assert!(Props::of(&state).needs_healing);
 
-        assert_eq!(pressed(state, heal).with_world(raftarium_sim::World::mends), []);
+        assert_eq!(pressed(state, heal).run.with_world(raftarium_sim::World::mends), []);
     }
 
     #[test]

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::browser::document;
 use crate::lab::actions::press::{self, Edges};
+use crate::lab::actions::verbs::scene::{action_of, with_scene};
 use crate::lab::actions::verbs::{Group, Item, menu};
 use crate::state::{Menu, PanelAction, latest, on, use_dispatch};
 use crate::widgets::dialog::use_modal;
@@ -55,7 +56,7 @@ pub(crate) fn VerbMenu(props: &Props) -> Html {
             }
         })
     };
-    let groups = state.with_scene(|scene| menu(scene, props.menu.subject));
+    let groups = with_scene(&state, |scene| menu(scene, props.menu.subject));
     let hear = |words: String| {
         let hint = hint.setter();
         let set = Callback::from(move |()| hint.set(words.clone()));
@@ -63,7 +64,7 @@ pub(crate) fn VerbMenu(props: &Props) -> Html {
     };
     let item = |item: &Item| {
         let (onfocus, onmouseenter) = hear(item.refusal.clone().unwrap_or_else(|| item.verb.says.to_owned()));
-        let action = state.action(item.verb, item.subject);
+        let action = action_of(&state, item.verb, item.subject);
         let (dispatch, modal) = (dispatch.clone(), modal.clone());
         let onclick = Callback::from(move |event: MouseEvent| {
             // A group has opened below the pointer, and this is the second click of a double-click on it.

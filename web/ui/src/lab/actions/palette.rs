@@ -9,6 +9,7 @@ use crate::common::library::shelf::Cards;
 use crate::facts::forms::Form;
 use crate::lab::actions::form;
 use crate::lab::actions::verbs::find::{Gives, Hit, Wish, find};
+use crate::lab::actions::verbs::scene::with_scene;
 use crate::state::{PanelAction, Shelf, Subject, latest, on, use_dispatch};
 use crate::widgets::dialog::use_modal;
 use crate::widgets::finder::{Words, use_finder};
@@ -32,7 +33,7 @@ pub(crate) fn Palette() -> Html {
     let stories: Vec<(Shelf, &Cards)> =
         shelves.into_iter().zip(&lists).filter_map(|(shelf, cards)| Some((shelf, &**cards.as_ref()?))).collect();
     let wish = Wish { text: finder.text(), of: of.as_deref(), stories: &stories };
-    let found: Rc<[Hit]> = state.with_scene(|scene| find(scene, wish, Subject::of(state.panels.selection))).into();
+    let found: Rc<[Hit]> = with_scene(&state, |scene| find(scene, wish, Subject::of(state.panels.selection))).into();
     let count = found.len();
     let at = finder.at(count);
     let take = {

@@ -24,7 +24,7 @@ pub(crate) fn rings(state: &State) -> Html {
                 selection={state.panels.selection}
                 pointed={state.panels.pointed}
                 ease={state.visitor.ease}
-                mistaken={Rc::new(cluster.mistaken())}
+                mistaken={Rc::new(cluster.run.mistaken())}
             />
         }
     })

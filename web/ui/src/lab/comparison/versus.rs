@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use crate::common::time_link::time_link;
 use crate::lab::comparison::words::{advice, broken, outcome, sides};
+use crate::lab::time_link::time_link;
 use crate::state::{Dispatch, PanelAction, PlaybackAction, RunAction, Side, State, on};
 use crate::widgets::seconds;
 

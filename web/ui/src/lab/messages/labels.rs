@@ -204,7 +204,7 @@ mod tests {
             state.go(|timeline| timeline.seek(Instant::from_millis(step * 190)));
             let server = NodeId(1 + (step * 2 + seed) % u64::from(servers));
             let write = fixture::request(ClientId(1 + step as u32 % 3), Op::Put { key: "x".into(), value: "1".into() });
-            let fault = state.with_world(|world| Chaos::Wild.draw(world));
+            let fault = state.run.with_world(|world| Chaos::Wild.draw(world));
             for command in fault.into_iter().chain([write, Command::TimeOut { server }]) {
                 // The server may be down, and the client may be busy.
                 _ = state.try_dispatch(command);
@@ -216,7 +216,7 @@ mod tests {
     /// Calls `look` with the diagram of a stretch of time.
     fn with_picture(state: &State, stretch: Stretch, sizes: &[(f64, Room)], mut look: impl FnMut(&Picture<'_>)) {
         let (view, (from, to)) = (&state.run.view, stretch.bounds());
-        let scene = Scene::read(&state.all_records(), view, from, to, state.run.longest_flight);
+        let scene = Scene::read(&state.run.all_records(), view, from, to, state.run.longest_flight);
         let (servers, clients) = (view.servers.len(), state.run.setup.clients as usize);
         for &(width, room) in sizes {
             let size = Size { width, height: Chart::height(servers, clients, room) };

@@ -5,7 +5,6 @@ pub(crate) mod chart;
 pub(crate) mod grips;
 pub(crate) mod keys;
 mod labels;
-pub(crate) mod lives;
 pub(crate) mod paint;
 mod picture;
 
@@ -85,7 +84,7 @@ pub(crate) fn SpaceTime(props: &Props) -> Html {
         Chart { size: Size { width, height }, stretch: stretch.at(state.playback.now), numbering, servers, clients };
     let (from, to) = chart.stretch.bounds();
     let scene = use_memo((from, to, state.run.view.hash, state.run.view.step, state.playback.end), |_| {
-        Rc::new(Scene::read(&state.all_records(), &state.run.view, from, to, state.run.longest_flight))
+        Rc::new(Scene::read(&state.run.all_records(), &state.run.view, from, to, state.run.longest_flight))
     });
     let scene = Rc::clone(&scene);
     let seen = Seen { chart, unit, scene: Rc::clone(&scene) };
@@ -100,7 +99,7 @@ pub(crate) fn SpaceTime(props: &Props) -> Html {
         let (seen, state, change) = (seen.clone(), state.clone(), change.clone());
         Callback::from(move |event: KeyboardEvent| keys::press(&event, &seen, &state, &change))
     };
-    let wrong = state.first_wrong();
+    let wrong = state.run.first_wrong();
     let lit = lit(state, &scene);
     let lane = match state.panels.pointed {
         Pointed::Server(id) => Some(Address::Server(id)),

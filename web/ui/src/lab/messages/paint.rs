@@ -7,10 +7,10 @@ use raftarium_sim::{Address, ClientId, PacketKind};
 use web_sys::CanvasRenderingContext2d;
 
 use crate::facts::diagram::{End, MomentKind};
+use crate::facts::lives::Phase;
 use crate::facts::request::{Standing, standing};
 use crate::lab::messages::chart::{Chart, SIDE, usual};
 use crate::lab::messages::labels::{Kind, placed};
-use crate::lab::messages::lives::Phase;
 use crate::lab::messages::picture::{Call, Picture};
 use crate::picture::ring::packet::{Shape, glyph};
 use crate::picture::ring::paint::Palette;

@@ -4,8 +4,8 @@ use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::{Address, PacketId, Request, RequestStatus};
 
 use crate::facts::diagram::Scene;
+use crate::facts::lives::{Lives, Phase};
 use crate::lab::messages::chart::Chart;
-use crate::lab::messages::lives::{Lives, Phase};
 
 /// The data to draw.
 pub(crate) struct Picture<'a> {

@@ -6,9 +6,9 @@ use raftarium_sim::why::Question;
 use raftarium_sim::{Request, RequestId, View};
 use yew::prelude::*;
 
-use crate::common::questions::of_request;
-use crate::common::time_link::time_link;
 use crate::facts::request::{asked, standing, status};
+use crate::lab::questions::of_request;
+use crate::lab::time_link::time_link;
 use crate::state::{PanelAction, on, use_dispatch};
 use crate::widgets::keyed;
 

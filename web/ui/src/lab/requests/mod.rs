@@ -30,7 +30,7 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn Clients(props: &Props) -> Html {
     let Props { view, clients, focus_count, ask_as } = props;
-    let wrong = if view.violations.is_empty() { None } else { latest().shown().first_wrong() };
+    let wrong = if view.violations.is_empty() { None } else { latest().shown().run.first_wrong() };
 
     let close: Callback<()> = on(&use_dispatch(), PanelAction::ShowRequests(false));
     let onclick = close.reform(|_| ());

@@ -7,8 +7,8 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::why::{Asks, Question, Thing};
 use yew::prelude::*;
 
-use crate::common::questions::of_record;
 use crate::lab::comparison::words::broken;
+use crate::lab::questions::of_record;
 use crate::state::{About, Action, Notice, NoticeAction, PanelAction, State, on, use_dispatch};
 use crate::widgets::icon::{Picture, icon};
 
@@ -41,8 +41,8 @@ pub(crate) fn said(state: &State) -> Option<Said> {
 
 /// Returns the sentence for the latest notable event. `None` if there was none yet.
 fn latest(state: &State) -> Option<Said> {
-    let records = state.all_records();
-    let count = state.record_count();
+    let records = state.run.all_records();
+    let count = state.run.record_count();
     let until = state.run.digest.notable.partition_point(|id| (id.0 as usize) < count);
     let notable = state.run.digest.notable.get(until.checked_sub(1)?)?.0 as usize;
     let first = records.first()?.id.0 as usize;
@@ -52,7 +52,7 @@ fn latest(state: &State) -> Option<Said> {
     let record =
         if !state.playback.playing && last.at == state.playback.now && notable.at < last.at { last } else { notable };
     let why = of_record(record).map(|question| PanelAction::WhyOf(record.id, record.at, question).into());
-    Some(Said { text: state.sentence(record, &records), at: Some(record.at), why, broken: false })
+    Some(Said { text: state.run.sentence(record, &records), at: Some(record.at), why, broken: false })
 }
 
 #[derive(Properties, PartialEq)]

@@ -9,8 +9,9 @@ use raftarium_sim::core::Role;
 use raftarium_sim::{Command, LocalChange, Pace, ServerView, TICKETS, Tickets, View};
 use yew::prelude::*;
 
-use crate::facts::clients;
 use crate::lab::actions::first::split;
+use crate::lab::actions::verbs::scene::with_scene;
+use crate::lab::clients;
 use crate::lab::tools::task::{Actions, NO_FOLLOWER, Outcome, Task, followers, leader};
 use crate::lab::tools::tickets::{left_in_cluster, purchase, sales, waiting};
 use crate::state::{Dispatch, RunAction, State};
@@ -20,7 +21,7 @@ const BUYERS: u32 = TICKETS / 2 + 1;
 
 const SELL: Task = Task { name: "Split, and sell on both sides", stages: &[partition, sell] };
 const MERGE: Task =
-    Task { name: "Heal, and merge", stages: &[|state| Ok(vec![state.with_scene(|scene| scene.heal())])] };
+    Task { name: "Heal, and merge", stages: &[|state| Ok(vec![with_scene(state, |scene| scene.heal())])] };
 
 pub(super) fn panel(dispatch: &Dispatch, state: &State) -> Html {
     let view = &state.run.view;

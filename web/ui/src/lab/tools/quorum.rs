@@ -8,7 +8,7 @@ use raftarium_sim::swarm::operator::Goal;
 use raftarium_sim::{Command, SERVERS_MAX};
 use yew::prelude::*;
 
-use crate::common::margin::MarginAdvice;
+use crate::lab::margin::MarginAdvice;
 use crate::lab::tools::checks::{consistency, health};
 use crate::lab::tools::operate::Plans;
 use crate::lab::tools::task::{Actions, Outcome, Task, followers, leader, operator_is_free};
@@ -22,7 +22,7 @@ const WEAKEN: Task = Task { name: "Crash servers, then try a restart", stages: &
 
 pub(super) fn panel(dispatch: &Dispatch, state: &State) -> Html {
     let (status, operating) = (cluster_status(&state.run), Operating::of(&state.run));
-    let obstacle = operating.rest().and_then(|goal| state.with_world(|world| goal.obstacle(world)));
+    let obstacle = operating.rest().and_then(|goal| state.run.with_world(|world| goal.obstacle(world)));
     html! {
         <>
             <p>{ "It changes the cluster in an order that always keeps a majority, the quorum." }</p>

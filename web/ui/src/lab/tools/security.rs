@@ -22,7 +22,7 @@ struct Forgery {
 
 pub(super) fn panel(dispatch: &Dispatch, state: &State) -> Html {
     let outcome = outcome(state).unwrap_or(Outcome::Ahead("An attacker sends an entry in the name of the leader."));
-    let is_on = state.with_world(World::protection) == Protection::Channel;
+    let is_on = state.run.with_world(World::protection) == Protection::Channel;
     let switch = RunAction::Do(Command::Protect { by: if is_on { Protection::None } else { Protection::Channel } });
 
     let status = state.run.view.status();
@@ -53,7 +53,7 @@ fn forge(state: &State, by: Protection) -> Actions {
     let status = state.run.view.status();
     let (from, to) = (leader(&status)?, *followers(&status).first().ok_or(NO_FOLLOWER)?);
 
-    let protect = (state.with_world(World::protection) != by).then_some(Command::Protect { by });
+    let protect = (state.run.with_world(World::protection) != by).then_some(Command::Protect { by });
     Ok(vec![RunAction::DoAll(protect.into_iter().chain([attack(from, to)]).collect()).into()])
 }
 
@@ -96,7 +96,7 @@ fn forged_entry(view: &View, id: NodeId) -> Option<&Op> {
 /// Tells the fate of the last forgery. `None` if the trace has none so far.
 fn outcome(state: &State) -> Option<Outcome> {
     let Forgery { at, from, to, .. } = forgeries(state).pop()?;
-    let records = state.all_records();
+    let records = state.run.all_records();
     let later = records[records.partition_point(|record| record.at < at)..].iter();
     let mut later = later.take_while(|record| record.id.0 < state.run.view.records);
 

@@ -41,7 +41,7 @@ pub(crate) fn Evidence(Props { attack, view }: &Props) -> Html {
                     { for figures.iter().map(figure) }
                 </div>
                 if !attack.is_first_look() {
-                    { latest().with_world(|world| logs(&Ledger::new(attack, view, world))) }
+                    { latest().run.with_world(|world| logs(&Ledger::new(attack, view, world))) }
                 }
             </div>
         </section>

@@ -191,7 +191,7 @@ fn next_label(attack: &Attack) -> Option<String> {
         (Stage::Damage, Some(damage)) => Some(damage.loss.trigger.clone()),
         (Stage::Loss, _) => attack.level.off.is_some().then(|| "Switch the rule on".to_owned()),
         (Stage::Decision, _) => Some("Next".to_owned()),
-        (Stage::WithRule, _) => Some(latest().next_in_lecture().unwrap_or_else(|| next_on_path(attack))),
+        (Stage::WithRule, _) => Some(latest().lectures.next_in_lecture().unwrap_or_else(|| next_on_path(attack))),
         _ => Some("Play with the rule".to_owned()),
     }
 }
@@ -251,7 +251,9 @@ fn next_on_path(attack: &Attack) -> String {
 /// Returns a button for the next attack, if Next leads to a lesson.
 fn skip_lesson(dispatch: &Dispatch, attack: &Attack) -> Option<Html> {
     let name = attack.name.clone()?;
-    if latest().next_in_lecture().is_some() || attack.successor(&latest().visitor.progress).shelf != Shelf::Lessons {
+    if latest().lectures.next_in_lecture().is_some()
+        || attack.successor(&latest().visitor.progress).shelf != Shelf::Lessons
+    {
         return None;
     }
 

@@ -108,7 +108,7 @@ fn picture(address: &str) -> Option<Html> {
 pub(crate) fn CodeDialog() -> Html {
     let dispatch = use_dispatch();
     let modal = use_modal(on(&dispatch, PanelAction::Teach(None)));
-    let published = use_memo((), |()| latest().published());
+    let published = use_memo((), |()| latest().lectures.published());
 
     let closing = modal.clone();
     let onkeydown = move |event: KeyboardEvent| {

@@ -12,7 +12,7 @@ use crate::state::learn::lesson::{Taught, Variable};
 /// Returns the table of the displayed beat, if it has one.
 pub(crate) fn data(state: &State, view: &View) -> Html {
     let mut variables = state.place.lesson().map(Taught::variables).unwrap_or_default();
-    let has_clients = state.has_data();
+    let has_clients = state.place.has_data();
     let has_states = has_clients || variables.contains(&Variable::StateMachine);
     variables.retain(|variable| *variable != Variable::StateMachine);
     let states = AttrValue::from(if has_states { states(view).join(" · ") } else { String::new() });

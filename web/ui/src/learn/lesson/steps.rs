@@ -23,7 +23,7 @@ pub(super) fn step_bar(dispatch: &Dispatch, taught: &Taught) -> StepBar {
 
     let next = StepButton::next(Some(turn(dispatch, Turn::Next)));
     if taught.ends()
-        && let Some(label) = latest().next_in_lecture()
+        && let Some(label) = latest().lectures.next_in_lecture()
     {
         bar.next = Some(next.labelled(&label));
         return bar;

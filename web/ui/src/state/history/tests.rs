@@ -5,11 +5,12 @@ use raftarium_sim::{BranchId, Command};
 use super::saved::Unsaved;
 use super::*;
 use crate::fixture::{after, at, start};
+use crate::state::address::Address;
 use crate::state::lab::whiteboard::Draft;
 use crate::state::learn::lesson::Turn;
 use crate::state::{
-    Action, BoardAction, Extras, OpenAction, Opened, Page, PanelAction, PlaceAction, PlaybackAction, RunAction,
-    Selection, Shelf, Side,
+    About, Action, BoardAction, Extras, OpenAction, Opened, Page, PanelAction, PlaceAction, PlaybackAction, RunAction,
+    Selection, Shelf, Side, address,
 };
 
 const LESSON: &str = include_str!("../../../../../static/lessons/04-the-leader-crashes.json");
@@ -65,7 +66,7 @@ fn reloaded(state: &State) -> Option<State> {
 
 #[test]
 fn back_and_forward_return_to_each_stop_as_it_was_left() {
-    let file = || OpenAction::Open(Box::new(start().stored(None)), Extras::default()).into();
+    let file = || OpenAction::Open(Box::new(start().run.stored(None)), Extras::default()).into();
     let compare = || RunAction::Compare("pre_vote:true".parse().expect("a difference")).into();
     let board = || BoardAction::TakeMoment(None).into();
     let ways: [(Vec<Action>, Action); 12] = [

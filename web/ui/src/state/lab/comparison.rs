@@ -1,25 +1,17 @@
 //! Comparisons of the run with a second one that differs in one point.
 
-use std::cell::RefCell;
 use std::rc::Rc;
-use std::time::Duration;
 
-use raftarium_sim::{Difference, DifferenceError, Lockstep, Parting, RUN_END, RecordId, Timeline, TraceEvent};
+use raftarium_sim::{Difference, Lockstep, Parting, RecordId, TraceEvent};
 
-use crate::state::{About, Panel, Panels, Side, State, last_run};
-use crate::widgets::seconds;
-use crate::widgets::sentence;
-
-/// The search for the first difference ends after this many steps.
-const STEPS: u32 = 300;
-const STEP: Duration = Duration::from_millis(100);
+use crate::state::State;
 
 /// The second cluster of a comparison.
 #[derive(Clone)]
 pub(crate) struct Other {
     /// The state of a page with only this cluster.
     pub(crate) state: State,
-    lockstep: Lockstep,
+    pub(in crate::state) lockstep: Lockstep,
 }
 
 impl Other {
@@ -32,8 +24,8 @@ impl Other {
     }
 
     /// Executes the commands of `first`, and goes to the same moment. Returns an error if a command failed only here.
-    fn follow(&mut self, first: &State) -> Option<String> {
-        let before = self.state.record_count();
+    pub(in crate::state) fn follow(&mut self, first: &State) -> Option<String> {
+        let before = self.state.run.record_count();
         let (first, other) = (first.run.timeline.borrow(), Rc::clone(&self.state.run.timeline));
         let followed = self.lockstep.follow(&first, &mut other.borrow_mut());
         let refusal = match followed {
@@ -61,104 +53,6 @@ impl Other {
     }
 }
 
-impl State {
-    /// Adds a second cluster with one difference.
-    ///
-    /// # Errors
-    ///
-    /// If the difference is invalid for this run. Then nothing has changed.
-    pub(crate) fn compare(&mut self, difference: Difference) -> Result<(), DifferenceError> {
-        let (lockstep, timeline) = Lockstep::begin(&self.run.timeline.borrow(), difference)?;
-        let mut state = Self::of(timeline, false);
-        last_run::begin(self.run.timeline.borrow().run());
-        state.playback.speed = self.playback.speed;
-        self.run.other = Some(Rc::new(Other { state, lockstep }));
-        (self.panels.side, self.panels.sheet, self.panels.why) = (Side::A, None, None);
-        self.panels.show_panel(Panel::Compare, false);
-        self.run.version += 1;
-        Ok(())
-    }
-
-    pub(crate) fn begin_comparing(&mut self, difference: Difference) {
-        match self.compare(difference) {
-            Ok(()) => {
-                self.notice = None;
-                self.announce("The page shows two clusters. Every action applies to both.".to_owned());
-            }
-            Err(error) => self.complain(About::Command, sentence(&error.to_string())),
-        }
-    }
-
-    /// Ends the comparison, and keeps one of the two clusters.
-    pub(crate) fn keep(&mut self, side: Side) {
-        let Some(other) = self.run.other.take() else { return };
-        match side {
-            Side::Only | Side::A => {}
-            Side::B => {
-                let (playing, note) = (self.playback.playing, self.place.note());
-                // Back returns to the comparison, which still needs its timeline.
-                let mut kept = other.state.clone();
-                kept.run.timeline = Rc::new(RefCell::clone(&kept.run.timeline));
-                self.replace_by(kept);
-                self.playback.playing = playing;
-                self.place.set_note(note);
-                last_run::begin(self.run.timeline.borrow().run());
-            }
-        }
-        (self.panels.side, self.panels.sheet, self.panels.why) = (Side::Only, None, None);
-        self.run.version += 1;
-    }
-
-    /// Brings the second cluster to the same moment, with the same commands.
-    pub(crate) fn lead_on(&mut self) {
-        let Some(other) = self.run.other.take() else { return };
-        let mut other = Rc::unwrap_or_clone(other);
-        if let Some(refusal) = other.follow(self) {
-            self.complain(About::Command, format!("The action failed in B: {refusal}."));
-        }
-        self.run.other = Some(Rc::new(other));
-    }
-
-    /// Goes to the first difference. It may be later than the known part of the run, so the search has a limit.
-    pub(crate) fn go_to_parting(&mut self) {
-        let parting =
-            |state: &Self| state.run.other.as_ref().and_then(|other| other.parting()).map(|parting| parting.at);
-        let here = self.playback.now;
-        self.playback.playing = false;
-        for _ in 0..STEPS {
-            if parting(self).is_some() || self.playback.now >= RUN_END {
-                break;
-            }
-            let next = self.playback.now + STEP;
-            self.go(|timeline| timeline.seek(next));
-        }
-        let Some(at) = parting(self) else {
-            let text = format!("There is no difference up to {}.", seconds(self.playback.now));
-            self.go(|timeline| timeline.seek(here));
-            return self.complain(About::Command, text);
-        };
-        self.go(|timeline| timeline.seek(at));
-    }
-
-    /// Returns the timeline of the cluster in the inspector.
-    pub(crate) fn inspected(&self) -> Rc<RefCell<Timeline>> {
-        match (&self.run.other, self.panels.side) {
-            (Some(other), Side::B) => Rc::clone(&other.state.run.timeline),
-            (Some(_) | None, _) => Rc::clone(&self.run.timeline),
-        }
-    }
-
-    /// Returns the state of the cluster in the inspector.
-    pub(crate) fn shown(&self) -> Self {
-        let (Some(other), Side::B) = (&self.run.other, self.panels.side) else { return self.clone() };
-        let mut shown = Self { version: self.version, ..other.state.clone() };
-        shown.panels = Panels { side: Side::Only, ..self.panels.clone() };
-        shown.run.chaos = self.run.chaos;
-        shown.playback.playing = self.playback.playing;
-        shown
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use raftarium_sim::Command;
@@ -167,7 +61,7 @@ mod tests {
     use super::*;
     use crate::fixture::{after, at, start};
     use crate::state::address::{self, Asked};
-    use crate::state::{Action, Extras, OpenAction, PlaybackAction, RunAction, Speed};
+    use crate::state::{Action, Extras, OpenAction, PlaybackAction, RunAction, Side, Speed};
 
     fn compared() -> Rc<State> {
         let difference: Difference = "pre_vote:true".parse().expect("a valid difference");
@@ -219,7 +113,7 @@ mod tests {
     #[test]
     fn a_link_contains_the_comparison() {
         let state = after(compared(), [RunAction::Do(Command::Crash { server: NodeId(2) }).into(), at(2_000)]);
-        let link = state.shared(Some(state.playback.now)).to_link().expect("it is short");
+        let link = state.run.shared(Some(state.playback.now)).to_link().expect("it is short");
         assert!(link.contains("&with=pre_vote:true"), "{link}");
         let Ok(Asked::Run(shared, _)) = address::parse(&link) else { panic!("just written") };
         let opened = after(start(), [OpenAction::Open(shared, Extras::default()).into()]);
@@ -240,7 +134,7 @@ mod tests {
             after(state, acts.into_iter().chain([RunAction::Do(Command::Transfer { server: leader, to }).into()]));
         let notice = state.notice.as_ref().expect("the transfer fails in B");
         assert!(notice.text.starts_with("The action failed in B: "), "{}", notice.text);
-        assert_eq!(state.shared(None).run.commands.len(), 2, "the command stays, because it worked in A");
+        assert_eq!(state.run.shared(None).run.commands.len(), 2, "the command stays, because it worked in A");
     }
 
     #[test]
@@ -254,7 +148,7 @@ mod tests {
         let b = after(state, [at(2_000), RunAction::Keep(Side::B).into()]);
         assert!(b.run.other.is_none() && b.run.setup.raft.pre_vote);
         assert_eq!(b.playback.now, Instant::from_millis(2_000));
-        assert_eq!(b.shared(None).with, None);
+        assert_eq!(b.run.shared(None).with, None);
     }
 
     #[test]

@@ -1,6 +1,5 @@
 //! The state of the place "Lab". Each module has the name of its view.
 
-pub(crate) mod actions;
 pub(crate) mod comparison;
 pub(crate) mod schedule;
 pub(crate) mod tools;

@@ -7,11 +7,10 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use raftarium_sim::core::{Instant, NodeId};
-use raftarium_sim::{Command, Run, World};
+use raftarium_sim::{Command, Run, View};
 
 use crate::facts::forms::{Fault, Repeat};
-use crate::facts::repairs::repairs;
-use crate::state::State;
+use crate::state::LiveRun;
 
 /// A repeated fault with the time of its first start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,6 +37,15 @@ impl Scheduled {
         let (since, lasts) = (self.since_start(at), micros(self.repeat.lasts));
         let next = if since < lasts { lasts } else { micros(self.repeat.every) };
         at + Duration::from_micros(next - since)
+    }
+
+    /// Returns the command that starts or ends the fault at this very moment.
+    pub(in crate::state) fn command_at(&self, at: Instant, view: &View) -> Option<Command> {
+        let before = Instant::from_micros(at.as_micros().saturating_sub(1));
+        if self.is_on(at) == self.is_on(before) {
+            return None;
+        }
+        self.repeat.fault.turn(self.is_on(at), view)
     }
 }
 
@@ -92,51 +100,25 @@ pub(crate) fn read(all: &str, run: &Run) -> Result<Vec<Scheduled>, String> {
     all.split(',').map(|text| one(text).ok_or_else(|| text.to_owned())).collect()
 }
 
-impl State {
-    /// Starts a fault that comes back. It takes the place of an earlier one at the same link or disk.
-    pub(crate) fn begin_repeat(&mut self, repeat: Repeat) {
-        let from = Instant::from_millis(self.playback.now.as_micros() / 1_000);
-        let scheduled = Rc::make_mut(&mut self.run.schedule);
-        scheduled.retain(|other| other.repeat.fault != repeat.fault);
-        scheduled.push(Scheduled { repeat, from });
-        self.dispatch_all(repeat.fault.turn(true, &self.run.view).into_iter().collect());
-        self.playback.playing = true;
-    }
-
-    /// Ends a repeated fault and repairs its damage. `None` ends all of them, and clears all other faults, too.
-    pub(crate) fn end_repeat(&mut self, fault: Option<Fault>) {
-        Rc::make_mut(&mut self.run.schedule).retain(|other| fault.is_some_and(|fault| other.repeat.fault != fault));
-        let mends = match fault {
-            Some(fault) => fault.turn(false, &self.run.view).into_iter().collect(),
-            None => self.with_world(|world| repairs(world, &self.run.view)),
-        };
-        self.dispatch_all(mends);
+impl LiveRun {
+    /// Schedules a fault from `now` on, in the place of an earlier fault at the same link or disk.
+    pub(in crate::state) fn add_repeat(&mut self, repeat: Repeat, now: Instant) {
+        let schedule = Rc::make_mut(&mut self.schedule);
+        schedule.retain(|other| other.repeat.fault != repeat.fault);
+        schedule.push(Scheduled { repeat, from: Instant::from_millis(now.as_micros() / 1_000) });
     }
 
     /// Forgets the repeated faults that begin after `at`, because their start was undone.
     pub(crate) fn forget_repeats_after(&mut self, at: Instant) {
         const ROUNDED: Duration = Duration::from_millis(1);
-        if self.run.schedule.iter().any(|one| one.from + ROUNDED > at) {
-            Rc::make_mut(&mut self.run.schedule).retain(|one| one.from + ROUNDED <= at);
+        if self.schedule.iter().any(|one| one.from + ROUNDED > at) {
+            Rc::make_mut(&mut self.schedule).retain(|one| one.from + ROUNDED <= at);
         }
     }
 
     /// Returns the next start or end of a repeated fault after `at`.
     pub(crate) fn next_turn(&self, at: Instant) -> Option<Instant> {
-        self.run.schedule.iter().map(|scheduled| scheduled.next_after(at)).min()
-    }
-
-    /// Starts and ends the repeated faults whose turn is now.
-    pub(crate) fn take_turns(&mut self, at: Instant) {
-        let before = Instant::from_micros(at.as_micros().saturating_sub(1));
-        for scheduled in Rc::clone(&self.run.schedule).iter().filter(|one| one.is_on(at) != one.is_on(before)) {
-            let Some(turn) = scheduled.repeat.fault.turn(scheduled.is_on(at), &self.run.view) else { continue };
-            let sent = self.with_world(World::earliest_command);
-            // The link and the server exist, so the simulator accepts the command.
-            let done = self.try_dispatch(turn);
-            debug_assert_eq!(done, Ok(()));
-            Rc::make_mut(&mut self.run.turns).push(sent);
-        }
+        self.schedule.iter().map(|scheduled| scheduled.next_after(at)).min()
     }
 }
 
@@ -148,7 +130,7 @@ mod tests {
     use crate::facts::forms::{Form, Value};
     use crate::fixture::{after, at, start};
     use crate::state::address::{self, Asked};
-    use crate::state::{Action, Extras, OpenAction, PanelAction, PlaybackAction, RunAction, Speed};
+    use crate::state::{Action, Extras, OpenAction, PanelAction, PlaybackAction, RunAction, Speed, State};
 
     const LINK: Fault = Fault::Cut(NodeId(1), NodeId(2));
     const DISK: Fault = Fault::Stall(NodeId(3));
@@ -165,7 +147,7 @@ mod tests {
 
     fn commands(state: &State) -> Vec<(u64, String)> {
         let words = |Timed { at, command }: &Timed| (at.as_micros() / 1_000, raftarium_sim::story::commanded(command));
-        state.shared(None).run.commands.iter().map(words).collect()
+        state.run.shared(None).run.commands.iter().map(words).collect()
     }
 
     /// Plays in real time.
@@ -205,9 +187,9 @@ mod tests {
         };
         let (slow, fast) = (play(both(), 20_000, 600), play(both(), 600_000, 20));
         assert_eq!((slow.playback.now, &slow.run.view), (fast.playback.now, &fast.run.view));
-        assert_eq!(slow.shared(None), fast.shared(None));
+        assert_eq!(slow.run.shared(None), fast.run.shared(None));
         assert!(commands(&slow).len() > 60);
-        let shared = slow.shared(Some(slow.playback.now));
+        let shared = slow.run.shared(Some(slow.playback.now));
         let again = after(start(), [OpenAction::Open(Box::new(shared.into()), Extras::default()).into()]);
         assert_eq!((again.run.view.hash, again.run.schedule.len()), (slow.run.view.hash, 0));
     }

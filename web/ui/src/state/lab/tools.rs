@@ -15,15 +15,12 @@ use raftarium_sim::swarm::operator::{Goal, Operator, Turn, commands};
 use raftarium_sim::{Command, Timed};
 
 use self::consistency::Consistency;
-use crate::state::{LiveRun, State};
+use crate::state::LiveRun;
 
 /// The operator looks at the cluster this often.
 const LOOK: u64 = 20_000;
 /// In a simulation, nobody wants to wait for the usual 10 seconds.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(2);
-/// The steps in which the run skips to its first leader, and their largest number. Consul's elections take up to 10 s.
-const SKIP: Duration = Duration::from_millis(100);
-const SKIPS_MAX: u32 = 110;
 
 /// The state of the operator's work.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -131,12 +128,12 @@ impl Operating {
         has_work.then(|| Instant::from_micros((at.as_micros() / LOOK + 1) * LOOK))
     }
 
-    fn choose(&mut self, goal: Option<Goal>) {
+    pub(in crate::state) fn choose(&mut self, goal: Option<Goal>) {
         let operator = goal.clone().map(Operator::new);
         *self = Self { operator, goal, autopilot: self.autopilot.take(), ..Self::default() };
     }
 
-    fn set_autopilot(&mut self, voters_min: Option<usize>) {
+    pub(in crate::state) fn set_autopilot(&mut self, voters_min: Option<usize>) {
         self.autopilot = voters_min.map(Autopilot::new);
         if let Some(autopilot) = &mut self.autopilot {
             autopilot.dead_after = PATIENCE;
@@ -145,7 +142,7 @@ impl Operating {
     }
 
     /// Lets the operator go on as far as `progress` says, unless the cluster fails the health check.
-    fn proceed(&mut self, progress: Progress, run: &LiveRun) {
+    pub(in crate::state) fn proceed(&mut self, progress: Progress, run: &LiveRun) {
         // Without a leader, the operator would wait instead of refusing.
         let refusal = self.rest().and_then(|goal| goal.plan(&cluster_status(run)).err());
         self.progress = match refusal {
@@ -155,19 +152,19 @@ impl Operating {
         self.note_basis(run);
     }
 
-    fn pause(&mut self, run: &LiveRun) {
+    pub(in crate::state) fn pause(&mut self, run: &LiveRun) {
         // A server in the middle of its restart must still be started.
         let is_restarting = self.operator.as_ref().is_some_and(Operator::is_restarting);
         self.proceed(if is_restarting { Progress::OneStep } else { Progress::Idle }, run);
     }
 
-    fn note_basis(&mut self, run: &LiveRun) {
+    pub(in crate::state) fn note_basis(&mut self, run: &LiveRun) {
         let timeline = run.timeline.borrow();
         self.basis = timeline.commands().iter().rfind(|timed| timed.at <= timeline.now()).cloned();
     }
 
     /// Looks at the cluster, and returns the commands of the next step. The autopilot rests while a plan runs.
-    fn look(&mut self, run: &LiveRun) -> Vec<Command> {
+    pub(in crate::state) fn look(&mut self, run: &LiveRun) -> Vec<Command> {
         let now = run.timeline.borrow().now();
         let status = cluster_status(run);
         if self.progress.is_running() {
@@ -214,54 +211,6 @@ impl Progress {
     }
 }
 
-impl State {
-    pub(crate) fn order(&mut self, order: Order) {
-        let mut operating = Rc::unwrap_or_clone(Operating::of(&self.run));
-        match order {
-            Order::AwaitLeader => return self.await_leader(),
-            Order::Choose(goal) => operating.choose(goal),
-            Order::Autopilot(voters_min) => operating.set_autopilot(voters_min),
-            Order::NextStep => operating.proceed(Progress::OneStep, &self.run),
-            Order::AllSteps => operating.proceed(Progress::AllSteps, &self.run),
-            Order::Pause => operating.pause(&self.run),
-        }
-
-        self.playback.playing |= operating.progress.is_running();
-        self.run.operating = Rc::new(operating);
-    }
-
-    fn await_leader(&mut self) {
-        for _ in 0..SKIPS_MAX {
-            let status = self.run.view.status();
-            if status.leader.is_some() || !status.works_without(|_| false) {
-                return;
-            }
-            self.go_on(SKIP);
-
-            // The first entry of a new leader needs time to commit.
-            if self.run.view.status().leader.is_some() {
-                self.go_on(SKIP);
-            }
-        }
-    }
-
-    /// Lets the operator or the autopilot take the next step.
-    pub(crate) fn operate(&mut self) {
-        let mut operating = Operating::clone(&self.run.operating);
-        for command in operating.look(&self.run) {
-            // The cluster can change between the look and the command. The operator then looks again.
-            let _ = self.try_dispatch(command);
-            if operating.before.is_some() {
-                operating.note_basis(&self.run);
-            }
-        }
-
-        if operating != *self.run.operating {
-            self.run.operating = Rc::new(operating);
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use raftarium_sim::core::{Membership, NodeId};
@@ -270,7 +219,7 @@ mod tests {
     use super::*;
     use crate::fixture::after;
     use crate::state::address::Address;
-    use crate::state::{Action, PlaybackAction, RunAction, Speed};
+    use crate::state::{Action, PlaybackAction, RunAction, Speed, State};
 
     fn settled() -> Rc<State> {
         let mut setup = Address::default().setup();

@@ -1,15 +1,12 @@
 //! Questions about the run, and the causes in their answers.
 
-use std::rc::Rc;
-
-use raftarium_sim::core::{Instant, NodeId};
+use raftarium_sim::core::NodeId;
 use raftarium_sim::outlook::writes::Attempt;
-use raftarium_sim::why::{Cause, Explanation, NotSo, Question, Thing, why};
+use raftarium_sim::why::{Cause, Explanation, Thing};
 use raftarium_sim::{RecordId, View};
 
-use crate::state::news::{Sentence, Weight};
 use crate::state::viewpoint::Moment;
-use crate::state::{About, Entry, News, Selection, Side, State};
+use crate::state::{Entry, LiveRun, Selection};
 
 /// A question with its answer.
 #[derive(Clone, Debug, PartialEq)]
@@ -21,93 +18,22 @@ pub(crate) struct Explained {
     pub(crate) number: u64,
 }
 
-impl State {
-    /// Answers a question. Shows a notice if it has no answer.
-    pub(crate) fn ask_why(&mut self, question: Question) {
-        if let Err(not_so) = self.answer_why(question) {
-            self.complain(About::Command, not_so.to_string());
-        }
-    }
-
+impl LiveRun {
     /// Asks whether `leader` can commit right after a record. `None` in a recording, which takes no write.
     pub(crate) fn attempt_through(&self, record: RecordId, leader: NodeId) -> Option<Attempt> {
-        let timeline = self.run.timeline.borrow();
+        let timeline = self.timeline.borrow();
         if timeline.world().is_recorded() { None } else { Attempt::through(&timeline, record, leader) }
     }
 
-    /// Opens the answer to a question.
-    ///
-    /// # Errors
-    ///
-    /// If the question does not apply now. Then nothing has changed.
-    pub(in crate::state) fn answer_why(&mut self, question: Question) -> Result<(), NotSo> {
-        let mut explanation = why(&self.inspected().borrow(), question)?;
-        self.drop_guesses(&mut explanation.causes);
-        self.playback.playing = false;
-        self.notice = None;
-
-        self.select(question.about);
-
-        // Screen readers announce an answer before all events.
-        let all = explanation.causes.iter().map(|cause| cause.words.clone());
-        let sentences = std::iter::once(question.to_string()).chain(all);
-        let told = sentences.map(|text| Sentence::new(Weight::First, text)).collect();
-        self.news = Rc::new(News { number: self.news.number + 1, told });
-
-        let asked = Moment::of(&self.run.timeline.borrow());
-        self.panels.why = Some(Rc::new(Explained { explanation, asked, number: self.news.number }));
-        Ok(())
-    }
-
     /// Replaces the sentences whose reasons are uncertain in this run.
-    fn drop_guesses(&self, causes: &mut [Cause]) {
-        let timeline = self.run.timeline.borrow();
+    pub(in crate::state) fn drop_guesses(&self, causes: &mut [Cause]) {
+        let timeline = self.timeline.borrow();
         for cause in causes {
             let record = cause.record.and_then(|id| timeline.records_from(id).first());
             if let Some(words) = record.and_then(|record| self.plain_sentence(record)) {
                 cause.words = words;
             }
         }
-    }
-
-    /// Goes to the time of a cause, and selects its subject.
-    pub(crate) fn follow(&mut self, cause: &Cause) {
-        self.go_to_record(cause.record, cause.at);
-        self.select(cause.about);
-    }
-
-    /// Goes to just after an event.
-    pub(crate) fn go_to_record(&mut self, record: Option<RecordId>, at: Option<Instant>) {
-        self.playback.playing = false;
-        // Records of cluster B mean nothing in cluster A, so go by the time alone.
-        let record = record.filter(|_| self.panels.side != Side::B);
-        self.go(|timeline| match (record, at) {
-            // A later command may have removed the record. Then go by the time.
-            (Some(id), at) => {
-                if let (Err(_), Some(at)) = (timeline.seek_record(id), at) {
-                    timeline.seek(at);
-                }
-            }
-            (None, Some(at)) => timeline.seek(at),
-            (None, None) => {}
-        });
-    }
-
-    /// Returns to the time and the subject of the last question.
-    pub(crate) fn why_again(&mut self) {
-        if let Some(told) = self.panels.why.clone() {
-            self.playback.playing = false;
-            // A command before this moment would have closed the answer, so the moment still exists.
-            let returned = self.go_to_moment(told.asked);
-            debug_assert_eq!(returned, Ok(()));
-            self.select(told.explanation.question.about);
-        }
-    }
-
-    fn select(&mut self, about: Thing) {
-        (self.panels.sheet, self.panels.panel) = (None, None);
-        // Keep the selection if the page does not show the subject.
-        self.panels.selection = selection(&self.run.view, about).unwrap_or(self.panels.selection);
     }
 }
 
@@ -128,14 +54,16 @@ pub(in crate::state) fn selection(view: &View, about: Thing) -> Option<Selection
 
 #[cfg(test)]
 mod tests {
+    use std::rc::Rc;
+
     use raftarium_sim::Command;
-    use raftarium_sim::core::NodeId;
-    use raftarium_sim::why::{Asks, Thing};
+    use raftarium_sim::core::{Instant, NodeId};
+    use raftarium_sim::why::{Asks, Question, Thing};
 
     use super::*;
     use crate::fixture::{after, at};
     use crate::state::address::Address;
-    use crate::state::{Action, PanelAction, RunAction, Selection};
+    use crate::state::{Action, PanelAction, RunAction, Selection, State};
 
     /// Returns a run after two seconds. S2 crashed after one second.
     fn crashed() -> Rc<State> {

@@ -8,29 +8,25 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use raftarium_sim::core::{Instant, NodeId};
-use raftarium_sim::gallery::{Beat, Choice, Lesson, LessonKind, Path, Question};
+use raftarium_sim::gallery::{Beat, Choice, Lesson, Path, Question};
 use raftarium_sim::scenario::Focus;
-use raftarium_sim::whiteboard::Board;
-use raftarium_sim::{Command, Op, Run, Shared, Timed, Timeline};
+use raftarium_sim::{Command, Op, Run, Shared, Timed};
+pub(in crate::state) use turn::Effect;
+pub(crate) use variables::Variable;
 
 use crate::facts::progress::{EXAM, Progress};
 use crate::facts::results::Given;
 use crate::state::learn::attack::Attack;
 use crate::state::learn::teaching::{keep_answers, kept_answers};
-use crate::state::{About, Entry, Extras, Opened, Place, Pointed, Selection, Shelf, State, Wanted};
-
-pub(in crate::state) use turn::Effect;
-pub(crate) use variables::Variable;
+use crate::state::{Entry, Place, Pointed, Selection, Shelf};
 
 /// The shortest and the longest playing time of a beat, and the simulated time per second in between. A message then
 /// travels for more than a second.
 const BEAT: (Duration, Duration) = (Duration::from_millis(1_500), Duration::from_secs(6));
 const PER_SECOND: Duration = Duration::from_millis(8);
-/// The time in which a beat shows the motion that the student has not seen of the previous one, in tenths of a second.
-const HURRY: u32 = 6;
 
 /// Returns the real time in which a beat plays this simulated time.
-fn playing_time(length: Duration) -> Duration {
+pub(in crate::state) fn playing_time(length: Duration) -> Duration {
     let micros = length.as_micros() as u64 * 1_000_000 / PER_SECOND.as_micros() as u64;
     Duration::from_micros(micros).clamp(BEAT.0, BEAT.1)
 }
@@ -334,120 +330,10 @@ impl Taught {
     }
 }
 
-/// Returns a warning if the whiteboard proves that no run leads to the logs at the start. An exercise gets none,
-/// because this may be its question.
-fn warning(lesson: &Lesson) -> Option<String> {
-    if lesson.kind == LessonKind::Course {
-        return None;
-    }
-
-    let board = Board::of_moment(&Timeline::new(lesson.run.setup.clone()).ok()?).ok()?;
-    board.flaw().map(|flaw| format!("These logs can't arise. {flaw}"))
-}
-
-impl State {
-    /// Opens a lesson at a beat or at a time. A file without texts opens as a run in the lab.
-    pub(crate) fn open_lesson(&mut self, opened: Opened) {
-        let Opened { mut lesson, place, at, beat, next: next_title, own } = opened;
-        self.opening.wanted = None;
-        let warning = own.as_ref().and_then(|_| warning(&lesson));
-        let Some(path) = lesson.path.take().filter(|path| !path.beats.is_empty()) else {
-            let at = Some(at.unwrap_or(lesson.at)).filter(|at| *at > Instant::ZERO);
-            self.open_run(Shared { at, ..lesson.run.into() }.into(), Extras::default(), false);
-            return self.place.set_note(warning.unwrap_or_default().into());
-        };
-
-        let beat = at.map_or(beat, |at| path.beats.iter().rposition(|beat| beat.since <= at).unwrap_or(0));
-        let mut taught = Taught::new(lesson, path, own).at(beat);
-        taught.place = place;
-        taught.next_title = next_title;
-        taught.warning = warning.map(Rc::from);
-        self.open_beat(taught);
-
-        if let Some(at) = at {
-            self.playback.playing = false;
-            self.go(|timeline| timeline.seek(at));
-        }
-    }
-
-    pub(crate) fn turn(&mut self, turn: Turn) {
-        let taught = self.place.lesson().cloned();
-        match (turn, &taught) {
-            (Turn::Lab, None) if self.attack().is_some_and(|attack| attack.welcomes) => self.enter_lab(),
-            (Turn::Lab, _) => self.leave_course(taught.as_ref()),
-            (Turn::Task, Some(taught)) => self.begin_task(taught),
-            (_, Some(taught)) => self.carry_out(taught.turn(turn, &self.run.view, &self.visitor.progress)),
-            (Turn::Start | Turn::Next, None) => self.opening.wanted = Some(Rc::new(Wanted::new(Shelf::Lessons, "1"))),
-            (Turn::Return, None) => self.return_to_lesson(),
-            (_, None) => {}
-        }
-    }
-
-    /// Handles a click on an object in a lesson.
-    pub(crate) fn pick(&mut self, object: Selection) {
-        let Some(taught) = self.place.lesson() else { return };
-        self.carry_out(taught.pick(object, &self.run.view, &self.visitor.progress));
-    }
-
-    fn carry_out(&mut self, effect: Option<Effect>) {
-        let (Some(effect), Some(before)) = (effect, self.place.lesson()) else { return };
-        if let Effect::Continue(next) | Effect::Reopen(next) = &effect
-            && (next.verdict.is_some() || next.given != before.given)
-        {
-            next.record_answers(&mut self.visitor.progress);
-        }
-
-        match effect {
-            Effect::Stay(next) => self.place = Place::learn(Learning::Lesson(next)),
-            Effect::Continue(next) => self.go_on_to(next),
-            Effect::Replay(next) => self.show_beat(next),
-            Effect::Reopen(next) => self.open_beat(next),
-            Effect::Fetch(wanted) => self.opening.wanted = Some(Rc::new(wanted)),
-        }
-    }
-
-    /// Shows the next beat of the same run. Its motion begins with the part that the student has not seen so far.
-    fn go_on_to(&mut self, next: Taught) {
-        let seen = self.playback.now;
-        self.show_beat(next);
-        if seen < self.playback.now && !self.visitor.ease.still {
-            (self.playback.hurry, self.playback.playing) = (self.playback.now.since(seen) * 10 / HURRY, true);
-            self.go(|timeline| timeline.seek(seen));
-        }
-    }
-
-    /// Opens the run of a beat, and shows the beat.
-    fn open_beat(&mut self, taught: Taught) {
-        let Some(start) = taught.start_of_beat() else { return };
-        match Self::open(start, false) {
-            Ok(fresh) => self.replace_by(fresh),
-            Err(error) => return self.complain(About::Address, format!("The lesson cannot be shown: {error}.")),
-        }
-        self.show_beat(taught);
-    }
-
-    /// Shows a beat of the displayed run.
-    fn show_beat(&mut self, mut taught: Taught) {
-        let Some(&Beat { from, until, .. }) = taught.shown() else { return };
-
-        // The message of a card may have arrived by now, so look for it where the lesson asked for it.
-        if let Some(asking) = taught.asking_beat() {
-            self.go(|timeline| timeline.seek(asking.until));
-        }
-        taught.card = taught.first_card(&self.run.view);
-
-        self.notice = None;
-        let at = if self.visitor.ease.still { until } else { from };
-        self.go(|timeline| timeline.seek(at));
-        self.playback.playing = from < until && !self.visitor.ease.still;
-        self.run.version += 1;
-        taught.note_in(&mut self.visitor.progress);
-        self.place = Place::learn(Learning::Lesson(taught));
-    }
-
+impl Place {
     /// Whether the page shows the logs.
     pub(crate) fn has_logs(&self) -> bool {
-        match self.place.learning().map(Rc::as_ref) {
+        match self.learning().map(Rc::as_ref) {
             None => true,
             Some(Learning::Loading | Learning::Attack(_)) => false,
             Some(Learning::Lesson(taught)) => taught.has_logs(),
@@ -456,31 +342,16 @@ impl State {
 
     /// Returns the end of the current beat. Playback stops there by itself.
     pub(crate) fn next_stop(&self) -> Option<Instant> {
-        match self.place.learning().map(Rc::as_ref)? {
+        match self.learning().map(Rc::as_ref)? {
             Learning::Lesson(taught) => taught.shown().map(|beat| beat.until),
             Learning::Attack(attack) => attack.ends(),
             Learning::Loading => None,
         }
     }
 
-    /// Converts real time in microseconds to simulated time. Each beat has its own speed. `None` in the lab.
-    pub(crate) fn simulated(&self, real: u64) -> Option<Duration> {
-        if let Some(per_second) = self.pace_of_attack() {
-            return Some(Duration::from_micros(real.saturating_mul(per_second.as_micros() as u64) / 1_000_000));
-        }
-        let beat = self.place.lesson().and_then(Taught::shown)?;
-        if self.playback.now < beat.from {
-            let hurried =
-                Duration::from_micros(real.saturating_mul(self.playback.hurry.as_micros() as u64) / 1_000_000);
-            return Some(hurried.max(Duration::from_micros(1)).min(beat.from.since(self.playback.now)));
-        }
-        let length = beat.until.since(beat.from);
-        Some(Duration::from_micros((u128::from(real) * length.as_micros() / playing_time(length).as_micros()) as u64))
-    }
-
     /// Whether the lesson is about the clients' data: they count, or they read.
     pub(crate) fn has_data(&self) -> bool {
-        let Some(taught) = self.place.lesson() else { return false };
+        let Some(taught) = self.lesson() else { return false };
         let of_data = |timed: &Timed| {
             matches!(&timed.command, Command::Request { op: Op::Increment { .. } | Op::Read { .. }, .. })
         };
@@ -489,7 +360,7 @@ impl State {
 
     /// Returns style rules for the marked servers.
     pub(crate) fn marked(&self) -> String {
-        let groups = self.place.lesson().and_then(Taught::groups);
+        let groups = self.lesson().and_then(Taught::groups);
         let Some(([one, two], _)) = groups else { return String::new() };
         let rule = |server: &NodeId| {
             let group = match (one.contains(server), two.contains(server)) {
@@ -507,7 +378,7 @@ impl State {
 
     /// Returns the elements that the current beat is about.
     pub(crate) fn focused(&self) -> Vec<String> {
-        let Some(taught) = self.place.lesson() else { return Vec::new() };
+        let Some(taught) = self.lesson() else { return Vec::new() };
         let ids = |focus: &Focus| match focus.entry {
             None => Pointed::Server(focus.server).ids(),
             Some(index) => Pointed::Entry(Entry { server: focus.server, index }).ids(),
@@ -523,7 +394,7 @@ mod tests {
     use super::*;
     use crate::facts::path::LESSON_MINUTES;
     use crate::state::address::Address;
-    use crate::state::{OpenAction, PanelAction, PlaceAction, PlaybackAction, RunAction};
+    use crate::state::{OpenAction, Opened, PanelAction, PlaceAction, PlaybackAction, RunAction, State};
 
     const CRASH: &str = include_str!("../../../../../static/lessons/04-the-leader-crashes.json");
     const MAJORITIES: &str = include_str!("../../../../../static/lessons/01-one-server-is-not-enough.json");
@@ -607,7 +478,7 @@ mod tests {
         assert_eq!(taught(&after(Rc::clone(&state), [Turn::Next])).beat, 6, "a mark is missing");
         state = after(state, [Turn::Reveal]);
         assert_eq!(marks(&state), Some([names(&[1, 2, 3]), names(&[4, 5, 1])]));
-        assert!(state.marked().contains("#server-1{--lit:var(--both)"), "{}", state.marked());
+        assert!(state.place.marked().contains("#server-1{--lit:var(--both)"), "{}", state.place.marked());
         assert_eq!(marks(&after(Rc::clone(&state), [Turn::Again])), Some([vec![], vec![]]));
         assert_eq!(taught(&after(state, [Turn::Next])).beat, 7);
     }
@@ -693,10 +564,10 @@ mod tests {
         let (name, text) = files().into_iter().find(|(name, _)| name.starts_with("13-")).expect("an exercise");
         for place in [Some((Shelf::Lessons, name)), None] {
             let asked = open_at(&text, place);
-            assert!(asked.is_examining());
+            assert!(asked.place.is_examining());
 
             let revealed = after(asked, [Turn::Reveal]);
-            assert!(matches!(&revealed.given()[..], [Given { is_right: false, .. }]));
+            assert!(matches!(&revealed.place.given()[..], [Given { is_right: false, .. }]));
             assert_eq!(taught(&revealed).verdict, None);
         }
     }

@@ -5,17 +5,8 @@ use std::rc::Rc;
 use raftarium_sim::core::Instant;
 use raftarium_sim::gallery::Lesson;
 use raftarium_sim::levels::Moves;
-use raftarium_sim::scenario::{Scenario, Untold};
-use raftarium_sim::share::text;
-use raftarium_sim::{ShareError, Stored, World};
 
-use crate::state::State;
-use crate::state::address::OWN;
 use crate::state::learn::lecture::FetchPurpose;
-use crate::state::learn::lesson::{Learning, Taught};
-
-/// A function that puts a run into a link.
-type WriteLink = fn(&Stored) -> Result<String, ShareError>;
 
 /// A list of lessons that come with the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -108,77 +99,6 @@ pub(crate) struct Opened {
     pub(crate) own: Option<Rc<str>>,
 }
 
-impl State {
-    /// Whether a question of the exam or of a teacher waits for its answer. The picture must not give it away.
-    pub(crate) fn is_examining(&self) -> bool {
-        self.place.lesson().is_some_and(Taught::is_test)
-    }
-
-    /// Returns the link to the displayed run, with the time `at`. During a lesson of the page, this is the link to the
-    /// beat.
-    pub(crate) fn link(&self, at: Option<Instant>) -> Result<String, ShareError> {
-        self.link_with(at, Stored::to_link)
-    }
-
-    /// Like [`link`](Self::link), but with a check even for a run without commands.
-    pub(crate) fn link_to_share(&self, at: Option<Instant>) -> Result<String, ShareError> {
-        self.link_with(at, Stored::to_checked_link)
-    }
-
-    fn link_with(&self, at: Option<Instant>, write: WriteLink) -> Result<String, ShareError> {
-        match self.bookmark() {
-            Some(bookmark) => Ok(bookmark.seat.to_link() + &bookmark.within),
-            None => self.link_of_place(at, write),
-        }
-    }
-
-    /// Returns the link that the displayed place has outside of a lecture.
-    pub(in crate::state) fn link_of_place(&self, at: Option<Instant>, write: WriteLink) -> Result<String, ShareError> {
-        if let Some(page) = self.place.page() {
-            return page.to_link();
-        }
-        if let Some(editor) = self.whiteboard() {
-            return editor.draft.to_link();
-        }
-        let taught = match self.place.learning().map(Rc::as_ref) {
-            Some(Learning::Loading) => return Ok(String::new()),
-            Some(Learning::Attack(attack)) if attack.welcomes => return Ok(String::new()),
-            Some(Learning::Attack(attack)) => match attack.link() {
-                Some(link) => return Ok(link),
-                None => None,
-            },
-            Some(Learning::Lesson(Taught { own: Some(own), beat, .. })) => {
-                return Ok(format!("#{OWN}={}&beat={}", text::to_link(own)?, beat + 1));
-            }
-            Some(Learning::Lesson(taught)) => taught.place.as_ref().map(|place| (place, taught.beat)),
-            None => None,
-        };
-        match taught {
-            Some(((shelf, name), 0)) => Ok(format!("#{}={name}", shelf.one())),
-            Some(((shelf, name), beat)) => Ok(format!("#{}={name}&beat={}", shelf.one(), beat + 1)),
-            // The files of a recording stay on the person's computer. Only a run from "Build" has an address.
-            None if self.with_world(World::is_recorded) => {
-                Ok(self.run.foreign.as_ref().and_then(|foreign| foreign.link.clone()).unwrap_or_default())
-            }
-            None => {
-                let (run, repeats) =
-                    (write(&self.stored(at))?, crate::state::lab::schedule::to_link(&self.run.schedule));
-                Ok(run + &repeats + &self.viewpoint(at).to_link())
-            }
-        }
-    }
-
-    /// Returns the run up to now as the text of a scenario. A lesson keeps its title.
-    pub(crate) fn scenario(&self) -> Result<String, Untold> {
-        let mut scenario = Scenario::of_run(&self.run.timeline.borrow().run(), self.playback.now)?;
-        if let Some(told) = self.place.told() {
-            scenario.title.clone_from(&told.lesson.title);
-            scenario.chapter.clone_from(&told.lesson.source);
-        }
-        Ok(scenario.to_json())
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use std::rc::Rc;
@@ -190,7 +110,7 @@ mod tests {
     use crate::fixture::{after, at, start};
     use crate::state::address::{Address, Asked, parse};
     use crate::state::learn::lesson::Turn;
-    use crate::state::{Action, OpenAction, PlaceAction, PlaybackAction, RunAction};
+    use crate::state::{Action, OpenAction, PlaceAction, PlaybackAction, RunAction, State};
 
     const FAST_BACKUP: &str = include_str!("../../../../../static/scenarios/07-fast-backup.json");
     const FIGURE_8: &str = include_str!("../../../../../static/mistakes/01-commit-earlier-terms.json");

@@ -5,5 +5,4 @@ pub(crate) mod lecture;
 pub(crate) mod lesson;
 pub(crate) mod library;
 pub(crate) mod practice;
-pub(crate) mod task;
 pub(crate) mod teaching;

@@ -1,8 +1,7 @@
-//! The answers in an own lesson, and the results of a class.
+//! The answers in an own lesson, and the dialogs for teachers.
 
 use crate::browser::storage;
 use crate::facts::results::{Given, Sent};
-use crate::state::{Dialog, Page, State};
 
 /// The key of the answers to the last own lesson. The tab keeps them, because students share computers.
 const ANSWERS: &str = "raftarium-answers";
@@ -26,21 +25,4 @@ pub(in crate::state) fn keep_answers(lesson: &str, answers: &[Given]) {
 pub(in crate::state) fn kept_answers(lesson: &str) -> Option<Vec<Given>> {
     let sent = Sent::read(storage::of_tab(ANSWERS)?.strip_suffix(lesson)?)?;
     Some(sent.answers.into_iter().map(|answer| answer.given).collect())
-}
-
-impl State {
-    /// Returns the first answers in the displayed lesson or question.
-    pub(crate) fn given(&self) -> Vec<Given> {
-        if let Some(Page::Practice(practice)) = self.place.page() {
-            return Vec::from_iter(practice.given());
-        }
-        self.place.lesson().map_or_else(Vec::new, |taught| taught.given.clone())
-    }
-
-    /// Adds results to those of the class, and shows them.
-    pub(crate) fn add_results(&mut self, text: &str) {
-        self.visitor.results =
-            format!("{}\n{}\n", self.visitor.results.trim(), text.trim()).trim_start().to_owned().into();
-        self.panels.dialog = Some(Dialog::Teaching(Teaching::Class));
-    }
 }

@@ -10,7 +10,9 @@ use super::*;
 use crate::facts::route::Route;
 use crate::fixture::{after, at, request_to, start};
 use crate::state::address::{Address, Asked, parse};
-use crate::state::{Action, Entry, OpenAction, PanelAction, PlaceAction, PlaybackAction, RunAction};
+use crate::state::{
+    Action, Entry, OpenAction, PanelAction, PlaceAction, PlaybackAction, RunAction, Selection, Side, State,
+};
 
 const ENTRY: Entry = Entry { server: NodeId(1), index: LogIndex(2) };
 
@@ -61,7 +63,7 @@ fn why_not_committed() -> Action {
 /// Returns a run in which all five servers time out at this time, and only one of them has done so yet.
 fn one_candidate(millis: u64) -> Rc<State> {
     let at = Instant::from_millis(millis);
-    let mut shared = start().shared(Some(Instant::from_millis(millis - 1)));
+    let mut shared = start().run.shared(Some(Instant::from_millis(millis - 1)));
     shared.run.commands.extend((1..=5).map(|id| Timed { at, command: Command::TimeOut { server: NodeId(id) } }));
 
     let mut state = open(start(), &shared.to_link().expect("a short link"));

@@ -60,11 +60,11 @@ impl Fates {
         // A leader that lacks an entry also lacks those after it, so a binary search finds the border.
         let mut doomed = Vec::new();
         for tail in &candidates.strays {
-            let count = tail.partition_point(|id| state.prospect(*id).fate == Fate::Doomed);
+            let count = tail.partition_point(|id| state.run.prospect(*id).fate == Fate::Doomed);
             doomed.extend(tail[..count].last());
         }
 
-        let open = candidates.orphans.partition_point(|id| state.prospect(*id).fate != Fate::Safe);
+        let open = candidates.orphans.partition_point(|id| state.run.prospect(*id).fate != Fate::Safe);
         Self { doomed, safe: candidates.orphans[open..].to_vec() }
     }
 

@@ -18,7 +18,7 @@ struct Commit {
 /// Returns the indexes that the cluster has committed shortly before now. A server that only learns of a commit does
 /// not count.
 pub(crate) fn just_committed(state: &State) -> Range<u64> {
-    let (stored, happened, now) = (state.all_records(), state.record_count() as u64, state.playback.now);
+    let (stored, happened, now) = (state.run.all_records(), state.run.record_count() as u64, state.playback.now);
     let records = &stored[..stored.partition_point(|record| record.id.0 < happened)];
     let (earlier, recent) = records.split_at(records.partition_point(|record| now.since(record.at) >= LASTS));
     let Some(newest) = recent.iter().filter_map(commit).map(|commit| commit.through.index.0).max() else { return 0..0 };

@@ -26,8 +26,8 @@ pub(crate) fn settled_entry(view: &View) -> Option<EntryCopy> {
 /// Returns the copy of the [`settled_entry`] that the leader counted last. `None` if the records don't tell.
 pub(crate) fn majority_maker(state: &State) -> Option<EntryCopy> {
     let EntryCopy { server: leader, entry } = settled_entry(&state.run.view)?;
-    let stored = state.all_records();
-    let happened = state.record_count() as u64;
+    let stored = state.run.all_records();
+    let happened = state.run.record_count() as u64;
     let records = &stored[..stored.partition_point(|record| record.id.0 < happened)];
 
     let commit = TraceEvent::Node { server: leader, event: Event::Committed { through: entry } };

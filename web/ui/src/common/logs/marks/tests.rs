@@ -193,7 +193,7 @@ fn the_shortcuts_agree_with_the_outlook_and_with_the_commit_indexes() {
             let fault = match sample % 12 {
                 2 => Some(split([leader.0, 1 + (leader.0 + seed) % 5].into_iter().take(1 + sample / 12 % 2))),
                 9 => Some(Command::HealAll),
-                _ => state.with_world(|world| Chaos::Mild.draw(world)).filter(|_| sample % 12 == 6),
+                _ => state.run.with_world(|world| Chaos::Mild.draw(world)).filter(|_| sample % 12 == 6),
             };
             for command in fault.into_iter().chain([write(1 + sample as u32 % 3, leader)]) {
                 // A client may still be busy.
@@ -211,7 +211,8 @@ fn the_shortcuts_agree_with_the_outlook_and_with_the_commit_indexes() {
             let (view, marks) = (Rc::clone(&state.run.view), Marks::of(&state));
             assert!(marks.fresh.clone().eq(before + 1..=known), "seed {seed}, sample {sample}: {marks:?}");
             for server in &view.servers {
-                let is_doomed = |entry: &&EntryView| !entry.committed && state.prospect(entry.id).fate == Fate::Doomed;
+                let is_doomed =
+                    |entry: &&EntryView| !entry.committed && state.run.prospect(entry.id).fate == Fate::Doomed;
                 let first = server.log.iter().find(is_doomed).map(|entry| entry.id.index);
                 assert_eq!(marks.fates.doomed_from(server), first, "seed {seed}, sample {sample}, {}", server.id);
             }

@@ -75,7 +75,7 @@ struct Future {
 
 /// Tells whether the entry can still be lost. Without evidence, it claims nothing.
 fn future(state: &State, entry: &EntryView, durable: &[NodeId]) -> Future {
-    let Prospect { fate, reason, .. } = state.prospect(entry.id);
+    let Prospect { fate, reason, .. } = state.run.prospect(entry.id);
     if entry.committed {
         let promise = "All later leaders have it, and no server will ever apply another entry at this index.";
         let reason = if fate == Fate::Safe { promise.to_owned() } else { reason };

@@ -40,7 +40,7 @@ pub(crate) fn LessonCard(props: &Props) -> Html {
             let is_in_flight = props.view.packets.iter().any(|other| other.id == packet.id);
             let has_arrived = !is_in_flight && props.view.now >= packet.sent;
             let state = latest();
-            let stays = state.next_stop().is_some_and(|stop| stop < packet.arrives);
+            let stays = state.place.next_stop().is_some_and(|stop| stop < packet.arrives);
             let looks_ahead = stays && !state.place.lesson().is_some_and(Taught::has_choice);
             html! { <Message key={packet.id.0} {packet} {is_in_flight} {has_arrived} {looks_ahead} /> }
         }

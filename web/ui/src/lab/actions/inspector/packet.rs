@@ -4,10 +4,10 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::{PacketView, Record, TraceEvent};
 use yew::prelude::*;
 
-use crate::common::time_link::time_link;
 use crate::lab::actions::buttons;
 use crate::lab::actions::inspector::fact;
 use crate::lab::actions::inspector::figure::FigureCard;
+use crate::lab::time_link::time_link;
 use crate::state::{Dispatch, State, Subject, latest};
 use crate::widgets::term;
 use raftarium_sim::story::packet::name;
@@ -16,7 +16,7 @@ use raftarium_sim::story::packet::name;
 pub(crate) fn packet_facts(dispatch: &Dispatch, state: &State, selected: PacketView) -> Html {
     let view = &state.run.view;
     let now = view.packets.iter().find(|packet| packet.id == selected.id);
-    let packet = really(now.copied().unwrap_or(selected), &state.all_records(), state.playback.now);
+    let packet = really(now.copied().unwrap_or(selected), &state.run.all_records(), state.playback.now);
     let is_held = now.is_some() && packet.held.is_some();
     let standing = match now {
         _ if packet.lost.is_some() => "lost",

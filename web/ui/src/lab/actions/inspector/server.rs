@@ -5,12 +5,13 @@ use raftarium_sim::outlook::writes::Outcome;
 use raftarium_sim::{ServerView, TraceHash, View, World};
 use yew::prelude::*;
 
-use crate::common::time_link::time_link;
 use crate::common::tried::use_loss;
 use crate::facts::chronicle::Verdict;
 use crate::facts::names;
 use crate::lab::actions::buttons;
 use crate::lab::actions::inspector::{fact, variable};
+use crate::lab::actions::verbs::scene::with_scene;
+use crate::lab::time_link::time_link;
 use crate::picture::ring::disc::Standing;
 use crate::picture::ring::machinery;
 use crate::state::{Dispatch, State, Subject};
@@ -20,7 +21,7 @@ use crate::widgets::term;
 pub(crate) fn server_facts(dispatch: &Dispatch, state: &State, id: NodeId) -> Html {
     let view = &state.run.view;
     let Some(server) = view.servers.iter().find(|server| server.id == id) else { return Html::default() };
-    if state.is_tested() {
+    if state.run.is_tested() {
         // The recording has only the variables.
         return html! {
             <>
@@ -33,7 +34,7 @@ pub(crate) fn server_facts(dispatch: &Dispatch, state: &State, id: NodeId) -> Ht
 
     let known = names::leader(view).map_or(&server.membership, |leader| &leader.membership);
     let standing = Standing::of(known, id).words();
-    let settings = state.with_scene(|scene| scene.world.settings(id).cloned()).unwrap_or_default();
+    let settings = with_scene(state, |scene| scene.world.settings(id).cloned()).unwrap_or_default();
     let now = state.playback.now;
     html! {
         <>
@@ -45,7 +46,7 @@ pub(crate) fn server_facts(dispatch: &Dispatch, state: &State, id: NodeId) -> Ht
                 { fact("Disk", machinery::disk(server, &state.run.setup.disk)) }
                 { maybe("Clock", machinery::clock(server, view.now)) }
                 { maybe("Membership", standing.map(str::to_owned)) }
-                if server.role.is_some() && !state.with_world(World::is_recorded) {
+                if server.role.is_some() && !state.run.with_world(World::is_recorded) {
                     <AfterLoss server={id} moment={view.hash} />
                 }
                 { fact("Settings", machinery::runs_with(&settings)) }

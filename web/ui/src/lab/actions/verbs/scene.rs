@@ -5,8 +5,6 @@ use raftarium_sim::swarm::Chaos;
 use raftarium_sim::why::Asks;
 use raftarium_sim::{Command, DiskSettings, LinkSettings, Op, ServerView, View, World};
 
-use crate::common::questions;
-use crate::facts::clients::{first_free, waiting};
 use crate::facts::digest::Digest;
 use crate::facts::forms::presets::preset;
 use crate::facts::forms::{Fault, Form, settings};
@@ -15,6 +13,8 @@ use crate::facts::reach::is_cut;
 use crate::facts::repairs::repairs;
 use crate::lab::actions::verbs::Verb;
 use crate::lab::actions::verbs::verb::Does;
+use crate::lab::clients::{first_free, waiting};
+use crate::lab::questions;
 use crate::state::{About, Action, NoticeAction, PanelAction, RunAction, Scheduled, State, Subject, Table};
 
 /// The current state, as far as verbs depend on it.
@@ -38,18 +38,16 @@ impl<'a> Scene<'a> {
     }
 }
 
-impl State {
-    /// Calls `look` with the data that menus and forms need.
-    pub(crate) fn with_scene<T>(&self, look: impl FnOnce(&Scene<'_>) -> T) -> T {
-        let (view, chaos, schedule) = (&*self.run.view, self.run.chaos, &self.run.schedule[..]);
-        let table = self.panels.table;
-        self.with_world(|world| look(&Scene { view, world, chaos, schedule, table, digest: Some(&self.run.digest) }))
-    }
+/// Calls `look` with the data that menus and forms need.
+pub(crate) fn with_scene<T>(state: &State, look: impl FnOnce(&Scene<'_>) -> T) -> T {
+    let (view, chaos, schedule) = (&*state.run.view, state.run.chaos, &state.run.schedule[..]);
+    let table = state.panels.table;
+    state.run.with_world(|world| look(&Scene { view, world, chaos, schedule, table, digest: Some(&state.run.digest) }))
+}
 
-    /// Returns the action for a verb at this moment.
-    pub(crate) fn action(&self, verb: &Verb, subject: Subject) -> Action {
-        self.with_scene(|scene| scene.action(verb, subject))
-    }
+/// Returns the action for a verb at this moment.
+pub(crate) fn action_of(state: &State, verb: &Verb, subject: Subject) -> Action {
+    with_scene(state, |scene| scene.action(verb, subject))
 }
 
 impl Scene<'_> {

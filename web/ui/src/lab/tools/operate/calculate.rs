@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::browser::files;
 use crate::browser::worker::Calculation;
 use crate::common::share::tell;
-use crate::common::time_link::time_link;
+use crate::lab::time_link::time_link;
 use crate::lab::tools::operate::task::{Answer, Drawn, Kind, Message, Task};
 use crate::state::{Dispatch, PlaybackAction, latest, use_dispatch};
 

@@ -15,7 +15,7 @@ use raftarium_sim::swarm::operator::Goal;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use crate::common::time_link::time_link;
+use crate::lab::time_link::time_link;
 use crate::lab::tools::operate::calculate::Calculate;
 use crate::lab::tools::operate::task::Kind;
 use crate::state::lab::tools::Order;

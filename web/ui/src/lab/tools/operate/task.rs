@@ -112,9 +112,11 @@ impl Task {
         let cluster = Cluster::of(&state.run.setup);
         match kind {
             Kind::Hindsight => Self::Hindsight {
-                run: state.shared(None).to_json(),
+                run: state.run.shared(None).to_json(),
                 until_us: state.playback.now.as_micros(),
-                troubles: state.with_world(|world| troubles(&state.run.digest.chronicle, world, state.playback.now)),
+                troubles: state
+                    .run
+                    .with_world(|world| troubles(&state.run.digest.chronicle, world, state.playback.now)),
             },
             Kind::Elections => Self::Elections { cluster },
             Kind::Load => Self::Load { cluster },
@@ -238,8 +240,9 @@ mod tests {
 
     #[test]
     fn a_short_outage_and_a_slow_disk_are_named() {
-        let of =
-            |state: &State| state.with_world(|world| troubles(&state.run.digest.chronicle, world, state.playback.now));
+        let of = |state: &State| {
+            state.run.with_world(|world| troubles(&state.run.digest.chronicle, world, state.playback.now))
+        };
         let state = after(start(), [at(1_000)]);
         assert_eq!(of(&state), []);
         let server = leader(&state.run.view).expect("a leader").id;

@@ -34,7 +34,9 @@ pub(crate) fn Teach(props: &Props) -> Html {
     let dispatch = use_dispatch();
     match props.open {
         Teaching::Code => html! { <CodeDialog /> },
-        Teaching::Send => html! { <Form title="Send your result"><SendResult answers={latest().given()} /></Form> },
+        Teaching::Send => {
+            html! { <Form title="Send your result"><SendResult answers={latest().place.given()} /></Form> }
+        }
         Teaching::Class => {
             html! { <Form title="Results of a class">{ class::class(&dispatch, &props.results) }</Form> }
         }

@@ -130,7 +130,7 @@ fn copy_included(dispatch: &Dispatch) -> Callback<MouseEvent> {
 /// Returns a listener that passes the finished lecture to `act`. Otherwise, it opens the part that needs work.
 fn publish(dispatch: &Dispatch, act: fn(&Dispatch, &Rc<Published>)) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
-    Callback::from(move |_| match latest().published() {
+    Callback::from(move |_| match latest().lectures.published() {
         Ok(published) => act(&dispatch, &published),
         Err(flaw) => {
             dispatch.emit(Edit::Open(flaw.part).into());

@@ -13,16 +13,13 @@ mod versions;
 use std::rc::Rc;
 
 use raftarium_sim::core::EntryId;
-use raftarium_sim::whiteboard::{Board, EXAMPLES, ReadError, Whiteboard, read};
+use raftarium_sim::whiteboard::{Board, ReadError, read};
 
 pub(crate) use self::draft::{Chosen, Draft, Field, FieldLine, Paste, Question};
 pub(crate) use self::edit::Edit;
 pub(crate) use self::link::WHITEBOARD;
 pub(crate) use self::versions::Versions;
-use crate::state::address::Address;
-use crate::state::viewpoint::note_of;
-use crate::state::{About, Extras, Place, State};
-use crate::widgets::{count, list};
+use crate::widgets::count;
 
 /// The most versions that Undo can restore. With the longest texts, they take 20 MB.
 const VERSIONS_MAX: usize = 200;
@@ -78,7 +75,7 @@ pub(crate) enum BoardAction {
 }
 
 impl Editor {
-    fn new(draft: Draft) -> Self {
+    pub(in crate::state) fn new(draft: Draft) -> Self {
         let mut editor = Self {
             draft: Draft::default(),
             board: Rc::new(read("3 servers").expect("a number of servers is a board")),
@@ -147,7 +144,7 @@ impl Editor {
         self.show(draft);
     }
 
-    fn open(&mut self, draft: Draft) {
+    pub(in crate::state) fn open(&mut self, draft: Draft) {
         let is_loss = self.draft.example().is_none() && self.draft.text() != draft.text();
         self.replace(draft);
         self.loss = is_loss.then(|| "Undo restores the previous text.".to_owned());
@@ -234,90 +231,4 @@ impl Editor {
             self.show(draft);
         }
     }
-}
-
-impl State {
-    /// Returns the whiteboard, if the page shows it.
-    pub(crate) fn whiteboard(&self) -> Option<&Rc<Editor>> {
-        self.editor.as_ref().filter(|_| matches!(&self.place, Place::Lab(lab) if lab.shows_whiteboard))
-    }
-
-    pub(in crate::state) fn reduce_whiteboard(&mut self, action: BoardAction) {
-        self.run.version += 1;
-        self.notice = None;
-
-        match action {
-            BoardAction::Open(draft) => self.open_whiteboard(draft),
-            BoardAction::Resume => match &self.editor {
-                Some(editor) => self.open_whiteboard(editor.draft.clone()),
-                None => self.open_whiteboard(Draft::of(EXAMPLES[0].text)),
-            },
-            BoardAction::TakeMoment(entry) => self.take_moment(entry),
-            BoardAction::Close => self.place.lab_mut().into_iter().for_each(|lab| lab.shows_whiteboard = false),
-            BoardAction::LetItRun => self.let_it_run(),
-            edit => {
-                if let Some(editor) = &mut self.editor {
-                    Rc::make_mut(editor).apply(edit);
-                }
-            }
-        }
-    }
-
-    /// Shows the whiteboard with this draft. The run waits behind it.
-    pub(crate) fn open_whiteboard(&mut self, draft: Draft) {
-        match &mut self.editor {
-            Some(editor) => Rc::make_mut(editor).open(draft),
-            None => self.editor = Some(Rc::new(Editor::new(draft))),
-        }
-
-        // The cluster of a lesson stays with its lesson.
-        if self.place.of_run().is_learn() {
-            self.open_in_lab(Self::new(Address::default().setup(), false));
-        }
-        let mut lab = self.place.lab().cloned().unwrap_or_default();
-        lab.shows_whiteboard = true;
-        self.place = Place::Lab(lab);
-        self.opening.wanted = None;
-        self.panels.menu = None;
-        self.playback.playing = false;
-        self.run.version += 1;
-    }
-
-    fn take_moment(&mut self, entry: Option<EntryId>) {
-        let shown = self.shown();
-        let board = match Board::of_moment(&shown.run.timeline.borrow()) {
-            Ok(board) => board,
-            Err(error) => return self.complain(About::Command, error.to_string()),
-        };
-
-        // A board with shortened logs has other indexes.
-        let longest = board.servers.iter().map(|server| server.log.len() as u64).max().unwrap_or(0);
-        let mut entries = shown.run.view.servers.iter().flat_map(|server| &server.log);
-        let entry = entry.filter(|_| entries.all(|entry| entry.id.index.0 <= longest));
-
-        let chosen = Chosen { entry, question: entry.map(|_| Question::Entry), ..Chosen::default() };
-        self.open_whiteboard(Draft { chosen, ..Draft::of_board(&board) });
-    }
-
-    fn let_it_run(&mut self) {
-        let Some(editor) = self.editor.clone().filter(|editor| editor.error.is_none()) else { return };
-        let shared = match Whiteboard::at(Board::clone(&editor.board), editor.draft.step).let_it_run() {
-            Ok(shared) => shared,
-            Err(reason) => return self.complain(About::Command, reason),
-        };
-
-        self.open_run(shared.into(), Extras::default(), true);
-        if self.whiteboard().is_none() {
-            self.place.set_note(note_of(&legend(&editor.board)));
-            self.playback.playing = true;
-        }
-    }
-}
-
-/// Returns a sentence that tells the names in a run. Empty if the board has the same names.
-fn legend(board: &Board) -> String {
-    let ids = (1..).map(|number| format!("S{number}"));
-    let renamed = ids.zip(&board.servers).filter(|(id, server)| *id != server.name);
-    let pairs = Vec::from_iter(renamed.map(|(id, server)| format!("{id} is {}", server.name)));
-    if pairs.is_empty() { String::new() } else { format!("From the whiteboard: {}.", list(&pairs)) }
 }

@@ -1,10 +1,10 @@
 use raftarium_sim::core::{LogIndex, Term};
-use raftarium_sim::whiteboard::{Status, Topic};
+use raftarium_sim::whiteboard::{EXAMPLES, Status, Topic, Whiteboard};
 
 use super::*;
 use crate::fixture::{after, at, start};
 use crate::state::address::{Asked, parse};
-use crate::state::{Action, Offer};
+use crate::state::{Action, Offer, State};
 
 const THREE: &str = "A: 1 1\nB: 1   voted for C\nC: 1 2";
 

@@ -1,11 +1,8 @@
 //! The versions for Undo and Redo, in the form that survives a reload.
 
-use std::rc::Rc;
-
 use serde::{Deserialize, Serialize};
 
 use super::{Draft, Editor};
-use crate::state::State;
 
 /// The most bytes of text in each direction. The page saves them after each pause in typing.
 const BYTES_MAX: usize = 100_000;
@@ -39,19 +36,5 @@ impl Editor {
 
     pub(in crate::state) fn with_versions(draft: Draft, Versions { earlier, later }: Versions) -> Self {
         Self { earlier: drafts(earlier), later: drafts(later), ..Self::new(draft) }
-    }
-}
-
-impl State {
-    /// Shows a whiteboard that has these versions.
-    pub(crate) fn open_whiteboard_with(&mut self, draft: Draft, versions: Versions) {
-        self.resume_whiteboard(Rc::new(Editor::with_versions(draft, versions)));
-    }
-
-    /// Shows the text of `editor`. The page takes its versions, too, unless it has newer ones.
-    pub(crate) fn resume_whiteboard(&mut self, editor: Rc<Editor>) {
-        let draft = editor.draft.clone();
-        self.editor.get_or_insert(editor);
-        self.open_whiteboard(draft);
     }
 }

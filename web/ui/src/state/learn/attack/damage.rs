@@ -180,7 +180,7 @@ pub(super) fn first_copy(server: &ServerView, entry: &EntryView, world: &World) 
 
 impl Damage {
     /// Describes the damage at the current moment of `timeline`.
-    pub(super) fn new(torn: Torn, shows: Shows, timeline: &Timeline) -> Self {
+    pub(in crate::state) fn new(torn: Torn, shows: Shows, timeline: &Timeline) -> Self {
         let (at, view) = (timeline.now(), timeline.view());
         let harm = Harm::of(torn, shows, &view, timeline.world());
 

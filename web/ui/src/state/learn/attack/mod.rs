@@ -21,22 +21,19 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use raftarium_sim::core::{Instant, Mistake, NodeId, Term};
-use raftarium_sim::levels::{self, Decision, Level, Move, Moves, Shows, TimedMove, Tools};
-use raftarium_sim::{Run, Shared, View};
+use raftarium_sim::levels::{Decision, Level, Move, Moves, Shows, TimedMove, Tools};
+use raftarium_sim::{View, levels};
 
 use self::damage::{Damage, Harm};
 pub(crate) use self::strike::Prey;
 use crate::facts::names::leader;
-use crate::facts::progress::Progress;
-use crate::facts::progress::{EXAM, LESSONS};
+use crate::facts::progress::{EXAM, LESSONS, Progress};
 use crate::facts::slip::{Promise, Slip};
-use crate::state::address::Address;
-use crate::state::learn::lesson::Learning;
-use crate::state::{About, Extras, Place, Selection, Shelf, State, Wanted};
+use crate::state::{Shelf, Wanted};
 
 /// The name of the level with which a first visit begins. The program contains its file, so that visitors wait for
 /// nothing else.
-const FIRST_LEVEL: &str = "01-make-it-lie";
+pub(in crate::state) const FIRST_LEVEL: &str = "01-make-it-lie";
 /// A copy, because a package contains only the files of its folder.
 const FIRST_LEVEL_FILE: &str = include_str!("../../first-level.json");
 
@@ -370,104 +367,18 @@ impl Attack {
         let moves = if self.stage == Stage::Open { String::new() } else { format!("&moves={}", self.moves) };
         Some(format!("#{}={name}{moves}", Shelf::Attacks.one()))
     }
-}
 
-impl State {
-    pub(crate) fn attack(&self) -> Option<&Attack> {
-        self.place.attack()
-    }
+    /// Returns the simulated time per second of real time.
+    pub(crate) fn pace(&self, now: Instant) -> Duration {
+        let is_idle = self.moves.0.is_empty() && self.waits_for.is_none() && self.missed.is_none();
+        let since = |start: Instant| self.ends().map_or(Duration::ZERO, |end| end.since(start));
 
-    /// Opens a level. If it has moves, the page first shows this attack.
-    pub(crate) fn open_level(&mut self, OpenedLevel { level, name, next, moves }: OpenedLevel) {
-        self.opening.wanted = None;
-        // A first visit already shows this level, and its clock goes on.
-        if self
-            .attack()
-            .is_some_and(|shown| shown.next_title.is_none() && shown.level.run == level.run && moves.0.is_empty())
-        {
-            return self.place.edit_attack(|attack| attack.next_title = next);
-        }
-
-        if name.is_some() {
-            Rc::make_mut(&mut self.visitor.progress).attacks(level.number);
-        }
-        self.begin_attack(Attack::of_level(OpenedLevel { level, name, next, moves }));
-    }
-
-    /// Welcomes a first visitor with the first level.
-    pub(crate) fn welcome(&mut self) {
-        let attack = Attack::welcome();
-        Rc::make_mut(&mut self.visitor.progress).attacks(attack.level.number);
-        self.begin_attack(attack);
-    }
-
-    /// Shows the lab to a first visitor, with a cluster in which all rules are on.
-    pub(crate) fn enter_lab(&mut self) {
-        let run = Run { setup: Address::default().setup(), commands: Vec::new() };
-        self.open_run(Shared::from(run).into(), Extras::default(), !self.visitor.ease.still);
-        (self.opening.wanted, self.playback.playing) = (None, !self.visitor.ease.still);
-        Rc::make_mut(&mut self.visitor.progress).left();
-    }
-
-    /// Goes to the beginning of an attack.
-    pub(in crate::state) fn begin_attack(&mut self, attack: Attack) {
-        let run = match attack.level.attacked(&attack.moves) {
-            Ok(run) => run,
-            Err(error) => return self.complain(About::Address, format!("The attack cannot be shown: {error}.")),
-        };
-        if self.show_run(run, attack.level.begins) {
-            self.playback.playing = !self.visitor.ease.still;
-            self.place = Place::learn(Learning::Attack(attack.started_at(&self.run.view)));
-        }
-    }
-
-    /// Shows a run at the moment `at`, and pauses. Returns whether the run is valid.
-    pub(in crate::state) fn show_run(&mut self, run: Run, at: Instant) -> bool {
-        match Self::open(Shared { at: Some(at), ..run.into() }, false) {
-            Ok(fresh) => {
-                self.replace_by(fresh);
-                self.panels.selection = Selection::Nothing;
-                self.notice = None;
-                true
-            }
-            Err(error) => {
-                self.complain(About::Address, format!("The attack cannot be shown: {error}."));
-                false
-            }
-        }
-    }
-
-    pub(crate) fn reduce_attack(&mut self, action: AttackAction) {
-        let Some(attack) = self.attack().cloned() else { return };
-        // The list of the levels has the title of the next one.
-        if attack.welcomes && attack.next_title.is_none() {
-            self.opening.wanted = Some(Rc::new(Wanted::new(Shelf::Attacks, FIRST_LEVEL)));
-        }
-
-        match action {
-            AttackAction::Strike(what) => self.strike(&attack, what),
-            AttackAction::Lose(prey) => self.lose(&attack, prey),
-            AttackAction::Skip => self.skip(&attack),
-            AttackAction::Restart => self.begin_attack(attack.afresh()),
-            AttackAction::Hint => self.place.edit_attack(|attack| attack.hints += 1),
-            AttackAction::Next => self.step_on(&attack),
-            AttackAction::Back => self.step_back(&attack),
-            AttackAction::Play(stage) => self.play_stage(stage),
-        }
-    }
-
-    /// Returns the simulated time per second of real time. `None` outside of attacks.
-    pub(crate) fn pace_of_attack(&self) -> Option<Duration> {
-        let attack = self.attack()?;
-        let is_idle = attack.moves.0.is_empty() && attack.waits_for.is_none() && attack.missed.is_none();
-        let since = |start: Instant| attack.ends().map_or(Duration::ZERO, |end| end.since(start));
-
-        Some(match (attack.stage, &attack.damage) {
-            (Stage::Open, _) if is_idle && self.playback.now > attack.level.begins + READING => PER_SECOND / CALM,
+        match (self.stage, &self.damage) {
+            (Stage::Open, _) if is_idle && now > self.level.begins + READING => PER_SECOND / CALM,
             (Stage::Open, _) => PER_SECOND,
-            (Stage::Before(_), _) => (attack.moves.last() / REPEAT_MAX).max(PER_SECOND * WATCHING),
+            (Stage::Before(_), _) => (self.moves.last() / REPEAT_MAX).max(PER_SECOND * WATCHING),
             (Stage::Loss, Some(damage)) => since(damage.at) / LOSS,
-            _ => (since(attack.parts()) / REPEAT_MAX).max(PER_SECOND),
-        })
+            _ => (since(self.parts()) / REPEAT_MAX).max(PER_SECOND),
+        }
     }
 }

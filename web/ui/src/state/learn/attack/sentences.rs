@@ -13,7 +13,7 @@ use super::screen::{Cell, Screen};
 use super::tests::{attack, levels, open, ploy};
 use super::*;
 use crate::fixture::after;
-use crate::state::PlaybackAction;
+use crate::state::{PlaybackAction, State};
 
 /// Returns the words of `text` in the places of the `_` in `pattern`.
 fn fits<'a>(pattern: &str, text: &'a str) -> Option<Vec<&'a str>> {

@@ -7,7 +7,7 @@ use super::screen::Screen;
 use super::*;
 use crate::fixture::{after, start};
 use crate::state::address::{Asked, parse};
-use crate::state::{Action, OpenAction, Page, PanelAction, PlaceAction, PlaybackAction};
+use crate::state::{Action, OpenAction, Page, PanelAction, PlaceAction, PlaybackAction, Selection, State};
 
 /// Returns the levels of the page with their names, in order.
 pub(super) fn levels() -> Vec<(String, Level)> {
@@ -50,7 +50,7 @@ fn cut(ids: &[u64]) -> Action {
 }
 
 pub(super) fn attack(state: &State) -> &Attack {
-    state.attack().expect("an attack")
+    state.place.attack().expect("an attack")
 }
 
 /// Presses Next until the attack is finished. Returns each state at which the time stops.
@@ -201,7 +201,8 @@ fn numbers_stay_small_while_people_read() {
     let minute = after(opened(""), vec![PlaybackAction::Frame(100_000).into(); 600]);
     let value = |state: &State| levels::promise(&state.run.view).expect("a receipt")[2..].parse::<u32>().expect("x");
     assert!((10..20).contains(&value(&minute)), "{}", value(&minute));
-    assert_eq!(after(minute, [cut(&[4, 5])]).pace_of_attack(), Some(PER_SECOND));
+    let moved = after(minute, [cut(&[4, 5])]);
+    assert_eq!(moved.place.attack().map(|attack| attack.pace(moved.playback.now)), Some(PER_SECOND));
 }
 
 #[test]

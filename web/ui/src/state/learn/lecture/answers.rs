@@ -36,7 +36,7 @@ impl Answers {
     }
 
     /// Keeps an answer, unless its question has one. The answers on a projector belong to no student.
-    pub(super) fn add(&mut self, published: &Published, answer: Answer) {
+    pub(in crate::state) fn add(&mut self, published: &Published, answer: Answer) {
         if IN_BROWSER && location::page().contains("view=present") {
             return;
         }
@@ -49,7 +49,7 @@ impl Answers {
         self.0 = Sent::read(&merged).map(|sent| (published.id, Rc::new(sent)));
     }
 
-    pub(super) fn forget(&mut self, published: &Published) {
+    pub(in crate::state) fn forget(&mut self, published: &Published) {
         self.0 = None;
         storage::set(&key(published), None);
     }

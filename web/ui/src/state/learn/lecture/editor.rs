@@ -1,12 +1,9 @@
 //! The lecture that a teacher is writing. The browser stores it after each change, and all its tabs share it.
 
-use std::rc::Rc;
-
 use super::file::{Content, Generated, Lecture, MINUTES_MAX, PARTS_MAX, Part};
 use super::own::{Own, Text};
 use crate::browser::storage;
-use crate::state::{About, NoticeAction, Page, Shelf, State};
-use crate::widgets::unnumbered;
+use crate::state::{About, NoticeAction};
 
 const DRAFT: &str = "raftarium-lecture";
 /// The key of the draft that another lecture has replaced. Undo restores it even after a reload.
@@ -266,52 +263,4 @@ fn write(draft: &mut Lecture, field: Field, text: String) -> Option<()> {
         Field::Question(index, which) => own_mut(draft, index)?.set_text(which, text),
     }
     Some(())
-}
-
-impl State {
-    pub(super) fn edit_lecture(&mut self, mut edit: Edit) {
-        if !matches!(edit, Edit::Refresh | Edit::Open(_)) {
-            self.notice = None;
-        }
-        if edit == Edit::AddShown {
-            match self.shown_part() {
-                Ok(part) => edit = Edit::Add(part),
-                Err(why) => return self.complain(About::Command, why),
-            }
-        }
-        if matches!(edit, Edit::Add(_) | Edit::Replace(_)) {
-            self.show_page(Some(Page::Teach));
-        }
-
-        if let Some(notice) = Rc::make_mut(&mut self.lectures.desk).apply(edit) {
-            self.reduce_notice(notice);
-        }
-    }
-
-    /// Returns the content of the page as a part. An error is a sentence.
-    fn shown_part(&self) -> Result<Part, String> {
-        if let Some(editor) = self.whiteboard() {
-            let content = Content::Whiteboard(editor.draft.text());
-            let title = editor.board.question.first().filter(|_| editor.draft.example().is_none());
-            return Ok(Part::titled(&title.cloned().unwrap_or_else(|| content.title()), content));
-        }
-
-        if let Some(attack) = self.attack() {
-            let name = attack.name.clone().ok_or("A lecture can have only the attacks that come with the page.")?;
-            return Ok(Part::titled(&attack.level.title, Content::Included(Shelf::Attacks, name)));
-        }
-
-        if let Some(taught) = self.place.lesson() {
-            let included = taught.place.clone().map(|(shelf, name)| Content::Included(shelf, name));
-            let content = included.or_else(|| taught.own.as_deref().and_then(Own::of_lesson).map(Content::Own));
-            let title = unnumbered(&taught.lesson.title);
-            return Ok(Part::titled(title, content.ok_or("This lesson has no file.")?));
-        }
-
-        if !self.run.is_simulated() {
-            return Err("An exercise needs a simulated run, and this is a recording.".to_owned());
-        }
-        let own = Own::about_run(&self.run.timeline.borrow().run(), self.playback.now, self.playback.end)?;
-        Ok(Part::new(Content::Own(own)))
-    }
 }

@@ -200,7 +200,7 @@ impl Part {
     }
 
     /// Returns the address that opens this part alone. An error is a sentence.
-    pub(super) fn link(&self) -> Result<String, String> {
+    pub(in crate::state) fn link(&self) -> Result<String, String> {
         let link = match &self.content {
             Content::Included(shelf, name) => Ok(format!("#{}={name}", shelf.one())),
             Content::Whiteboard(text) => Draft::of(text).to_link(),

@@ -10,8 +10,10 @@ use super::*;
 use crate::facts::results::Given;
 use crate::facts::route::Route;
 use crate::fixture::{after, at, start};
-use crate::state::learn::attack::OpenedLevel;
-use crate::state::{Opened, PlaybackAction, RunAction};
+use crate::state::learn::attack::{AttackAction, OpenedLevel};
+use crate::state::learn::lesson::Turn;
+use crate::state::learn::practice::PracticeAction;
+use crate::state::{OpenAction, Opened, Page, PlaceAction, PlaybackAction, RunAction, Shelf, State, Wanted};
 
 fn file(name: &str) -> Option<String> {
     std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static").join(name)).ok()
@@ -114,7 +116,7 @@ fn equal_questions_in_two_parts_each_keep_their_first_answer() {
     let second = turns.into_iter().fold(opened(&json!([question(), question(), question()])), act);
     let end = [turn(Turn::Answer(1)), next(), turn(Turn::Reveal), next()].into_iter().fold(second, act);
 
-    let result = |state: &State| state.lectures.answers.result(&state.published().expect("a lecture")).answers;
+    let result = |state: &State| state.lectures.answers.result(&state.lectures.published().expect("a lecture")).answers;
     let answers = result(&end);
     let answers = Vec::from_iter(answers.iter().map(|it| (it.part, &*it.given.answer, it.given.is_right)));
     assert_eq!(answers, [(Some(1), "No", false), (Some(2), "Yes", true), (Some(3), "", false)]);
@@ -131,7 +133,7 @@ fn the_steps_of_a_presenter_lead_through_the_included_lecture() {
     let forward = |state: &State| match state.place.lesson() {
         _ if state.is_part_finished() => LectureAction::Next.into(),
         Some(taught) => turn(taught.presented()),
-        None if state.attack().is_some() => PlaceAction::Attack(AttackAction::Next).into(),
+        None if state.place.attack().is_some() => PlaceAction::Attack(AttackAction::Next).into(),
         None => PracticeAction::Next.into(),
     };
     let states = std::iter::successors(Some(act(start(), LectureAction::Go(first))), |state| {
@@ -200,13 +202,15 @@ fn an_exercise_asks_at_its_moment_and_then_plays_the_rest_of_its_run() {
     for asks in [after(start(), [at(500), crash(5)]), after(played, [at(600)])] {
         let typed = texts.map(|(text, words)| Edit::Type(Field::Question(0, text), words.into()));
         let unmarked = typed.into_iter().fold(act(Rc::clone(&asks), Edit::AddShown), act);
-        assert!(unmarked.published().is_err_and(|flaw| flaw.says.starts_with("Part 1: Mark at least one answer")));
+        assert!(
+            unmarked.lectures.published().is_err_and(|flaw| flaw.says.starts_with("Part 1: Mark at least one answer"))
+        );
 
         let student = act(act(unmarked, Edit::ToggleRight { part: 0, answer: 2 }), LectureAction::Try(0));
         assert_eq!(student.run.view.servers, asks.run.view.servers);
 
         let done = after(student, [turn(Turn::Answer(1)), PlaybackAction::Frame(60_000_000).into()]);
-        assert_eq!(done.given(), [Given { question: texts[0].1.into(), answer: "Yes".into(), is_right: true }]);
+        assert_eq!(done.place.given(), [Given { question: texts[0].1.into(), answer: "Yes".into(), is_right: true }]);
         assert_eq!(done.run.view.servers[0].role.is_none(), asks.playback.end > asks.playback.now);
 
         // The exercise alone becomes a part again, and its form can edit it.

@@ -7,8 +7,8 @@
 use raftarium_sim::gallery::Beat;
 use raftarium_sim::{PacketClass, PacketView, View};
 
+use crate::state::Selection;
 use crate::state::learn::lesson::Taught;
-use crate::state::{Selection, State};
 
 /// The names of the calls in the paper, and their messages.
 const CALLS: [(&str, &[PacketClass]); 5] = [
@@ -64,16 +64,5 @@ impl Taught {
         let is_open = |packet: &PacketView| matches!(self.card, Selection::Packet(open) if open.id == packet.id);
         let next = view.packets.iter().position(is_open).and_then(|open| view.packets.get(open + 1));
         self.asked_message(view).or(next.or(view.packets.first()).copied())
-    }
-}
-
-impl State {
-    /// Returns the object that the picture marks as selected. In a lesson, this can be the message to click.
-    pub(crate) fn selection(&self) -> Selection {
-        match self.place.lesson() {
-            None => self.panels.selection,
-            Some(taught) if taught.card != Selection::Nothing => taught.card,
-            Some(taught) => taught.asked_message(&self.run.view).map_or(Selection::Nothing, Selection::Packet),
-        }
     }
 }

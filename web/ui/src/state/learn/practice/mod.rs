@@ -14,8 +14,6 @@ use raftarium_sim::practice::{Kind, Picks, Question, Scene};
 use self::record::Record;
 use crate::browser::random;
 use crate::facts::results::Given;
-use crate::state::State;
-use crate::state::page::Page;
 
 /// The displayed question.
 #[derive(Clone, Debug, PartialEq)]
@@ -192,21 +190,6 @@ impl Practice {
             Scope::Mix => *self = Self::mixed(self.record, Some(self.question.kind)),
             Scope::Kind => *self = Self { record: self.record, ..Self::only(self.question.kind) },
             Scope::Alone => {}
-        }
-    }
-}
-
-impl State {
-    /// Shows the stored results, which another tab may have changed.
-    pub(in crate::state) fn refresh_practice(&mut self) {
-        if let Some(practice) = self.place.practice().and_then(Practice::refreshed) {
-            self.show_page(Some(Page::Practice(Rc::new(practice))));
-        }
-    }
-
-    pub(in crate::state) fn reduce_practice(&mut self, action: &PracticeAction) {
-        if let Some(practice) = Practice::after(action, self.place.practice()) {
-            self.show_page(Some(Page::Practice(Rc::new(practice))));
         }
     }
 }

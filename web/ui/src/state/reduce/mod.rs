@@ -1,19 +1,28 @@
 //! Passes each action to its part of the state, and decides when the panels follow.
 //!
-//! The parts know only themselves and the run. The steps that concern several parts are here: when the run moves or
-//! changes, the playback, the panels and the news follow it.
+//! The parts know only themselves and the run. The steps that concern several parts are in this folder. For
+//! example, a lesson decides which beat follows, and `lesson` then moves the run and the playback there. The history and
+//! the viewpoint save and restore several parts, so they have their own `reduce.rs` beside their private data.
+
+mod actions;
+mod attack;
+mod comparison;
+mod lecture;
+mod lesson;
+mod opening;
+mod panels;
+mod place;
+mod run;
+mod task;
+mod whiteboard;
 
 use std::rc::Rc;
 use std::time::Duration;
 
-use raftarium_sim::core::{Instant, NodeId};
-use raftarium_sim::{Command, CommandError, RecordId, Timed, Timeline, World};
+use raftarium_sim::World;
 use yew::Reducible;
 
-use crate::state::news::{Sentence, Weight, is_step};
-use crate::state::{
-    About, Action, News, PanelAction, PlaybackAction, RunAction, Selection, State, last_run, recorded, set_latest,
-};
+use crate::state::{About, Action, PanelAction, PlaybackAction, State, recorded, set_latest};
 
 /// Panels follow an action at once, and playback at this interval of real time. People read no faster, and a shorter
 /// interval would cost frames.
@@ -39,7 +48,7 @@ impl Reducible for State {
             state.release_address(&self);
             state.notice_move(&self);
         }
-        state.place.set_task(state.place.task().map(|task| task.after(&state.run.view, state.open_message())));
+        state.place.set_task(state.place.task().map(|task| task.after(&state.run.view, state.panels.open_message())));
 
         // The ring shows a win or a commit at once, and the panels must not contradict it. Under load, every other
         // update still waits.
@@ -79,18 +88,18 @@ impl State {
             Action::Playback(PlaybackAction::Frame(_)) => self.panels.is_covered(),
             // In a lesson, a click gives an answer or opens a card.
             Action::Panel(PanelAction::Select(_)) => false,
-            action => self.place.is_learn() && self.attack().is_none() && !action.fits_lessons(),
+            action => self.place.is_learn() && self.place.attack().is_none() && !action.fits_lessons(),
         }
     }
 
-    pub(super) fn apply(&mut self, action: Action) {
+    pub(in crate::state) fn apply(&mut self, action: Action) {
         if self.place.is_learn() && !action.fits_lessons() {
             return match action {
-                Action::Panel(PanelAction::Select(object)) if self.attack().is_none() => self.pick(object),
+                Action::Panel(PanelAction::Select(object)) if self.place.attack().is_none() => self.pick(object),
                 action => self.act_in_attack(action),
             };
         }
-        if action.needs_simulation() && self.with_world(World::is_recorded) {
+        if action.needs_simulation() && self.run.with_world(World::is_recorded) {
             return self.complain(About::Command, recorded::UNCHANGED.to_owned());
         }
 
@@ -107,184 +116,20 @@ impl State {
             Action::Notice(action) => self.reduce_notice(action),
         }
     }
-
-    fn reduce_playback(&mut self, action: &PlaybackAction) {
-        match action {
-            // The browser had already scheduled this frame when playback stopped.
-            PlaybackAction::Frame(_) if !self.playback.playing => return,
-            PlaybackAction::Frame(real) => return self.play_frame(*real),
-            PlaybackAction::ToParting => return self.go_to_parting(),
-            PlaybackAction::StepForward | PlaybackAction::JumpForward => self.leave_undone(),
-            _ => {}
-        }
-
-        let before = self.record_count();
-        match self.playback.apply(action, &mut self.run) {
-            Ok(()) => self.look(before),
-            Err(why) => self.complain(About::Command, why),
-        }
-    }
-
-    /// Plays a frame of `micros` real microseconds. Lessons and attacks have their own speeds, and stop by themselves.
-    fn play_frame(&mut self, micros: u64) {
-        let real = Duration::from_micros(micros);
-        let stop = self.next_stop();
-        let before = Rc::clone(&self.run.view);
-
-        let step = self.simulated(micros).unwrap_or_else(|| self.playback.frame(&self.run, real));
-        self.go_on(stop.map_or(step, |stop| step.min(stop.since(self.playback.now))));
-        self.panels_age += real;
-
-        if self.playback.now >= stop.unwrap_or_else(|| self.with_world(World::last_moment)) {
-            self.playback.playing = false;
-        }
-        if !Rc::ptr_eq(&before, &self.run.view) || !self.playback.playing {
-            self.judge_attack();
-        }
-    }
-
-    fn reduce_run(&mut self, action: RunAction) {
-        let acts_on_cluster = action.acts_on_cluster();
-        let version = self.run.version;
-
-        match action {
-            RunAction::Ask { client, server, op, retries } => self.ask(client, server, op, retries),
-            RunAction::Do(command) => _ = self.dispatch_all(vec![command]),
-            RunAction::DoAll(commands) => _ = self.dispatch_all(commands),
-            RunAction::CutOrHeal(from, to) => self.cut_or_heal(from, to),
-            RunAction::Submit(fields) => self.submit(&fields),
-            RunAction::SetChaos(chaos) => self.set_chaos(chaos),
-            RunAction::EndRepeat(fault) => self.end_repeat(fault),
-            RunAction::Operate(order) => self.order(order),
-            RunAction::Undo => self.undo_action_or_run(),
-            RunAction::Redo => self.redo_action_or_run(),
-            RunAction::SwitchBranch(id) => self.switch_branch(id),
-            RunAction::RenameBranch(id, name) => self.rename_branch(id, &name),
-            RunAction::DeleteBranch(id) => self.delete_branch(id),
-            RunAction::Compare(difference) => self.begin_comparing(difference),
-            RunAction::Keep(side) => self.keep(side),
-        }
-
-        // A refused action leaves the version as it was.
-        if acts_on_cluster && self.run.version != version {
-            self.playback.show_action();
-        }
-    }
-
-    fn cut_or_heal(&mut self, from: NodeId, to: NodeId) {
-        (self.panels.selection, self.panels.why) = (Selection::link(from, to), None);
-        self.dispatch_all(vec![self.run.cut_or_heal(from, to)]);
-    }
-
-    /// Moves the timeline, and updates the state.
-    pub(crate) fn go(&mut self, go: impl FnOnce(&mut Timeline)) {
-        let before = self.record_count();
-        self.run.travel(go);
-        self.look(before);
-    }
-
-    /// Executes a command now.
-    ///
-    /// # Errors
-    ///
-    /// If the command is refused. Then nothing has changed.
-    pub(crate) fn try_dispatch(&mut self, command: Command) -> Result<(), CommandError> {
-        let at = self.with_world(World::earliest_command);
-        last_run::about_to(self.run.timeline.borrow().run(), Timed { at, command: command.clone() });
-        self.change(at, |timeline| timeline.dispatch(command).map(|_| ()))
-    }
-
-    /// After the undo of an action, time goes on without it.
-    pub(crate) fn leave_undone(&mut self) {
-        if !self.run.undone {
-            return;
-        }
-        let at = self.with_world(World::earliest_command);
-        let left = self.change(at, |timeline| {
-            timeline.leave_future();
-            Ok(())
-        });
-        debug_assert_eq!(left, Ok(()));
-    }
-
-    /// Changes the run from the moment `at` on.
-    fn change(
-        &mut self,
-        at: Instant,
-        change: impl FnOnce(&mut Timeline) -> Result<(), CommandError>,
-    ) -> Result<(), CommandError> {
-        let (before, here) = (self.record_count(), self.kept_here());
-        change(&mut self.run.timeline.borrow_mut())?;
-        self.run.forget_future(at, before);
-        let branched = self.keep_if_left(here);
-
-        // An explanation of a later moment may no longer be true.
-        self.panels.why = self.panels.why.take().filter(|told| told.explanation.at < at);
-        self.notice = None;
-        // The page now stores this run instead of the last one.
-        self.opening.offer = None;
-        if let Some(lab) = self.place.lab_mut() {
-            lab.undone = None;
-        }
-        self.look(before);
-        if branched {
-            self.look_at_branches();
-            self.complain(About::Success, "A new branch starts here. The old one is still below the time bar.".into());
-        }
-        Ok(())
-    }
-
-    /// Updates the state from the timeline. `before` is the previous number of records: screen readers announce only
-    /// later ones.
-    pub(crate) fn look(&mut self, before: usize) {
-        self.run.refresh();
-        self.playback.now = self.run.timeline.borrow().now();
-        self.playback.end = self.run.timeline.borrow().end();
-
-        let new = self.news_since(RecordId(before as u64));
-        if !new.is_empty() {
-            self.news = Rc::new(News { number: self.news.number + 1, told: new });
-        }
-        self.lead_on();
-    }
-
-    /// Returns the sentences for screen readers from the record `first` up to now.
-    fn news_since(&self, first: RecordId) -> Vec<Sentence> {
-        let end = RecordId(self.record_count() as u64);
-        if end <= first {
-            return Vec::new();
-        }
-        let (story, timeline) = (self.run.story(), self.run.timeline.borrow());
-
-        let mut news: Vec<(RecordId, Sentence)> = Vec::new();
-        if self.visitor.voice.says(Weight::Step) {
-            let steps =
-                timeline.records_from(first).iter().take_while(|record| record.id < end).filter(|it| is_step(it));
-            let text = |record| self.sentence(record, timeline.all_records());
-            news.extend(steps.map(|record| (record.id, Sentence::of_step(&record.what, text(record)))));
-        }
-        for line in story.finished().filter(|line| line.record >= first) {
-            let weight = Weight::of(line.topic);
-            // An attack tells its damage in its own words.
-            if self.visitor.voice.says(weight) && (weight != Weight::First || self.attack().is_none()) {
-                let place = news.partition_point(|(record, _)| *record <= line.record);
-                news.insert(place, (line.record, Sentence::new(weight, line.text.clone())));
-            }
-        }
-        news.into_iter().map(|(_, sentence)| sentence).collect()
-    }
 }
 
 #[cfg(test)]
 mod tests {
+    use raftarium_sim::core::{Instant, NodeId};
+    use raftarium_sim::{ClientId, Command, Op, Timed, Timeline, TraceEvent};
+
     use super::*;
     use crate::facts::digest::MarkKind;
     use crate::facts::jump::Jump;
     use crate::facts::names::leader;
     use crate::fixture::{after, at, start};
     use crate::state::address::{Address, Asked};
-    use crate::state::{Extras, OpenAction, Pointed, Speed};
-    use raftarium_sim::{ClientId, Op, TraceEvent};
+    use crate::state::{Extras, OpenAction, Pointed, RunAction, Selection, Speed, last_run};
 
     fn crash(server: NodeId) -> Action {
         RunAction::Do(Command::Crash { server }).into()
@@ -294,7 +139,7 @@ mod tests {
     fn an_action_plays_unless_the_visitor_has_paused_or_stepped() {
         let playing = || after(start(), [at(1_000), PlaybackAction::PlayOrPause.into()]);
         let moment = Instant::from_millis(900);
-        let shared = OpenAction::Open(Box::new(playing().shared(Some(moment)).into()), Extras::default());
+        let shared = OpenAction::Open(Box::new(playing().run.shared(Some(moment)).into()), Extras::default());
         let pause = Action::from(PlaybackAction::PlayOrPause);
         let drag = Action::from(PlaybackAction::PauseAt(moment));
         let cases = [
@@ -432,7 +277,7 @@ mod tests {
     #[test]
     fn a_shared_run_opens_at_its_time() {
         let state = after(start(), [at(1_000), crash(NodeId(2)), at(2_000)]);
-        let link = state.shared(Some(state.playback.now)).to_link().expect("it is short");
+        let link = state.run.shared(Some(state.playback.now)).to_link().expect("it is short");
         let Ok(Asked::Run(shared, _)) = crate::state::address::parse(&link) else { panic!("just written") };
         let opened =
             after(start(), [PlaybackAction::PlayOrPause.into(), OpenAction::Open(shared, Extras::default()).into()]);
@@ -440,13 +285,13 @@ mod tests {
         assert_eq!(opened.run.view, state.run.view);
         assert_eq!(opened.run.digest, state.run.digest);
         assert_ne!(opened.run.version, start().run.version);
-        assert_eq!(opened.shared(None), state.shared(None));
+        assert_eq!(opened.run.shared(None), state.run.shared(None));
     }
 
     #[test]
     fn a_run_with_an_invalid_command_is_refused() {
         let before = after(start(), [at(1_000)]);
-        let mut shared = before.shared(None);
+        let mut shared = before.run.shared(None);
         let command = Command::Crash { server: NodeId(99) };
         shared.run.commands.push(Timed { at: Instant::from_millis(5), command });
         let state = after(Rc::clone(&before), [OpenAction::Open(Box::new(shared.into()), Extras::default()).into()]);
@@ -504,7 +349,7 @@ mod tests {
     #[test]
     fn the_longest_flight_is_measured() {
         let state = after(start(), [at(1_000)]);
-        let records = state.all_records();
+        let records = state.run.all_records();
         let seen = records.iter().filter(|record| matches!(record.what, TraceEvent::Delivered { .. }));
         let flights = seen.map(|end| {
             let sent = end.cause.expect("it was sent");

@@ -4,13 +4,13 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use raftarium_sim::core::{Instant, Settings};
-use raftarium_sim::{Command, LinkSettings, PacketClass, Request, RequestStatus, Run, Shared};
+use raftarium_sim::{Command, LinkSettings, Request, RequestStatus, Run, Shared};
 
 use crate::facts::tasks::Task;
 use crate::state::address::Address;
 use crate::state::learn::lesson::{Learning, Taught};
 use crate::state::place::{Heading, Told};
-use crate::state::{About, Extras, Lab, Place, Selection, State};
+use crate::state::{About, Extras, Lab, Place, State};
 
 /// Stories switch elections off with a timeout of at least this length.
 const NEVER: Duration = Duration::from_secs(10);
@@ -18,15 +18,10 @@ const NEVER: Duration = Duration::from_secs(10);
 const SETTLED: Instant = Instant::from_millis(500);
 
 impl State {
-    /// Returns the kind of the message whose card is open in the lab.
-    pub(in crate::state) fn open_message(&self) -> Option<PacketClass> {
-        let Selection::Packet(packet) = self.panels.selection else { return None };
-        Some(packet.what.kind.class())
-    }
-
     /// Continues the run in the lab, from this moment on.
     pub(in crate::state) fn leave_course(&mut self, taught: Option<&Taught>) {
-        let (now, run, was_attack) = (self.playback.now, self.run.timeline.borrow().run(), self.attack().is_some());
+        let (now, run, was_attack) =
+            (self.playback.now, self.run.timeline.borrow().run(), self.place.attack().is_some());
         let told = self.told();
         // The rest of the lesson would disturb the student's own actions.
         let commands = run.commands.into_iter().filter(|timed| timed.at <= now).collect();
@@ -62,7 +57,7 @@ impl State {
     fn allow_elections(&mut self, taught: Option<&Taught>) {
         let Settings { election_timeout_min, election_timeout_max, heartbeat_interval, .. } = Settings::default();
         let usual = |id| {
-            let own = self.with_world(|world| world.settings(id).cloned());
+            let own = self.run.with_world(|world| world.settings(id).cloned());
             let own = own.filter(|own| own.election_timeout_min >= NEVER)?;
             let settings = Box::new(Settings { election_timeout_min, election_timeout_max, heartbeat_interval, ..own });
             Some(Command::Configure { server: id, settings })

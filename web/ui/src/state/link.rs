@@ -1,0 +1,99 @@
+//! Writes the link to what the page shows. It draws on the place, the run and the panels.
+
+use std::rc::Rc;
+
+use raftarium_sim::core::Instant;
+use raftarium_sim::share::text;
+use raftarium_sim::{ShareError, Stored, World};
+
+use crate::facts::route;
+use crate::facts::route::Route;
+use crate::state::State;
+use crate::state::address::OWN;
+use crate::state::learn::lecture::{Bookmark, LecturePosition};
+use crate::state::learn::lesson::{Learning, Taught};
+
+/// A function that puts a run into a link.
+type WriteLink = fn(&Stored) -> Result<String, ShareError>;
+
+impl State {
+    /// Returns the link to the displayed run, with the time `at`. During a lesson of the page, this is the link to the
+    /// beat.
+    pub(crate) fn link(&self, at: Option<Instant>) -> Result<String, ShareError> {
+        self.link_with(at, Stored::to_link)
+    }
+
+    /// Like [`link`](Self::link), but with a check even for a run without commands.
+    pub(crate) fn link_to_share(&self, at: Option<Instant>) -> Result<String, ShareError> {
+        self.link_with(at, Stored::to_checked_link)
+    }
+
+    fn link_with(&self, at: Option<Instant>, write: WriteLink) -> Result<String, ShareError> {
+        match self.bookmark() {
+            Some(bookmark) => Ok(bookmark.seat.to_link() + &bookmark.within),
+            None => self.link_of_place(at, write),
+        }
+    }
+
+    /// Returns the link that the displayed place has outside of a lecture.
+    pub(in crate::state) fn link_of_place(&self, at: Option<Instant>, write: WriteLink) -> Result<String, ShareError> {
+        if let Some(page) = self.place.page() {
+            return page.to_link();
+        }
+        if let Some(editor) = self.whiteboard() {
+            return editor.draft.to_link();
+        }
+        let taught = match self.place.learning().map(Rc::as_ref) {
+            Some(Learning::Loading) => return Ok(String::new()),
+            Some(Learning::Attack(attack)) if attack.welcomes => return Ok(String::new()),
+            Some(Learning::Attack(attack)) => match attack.link() {
+                Some(link) => return Ok(link),
+                None => None,
+            },
+            Some(Learning::Lesson(Taught { own: Some(own), beat, .. })) => {
+                return Ok(format!("#{OWN}={}&beat={}", text::to_link(own)?, beat + 1));
+            }
+            Some(Learning::Lesson(taught)) => taught.place.as_ref().map(|place| (place, taught.beat)),
+            None => None,
+        };
+        match taught {
+            Some(((shelf, name), 0)) => Ok(format!("#{}={name}", shelf.one())),
+            Some(((shelf, name), beat)) => Ok(format!("#{}={name}&beat={}", shelf.one(), beat + 1)),
+            // The files of a recording stay on the person's computer. Only a run from "Build" has an address.
+            None if self.run.with_world(World::is_recorded) => {
+                Ok(self.run.foreign.as_ref().and_then(|foreign| foreign.link.clone()).unwrap_or_default())
+            }
+            None => {
+                let (run, repeats) =
+                    (write(&self.run.stored(at))?, crate::state::lab::schedule::to_link(&self.run.schedule));
+                Ok(run + &repeats + &self.viewpoint(at).to_link())
+            }
+        }
+    }
+
+    /// Returns the link to store for the next visit. `None` if there are no commands, no lesson and no own whiteboard.
+    pub(crate) fn link_to_keep(&self) -> Option<String> {
+        let learns = self.place.lesson().is_some() || self.place.attack().is_some();
+        let begun = match self.whiteboard() {
+            Some(editor) => editor.draft.example().is_none(),
+            None => learns || !self.run.timeline.borrow().commands().is_empty(),
+        };
+        if begun && self.opening.wanted.is_none() && self.place.page().is_none() {
+            self.link(Some(self.playback.now)).ok()
+        } else {
+            None
+        }
+    }
+
+    /// Returns the place in the displayed lecture.
+    pub(in crate::state) fn bookmark(&self) -> Option<Bookmark> {
+        let seat = LecturePosition::clone(self.lectures.seat.as_ref()?);
+        let own_link = if self.place.page().is_some() { None } else { self.link_of_place(None, Stored::to_link).ok() };
+        Some(Bookmark { seat, within: route::join(&Route::of_intact(&own_link.unwrap_or_default()).parameters) })
+    }
+
+    /// Whether the link is short, so that the address bar can change at once.
+    pub(crate) fn begins(&self) -> bool {
+        self.place.of_run().is_learn() || self.run.timeline.borrow().commands().is_empty()
+    }
+}

@@ -1,0 +1,291 @@
+//! Plays the moves and the stages of an attack on the run.
+
+use std::rc::Rc;
+use std::time::Duration;
+
+use raftarium_sim::core::Instant;
+use raftarium_sim::levels::{Decision, Move, TimedMove, Torn};
+use raftarium_sim::{Command, Run, Shared, World};
+
+use crate::state::address::Address;
+use crate::state::learn::attack::damage::Damage;
+use crate::state::learn::attack::{Attack, AttackAction, By, FIRST_LEVEL, OpenedLevel, Prey, Stage};
+use crate::state::learn::lesson::Learning;
+use crate::state::{
+    About, Action, Extras, Page, PanelAction, Place, PlaybackAction, RunAction, Selection, Shelf, State, Wanted,
+};
+use crate::widgets::sentence;
+
+const GLANCE: Duration = Duration::from_millis(2);
+
+impl State {
+    /// Opens a level. If it has moves, the page first shows this attack.
+    pub(crate) fn open_level(&mut self, OpenedLevel { level, name, next, moves }: OpenedLevel) {
+        self.opening.wanted = None;
+        // A first visit already shows this level, and its clock goes on.
+        if self
+            .place
+            .attack()
+            .is_some_and(|shown| shown.next_title.is_none() && shown.level.run == level.run && moves.0.is_empty())
+        {
+            return self.place.edit_attack(|attack| attack.next_title = next);
+        }
+
+        if name.is_some() {
+            Rc::make_mut(&mut self.visitor.progress).attacks(level.number);
+        }
+        self.begin_attack(Attack::of_level(OpenedLevel { level, name, next, moves }));
+    }
+
+    /// Welcomes a first visitor with the first level.
+    pub(crate) fn welcome(&mut self) {
+        let attack = Attack::welcome();
+        Rc::make_mut(&mut self.visitor.progress).attacks(attack.level.number);
+        self.begin_attack(attack);
+    }
+
+    /// Shows the lab to a first visitor, with a cluster in which all rules are on.
+    pub(crate) fn enter_lab(&mut self) {
+        let run = Run { setup: Address::default().setup(), commands: Vec::new() };
+        self.open_run(Shared::from(run).into(), Extras::default(), !self.visitor.ease.still);
+        (self.opening.wanted, self.playback.playing) = (None, !self.visitor.ease.still);
+        Rc::make_mut(&mut self.visitor.progress).left();
+    }
+
+    /// Goes to the beginning of an attack.
+    pub(in crate::state) fn begin_attack(&mut self, attack: Attack) {
+        let run = match attack.level.attacked(&attack.moves) {
+            Ok(run) => run,
+            Err(error) => return self.complain(About::Address, format!("The attack cannot be shown: {error}.")),
+        };
+        if self.show_run(run, attack.level.begins) {
+            self.playback.playing = !self.visitor.ease.still;
+            self.place = Place::learn(Learning::Attack(attack.started_at(&self.run.view)));
+        }
+    }
+
+    /// Shows a run at the moment `at`, and pauses. Returns whether the run is valid.
+    pub(in crate::state) fn show_run(&mut self, run: Run, at: Instant) -> bool {
+        match Self::open(Shared { at: Some(at), ..run.into() }, false) {
+            Ok(fresh) => {
+                self.replace_by(fresh);
+                self.panels.selection = Selection::Nothing;
+                self.notice = None;
+                true
+            }
+            Err(error) => {
+                self.complain(About::Address, format!("The attack cannot be shown: {error}."));
+                false
+            }
+        }
+    }
+
+    pub(crate) fn reduce_attack(&mut self, action: AttackAction) {
+        let Some(attack) = self.place.attack().cloned() else { return };
+        // The list of the levels has the title of the next one.
+        if attack.welcomes && attack.next_title.is_none() {
+            self.opening.wanted = Some(Rc::new(Wanted::new(Shelf::Attacks, FIRST_LEVEL)));
+        }
+
+        match action {
+            AttackAction::Strike(what) => self.strike(&attack, what),
+            AttackAction::Lose(prey) => self.lose(&attack, prey),
+            AttackAction::Skip => self.skip(&attack),
+            AttackAction::Restart => self.begin_attack(attack.afresh()),
+            AttackAction::Hint => self.place.edit_attack(|attack| attack.hints += 1),
+            AttackAction::Next => self.step_on(&attack),
+            AttackAction::Back => self.step_back(&attack),
+            AttackAction::Play(stage) => self.play_stage(stage),
+        }
+    }
+
+    /// Carries out an action of the picture as a move: a click on a server, or a line across the network.
+    pub(crate) fn act_in_attack(&mut self, action: Action) {
+        let Some(attack) = self.place.attack() else { return };
+        let what = match action {
+            Action::Panel(PanelAction::Select(Selection::Server(id))) => attack.move_on(id, &self.run.view),
+            Action::Run(RunAction::Do(Command::Partition { groups })) => {
+                Move::Cut(groups.into_iter().min_by_key(Vec::len).unwrap_or_default())
+            }
+            Action::Run(RunAction::Do(Command::HealAll)) => Move::Heal,
+            Action::Playback(PlaybackAction::PlayOrPause) => {
+                return self.playback.playing = !self.playback.playing && self.place.can_play();
+            }
+            _ => return,
+        };
+        self.reduce_attack(AttackAction::Strike(what));
+    }
+
+    pub(in crate::state) fn strike(&mut self, attack: &Attack, what: Move) {
+        if !self.may_strike(attack, &what) {
+            return;
+        }
+
+        // Without an answer on its way, the next one gets lost.
+        let commands = what.commands(&self.run.view);
+        if commands.is_empty() {
+            return self.place.edit_attack(|attack| attack.waits_for = Some(Prey::Answer));
+        }
+
+        let after = self.run.with_world(World::earliest_command).since(attack.level.begins);
+        for command in commands {
+            match self.try_dispatch(command) {
+                Ok(()) => {}
+                // The answer arrives at this very moment.
+                Err(_) if what == Move::Lose => {
+                    return self.place.edit_attack(|attack| attack.waits_for = Some(Prey::Answer));
+                }
+                Err(error) => return self.complain(About::Command, sentence(&error.to_string())),
+            }
+        }
+
+        self.place.edit_attack(|attack| attack.add_move(TimedMove { after, what }, &self.run.view));
+        // With reduced motion, the run is paused until the first move.
+        self.playback.playing |= self.visitor.ease.still && attack.moves.0.is_empty();
+    }
+
+    /// Whether people can make this move now. Tells them if they have used up its tool.
+    fn may_strike(&mut self, attack: &Attack, what: &Move) -> bool {
+        if attack.stage != Stage::Open {
+            return false;
+        }
+
+        let is_allowed = attack.tools().allow(what);
+        if !is_allowed {
+            let tool = match what {
+                Move::Cut(_) => "cuts",
+                Move::Crash(_) => "crashes",
+                Move::Heal | Move::Restart(_) | Move::Lose => "lost messages",
+            };
+            self.complain(About::Command, format!("You have no {tool} left. Start again to try another plan."));
+        }
+        is_allowed
+    }
+
+    pub(in crate::state) fn lose(&mut self, attack: &Attack, prey: Prey) {
+        if prey == Prey::Answer {
+            return self.strike(attack, Move::Lose);
+        }
+        if !self.may_strike(attack, &Move::Lose) {
+            return;
+        }
+
+        let is_lost = prey.drop_in(&self.run.view).is_some_and(|drop| self.try_dispatch(drop).is_ok());
+        self.place.edit_attack(|attack| if is_lost { attack.miss(prey) } else { attack.waits_for = Some(prey) });
+    }
+
+    /// Stops the attack as soon as the cluster has broken its promise, or the stage has reached its end.
+    pub(crate) fn judge_attack(&mut self) {
+        let Some(attack) = self.place.attack().cloned() else { return };
+        if attack.damage.is_none()
+            && let Some(found) = attack.broken_promise(&self.run.view)
+        {
+            return self.win(&attack, found);
+        }
+
+        if attack.ends().is_some_and(|end| self.playback.now >= end) {
+            self.playback.playing = false;
+            self.place.edit_attack(Attack::finish_stage);
+        } else if let Some(prey) = attack.waits_for {
+            self.lose(&attack, prey);
+        }
+    }
+
+    /// Stops at the damage, and records the success.
+    fn win(&mut self, attack: &Attack, found: Torn) {
+        if let (By::You, Some(name)) = (attack.by, &attack.name) {
+            let progress = Rc::make_mut(&mut self.visitor.progress);
+            progress.torn(name, attack.moves.0.len());
+            progress.attacks(attack.level.number + 1);
+        }
+
+        let damage = Damage::new(found, attack.level.shows, &self.run.timeline.borrow());
+        self.place.edit_attack(|attack| attack.stop_at(damage));
+
+        // A complaint about an earlier move would distract from the damage.
+        (self.playback.playing, self.notice) = (false, None);
+        // The address gets the moves.
+        self.run.version += 1;
+    }
+
+    pub(in crate::state) fn step_on(&mut self, attack: &Attack) {
+        match attack.stage {
+            Stage::Open if attack.is_finished() => self.give_up(attack),
+            Stage::Open => {
+                let mut solved = attack.afresh();
+                (solved.moves, solved.by) = (attack.level.solution.clone(), By::Page);
+                self.begin_attack(solved);
+                self.show_end_of(Stage::Before(0));
+            }
+            _ if !attack.is_over => self.skip(attack),
+            _ if attack.is_finished() && attack.name.is_none() => self.show_page(Some(Page::Map)),
+            _ if attack.is_finished() => self.opening.wanted = Some(Rc::new(attack.successor(&self.visitor.progress))),
+            Stage::Before(next) => self.play_stage(Stage::Before(next + 1)),
+            Stage::Damage => self.play_stage(Stage::Loss),
+            Stage::Loss => self.switch_rule_on(attack),
+            Stage::Decision | Stage::WithoutRule | Stage::WithRule => self.play_stage(Stage::WithRule),
+        }
+    }
+
+    pub(in crate::state) fn step_back(&mut self, attack: &Attack) {
+        match attack.previous_stage() {
+            Some(stage) => self.show_end_of(stage),
+            None if attack.stage == Stage::Open => {}
+            None => self.begin_attack(attack.afresh()),
+        }
+    }
+
+    /// Ends a level that nobody has solved, and shows the rules that protect it.
+    fn give_up(&mut self, attack: &Attack) {
+        if let Some(name) = &attack.name {
+            Rc::make_mut(&mut self.visitor.progress).torn(name, 0);
+        }
+        self.show_page(Some(Page::Sheet));
+    }
+
+    /// Shows the decision. Without one, the whole attack plays with the rule on.
+    fn switch_rule_on(&mut self, attack: &Attack) {
+        let Some(damage) = &attack.damage else { return };
+        let find = || Decision::find(&damage.run, attack.level.begins, damage.at).map(Rc::new);
+        let decision = attack.decision.clone().or_else(find);
+
+        let stage = if decision.is_some() { Stage::Decision } else { Stage::WithRule };
+        self.place.edit_attack(|attack| attack.decision = decision);
+        self.play_stage(stage);
+    }
+
+    /// Plays a stage from its beginning. With reduced motion, goes to its end.
+    pub(in crate::state) fn play_stage(&mut self, stage: Stage) {
+        self.show_stage(stage, Attack::begins);
+
+        match self.place.attack().cloned() {
+            Some(attack) if self.visitor.ease.still => self.skip(&attack),
+            _ => self.playback.playing = self.place.can_play(),
+        }
+    }
+
+    fn show_end_of(&mut self, stage: Stage) {
+        self.show_stage(stage, Attack::ends);
+    }
+
+    /// Shows a stage at the given moment, or else at its end.
+    fn show_stage(&mut self, stage: Stage, moment: fn(&Attack) -> Option<Instant>) {
+        self.place.edit_attack(|attack| (attack.stage, attack.is_over) = (stage, false));
+        let Some(attack) = self.place.attack() else { return };
+
+        if let (Some(run), Some(at)) = (attack.run(), moment(attack).or_else(|| attack.ends())) {
+            self.show_run(run, at);
+            self.judge_attack();
+        }
+    }
+
+    pub(in crate::state) fn skip(&mut self, attack: &Attack) {
+        let until = attack.end_of_skip(self.playback.now);
+        while self.playback.now < until && self.place.can_play() {
+            // Once the damage is known, nothing on the way can stop the stage.
+            let next = if attack.damage.is_some() { until } else { until.min(self.playback.now + GLANCE) };
+            self.go(|timeline| timeline.seek(next));
+            self.judge_attack();
+        }
+    }
+}
