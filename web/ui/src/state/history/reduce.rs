@@ -220,7 +220,7 @@ impl State {
     }
 
     /// Plays all branches, and shows the one called `shown`. `None` if they don't fit together.
-    pub(in crate::state) fn of_branches(setup: &Setup, branches: &[SavedBranch], shown: BranchId) -> Option<Self> {
+    pub(super) fn of_branches(setup: &Setup, branches: &[SavedBranch], shown: BranchId) -> Option<Self> {
         let mut state = Self::of(Timeline::new(setup.clone()).ok()?, false);
         let last = branches.last().map(|branch| branch.id).filter(|last| *last <= NUMBER_MAX)?;
         let find = |id| branches.iter().find(|branch| branch.id == id);
