@@ -135,7 +135,9 @@ mod tests {
     /// A new command of the simulator needs a place on the page, or this test fails.
     #[test]
     fn every_command_has_a_verb_or_a_form() {
-        let timeline = busy();
+        // "Heal" gives a command only if there is a fault.
+        let mut timeline = busy();
+        timeline.dispatch(Command::Cut { from: NodeId(4), to: NodeId(5), both: true }).expect("the link exists");
         let mut met: Vec<String> = with_scene(&timeline, |scene, view| {
             let mut met = Vec::new();
             for subject in all_subjects(view) {
