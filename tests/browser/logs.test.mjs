@@ -86,7 +86,7 @@ test("a commit is marked for a while, also after a jump in time", async (t) => {
 test("a write marks the copy that made the majority, and leaves older cells alone", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#seed=42&at=1000");
   const isApplied = async (index) => (await person.entries()).filter((entry) => entry.index === index && entry.applied).length === 5;
-  await person.say("put x=1");
+  await person.button("Write").click();
   await person.playUntil("x=1 is applied", () => isApplied(2));
   await page.evaluate(() => {
     globalThis.changes = 0;
@@ -96,7 +96,7 @@ test("a write marks the copy that made the majority, and leaves older cells alon
     }
   });
 
-  await person.say("put x=2");
+  await person.button("Write").click();
   await person.playUntil("x=2 is applied", () => isApplied(3));
   assert.match(await person.logGrid.locator(".made-majority").getAttribute("aria-label"), /^S[2-5] index 3, x=2/);
   await page.locator(".log .legend").getByText("made the majority").waitFor();

@@ -135,7 +135,7 @@ impl Layout {
 pub fn draw_legend(svg: &mut String, pictures: &[Picture], top: usize, width: usize) -> usize {
     let mut sample = Area { x: 1, y: top + GAP, width: 18, height: 14 };
     for mark in Picture::legend_of_all(pictures) {
-        let length = sample.width + width_of(mark.words()) + 3 * GAP;
+        let length = sample.width + width_of(mark.words()) + 4 * GAP;
         if sample.x + length > width {
             sample.x = 1;
             sample.y += LINE + GAP;

@@ -66,7 +66,7 @@ pub(super) fn Handout(Props { seat }: &Props) -> Html {
                     <p>{ "The key to the questions" }</p>
                 } else {
                     <p class="name">{ "Name:" }</p>
-                    <p class="muted">{ "Each box in a log is an entry, and begins with its term." }</p>
+                    <p class="muted">{ "Each box in a log is an entry, with its term on top." }</p>
                 }
                 <div class="asked">{ for parts.map(part) }</div>
                 <p class="none">{ "These parts have no questions." }</p>

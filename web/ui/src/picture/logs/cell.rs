@@ -49,7 +49,7 @@ pub(super) fn Place(props: &Props) -> Html {
         props.is_commit_index.then_some("commit"),
         props.follows_gap.then_some("after-gap"),
         cell.deleted.is_some().then_some("marked"),
-        cell.tile.as_ref().is_some_and(|tile| tile.has_changed).then_some("changed"),
+        cell.tile.as_ref().is_some_and(|tile| tile.has_changed).then_some(class_of(Mark::Changed)),
     );
     html! {
         <div {class} role="cell" aria-colindex={(cell.index.0 + 1).to_string()}>
