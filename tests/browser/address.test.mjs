@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 import { build, released } from "./builder.mjs";
 import { startVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
-import { assertSame } from "./picture.mjs";
+import { assertSame, painted } from "./picture.mjs";
 
 let visit;
 before(async () => {
@@ -79,6 +79,9 @@ test("the same seed gives the same run on every page", async (t) => {
 
 test("an invalid seed is reported with the allowed values, and changes nothing", async (t) => {
   const { page, person, problems } = await meet(visit, t);
+  // The panel narrows the logs, which then have fewer empty columns.
+  await person.open("New run");
+  await painted(page);
   const before = await person.words();
   for (const given of ["abc", "-1", "18446744073709551616", "1.5", ""]) {
     await type(person, given);

@@ -55,7 +55,8 @@ pub(super) fn Line(LineProps { row, ids, position, skipped }: &LineProps) -> Htm
             { row.snapshot.map(|snapshot| block(row, snapshot)) }
             { keyed(cells) }
             { keyed(row.pins.iter().copied().map(pin)) }
-            { row.remark.as_ref().map(remark) }
+            // Yew pairs children from the end, so a missing child here would recreate the cells.
+            { row.remark.as_ref().map(remark).unwrap_or_default() }
         </div>
     }
 }
