@@ -36,7 +36,7 @@ pub(crate) enum Task {
         troubles: Vec<(u64, String)>,
     },
     /// How does a plan fare while a server crashes?
-    Rehearsal(ShownPlan),
+    Rehearsal(Box<ShownPlan>),
     Elections {
         cluster: Cluster,
     },
@@ -120,7 +120,7 @@ impl Task {
             },
             Kind::Elections => Self::Elections { cluster },
             Kind::Load => Self::Load { cluster },
-            Kind::Rehearsal => Self::Rehearsal(ShownPlan::of(&state.run)),
+            Kind::Rehearsal => Self::Rehearsal(Box::new(ShownPlan::of(&state.run))),
         }
     }
 
