@@ -15,6 +15,7 @@ mod late;
 mod membership;
 mod network;
 mod of_run;
+mod reasons;
 mod recordings;
 mod scenario;
 mod share;
