@@ -3,14 +3,14 @@
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-use core::mem::discriminant;
 
 use raftarium_core::{EntryId, Event, LogIndex};
 
 use super::logs;
 use super::picture::{Look, Outcome, Picture};
+use crate::model::address::position;
 use crate::whiteboard::walk::{Change, Deed, Effect, Handling, Messages, Step, Walk};
-use crate::whiteboard::{Board, Role, id_of};
+use crate::whiteboard::{Board, Role, State, id_of};
 
 /// One step of a reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,27 +49,8 @@ impl Demo {
 /// Plays some steps as one scene, with the sentences of the whiteboard.
 fn scene(walk: &mut Walk, title: String, steps: &[Step]) -> Option<Scene> {
     let before = walk.states();
-    let mut effects = walk.play(steps)?;
-
-    // A scene has room for few sentences. The picture shows the new terms, and the entries that replace deleted ones.
-    let has_deletion = effects.iter().any(|effect| matches!(decision(effect), Some(Event::Truncated { .. })));
-    effects.retain(|effect| match effect {
-        Effect::Changed { change: Change::Term { .. }, .. } => false,
-        Effect::Changed { change: Change::Appended(_), .. } | Effect::NotCommitted { .. } => !has_deletion,
-        _ => true,
-    });
-    // One vote or deletion explains the rule for the others.
-    effects.dedup_by(|next, kept| {
-        decision(kept).is_some() && decision(next).map(discriminant) == decision(kept).map(discriminant)
-    });
-
-    let text = Vec::from_iter(effects.iter().map(Effect::text)).join(" ");
+    let text = Vec::from_iter(walk.play(steps)?.iter().map(Effect::text)).join(" ");
     Some(Scene { title, text, picture: Picture::of_step(&before, &walk.states()) })
-}
-
-/// Returns the outcome if an effect is a decision of the core.
-const fn decision(effect: &Effect) -> Option<&Event> {
-    if let Effect::Changed { change: Change::Decided(event, _), .. } = effect { Some(event) } else { None }
 }
 
 fn election(board: &Board, candidate: usize) -> Option<Vec<Scene>> {
@@ -101,13 +82,43 @@ fn loss(board: &Board, entry: EntryId) -> Option<Vec<Scene>> {
     let mut scenes = Vec::new();
     for step in walk.steps_to_lose(entry) {
         let title = walk.line(&step);
-        let mut scene = scene(walk, title, &[step])?;
-        for copy in scene.picture.tiles().filter(|tile| tile.id() == entry && tile.look != Look::Deleted) {
+        let before = walk.states();
+        let effects = walk.play(&[step])?;
+
+        let mut picture = Picture::of_step(&before, &walk.states());
+        for copy in picture.tiles().filter(|tile| tile.id() == entry && tile.look != Look::Deleted) {
             copy.look = Look::Watched;
         }
-        scenes.push(scene);
+        scenes.push(Scene { title, text: cause_and_result(&effects, entry, &before), picture });
     }
     Some(scenes)
+}
+
+/// Tells a step towards the loss of an entry. A scene has room for one cause and one result, and the picture shows the rest.
+fn cause_and_result(effects: &[Effect], entry: EntryId, before: &[State]) -> String {
+    let mut cause = None;
+    let mut result = None;
+    for effect in effects {
+        match effect {
+            Effect::Changed {
+                servers,
+                change: Change::Decided(Event::VoteGranted { .. } | Event::Truncated { .. }, _),
+            } => {
+                // The decision of a server with the entry is the most surprising one.
+                let log = &before[position(servers[0])].log;
+                if cause.is_none() || log.iter().any(|cell| EntryId::new(cell.index, cell.term) == entry) {
+                    cause = Some(effect);
+                }
+            }
+            Effect::Changed {
+                change: Change::Decided(Event::BecameLeader { .. }, _) | Change::Created(_) | Change::Appended(_),
+                ..
+            } => result = Some(effect),
+            Effect::Gone { entries, .. } if entries.contains(&entry) => result = Some(effect),
+            _ => {}
+        }
+    }
+    Vec::from_iter(cause.into_iter().chain(result).map(Effect::text)).join(" ")
 }
 
 /// Returns one scene for each term that leads to the logs.
