@@ -128,6 +128,20 @@ fn two_candidates_in_a_minority_do_not_split_the_vote() {
 }
 
 #[test]
+fn refusals_are_not_blamed_when_a_majority_has_voted_for_the_candidate() {
+    let mut watched = Watched::new(Setup::default());
+    watched.at_once([S1, S2].map(|from| Command::Cut { from, to: S3, both: false }), 0);
+    watched.at_once([Command::Cut { from: S3, to: S4, both: true }], 0);
+    watched.at_once([S1, S2].map(|to| Command::Cut { from: S5, to, both: true }), 0);
+    watched.at_once([Command::TimeOut { server: S3 }, Command::TimeOut { server: S5 }], 40);
+
+    watched.at_once([Command::TimeOut { server: S3 }], 40);
+
+    let lost = "S3 gets only 1 of 5 votes in term 2, because its election ends before the other votes arrive.";
+    assert_eq!(watched.finished().last(), Some(&lost));
+}
+
+#[test]
 fn the_loser_of_a_term_is_part_of_the_sentence_about_its_winner() {
     let mut watched = Watched::new(Setup::default());
     let cuts = [S2, S4].map(|to| Command::Cut { from: S5, to, both: true });

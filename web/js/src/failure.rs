@@ -34,7 +34,7 @@ pub enum ErrorCode {
     MalformedQuestion,
     /// The text of a whiteboard has no logs, has two meanings, or exceeds a limit. `line` contains the place.
     MalformedWhiteboard,
-    /// The question assumes something that is not true now, such as "Why is S1 down?" while S1 is running. `message`
+    /// The question assumes something that is not true now, such as "Why has S1 crashed?" while S1 is running. `message`
     /// contains the facts.
     NotSo,
     /// An argument must be a number, but has another type or is `NaN`.

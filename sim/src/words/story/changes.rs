@@ -18,9 +18,8 @@ use crate::model::trace::{Record, TraceEvent};
 
 /// Describes the change of settings in `record`, without a full stop.
 ///
-/// The settings before come from earlier commands in `records`, or else
-/// from `setup`. If the setup is unknown, it is probably the default one. Returns `None` for other records, and for changes
-/// that remain unknown.
+/// The settings before come from earlier commands in `records`, or else from `setup`. If the setup is unknown, it is
+/// probably the default one. Returns `None` for other records, and for changes that remain unknown.
 pub(super) fn changed(record: &Record, records: &[Record], setup: Option<&Setup>) -> Option<String> {
     let TraceEvent::Commanded(command) = &record.what else { return None };
     let (usual, is_known) = (Setup::default(), setup.is_some());

@@ -123,15 +123,27 @@ impl Campaign {
         self.share(&|voter| self.counted.contains(&voter))
     }
 
+    /// Returns the number of granted votes, including the ones that have not arrived.
+    pub(super) fn support(&self) -> usize {
+        self.share(&|voter| self.granted.contains(&voter)).map_or(0, |share| share.servers.len())
+    }
+
+    /// Whether a majority has granted its votes, even if they have not arrived.
+    pub(super) fn is_chosen(&self) -> bool {
+        self.is_majority(&|voter| self.granted.contains(&voter))
+    }
+
     /// Returns the voters that have not refused, but whose votes have not arrived.
     pub(super) fn silent_voters(&self) -> Vec<NodeId> {
         let silent = self.share(&|voter| !self.counted.contains(&voter) && self.refusal_of(voter).is_none());
         silent.map(|silent| silent.servers).unwrap_or_default()
     }
 
-    /// Returns the first refusal of the most frequent kind, if the refused votes would have completed a majority.
+    /// Returns the first refusal of the most frequent kind, if refusals have cost the candidate its majority.
     pub(super) fn deciding_refusal(&self) -> Option<&Decision> {
-        if !self.is_majority(&|voter| self.counted.contains(&voter) || self.refusal_of(voter).is_some()) {
+        if self.is_chosen()
+            || !self.is_majority(&|voter| self.counted.contains(&voter) || self.refusal_of(voter).is_some())
+        {
             return None;
         }
         self.refusals().rev().max_by_key(|refusal| {
@@ -181,7 +193,7 @@ impl Campaign {
 pub(super) fn is_split_vote(campaigns: &[&Campaign]) -> bool {
     campaigns.len() > 1
         && campaigns.iter().any(|campaign| campaign.lacks_votes_of_rivals())
-        && !campaigns.iter().any(|campaign| campaign.is_majority(&|voter| campaign.granted.contains(&voter)))
+        && !campaigns.iter().any(|campaign| campaign.is_chosen())
 }
 
 /// Names the candidates in ascending order.

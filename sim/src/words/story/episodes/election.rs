@@ -86,8 +86,7 @@ impl Failure {
 
     pub(super) fn words(&self) -> Option<Words> {
         let campaigns: Vec<&Campaign> = self.defeats.iter().map(|defeat| &defeat.campaign).collect();
-        let closest =
-            self.defeats.iter().max_by_key(|defeat| defeat.campaign.votes().map(|votes| votes.servers.len()))?;
+        let closest = self.defeats.iter().max_by_key(|defeat| defeat.campaign.support())?;
         let mut text = if is_split_vote(&campaigns) {
             format!("{} split the vote, so nobody wins term {}.", candidates(&campaigns), self.term)
         } else {
@@ -124,6 +123,7 @@ impl Defeat {
         let cause = match self.campaign.deciding_refusal() {
             Some(refusal) => format!("because {}", because(refusal.server, &refusal.reason)),
             None if self.ending == Ending::Crashes => "and then crashes".into(),
+            None if self.campaign.is_chosen() => "because its election ends before the other votes arrive".into(),
             None => format!("because no vote arrives from {}", names(&self.campaign.silent_voters())),
         };
         format!("{candidate} gets only {votes} votes in term {term}, {cause}.")
