@@ -1,7 +1,7 @@
 // @ts-check
 // Compares the processor time of frames and clicks between built sites: `node tests/browser/cost.mjs OLD NEW`.
 //
-// Each frame advances the page's clock by the same step, so all sites play the same run on any machine. The sites take
+// Each frame advances the page's clock by the same step, so all sites play as many events on any machine. The sites take
 // turns, and the table has the median of the rounds. The times are those of the page's main thread.
 
 import path from "node:path";

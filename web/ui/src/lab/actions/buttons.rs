@@ -5,15 +5,17 @@ use yew::prelude::*;
 
 use crate::lab::actions::press;
 use crate::lab::actions::verbs::scene::{action_of, with_scene};
-use crate::lab::actions::verbs::{Group, Item, menu};
+use crate::lab::actions::verbs::{Group, Item, Verb, grouped, items};
 use crate::state::{Dispatch, Menu, PanelAction, State, Subject, on};
 
 /// Returns the buttons for `subject`. Labels call it `name`. A recording has only questions.
 pub(crate) fn buttons(dispatch: &Dispatch, state: &State, subject: Subject, name: &str) -> Html {
-    let groups = with_scene(state, |scene| menu(scene, subject));
-    let buttons = groups.iter().take(1).flat_map(|(_, items)| items).map(|item| button(dispatch, state, item));
-    let asks = groups.iter().filter(|(group, _)| *group == Group::Why).flat_map(|(_, items)| items);
-    let asks: Vec<Html> = asks.map(|item| question(dispatch, state, item)).collect();
+    let groups = with_scene(state, |scene| grouped(scene, subject));
+    let checked = |(_, verbs): &(Group, Vec<&'static Verb>)| with_scene(state, |scene| items(scene, subject, verbs));
+
+    let buttons = groups.iter().take(1).flat_map(checked).map(|item| button(dispatch, state, &item));
+    let asks = groups.iter().filter(|(group, _)| *group == Group::Why).flat_map(checked);
+    let asks: Vec<Html> = asks.map(|item| question(dispatch, state, &item)).collect();
     html! {
         <>
         if !state.run.with_world(World::is_recorded) {

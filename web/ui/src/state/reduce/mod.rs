@@ -28,6 +28,10 @@ use crate::state::{About, Action, PanelAction, PlaybackAction, State, recorded, 
 /// interval would cost frames.
 const PANEL_INTERVAL: Duration = Duration::from_millis(100);
 
+/// The most that one frame counts towards that interval. A slow device would otherwise draw the panels in almost every
+/// frame, and get slower still.
+const FRAME_AGE_MAX: Duration = Duration::from_millis(25);
+
 /// The simulated microseconds in which the thumb moves about two pixels, on the shortest axis of a whole run.
 const THUMB_STEP: u64 = 4_000;
 
@@ -165,15 +169,28 @@ mod tests {
     }
 
     #[test]
-    fn panels_follow_playback_ten_times_a_second() {
-        for frame in [10_000, 20_000, 50_000, 100_000] {
+    fn panels_follow_playback_ten_times_a_second_but_at_most_in_every_fourth_frame() {
+        for (frame, expected) in [(10_000, 10), (20_000, 10), (50_000, 5), (100_000, 2)] {
             let (mut state, mut updates) = (after(start(), [PlaybackAction::PlayOrPause.into()]), 0);
             for _ in 0..1_000_000 / frame {
                 state = after(state, [PlaybackAction::Frame(frame).into()]);
                 updates += u32::from(state.panel_version == state.version);
             }
-            assert_eq!(updates, 10, "frames of {frame} µs");
+            assert_eq!(updates, expected, "frames of {frame} µs");
         }
+    }
+
+    #[test]
+    fn the_page_follows_every_event_but_skips_frames_in_which_only_messages_move() {
+        let mut state = after(start(), [at(1_000), PlaybackAction::PlayOrPause.into()]);
+        let mut drawn = 0;
+        for _ in 0..120 {
+            let step = state.run.view.step;
+            state = after(state, [PlaybackAction::Frame(16_000).into()]);
+            assert!(state.run.view.step == step || state.page_version == state.version);
+            drawn += u32::from(state.page_version == state.version);
+        }
+        assert!(drawn < 60, "{drawn}");
     }
 
     #[test]

@@ -36,7 +36,7 @@ impl State {
 
         let step = self.simulated(micros).unwrap_or_else(|| self.playback.frame(&self.run, real));
         self.go_on(stop.map_or(step, |stop| step.min(stop.since(self.playback.now))));
-        self.panels_age += real;
+        self.panels_age += real.min(super::FRAME_AGE_MAX);
 
         if self.playback.now >= stop.unwrap_or_else(|| self.run.with_world(World::last_moment)) {
             self.playback.playing = false;

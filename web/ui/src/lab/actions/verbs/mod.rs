@@ -48,22 +48,34 @@ impl Subject {
 /// Returns the verbs that fit the current state of `subject`, in groups. Possible ones come first. The inspector shows the
 /// first group as buttons.
 pub(crate) fn menu(scene: &Scene<'_>, subject: Subject) -> Vec<(Group, Vec<Item>)> {
-    let mut groups: Vec<(Group, Vec<Item>)> = Vec::new();
+    grouped(scene, subject).into_iter().map(|(group, verbs)| (group, items(scene, subject, &verbs))).collect()
+}
+
+/// Returns the verbs that fit `subject`, in their groups.
+pub(crate) fn grouped(scene: &Scene<'_>, subject: Subject) -> Vec<(Group, Vec<&'static Verb>)> {
+    let mut groups: Vec<(Group, Vec<&'static Verb>)> = Vec::new();
     // The page has its own buttons for the last groups.
     let fits = |verb: &&Verb| {
         let here = verb.on == subject.on() && verb.group < Group::Buttons;
         here && scene.fits(verb, subject) && scene.is_so(verb, subject)
     };
     for verb in VERBS.iter().filter(fits) {
-        let (name, refusal) = (subject.fill(verb.name, ""), scene.refusal(verb, subject));
-        let item = Item { verb, subject, name, refusal };
         match groups.last_mut().filter(|(group, _)| *group == verb.group) {
-            Some((_, items)) => items.push(item),
-            None => groups.push((verb.group, vec![item])),
+            Some((_, verbs)) => verbs.push(verb),
+            None => groups.push((verb.group, vec![verb])),
         }
     }
-    groups.iter_mut().for_each(|(_, items)| items.sort_by_key(|item| item.refusal.is_some()));
     groups
+}
+
+/// Returns the items for `verbs`, the possible ones first. Each is checked against the world, which takes time.
+pub(crate) fn items(scene: &Scene<'_>, subject: Subject, verbs: &[&'static Verb]) -> Vec<Item> {
+    let mut items = Vec::new();
+    for &verb in verbs {
+        items.push(Item { verb, subject, name: subject.fill(verb.name, ""), refusal: scene.refusal(verb, subject) });
+    }
+    items.sort_by_key(|item| item.refusal.is_some());
+    items
 }
 
 /// Returns the verb with this full name.
