@@ -171,8 +171,8 @@ fn badge(class: &'static str, icon: &'static str, place: Point, angle: f64, ring
 /// A disc with a smaller radius has space for the name only. Its colour shows the term.
 const TWO_LINES: f64 = 19.0;
 /// The radii that `S51` and `51` need in the smallest type, which has 11 px.
-const WHOLE_NAME: f64 = 12.0;
-const NUMBER: f64 = 6.5;
+const WHOLE_NAME: f64 = 13.0;
+const NUMBER: f64 = 10.0;
 
 /// Draws the name inside the disc, and below it the term or the newest write.
 fn words(server: &Disc, place: Point, ring: &Ring) -> Html {

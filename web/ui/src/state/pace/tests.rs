@@ -101,10 +101,8 @@ fn writes_and_elections_take_three_to_five_seconds_and_waits_are_shorter() {
     }
 
     let [.., longest_wait] = spread("waits", waits);
-    // Latencies are random, and a second candidate delays the win, so a few durations lie outside.
-    for [shortest, low, _, high, longest] in [spread("writes", writes), spread("elections", elections)] {
-        assert!(low >= 3_000 && high <= 5_000);
-        assert!(shortest >= 2_500 && longest <= 5_500);
+    for [shortest, .., longest] in [spread("writes", writes), spread("elections", elections)] {
+        assert!(shortest >= 3_000 && longest <= 5_000);
     }
     assert!(longest_wait <= 3_000);
 }
