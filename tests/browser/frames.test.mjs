@@ -45,7 +45,7 @@ test("the page draws a new picture in each frame, without a worker", async (t) =
 test("after a crash, all panels are right before the next frame", async (t) => {
   const { page, person, step } = await playByHand(t);
   await step();
-  const spare = page.getByText("You can lose any 2 servers.");
+  const spare = page.getByRole("button", { name: /You can lose any 2 servers/ });
   await spare.waitFor();
   const logs = () => person.logGrid.evaluate((grid) => grid.innerHTML);
 
