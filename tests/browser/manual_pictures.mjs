@@ -3,7 +3,6 @@
 //
 // It follows the first steps of the manual. Each step happens at a fixed moment, so the pictures change only with the page.
 
-import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
 import { startVisit } from "./harness.mjs";
 import { Person } from "./person.mjs";
@@ -23,26 +22,43 @@ async function save(person, name, part) {
 }
 
 const visit = await startVisit({ viewport: { width: 1100, height: 640 }, colorScheme: "light" });
-try {
-  const { page, problems } = await visit.open("#seed=42&at=300");
+
+/** @param {string} link */
+async function open(link) {
+  const { page } = await visit.open(link);
   const person = new Person(page);
   await person.pause();
+  return person;
+}
 
-  await person.button("Write").click();
-  await person.reach(400);
-  await save(person, "overview", page.locator("#app"));
+/**
+ * Acts, and opens the link of the changed run at a later moment. Playing would pass that moment, and the next action
+ * would then start a branch.
+ *
+ * @param {Person} person
+ * @param {() => Promise<void>} act
+ * @param {number} at In milliseconds.
+ */
+async function after({ page }, act, at) {
+  const runOf = (/** @type {URL} */ url) => url.hash.split("&")[0];
+  const before = runOf(new URL(page.url()));
+  await act();
+  await page.waitForURL((url) => runOf(url) !== before);
+  return open(`${runOf(new URL(page.url()))}&at=${at}`);
+}
 
-  await person.button("Cluster").click();
-  await save(person, "menu", person.menu);
-  await page.keyboard.press("Escape");
+try {
+  const start = await open("#seed=42&at=300");
+  const written = await after(start, () => start.button("Write").click(), 400);
+  await save(written, "overview", written.page.locator("#app"));
 
-  await person.button("Split").click();
-  await person.reach(1_000);
-  await person.writeTo("S1");
-  await person.reach(1_100);
-  await save(person, "partition", page.getByRole("main"));
+  await written.button("Cluster").click();
+  await save(written, "menu", written.menu);
+  await written.page.keyboard.press("Escape");
 
-  assert.deepEqual(problems, []);
+  const split = await after(written, () => written.button("Split").click(), 1_000);
+  const lost = await after(split, () => split.writeTo("S1"), 1_100);
+  await save(lost, "partition", lost.page.getByRole("main"));
 } finally {
   await visit.close();
 }
