@@ -107,18 +107,22 @@ fn cause_and_result(effects: &[Effect], entry: EntryId, before: &[State]) -> Str
                 // The decision of a server with the entry is the most surprising one.
                 let log = &before[position(servers[0])].log;
                 if cause.is_none() || log.iter().any(|cell| EntryId::new(cell.index, cell.term) == entry) {
-                    cause = Some(effect);
+                    cause = Some(effect.text());
                 }
             }
             Effect::Changed {
                 change: Change::Decided(Event::BecameLeader { .. }, _) | Change::Created(_) | Change::Appended(_),
                 ..
-            } => result = Some(effect),
-            Effect::Gone { entries, .. } if entries.contains(&entry) => result = Some(effect),
+            } => result = Some(effect.text()),
+            Effect::Gone { entries, was_committed, disks } if entries.contains(&entry) => {
+                // The question is about this entry, and not about those that are gone with it.
+                let alone = Effect::Gone { entries: Vec::from([entry]), was_committed: *was_committed, disks: *disks };
+                result = Some(alone.text());
+            }
             _ => {}
         }
     }
-    Vec::from_iter(cause.into_iter().chain(result).map(Effect::text)).join(" ")
+    Vec::from_iter(cause.into_iter().chain(result)).join(" ")
 }
 
 /// Returns one scene for each term that leads to the logs.
