@@ -9,8 +9,8 @@ use crate::lab::actions::press::{self, Edges};
 use crate::lab::actions::verbs::scene::{action_of, with_scene};
 use crate::lab::actions::verbs::{Group, Item, menu};
 use crate::state::{Menu, PanelAction, latest, on, use_dispatch};
+use crate::widgets::capitalized;
 use crate::widgets::dialog::use_modal;
-use crate::widgets::sentence;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -121,7 +121,7 @@ pub(crate) fn VerbMenu(props: &Props) -> Html {
             {oncontextmenu}
             {onkeydown}
         >
-            <h2>{ sentence(&name).trim_end_matches('.') }</h2>
+            <h2>{ capitalized(&name) }</h2>
             <div role="menu" aria-label={format!("Actions for {name}")}>{ for groups }</div>
             <p class="says" id="menu-hint">{ (*hint).clone() }</p>
         </dialog>
