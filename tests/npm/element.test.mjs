@@ -440,3 +440,11 @@ test("the element stays small, and Node can import it", async (t) => {
   assert.ok(size < SIZE_MAX, `${size} bytes`);
   assert.equal(typeof (await import("raftarium/element")).RaftCluster, "function");
 });
+
+test("an entry that a scenario gives only by its term shows no command", async () => {
+  const { commandOf } = await importInstalled("element/words.js");
+  const op = { type: "put", key: "entry 3", value: "term 1" };
+
+  assert.equal(commandOf({ index: 3, term: 1, op }), "");
+  assert.equal(commandOf({ index: 4, term: 1, op }), "entry 3=term 1");
+});

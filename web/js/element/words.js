@@ -10,10 +10,12 @@ export const nameOf = ({ id, name }) => name ?? `S${id}`;
 export const roleOf = ({ role }) => (role === "preCandidate" ? "candidate" : (role ?? "crashed"));
 
 // Returns the text below the term of an entry.
-export function commandOf({ index, op, membership }) {
+export function commandOf({ index, term, op, membership }) {
   if (!op) return membership ? "members" : "no-op";
   // In given logs, the simulation stores the command `add` as `entry=add`, and a bare term as `entry=INDEX`.
   if (op.key === "entry" && op.value) return op.value === `${index}` ? "" : op.value;
+  // A scenario can describe a log by its terms alone.
+  if (op.key === `entry ${index}` && op.value === `term ${term}`) return "";
   return op.value ? `${op.key}=${op.value}` : `${op.key} ${op.type}`;
 }
 
