@@ -13,6 +13,7 @@ use super::names::Names;
 use super::proof::{self, Goal, Opening};
 use super::stage::Stage;
 use super::step::Step;
+use crate::model::reason::COMMIT_RULE;
 use crate::outlook::doubt::Doubt;
 use crate::outlook::log::{Log, majority};
 use crate::outlook::{Fate, Outlook, Prospect};
@@ -117,7 +118,7 @@ impl<'a> Futures<'a> {
             holders,
             headline: format!("Entry {} of term {} {}.", id.index, id.term, standing.verdict()),
             reason: self.names.apply(&reason),
-            commitment: standing.commitment(has_leader).into(),
+            commitment: standing.commitment(has_leader),
             lost_by,
             committed_by,
         }
@@ -143,24 +144,22 @@ impl Standing {
         }
     }
 
-    const fn commitment(self, has_leader: bool) -> &'static str {
+    fn commitment(self, has_leader: bool) -> String {
+        let rule = COMMIT_RULE.trim_end_matches('.');
         match self.fate {
             _ if self.committed => {
-                "Committed means that a leader has counted enough copies, so servers may apply the entry."
+                "Committed means that a leader has counted enough copies, so servers may apply the entry.".into()
             }
             Fate::Safe if has_leader => {
-                "Safe is not yet committed. No server may apply it until a leader has counted a majority for it or a later entry, \
-                 of the leader's own term (§5.4.2)."
+                format!("Safe is not yet committed, so no server may apply it. {rule} (§5.4.2).")
             }
-            Fate::Safe => {
+            Fate::Safe => String::from(
                 "Safe is not the same as committed. The logs don't show whether a leader has counted the copies, and only then \
-                 may servers apply it (§5.4.2)."
-            }
-            Fate::Open if self.is_on_majority => {
-                "It is not committed. A leader counts copies only for entries of its own term, and older ones commit with them (§5.4.2)."
-            }
-            Fate::Open | Fate::Doomed => "It is not committed, so no server has applied it.",
-            Fate::Unknown => "",
+                 may servers apply it (§5.4.2).",
+            ),
+            Fate::Open if self.is_on_majority => format!("It is not committed. {rule} (§5.4.2)."),
+            Fate::Open | Fate::Doomed => "It is not committed, so no server has applied it.".into(),
+            Fate::Unknown => String::new(),
         }
     }
 }

@@ -76,6 +76,20 @@ pub(crate) enum Messages {
     One { from: NodeId, to: NodeId, place: usize },
 }
 
+/// The reason why a line is no step, with the sentence for its author.
+pub(super) enum StepError {
+    /// The line has the form of a step, up to a name that no server has.
+    UnknownServer(String),
+    Malformed(String),
+}
+
+impl StepError {
+    pub(super) fn into_sentence(self) -> String {
+        let (Self::UnknownServer(sentence) | Self::Malformed(sentence)) = self;
+        sentence
+    }
+}
+
 /// The words of each deed. We write the first ones.
 const DEEDS: [(Deed, &[&str]); 6] = [
     (Deed::TimesOut, &["times out", "starts an election", "campaigns"]),
@@ -98,7 +112,7 @@ const VERBS: &str = "wins, appends, replicates, proposes, times out, sends heart
 
 impl Step {
     /// Reads a line. `None` if it begins neither with a name nor with an action on messages.
-    pub(super) fn read(line: &str, names: &Names) -> Option<Result<Self, String>> {
+    pub(super) fn read(line: &str, names: &Names) -> Option<Result<Self, StepError>> {
         let line = line.trim_end_matches(['.', ';', ' ']);
         if let Some((how, rest)) = HANDLINGS.iter().find_map(|(how, words)| Some((*how, after_any(line, words)?))) {
             return Some(messages(rest, names).map(|messages| Self::Handles { how, messages }));
@@ -117,7 +131,9 @@ impl Step {
         {
             end(rest).map(|()| Self::Does { server, what })
         } else {
-            Err(format!("This is no step. After a name comes one of these: {VERBS}. A note begins with #."))
+            Err(StepError::Malformed(format!(
+                "This is no step. After a name comes one of these: {VERBS}. A note begins with #."
+            )))
         })
     }
 
@@ -187,29 +203,32 @@ fn first_word<T: PartialEq + Copy>(table: &[(T, &[&'static str])], wanted: T) ->
     table.iter().find(|(item, _)| *item == wanted).map_or("", |(_, words)| words[0])
 }
 
-fn end(rest: &str) -> Result<(), String> {
+fn end(rest: &str) -> Result<(), StepError> {
     match rest.trim() {
         "" => Ok(()),
-        rest => Err(format!("“{rest:.40}” doesn't belong to this step. A note begins with #.")),
+        rest => Err(StepError::Malformed(format!("“{rest:.40}” doesn't belong to this step. A note begins with #."))),
     }
 }
 
-fn number<'a>(text: &'a str, name: &str, max: u64) -> Result<(u64, &'a str), String> {
+fn number<'a>(text: &'a str, name: &str, max: u64) -> Result<(u64, &'a str), StepError> {
     match take_number(text) {
         Some((number, rest)) if (1..=max).contains(&number) => Ok((number, rest)),
-        _ => Err(format!("The {name} is “{:.20}”, but must be a number from 1 to {max}.", text.trim())),
+        _ => Err(StepError::Malformed(format!(
+            "The {name} is “{:.20}”, but must be a number from 1 to {max}.",
+            text.trim()
+        ))),
     }
 }
 
-fn server<'a>(text: &'a str, names: &Names) -> Result<(NodeId, &'a str), String> {
+fn server<'a>(text: &'a str, names: &Names) -> Result<(NodeId, &'a str), StepError> {
     names.take(text).ok_or_else(|| {
         let word = text.split_whitespace().next().unwrap_or_default();
-        format!("“{word:.30}” is no server. The servers are {}.", list(names.all()))
+        StepError::UnknownServer(format!("“{word:.30}” is no server. The servers are {}.", list(names.all())))
     })
 }
 
 /// Reads a list of names up to the end, or up to "up to". "all" gives `None`.
-fn servers<'a>(mut text: &'a str, names: &Names) -> Result<(Option<Vec<NodeId>>, &'a str), String> {
+fn servers<'a>(mut text: &'a str, names: &Names) -> Result<(Option<Vec<NodeId>>, &'a str), StepError> {
     if let Some(rest) = after_any(text, &["all", "everyone"]) {
         return Ok((None, rest));
     }
@@ -226,7 +245,7 @@ fn servers<'a>(mut text: &'a str, names: &Names) -> Result<(Option<Vec<NodeId>>,
     }
 }
 
-fn wins(server: NodeId, rest: &str, names: &Names) -> Result<Step, String> {
+fn wins(server: NodeId, rest: &str, names: &Names) -> Result<Step, StepError> {
     let (term, rest) = match after_any(rest, &["term", "in term", "of term", "for term"]) {
         Some(rest) => number(rest, "term", TERM_MAX).map(|(term, rest)| (Some(Term(term)), rest))?,
         None => (None, rest),
@@ -238,7 +257,7 @@ fn wins(server: NodeId, rest: &str, names: &Names) -> Result<Step, String> {
     end(rest).map(|()| Step::Wins { server, term, voters })
 }
 
-fn appends(server: NodeId, rest: &str) -> Result<Step, String> {
+fn appends(server: NodeId, rest: &str) -> Result<Step, StepError> {
     let counts = take_number(rest).is_some_and(|(_, noun)| after_any(noun, &["entries", "entry"]) == Some(""));
     if counts {
         let (entries, _) = number(rest, "number of entries", INDEX_MAX)?;
@@ -247,7 +266,7 @@ fn appends(server: NodeId, rest: &str) -> Result<Step, String> {
     Ok(Step::Appends { server, entries: 1, command: command(after_word(rest, "an entry").unwrap_or(rest)) })
 }
 
-fn replicates(server: NodeId, rest: &str, names: &Names) -> Result<Step, String> {
+fn replicates(server: NodeId, rest: &str, names: &Names) -> Result<Step, StepError> {
     let (followers, rest) = match after_word(rest, "to") {
         Some(rest) => servers(rest, names)?,
         None => (None, rest),
@@ -259,7 +278,7 @@ fn replicates(server: NodeId, rest: &str, names: &Names) -> Result<Step, String>
     end(rest).map(|()| Step::Replicates { server, followers, through })
 }
 
-fn messages(text: &str, names: &Names) -> Result<Messages, String> {
+fn messages(text: &str, names: &Names) -> Result<Messages, StepError> {
     let link_end = |text| match after_word(text, "all") {
         Some(rest) => Ok((None, rest)),
         None => server(text, names).map(|(server, rest)| (Some(server), rest)),
@@ -269,8 +288,9 @@ fn messages(text: &str, names: &Names) -> Result<Messages, String> {
     if from.is_none() && rest.is_empty() {
         return Ok(Messages::All { from: None, to: None });
     }
-    let rest =
-        after_any(rest, &ARROWS).ok_or("Name a sender and a receiver, as in “deliver S1 -> S2”, or write “all”.")?;
+    let rest = after_any(rest, &ARROWS).ok_or_else(|| {
+        StepError::Malformed("Name a sender and a receiver, as in “deliver S1 -> S2”, or write “all”.".into())
+    })?;
     let (to, rest) = link_end(rest)?;
 
     let (Some(from), Some(to)) = (from, to) else { return end(rest).map(|()| Messages::All { from, to }) };

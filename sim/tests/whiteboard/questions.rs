@@ -73,7 +73,7 @@ fn an_impossible_line_says_why_and_ends_the_run() {
         ("S1 jumps", "This is no step"),
         ("S1 wins term 1000", "from 1 to 999"),
         ("deliver S1 -> S2", "0 messages wait from S1 to S2"),
-        ("S1 takes a snapshot", "S1"),
+        ("S1 takes a snapshot", "S1 knows of no committed entry in its log"),
     ];
     for (line, words) in cases {
         let answer =
@@ -167,4 +167,14 @@ fn a_question_above_or_below_the_logs_names_its_subject() {
             );
         }
     }
+}
+
+#[test]
+fn an_election_gives_a_voter_nothing_for_a_snapshot() {
+    let answer =
+        whiteboard("S1: 1 1 commit 2\nS2: 1 1\nS3: 1 1\nS1 times out\ndeliver S1 -> S2\nS2 takes a snapshot").answer();
+
+    let last = &answer.steps[2];
+    assert_eq!(last.outcome, Outcome::Impossible);
+    assert!(last.sentences[0].starts_with("S2 knows of no committed entry in its log"), "{last:?}");
 }

@@ -31,7 +31,7 @@ use self::logs::Logs;
 pub(super) use self::row::implies_leader;
 use super::board::{Board, LINES_MAX, Line, Members, SERVERS_MAX, Server, Status, TERM_MAX};
 use super::names::{Names, after_any, after_word, take_number};
-use super::step::Step;
+use super::step::{Step, StepError};
 use crate::model::address::position;
 use crate::model::text::list;
 
@@ -225,9 +225,12 @@ fn step_line(line: &Plain, names: &Names) -> Option<Line> {
     let words = after_word(&line.words, "then").unwrap_or(&line.words).trim().replace('\t', " ");
     let is_sentence = words.split_whitespace().count() > STEP_WORDS_MAX || words.ends_with('?');
     let is_sentence = is_sentence || words.contains(':');
-    let is_meant = |problem: &String| !is_sentence || problem.contains("is no server") && !words.ends_with(['?', '.']);
+    let is_meant = |error: &StepError| match error {
+        StepError::UnknownServer(_) => !is_sentence || !words.ends_with(['?', '.']),
+        StepError::Malformed(_) => !is_sentence,
+    };
     let step = Step::read(&words, names).filter(|step| step.as_ref().err().is_none_or(is_meant));
-    Some(match step {
+    Some(match step.map(|step| step.map_err(StepError::into_sentence)) {
         Some(step) => Line { number: line.number, text: words, note: line.note.clone(), step: Some(step) },
         None => {
             let note = format!("{} {}", line.written, line.note).trim().into();

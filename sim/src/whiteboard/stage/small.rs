@@ -86,6 +86,12 @@ impl Stage {
             }
             Deed::TakesSnapshot => {
                 self.running(server)?;
+                if self.world.node(server).is_some_and(|node| node.applied_index() == node.log().snapshot().index) {
+                    return Err(format!(
+                        "{server} knows of no committed entry in its log, so it has nothing to put into a snapshot. Let a \
+                         leader commit an entry and send heartbeats first."
+                    ));
+                }
                 self.command(Command::Compact { server })?;
             }
         }
