@@ -70,8 +70,8 @@ fn an_election_and_a_write_grow_and_then_remain() {
     assert_eq!(
         watched.grown,
         [
-            "S1 wants to lead term 1, and has 1 of 5 votes. It needs 2 more.",
-            "S1 wants to lead term 1, and has 2 of 5 votes. It needs one more.",
+            "No heartbeat came, so S1 wants to lead term 1, and has 1 of 5 votes, its own. It needs 2 more.",
+            "No heartbeat came, so S1 wants to lead term 1, and has 2 of 5 votes. It needs one more.",
             "The client C1 sends x=1 to S1.",
             "S1 adds x=1 to its log, and sends copies to the others.",
             "x=1 is on 1 of 5 disks. S1 needs 2 more.",
@@ -109,7 +109,9 @@ fn the_write_of_a_minority_waits_and_is_then_lost() {
     assert!(finished.iter().any(|text| text.ends_with("The old leader S1 doesn’t know yet.")), "{finished:#?}");
     assert_eq!(
         finished[finished.len() - 1],
-        format!("y=1 never committed, and {new} has gone on without it. S1 and S2 delete it.")
+        format!(
+            "y=1 went to the old leader S1, and never committed. {new} has gone on without it. S1 and S2 delete it."
+        )
     );
     assert!(watched.running().is_empty());
 }
@@ -264,24 +266,43 @@ fn is_majority(share: &Share, leader: &ServerView) -> bool {
         || share.to_string() == format!("{} of {voters}", share.servers.len()) && 2 * share.servers.len() > voters
 }
 
+fn between<'a>(text: &'a str, before: &str, after: &str) -> Option<&'a str> {
+    Some(text.split_once(before)?.1.split_once(after)?.0)
+}
+
+/// Whether the write that begins the line is committed. A snapshot or a crash in the same step hides it.
+fn has_committed(leader: &ServerView, line: &Line) -> bool {
+    let name = line.text.split(' ').next().expect("the write");
+    let is_named = |op: &Op| !matches!(op, Op::Put { .. }) || op.to_string() == name || name.contains('…');
+    let is_in_log = leader.log.iter().any(|entry| entry.committed && entry.op.as_ref().is_some_and(is_named));
+    is_in_log || leader.base.index == leader.commit || leader.role.is_none()
+}
+
 /// Checks a sentence that the last step has finished. Returns its kind.
 fn check(line: &Line, timeline: &Timeline) -> Result<&'static str, String> {
     let view = &timeline.view();
     let holds = |kind, is_true: bool| if is_true { Ok(kind) } else { Err(format!("{} {}", line.text, line.reason)) };
     let server = |id: &NodeId| &view.servers[id.0 as usize - 1];
-    let Some(Decision { record, server: decider, reason }) = line.decisions.first() else { return Ok("other") };
+    let stated_votes = between(&line.text, " gets ", " votes, a majority");
+    let stated_copies = between(&line.text, " confirmed on ", " disks, a majority");
+    let states_no_count = stated_votes.is_none() && stated_copies.is_none();
+    let Some(Decision { record, server: decider, reason }) = line.decisions.first() else {
+        return holds("other", states_no_count);
+    };
     let leader = server(decider);
 
     match (reason, &timeline.record(*record).expect("a short run").what) {
         (Reason::Votes { votes }, &TraceEvent::Node { event: Event::BecameLeader { term }, .. }) => {
             let has_voted = |voter: &ServerView| voter.term != term || voter.vote.is_none_or(|vote| vote == leader.id);
             let leads = leader.role.is_none() || leader.role == Some(Role::Leader) && leader.term == term;
-            holds("won", leads && votes.servers.iter().map(server).all(has_voted) && is_majority(votes, leader))
+            let is_stated = stated_votes == Some(votes.to_string().as_str());
+            holds(
+                "won",
+                leads && is_stated && votes.servers.iter().map(server).all(has_voted) && is_majority(votes, leader),
+            )
         }
         // A sentence names the count only if it claims that the copies are on the disks.
-        (Reason::Copies { entry, copies, .. }, _)
-            if line.topic == Topic::Done && line.text.contains(&copies.to_string()) =>
-        {
+        (Reason::Copies { entry, copies, .. }, _) if stated_copies.is_some() => {
             // A slow host tells its node only later that a write is durable.
             let is_slow = !timeline.setup().hosts.is_empty();
             let has = |server: &ServerView| {
@@ -290,10 +311,14 @@ fn check(line: &Line, timeline: &Timeline) -> Result<&'static str, String> {
             };
             let is_there = copies.servers.iter().map(server).all(has) || leader.role.is_none();
             let is_later = leader.log.iter().any(|own| own.id == *entry && own.op.is_none());
-            holds(if is_later { "committed later" } else { "committed" }, is_there && is_majority(copies, leader))
+            let is_counted = stated_copies == Some(copies.to_string().as_str()) && is_majority(copies, leader);
+            holds(
+                if is_later { "committed later" } else { "committed" },
+                is_there && is_counted && has_committed(leader, line),
+            )
         }
         (Reason::EntryTerms { leader, own, .. }, _) if line.topic == Topic::Failed => holds("lost", leader != own),
-        _ => Ok("other"),
+        _ => holds("other", states_no_count),
     }
 }
 

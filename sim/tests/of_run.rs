@@ -246,7 +246,7 @@ fn a_scenario_from_a_run_expects_the_observed_outcome() {
     let text = told(&run, Instant::from_millis(1_500), "by hand").to_json();
     let lesson = Lesson::read(&text).expect("it was just written");
     assert_eq!((lesson.title.as_str(), lesson.source.as_str()), ("3 servers, seed 42", "a saved run"));
-    assert_eq!(lesson.look, "At the end: S1 is the leader; S2 is down; the term of all servers is 1.");
+    assert_eq!(lesson.look, "At the end: S1 is the leader; S2 has crashed; the term of all servers is 1.");
     assert!(lesson.outcome.is_some_and(|outcome| outcome.expected));
     assert_eq!(lesson.steps[2].did, ["S2 loses power."]);
     let at: Vec<_> = lesson.steps.iter().map(|step| step.at.map(|at| at.as_micros())).collect();

@@ -134,7 +134,7 @@ async function record(colorScheme) {
     await film.hold();
 
     await press("Heal");
-    await film.until("x=2 never committed", 2);
+    await film.until("x=2 went to the old leader S1", 2);
     await film.skip(4);
     await film.hold(2);
 

@@ -135,7 +135,7 @@ test("a run saved as a scenario leads to the same state on another page", async 
   const text = bytes.toString();
   const { title, look, steps, end } = JSON.parse(text);
   assert.equal(title, "3 servers, seed 42");
-  assert.match(look, /^At the end: .*S2 is down/);
+  assert.match(look, /^At the end: .*S2 has crashed/);
   assert.deepEqual(steps.map((step) => step.do).filter(Boolean), [
     [{ put: { client: 1, key: "x", server: "S1", value: "1" } }],
     [{ crash: "S2" }, { isolate: "S1" }],

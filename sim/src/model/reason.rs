@@ -15,7 +15,7 @@ use crate::model::trace::RecordId;
 
 pub(crate) const ELECTION_RULE: &str = "A candidate needs the votes of a majority.";
 pub(crate) const COMMIT_RULE: &str =
-    "A leader commits an entry of its own term, and all entries before it, once a majority has acknowledged it.";
+    "A leader commits an entry of its own term, and all entries before it, once a majority has confirmed it.";
 
 /// The reason of an event in the trace. It is kept beside the trace, and doesn't change the hash.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -98,7 +98,7 @@ pub(crate) fn earlier_term(entry: EntryId, term: Term) -> String {
 }
 
 fn counted_copies(leader: NodeId, entry: EntryId, term: Term, copies: &Share) -> String {
-    let count = format!("{leader} counts entry {} on {}", entry.index, counted(copies, "servers"));
+    let count = format!("{leader} sees entry {} confirmed on {}", entry.index, counted(copies, "servers"));
     if !copies.is_majority() {
         count
     } else if entry.term == term {
@@ -137,17 +137,20 @@ pub fn section(reason: &Reason) -> &'static str {
     }
 }
 
-/// States the rule that compares these values, as a sentence for a newcomer.
+/// States the rule by which these values have led to the event, as a sentence for a newcomer.
 #[must_use]
-pub const fn rule(reason: &Reason) -> &'static str {
+pub const fn rule(event: &Event, reason: &Reason) -> &'static str {
     match reason {
-        Reason::StaleTerm { .. } => "A server refuses a request whose term is out of date.",
+        Reason::StaleTerm { .. } => "A server rejects a request whose term is out of date.",
         Reason::AlreadyVoted { .. } => "Each server has one vote per term.",
         Reason::Logs { .. } => "A server never votes for a candidate whose log is older than its own.",
         Reason::Outranked { .. } => "A candidate with a lower priority needs a newer log.",
         Reason::LeaderActive { .. } => "A server ignores candidates while a leader may be at work.",
         Reason::Votes { .. } => ELECTION_RULE,
         Reason::LogEnds { .. } => "A follower accepts new entries only if it has the entry before them.",
+        Reason::EntryTerms { .. } if matches!(event, Event::AppendRefused { .. }) => {
+            "A follower accepts new entries only if the entry before them has the same term as the leader’s."
+        }
         Reason::EntryTerms { .. } => "Where two logs conflict, the leader’s entries replace the follower’s.",
         Reason::Copies { .. } => COMMIT_RULE,
         Reason::LeaderCommit { .. } | Reason::ToldCommitted { .. } => {

@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use raftarium_sim::core::{Change, EntryId, Instant, LogIndex, NodeId, Term, Transition};
 use raftarium_sim::outlook::{self, Fate};
-use raftarium_sim::reason::{Reason, because};
+use raftarium_sim::reason::{Reason, because, rule};
 use raftarium_sim::story::{Line, Topic};
 use raftarium_sim::why::{Asks, Question, Thing, why};
-use raftarium_sim::{BUDGET_MIN, ClientId, Command, Op, Setup, Timeline};
+use raftarium_sim::{BUDGET_MIN, ClientId, Command, Op, Setup, Timeline, TraceEvent, paper};
 
 use super::Watched;
 
@@ -167,7 +167,10 @@ fn only_the_servers_that_had_a_lost_write_delete_it() {
     watched.act(Command::HealAll, 300);
 
     let [lost] = watched.lines(Topic::Failed)[..] else { panic!("{:#?}", watched.finished()) };
-    assert_eq!(lost.text, "x=1 never committed, and S4 has gone on without it. S1 and S2 delete it.");
+    assert_eq!(
+        lost.text,
+        "x=1 went to the old leader S1, and never committed. S4 has gone on without it. S1 and S2 delete it."
+    );
     assert_eq!(reasons(lost), [Reason::EntryTerms { index: WRITE.index, leader: Term(2), own: Term(1) }]);
 }
 
@@ -234,4 +237,58 @@ fn a_timeline_keeps_the_reasons_of_other_branches_and_recomputes_dropped_ones() 
     assert!(timeline.first_record().0 > expected.len() as u64, "the first records are dropped");
     timeline.seek(end);
     assert_eq!(all(&timeline), expected);
+}
+
+#[test]
+fn the_snapshots_of_all_servers_are_one_sentence() {
+    let mut watched = Watched::new(Setup::default());
+
+    watched.at_once([S1, S2, S3, S4, S5].map(|server| Command::Compact { server }), 50);
+
+    assert_eq!(watched.finished()[1..], ["5 servers each take a snapshot."]);
+    assert!(watched.lines(Topic::Change)[0].reason.contains("each key with its latest value"));
+}
+
+#[test]
+fn a_victory_explains_why_it_counts_only_some_votes() {
+    let watched = Watched::new(Setup::default());
+
+    let rule =
+        "A candidate needs the votes of a majority. It votes for itself, and leads as soon as it has a majority.";
+    assert!(watched.lines(Topic::Won)[0].reason.contains(rule));
+}
+
+#[test]
+fn the_votes_of_the_paper_are_no_number_of_bytes() {
+    let mut watched = Watched::new(Setup::default());
+    let usual = Setup::default().raft;
+    let mut papers = Setup::default().raft;
+    papers.max_uncommitted_bytes = paper::settings(Setup::default().raft).max_uncommitted_bytes;
+
+    watched.at_once([papers, usual].map(|settings| Command::Configure { server: S2, settings: settings.into() }), 1);
+
+    assert_eq!(
+        watched.finished()[1..],
+        ["S2 turns the commit index in votes off.", "S2 turns the commit index in votes on."]
+    );
+}
+
+#[test]
+fn a_rejection_and_a_deletion_have_different_rules() {
+    let mut watched = Watched::new(Setup::default());
+    watched.act(Command::Isolate { server: S1 }, 1);
+    watched.act(Command::TimeOut { server: S4 }, 1);
+    watched.write(1, 1, "x");
+    watched.act(Command::TimeOut { server: S3 }, 100);
+
+    watched.act(Command::HealAll, 300);
+
+    let timeline = &watched.timeline;
+    let rules = Vec::from_iter(timeline.records().iter().filter_map(|record| {
+        let TraceEvent::Node { server: S1, event } = &record.what else { return None };
+        let reason = timeline.reason(record.id)?;
+        matches!(reason, Reason::EntryTerms { .. }).then(|| rule(event, reason))
+    }));
+    let [rejection, .., deletion] = rules[..] else { panic!("{rules:?}") };
+    assert!(rejection.contains("accepts new entries only if") && deletion.contains("replace"), "{rules:?}");
 }

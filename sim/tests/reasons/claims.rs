@@ -41,9 +41,9 @@ phrases! {
     EMPTY_LOG = "S#’s log is empty, and has no entry #";
     SHORT_LOG = "S#’s log ends at index #, and has no entry #";
     OTHER_TERM = "S#’s entry # has term #, but the leader’s has term #";
-    FEW_COPIES = "S# counts entry # on # of # servers (*), less than a majority";
-    OWN_COPIES = "S# counts entry # on # of # servers (*), a majority, and the entry is from its own term #";
-    OLD_COPIES = "S# counts entry # on # of # servers (*), a majority, but the entry is from term #, not from its own term #";
+    FEW_COPIES = "S# sees entry # confirmed on # of # servers (*), less than a majority";
+    OWN_COPIES = "S# sees entry # confirmed on # of # servers (*), a majority, and the entry is from its own term #";
+    OLD_COPIES = "S# sees entry # confirmed on # of # servers (*), a majority, but the entry is from term #, not from its own term #";
     LEADER_COMMIT = "S# has committed up to index #";
     LAST_NEW = "its message reaches index #";
     COMMIT_IN_VOTE = "S# reports that entry # of term # is committed";

@@ -9,16 +9,19 @@ use super::template::Found;
 
 pub(super) const KINDS: &[Kind] = &[
     // Commitment.
-    ("{s} counts entry {n} on {*}, less than a majority (§5.3).", tally),
-    ("{s} counts entry {n} on {*}, but each group needs a majority (§6).", tally),
-    ("{s} counts entry {n} on {*}, and the entry is from its own term {n} ({*}).", |case, found| {
+    ("{s} sees entry {n} confirmed on {*}, less than a majority (§5.3).", tally),
+    ("{s} sees entry {n} confirmed on {*}, but each group needs a majority (§6).", tally),
+    ("{s} sees entry {n} confirmed on {*}, and the entry is from its own term {n} ({*}).", |case, found| {
         tally(case, found) && it(case).term.0 == found.n(1) && leads_in(case, found.s(0), found.n(1))
     }),
-    ("{s} counts entry {n} on {*}, but the entry is from term {n}, not from its own term {n} ({*}).", |case, found| {
-        let is_true = tally(case, found) && it(case).term.0 == found.n(1) && leads_in(case, found.s(0), found.n(2));
-        case.has_majority = true;
-        is_true && found.n(1) < found.n(2)
-    }),
+    (
+        "{s} sees entry {n} confirmed on {*}, but the entry is from term {n}, not from its own term {n} ({*}).",
+        |case, found| {
+            let is_true = tally(case, found) && it(case).term.0 == found.n(1) && leads_in(case, found.s(0), found.n(2));
+            case.has_majority = true;
+            is_true && found.n(1) < found.n(2)
+        },
+    ),
     ("{s} knows of enough copies, and will commit the entry next.", |case, found| {
         leads(case, found.s(0)) && case.facts.server(found.s(0)).commit < it(case).index
     }),

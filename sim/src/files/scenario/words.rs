@@ -92,7 +92,7 @@ fn joined(all: &[Condition], between: &str) -> String {
 fn not(condition: &Condition) -> String {
     match condition {
         Condition::Leads(name) => format!("{} does not lead", name.0),
-        Condition::Up(name) => format!("{} is down", name.0),
+        Condition::Up(name) => format!("{} has crashed", name.0),
         Condition::Role { of, is } => format!("{} is not {}", of.0, role(*is)),
         Condition::Quiet => "other messages than heartbeats are in flight".to_owned(),
         Condition::Request { number, is: Fate::Waiting, .. } => {

@@ -13,6 +13,7 @@ use super::{list, thousands};
 use crate::model::command::Command;
 use crate::model::disk::DiskSettings;
 use crate::model::link::{LinkSettings, Spread};
+use crate::model::paper::Votes;
 use crate::model::setup::Setup;
 use crate::model::trace::{Record, TraceEvent};
 
@@ -144,6 +145,11 @@ fn values(settings: &Settings) -> Vec<(&'static str, String)> {
     let limit = |limit: &Option<NonZeroU64>| {
         limit.map_or("unlimited".to_owned(), |limit| format!("at most {}", number(limit.get())))
     };
+
+    // The paper's votes are stored as a reserved limit, which is no number to tell. It comes last, so that the
+    // other values of two settings still line up without it.
+    let has_commit_in_votes = Votes::of(settings) == Votes::WithCommitIndex;
+    let uncommitted_bytes = has_commit_in_votes.then(|| ("limit of uncommitted bytes", number(*max_uncommitted_bytes)));
     [
         ("election timeout", span(*election_timeout_min, *election_timeout_max)),
         ("heartbeat interval", time(*heartbeat_interval)),
@@ -155,6 +161,7 @@ fn values(settings: &Settings) -> Vec<(&'static str, String)> {
         ("the no-op of new leaders", flag(no_op_on_election)),
         ("the check of membership changes", flag(changes_need_majority)),
         ("fast backtracking", flag(use_reject_hints)),
+        ("the commit index in votes", flag(&has_commit_in_votes)),
         ("proposal forwarding", flag(forward_proposals)),
         ("log size in entries", limit(snapshot_after_entries)),
         ("log size in bytes", limit(snapshot_after_bytes)),
@@ -166,10 +173,11 @@ fn values(settings: &Settings) -> Vec<(&'static str, String)> {
         ("limit of messages in flight", number((*max_in_flight_appends).into())),
         ("limit of bytes in flight", number(*max_in_flight_bytes)),
         ("limit of bytes per command", number(*max_command_bytes)),
-        ("limit of uncommitted bytes", number(*max_uncommitted_bytes)),
         ("limit of unapplied bytes", number(*max_unapplied_bytes)),
     ]
-    .into()
+    .into_iter()
+    .chain(uncommitted_bytes)
+    .collect()
 }
 
 /// Describes the new settings of a disk, as far as they differ. The worst faults come first.

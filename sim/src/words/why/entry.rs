@@ -134,8 +134,8 @@ pub(super) fn gone(look: &Look<'_>, server: &ServerView, index: LogIndex) -> Res
         return otherwise(format!("As far as is known, {id} has not lost an entry at index {index}."));
     };
     let mut causes = [look.told(&found)].to_vec();
-    if let TraceEvent::Node { event: Event::Truncated { by, .. }, .. } = &found.what {
-        causes.extend(look.timeline.reason(found.id).map(|compared| Cause::new(reason::rule(compared), about)));
+    if let TraceEvent::Node { event: event @ Event::Truncated { by, .. }, .. } = &found.what {
+        causes.extend(look.timeline.reason(found.id).map(|compared| Cause::new(reason::rule(event, compared), about)));
         let elected = look.last_before(found.id, &|record| {
             matches!(&record.what, TraceEvent::Node { event: Event::BecameLeader { term }, .. } if *term == by.term)
         });

@@ -23,7 +23,7 @@ pub(super) struct Campaign {
     pub(super) term: Term,
     /// Whether a rival has won the term in the meantime.
     pub(super) is_beaten: bool,
-    reason: ElectionReason,
+    pub(super) reason: ElectionReason,
     /// `None` if the kept part of the trace doesn't tell the voters.
     membership: Option<Membership>,
     /// The voters that have received the request.

@@ -66,6 +66,7 @@ impl Victory {
         words.add_reason(self.campaign.cause());
         if let Some(decided) = &self.decided {
             words.add_decision(decided);
+            words.add_rule("It votes for itself, and leads as soon as it has a majority. Later votes change nothing.");
         }
         for rival in self.rivals.iter().take(EXPLAINED_MAX) {
             words.add_reason(format!("{} was also a candidate in this term.", rival.campaign.candidate));

@@ -33,7 +33,8 @@ const WIPE: &str = "Raft assumes that a disk keeps its data. This server has for
      be replaced.";
 const FULL: &str = "A server may answer only after it has saved its state. If it can’t save, it stops.";
 const CLOCK: &str = "A server can’t tell a slow server from a dead one. It only notices that its own timer runs out.";
-const SNAPSHOT: &str = "A snapshot replaces the start of a log. A follower that needs those entries gets the snapshot.";
+const SNAPSHOT: &str = "A snapshot holds the data that the applied entries have produced: each key with its latest value. It \
+     replaces those entries in the log. A follower that still needs them gets the snapshot.";
 const ATTACK: &str = "Raft believes every message. Only a secure channel keeps forged ones out.";
 const COMMAND: &str = "This came from outside of Raft: from you, or from the author of this run.";
 
@@ -104,8 +105,12 @@ impl Happening {
         if let Some((leader, side)) = self.leader.zip(self.side.as_ref()).filter(|(_, side)| !side.is_majority()) {
             text += &format!(" The side of the leader {leader} has only {side} servers.");
         }
-        if self.repeats > 0 {
-            text += &format!(" The same goes for {} more.", self.repeats);
+        match what {
+            _ if self.repeats == 0 => {}
+            TraceEvent::Commanded(Command::Compact { .. }) => {
+                text = format!("{} servers each take a snapshot.", self.repeats + 1)
+            }
+            _ => text += &format!(" The same goes for {} more.", self.repeats),
         }
 
         let topic = match what {
@@ -171,7 +176,9 @@ fn does_the_same(first: &Command, second: &Command) -> bool {
         (Command::SetDisk { settings: one, .. }, Command::SetDisk { settings: other, .. }) => one == other,
         (Command::MakeMistakes { mistakes: one, .. }, Command::MakeMistakes { mistakes: other, .. }) => one == other,
         (Command::ChangeLocally { change: one, .. }, Command::ChangeLocally { change: other, .. }) => one == other,
-        (Command::Cut { .. }, Command::Cut { .. }) | (Command::Heal { .. }, Command::Heal { .. }) => true,
+        (Command::Cut { .. }, Command::Cut { .. })
+        | (Command::Heal { .. }, Command::Heal { .. })
+        | (Command::Compact { .. }, Command::Compact { .. }) => true,
         _ => false,
     }
 }

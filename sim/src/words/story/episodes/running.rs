@@ -4,7 +4,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use raftarium_core::{EntryId, Instant, NodeId, Role};
+use raftarium_core::{ElectionReason, EntryId, Instant, NodeId, Role};
 
 use super::campaign::{Campaign, candidates, is_split_vote};
 use super::election::EXPLAINED_MAX;
@@ -104,7 +104,9 @@ fn lone_candidate(campaign: &Campaign, server: &ServerView, view: &View) -> Stri
     let so_far = if campaign.role == Role::PreCandidate {
         format!("{candidate} asks whether it could win term {term}, and has {votes} pre-votes")
     } else {
-        format!("{candidate} wants to lead term {term}, and has {votes} votes")
+        let cause = if campaign.reason == ElectionReason::Timeout { "No heartbeat came, so " } else { "" };
+        let whose = if votes.servers == [candidate] { ", its own" } else { "" };
+        format!("{cause}{candidate} wants to lead term {term}, and has {votes} votes{whose}")
     };
 
     match campaign.deciding_refusal() {

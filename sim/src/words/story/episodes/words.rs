@@ -67,7 +67,7 @@ impl Words {
     /// States a decision with its compared values and its rule.
     pub(super) fn add_decision(&mut self, Decided { event, decision }: &Decided) {
         self.reasons.extend(reason::sentence(decision.server, event, Some(&decision.reason)));
-        self.add_rule(reason::rule(&decision.reason));
+        self.add_rule(reason::rule(event, &decision.reason));
         self.decisions.push(decision.clone());
     }
 

@@ -109,7 +109,14 @@ impl Write {
     }
 
     pub(super) fn lost(&self, by: NodeId) -> Words {
-        let mut text = format!("{} never committed, and {by} has gone on without it.", name(&self.op));
+        let receiver = if by == self.leader {
+            format!("{by} in term {}", self.entry.term)
+        } else {
+            format!("the old leader {}", self.leader)
+        };
+        let mut text =
+            format!("{} went to {receiver}, and never committed. {by} has gone on without it.", name(&self.op));
+
         let mut deleters: Vec<NodeId> = self.deletions.iter().map(|deletion| deletion.decision.server).collect();
         deleters.sort_unstable();
         if !deleters.is_empty() {
@@ -127,7 +134,7 @@ impl Write {
 
     pub(super) fn explain_replacement(&self, by: NodeId, words: &mut Words) {
         self.locate(words);
-        words.add_reason(format!("{by} has committed a log that has no place for this entry."));
+        words.add_reason(format!("{by} has committed other entries instead, and those can never be replaced."));
     }
 
     /// Tells the entry of the write, because the reasons speak of entries.
