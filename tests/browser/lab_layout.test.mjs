@@ -82,12 +82,44 @@ test("a comparison fits a laptop with the story and the four buttons", async (t)
   assert.deepEqual(await hidden(page, { also: SENTENCE_AND_BUTTONS }), []);
 });
 
-test("no label of the lab overlaps another, is cut off, or is smaller than 11 px", async (t) => {
+test("on a phone, a reason opens whole, and each action brings the newest sentence back", async (t) => {
   const { page, person, problems } = await meet(visit, t, PARTITION);
+  await resize(page, "360×640");
+  const sentences = page.locator(".story li");
+  const isInSight = (sentence) =>
+    sentence.evaluate((row) => {
+      const [inner, outer] = [row, row.closest(".lines")].map((element) => element.getBoundingClientRect());
+      return inner.top >= outer.top - 1 && inner.bottom <= outer.bottom + 1;
+    });
+
+  for (const action of ["Heal", "Write", "Split"]) {
+    await sentences.first().getByRole("button", { name: /^Why\? / }).click();
+    await page.locator(".story .reason").waitFor();
+    await eventually("the whole reason is in sight", () => isInSight(sentences.first()));
+
+    await person.button(action).click();
+    await page.locator(".story .reason").waitFor({ state: "detached" });
+    await eventually(`the story follows ${action}`, () => isInSight(sentences.last()));
+  }
+  assert.deepEqual(problems, []);
+});
+
+test("a server's card takes a snapshot, and the help defines the words of the pictures", async (t) => {
+  const { page, person } = await meet(visit, t);
+  await person.select("S1");
+  await person.inspector.getByRole("button", { name: "Take a snapshot" }).click();
+  await person.playUntil("S1 has a snapshot", () => person.logGrid.getByTitle(/^S1 snapshot/).isVisible());
+
+  await person.shortcut("?");
+  assert.match(await page.getByRole("region", { name: "Symbols" }).innerText(), /“t1”[^]*Disk: [^]*Commit: [^]*No-op: /);
+});
+
+/** Returns the flaws of the labels in each view of the lab, one per line. */
+async function flaws(page, person, sizes) {
   const keys = { logs: [], data: ["m"], messages: ["d"], events: ["e"], card: ["1"], menu: ["a"] };
 
   const found = [];
-  for (const size of ["360×640", "375×553", "390×664", "1280×720", "1920×1080"]) {
+  for (const size of sizes) {
     await resize(page, size);
     for (const [view, opens] of Object.entries(keys)) {
       await person.shortcut(...opens);
@@ -99,7 +131,23 @@ test("no label of the lab overlaps another, is cut off, or is smaller than 11 px
       await page.keyboard.press("Escape");
     }
   }
-  assert.equal(found.join("\n"), "");
+  return found.join("\n");
+}
+
+test("no label of the lab overlaps another, is cut off, or is smaller than 11 px", async (t) => {
+  const { page, person, problems } = await meet(visit, t, PARTITION);
+
+  assert.equal(await flaws(page, person, ["360×640", "375×553", "390×664", "1280×720", "1920×1080"]), "");
+  assert.deepEqual(problems, []);
+});
+
+test("the labels also fit in large type", async (t) => {
+  const { page, person, problems } = await meet(visit, t, PARTITION);
+  await person.open("Help and settings");
+  await page.getByLabel("Large type").check();
+  await page.keyboard.press("Escape");
+
+  assert.equal(await flaws(page, person, ["360×640", "1280×720", "1920×1080"]), "");
   assert.deepEqual(problems, []);
 });
 

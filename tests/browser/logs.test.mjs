@@ -79,7 +79,7 @@ test("a commit is marked for a while, also after a jump in time", async (t) => {
   await person.seek(1_000);
   await mark.waitFor({ state: "detached" });
   await person.seek(1_020);
-  await person.logGrid.getByRole("cell", { name: /^\d of the 3 copies that it needs$|^enough copies/ }).waitFor();
+  await person.logGrid.getByRole("cell", { name: /^on \d of 5 disks, needs \d more$|^enough copies/ }).waitFor();
   assert.deepEqual(problems, []);
 });
 

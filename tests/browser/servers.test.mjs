@@ -204,7 +204,7 @@ test("an entry is saved, committed, applied and replaced by a snapshot", async (
   assert.ok(seen.includes("true false false"), seen.join("\n"));
   assert.equal(seen.at(-1), "true true true");
   assert.ok(disks.has("1 write in progress") && disks.has("idle"), [...disks].join("\n"));
-  await person.choose(person.server("S1"), "Take a snapshot", "Log and snapshots");
+  await person.choose(person.server("S1"), "Take a snapshot");
   await person.playUntil("the snapshot is visible", () =>
     person.logGrid.getByText(/^S1 snapshot up to index 2, term 1$/).count(),
   );

@@ -18,7 +18,7 @@ async function opened(t) {
   await person.ask({ key: "x", value: "1" });
   await person.reach(700);
   await person.shortcut("d");
-  const diagram = page.getByRole("application", { name: "Space-time diagram" });
+  const diagram = page.getByRole("application", { name: "Messages" });
   await diagram.waitFor();
   return { ...met, diagram, caption: page.getByRole("status", { name: "Highlighted message" }) };
 }

@@ -21,9 +21,9 @@ const ROLES: [(&str, &str); 6] = [
 
 /// The path and the class of each mark at a server, and its meaning.
 const MARKS: [(&str, &str, &str); 3] = [
-    ("M0 -12A12 12 0 1 1 -12 0", "timer", "timer; inside a leader, its lease"),
+    ("M0 -12A12 12 0 1 1 -12 0", "timer", "timer"),
     ("M0 -11A11 11 0 0 1 0 11M-5 6L-9 12", "votes-cast", "votes, and the majority"),
-    ("M-6 -4A6 2.5 0 0 0 6 -4A6 2.5 0 0 0 -6 -4V4A6 2.5 0 0 0 6 4V-4", "timer", "writing to disk"),
+    ("M-6 -4A6 2.5 0 0 0 6 -4A6 2.5 0 0 0 -6 -4V4A6 2.5 0 0 0 6 4V-4", "timer", "a disk: the server is saving"),
 ];
 
 const BADGES: [Badge; 11] = [
@@ -54,6 +54,23 @@ const MESSAGES: [(&str, &str, &str); 10] = [
     (CROSS, "bad", "lost"),
 ];
 
+/// The words of the pictures that a newcomer can't guess, and their meaning.
+const WORDS: [(&str, &str); 5] = [
+    ("Term", "Each election begins a new term, which has at most one leader. “t1” is short for term 1."),
+    (
+        "Timer",
+        "When the arc around a follower runs out, it starts an election. The grey arc around a leader is the time until \
+         its next heartbeat. An arc inside a leader is its lease.",
+    ),
+    ("Disk", "Only data on disk survives a crash, so only copies on disk count."),
+    (
+        "Commit",
+        "A leader commits an entry of its term when it knows that a majority has it on disk. This entry and all earlier \
+         ones are then permanent.",
+    ),
+    ("No-op", "An entry without a command. A new leader appends one, so that earlier entries can commit."),
+];
+
 /// Returns the section of the help that shows all symbols.
 pub(super) fn symbols() -> Html {
     html! {
@@ -64,8 +81,14 @@ pub(super) fn symbols() -> Html {
             <ul>{ for MESSAGES.map(outline) }</ul>
             <h3>{ "Log entries, with their term on top" }</h3>
             { legend(&Mark::ALL) }
+            <h3>{ "Words" }</h3>
+            { for WORDS.map(definition) }
         </section>
     }
+}
+
+fn definition((word, meaning): (&'static str, &'static str)) -> Html {
+    html! { <p><strong>{ word }{ ": " }</strong>{ meaning }</p> }
 }
 
 fn role((class, meaning): (&'static str, &'static str)) -> Html {

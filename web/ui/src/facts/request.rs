@@ -83,7 +83,7 @@ pub(crate) fn outcome(answer: &Answer) -> String {
         Answer::NotLeader { leader: Some(leader), .. } => format!("refused: {leader} is the leader"),
         Answer::NotLeader { leader: None, .. } => "refused: no known leader".to_owned(),
         Answer::Busy { server } => format!("refused: {server} is busy"),
-        Answer::Down { server } => format!("refused: {server} is down"),
+        Answer::Down { server } => format!("refused: {server} has crashed"),
         Answer::Superseded { by, .. } => format!("replaced by an entry of term {by}"),
     }
 }

@@ -89,10 +89,8 @@ struct NowProps {
 #[component]
 fn Now(props: &NowProps) -> Html {
     let now = use_context::<Instant>().unwrap_or_default();
-    let mut time = seconds(now);
-    if props.playing {
-        time = format!("{} s", time.trim_end_matches(" s").split_at(time.len() - 3).0);
-    }
+    let hundredths = now.as_micros() / 10_000;
+    let time = if props.playing { format!("{}.{:02} s", hundredths / 100, hundredths % 100) } else { seconds(now) };
     let room = format!("width:{}ch", time.chars().count().max(9));
     // Screen readers read the time only on request.
     // The inner element changes without a new layout of the page. In a flex container, only an inner one can.

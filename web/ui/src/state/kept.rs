@@ -13,6 +13,10 @@ use crate::widgets::{count, seconds};
 const TABS: [(&str, Table); 3] =
     [("events", Table::Events), ("space-time", Table::Messages), ("machines", Table::Data)];
 
+/// Versions up to 0.1.3 stored this speed for every visitor. So it counts only together with the word [`CHOSEN`].
+const FORMER_DEFAULT: Speed = Speed::OneIn(20);
+const CHOSEN: &str = "speed-chosen";
+
 /// The settings of the page that the browser stores.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Settings {
@@ -43,6 +47,9 @@ impl Settings {
     /// Returns the stored form: words with spaces between them, in any order.
     pub(crate) fn to_text(self) -> String {
         let mut text = format!("speed={} jump={}", self.speed.code(), self.jump.name());
+        if self.speed == FORMER_DEFAULT {
+            let _ = write!(text, " {CHOSEN}");
+        }
         if let Some((name, _)) = TABS.iter().find(|(_, table)| *table == self.table) {
             let _ = write!(text, " {name}");
         }
@@ -53,7 +60,7 @@ impl Settings {
     pub(crate) fn read(text: &str) -> Self {
         let has = |word: &str| text.split(' ').any(|other| other == word);
         let value = |name: &str| text.split(' ').find_map(|word| word.strip_prefix(name)?.strip_prefix('='));
-        let speed = value("speed").and_then(Speed::from_code);
+        let speed = value("speed").and_then(Speed::from_code).filter(|speed| *speed != FORMER_DEFAULT || has(CHOSEN));
         let jump = value("jump").and_then(Jump::of);
         Self {
             speed: speed.unwrap_or_default(),
@@ -115,6 +122,17 @@ mod tests {
         Settings::read(&text).apply(&mut next.playback, &mut next.panels);
         assert_eq!(settings(&next), settings(&state));
         assert_ne!(settings(&state), settings(&start()));
+    }
+
+    #[test]
+    fn the_former_default_speed_counts_only_if_it_was_chosen() {
+        assert_eq!(Settings::read("speed=20 jump=mark").speed, Speed::Auto);
+        assert_eq!(Settings::read("speed=2 jump=mark").speed, Speed::OneIn(2));
+
+        for speed in Speed::all() {
+            let chosen = Settings { speed, ..Settings::read("") };
+            assert_eq!(Settings::read(&chosen.to_text()), chosen);
+        }
     }
 
     #[test]

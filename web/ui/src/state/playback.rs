@@ -25,6 +25,8 @@ pub(crate) struct Playback {
     pub(crate) playing: bool,
     /// Whether the visitor has pressed Pause or stepped since the run last played.
     pub(crate) is_held: bool,
+    /// Counts the visitor's actions on the cluster. Random and repeated faults don't count.
+    pub(crate) actions: u32,
     pub(crate) speed: Speed,
     pub(super) pace: Pace,
     /// The simulated time per second, while a beat shows the rest of the previous one.
@@ -70,6 +72,7 @@ impl Playback {
             end,
             playing,
             is_held: false,
+            actions: 0,
             pace: Pace::default(),
             speed: Speed::default(),
             hurry: Duration::ZERO,
@@ -135,6 +138,7 @@ impl Playback {
 
     /// Plays the results of the visitor's action, unless the visitor holds the run.
     pub(super) fn show_action(&mut self) {
+        self.actions += 1;
         self.playing |= !self.is_held;
         self.pace.attend();
     }

@@ -94,7 +94,7 @@ mod tests {
         let view = timeline.view();
 
         let open = draw_with(&view, &Marks::default()).svg;
-        assert!(open.contains(">2/3<") && open.contains(">S1: 2 of the 3 copies that it needs<"), "{open}");
+        assert!(open.contains(">2/3<") && open.contains(">S1: on 2 of 5 disks, needs 1 more<"), "{open}");
 
         let mut marks = Marks::default();
         marks.fates.doomed.push(view.servers[0].log[1].id);

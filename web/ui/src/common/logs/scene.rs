@@ -51,7 +51,7 @@ impl Scene<'_> {
         column.is_just_committed = self.marks.fresh.contains(&index.0);
         if let Some(tally) = self.marks.above(self.view, index) {
             column.waits = *self.detail == Detail::Lab && tally.majorities.is_empty() && !tally.committed;
-            column.copies = tally.majorities;
+            column.copies = tally.copies();
         }
         column
     }

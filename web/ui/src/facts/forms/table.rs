@@ -46,7 +46,7 @@ pub(super) fn table(settings: &mut Settings) -> Vec<(Field, Place<'_>)> {
         Count max_in_flight_appends, "", "Messages in flight", "at most", "";
         Bytes max_in_flight_bytes, "", "Bytes in flight", "at most", "";
         Bytes max_command_bytes, "", "Bytes per command", "at most", "";
-        Bytes max_uncommitted_bytes, "", "Uncommitted bytes", "at most", "";
+        Bytes max_uncommitted_bytes, "", "Uncommitted bytes", "at most", "4294967295 is reserved: with it, vote messages carry no commit index, as in Figure 2.";
         Bytes max_unapplied_bytes, "", "Unapplied bytes", "at most", "";
         Limit snapshot_after_entries, "Snapshots", "Snapshot by count", "entries", "Empty: the number of entries does not matter.";
         Limit snapshot_after_bytes, "", "Snapshot by size", "bytes", "Empty: the size of the log does not matter.";

@@ -123,7 +123,7 @@ pub(crate) fn SpaceTime(props: &Props) -> Html {
                 ref={node}
                 style={format!("height:{}px", px(height * unit))}
                 role="application"
-                aria-label="Space-time diagram"
+                aria-label="Messages"
                 aria-describedby="space-time-summary"
                 aria-keyshortcuts="ArrowLeft ArrowRight ArrowUp ArrowDown + - 0 Enter"
                 tabindex="0"

@@ -16,19 +16,29 @@ pub(super) struct Props {
     pub(super) line: Line,
     /// Only for the sentence with the latest news: the view that colours its names.
     pub(super) colours: Option<Rc<View>>,
+    /// The number of the visitor's actions. Each one folds the reason, to make room for its results.
+    pub(super) actions: u32,
 }
 
 /// "Why?" unfolds the reason, and leaves the time alone. A further press goes to the causes.
 #[component]
-pub(super) fn Sentence(Props { line, colours }: &Props) -> Html {
+pub(super) fn Sentence(Props { line, colours, actions }: &Props) -> Html {
     let dispatch = &use_dispatch();
     let open = use_state_eq(|| false);
+    let fold = open.setter();
+    use_effect_with(*actions, move |_| fold.set(false));
+
     let row = use_node_ref();
     use_effect_with((*open, row.clone()), |(open, row)| {
         if let Some(row) = row.cast::<Element>().filter(|_| *open) {
             let nearest = ScrollIntoViewOptions::new();
             nearest.set_block(ScrollLogicalPosition::Nearest);
             row.scroll_into_view_with_scroll_into_view_options(&nearest);
+
+            // A reason that is higher than the box is read from its start.
+            if let Ok(Some(sentence)) = row.query_selector("p") {
+                sentence.scroll_into_view_with_scroll_into_view_options(&nearest);
+            }
         }
     });
 

@@ -9,6 +9,7 @@ use std::rc::Rc;
 
 use raftarium_sim::View;
 use raftarium_sim::story::{LINES_KEPT, Line, Topic};
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::lab::story::foot::{Foot, Said};
@@ -59,6 +60,8 @@ pub(crate) struct Props {
     notice: Option<Rc<Notice>>,
     /// Whether the story still has its first sentence.
     begins: bool,
+    /// The number of the visitor's actions. Each one brings the newest sentence back into sight.
+    actions: u32,
 }
 
 impl Props {
@@ -68,6 +71,7 @@ impl Props {
         let is_simulated = state.run.is_simulated();
         Self {
             begins: is_simulated && shown.run.story().finished().count() < LINES_KEPT,
+            actions: state.playback.actions,
             told,
             view: Rc::clone(&shown.run.view),
             said: foot::said(state),
@@ -79,15 +83,23 @@ impl Props {
 /// The last sentences.
 #[component]
 pub(crate) fn Story(props: &Props) -> Html {
+    let scroller = use_node_ref();
+    use_effect_with((props.actions, scroller.clone()), |(_, scroller)| {
+        if let Some(scroller) = scroller.cast::<Element>() {
+            // The direction of the box is reversed, so 0 is its end.
+            scroller.set_scroll_top(0);
+        }
+    });
+
     let Told { lines, latest } = &props.told;
     let lines = lines.iter().enumerate().map(|(place, line)| {
         let colours = (Some(place) == *latest).then(|| Rc::clone(&props.view));
-        html! { <Sentence key={line.began.0} line={line.clone()} {colours} /> }
+        html! { <Sentence key={line.began.0} line={line.clone()} {colours} actions={props.actions} /> }
     });
 
     html! {
         <section class="panel story" aria-label="Story">
-            <div class="lines" role="group" aria-label="Sentences" tabindex="0">
+            <div ref={scroller} class="lines" role="group" aria-label="Sentences" tabindex="0">
                 <div>
                     if props.begins {
                         <p class={classes!("beginning", latest.is_none().then_some("latest"))}>{ BEGINNING }</p>

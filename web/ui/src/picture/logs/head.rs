@@ -49,7 +49,8 @@ fn Index(Props { column, follows_gap }: &Props) -> Html {
 
 /// Shows one pip for each copy that an entry needs, and fills those that it has.
 fn count(majorities: &[Copies]) -> Html {
-    let counts = majorities.iter().map(|copies| format!("{} of {} copies", copies.saved, copies.needed));
+    let counts =
+        majorities.iter().map(|copies| format!("on {} of the {} disks that it needs", copies.saved, copies.needed));
     let title = Vec::from_iter(counts).join(" and ");
 
     match majorities {

@@ -313,7 +313,7 @@ fn links_of(selection: Selection, leader: Option<NodeId>, before: &mut NodeId) -
 fn heal_button(oninput: &Callback<Input>, at: Point) -> Html {
     let style = format!("left:{}px;top:{}px", px(at.x), px(at.y));
     html! {
-        <button type="button" class="heal" {style} aria-label="Heal all links" aria-keyshortcuts="h" onclick={oninput.reform(|_: MouseEvent| Input::Heal)}>
+        <button type="button" class="heal" {style} aria-keyshortcuts="h" onclick={oninput.reform(|_: MouseEvent| Input::Heal)}>
             { "Heal" }
         </button>
     }

@@ -26,7 +26,8 @@ pub(crate) struct Moment {
 /// The kind of a success.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Feat {
-    /// The number of votes is unknown in a recording, and means little in a joint membership.
+    /// The number of votes is unknown in a recording. It means little in a joint membership, or after a change of the
+    /// members.
     Won { votes: Option<u32>, voters: usize },
     /// The write, or the index of an entry: `x=1`, `#7`.
     Committed(String),
@@ -53,12 +54,17 @@ fn last_of(leader: &ServerView, records: &[Record]) -> Option<Moment> {
         _ => None,
     });
 
+    let mut are_votes_comparable = !leader.membership.is_joint();
     loop {
         let (at, event) = events.next()?;
         let feat = match event {
+            Event::MembershipChanged { .. } => {
+                are_votes_comparable = false;
+                continue;
+            }
             Event::BecameLeader { .. } => {
                 let votes = match events.next() {
-                    Some((_, Event::VoteCounted { votes, .. })) if !leader.membership.is_joint() => Some(*votes),
+                    Some((_, Event::VoteCounted { votes, .. })) if are_votes_comparable => Some(*votes),
                     _ => None,
                 };
                 Feat::Won { votes, voters: leader.membership.voters().len() }
@@ -81,7 +87,8 @@ fn last_of(leader: &ServerView, records: &[Record]) -> Option<Moment> {
 
 #[cfg(test)]
 mod tests {
-    use raftarium_sim::{ClientId, Op, Timeline};
+    use raftarium_sim::core::{Change, Transition};
+    use raftarium_sim::{ClientId, Command, Op, Timeline};
 
     use super::*;
     use crate::fixture;
@@ -106,5 +113,20 @@ mod tests {
         timeline.dispatch(fixture::request(ClientId(1), op)).expect("the client is free");
         assert_eq!(watch(&mut timeline, 1_000), vec![Feat::Committed("x=1".into()); 2]);
         assert_eq!(watch(&mut timeline, 0), won, "after a rewind");
+    }
+
+    #[test]
+    fn votes_are_not_counted_against_later_members() {
+        let mut timeline = fixture::timeline(5);
+        while names::leader(&timeline.view()).is_none_or(|leader| leader.commit.0 == 0) {
+            assert!(timeline.step_forward());
+        }
+        let server = names::leader(&timeline.view()).expect("the loop has ended").id;
+
+        let changes = vec![Change::Remove(NodeId(server.0 % 5 + 1))];
+        timeline.dispatch(Command::ChangeMembership { server, changes, how: Transition::Auto }).expect("it leads");
+        timeline.advance(Duration::from_millis(1));
+
+        assert_eq!(moments(&timeline.view(), timeline.records())[0].feat, Feat::Won { votes: None, voters: 4 });
     }
 }

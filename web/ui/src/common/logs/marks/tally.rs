@@ -10,8 +10,28 @@ use raftarium_sim::{EntryView, ServerView, View};
 pub(crate) struct Tally {
     pub(crate) committed: bool,
     /// One count for each majority that the entry needs: during a joint membership, the old one and the new one. Empty
-    /// for an entry of an earlier term, because copies don't commit it (§5.4.2).
-    pub(crate) majorities: Vec<Copies>,
+    /// for an entry of an earlier term, because copies don't commit it (§5.4.2). Also empty for a committed entry
+    /// before a change of the members, because other members may have committed it.
+    pub(crate) majorities: Vec<Disks>,
+}
+
+/// The disks of one set of voters.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Disks {
+    /// The number of disks with the entry.
+    saved: usize,
+    voters: usize,
+}
+
+impl Disks {
+    /// Returns the progress towards a majority. Further copies don't count.
+    fn copies(self) -> Copies {
+        Copies { saved: self.saved.min(self.needed()), needed: self.needed() }
+    }
+
+    const fn needed(self) -> usize {
+        self.voters / 2 + 1
+    }
 }
 
 impl Tally {
@@ -22,16 +42,24 @@ impl Tally {
             entry.committed && index <= server.base.index
                 || entry_at(server, index).is_some_and(|copy| copy.id == entry.id && copy.durable)
         };
-        let copies = |voters: &[NodeId]| {
-            let needed = voters.len() / 2 + 1;
+        let disks = |voters: &[NodeId]| {
             let saved = view.servers.iter().filter(has_saved).filter(|server| voters.contains(&server.id)).count();
-            Copies { saved: saved.min(needed), needed }
+            Disks { saved, voters: voters.len() }
         };
+
+        let changes_members = |later: &EntryView| later.id.index > index && later.membership.is_some();
+        let is_outdated = entry.committed && leader.log.iter().any(changes_members);
+        let is_counted = entry.id.term == leader.term && !is_outdated;
 
         let members = &leader.membership;
         let sets = [members.outgoing(), members.voters()].into_iter();
-        let majorities = sets.filter(|voters| !voters.is_empty() && entry.id.term == leader.term).map(copies).collect();
+        let majorities = sets.filter(|voters| !voters.is_empty() && is_counted).map(disks).collect();
         (!members.voters().is_empty()).then_some(Self { committed: entry.committed, majorities })
+    }
+
+    /// Returns the counts for the squares above the column.
+    pub(crate) fn copies(&self) -> Vec<Copies> {
+        self.majorities.iter().copied().map(Disks::copies).collect()
     }
 
     /// Describes the progress in a line.
@@ -42,10 +70,10 @@ impl Tally {
             _ if self.committed && self.has_enough() => "committed: a majority has confirmed it".to_owned(),
             _ if self.committed => self.short(),
             _ if self.has_enough() => format!("enough copies, but {leader} doesn’t know yet"),
-            [only] => format!("{} of the {} copies that it needs", only.saved, only.needed),
+            [only] => format!("{}, needs {} more", self.short(), only.needed() - only.saved),
             [old, new, ..] => format!(
-                "{} of {} copies on old members, {} of {} on new ones",
-                old.saved, old.needed, new.saved, new.needed
+                "on {} of {} old members’ disks, and {} of {} new ones",
+                old.saved, old.voters, new.saved, new.voters
             ),
         }
     }
@@ -55,12 +83,12 @@ impl Tally {
         match self.majorities[..] {
             _ if self.committed => "committed".to_owned(),
             [] => "from an older term".to_owned(),
-            [only] => format!("{} of {} copies", only.saved, only.needed),
-            [old, new, ..] => format!("old {} of {}, new {} of {}", old.saved, old.needed, new.saved, new.needed),
+            [only] => format!("on {} of {} disks", only.saved, only.voters),
+            [old, new, ..] => format!("old {} of {}, new {} of {}", old.saved, old.voters, new.saved, new.voters),
         }
     }
 
     fn has_enough(&self) -> bool {
-        self.majorities.iter().all(|copies| copies.saved == copies.needed)
+        self.majorities.iter().all(|disks| disks.saved >= disks.needed())
     }
 }

@@ -67,7 +67,7 @@ fn copies_add_up_to_a_commit_that_stays_marked_for_a_while() {
         committed = Marks::of(&state).fresh.contains(&2).then_some(state.playback.now);
     }
     seen.dedup();
-    let copies = (0..3).map(|saved| format!("S1: {saved} of the 3 copies that it needs"));
+    let copies = (0..3).map(|saved| format!("S1: on {saved} of 5 disks, needs {} more", 3 - saved));
     let end = ["S1: enough copies, but S1 doesn’t know yet", "S1: committed: a majority has confirmed it"];
     assert_eq!(seen, Vec::from_iter(copies.chain(end.map(str::to_owned))));
 
@@ -123,7 +123,9 @@ fn an_entry_on_all_disks_is_safe_when_its_leader_crashes_before_the_commit() {
 
 #[test]
 fn each_open_entry_has_its_own_count() {
-    for (servers, first, second) in [(5, "2 of 3 copies", "1 of 3 copies"), (51, "2 of 26 copies", "1 of 26 copies")] {
+    for (servers, first, second) in
+        [(5, "on 2 of 5 disks", "on 1 of 5 disks"), (51, "on 2 of 51 disks", "on 1 of 51 disks")]
+    {
         let mut state = page(Setup { servers, ..Setup::default() });
         let leader = names::leader(&state.run.view).expect("a leader after a second").id;
         let friend = leader.0 % u64::from(servers) + 1;
@@ -140,13 +142,25 @@ fn learners_do_not_count_and_a_joint_membership_needs_two_majorities() {
     let mut state = page(Setup::default());
     play(&mut state, [change(vec![Change::AddLearner(NodeId(5))], Transition::Auto)], 300);
     play(&mut state, [split([1, 2, 5]), write(1, S1)], 60);
-    assert_eq!(remarks(&state), ["S1: 2 of the 3 copies that it needs"]);
+    assert_eq!(remarks(&state), ["S1: on 2 of 4 disks, needs 1 more"]);
 
     let mut state = page(Setup::default());
     let leave = vec![Change::Remove(NodeId(4)), Change::Remove(NodeId(5))];
     play(&mut state, [change(leave, Transition::JointUntilLeft)], 300);
     play(&mut state, [split([1, 4, 5]), write(1, S1)], 60);
-    assert_eq!(remarks(&state), ["S1: 3 of 3 copies on old members, 1 of 2 on new ones"]);
+    assert_eq!(remarks(&state), ["S1: on 3 of 5 old members’ disks, and 1 of 3 new ones"]);
+}
+
+#[test]
+fn a_commit_is_not_counted_against_later_members() {
+    let majorities = |state: &State| Marks::of(state).above(&state.run.view, LogIndex(2)).map(|it| it.majorities.len());
+    let mut state = page(Setup::default());
+    play(&mut state, [write(1, S1)], 80);
+    assert_eq!(majorities(&state), Some(1));
+
+    let changes = vec![Change::Remove(NodeId(5))];
+    play(&mut state, [Command::ChangeMembership { server: S1, changes, how: Transition::Auto }], 1);
+    assert_eq!(majorities(&state), Some(0));
 }
 
 #[test]
@@ -166,7 +180,7 @@ fn the_write_of_a_minority_is_doomed_after_the_majority_has_moved_on() {
     setup.raft.check_quorum = false;
     let mut state = page(setup);
     play(&mut state, [split([1, 2]), write(1, S1)], 60);
-    assert_eq!(remarks(&state), ["S1: 2 of the 3 copies that it needs"]);
+    assert_eq!(remarks(&state), ["S1: on 2 of 5 disks, needs 1 more"]);
 
     play(&mut state, [], 1_500);
     assert_eq!(state.run.view.servers.iter().filter(|server| is_leader(server)).count(), 2);

@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use raftarium_sim::chart::Unit;
 use raftarium_sim::core::{Membership, NodeId};
+use raftarium_sim::ops::Step;
 use raftarium_sim::swarm::bench::percentile;
 use raftarium_sim::swarm::operator::Goal;
 use raftarium_sim::swarm::rehearsal::{Rehearsal, Rehearsed};
@@ -26,8 +27,24 @@ pub(crate) struct ShownPlan {
     /// The members after the plan. `None` if the plan restarts servers.
     wanted: Option<Membership>,
     restarts: Vec<NodeId>,
-    /// The names of the displayed steps.
-    steps: Vec<String>,
+    steps: Vec<ShownStep>,
+}
+
+/// A displayed step.
+#[derive(PartialEq, Serialize, Deserialize)]
+struct ShownStep(#[serde(with = "StepFormat")] Step);
+
+/// The form in which a [`Step`] travels to the worker. The compiler checks that no variant is missing.
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "Step")]
+enum StepFormat {
+    AddLearner(NodeId),
+    CatchUp(NodeId),
+    Promote(NodeId),
+    Demote(NodeId),
+    Remove(NodeId),
+    Restart(NodeId),
+    HandOver { to: NodeId },
 }
 
 /// The cost of a displayed step in one rehearsal.
@@ -47,7 +64,7 @@ impl ShownPlan {
             members: start.membership.clone(),
             leader: start.leader,
             unreachable: start.servers.iter().filter(|server| !server.reachable).map(|server| server.id).collect(),
-            steps: operating.steps(&now).iter().map(ToString::to_string).collect(),
+            steps: operating.steps(&now).into_iter().map(ShownStep).collect(),
             ..Self::default()
         };
         match operating.goal.clone() {
@@ -70,31 +87,30 @@ impl ShownPlan {
         }
 
         let mut table = vec![["step", "usual time", "longest time without a leader"].map(str::to_owned).to_vec()];
-        table.extend(self.steps.iter().map(|step| self.row(step, &all)));
+        table.extend(self.steps.iter().map(|ShownStep(step)| self.row(*step, &all)));
         Answer { says: summary(&all), table, ..Answer::default() }
     }
 
-    fn row(&self, step: &str, all: &[Rehearsed]) -> Vec<String> {
+    fn row(&self, step: Step, all: &[Rehearsed]) -> Vec<String> {
         let costs = Vec::from_iter(all.iter().filter_map(|rehearsed| self.cost(step, rehearsed)));
         let Some(longest) = costs.iter().map(|cost| cost.without_leader).max() else {
-            return [step, "skipped", "–"].map(str::to_owned).to_vec();
+            return vec![step.to_string(), "skipped".to_owned(), "–".to_owned()];
         };
 
         let mut took_us = Vec::from_iter(costs.iter().map(|cost| cost.took.as_micros() as u64));
         took_us.sort_unstable();
-        vec![step.to_owned(), Unit::Time.text(percentile(&took_us, 50)), Unit::Time.text(longest.as_micros() as u64)]
+        vec![step.to_string(), Unit::Time.text(percentile(&took_us, 50)), Unit::Time.text(longest.as_micros() as u64)]
     }
 
     /// Returns the cost of a displayed step with its preparations. `None` if the rehearsal didn't take the step.
-    fn cost(&self, step: &str, rehearsed: &Rehearsed) -> Option<Cost> {
+    fn cost(&self, step: Step, rehearsed: &Rehearsed) -> Option<Cost> {
         let mut cost: Option<Cost> = None;
 
         // Preparations precede their step, so walk backwards.
         let mut belongs_to_step = false;
         for taken in rehearsed.steps.iter().rev() {
-            let name = taken.step.to_string();
-            if self.steps.contains(&name) {
-                belongs_to_step = name == step;
+            if self.steps.contains(&ShownStep(taken.step)) {
+                belongs_to_step = taken.step == step;
             }
             if belongs_to_step {
                 let cost = cost.get_or_insert_default();
@@ -123,7 +139,6 @@ mod tests {
     use std::rc::Rc;
 
     use raftarium_sim::Command;
-    use raftarium_sim::ops::Step;
 
     use super::*;
     use crate::fixture::{after, at};
