@@ -201,7 +201,7 @@ test("the picture gives no answer away, and calls two leaders of one term alike"
   await person.button("Yes").click();
   for (const key of ["PageDown", "PageDown"]) await page.keyboard.press(key);
   await panel(page).getByText("Two leaders of the same term").waitFor();
-  assert.deepEqual(await person.logGrid.locator(".role").allTextContents(), ["leader", "leader"]);
+  assert.deepEqual(await person.logGrid.getByRole("rowheader").getByText(/leader/).allTextContents(), ["leader", "leader"]);
   assert.deepEqual(problems, []);
 });
 

@@ -29,7 +29,11 @@ pub(crate) fn Repeats(props: &Props) -> Html {
     for Scheduled { repeat, .. } in props.schedule.iter() {
         lines.push(line(&repeat.words(), on(&dispatch, RunAction::EndRepeat(Some(repeat.fault)))));
     }
-    html! { <ul class="repeats" aria-label="Repeated faults">{ for lines }</ul> }
+    html! {
+        <section aria-label="Running faults">
+            <ul class="repeats" aria-label="Repeated faults">{ for lines }</ul>
+        </section>
+    }
 }
 
 fn line(words: &str, end: Callback<MouseEvent>) -> Html {

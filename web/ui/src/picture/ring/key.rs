@@ -59,7 +59,7 @@ pub(crate) fn Key(situation: &Situation) -> Html {
         <p class="hint">
             <span class="symbols" aria-hidden="true">{ for symbols }</span>
             if situation.has_cuts {
-                { "Cuts separate only servers. Clients reach them all." }
+                { "Clients still reach both sides of a partition." }
             } else {
                 <span class="by-mouse">{ "Click a server or a link. Draw a line to split the network." }</span>
                 <span class="by-finger">{ "Tap a server. Swipe sideways to split the network." }</span>
