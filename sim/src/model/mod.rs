@@ -18,6 +18,7 @@ pub(crate) mod kv;
 pub(crate) mod link;
 pub(crate) mod log_command;
 pub(crate) mod name;
+pub(crate) mod naming;
 pub(crate) mod op;
 pub(crate) mod packet;
 #[doc(hidden)]

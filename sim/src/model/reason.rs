@@ -10,6 +10,7 @@ use core::cmp::Ordering;
 use raftarium_core::{EntryId, Event, LogIndex, NodeId, Term};
 pub use raftarium_core::{Reason, Share, Tally};
 
+use crate::model::naming::{Name, Naming};
 use crate::model::text::{entries, list};
 use crate::model::trace::RecordId;
 
@@ -32,22 +33,28 @@ pub struct Decision {
 /// "because" or be a sentence of its own.
 #[must_use]
 pub fn because(server: NodeId, reason: &Reason) -> String {
+    because_named(server, reason, Naming::IDS)
+}
+
+/// Like [`because`], with other names for the servers.
+pub(crate) fn because_named(id: NodeId, reason: &Reason, names: Naming<'_>) -> String {
+    let server = names.of(id);
     match reason {
         Reason::StaleTerm { request, own } => {
             format!("{server} is already in term {own}, and the message has term {request}")
         }
-        Reason::AlreadyVoted { to } if *to == server => format!("{server} has already voted for itself"),
-        Reason::AlreadyVoted { to } => format!("{server} has already voted for {to}"),
-        Reason::Logs { candidate, theirs, own } => compared_logs(*candidate, *theirs, server, *own),
+        Reason::AlreadyVoted { to } if *to == id => format!("{server} has already voted for itself"),
+        Reason::AlreadyVoted { to } => format!("{server} has already voted for {}", names.of(*to)),
+        Reason::Logs { candidate, theirs, own } => compared_logs(names.of(*candidate), *theirs, server, *own),
         Reason::Outranked { candidate, theirs, own } => {
-            format!("{candidate} has priority {theirs}, and {server} has priority {own}")
+            format!("{} has priority {theirs}, and {server} has priority {own}", names.of(*candidate))
         }
-        Reason::LeaderActive { leader: Some(leader) } if *leader == server => format!("{server} still leads"),
+        Reason::LeaderActive { leader: Some(leader) } if *leader == id => format!("{server} still leads"),
         Reason::LeaderActive { leader: Some(leader) } => {
-            format!("{server} has recently heard from the leader {leader}")
+            format!("{server} has recently heard from the leader {}", names.of(*leader))
         }
         Reason::LeaderActive { leader: None } => format!("{server} waits until any leader’s lease has ended"),
-        Reason::Votes { votes } => format!("{server} has {}", counted(votes, "votes")),
+        Reason::Votes { votes } => format!("{server} has {}", counted(votes, "votes", names)),
         Reason::LogEnds { wanted, last: LogIndex::ZERO } => {
             format!("{server}’s log is empty, and has no entry {wanted}")
         }
@@ -58,19 +65,21 @@ pub fn because(server: NodeId, reason: &Reason) -> String {
         Reason::EntryTerms { index, leader, own } => {
             format!("{server}’s entry {index} has term {own}, but the leader’s has term {leader}")
         }
-        Reason::Copies { entry, term, copies } => counted_copies(server, *entry, *term, copies),
+        Reason::Copies { entry, term, copies } => counted_copies(server, *entry, *term, copies, names),
         Reason::LeaderCommit { leader, commit, matched } if matched < commit => {
-            format!("{leader} has committed up to index {commit}, and its message reaches index {matched}")
+            format!("{} has committed up to index {commit}, and its message reaches index {matched}", names.of(*leader))
         }
-        Reason::LeaderCommit { leader, commit, .. } => format!("{leader} has committed up to index {commit}"),
+        Reason::LeaderCommit { leader, commit, .. } => {
+            format!("{} has committed up to index {commit}", names.of(*leader))
+        }
         Reason::ToldCommitted { by, entry } => {
-            format!("{by} reports that entry {} of term {} is committed", entry.index, entry.term)
+            format!("{by} reports that entry {} of term {} is committed", entry.index, entry.term, by = names.of(*by))
         }
     }
 }
 
 /// The last terms decide, and the lengths break a tie (§5.4.1).
-fn compared_logs(candidate: NodeId, theirs: EntryId, voter: NodeId, own: EntryId) -> String {
+fn compared_logs(candidate: Name<'_>, theirs: EntryId, voter: Name<'_>, own: EntryId) -> String {
     let age = match theirs.term.cmp(&own.term).then(theirs.index.cmp(&own.index)) {
         Ordering::Less => "older",
         Ordering::Greater => "newer",
@@ -97,8 +106,8 @@ pub(crate) fn earlier_term(entry: EntryId, term: Term) -> String {
     format!("the entry is from term {}, not from its own term {term}", entry.term)
 }
 
-fn counted_copies(leader: NodeId, entry: EntryId, term: Term, copies: &Share) -> String {
-    let count = format!("{leader} sees entry {} confirmed on {}", entry.index, counted(copies, "servers"));
+fn counted_copies(leader: Name<'_>, entry: EntryId, term: Term, copies: &Share, names: Naming<'_>) -> String {
+    let count = format!("{leader} sees entry {} confirmed on {}", entry.index, counted(copies, "servers", names));
     if !copies.is_majority() {
         count
     } else if entry.term == term {
@@ -109,8 +118,9 @@ fn counted_copies(leader: NodeId, entry: EntryId, term: Term, copies: &Share) ->
 }
 
 /// Returns `3 of 5 votes (S1, S2 and S4), a majority`.
-pub(crate) fn counted(share: &Share, things: &str) -> String {
-    let servers = if share.servers.is_empty() { String::new() } else { format!(" ({})", list(&share.servers)) };
+pub(crate) fn counted(share: &Share, things: &str, names: Naming<'_>) -> String {
+    let servers =
+        if share.servers.is_empty() { String::new() } else { format!(" ({})", list(&names.each(&share.servers))) };
     let verdict = match share.outgoing {
         _ if share.is_majority() => "a majority",
         Some(_) => "but each group needs a majority",
@@ -172,18 +182,18 @@ pub const fn in_event(event: &Event) -> Option<Reason> {
 /// Tells a decision with its reason, as far as that is known. `None` if the event is no decision.
 #[must_use]
 pub fn sentence(server: NodeId, event: &Event, reason: Option<&Reason>) -> Option<String> {
-    clause(server, event, reason).map(|clause| clause + ".")
+    clause(server, event, reason, Naming::IDS).map(|clause| clause + ".")
 }
 
 /// Returns the [`sentence`] without its full stop.
-pub(crate) fn clause(server: NodeId, event: &Event, reason: Option<&Reason>) -> Option<String> {
+pub(crate) fn clause(server: NodeId, event: &Event, reason: Option<&Reason>, names: Naming<'_>) -> Option<String> {
     let carried = in_event(event);
     let reason = reason.or(carried.as_ref());
-    let outcome = outcome(event, reason)?;
-    let Some(reason) = reason else { return Some(format!("{server} {outcome}")) };
+    let outcome = outcome(event, reason, names)?;
+    let Some(reason) = reason else { return Some(format!("{} {outcome}", names.of(server))) };
 
     let link = if breaks_rule(event, reason) { "although" } else { "because" };
-    Some(format!("{server} {outcome}, {link} {}", because(server, reason)))
+    Some(format!("{server} {outcome}, {link} {}", because_named(server, reason, names), server = names.of(server)))
 }
 
 /// Whether the compared values forbid what the server did. Only a deliberate mistake causes this.
@@ -206,23 +216,30 @@ pub fn breaks_rule(event: &Event, reason: &Reason) -> bool {
 }
 
 /// Tells what a server has decided, without its name.
-fn outcome(event: &Event, reason: Option<&Reason>) -> Option<String> {
+fn outcome(event: &Event, reason: Option<&Reason>, names: Naming<'_>) -> Option<String> {
     Some(match event {
-        Event::VoteGranted { to, term } => format!("votes for {to} in term {term}"),
-        Event::PreVoteGranted { to, term } => format!("would vote for {to} in term {term}"),
-        Event::VoteRefused { to, .. } => format!("does not vote for {to}"),
-        Event::VoteIgnored { from, term, .. } => format!("ignores the vote request from {from} for term {term}"),
+        Event::VoteGranted { to, term } => format!("votes for {} in term {term}", names.of(*to)),
+        Event::PreVoteGranted { to, term } => format!("would vote for {} in term {term}", names.of(*to)),
+        Event::VoteRefused { to, .. } => format!("does not vote for {}", names.of(*to)),
+        Event::VoteIgnored { from, term, .. } => {
+            format!("ignores the vote request from {} for term {term}", names.of(*from))
+        }
         Event::BecameLeader { term } => format!("is elected leader of term {term}"),
-        Event::StaleIgnored { from, .. } if reason.is_some() => format!("rejects the request from {from}"),
+        Event::StaleIgnored { from, .. } if reason.is_some() => format!("rejects the request from {}", names.of(*from)),
         // A bare trace has only the leader's side of these two comparisons.
         Event::AppendRefused { leader, prev, .. } if reason.is_none() => {
-            format!("lacks entry {} of term {}, and rejects the entries after it from {leader}", prev.index, prev.term)
+            format!(
+                "lacks entry {} of term {}, and rejects the entries after it from {leader}",
+                prev.index,
+                prev.term,
+                leader = names.of(*leader)
+            )
         }
         Event::Truncated { first, last, by } if reason.is_none() => {
             format!("deletes {} to make room for the leader’s entry of term {}", entries(*first, last.index), by.term)
         }
         Event::AppendRefused { leader, prev, .. } => {
-            format!("rejects entries from {leader} after index {}", prev.index)
+            format!("rejects entries from {leader} after index {}", prev.index, leader = names.of(*leader))
         }
         Event::Truncated { first, last, .. } => format!("deletes {}", entries(*first, last.index)),
         Event::Committed { through } if matches!(reason, Some(Reason::Copies { .. })) => {

@@ -29,6 +29,7 @@ use self::pending::Logs;
 use self::plan::Plan;
 use self::reasons::Cluster;
 use crate::model::command::Timed;
+use crate::model::naming::Naming;
 use crate::timeline::Timeline;
 use crate::world::World;
 
@@ -101,6 +102,8 @@ pub fn election(timeline: &Timeline, server: NodeId) -> Option<Election> {
 pub(crate) struct Outlook {
     /// The voters.
     ids: Vec<NodeId>,
+    /// The names of the servers in the reasons. Empty for S1, S2 and so on.
+    names: Vec<String>,
     /// Logs that the voters can have together. The first ones are the current logs.
     starts: Vec<Vec<Log>>,
     /// The logs that each voter may get without a new election.
@@ -127,7 +130,13 @@ impl Outlook {
         let on_disk = voters.iter().map(|voter| logs.on_disk(voter)).collect();
         let possible = logs.possible(&voters);
         let ids = voters.iter().map(|voter| voter.id).collect();
-        Ok(Self { ids, starts: vec![current, on_disk], barrier: Barrier::highest(&possible), possible })
+        Ok(Self {
+            ids,
+            names: Vec::new(),
+            starts: vec![current, on_disk],
+            barrier: Barrier::highest(&possible),
+            possible,
+        })
     }
 
     /// Returns the outlook of servers without a leader, messages or unfinished writes. The logs must fit each other.
@@ -135,7 +144,12 @@ impl Outlook {
     pub(crate) fn at_rest(logs: &[Log]) -> Self {
         let possible = Vec::from_iter(logs.iter().map(|log| vec![log.clone()]));
         let ids = (1..=logs.len() as u64).map(NodeId).collect();
-        Self { ids, starts: vec![logs.into()], barrier: Barrier::highest(&possible), possible }
+        Self { ids, names: Vec::new(), starts: vec![logs.into()], barrier: Barrier::highest(&possible), possible }
+    }
+
+    /// Gives the servers other names in all reasons.
+    pub(crate) fn named(self, names: &[String]) -> Self {
+        Self { names: names.into(), ..self }
     }
 
     /// Adds logs that the voters can reach. Returns their position.
@@ -145,7 +159,7 @@ impl Outlook {
     }
 
     pub(crate) fn cluster(&self, start: usize) -> Cluster<'_> {
-        Cluster { ids: &self.ids, logs: &self.starts[start] }
+        Cluster { ids: &self.ids, logs: &self.starts[start], naming: Naming(&self.names) }
     }
 
     /// Whether a log can never win.
@@ -197,6 +211,8 @@ impl Outlook {
             "{}{loser} lacks it, and could replace it as leader. {} {keeper} has it, and can still win and commit it.",
             if loss.start == 0 { "" } else { "The logs can still change without an election. Then " },
             self.cluster(loss.start).way(&loss.plan),
+            loser = cluster.naming.of(loser),
+            keeper = cluster.naming.of(keeper)
         );
         Prospect { fate: Fate::Open, reason, rival: Some(loser) }
     }

@@ -9,7 +9,8 @@ use raftarium_core::{EntryId, LogIndex, NodeId};
 use super::barrier::Barrier;
 use super::log::{Log, majority};
 use super::plan::{Plan, voters};
-use crate::model::reason::{Reason, because};
+use crate::model::naming::{Name, Naming};
+use crate::model::reason::{Reason, because_named};
 use crate::model::text::{count, list, subject};
 
 /// Voters with their logs.
@@ -17,6 +18,7 @@ use crate::model::text::{count, list, subject};
 pub(crate) struct Cluster<'a> {
     pub(crate) ids: &'a [NodeId],
     pub(crate) logs: &'a [Log],
+    pub(crate) naming: Naming<'a>,
 }
 
 /// Returns `entry 2 of term 3`.
@@ -34,19 +36,24 @@ pub(crate) fn ends(last: EntryId) -> String {
 }
 
 impl Cluster<'_> {
-    fn names(&self, servers: impl IntoIterator<Item = usize>) -> Vec<NodeId> {
-        servers.into_iter().map(|server| self.ids[server]).collect()
+    pub(crate) fn name(&self, server: usize) -> Name<'_> {
+        self.naming.of(self.ids[server])
+    }
+
+    fn names(&self, servers: impl IntoIterator<Item = usize>) -> Vec<String> {
+        self.naming.each(&Vec::from_iter(servers.into_iter().map(|server| self.ids[server])))
     }
 
     /// Words the comparison that a voter would make for a candidate (§5.4.1).
     pub(crate) fn comparison(&self, candidate: usize, voter: usize) -> String {
         let theirs = self.logs[candidate].last();
-        because(self.ids[voter], &Reason::Logs { candidate: self.ids[candidate], theirs, own: self.logs[voter].last() })
+        let reason = Reason::Logs { candidate: self.ids[candidate], theirs, own: self.logs[voter].last() };
+        because_named(self.ids[voter], &reason, self.naming)
     }
 
     /// Counts the votes of a candidate in a new term.
     pub(crate) fn election(&self, candidate: usize) -> String {
-        let (id, last) = (self.ids[candidate], self.logs[candidate].last());
+        let (id, last) = (self.name(candidate), self.logs[candidate].last());
         let granted = voters(self.logs, candidate);
         let mut sentences = Vec::from([format!("The log of {id} {}.", ends(last))]);
 
@@ -98,7 +105,7 @@ impl Cluster<'_> {
 
     /// Returns `that of S2, which ends with …`. The server may not have this log yet.
     fn owned(&self, server: usize, log: &Log) -> String {
-        let (id, ends) = (self.ids[server], ends(log.last()));
+        let (id, ends) = (self.name(server), ends(log.last()));
         if *log == self.logs[server] {
             format!("that of {id}, which {ends}")
         } else {
@@ -115,10 +122,10 @@ impl Cluster<'_> {
     /// Explains how the last leader of a plan wins: `S5 can win with the votes of S2 and S3, which have …`.
     pub(crate) fn way(&self, plan: &Plan) -> String {
         let victory = plan.victory();
-        let id = self.ids[victory.leader];
+        let id = self.name(victory.leader);
 
         if let [.., helper, _] = plan.reigns.as_slice() {
-            let leader = self.ids[helper.leader];
+            let leader = self.name(helper.leader);
             let followers = list(&self.names(helper.sends.iter().map(|send| send.to)));
             let earlier = count(plan.reigns.len() as u64 - 1, "election", "elections");
             return format!(

@@ -9,6 +9,7 @@ use raftarium_core::{EntryId, Event, LogIndex};
 use super::logs;
 use super::picture::{Look, Outcome, Picture};
 use crate::model::address::position;
+use crate::model::naming::Naming;
 use crate::whiteboard::walk::{Change, Deed, Effect, Handling, Messages, Step, Walk};
 use crate::whiteboard::{Board, Role, State, id_of};
 
@@ -49,7 +50,7 @@ impl Demo {
 /// Plays some steps as one scene, with the sentences of the whiteboard.
 fn scene(walk: &mut Walk, title: String, steps: &[Step]) -> Option<Scene> {
     let before = walk.states();
-    let text = Vec::from_iter(walk.play(steps)?.iter().map(Effect::text)).join(" ");
+    let text = Vec::from_iter(walk.play(steps)?.iter().map(|effect| effect.text(Naming::IDS))).join(" ");
     Some(Scene { title, text, picture: Picture::of_step(&before, &walk.states()) })
 }
 
@@ -107,17 +108,17 @@ fn cause_and_result(effects: &[Effect], entry: EntryId, before: &[State]) -> Str
                 // The decision of a server with the entry is the most surprising one.
                 let log = &before[position(servers[0])].log;
                 if cause.is_none() || log.iter().any(|cell| EntryId::new(cell.index, cell.term) == entry) {
-                    cause = Some(effect.text());
+                    cause = Some(effect.text(Naming::IDS));
                 }
             }
             Effect::Changed {
                 change: Change::Decided(Event::BecameLeader { .. }, _) | Change::Created(_) | Change::Appended(_),
                 ..
-            } => result = Some(effect.text()),
+            } => result = Some(effect.text(Naming::IDS)),
             Effect::Gone { entries, was_committed, disks } if entries.contains(&entry) => {
                 // The question is about this entry, and not about those that are gone with it.
                 let alone = Effect::Gone { entries: Vec::from([entry]), was_committed: *was_committed, disks: *disks };
-                result = Some(alone.text());
+                result = Some(alone.text(Naming::IDS));
             }
             _ => {}
         }

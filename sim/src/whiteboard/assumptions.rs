@@ -10,8 +10,8 @@ use crate::model::text::{list, subject};
 
 /// `states` has the servers before the first step.
 pub(super) fn of(board: &Board, states: &[State]) -> Vec<Assumption> {
-    let names = board.names();
-    let assume = |text: String, change: &str| Assumption { text: names.apply(&text), change: names.apply(change) };
+    let first = &board.servers[0].name;
+    let assume = |text: String, change: &str| Assumption { text, change: change.into() };
     let lacks = |status| board.servers.iter().all(|server| server.status != status);
 
     let mut assumptions = Vec::from_iter(board.readings.iter().map(|reading| assume(reading.clone(), "")));
@@ -21,7 +21,8 @@ pub(super) fn of(board: &Board, states: &[State]) -> Vec<Assumption> {
         assumptions.push(assume(text, "Write the logs from index 1 on."));
     }
     assumptions.extend(terms(board, states).map(|text| assume(text, "Write “term 5” after a log.")));
-    assumptions.extend(votes(board, states).map(|text| assume(text, "Write “voted for S1” after a log.")));
+    assumptions
+        .extend(votes(board, states).map(|text| assume(text, &format!("Write “voted for {first}” after a log."))));
     assumptions.extend(differences(board, states).map(|text| assume(text, "")));
     if lacks(Status::Leader) {
         assumptions.push(assume("Nobody leads.".into(), "Write “leader” after a log."));
@@ -33,19 +34,22 @@ pub(super) fn of(board: &Board, states: &[State]) -> Vec<Assumption> {
         assumptions.push(assume("No server knows of a committed entry.".into(), "Write “commit 2” after a log."));
     }
 
-    assumptions.push(assume("No message is under way at the start.".into(), "Add a step such as “S1 times out”."));
-    assumptions.push(assume("Disks keep their data.".into(), "Add the step “S1 loses its disk”."));
+    assumptions.push(assume(
+        "No message is under way at the start.".into(),
+        &format!("Add a step such as “{first} times out”."),
+    ));
+    assumptions.push(assume("Disks keep their data.".into(), &format!("Add the step “{first} loses its disk”.")));
     assumptions.push(assume(
         "A new leader doesn't append a no-op, as in Figure 2.".into(),
-        "Add the step “S1 appends an entry”.",
+        &format!("Add the step “{first} appends an entry”."),
     ));
     assumptions
 }
 
 /// Names the stated commit indexes and votes that the run doesn't begin with.
 fn differences(board: &Board, states: &[State]) -> impl Iterator<Item = String> {
-    (0..).map(id_of).zip(board.servers.iter().zip(states)).flat_map(|(id, (stated, state))| {
-        let vote = state.vote.map_or("nobody".into(), |vote| format!("{}", id_of(vote)));
+    board.servers.iter().zip(states).flat_map(|(stated, state)| {
+        let vote = state.vote.map_or("nobody", |vote| &board.servers[vote].name);
         let other_commit = stated.commit.is_some_and(|commit| commit != state.commit);
         let other_vote = stated.vote.is_some_and(|stated| Some(stated) != state.vote.map(id_of));
         [
@@ -54,7 +58,7 @@ fn differences(board: &Board, states: &[State]) -> impl Iterator<Item = String> 
         ]
         .into_iter()
         .flatten()
-        .map(move |fact| format!("Unlike in the text, {id} begins with {fact}."))
+        .map(move |fact| format!("Unlike in the text, {} begins with {fact}.", stated.name))
     })
 }
 
@@ -63,7 +67,7 @@ fn terms(board: &Board, states: &[State]) -> Option<String> {
     assumed.sort_by_key(|&server| states[server].term);
 
     let sentence = |same: &[usize]| {
-        let servers = Vec::from_iter(same.iter().map(|&server| id_of(server)));
+        let servers = Vec::from_iter(same.iter().map(|&server| board.servers[server].name.clone()));
         let are = if same.len() == states.len() && same.len() > 1 {
             "All servers are".into()
         } else {
@@ -80,8 +84,9 @@ fn votes(board: &Board, states: &[State]) -> Option<String> {
     let assumed = Vec::from_iter(
         (0..states.len()).filter(|&server| board.servers[server].vote.is_none() && states[server].role != Role::Leader),
     );
+    let name = |server: usize| &board.servers[server].name;
     let cast =
-        assumed.iter().filter_map(|&server| Some(format!("{} for {}", id_of(server), id_of(states[server].vote?))));
+        assumed.iter().filter_map(|&server| Some(format!("{} for {}", name(server), name(states[server].vote?))));
 
     match Vec::from_iter(cast).as_slice() {
         _ if assumed.is_empty() => None,

@@ -73,12 +73,12 @@ pub(super) fn answers(states: Vec<State>, names: &Names, members: Members) -> Ve
     };
     let logs = Vec::from_iter(states.iter().map(only_last));
     let ids = Vec::from_iter((0..logs.len()).map(id_of));
-    let cluster = Cluster { ids: &ids, logs: &logs };
+    let cluster = Cluster { ids: &ids, logs: &logs, naming: names.naming() };
     let is_up = Vec::from_iter(states.iter().map(|state| state.role != Role::Down));
 
     let answer = |(candidate, state): (usize, State)| {
         let id = ids[candidate];
-        let votes = Vec::from_iter((0..logs.len()).map(|voter| vote(cluster, candidate, voter, names)));
+        let votes = Vec::from_iter((0..logs.len()).map(|voter| vote(cluster, candidate, voter)));
         let granted = votes.iter().filter(|vote| vote.granted).count();
         let running = votes.iter().zip(&is_up).filter(|(vote, is_up)| vote.granted && **is_up).count();
 
@@ -93,15 +93,7 @@ pub(super) fn answers(states: Vec<State>, names: &Names, members: Members) -> Ve
         };
         let reason = if can_win.is_some() { cluster.election(candidate) } else { format!("{}", Doubt::Members) };
         let headline = headline(names.of(id), chance, &votes);
-        ServerAnswer {
-            name: names.of(id).into(),
-            state,
-            can_win,
-            votes,
-            headline,
-            reason: names.apply(&reason),
-            elected_by: Vec::new(),
-        }
+        ServerAnswer { name: names.of(id).into(), state, can_win, votes, headline, reason, elected_by: Vec::new() }
     };
     states.into_iter().enumerate().map(answer).collect()
 }
@@ -120,15 +112,15 @@ pub(super) fn headline(name: &str, chance: Chance, votes: &[Vote]) -> String {
     format!("{name} {verdict}: it gets {granted} of {} votes.", votes.len())
 }
 
-fn vote(cluster: Cluster<'_>, candidate: usize, voter: usize, names: &Names) -> Vote {
-    let (id, voters_id) = (id_of(candidate), id_of(voter));
+fn vote(cluster: Cluster<'_>, candidate: usize, voter: usize) -> Vote {
+    let (name, voters_name) = (cluster.name(candidate), cluster.name(voter));
     let granted = cluster.logs[voter].rank() <= cluster.logs[candidate].rank();
     let compared = cluster.comparison(candidate, voter);
 
     let reason = match granted {
-        true if voter == candidate => format!("{id} votes for itself."),
-        true => format!("{id} gets the vote of {voters_id}: {compared}."),
-        false => format!("{id} doesn't get the vote of {voters_id}: {compared}."),
+        true if voter == candidate => format!("{name} votes for itself."),
+        true => format!("{name} gets the vote of {voters_name}: {compared}."),
+        false => format!("{name} doesn't get the vote of {voters_name}: {compared}."),
     };
-    Vote { granted, reason: names.apply(&reason) }
+    Vote { granted, reason }
 }

@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use raftarium_core::EntryId;
 
 use super::answer::{EntryAnswer, Role, ServerAnswer, State};
-use super::board::{Members, id_of};
+use super::board::Members;
 use super::elections::{self, Chance};
 use super::names::Names;
 use super::proof::{self, Goal, Opening};
@@ -29,7 +29,8 @@ pub(super) struct Futures<'a> {
 impl<'a> Futures<'a> {
     pub(super) fn of(stage: Option<&'a Stage>, names: &'a Names, members: Members) -> Self {
         let stage = if members == Members::Changing { Err(Doubt::Members) } else { stage.ok_or(Doubt::Impossible) };
-        let mut known = stage.and_then(|stage| Ok((stage, Outlook::of(stage.world(), stage.commands())?)));
+        let mut known =
+            stage.and_then(|stage| Ok((stage, Outlook::of(stage.world(), stage.commands())?.named(names.all()))));
 
         // Openings cost runs, and help only where the present logs leave a question.
         let mut openings = Vec::new();
@@ -71,14 +72,14 @@ impl<'a> Futures<'a> {
                 Some(way) if way.start == 0 => Some(outlook.cluster(0).way(&way.plan)),
                 Some(_) => Some(format!(
                     "But other logs can still change without an election, and then {} can win.",
-                    id_of(position)
+                    server.name
                 )),
                 None => outlook.is_barred(log).then(|| "With this log, it can't win in any later term, either.".into()),
             };
             if server.can_win == Some(false) && !server.elected_by.is_empty() {
                 server.headline = elections::headline(&server.name, Chance::AfterOtherSteps, &server.votes);
             }
-            later.into_iter().for_each(|later| server.reason += &format!(" {}", self.names.apply(&later)));
+            later.into_iter().for_each(|later| server.reason += &format!(" {later}"));
         }
     }
 
@@ -117,7 +118,7 @@ impl<'a> Futures<'a> {
             committed,
             holders,
             headline: format!("Entry {} of term {} {}.", id.index, id.term, standing.verdict()),
-            reason: self.names.apply(&reason),
+            reason,
             commitment: standing.commitment(has_leader),
             lost_by,
             committed_by,

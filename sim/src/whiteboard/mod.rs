@@ -108,7 +108,7 @@ impl Whiteboard {
         let origin = Origin::of(&board);
         let stage = match &origin.verdict {
             Verdict::Contradictory(_) => Err("No run can begin with these logs, because they break a rule.".into()),
-            _ => Stage::start(&board, &origin).map_err(|refusal| board.names().apply(&refusal)),
+            _ => Stage::start(&board, &origin),
         };
 
         let start = stage.as_ref().map_or_else(
@@ -122,12 +122,11 @@ impl Whiteboard {
 
     /// Plays all lines, and keeps the stage after `wanted` of them.
     fn play(&mut self, wanted: usize) {
-        let names = self.board.names();
         let mut ahead = self.stage.clone();
         for line in &self.board.lines {
             let played = ahead.as_mut().map_err(|refusal| refusal.clone()).and_then(|stage| {
                 let step = line.step.clone().transpose()?;
-                let report = stage.play_line(step.as_ref()).map_err(|refusal| names.apply(&refusal))?;
+                let report = stage.play_line(step.as_ref())?;
                 Ok(Frame::of(stage, report))
             });
             match played {
@@ -200,7 +199,7 @@ impl Whiteboard {
         let answer = |(place, line): (usize, &Line)| {
             let (outcome, sentences) = match self.frames.get(place) {
                 Some(frame) => {
-                    (Outcome::Played, frame.report.effects.iter().map(|effect| names.apply(&effect.text())).collect())
+                    (Outcome::Played, frame.report.effects.iter().map(|effect| effect.text(names.naming())).collect())
                 }
                 None if place == self.frames.len() => (Outcome::Impossible, Vec::from_iter(self.refusal.clone())),
                 None => (Outcome::NotReached, Vec::new()),

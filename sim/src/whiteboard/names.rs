@@ -7,6 +7,7 @@ use raftarium_core::NodeId;
 
 use super::board::id_of;
 use crate::model::address::position;
+use crate::model::naming::Naming;
 
 /// The names of S1, S2 and so on.
 #[derive(Clone, Debug)]
@@ -25,16 +26,9 @@ impl Names {
         self.0.get(position(server)).map_or("?", String::as_str)
     }
 
-    /// Replaces `S1`, `S2` and so on in one of our own sentences.
-    pub(super) fn apply(&self, sentence: &str) -> String {
-        let name = |word: &str| self.0.get(word.strip_prefix('S')?.parse::<usize>().ok()?.checked_sub(1)?);
-        let mut text = String::new();
-        for piece in sentence.split_inclusive(|letter: char| !letter.is_ascii_alphanumeric()) {
-            let word = piece.trim_end_matches(|letter: char| !letter.is_ascii_alphanumeric());
-            text.push_str(name(word).map_or(word, String::as_str));
-            text.push_str(&piece[word.len()..]);
-        }
-        text
+    /// Returns the names for the wording that the whiteboard shares with the lab.
+    pub(super) fn naming(&self) -> Naming<'_> {
+        Naming(&self.0)
     }
 
     /// Reads the longest name at the start of a text, in any case. `(a)` can be written as `a`. Also returns the rest.

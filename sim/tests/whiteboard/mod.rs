@@ -2,6 +2,7 @@
 
 mod copy;
 mod histories;
+mod names;
 mod practice;
 mod proofs;
 mod questions;

@@ -9,6 +9,7 @@ use raftarium_core::{
 };
 
 use super::{Form, SERVERS};
+use crate::model::naming::Naming;
 use crate::outlook::log::Log;
 use crate::practice::Misconception;
 use crate::practice::logs::length;
@@ -71,7 +72,7 @@ impl Call {
 
     /// Returns the fields of the call, and the receiver's rules with their answers.
     pub(super) fn figure(&self, receiver: &Receiver) -> Option<Figure> {
-        Some(figure::judge(&receiver.node()?, Instant::ZERO, &self.message(receiver.id))?.0)
+        Some(figure::judge(&receiver.node()?, Instant::ZERO, &self.message(receiver.id), Naming::IDS)?.0)
     }
 
     /// Lets the core handle the call. `None` if no correct server can get into this situation.

@@ -7,6 +7,7 @@ use alloc::vec::Vec;
 use raftarium_core::EntryId;
 
 use super::{Flaw, first_entry};
+use crate::model::naming::Naming;
 use crate::model::text::{count, list, subject};
 use crate::outlook::log::{Log, majority};
 use crate::outlook::reasons::{Cluster, entry};
@@ -16,17 +17,20 @@ use crate::whiteboard::history::Obstacle;
 impl Flaw {
     /// Explains the flaw of a board in whole sentences, with the board's names.
     pub(crate) fn text(&self, board: &Board) -> String {
-        let text = match *self {
+        let names = board.names();
+        match *self {
             Self::FallingTerms { server, earlier, later } => format!(
                 "{server} has {} after {}. A leader appends entries of its own term, and its log has no later term. \
                  So terms never decrease in a log (§5.1, §5.3).",
                 entry(later),
-                entry(earlier)
+                entry(earlier),
+                server = names.of(server)
             ),
             Self::TermBehindLog { server, term, last } => format!(
                 "{server} is in term {term}, but has {}. A server adopts the term of each leader that sends it \
                  entries (§5.1).",
-                entry(last)
+                entry(last),
+                server = names.of(server)
             ),
             Self::DifferentPrefixes { servers: [one, other], common, different: [own, others] } => format!(
                 "{one} and {other} both have {}, but differ before it: index {} has term {} on {one}, and term {} on \
@@ -34,30 +38,43 @@ impl Flaw {
                 entry(common),
                 own.index,
                 own.term,
-                others.term
+                others.term,
+                one = names.of(one),
+                other = names.of(other)
             ),
             Self::DifferentCommands { servers: [one, other], entry: id } => format!(
                 "{one} and {other} have different commands in {}. A term has one leader, and it creates one entry for \
                  each index (Log Matching, §5.3).",
-                entry(id)
+                entry(id),
+                one = names.of(one),
+                other = names.of(other)
             ),
             Self::DifferentStarts { servers: [one, other], term, starts: [own, others] } => format!(
                 "The entries of term {term} begin at index {own} on {one}, and at index {others} on {other}. A term \
                  has only one leader (§5.2). It never changes its own entries, and a follower takes an entry only \
-                 with all before it (§5.3)."
+                 with all before it (§5.3).",
+                one = names.of(one),
+                other = names.of(other)
             ),
             Self::TwoLeaders { servers: [one, other], term } => format!(
                 "{one} and {other} both lead term {term}. Each server has one vote in a term, and two majorities \
-                 overlap (Election Safety, §5.2)."
+                 overlap (Election Safety, §5.2).",
+                one = names.of(one),
+                other = names.of(other)
             ),
             Self::NeverCampaigned { leader, term } => {
-                format!("{leader} leads term {term}. But a candidate raises its term, and votes for itself (§5.2).")
+                format!(
+                    "{} leads term {term}. But a candidate raises its term, and votes for itself (§5.2).",
+                    names.of(leader)
+                )
             }
             Self::LeaderLacksEntry { leader, entry: id, holder } => format!(
                 "{leader} leads term {}, but lacks {}, which {holder} has. Only the leader of a term creates its \
                  entries, and it never deletes one (Leader Append-Only, §5.3).",
                 id.term,
-                entry(id)
+                entry(id),
+                leader = names.of(leader),
+                holder = names.of(holder)
             ),
             Self::UnsafeCommit { server, entry: id, ref plan } => {
                 let ids = Vec::from_iter((0..board.servers.len()).map(id_of));
@@ -65,18 +82,18 @@ impl Flaw {
                     "{server} has committed {}, but {} lacks it. {} Each later leader must have a committed entry \
                      (Leader Completeness, §5.4).",
                     entry(id),
-                    ids[plan.victory().leader],
-                    Cluster { ids: &ids, logs: &board.logs() }.way(plan)
+                    names.of(ids[plan.victory().leader]),
+                    Cluster { ids: &ids, logs: &board.logs(), naming: names.naming() }.way(plan),
+                    server = names.of(server)
                 )
             }
-            Self::NoElection(ref obstacle) => no_election(&board.logs(), obstacle),
-        };
-        board.names().apply(&text)
+            Self::NoElection(ref obstacle) => no_election(&board.logs(), obstacle, names.naming()),
+        }
     }
 }
 
 /// Explains why nobody can have won an election.
-fn no_election(logs: &[Log], obstacle: &Obstacle) -> String {
+fn no_election(logs: &[Log], obstacle: &Obstacle, names: Naming<'_>) -> String {
     let Obstacle { term, base, newer, absent } = obstacle;
     let first = first_entry(obstacle);
     let had = if *base == EntryId::ZERO { "was empty".into() } else { format!("ended with {}", entry(*base)) };
@@ -101,7 +118,8 @@ fn no_election(logs: &[Log], obstacle: &Obstacle) -> String {
         ));
     }
     if !absent.is_empty() {
-        let are = subject(&Vec::from_iter(absent.iter().map(|&server| id_of(server))), "is", "are");
+        let absent = Vec::from_iter(absent.iter().map(|&server| id_of(server)));
+        let are = subject(&names.each(&absent), "is", "are");
         sentences.push(format!("{are} still in an earlier term, or voted for another server in term {term} (§5.2)."));
     }
     let votes = logs.len() - newer.len() - absent.len();

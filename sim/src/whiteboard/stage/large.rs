@@ -13,7 +13,7 @@ use super::effects::{Effect, Report};
 use super::{Refusal, Stage, Waiting};
 use crate::model::address::position;
 use crate::model::command::Command;
-use crate::model::reason::{because, section};
+use crate::model::reason::{because_named, section};
 use crate::model::text::list;
 use crate::outlook::log::{Log, majority};
 
@@ -37,7 +37,10 @@ impl Stage {
         self.running(server)?;
         let (own, term) = (self.term(server), term.unwrap_or(self.last_term().next()));
         if term <= own {
-            return Err(format!("{server} is in term {own} already, and each election begins a higher term (§5.2)."));
+            return Err(format!(
+                "{} is in term {own} already, and each election begins a higher term (§5.2).",
+                self.names.of(server)
+            ));
         }
         let voters = self.willing(server, term, voters)?;
 
@@ -59,7 +62,7 @@ impl Stage {
             Ok(requests.iter().chain(&replies).filter_map(|waiting| Arrow::of(&waiting.message)).collect())
         })?;
         if !self.leads(server) {
-            return Err(format!("{server} hasn't got a majority in term {term}."));
+            return Err(format!("{} hasn't got a majority in term {term}.", self.names.of(server)));
         }
         Ok(report)
     }
@@ -71,7 +74,11 @@ impl Stage {
         let refusals =
             Vec::from_iter(asked.iter().filter_map(|&voter| Some((voter, self.refusal(server, term, voter)?))));
         if let Some((voter, refusal)) = refusals.first().filter(|_| named.is_some()) {
-            return Err(format!("{server} can't win with the vote of {voter}: {refusal}."));
+            return Err(format!(
+                "{server} can't win with the vote of {voter}: {refusal}.",
+                server = self.names.of(server),
+                voter = self.names.of(*voter)
+            ));
         }
 
         let willing =
@@ -84,17 +91,21 @@ impl Stage {
         Err(match refusals.iter().min_by_key(|(voter, _)| !self.is_up(*voter)) {
             Some((_, refusal)) => format!(
                 "{server} can't win: {refusal}. Without {}, it has {votes} of the {needed} votes that it needs.",
-                list(&refusers)
+                list(&self.names.naming().each(&refusers)),
+                server = self.names.of(server)
             ),
             None => format!(
-                "{server} can't win with these servers: it has {votes} of the {needed} votes that it needs (§5.2)."
+                "{server} can't win with these servers: it has {votes} of the {needed} votes that it needs (§5.2).",
+                server = self.names.of(server)
             ),
         })
     }
 
     /// Asks a copy of a voter for its vote, and returns the reason if it refuses.
     fn refusal(&self, candidate: NodeId, term: Term, voter: NodeId) -> Option<String> {
-        let Some(mut node) = self.world.node(voter).cloned() else { return Some(format!("{voter} has crashed")) };
+        let Some(mut node) = self.world.node(voter).cloned() else {
+            return Some(format!("{} has crashed", self.names.of(voter)));
+        };
 
         let last = self.world.node(candidate)?.log().last();
         let request = VoteRequest { ballot: Ballot::Vote, last, commit: EntryId::ZERO, priority: 0, round: 0 };
@@ -105,7 +116,7 @@ impl Stage {
         while let Some(output) = node.poll() {
             if let Output::Event(Event::VoteRefused { .. }) = output {
                 let reason = node.take_reason()?;
-                return Some(format!("{} ({})", because(voter, &reason), section(&reason)));
+                return Some(format!("{} ({})", because_named(voter, &reason, self.names.naming()), section(&reason)));
             }
         }
         None
@@ -151,7 +162,10 @@ impl Stage {
         let last = self.leader(leader)?.log().last().index;
         let sent = through.unwrap_or(last);
         if sent > last {
-            return Err(format!("The log of {leader} ends at index {last}, so it can't send index {sent}."));
+            return Err(format!(
+                "The log of {} ends at index {last}, so it can't send index {sent}.",
+                self.names.of(leader)
+            ));
         }
         followers.into_iter().flatten().try_for_each(|follower| self.running(*follower).map(|_| ()))?;
         let is_meant =

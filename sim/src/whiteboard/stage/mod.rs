@@ -12,7 +12,7 @@ mod words;
 
 use alloc::collections::BTreeMap;
 use alloc::format;
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::vec::Vec;
 use core::time::Duration;
 
@@ -23,6 +23,7 @@ pub(super) use self::effects::Report;
 use self::effects::{Decided, Disks, Effect};
 use super::answer::{Cell, Role, State};
 use super::board::id_of;
+use super::names::Names;
 use super::step::Step;
 use crate::model::address::position;
 use crate::model::command::{Command, PacketAct, Timed};
@@ -48,6 +49,7 @@ pub(super) type Refusal = String;
 #[derive(Clone)]
 pub(super) struct Stage {
     world: World,
+    names: Names,
     commands: Vec<Timed>,
     /// The messages that only a line of their own delivers, in the order of their delays.
     delayed: Vec<PacketId>,
@@ -189,7 +191,9 @@ impl Stage {
     }
 
     fn running(&self, server: NodeId) -> Result<&Node, Refusal> {
-        self.world.node(server).ok_or_else(|| format!("{server} has crashed. Write “{server} restarts” first."))
+        self.world.node(server).ok_or_else(|| {
+            format!("{server} has crashed. Write “{server} restarts” first.", server = self.names.of(server))
+        })
     }
 
     fn leader(&self, server: NodeId) -> Result<&Node, Refusal> {
@@ -197,7 +201,7 @@ impl Stage {
         if node.is_leader() {
             Ok(node)
         } else {
-            Err(format!("{server} doesn't lead, and only a leader can do this (§5.3)."))
+            Err(format!("{} doesn't lead, and only a leader can do this (§5.3).", self.names.of(server)))
         }
     }
 
@@ -206,7 +210,7 @@ impl Stage {
         if self.commands.len() >= COMMANDS_MAX {
             return Err(format!("The run has more than {COMMANDS_MAX} actions. Use fewer steps, or lower terms."));
         }
-        self.world.check(&command).map_err(|error| sentence(&error.to_string()))?;
+        self.world.check(&command).map_err(|error| words::impossible_command(&error, self.names.naming()))?;
 
         let at = self.world.earliest_command();
         self.world.execute(at, &command);
@@ -261,10 +265,4 @@ impl Stage {
     fn waiting_after(&self, last_old: Option<PacketId>) -> Vec<Waiting> {
         self.waiting().into_iter().filter(|waiting| Some(waiting.id) > last_old).collect()
     }
-}
-
-/// Turns an error of the simulator into a sentence.
-fn sentence(error: &str) -> String {
-    let mut letters = error.chars();
-    letters.next().map(|first| format!("{}{}.", first.to_uppercase(), letters.as_str())).unwrap_or_default()
 }

@@ -58,7 +58,7 @@ impl Stage {
     pub(super) fn append(&mut self, server: NodeId, command: &str) -> Result<(), Refusal> {
         let index = self.leader(server)?.log().last().index.next();
         if index.0 > LENGTH_MAX {
-            return Err(format!("The log of {server} would have more than {LENGTH_MAX} entries."));
+            return Err(format!("The log of {} would have more than {LENGTH_MAX} entries.", self.names.of(server)));
         }
         self.labels.insert((index, self.term(server)), command.into());
 
@@ -89,7 +89,8 @@ impl Stage {
                 if self.world.node(server).is_some_and(|node| node.applied_index() == node.log().snapshot().index) {
                     return Err(format!(
                         "{server} knows of no committed entry in its log, so it has nothing to put into a snapshot. Let a \
-                         leader commit an entry and send heartbeats first."
+                         leader commit an entry and send heartbeats first.",
+                        server = self.names.of(server)
                     ));
                 }
                 self.command(Command::Compact { server })?;
@@ -162,17 +163,18 @@ impl Stage {
             Messages::One { from, to, place } => {
                 let on_link = || between(Some(from), Some(to));
                 let waits = || count(on_link().count() as u64, "message waits", "messages wait");
-                on_link()
-                    .nth(place - 1)
-                    .map(|waiting| Vec::from([waiting]))
-                    .ok_or_else(|| format!("{} from {from} to {to}.", waits()))
+                on_link().nth(place - 1).map(|waiting| Vec::from([waiting])).ok_or_else(|| {
+                    format!("{} from {from} to {to}.", waits(), from = self.names.of(from), to = self.names.of(to))
+                })
             }
         }
     }
 
     /// Returns the receiver's rules of Figure 2 or Figure 13, with their answers.
     fn rules_for(&self, waiting: &Waiting) -> Vec<Effect> {
-        let Some((figure, _)) = figure::on_arrival(&self.world, &waiting.message, self.world.now()) else {
+        let Some((figure, _)) =
+            figure::on_arrival(&self.world, &waiting.message, self.world.now(), self.names.naming())
+        else {
             return Vec::from([Effect::NotReceived { server: waiting.message.to }]);
         };
         figure.rules.into_iter().filter(|rule| rule.finds.is_some()).map(Effect::Ruled).collect()

@@ -4,7 +4,6 @@
 //! then appends and sends the entries of its term. If that is not enough, as with a deposed leader, the whole history is played.
 
 use alloc::collections::BTreeMap;
-use alloc::string::ToString;
 use alloc::vec::Vec;
 use core::num::NonZeroU32;
 use core::time::Duration;
@@ -13,7 +12,7 @@ use raftarium_core::{EntryId, LogIndex, NodeId, Settings, Term};
 
 use super::large::Reach;
 use super::small::write;
-use super::{ELECTION_TIMEOUT, HEARTBEAT, PAUSE, Refusal, Stage, sentence};
+use super::{ELECTION_TIMEOUT, HEARTBEAT, PAUSE, Refusal, Stage, words};
 use crate::model::address::position;
 use crate::model::command::Command;
 use crate::model::disk::DiskSettings;
@@ -92,12 +91,13 @@ impl Stage {
         let disk = DiskSettings { write_min: Duration::ZERO, write_max: Duration::ZERO, ..DiskSettings::default() };
         let hosts = Vec::from([HostSettings { chunk_bytes: CHUNK_BYTES, ..HostSettings::default() }]);
         let setup = Setup { servers: board.servers.len() as u32, raft, disk, hosts, initial, ..Setup::default() };
-        let world = World::new(setup).map_err(|error| sentence(&error.to_string()))?;
+        let names = board.names();
+        let world = World::new(setup).map_err(|error| words::impossible_start(&error, names.naming()))?;
 
         let entries =
             board.servers.iter().flat_map(|server| server.entries()).filter(|(_, entry)| !entry.command.is_empty());
         let labels = BTreeMap::from_iter(entries.map(|(id, entry)| ((id.index, id.term), entry.command.clone())));
-        let mut stage = Self { world, commands: Vec::new(), delayed: Vec::new(), labels, decisions: Vec::new() };
+        let mut stage = Self { world, names, commands: Vec::new(), delayed: Vec::new(), labels, decisions: Vec::new() };
         stage.pairs().try_for_each(|(from, to)| stage.command(Command::Clog { from, to, both: true }))?;
         Ok(stage)
     }

@@ -1,45 +1,55 @@
 //! Words the effects of a step. All reasons have the wording of [`reason`], which the lab uses, too.
 
 use alloc::format;
-use alloc::string::String;
+use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use raftarium_core::{EntryId, Message, NodeId, Term};
 
 use super::arrows::Call;
 use super::effects::{Change, Disks, Effect};
+use crate::model::command_error::CommandError;
+use crate::model::naming::{Name, Naming};
 use crate::model::reason;
+use crate::model::setup::SetupError;
 use crate::model::text::{count, list, subject};
 use crate::outlook::reasons::ends;
 use crate::whiteboard::step::{Deed, Handling};
+use crate::words::story::with_names;
 
 impl Effect {
-    /// Returns the effect in whole sentences, which call the servers S1, S2 and so on.
-    pub(crate) fn text(&self) -> String {
+    /// Returns the effect in whole sentences.
+    pub(crate) fn text(&self, names: Naming<'_>) -> String {
         match self {
-            Self::Did { server, what, term, snapshot } => did(*server, *what, *term, *snapshot),
-            Self::GaveUp { server, term } => format!("{server} restarts, and so gives up term {term}."),
-            Self::Handled { how, messages } => handled(*how, messages),
+            Self::Did { server, what, term, snapshot } => did(names.of(*server), *what, *term, *snapshot),
+            Self::GaveUp { server, term } => format!("{} restarts, and so gives up term {term}.", names.of(*server)),
+            Self::Handled { how, messages } => handled(*how, messages, names),
             Self::Ruled(rule) => format!("{} {}", rule.asks, rule.finds.as_deref().unwrap_or_default()),
-            Self::NotReceived { server } => format!("{server} has crashed, so the message is lost."),
+            Self::NotReceived { server } => format!("{} has crashed, so the message is lost.", names.of(*server)),
             Self::AwaitsReplies { leader, followers } => format!(
                 "{leader} has no reply from {} yet, and sends the entry only after a reply to its heartbeat.",
-                list(followers)
+                list(&names.each(followers)),
+                leader = names.of(*leader)
             ),
             Self::NothingToSend => "No follower needs an entry.".into(),
             Self::LostAcknowledged { leader, follower } => format!(
                 "{follower} has lost entries that it had acknowledged. matchIndex never decreases, so {leader} \
-                 doesn't send them again, and no longer counts {follower}."
+                 doesn't send them again, and no longer counts {follower}.",
+                leader = names.of(*leader),
+                follower = names.of(*follower)
             ),
             Self::SentSnapshot { leader, follower, last } => format!(
                 "{leader} has compacted the entries that {follower} needs, and sends its snapshot, which {} (§7).",
-                ends(*last)
+                ends(*last),
+                leader = names.of(*leader),
+                follower = names.of(*follower)
             ),
-            Self::Changed { servers, change } => changed(servers, change),
+            Self::Changed { servers, change } => changed(servers, change, names),
             Self::NotCommitted { leader, term, entry } => format!(
                 "A majority has entry {}, but {leader} doesn't commit it: {} (§5.4.2).",
                 entry.index,
-                reason::earlier_term(*entry, *term)
+                reason::earlier_term(*entry, *term),
+                leader = names.of(*leader)
             ),
             Self::Gone { entries, was_committed, disks } => {
                 let remark = match disks {
@@ -50,12 +60,12 @@ impl Effect {
                 };
                 format!("No server has {} any more.{remark}", span(entries))
             }
-            Self::Broken(violation) => format!("A rule is broken: {}.", violation.story),
+            Self::Broken(violation) => format!("A rule is broken: {}.", with_names(violation, names)),
         }
     }
 }
 
-fn did(server: NodeId, what: Deed, term: Term, snapshot: EntryId) -> String {
+fn did(server: Name<'_>, what: Deed, term: Term, snapshot: EntryId) -> String {
     match what {
         Deed::TimesOut => format!("{server} begins term {term}, votes for itself, and asks the others (§5.2)."),
         Deed::SendsHeartbeats => format!("{server} sends AppendEntries to each follower (§5.2)."),
@@ -72,7 +82,7 @@ fn did(server: NodeId, what: Deed, term: Term, snapshot: EntryId) -> String {
     }
 }
 
-fn handled(how: Handling, messages: &[Message]) -> String {
+fn handled(how: Handling, messages: &[Message], names: Naming<'_>) -> String {
     let start = match how {
         Handling::Deliver => "Delivered",
         Handling::Drop => "Lost",
@@ -80,16 +90,17 @@ fn handled(how: Handling, messages: &[Message]) -> String {
         Handling::Delay => "Later messages can overtake this",
     };
     match messages {
-        [only] => format!("{start}: {} from {} to {}.", Call::of(only), only.from, only.to),
+        [only] => format!("{start}: {} from {} to {}.", Call::of(only), names.of(only.from), names.of(only.to)),
         _ => format!("{start}: {}.", count(messages.len() as u64, "message", "messages")),
     }
 }
 
-fn changed(servers: &[NodeId], change: &Change) -> String {
+fn changed(ids: &[NodeId], change: &Change, names: Naming<'_>) -> String {
+    let servers = &names.each(ids);
     match change {
         Change::Decided(event, reason) => {
             // A reason names its server, so the sentence is about the first server alone.
-            let clause = reason::clause(servers[0], event, Some(reason)).unwrap_or_default();
+            let clause = reason::clause(ids[0], event, Some(reason), names).unwrap_or_default();
             let first = format!("{clause} ({}).", reason::section(reason));
             match &servers[1..] {
                 [] => first,
@@ -117,4 +128,34 @@ fn span(entries: &[EntryId]) -> String {
         [first, second] => format!("entries {} and {} {terms}", first.index, second.index),
         [first, .., last] => format!("entries {} to {} {terms}", first.index, last.index),
     }
+}
+
+/// Explains why the simulator refuses a command. The other errors that a step can meet name no server.
+pub(super) fn impossible_command(error: &CommandError, names: Naming<'_>) -> String {
+    let (server, problem) = match error {
+        CommandError::Down { server } => (server, "has crashed; restart it first".into()),
+        CommandError::AlreadyLeader { server } => {
+            (server, "is already the leader; only other servers can start an election".into())
+        }
+        CommandError::CannotCampaign { server, error } => (server, format!("cannot start an election: {error}")),
+        CommandError::NothingToCompact { server } => (server, "has applied no entries since its last snapshot".into()),
+        _ => return sentence(&error.to_string()),
+    };
+    format!("{} {problem}.", names.of(*server))
+}
+
+/// Explains why the simulator refuses the disks of a board.
+pub(super) fn impossible_start(error: &SetupError, names: Naming<'_>) -> String {
+    match error {
+        SetupError::Start { server, error } => {
+            format!("{} cannot start from its initial state: {error}.", names.of(*server))
+        }
+        _ => sentence(&error.to_string()),
+    }
+}
+
+/// Turns an error of the simulator into a sentence.
+fn sentence(error: &str) -> String {
+    let mut letters = error.chars();
+    letters.next().map(|first| format!("{}{}.", first.to_uppercase(), letters.as_str())).unwrap_or_default()
 }

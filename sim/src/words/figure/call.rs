@@ -9,7 +9,8 @@ use raftarium_core::{Body, Event, Instant, Message, Node, Output, Rejection};
 
 use self::Verdict::{Ends, Passes};
 use super::Ruling;
-use crate::model::reason::{Reason, because, breaks_rule};
+use crate::model::naming::Naming;
+use crate::model::reason::{Reason, because_named, breaks_rule};
 
 pub(super) const TERM: &str = "Is the term current?";
 
@@ -50,6 +51,7 @@ pub(super) use find;
 
 pub(super) struct Call<'a> {
     pub(super) message: &'a Message,
+    pub(super) names: Naming<'a>,
     pub(super) before: &'a Node,
     pub(super) after: Node,
     pub(super) events: Vec<Event>,
@@ -64,13 +66,19 @@ pub(super) struct Call<'a> {
 
 impl<'a> Call<'a> {
     /// Gives the message to a copy of a node that has no pending outputs.
-    pub(super) fn make(before: &'a Node, now: Instant, message: &'a Message) -> Result<Self, Rejection> {
+    pub(super) fn make(
+        before: &'a Node,
+        now: Instant,
+        message: &'a Message,
+        names: Naming<'a>,
+    ) -> Result<Self, Rejection> {
         let mut node = before.clone();
         node.explain();
         node.receive(now, message.clone())?;
 
         let mut call = Self {
             message,
+            names,
             before,
             after: node,
             events: Vec::new(),
@@ -135,13 +143,13 @@ impl<'a> Call<'a> {
 
     /// Answers a rule with its compared values, and their consequence.
     pub(super) fn compared(&self, reason: Reason, verdict: Verdict, then: &str) -> Finding {
-        let text = format!("{}: {then}.", because(self.message.to, &reason));
+        let text = format!("{}: {then}.", because_named(self.message.to, &reason, self.names));
         Finding { verdict, text, reason: Some(reason), is_off: false }
     }
 
     /// Answers a rule that the receiver breaks on purpose.
     pub(super) fn disregarded(&self, reason: Reason, verdict: Verdict, then: &str) -> Finding {
-        let text = format!("{}. But this rule is off: {then}.", because(self.message.to, &reason));
+        let text = format!("{}. But this rule is off: {then}.", because_named(self.message.to, &reason, self.names));
         Finding { verdict, text, reason: Some(reason), is_off: true }
     }
 

@@ -11,9 +11,10 @@ use alloc::vec::Vec;
 use alloc::{format, vec};
 use core::time::Duration;
 
-use raftarium_core::{AppendReply, Ballot, Body, Entry, Instant, Message, Node};
+use raftarium_core::{AppendReply, Ballot, Body, Entry, Instant, Message, Node, Rejection};
 
 use self::call::Call;
+use crate::model::naming::Naming;
 use crate::model::packet::PacketId;
 use crate::model::reason::Reason;
 use crate::model::trace::{Record, TraceEvent};
@@ -82,15 +83,20 @@ pub fn figure(timeline: &Timeline, packet: PacketId) -> Option<Figure> {
         repeat(&mut node, now, &world, &earlier);
     }
 
-    let (mut figure, reply) = judge(&node, now, message)?;
+    let (mut figure, reply) = judge(&node, now, message, Naming::IDS)?;
     figure.reply = reply.and_then(|reply| sent_after(timeline, arrival, &reply));
     Some(figure)
 }
 
 /// Describes a message with the rules of its receiver, as if it arrived at `at`. Also returns the reply.
-pub(crate) fn on_arrival(world: &World, message: &Message, at: Instant) -> Option<(Figure, Option<Message>)> {
+pub(crate) fn on_arrival(
+    world: &World,
+    message: &Message,
+    at: Instant,
+    names: Naming<'_>,
+) -> Option<(Figure, Option<Message>)> {
     let (node, now) = receiver(world, message, at)?;
-    judge(&node, now, message)
+    judge(&node, now, message, names)
 }
 
 /// Returns a copy of the receiver's node without pending outputs, and the reading of its clock at `at`.
@@ -114,11 +120,23 @@ fn repeat(node: &mut Node, now: Instant, world: &World, record: &Record) {
 }
 
 /// Describes a message with the rules of a node that has no pending outputs. Also returns the reply.
-pub(crate) fn judge(before: &Node, now: Instant, message: &Message) -> Option<(Figure, Option<Message>)> {
+pub(crate) fn judge(
+    before: &Node,
+    now: Instant,
+    message: &Message,
+    names: Naming<'_>,
+) -> Option<(Figure, Option<Message>)> {
     let figure = describe(message)?;
-    let (rules, reply) = match Call::make(before, now, message) {
+    let (rules, reply) = match Call::make(before, now, message, names) {
         Ok(call) => (call.rulings(), call.reply),
-        Err(why) => {
+        Err(rejection) => {
+            // Of the rejections that name a server, only this one can meet a message that a real server has sent here.
+            let why = match rejection {
+                Rejection::SecondLeader { term, other } => {
+                    format!("{} claims to be the leader of term {term}, but this server is", names.of(other))
+                }
+                _ => rejection.to_string(),
+            };
             let rule = Ruling::unanswered("Is the message valid?");
             (vec![Ruling { finds: Some(format!("No: {why}.")), decides: true, ..rule }], None)
         }

@@ -21,12 +21,15 @@ impl Call<'_> {
 
     /// Returns the rules for a reply to a leader. `rest` has those that need the leader's record of the sender.
     fn as_leader(&self, rest: impl FnOnce(&Progress) -> Findings) -> Findings {
-        let (from, to) = (self.message.from, self.message.to);
+        let (from, to) = (self.message.from, self.names.of(self.message.to));
         let mut rules = vec![(TERM, self.term_of_reply())];
         match self.before.followers().iter().find(|follower| follower.id() == from) {
             Some(known) => rules.extend(rest(known)),
             None if self.before.is_leader() => {
-                rules.push(("Is the sender a member?", Ends.saying(format!("No: {to} ignores the reply of {from}."))));
+                rules.push((
+                    "Is the sender a member?",
+                    Ends.saying(format!("No: {to} ignores the reply of {}.", self.names.of(from))),
+                ));
             }
             None => rules.push(("Does this server lead?", Ends.saying(format!("No: {to} ignores the reply.")))),
         }
@@ -41,7 +44,7 @@ impl Call<'_> {
     }
 
     fn acceptance(&self, known: &Progress) -> Findings {
-        let (from, before) = (known.id(), known.matched());
+        let (from, before) = (self.names.of(known.id()), known.matched());
         let accepted = match find!(self.events, Event::Matched { matched, .. } => matched) {
             Some(matched) => format!("Yes: matchIndex of {from} goes from {before} to {matched}."),
             None => format!("Yes, and that is no news: matchIndex of {from} stays {before}."),
@@ -51,7 +54,7 @@ impl Call<'_> {
     }
 
     fn rejection(&self, known: &Progress, prev: LogIndex) -> Findings {
-        let (from, matched) = (known.id(), known.matched());
+        let (from, matched) = (self.names.of(known.id()), known.matched());
         let stays = format!("nextIndex of {from} stays {}.", known.next());
         let current = match known.state() {
             _ if !self.is_ignored() => Passes.saying("Yes.".into()),
@@ -78,7 +81,7 @@ impl Call<'_> {
             let current = if is_current {
                 Passes.saying("Yes.".into())
             } else {
-                Ends.saying(format!("No: the leader no longer sends this snapshot to {}.", known.id()))
+                Ends.saying(format!("No: the leader no longer sends this snapshot to {}.", self.names.of(known.id())))
             };
 
             let next = match self.next_part {
@@ -108,7 +111,10 @@ impl Call<'_> {
 
         let counted = counted.unwrap_or_default();
         let first = if self.before.votes().any(|(voter, _)| voter == from) {
-            Ends.saying(format!("No: {from} is already counted, and each server counts once: still {counted}"))
+            Ends.saying(format!(
+                "No: {} is already counted, and each server counts once: still {counted}",
+                self.names.of(from)
+            ))
         } else {
             Passes.saying("Yes.".into())
         };
@@ -134,13 +140,13 @@ impl Call<'_> {
     }
 
     fn needs_no_vote(&self, reply: &VoteReply) -> Finding {
-        let (from, to) = (self.message.from, self.message.to);
+        let (from, to) = (self.message.from, self.names.of(self.message.to));
         let asking = if reply.pre_vote { Role::PreCandidate } else { Role::Candidate };
         Ends.saying(match self.before.role() {
             Role::Leader => format!("No: {to} has already won term {}.", self.before.hard_state().term),
             role if role != asking && reply.pre_vote => "No: the pre-vote is over.".into(),
             role if role != asking => "No: the election is over.".into(),
-            _ if !self.before.membership().is_voter(from) => format!("No: {from} is no voter."),
+            _ if !self.before.membership().is_voter(from) => format!("No: {} is no voter.", self.names.of(from)),
             _ => "No: it answers an earlier request.".into(),
         })
     }

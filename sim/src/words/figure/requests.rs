@@ -123,7 +123,9 @@ impl Call<'_> {
 
         let own = self.before.hard_state();
         let vote = match own.vote {
-            Some(vote) if self.message.term == own.term => format!("votedFor is already {vote}, which may ask again."),
+            Some(vote) if self.message.term == own.term => {
+                format!("votedFor is already {}, which may ask again.", self.names.of(vote))
+            }
             _ => format!("votedFor is empty in term {}.", self.message.term),
         };
         let grant = if request.ballot == Ballot::PreVote { "grant the pre-vote" } else { "grant the vote" };

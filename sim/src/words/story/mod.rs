@@ -9,11 +9,15 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
+use raftarium_core::NodeId;
+
 use crate::model::command::Command;
+use crate::model::naming::Naming;
 use crate::model::op::Op;
 use crate::model::request::{Request, RequestId};
-use crate::model::text::shorten;
+use crate::model::rule::Violation;
 pub use crate::model::text::{commas, count, list, seconds, thousands};
+use crate::model::text::{number, shorten};
 use crate::model::trace::{Record, TraceEvent};
 pub use episodes::{LINES_KEPT, Line, Story, Topic};
 #[doc(hidden)]
@@ -102,4 +106,20 @@ pub fn with_requests(text: &str, requests: &[Request]) -> String {
     };
     let words: Vec<String> = text.split(' ').map(|word| named(word).unwrap_or_else(|| word.to_string())).collect();
     words.join(" ")
+}
+
+/// Returns the story of a violation with other names for the servers. The story is part of the trace and its hash, so it
+/// is written with IDs.
+pub(crate) fn with_names(violation: &Violation, names: Naming<'_>) -> String {
+    let is_gap = |letter: char| !letter.is_ascii_alphanumeric();
+    let mut text = String::new();
+    for piece in violation.story.split_inclusive(is_gap) {
+        let word = piece.trim_end_matches(is_gap);
+        match word.strip_prefix('S').and_then(number) {
+            Some(id) => text.push_str(&names.of(NodeId(id)).to_string()),
+            None => text.push_str(word),
+        }
+        text.push_str(&piece[word.len()..]);
+    }
+    text
 }

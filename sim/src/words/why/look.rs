@@ -9,6 +9,7 @@ use raftarium_core::{Event, Instant, Node, NodeId, Role, Term};
 use super::{Cause, Thing};
 use crate::model::address::Address;
 use crate::model::command::Command;
+use crate::model::naming::Naming;
 use crate::model::reason;
 use crate::model::trace::{Record, RecordId, TraceEvent};
 use crate::timeline::Timeline;
@@ -205,7 +206,7 @@ impl<'a> Look<'a> {
     fn decision(&self, record: &Record) -> Option<String> {
         let TraceEvent::Node { server, event } = &record.what else { return None };
         let reason = self.timeline.reason(record.id).cloned().or_else(|| reason::in_event(event))?;
-        Some(format!("{} ({}).", reason::clause(*server, event, Some(&reason))?, reason::section(&reason)))
+        Some(format!("{} ({}).", reason::clause(*server, event, Some(&reason), Naming::IDS)?, reason::section(&reason)))
     }
 
     /// Converts a record to a cause.
