@@ -89,7 +89,7 @@ fn holds(words: &[&str], view: &View) -> Option<bool> {
         {
             is(name, &leads)
         }
-        [name, "crashes", ..] | [name, "is", "down", ..] if is_server(name) => {
+        [name, "crashes", ..] | [name, "has", "crashed", ..] if is_server(name) => {
             is(name, &|server| server.role.is_none())
         }
         [name, "restarts", ..] | [name, "is", "back", ..] if is_server(name) => {
