@@ -100,6 +100,24 @@ test(`three tabs with reloads lose no work (RAFTARIUM_SEED=${SEED})`, async (t) 
   }
 });
 
+test("the button that resets the exam appears only after the rows above it", async (t) => {
+  const [tab] = await openTabs(t, 1);
+  await tab.answerExercise("16-a-lost-vote", "Nobody can win");
+  await tab.showMap();
+  await tab.page.evaluate(() => {
+    const countRows = () => {
+      const dialog = document.querySelector("dialog.result:has(.actions)");
+      globalThis.firstRows ??= dialog?.querySelectorAll("tr").length;
+    };
+    new MutationObserver(countRows).observe(document.body, { childList: true, subtree: true });
+  });
+
+  await tab.button("Result of the exam").click();
+  await tab.button("Start again").waitFor();
+
+  assert.equal(await tab.page.evaluate(() => globalThis.firstRows), 12);
+});
+
 test("a tab that has missed all events neither undoes a reset nor erases new work", async (t) => {
   const [stale, other] = await openTabs(t, 2);
   await stale.answerExercise("16-a-lost-vote", "Nobody can win");

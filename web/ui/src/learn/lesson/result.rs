@@ -26,13 +26,13 @@ pub(crate) struct Props {
 pub(crate) fn ExamResult(props: &Props) -> Html {
     let dispatch = use_dispatch();
     let modal = use_modal(on(&dispatch, PanelAction::ShowResult(false)));
-    let exercises = use_state_eq(Vec::<Card>::new);
+    let exercises = use_state_eq(|| None::<Vec<Card>>);
     {
         let exercises = exercises.setter();
         use_effect_with((), move |()| {
             list(Shelf::Lessons, move |cards| {
                 let cards = cards.map(|cards| cards.cards).unwrap_or_default();
-                exercises.set(cards.into_iter().filter(|card| card.group == 1).collect());
+                exercises.set(Some(cards.into_iter().filter(|card| card.group == 1).collect()));
             });
         });
     }
@@ -46,7 +46,7 @@ pub(crate) fn ExamResult(props: &Props) -> Html {
         })
     };
     let answers: Vec<(&Card, Option<bool>)> =
-        exercises.iter().map(|card| (card, props.progress.answer(&card.name))).collect();
+        exercises.iter().flatten().map(|card| (card, props.progress.answer(&card.name))).collect();
     let with = |is: Option<bool>| answers.iter().copied().filter(move |(_, answer)| *answer == is);
     let right = with(Some(true)).count();
     let score = format!("{right} of {} right", answers.len());
@@ -109,15 +109,18 @@ pub(crate) fn ExamResult(props: &Props) -> Html {
                 { modal.close_button() }
             </div>
             <table>{ for rows }</table>
-            <div onclick={leave}>{ super::onward(&dispatch) }</div>
-            <SendResult answers={given} />
-            <div class="actions">
-                <button type="button" class="button" onclick={again}>{ "Start again" }</button>
-                <button type="button" class="button" onclick={save}>{ "Save as JSON" }</button>
-                <button type="button" class="button" onclick={print}>{ "Print" }</button>
-                { to_build(Some(if next.is_some() { "button" } else { "button primary" }), "Build your own Raft") }
-                { next }
-            </div>
+            // The rows arrive later, and would push these buttons away from under the pointer.
+            if exercises.is_some() {
+                <div onclick={leave}>{ super::onward(&dispatch) }</div>
+                <SendResult answers={given} />
+                <div class="actions">
+                    <button type="button" class="button" onclick={again}>{ "Start again" }</button>
+                    <button type="button" class="button" onclick={save}>{ "Save as JSON" }</button>
+                    <button type="button" class="button" onclick={print}>{ "Print" }</button>
+                    { to_build(Some(if next.is_some() { "button" } else { "button primary" }), "Build your own Raft") }
+                    { next }
+                </div>
+            }
         </dialog>
     }
 }
