@@ -65,7 +65,7 @@ test("the stored sample of such a link opens whole", async (t) => {
 
   const { question, causes } = await person.answer();
   assert.equal(question, "Why is entry 2 on S1 not committed?");
-  assert.match(causes.map(({ words }) => words).join("\n"), /^S1 counts entry 2 on 3 of 5 .* a majority, but the entry is from term 2\b/m);
+  assert.match(causes.map(({ words }) => words).join("\n"), /^S1 sees entry 2 confirmed on 3 of 5 .* a majority, but the entry is from term 2\b/m);
   await person.inspector.getByRole("heading", { name: "Entry 2 on S1", exact: true }).waitFor();
   await person.button("Back to 0.295 s, when you asked").waitFor();
   assert.equal(await person.now(), 287);
