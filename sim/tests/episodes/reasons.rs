@@ -201,6 +201,19 @@ fn a_follower_catches_up_only_if_it_has_missed_entries() {
 }
 
 #[test]
+fn a_late_write_to_an_old_leader_lets_nobody_catch_up() {
+    let mut watched = Watched::new(Setup::default());
+    watched.act(Command::Partition { groups: vec![vec![S1, S2]] }, 1);
+    watched.act(Command::TimeOut { server: S4 }, 200);
+    let changes = watched.lines(Topic::Change).len();
+
+    watched.write(1, 1, "x");
+
+    assert!(watched.timeline.view().servers[1].log.iter().any(|entry| entry.id == WRITE), "S2 has the write");
+    assert_eq!(watched.lines(Topic::Change).len(), changes, "{:#?}", watched.finished());
+}
+
+#[test]
 fn a_new_server_is_one_sentence_with_the_new_majority() {
     let mut watched = Watched::new(Setup::default());
     let changes = vec![Change::AddVoter(NodeId(6))];

@@ -6,7 +6,7 @@
 use alloc::format;
 use alloc::vec::Vec;
 
-use raftarium_core::{Event, LogIndex, NodeId};
+use raftarium_core::{Event, LogIndex, NodeId, Term};
 
 use super::Topic;
 use super::servers::Servers;
@@ -26,6 +26,8 @@ struct Absentee {
     server: NodeId,
     /// The end of the leader's log when the follower was last out of reach.
     missed: LogIndex,
+    /// The term of that leader.
+    term: Option<Term>,
     /// The first entry that it has got since.
     first: Option<LogIndex>,
     /// Its latest refusal or deletion.
@@ -70,6 +72,12 @@ impl Absentees {
             // A snapshot has its own sentence.
             TraceEvent::Node { server, event: Event::SnapshotInstalled { .. } } => self.forget(server),
             TraceEvent::Node { server, event: Event::Appended { first, last } } if servers.leads(server).is_none() => {
+                // An old leader on the follower's side of a partition sends other entries with the same indexes.
+                let missed_in = self.find(server)?.term;
+                let sent_in = sender(record, timeline).and_then(|sender| servers.leads(sender));
+                if sent_in.is_some() && sent_in < missed_in {
+                    return None;
+                }
                 return self.append(server, first, last.index);
             }
             _ => {}
@@ -84,7 +92,13 @@ impl Absentees {
     fn note(&mut self, server: NodeId, servers: &Servers) {
         let Some(leader) = servers.leaders().pop() else { return };
         self.forget(server);
-        self.0.push(Absentee { server, missed: servers.last_index(leader), first: None, mismatch: None });
+        self.0.push(Absentee {
+            server,
+            missed: servers.last_index(leader),
+            term: servers.leads(leader),
+            first: None,
+            mismatch: None,
+        });
     }
 
     fn append(&mut self, server: NodeId, first: LogIndex, last: LogIndex) -> Option<CatchUp> {
@@ -109,6 +123,13 @@ impl Absentees {
     fn find(&mut self, server: NodeId) -> Option<&mut Absentee> {
         self.0.iter_mut().find(|absentee| absentee.server == server)
     }
+}
+
+/// Returns the server whose message has caused an event.
+fn sender(event: &Record, timeline: &Timeline) -> Option<NodeId> {
+    let delivery = timeline.record(event.cause?)?;
+    let TraceEvent::Sent { from, .. } = timeline.record(delivery.cause?)?.what else { return None };
+    from.server()
 }
 
 impl CatchUp {
