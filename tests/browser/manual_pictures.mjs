@@ -43,7 +43,7 @@ async function after({ page }, act, at) {
   const runOf = (/** @type {URL} */ url) => url.hash.split("&")[0];
   const before = runOf(new URL(page.url()));
   await act();
-  await page.waitForURL((url) => runOf(url) !== before);
+  await page.waitForURL((/** @type {URL} */ url) => runOf(url) !== before);
   return open(`${runOf(new URL(page.url()))}&at=${at}`);
 }
 

@@ -35,6 +35,7 @@ test("the package contains exactly the necessary files", () => {
     "element/player.js",
     "element/ring.js",
     "element/source.js",
+    "element/steps.js",
     "element/style.js",
     "element/tally.js",
     "element/whiteboard.js",

@@ -46,8 +46,8 @@ test("all forms keep the step of their answer", () => {
 
   assert.deepEqual([early.step, late.step, ask(example("figure-8"), { step: 999 }).step], [4, 16, 16]);
   for (const form of ["toText", "toMarkdown", "toMermaid", "toSVG", "toScenario"]) {
-    assert.doesNotMatch(early[form](), /S5 (wins|leads)/, form);
-    assert.match(late[form](), /S5 (wins|leads)/, form);
+    assert.doesNotMatch(early[form](), /S5 (wins|leads|is elected)/, form);
+    assert.match(late[form](), /S5 (wins|leads|is elected)/, form);
   }
 });
 
