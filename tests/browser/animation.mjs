@@ -130,7 +130,7 @@ async function record(colorScheme) {
     await film.until("wants to lead", WAITING);
     await film.until("The old leader S1", 2);
     await film.hold();
-    await film.until("will never commit");
+    await film.until("is doomed");
     await film.hold();
 
     await press("Heal");

@@ -134,7 +134,7 @@ test("Mermaid draws names, commands and notes as text", async () => {
 test("the strip is XML, and has names, commands and notes as text", async () => {
   for (const { word = "", answer } of [...hostile, ...examples.map((one) => ({ answer: one }))]) {
     const { names, text } = await parseXml(answer.toSVG());
-    assert.deepEqual(without(names, ["svg", "title", "g", "rect", "text"]), [], word);
+    assert.deepEqual(without(names, ["svg", "title", "g", "rect", "path", "text"]), [], word);
     assert.ok(text.includes(squeezed(word)), `${word} is not in ${text}`);
   }
 });
