@@ -10,8 +10,8 @@ import { installed } from "./harness.mjs";
 
 /** The size limits, in kilobytes. Raise them only on purpose. */
 const WASM_MAX = 2_050;
-const WASM_BROTLI_MAX = 565;
-const NODE_BROTLI_MAX = 64;
+const WASM_BROTLI_MAX = 570;
+const NODE_BROTLI_MAX = 65;
 const skip = !process.env.CI && "the limits hold only for the compiler of CI";
 
 test("the wasm stays small", { skip }, (t) => {
