@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use raftarium_kit::{Part, test_in_two_parts};
 use raftarium_sim::core::{Instant, NodeId, Role};
+use raftarium_sim::story::violation_after;
 use raftarium_sim::{
     Address, Answer, Check, ClientId, Command, CommandError, KeyOutput, Op, Pace, PacketAct, PacketId, ReadBy, Record,
     RequestStatus, Retries, Rule, Setup, Timeline, TraceEvent, View,
@@ -175,6 +176,21 @@ fn a_stale_unchecked_read_breaks_linearizability_6_4() {
         "no order of the requests for x explains the answer to R2. A possible order without it: first, x has no value; \
          after R0, x is 1; after R1, x is 2"
     );
+}
+
+#[test]
+fn a_violation_describes_its_requests_and_keeps_a_value_that_looks_like_a_request() {
+    let mut timeline = started(Setup::default());
+    ask(&mut timeline, 1, None, put("R1"));
+    told(&mut timeline);
+    let old = cut_off(&mut timeline);
+    ask(&mut timeline, 2, Some(old), read(ReadBy::Nothing));
+    told(&mut timeline);
+
+    let after = timeline.world().violations()[0].after;
+    let text = violation_after(timeline.world(), after).expect("the read is stale");
+    assert!(text.contains("the answer to C2’s “read x"), "{text}");
+    assert!(text.contains("after C1’s “put x=R1”, x is R1; after C1’s “put x=1”"), "{text}");
 }
 
 #[test]

@@ -4,7 +4,7 @@ use std::num::NonZeroU64;
 use std::time::Duration;
 
 use raftarium_sim::core::{Instant, NodeId, Role, Settings};
-use raftarium_sim::story::{sentence, sentence_in, with_requests};
+use raftarium_sim::story::{sentence, sentence_in};
 use raftarium_sim::{ClientId, Command, DiskSettings, LinkSettings, Op, PacketClass, Setup, Timeline};
 
 /// Returns a run of `servers` after a second, when there is a leader.
@@ -90,7 +90,11 @@ fn a_story_names_a_request_by_its_client_and_operation() {
     let mut timeline = settled(3);
     let op = Op::Get { key: "k1".into() };
     timeline.dispatch(Command::Request { client: ClientId(2), server: None, op }).expect("it waits for nothing");
-    let named = with_requests("no order explains the answer to R0; R0, R7 and Rx stay", &timeline.view().requests);
+    #[expect(deprecated, reason = "the released function must keep working")]
+    let named = raftarium_sim::story::with_requests(
+        "no order explains the answer to R0; R0, R7 and Rx stay",
+        &timeline.view().requests,
+    );
     assert_eq!(named, "no order explains the answer to C2’s “get k1”; C2’s “get k1”, R7 and Rx stay");
 }
 

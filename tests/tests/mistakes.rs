@@ -22,7 +22,7 @@ use std::time::{Duration, Instant as Clock};
 use raftarium_sim::core::{Harm, Mistake};
 use raftarium_sim::gallery::{Gallery, GalleryMistake};
 use raftarium_sim::scenario::{Group, Scenario};
-use raftarium_sim::story::with_requests;
+use raftarium_sim::story::violation_after;
 use raftarium_sim::swarm::{self, Catch};
 use raftarium_sim::{Broken, Finding, Rule, Run, Timeline, Trial, shrink_by};
 
@@ -244,7 +244,7 @@ fn is_harm(mistake: Mistake, broken: Broken) -> bool {
 fn look(trial: &Trial, finding: &Finding) -> String {
     let mut timeline = Timeline::replay(trial.run.clone()).expect("valid");
     timeline.seek(finding.at);
-    sentence(&with_requests(&finding.story, &timeline.view().requests))
+    sentence(violation_after(timeline.world(), finding.after).as_ref().unwrap_or(&finding.story))
 }
 
 /// Converts `text` to a sentence.

@@ -48,8 +48,8 @@ fn what_happened(trial: &Trial, found: &Found) -> String {
         timeline.seek(finding.at);
         timeline
     });
-    let requests = timeline.as_ref().map(|timeline| timeline.view().requests).unwrap_or_default();
-    let found_story = story::with_requests(&finding.story, &requests);
+    let described = timeline.as_ref().ok().and_then(|timeline| story::violation_after(timeline.world(), finding.after));
+    let found_story = described.as_ref().unwrap_or(&finding.story);
     let _ = writeln!(text, "{}  {found_story}", story::seconds(finding.at));
     let _ = writeln!(text, "Servers: {}. Seed: {}. Trace: {}.", list(&finding.servers), found.seed, found.hash);
     let Ok(timeline) = timeline else { return text };

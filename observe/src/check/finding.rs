@@ -102,12 +102,47 @@ pub struct Finding {
     /// Whether the step shows that the server lacks the entry before those of the request.
     #[serde(skip)]
     pub(super) lacks_previous: bool,
+    /// The parts of `story`. They are boxed, because every check returns a finding as its error.
+    #[serde(skip)]
+    pub(super) clause: Box<Clause>,
+}
+
+/// The name of a server, and what it did.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Clause {
+    pub(super) subject: String,
+    pub(super) did: String,
+}
+
+impl Clause {
+    fn text(&self) -> String {
+        format!("{} {}", self.subject, self.did)
+    }
 }
 
 impl Finding {
-    pub(super) fn new(rule: Rule, line: usize, server: Server, story: String) -> Self {
+    pub(super) fn new(rule: Rule, line: usize, server: Server, clause: Clause) -> Self {
+        let story = clause.text() + ".";
         let harm = rule.harm().to_owned();
-        Self { rule, line, server, story, harm, contradicts: None, cause: None, mistake: None, lacks_previous: false }
+        Self {
+            rule,
+            line,
+            server,
+            story,
+            harm,
+            contradicts: None,
+            cause: None,
+            mistake: None,
+            lacks_previous: false,
+            clause: Box::new(clause),
+        }
+    }
+
+    /// Returns the step as a clause, for use inside another sentence.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn clause(&self) -> String {
+        self.clause.text()
     }
 
     pub(super) fn against(self, line: usize) -> Self {

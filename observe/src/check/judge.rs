@@ -6,7 +6,7 @@ use super::commits::Commits;
 use super::elections::Ballot;
 use super::etcd::Steps;
 use super::event::{Event, Format, LATE, Server, Test, Voters};
-use super::finding::{Doubt, Excuse, Finding, Rule, Verdict};
+use super::finding::{Clause, Doubt, Excuse, Finding, Rule, Verdict};
 use super::history::{History, Place};
 use super::logs::Logs;
 use super::servers::Known;
@@ -96,7 +96,12 @@ impl<'a> Judge<'a> {
 
     /// Returns a finding in the current line. `did` follows the name of the server.
     pub(super) fn finding(&self, rule: Rule, server: Server, did: &str) -> Finding {
-        Finding::new(rule, self.event.line, server, format!("{} {did}.", self.name(server)))
+        Finding::new(
+            rule,
+            self.event.line,
+            server,
+            Clause { subject: self.name(server).to_owned(), did: did.to_owned() },
+        )
     }
 
     /// Returns the following events of the current server.

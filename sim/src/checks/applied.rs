@@ -1,10 +1,10 @@
 //! State Machine Safety (§5.4.3).
 
-use alloc::format;
 use alloc::vec;
 
 use raftarium_core::{Entry, EntryId, LogIndex, NodeId};
 
+use super::breach::{Breach, Conflict};
 use super::{Finding, is_same};
 use crate::model::history::ByIndex;
 use crate::model::rule::Rule;
@@ -38,10 +38,7 @@ impl Applied {
         (known.id != entry.id || !is_same(&known.payload, &entry.payload)).then(|| Finding {
             rule: Rule::StateMachineSafety,
             servers: vec![*first, server],
-            story: format!(
-                "{first} applied entry {}, but {server} applied entry {} at the same index",
-                known.id, entry.id
-            ),
+            breach: Breach::Pair(*first, server, Conflict::Applied { first: known.id, second: entry.id }),
         })
     }
 }

@@ -1,6 +1,5 @@
 //! One Change at a Time, and Changes Keep a Majority (§4.1 and §4.2.1 of the dissertation).
 
-use alloc::format;
 use alloc::vec;
 use alloc::vec::Vec;
 
@@ -8,6 +7,7 @@ use raftarium_core::sorted::Sorted;
 use raftarium_core::{Entry, LogIndex, Membership, Node, NodeId, Payload};
 
 use super::Finding;
+use super::breach::{Breach, Misstep};
 use crate::model::rule::Rule;
 
 /// The uncommitted membership changes in the logs, as of the last check.
@@ -36,10 +36,9 @@ impl Changes {
         let found = (pending.len() > 1 && pending.len() > before).then(|| Finding {
             rule: Rule::OneChangeAtATime,
             servers: vec![id],
-            story: format!(
-                "{id} has two membership changes that are not committed, at entries {} and {}",
-                pending[pending.len() - 2],
-                pending[pending.len() - 1]
+            breach: Breach::Server(
+                id,
+                Misstep::TwoChanges { first: pending[pending.len() - 2], second: pending[pending.len() - 1] },
             ),
         });
         if pending.is_empty() {
@@ -84,11 +83,7 @@ pub(super) fn keeps_majority<'n>(leader: &Node, nodes: impl Iterator<Item = &'n 
     let stops = |voters: &&[NodeId]| 2 * voters.iter().filter(lacks).count() >= voters.len().max(1);
     let voters = [membership.voters(), membership.outgoing()].into_iter().find(stops)?;
     let (id, waiting) = (leader.id(), voters.iter().copied().filter(|voter| lacks(&voter)).collect::<Vec<_>>());
-    let story = format!(
-        "{id} accepted a membership with {} voters, of which {} still need a snapshot",
-        voters.len(),
-        waiting.len()
-    );
+    let breach = Breach::Server(id, Misstep::VotersNotReady { voters: voters.len(), waiting: waiting.len() });
     let servers = core::iter::once(id).chain(waiting).collect();
-    Some(Finding { rule: Rule::ChangesKeepMajority, servers, story })
+    Some(Finding { rule: Rule::ChangesKeepMajority, servers, breach })
 }

@@ -2,8 +2,6 @@
 //! dissertation).
 
 use alloc::collections::BTreeMap;
-use alloc::format;
-use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 
@@ -11,13 +9,13 @@ use raftarium_core::sessions::{Sequence, SessionId};
 use raftarium_core::{EntryId, NodeId};
 
 use super::Finding;
-use crate::checks::linear::{ClientHistory, Flaw, Origin, Placed, Verdict, Witness};
+use super::breach::{Breach, Misstep};
+use crate::checks::linear::{ClientHistory, Origin, Verdict};
 use crate::model::key::{KeyOp, KeyOutcome};
 use crate::model::kv::Effect;
 use crate::model::op::Op;
 use crate::model::request::RequestId;
 use crate::model::rule::Rule;
-use crate::model::text::shorten;
 
 /// The number of session commands to remember. Those of the oldest sessions are forgotten first.
 const COMMANDS_MAX: usize = 8_192;
@@ -46,9 +44,7 @@ impl Clients {
         (first != entry).then(|| Finding {
             rule: Rule::ExactlyOnce,
             servers: vec![server],
-            story: format!(
-                "{server} applied command {sequence} of {session} twice: as entry {first} and as entry {entry}"
-            ),
+            breach: Breach::Server(server, Misstep::AppliedTwice { session, sequence, first, second: entry }),
         })
     }
 
@@ -69,11 +65,11 @@ impl Clients {
         outcome: &KeyOutcome,
         origin: Option<Origin>,
     ) -> Vec<Finding> {
-        let finding = |flaw| {
+        let finding = |anomaly| {
             let servers = server.into_iter().collect();
-            Finding { rule: Rule::Linearizability, servers, story: story(flaw) }
+            Finding { rule: Rule::Linearizability, servers, breach: Breach::Answer(id, anomaly) }
         };
-        self.history.returned(id, outcome, origin).into_iter().map(finding).collect()
+        self.history.check_return(id, outcome, origin).into_iter().map(finding).collect()
     }
 
     /// Returns the number of keys without a verdict, plus the number of requests for keys that are not watched.
@@ -82,36 +78,4 @@ impl Clients {
         let keys = self.history.keys().into_iter().filter(|key| open(key.verdict)).count();
         self.history.unwatched() + u64::try_from(keys).unwrap_or(u64::MAX)
     }
-}
-
-fn story(flaw: Flaw) -> String {
-    match flaw {
-        Flaw::Log { request: _, story } => story,
-        Flaw::Key { key, request, witness: None } => {
-            format!("no order of the requests for {key} explains the answer to R{}", request.0)
-        }
-        Flaw::Key { key, request: _, witness: Some(witness) } => explained(&key, &witness),
-    }
-}
-
-/// Describes a return that no order explains, and an order that explains the returns before it.
-fn explained(key: &str, witness: &Witness) -> String {
-    let is = |value: &Option<String>| value.as_ref().map_or("has no value".into(), |it| format!("is {}", shorten(it)));
-    let mut steps = format!("first, {key} {}", is(&witness.start));
-    let mut before = &witness.start;
-    for Placed { id, output, after } in &witness.order {
-        if *id == witness.culprit {
-            steps += &format!("; R{} should return {}", id.0, shorten(output));
-        } else if after != before {
-            // The entries in the initial logs have the highest numbers.
-            let by = if id.0 > u32::MAX / 2 { "an initial entry".into() } else { format!("R{}", id.0) };
-            steps += &format!("; after {by}, {key} {}", is(after));
-        }
-        before = after;
-    }
-    let tried = if witness.complete { "" } else { " (not all orders were tried)" };
-    format!(
-        "no order of the requests for {key} explains the answer to R{}{tried}. A possible order without it: {steps}",
-        witness.culprit.0
-    )
 }

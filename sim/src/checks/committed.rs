@@ -1,6 +1,5 @@
 //! Leader Completeness (§5.4).
 
-use alloc::format;
 use alloc::vec;
 use alloc::vec::Vec;
 
@@ -8,6 +7,7 @@ use raftarium_core::sorted::Sorted;
 use raftarium_core::{EntryId, LogIndex, Node, NodeId, Role, Term};
 
 use super::Finding;
+use super::breach::{Breach, Conflict};
 use crate::model::history::History;
 use crate::model::rule::Rule;
 
@@ -85,7 +85,7 @@ impl Committed {
                 Some(known) if known.id != entry.id => findings.push(Finding {
                     rule: Rule::StateMachineSafety,
                     servers: vec![known.by, id],
-                    story: format!("{} committed entry {}, but {id} committed entry {}", known.by, known.id, entry.id),
+                    breach: Breach::Pair(known.by, id, Conflict::Committed { first: known.id, second: entry.id }),
                 }),
                 // The entry is known, or earlier ones were never seen to be committed. Only a broken rule causes such a
                 // gap.
@@ -106,12 +106,10 @@ fn missing(leader: &Node, entry: Entry) -> Option<Finding> {
     (must_have && !leader.log().contains(entry.id)).then(|| Finding {
         rule: Rule::LeaderCompleteness,
         servers: vec![entry.by, leader.id()],
-        story: format!(
-            "entry {} was committed in term {} by {}, but {}, the leader of term {term}, does not have it",
-            entry.id,
-            entry.in_term,
+        breach: Breach::Pair(
             entry.by,
-            leader.id()
+            leader.id(),
+            Conflict::LeaderLacks { entry: entry.id, committed_in: entry.in_term, term },
         ),
     })
 }

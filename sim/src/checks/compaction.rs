@@ -1,12 +1,12 @@
 //! Snapshots Are Needed (§7).
 
-use alloc::format;
 use alloc::vec;
 
 use raftarium_core::sorted::Sorted;
 use raftarium_core::{Body, Entry, LogIndex, Message, Node, NodeId, Payload};
 
 use super::Finding;
+use super::breach::{Breach, Misstep};
 use crate::model::rule::Rule;
 
 /// The snapshots that followers have requested.
@@ -37,10 +37,7 @@ impl Compaction {
         (!many && !large && !requested).then(|| Finding {
             rule: Rule::SnapshotsAreNeeded,
             servers: vec![id],
-            story: format!(
-                "{id} asks for a snapshot of {count} new entries with {bytes} bytes, but they reach no limit, and no \
-                 follower needs it"
-            ),
+            breach: Breach::Server(id, Misstep::NeedlessSnapshot { count, bytes }),
         })
     }
 }

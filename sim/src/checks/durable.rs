@@ -3,16 +3,15 @@
 //! A server whose disk was wiped or damaged is out of service until somebody starts it with an empty disk. Until then,
 //! it cannot help to elect a leader that lacks committed entries. The rule therefore allows a minority of such servers.
 
-use alloc::format;
 use alloc::vec;
 use alloc::vec::Vec;
 
 use raftarium_core::{DurableState, EntryId, LogIndex, Membership, Node, NodeId};
 
 use super::Finding;
+use super::breach::Breach;
 use super::committed::Committed;
 use crate::model::rule::Rule;
-use crate::model::text::list;
 
 /// The actual content of a disk, which can differ from the disk's own claims.
 #[derive(Clone, Copy, Debug)]
@@ -97,22 +96,10 @@ impl Durable {
 }
 
 fn finding(server: Option<NodeId>, last: EntryId, whole: &[NodeId], membership: &Membership) -> Finding {
-    let on = match whole {
-        [] => "no server has it".into(),
-        [only] => format!("only {only} has it"),
-        [..] => format!("only {} have it", list(whole)),
-    };
     Finding {
         rule: Rule::CommittedIsDurable,
         servers: server.map_or_else(Vec::new, |id| vec![id]),
-        story: format!(
-            "entry {last} is committed, but {on} on disk; it needs a majority of {}",
-            if membership.is_joint() {
-                format!("{}, and a majority of {}", list(membership.voters()), list(membership.outgoing()))
-            } else {
-                list(membership.voters())
-            }
-        ),
+        breach: Breach::NotDurable { entry: last, holders: whole.to_vec(), membership: membership.clone() },
     }
 }
 

@@ -1,12 +1,12 @@
 //! Handover Is Complete (§3.10 of the dissertation).
 
-use alloc::format;
 use alloc::vec;
 use alloc::vec::Vec;
 
 use raftarium_core::{Body, Message, Node, NodeId, Term};
 
 use super::Finding;
+use super::breach::{Breach, Conflict};
 use crate::model::rule::Rule;
 
 /// The leadership transfers that began in the current event: leader, target and term.
@@ -37,10 +37,7 @@ impl Handovers {
                 findings.push(Finding {
                     rule: Rule::HandoverIsComplete,
                     servers: vec![from, to],
-                    story: format!(
-                        "{from} transferred its leadership of term {term} to {to}, but entry {committed} is committed, \
-                         and the log of {to} ends at {has}"
-                    ),
+                    breach: Breach::Pair(from, to, Conflict::EarlyHandover { term, committed, last: has }),
                 });
             }
         }

@@ -1,12 +1,12 @@
 //! Election Safety (§5.2).
 
-use alloc::format;
 use alloc::vec;
 
 use raftarium_core::sorted::Sorted;
 use raftarium_core::{Node, NodeId, Role, Term};
 
 use super::Finding;
+use super::breach::{Breach, Conflict};
 use crate::model::rule::Rule;
 
 /// The first leader of each term.
@@ -25,7 +25,7 @@ impl Leaders {
         (first != id).then(|| Finding {
             rule: Rule::ElectionSafety,
             servers: vec![first, id],
-            story: format!("{first} and {id} were both elected in term {term}"),
+            breach: Breach::Pair(first, id, Conflict::BothElected { term }),
         })
     }
 
@@ -35,7 +35,7 @@ impl Leaders {
         Some(Finding {
             rule: Rule::LeasesAreExclusive,
             servers: vec![id, other],
-            story: format!("{id} has a lease in term {term}, but {other} was elected in term {later}"),
+            breach: Breach::Pair(id, other, Conflict::ElectedDuringLease { term, later }),
         })
     }
 }

@@ -1,11 +1,11 @@
 //! Log Matching and Leader Append-Only (§5.3).
 
-use alloc::format;
 use alloc::vec;
 use alloc::vec::Vec;
 
 use raftarium_core::{Entry, EntryId, LogIndex, Node, NodeId, Payload, Role, Term};
 
+use super::breach::{Breach, Conflict, Misstep};
 use super::{Finding, is_same};
 use crate::model::history::ByIndex;
 use crate::model::rule::Rule;
@@ -75,10 +75,9 @@ impl Logs {
             findings.push(Finding {
                 rule: Rule::LeaderAppendOnly,
                 servers: vec![node.id()],
-                story: format!(
-                    "{} is the leader of term {term}, but deleted entry {} from its log",
+                breach: Breach::Server(
                     node.id(),
-                    seen.base.0 + same as u64 + 1
+                    Misstep::DeletedAsLeader { term, index: LogIndex(seen.base.0 + same as u64 + 1) },
                 ),
             });
         }
@@ -116,10 +115,7 @@ fn matches(all: &mut ByIndex<Vec<(Term, Known)>>, server: NodeId, before: Term, 
     (!agrees).then(|| Finding {
         rule: Rule::LogMatching,
         servers: vec![known.first, server],
-        story: format!(
-            "{} and {server} both have entry {}, but their logs differ there or before",
-            known.first, entry.id
-        ),
+        breach: Breach::Pair(known.first, server, Conflict::LogsDiffer { entry: entry.id }),
     })
 }
 

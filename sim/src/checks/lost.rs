@@ -1,11 +1,11 @@
 //! Nothing Goes Back, between servers: a leader must not report entries as lost that the follower still has.
 
-use alloc::format;
 use alloc::vec;
 use alloc::vec::Vec;
 
 use raftarium_core::{LogIndex, NodeId};
 
+use super::breach::{Breach, Conflict};
 use super::{DiskLook, Finding};
 use crate::model::rule::Rule;
 
@@ -35,8 +35,8 @@ impl Lost {
                 disk.server == peer && !disk.gone && end.min(disk.reliable) >= acknowledged
             };
             if disks.clone().any(|disk| has(&disk)) {
-                let story = format!("{leader} treats entry {acknowledged} of {peer} as lost, but {peer} still has it");
-                findings.push(Finding { rule: Rule::NothingGoesBack, servers: vec![leader], story });
+                let breach = Breach::Pair(leader, peer, Conflict::NotLost { index: acknowledged });
+                findings.push(Finding { rule: Rule::NothingGoesBack, servers: vec![leader], breach });
             }
         }
     }

@@ -5,6 +5,7 @@
 //! reports a violation even if the cause lies outside Raft, such as a disk that loses durable writes.
 
 mod applied;
+mod breach;
 mod changes;
 mod clients;
 mod committed;
@@ -23,8 +24,7 @@ mod tests;
 mod transfers;
 mod votes;
 
-use alloc::format;
-use alloc::string::String;
+use alloc::string::ToString;
 use alloc::vec;
 use alloc::vec::Vec;
 use core::num::NonZeroU32;
@@ -41,6 +41,8 @@ use crate::model::request::RequestId;
 use crate::model::rule::{Check, Rule};
 
 use applied::Applied;
+pub(crate) use breach::Breach;
+use breach::Misstep;
 use changes::Changes;
 use clients::Clients;
 use committed::Committed;
@@ -62,7 +64,7 @@ use votes::Votes;
 pub(crate) struct Finding {
     pub(crate) rule: Rule,
     pub(crate) servers: Vec<NodeId>,
-    pub(crate) story: String,
+    pub(crate) breach: Breach,
 }
 
 /// Whether two entries have the same content. Recordings can replace commands with zeros, and those fit any command of the
@@ -213,8 +215,8 @@ impl Checks {
 
     /// Reports that `server` refused a correct report from its host.
     pub(crate) fn report_refused(&mut self, server: NodeId, error: &ReportError) {
-        let story = format!("{server} refused a correct report from its host: {error}");
-        self.findings.push(Finding { rule: Rule::ReportsAreAccepted, servers: vec![server], story });
+        let breach = Breach::Server(server, Misstep::RefusedReport { error: error.to_string() });
+        self.findings.push(Finding { rule: Rule::ReportsAreAccepted, servers: vec![server], breach });
     }
 
     /// Records the claim of `leader` that `peer` has lost acknowledged entries.

@@ -1,7 +1,5 @@
 //! Nothing Goes Back (Figure 2, §5.1, §5.3).
 
-use alloc::format;
-use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 
@@ -11,6 +9,7 @@ use raftarium_core::{
 };
 
 use super::Finding;
+use super::breach::{Breach, Conflict, Misstep};
 use crate::model::rule::Rule;
 
 /// The highest terms and indexes seen so far on each server.
@@ -66,26 +65,24 @@ impl Monotonic {
     pub(super) fn check(&mut self, node: &Node, findings: &mut Vec<Finding>) {
         let (id, state) = (node.id(), node.hard_state());
         let seen = self.servers.entry(id).or_default();
-        let mut found = |story: String| {
-            findings.push(Finding { rule: Rule::NothingGoesBack, servers: vec![id], story });
+        let mut found = |breach: Breach| {
+            findings.push(Finding { rule: Rule::NothingGoesBack, servers: vec![id], breach });
         };
         let leads = node.role() == Role::Leader;
         match seen.life.as_mut().filter(|life| life.boot == node.boot()) {
             Some(life) => {
                 if state.term < life.term {
-                    found(format!("{id} went back from term {} to term {}", life.term, state.term));
+                    found(Breach::Server(id, Misstep::TermWentBack { before: life.term, now: state.term }));
                 }
                 if state.commit < life.commit {
-                    found(format!("the commit index of {id} went back from {} to {}", life.commit, state.commit));
+                    found(Breach::Server(id, Misstep::CommitWentBack { before: life.commit, now: state.commit }));
                 }
                 let led = life.leads && leads && life.term == state.term;
                 for follower in node.followers().iter().filter(|_| led) {
                     let (peer, now) = (follower.id(), follower.matched());
                     let before = life.matched.iter().find(|(known, _)| *known == peer);
                     if let Some((_, before)) = before.filter(|(_, before)| *before > now) {
-                        found(format!(
-                            "{id} knew that {peer} has the log up to entry {before}, but now only up to {now}"
-                        ));
+                        found(Breach::Pair(id, peer, Conflict::MatchWentBack { before: *before, now }));
                     }
                 }
                 (life.term, life.commit, life.leads) = (state.term, state.commit, leads);
@@ -93,14 +90,11 @@ impl Monotonic {
             }
             None => {
                 if state.term < seen.told {
-                    found(format!("{id} was in term {}, but restarted in term {}", seen.told, state.term));
+                    found(Breach::Server(id, Misstep::ForgotTerm { before: seen.told, now: state.term }));
                 }
                 let (last, (term, index)) = (node.log().last().index, seen.acknowledged);
                 if state.term == term && last < index {
-                    found(format!(
-                        "{id} acknowledged the entries up to {index} in term {term}, but restarted in that term with a \
-                         log that ends at {last}"
-                    ));
+                    found(Breach::Server(id, Misstep::ForgotEntries { acknowledged: index, term, last }));
                 }
                 let mut life =
                     Life { boot: node.boot(), term: state.term, commit: state.commit, leads, matched: Vec::new() };

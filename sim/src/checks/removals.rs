@@ -1,12 +1,12 @@
 //! Removals Are Real (§4.2.3 of the dissertation).
 
-use alloc::format;
 use alloc::vec;
 
 use raftarium_core::sorted::{Sorted, SortedSet};
 use raftarium_core::{Body, EntryId, Message, Node, NodeId, Outcome, Resolution, UnknownReason};
 
 use super::Finding;
+use super::breach::{Breach, Conflict, Misstep};
 use crate::model::rule::Rule;
 
 /// The removals that servers have reported to their hosts.
@@ -39,11 +39,11 @@ impl Removals {
     pub(super) fn check<'n>(&mut self, node: &Node, nodes: impl Iterator<Item = &'n Node>) -> Option<Finding> {
         let (id, leader) = (node.id(), self.leader.take());
         let gave_up = core::mem::take(&mut self.gave_up);
-        let found = |story| Some(Finding { rule: Rule::RemovalsAreReal, servers: vec![id], story });
+        let found = |breach| Some(Finding { rule: Rule::RemovalsAreReal, servers: vec![id], breach });
         let Some(at) = node.removed_at() else {
             self.reported.remove(&id);
             if gave_up && !self.removed.contains(&id) {
-                return found(format!("{id} gave up a proposal because of its removal, but was never removed"));
+                return found(Breach::Server(id, Misstep::NeverRemoved));
             }
             return None;
         };
@@ -52,14 +52,11 @@ impl Removals {
         }
         self.removed.insert(id);
         if let Some(leader) = leader {
-            return found(format!(
-                "{id} reports its removal by entry {}, but {leader} still sends it entries",
-                at.index
-            ));
+            return found(Breach::Pair(id, leader, Conflict::StillFollows { removal: at.index }));
         }
         let mut known = nodes.filter(|node| node.log().contains(at)).filter_map(|node| node.membership_at(at.index));
         let is_member = known.next().is_some_and(|membership| membership.has(id));
-        is_member.then(|| found(format!("{id} reports its removal by entry {}, but is a member there", at.index)))?
+        is_member.then(|| found(Breach::Server(id, Misstep::StillMember { index: at.index })))?
     }
 
     /// Ends an event that changed no server.

@@ -1,12 +1,12 @@
 //! Equal States (§2) and Snapshot Is a Prefix (§7).
 
-use alloc::format;
 use alloc::vec;
 
 use raftarium_core::{Entry, EntryId, LogIndex, NodeId, Payload};
 
 use super::Finding;
 use super::applied::Applied;
+use super::breach::{Breach, Misstep};
 use crate::model::history::History;
 use crate::model::kv::Kv;
 use crate::model::rule::Rule;
@@ -49,7 +49,7 @@ impl States {
         (expected != kv.fingerprint()).then(|| Finding {
             rule: Rule::EqualStates,
             servers: vec![server],
-            story: format!("the state of {server} after entry {index} does not match the entries that it has applied"),
+            breach: Breach::Server(server, Misstep::WrongState { index }),
         })
     }
 
@@ -61,17 +61,17 @@ impl States {
         data: &[u8],
         applied: &Applied,
     ) -> Option<Finding> {
-        let story = match applied.at(last.index) {
-            None => format!("{server} has a snapshot up to entry {last}, but no server has applied that entry"),
+        let breach = match applied.at(last.index) {
+            None => Breach::Server(server, Misstep::SnapshotNotApplied { last }),
             Some(known) if known != last => {
-                format!("{server} has a snapshot up to entry {last}, but the servers applied entry {known} there")
+                Breach::Server(server, Misstep::SnapshotOfOtherEntry { last, applied: known })
             }
             Some(_) if self.after(last.index).is_some_and(|expected| fingerprint(data) != Some(expected)) => {
-                format!("{server} has a snapshot up to entry {last}, but it does not match the entries up to there")
+                Breach::Server(server, Misstep::WrongSnapshot { last })
             }
             Some(_) => return None,
         };
-        Some(Finding { rule: Rule::SnapshotIsPrefix, servers: vec![server], story })
+        Some(Finding { rule: Rule::SnapshotIsPrefix, servers: vec![server], breach })
     }
 
     fn after(&self, index: LogIndex) -> Option<u64> {

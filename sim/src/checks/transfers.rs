@@ -1,12 +1,12 @@
 //! Transfers Go On (§7).
 
-use alloc::format;
 use alloc::vec;
 
 use raftarium_core::sorted::Sorted;
 use raftarium_core::{Body, EntryId, Message, NodeId, Term};
 
 use super::Finding;
+use super::breach::{Breach, Conflict};
 use crate::model::rule::Rule;
 
 /// The number of needless repetitions of a part that breaks the rule. A repetition is needless if the follower has
@@ -57,9 +57,7 @@ impl Transfers {
         (times == TIMES_MAX).then(|| Finding {
             rule: Rule::TransfersGoOn,
             servers: vec![leader, follower],
-            story: format!(
-                "{leader} keeps sending its snapshot from byte {offset}, but {follower} needs it from byte {has}"
-            ),
+            breach: Breach::Pair(leader, follower, Conflict::WrongOffset { sent: offset, needed: has }),
         })
     }
 }

@@ -1,12 +1,12 @@
 //! One Vote Per Term (§5.2).
 
-use alloc::format;
 use alloc::vec;
 
 use raftarium_core::sorted::Sorted;
 use raftarium_core::{Ballot, Body, Message, NodeId, Term, VoteReply, VoteRequest};
 
 use super::Finding;
+use super::breach::{Breach, Misstep};
 use crate::model::rule::Rule;
 
 /// Each server's vote in each term, according to the messages that it sent.
@@ -33,7 +33,7 @@ impl Votes {
         (first != candidate).then(|| Finding {
             rule: Rule::OneVotePerTerm,
             servers: vec![voter],
-            story: format!("{voter} voted for both {first} and {candidate} in term {term}"),
+            breach: Breach::Server(voter, Misstep::VotedTwice { first, second: candidate, term }),
         })
     }
 }

@@ -146,19 +146,18 @@ impl Standing {
     }
 
     fn commitment(self, has_leader: bool) -> String {
-        let rule = COMMIT_RULE.trim_end_matches('.');
         match self.fate {
             _ if self.committed => {
                 "Committed means that a leader has counted enough copies, so servers may apply the entry.".into()
             }
             Fate::Safe if has_leader => {
-                format!("Safe is not yet committed, so no server may apply it. {rule} (§5.4.2).")
+                format!("Safe is not yet committed, so no server may apply it (§5.4.2). {COMMIT_RULE}")
             }
             Fate::Safe => String::from(
                 "Safe is not the same as committed. The logs don't show whether a leader has counted the copies, and only then \
                  may servers apply it (§5.4.2).",
             ),
-            Fate::Open if self.is_on_majority => format!("It is not committed. {rule} (§5.4.2)."),
+            Fate::Open if self.is_on_majority => format!("It is not committed (§5.4.2). {COMMIT_RULE}"),
             Fate::Open | Fate::Doomed => "It is not committed, so no server has applied it.".into(),
             Fate::Unknown => String::new(),
         }

@@ -22,12 +22,13 @@ pub(crate) mod stream;
 pub(crate) mod view;
 
 use alloc::boxed::Box;
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::time::Duration;
 
 use raftarium_core::{Config, Instant, Membership, Message, Node, NodeId, Settings};
 
-use crate::checks::Checks;
+use crate::checks::{Breach, Checks};
 use crate::model::address::{Address, ClientId, position};
 use crate::model::attack::{Attack, Protection};
 use crate::model::history::History;
@@ -70,6 +71,8 @@ pub struct World {
     pub(crate) clients: Clients,
     pub(crate) checks: Checks,
     violations: Vec<Violation>,
+    /// The facts of the violations, each with its [`Violation::after`].
+    breaches: Vec<(RecordId, Arc<Breach>)>,
     pub(crate) environment: Environment,
     /// The data beside Raft. `None` until its first change.
     copies: Option<Box<Copies>>,
@@ -120,6 +123,7 @@ impl World {
             clients: Clients::new(&setup),
             checks: Checks::new(setup.servers, setup.sessions_max),
             violations: Vec::new(),
+            breaches: Vec::new(),
             environment: Environment { now: Instant::ZERO, queue, network, recorder },
             protection: Protection::None,
             copies: None,
@@ -211,6 +215,11 @@ impl World {
     #[must_use]
     pub fn violations(&self) -> &[Violation] {
         &self.violations
+    }
+
+    /// Returns the facts of the violation that was found after this record. A script brings its violations without facts.
+    pub(crate) fn breach(&self, after: RecordId) -> Option<&Arc<Breach>> {
+        self.breaches.iter().find(|(record, _)| *record == after).map(|(_, breach)| breach)
     }
 
     /// Returns the clients' requests, oldest first.
@@ -435,9 +444,11 @@ impl World {
         for finding in self.checks.take_findings() {
             let after = RecordId(self.record_count().saturating_sub(1));
             let at = self.now();
-            let violation = Violation { rule: finding.rule, at, after, servers: finding.servers, story: finding.story };
+            let story = finding.breach.story();
+            let violation = Violation { rule: finding.rule, at, after, servers: finding.servers, story };
             self.environment.record(Some(after), TraceEvent::Violated(violation.clone()));
             self.violations.push(violation);
+            self.breaches.push((after, Arc::new(finding.breach)));
         }
     }
 

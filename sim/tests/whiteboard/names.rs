@@ -95,7 +95,7 @@ fn flaws_refusals_and_broken_rules_use_the_given_names() {
         (equal, "alpha wins\nalpha times out", "alpha is already the leader;"),
         (equal, "beta crashes\nalpha wins with beta", "the vote of beta: beta has crashed."),
         (equal, "deliver alpha -> beta", "from alpha to beta."),
-        (equal, twice, "A rule is broken"),
+        (equal, twice, "A rule is broken: alpha and gamma were both elected in term 2."),
     ] {
         let text = check(&format!("{logs}{steps}"));
         assert!(text.contains(words), "{words}\n{text}");

@@ -8,6 +8,7 @@ use raftarium_core::LogIndex;
 use raftarium_core::sorted::Sorted;
 use serde::{Deserialize, Serialize};
 
+use super::anomaly::{Anomaly, numbered};
 use super::log::LogCheck;
 use super::online::KeyCheck;
 use super::search::Witness;
@@ -161,15 +162,24 @@ impl ClientHistory {
 
     /// Records the outcome of a request, and returns the violations that it reveals.
     pub fn returned(&mut self, id: RequestId, outcome: &KeyOutcome, origin: Option<Origin>) -> Vec<Flaw> {
+        let flaw = |anomaly: Anomaly| match anomaly {
+            Anomaly::NoOrder { key, witness } => Flaw::Key { key, request: id, witness },
+            _ => Flaw::Log { request: id, story: anomaly.text(id, &numbered) },
+        };
+        self.check_return(id, outcome, origin).into_iter().map(flaw).collect()
+    }
+
+    /// Works like [`Self::returned`], but returns the facts of each violation.
+    pub(crate) fn check_return(&mut self, id: RequestId, outcome: &KeyOutcome, origin: Option<Origin>) -> Vec<Anomaly> {
         self.place += 1;
-        let mut flaws = Vec::new();
+        let mut anomalies = Vec::new();
         if let KeyOutcome::Returned(output) = outcome {
             let compared = match origin {
-                Some(Origin::Entry(index)) => self.log.answered(id, index, output),
-                Some(Origin::Read(index)) => self.log.read(id, index, output),
+                Some(Origin::Entry(index)) => self.log.check_answer(id, index, output),
+                Some(Origin::Read(index)) => self.log.check_read(id, index, output),
                 None => Ok(()),
             };
-            flaws.extend(compared.err().map(|story| Flaw::Log { request: id, story }));
+            anomalies.extend(compared.err());
         }
         let key = match outcome {
             // The request may still be answered.
@@ -177,18 +187,18 @@ impl ClientHistory {
             KeyOutcome::Returned(_) | KeyOutcome::Never => self.open.remove(&id),
         };
         let Some((key, watch)) = key.and_then(|key| self.keys.get_mut(&key).map(|watch| (key, watch))) else {
-            return flaws;
+            return anomalies;
         };
         if !watch.goes_on() {
-            return flaws;
+            return anomalies;
         }
         let watch = Arc::make_mut(watch);
         if watch.tell(self.place, id, outcome) == Verdict::Violated {
             let witness = watch.window.explain(id, self.place);
             watch.window = Window::new(None);
-            flaws.push(Flaw::Key { key, request: id, witness });
+            anomalies.push(Anomaly::NoOrder { key, witness });
         }
-        flaws
+        anomalies
     }
 }
 

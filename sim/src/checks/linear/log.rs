@@ -5,7 +5,6 @@
 //! log gives the same answers. Second, no answer names an earlier entry than one that was acknowledged before the call
 //! (Herlihy and Wing, 1990; dissertation §6.3 and §6.4).
 
-use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -13,10 +12,10 @@ use alloc::vec::Vec;
 use raftarium_core::LogIndex;
 use raftarium_core::sorted::Sorted;
 
+use super::anomaly::{Anomaly, numbered};
 use crate::model::footprint::TEXT;
 use crate::model::key::{KeyOp, KeyOutput};
 use crate::model::request::RequestId;
-use crate::model::text::shorten;
 
 /// The number of recent entries that answers can be compared with.
 const ENTRIES_MAX: usize = 1_024;
@@ -120,37 +119,36 @@ impl LogCheck {
     ///
     /// A description of the contradiction between the answer and the log.
     pub fn answered(&mut self, id: RequestId, index: LogIndex, output: &KeyOutput) -> Result<(), String> {
+        self.check_answer(id, index, output).map_err(|anomaly| anomaly.text(id, &numbered))
+    }
+
+    /// Works like [`Self::answered`], but returns the facts of a contradiction.
+    pub(super) fn check_answer(&mut self, id: RequestId, index: LogIndex, output: &KeyOutput) -> Result<(), Anomaly> {
         self.acknowledged = self.acknowledged.max(index);
         if index > self.last {
-            return Err(format!("R{} was answered with entry {index}, which no server has applied", id.0));
+            return Err(Anomaly::NotApplied { index });
         }
         let (Some(asked), Some(entry)) = (self.requests.get_mut(&id), self.entries.get_mut(&index)) else {
             return Ok(());
         };
         let (asked, entry) = (Arc::make_mut(asked), Arc::make_mut(entry));
         if let Some(other) = entry.answered.replace(id).filter(|&other| other != id) {
-            return Err(format!("R{} and R{} were both answered with entry {index}", other.0, id.0));
+            return Err(Anomaly::SharedEntry { index, other });
         }
         if let Some(other) = asked.entry.replace(index).filter(|&other| other != index) {
-            return Err(format!("R{} was applied twice, as entry {other} and as entry {index}", id.0));
+            return Err(Anomaly::AppliedTwice { index, other });
         }
         if (&entry.key, &entry.op) != (&asked.key, &asked.op) {
-            let (theirs, key) = (&entry.op, &entry.key);
-            return Err(format!("R{} was answered with entry {index}, but that entry is “{theirs}” for {key}", id.0));
+            return Err(Anomaly::OtherOperation { index, key: entry.key.clone(), op: entry.op.clone() });
         }
         if index <= asked.floor {
-            let floor = asked.floor;
-            return Err(format!(
-                "R{} was applied as entry {index}, but entry {floor} was acknowledged before the client sent it",
-                id.0
-            ));
+            return Err(Anomaly::AppliedEarly { index, floor: asked.floor });
         }
         if self.gap {
             return Ok(());
         }
         if entry.output != *output {
-            let (given, expected) = (shorten(output), shorten(&entry.output));
-            return Err(format!("R{} got the answer {given}, but entry {index} returns {expected}", id.0));
+            return Err(Anomaly::WrongOutput { index, given: output.clone(), expected: entry.output.clone() });
         }
         Ok(())
     }
@@ -161,19 +159,20 @@ impl LogCheck {
     ///
     /// A description of the contradiction between the answer and the log.
     pub fn read(&mut self, id: RequestId, index: LogIndex, output: &KeyOutput) -> Result<(), String> {
+        self.check_read(id, index, output).map_err(|anomaly| anomaly.text(id, &numbered))
+    }
+
+    /// Works like [`Self::read`], but returns the facts of a contradiction.
+    pub(super) fn check_read(&mut self, id: RequestId, index: LogIndex, output: &KeyOutput) -> Result<(), Anomaly> {
         self.acknowledged = self.acknowledged.max(index);
         if index > self.last {
-            return Err(format!("R{} read the data at index {index}, which no server has applied", id.0));
+            return Err(Anomaly::ReadAhead { index });
         }
         let Some(asked) = self.requests.get(&id) else {
             return Ok(());
         };
         if index < asked.floor {
-            let floor = asked.floor;
-            return Err(format!(
-                "R{} read the data at index {index}, but entry {floor} was acknowledged before the client sent it",
-                id.0
-            ));
+            return Err(Anomaly::StaleRead { index, floor: asked.floor });
         }
         let versions = self.values.get(&asked.key).map_or(&[][..], |versions| versions.as_slice());
         let known = versions.partition_point(|&(from, _)| from <= index);
@@ -184,8 +183,7 @@ impl LogCheck {
         let mut value = known.checked_sub(1).and_then(|place| versions[place].1.as_deref().map(String::from));
         let expected = asked.op.apply(&mut value);
         if expected != *output {
-            let (given, expected) = (shorten(output), shorten(&expected));
-            return Err(format!("R{} read {given}, but the value at index {index} is {expected}", id.0));
+            return Err(Anomaly::WrongRead { index, given: output.clone(), expected });
         }
         Ok(())
     }

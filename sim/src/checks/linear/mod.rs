@@ -4,6 +4,7 @@
 //! ignores the log, and follows the calls and returns of one key. [`search`] tries all orders of a history, to explain
 //! a violation that another check has found. [`ClientHistory`] combines all three.
 
+mod anomaly;
 mod configuration;
 mod explain;
 mod history;
@@ -15,6 +16,7 @@ mod verdict;
 mod window;
 
 pub use crate::model::key::{KeyOp, KeyOutcome, KeyOutput};
+pub(crate) use anomaly::{Anomaly, RequestNames, numbered};
 pub use history::{ClientHistory, Flaw, KEYS_MAX, KeyReport, Origin};
 pub use log::LogCheck;
 pub use online::KeyCheck;

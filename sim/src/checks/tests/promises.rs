@@ -61,7 +61,7 @@ fn committed_entries_are_on_a_majority_of_the_disks_5_3() {
     assert_eq!(committed_with(&three, 2, &[0, 2, 2]).1, [], "a leader may commit before its own disk has it");
     let (_, findings) = committed_with(&three, 2, &[2, 1, 1, 2, 2]);
     assert_eq!(rules(&findings), [Rule::CommittedIsDurable], "S4 and S5 do not vote");
-    assert!(findings[0].story.contains("only S1 has it on disk"), "{}", findings[0].story);
+    assert!(findings[0].breach.story().contains("only S1 has it on disk"), "{}", findings[0].breach.story());
 }
 
 #[test]

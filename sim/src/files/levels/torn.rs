@@ -11,7 +11,6 @@ use crate::model::op::Op;
 use crate::model::request::{Answer, Request, RequestStatus};
 use crate::model::rule::Rule;
 use crate::model::text::list;
-use crate::words::story::with_requests;
 use crate::world::view::{EntryView, ServerView, View};
 
 /// A broken promise.
@@ -189,7 +188,7 @@ fn broken(view: &View) -> Option<Torn> {
         Rule::ExactlyOnce => {
             "The client got no answer, and sent its request again. The servers have carried it out twice.".to_string()
         }
-        _ => with_requests(&found.story, &view.requests),
+        _ => "A client got an answer that a single copy of the data could not have given.".to_string(),
     };
     Some(Torn { says, lost: None })
 }

@@ -150,6 +150,7 @@ impl Page {
             let title = match (step.text.as_str(), step.outcome) {
                 ("", _) => "Note:".into(),
                 (text, Outcome::Impossible) => format!("{text}: impossible."),
+                // The author of the board may have typed a full stop after the step.
                 (text, _) => format!("{}.", text.trim_end_matches('.')),
             };
             let note = if step.note.is_empty() || step.text.is_empty() {

@@ -3,13 +3,14 @@
 //! The states before and after a step show only what has changed. Each reason comes from the rule of the core that has
 //! decided, and the stage collects these decisions while it plays.
 
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raftarium_core::{EntryId, Event, Message, NodeId, Term};
 
 use super::arrows::Arrow;
+use crate::checks::Breach;
 use crate::model::reason::Reason;
-use crate::model::rule::Violation;
 use crate::whiteboard::answer::{Cell, Role, State};
 use crate::whiteboard::board::id_of;
 use crate::whiteboard::step::{Deed, Handling};
@@ -53,7 +54,7 @@ pub(crate) enum Effect {
     /// The last copies of these entries are gone.
     Gone { entries: Vec<EntryId>, was_committed: bool, disks: Disks },
     /// A safety check has failed.
-    Broken(Violation),
+    Broken(Arc<Breach>),
 }
 
 /// A change that several servers can share.

@@ -113,7 +113,9 @@ impl Stage {
             report.effects.extend(effects::losses(&before, &after, disks));
         }
         report.effects.extend(report.remark.take());
-        report.effects.extend(self.world.violations()[violations..].iter().cloned().map(Effect::Broken));
+        for violation in &self.world.violations()[violations..] {
+            report.effects.extend(self.world.breach(violation.after).cloned().map(Effect::Broken));
+        }
         Ok(report)
     }
 

@@ -8,6 +8,7 @@ use raftarium_core::{EntryId, Message, NodeId, Term};
 
 use super::arrows::Call;
 use super::effects::{Change, Disks, Effect};
+use crate::checks::linear::numbered;
 use crate::model::command_error::CommandError;
 use crate::model::naming::{Name, Naming};
 use crate::model::reason;
@@ -15,7 +16,6 @@ use crate::model::setup::SetupError;
 use crate::model::text::{count, list, subject};
 use crate::outlook::reasons::ends;
 use crate::whiteboard::step::{Deed, Handling};
-use crate::words::story::with_names;
 
 impl Effect {
     /// Returns the effect in whole sentences.
@@ -60,7 +60,7 @@ impl Effect {
                 };
                 format!("No server has {} any more.{remark}", span(entries))
             }
-            Self::Broken(violation) => format!("A rule is broken: {}.", with_names(violation, names)),
+            Self::Broken(breach) => format!("A rule is broken: {}.", breach.text(names, &numbered)),
         }
     }
 }

@@ -9,16 +9,15 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use raftarium_core::NodeId;
-
+use crate::checks::linear::numbered;
 use crate::model::command::Command;
 use crate::model::naming::Naming;
 use crate::model::op::Op;
 use crate::model::request::{Request, RequestId};
-use crate::model::rule::Violation;
+use crate::model::text::shorten;
 pub use crate::model::text::{commas, count, list, seconds, thousands};
-use crate::model::text::{number, shorten};
-use crate::model::trace::{Record, TraceEvent};
+use crate::model::trace::{Record, RecordId, TraceEvent};
+use crate::world::World;
 pub use episodes::{LINES_KEPT, Line, Story, Topic};
 #[doc(hidden)]
 pub use sentence::late::{Ignored, ignored};
@@ -96,6 +95,7 @@ pub fn asked(op: &Op) -> String {
 
 /// Replaces the numbers of requests in `text` with descriptions: `R3` becomes `C5’s “read k1”`.
 #[must_use]
+#[deprecated(since = "0.1.4", note = "use `violation_after`, which does not mistake a key such as R3 for a request")]
 pub fn with_requests(text: &str, requests: &[Request]) -> String {
     let named = |word: &str| {
         let number = word.strip_prefix('R')?;
@@ -108,18 +108,15 @@ pub fn with_requests(text: &str, requests: &[Request]) -> String {
     words.join(" ")
 }
 
-/// Returns the story of a violation with other names for the servers. The story is part of the trace and its hash, so it
-/// is written with IDs.
-pub(crate) fn with_names(violation: &Violation, names: Naming<'_>) -> String {
-    let is_gap = |letter: char| !letter.is_ascii_alphanumeric();
-    let mut text = String::new();
-    for piece in violation.story.split_inclusive(is_gap) {
-        let word = piece.trim_end_matches(is_gap);
-        match word.strip_prefix('S').and_then(number) {
-            Some(id) => text.push_str(&names.of(NodeId(id)).to_string()),
-            None => text.push_str(word),
-        }
-        text.push_str(&piece[word.len()..]);
-    }
-    text
+/// Describes the violation that `world` found after the record `after`, which is its
+/// [`Violation::after`](crate::Violation::after). Where the story in the trace says `R3`, this text says `C5’s “read k1”`.
+///
+/// Returns `None` if the checks of this world found no violation there.
+#[must_use]
+pub fn violation_after(world: &World, after: RecordId) -> Option<String> {
+    let name = |id: RequestId| match world.requests().iter().find(|request| request.id == id) {
+        Some(request) => format!("{}’s “{}”", request.client, asked(&request.op)),
+        None => numbered(id),
+    };
+    Some(world.breach(after)?.text(Naming::IDS, &name))
 }

@@ -9,7 +9,7 @@ use super::look::{Look, commanded};
 use super::{CAUSES_MAX, Cause, NotSo, Thing};
 use crate::model::command::Command;
 use crate::model::text::subject;
-use crate::words::story::{is_fault, with_requests};
+use crate::words::story::{is_fault, violation_after};
 
 pub(super) fn broken(look: &Look<'_>, number: u32) -> Result<Vec<Cause>, NotSo> {
     let given = Thing::Violation(number);
@@ -19,7 +19,7 @@ pub(super) fn broken(look: &Look<'_>, number: u32) -> Result<Vec<Cause>, NotSo> 
     let words = format!(
         "{} is broken: {} ({}).",
         violation.rule.name(),
-        with_requests(&violation.story, &look.view.requests),
+        violation_after(look.timeline.world(), violation.after).as_ref().unwrap_or(&violation.story),
         violation.rule.source()
     );
     let after = look.record(violation.after);

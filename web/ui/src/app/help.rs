@@ -22,7 +22,7 @@ pub(crate) fn Help() -> Html {
         let Some(key) = verb.key.filter(|key| key.len() == 1 && KEYS.iter().all(|(other, _)| other != key)) else {
             continue;
         };
-        let name = verb.name.trim_end_matches('…').to_ascii_lowercase();
+        let name = verb.name.to_ascii_lowercase();
         match own.last_mut().filter(|(last, ..)| *last == key) {
             Some((_, _, names)) => *names += &format!(" or {name}"),
             None => own.push((key, verb.on, name)),
@@ -34,7 +34,7 @@ pub(crate) fn Help() -> Html {
     });
     let all = [On::Server, On::Link, On::Packet, On::Entry, On::Client, On::Cluster].map(|on| {
         let verbs = VERBS.iter().filter(|verb| verb.on == on);
-        let verbs = verbs.map(|verb| html! { <><dt>{ verb.name }</dt><dd>{ verb.says }</dd></> });
+        let verbs = verbs.map(|verb| html! { <><dt>{ verb.name }{ verb.ellipsis() }</dt><dd>{ verb.says }</dd></> });
         html! {
             <details key={on.name()}>
                 <summary>{ format!("For {}", on.name()) }</summary>

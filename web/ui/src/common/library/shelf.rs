@@ -9,7 +9,7 @@ use serde::Deserialize;
 
 use crate::facts::progress::EXAM;
 use crate::state::Shelf;
-use crate::widgets::{count, unnumbered};
+use crate::widgets::count;
 
 /// A list of scenarios or mistakes, sorted by group.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
@@ -26,6 +26,7 @@ pub(crate) struct Card {
     /// The index of the group.
     pub(crate) group: usize,
     pub(crate) title: String,
+    short_title: String,
     /// The chapter or section that describes the subject.
     pub(crate) source: String,
     /// A hint at the interesting part.
@@ -37,9 +38,9 @@ pub(crate) struct Card {
 }
 
 impl Card {
-    /// Returns the title without its number and without a full stop.
+    /// Returns the title without its number.
     pub(crate) fn short_title(&self) -> &str {
-        unnumbered(&self.title).trim_end_matches('.')
+        &self.short_title
     }
 }
 
@@ -86,6 +87,7 @@ impl Cards {
                 name: stem(&scenario.file),
                 group: groups.iter().position(|group| *group == scenario.group).unwrap_or(0),
                 title: if is_ordered { format!("{number}. {}", scenario.title) } else { scenario.title.clone() },
+                short_title: scenario.title.clone(),
                 source: scenario.chapter.clone(),
                 look: scenario.look.clone(),
                 more: Vec::new(),
@@ -111,7 +113,8 @@ impl Cards {
             cards.push(Card {
                 name: stem(&mistake.file),
                 group: usize::from(!breaks_safety),
-                title: mistake.title,
+                title: mistake.title.clone(),
+                short_title: mistake.title,
                 source: mistake.section,
                 look: mistake.look,
                 more: vec![format!("The rule: {}", mistake.rule), found],

@@ -90,7 +90,7 @@ pub(crate) fn Palette() -> Html {
     };
     let numbered: Vec<(usize, &Hit)> = found.iter().enumerate().collect();
     let groups = numbered.chunk_by(|(_, one), (_, other)| one.kind == other.kind).map(|group| {
-        let name = of.as_deref().unwrap_or_else(|| group[0].1.kind.name()).trim_end_matches('…').to_owned();
+        let name = of.as_deref().unwrap_or_else(|| group[0].1.kind.name()).to_owned();
         html! {
             <li role="presentation" key={name.clone()}>
                 <ul role="group" aria-label={name.clone()}>

@@ -18,7 +18,7 @@ pub(crate) fn versus(dispatch: &Dispatch, state: &State) -> Html {
                 <button type="button" class="letter" aria-pressed={shown.to_string()} aria-label={format!("Inspect {letter}")} title={format!("Show {letter} in the inspector")} onclick={on(dispatch, PanelAction::LookInto(side))}>{ letter }</button>
                 <p title={words.to_owned()}>{ words }</p>
                 <button type="button" class="button small" title={format!("Close the comparison and keep {letter}")} onclick={on(dispatch, RunAction::Keep(side))}>{ format!("Keep {letter}") }</button>
-                if let Some(words) = broken(&of.run.view) {
+                if let Some(words) = of.run.with_world(broken) {
                     <p class="wrong" role="alert">{ words }</p>
                 }
             </div>

@@ -1,8 +1,8 @@
 //! Describes two compared clusters.
 
 use raftarium_sim::core::{Mistake, NodeId, Settings};
-use raftarium_sim::story::with_requests;
-use raftarium_sim::{Difference, View};
+use raftarium_sim::story::violation_after;
+use raftarium_sim::{Difference, World};
 
 use crate::facts::forms::presets::PRESETS;
 use crate::facts::forms::settings;
@@ -78,10 +78,10 @@ pub(crate) fn advice(a: &Settings, b: &Settings) -> Option<&'static str> {
 }
 
 /// Describes the first broken rule. `None` if all rules hold.
-pub(crate) fn broken(view: &View) -> Option<String> {
-    view.violations
-        .first()
-        .map(|first| format!("{} is broken: {}.", first.rule.name(), with_requests(&first.story, &view.requests)))
+pub(crate) fn broken(world: &World) -> Option<String> {
+    let first = world.violations().first()?;
+    let described = violation_after(world, first.after);
+    Some(format!("{} is broken: {}.", first.rule.name(), described.as_ref().unwrap_or(&first.story)))
 }
 
 #[cfg(test)]

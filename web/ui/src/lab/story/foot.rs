@@ -29,7 +29,7 @@ pub(crate) struct Said {
 
 /// Returns the sentence for the current moment. A broken rule is more important than all later events.
 pub(crate) fn said(state: &State) -> Option<Said> {
-    if let (Some(text), None) = (broken(&state.run.view), &state.run.other) {
+    if let (Some(text), None) = (state.run.with_world(broken), &state.run.other) {
         let question = Question { asks: Asks::Broken, about: Thing::Violation(0) };
         let at = state.run.view.violations.first().map(|first| first.at);
         return Some(Said { text, at, why: Some(PanelAction::Why(question).into()), broken: true });

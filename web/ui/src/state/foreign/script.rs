@@ -134,14 +134,14 @@ impl Writer {
     }
 
     fn violate(&mut self, finding: &Broken) {
-        let (server, after, story) = (self.id(finding.server), RecordId(self.next().0 - 1), finding.story.clone());
+        let (server, after) = (self.id(finding.server), RecordId(self.next().0 - 1));
         let what = match Rule::ALL.into_iter().find(|rule| rule.name() == finding.rule) {
             Some(rule) => {
                 // The simulator ends the story of a violation itself.
-                let story = story.trim_end_matches('.').to_owned();
+                let story = finding.clause.clone();
                 TraceEvent::Violated(Violation { rule, at: self.now, after, servers: vec![server], story })
             }
-            None => TraceEvent::Noted { server, what: story },
+            None => TraceEvent::Noted { server, what: finding.story.clone() },
         };
         self.record(Some(after), what);
     }

@@ -186,7 +186,7 @@ fn verbs(scene: &Scene<'_>, of: Option<&str>, words: &[String], selected: Subjec
             if of.is_some_and(|of| of != general) {
                 continue;
             }
-            let name = subject.fill(verb.full, &own);
+            let name = subject.fill(verb.full, &own) + verb.ellipsis();
             let also = format!("{} {}", verb.also, if verb.on == On::Cluster { "" } else { verb.on.name() });
             let Some(score) = score(&name, &also, words) else { continue };
             if !scene.fits(verb, subject) {
@@ -195,7 +195,7 @@ fn verbs(scene: &Scene<'_>, of: Option<&str>, words: &[String], selected: Subjec
             let distance = if subject == selected { 0 } else { 1 + u32::from(subject != Subject::Cluster) };
             if distance == 2 && !each {
                 // The cluster has some of these actions, too. They open a form with a choice of objects.
-                if VERBS.iter().any(|verb| verb.on == On::Cluster && verb.full == general) {
+                if VERBS.iter().any(|verb| verb.on == On::Cluster && verb.asks_more && verb.full == general) {
                     continue;
                 }
                 match open.iter_mut().find(|(other, _)| *other == general) {
@@ -216,7 +216,8 @@ fn verbs(scene: &Scene<'_>, of: Option<&str>, words: &[String], selected: Subjec
         let is_open = |(other, count): &(String, usize)| *other == general && *count > 1;
         let is_other = subject != selected && subject != Subject::Cluster;
         let hit = if is_other && open.iter().any(is_open) {
-            let (name, says, gives) = (general.clone(), verb.says.to_owned(), Gives::Objects(general));
+            let name = if matches!(verb.does, Does::Why(_)) { general.clone() } else { format!("{general}…") };
+            let (says, gives) = (verb.says.to_owned(), Gives::Objects(general));
             Hit { kind: Kind::of_verb(verb), name, says, key: None, refused: false, gives }
         } else {
             let refusal = scene.refusal(verb, subject);
@@ -234,10 +235,9 @@ fn verbs(scene: &Scene<'_>, of: Option<&str>, words: &[String], selected: Subjec
     found.into_iter().map(hit).collect()
 }
 
-/// Returns the name of a verb without a certain object: `Crash a server…`, `Cut a link one way…`.
+/// Returns the name of a verb without a certain object: `Crash a server`, `Cut a link one way`.
 fn general(verb: &Verb) -> String {
-    let name = verb.full.replace("{}", verb.on.name()).replace(['→', '←'], "a link one way");
-    if name.ends_with(['…', '?']) { name } else { name + "…" }
+    verb.full.replace("{}", verb.on.name()).replace(['→', '←'], "a link one way")
 }
 
 /// Returns all objects that the words could refer to.
@@ -436,7 +436,7 @@ mod tests {
         };
         let each: Vec<String> = hits("", Some(of), Subject::Cluster).into_iter().map(|hit| hit.name).collect();
         assert_eq!(each, ["Crash S1", "Crash S2", "Crash S3", "Crash S4", "Crash S5"]);
-        let one_way = hits("s2", Some("Cut a link one way…"), Subject::Cluster);
+        let one_way = hits("s2", Some("Cut a link one way"), Subject::Cluster);
         assert_eq!(one_way.len(), 8, "four links with two directions");
     }
 

@@ -72,7 +72,8 @@ pub(crate) fn grouped(scene: &Scene<'_>, subject: Subject) -> Vec<(Group, Vec<&'
 pub(crate) fn items(scene: &Scene<'_>, subject: Subject, verbs: &[&'static Verb]) -> Vec<Item> {
     let mut items = Vec::new();
     for &verb in verbs {
-        items.push(Item { verb, subject, name: subject.fill(verb.name, ""), refusal: scene.refusal(verb, subject) });
+        let name = subject.fill(verb.name, "") + verb.ellipsis();
+        items.push(Item { verb, subject, name, refusal: scene.refusal(verb, subject) });
     }
     items.sort_by_key(|item| item.refusal.is_some());
     items

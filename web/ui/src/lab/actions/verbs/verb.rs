@@ -109,6 +109,8 @@ pub(crate) struct Verb {
     pub(crate) also: &'static str,
     /// The keyboard shortcut, which works while the object is selected.
     pub(crate) key: Option<&'static str>,
+    /// Whether the verb opens a form or a list before it acts.
+    pub(crate) asks_more: bool,
     pub(crate) does: Does,
     /// Whether the verb belongs in a menu now. For example, a menu contains only one of Crash and Restart.
     pub(crate) fits: fn(&Scene<'_>, Subject) -> bool,
@@ -119,7 +121,7 @@ type Names = (&'static str, &'static str);
 type Text = &'static str;
 
 const fn verb(on: On, group: Group, (name, full): Names, says: Text, also: Text, does: Does) -> Verb {
-    Verb { on, group, name, full, says, also, key: None, does, fits: |_, _| true }
+    Verb { on, group, name, full, says, also, key: None, asks_more: false, does, fits: |_, _| true }
 }
 
 /// Defines a function that creates the verbs for one kind of object.
@@ -151,6 +153,15 @@ pub(crate) const fn tool(tool: Tool, says: Text, also: Text) -> Verb {
 impl Verb {
     pub(crate) const fn key(self, key: Text) -> Self {
         Self { key: Some(key), ..self }
+    }
+
+    pub(crate) const fn asks_more(self) -> Self {
+        Self { asks_more: true, ..self }
+    }
+
+    /// Returns the mark that follows the name on a control.
+    pub(crate) const fn ellipsis(&self) -> Text {
+        if self.asks_more { "…" } else { "" }
     }
 
     pub(crate) const fn when(self, fits: fn(&Scene<'_>, Subject) -> bool) -> Self {
