@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { startVisit } from "./harness.mjs";
 import { centre, eventually, meet } from "./person.mjs";
+import { pauseEveryRender } from "./rendering.mjs";
 
 let visit;
 before(async () => {
@@ -426,8 +427,9 @@ test("Write takes a free client, although a slow device shows an older list of r
     globalThis.requestAnimationFrame = (callback) => globalThis.wanted.push(callback);
   });
   await person.play("1/20×");
+  await pauseEveryRender(page);
   const { sent, refused } = await person.button("Write").evaluate(async (button) => {
-    const rendered = () => new Promise((resolve) => setTimeout(resolve));
+    const { rendered } = globalThis;
     const waiting = () => document.querySelectorAll(".client .way").length;
     const count = { sent: 0, refused: 0 };
     for (let time = 0; time < 10_000; time += 100) {

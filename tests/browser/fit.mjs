@@ -59,6 +59,7 @@ async function measure({ entries, also, least }) {
 
   // A panel that has changed its size is measured and drawn again at the end of the next frame.
   await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+  await Reflect.get(globalThis, "rendered")?.();
 
   /** Whether `box` reaches out of `outer` by more than a rounding error. @param {Box} box @param {Box} outer */
   const leaves = (box, outer) =>

@@ -21,6 +21,7 @@ async function playByHand(t) {
     globalThis.step = () => {
       time += 20;
       for (const callback of wanted.splice(0)) callback(time);
+      return globalThis.rendered();
     };
   });
   await met.person.button("Write").click();

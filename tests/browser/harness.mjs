@@ -10,6 +10,7 @@ import { promisify } from "node:util";
 import { brotliCompress } from "node:zlib";
 import { chromium } from "playwright-core";
 import { painted } from "./picture.mjs";
+import { awaitRendering } from "./rendering.mjs";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 export const dist = process.env.RAFTARIUM_DIST ?? path.join(root, "dist");
@@ -153,6 +154,7 @@ export async function startVisit({
     async open(suffix = "", { media, size, wishes = {} } = {}) {
       const page = await context.newPage();
       const problems = watchProblems(page);
+      await awaitRendering(page);
       if (media) await page.emulateMedia(media);
       if (size) await page.setViewportSize(size);
       await page.addInitScript(() => {

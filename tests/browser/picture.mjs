@@ -37,5 +37,8 @@ export function pixelsIn(root) {
 
 /** Waits until the page has drawn the last change. */
 export function painted(page) {
-  return page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+  return page.evaluate(async () => {
+    await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
+    await globalThis.rendered?.();
+  });
 }
