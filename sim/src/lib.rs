@@ -45,6 +45,8 @@ pub use model::key::KeyOutput;
 pub use model::kv::Kv;
 pub use model::link::{LinkSettings, Spread};
 pub use model::op::{Op, OpError, ReadBy, TEXT_MAX};
+#[doc(hidden)]
+pub use model::order::Order;
 pub use model::packet::{Glimpse, PacketClass, PacketId, PacketKind};
 pub use model::request::{Answer, Request, RequestId, RequestStatus, Retries};
 pub use model::rule::{Check, Rule, Violation};

@@ -15,6 +15,7 @@ use crate::model::disk::DiskSettings;
 use crate::model::link::LinkSettings;
 use crate::model::name;
 use crate::model::op::Op;
+use crate::model::order::Order;
 use crate::model::packet::{PacketClass, PacketId};
 use crate::model::request::Retries;
 
@@ -426,7 +427,7 @@ pub struct Timed {
 impl Timed {
     /// Sorts commands by time. Commands for the same moment keep their order.
     pub(crate) fn sort(commands: &mut [Self]) {
-        commands.sort_by_key(|timed| timed.at);
+        commands.order_by_key(|timed| timed.at);
     }
 }
 

@@ -20,6 +20,7 @@ pub(crate) mod log_command;
 pub(crate) mod name;
 pub(crate) mod naming;
 pub(crate) mod op;
+pub(crate) mod order;
 pub(crate) mod packet;
 #[doc(hidden)]
 pub mod paper;

@@ -30,6 +30,7 @@ use self::plan::Plan;
 use self::reasons::Cluster;
 use crate::model::command::Timed;
 use crate::model::naming::Naming;
+use crate::model::order::Order;
 use crate::timeline::Timeline;
 use crate::world::World;
 
@@ -178,7 +179,7 @@ impl Outlook {
     pub(crate) fn way(&self, fits: impl Fn(usize, &Log) -> bool) -> Option<Way> {
         self.starts.iter().enumerate().find_map(|(start, logs)| {
             let mut candidates = Vec::from_iter((0..logs.len()).filter(|&server| fits(server, &logs[server])));
-            candidates.sort_by_key(|&server| core::cmp::Reverse(logs[server].rank()));
+            candidates.order_by_key(|&server| core::cmp::Reverse(logs[server].rank()));
             Some(Way { start, plan: Plan::to_elect_any(logs, candidates.into_iter())? })
         })
     }

@@ -6,6 +6,7 @@ use alloc::vec::Vec;
 
 use super::answer::{Assumption, Role, State};
 use super::board::{Board, Status, id_of};
+use crate::model::order::Order;
 use crate::model::text::{list, subject};
 
 /// `states` has the servers before the first step.
@@ -64,7 +65,7 @@ fn differences(board: &Board, states: &[State]) -> impl Iterator<Item = String> 
 
 fn terms(board: &Board, states: &[State]) -> Option<String> {
     let mut assumed = Vec::from_iter((0..states.len()).filter(|&server| board.servers[server].term.is_none()));
-    assumed.sort_by_key(|&server| states[server].term);
+    assumed.order_by_key(|&server| states[server].term);
 
     let sentence = |same: &[usize]| {
         let servers = Vec::from_iter(same.iter().map(|&server| board.servers[server].name.clone()));

@@ -13,6 +13,7 @@ use alloc::vec::Vec;
 
 use raftarium_core::{EntryId, LogIndex, Term};
 
+use crate::model::order::Order;
 use crate::outlook::log::{Log, majority};
 use crate::outlook::plan::{Reign, Send};
 
@@ -134,7 +135,7 @@ impl Search<'_> {
         let mut spreaders: Vec<usize> = Vec::new();
         let by_term = |server: &usize| !self.takes_part(*server, term);
         let mut servers = Vec::from_iter(0..logs.len());
-        servers.sort_by_key(by_term);
+        servers.order_by_key(by_term);
 
         for server in servers {
             let may_lead = self.takes_part(server, term) || self.is_lenient(logs);

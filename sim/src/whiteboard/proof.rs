@@ -9,6 +9,7 @@ use super::board::{Board, id_of};
 use super::stage::Stage;
 use super::step::{Deed, Handling, Messages, Step};
 use crate::model::address::position;
+use crate::model::order::Order;
 use crate::outlook::Way;
 use crate::outlook::log::{Log, majority};
 use crate::outlook::plan::{Reign, Send};
@@ -55,7 +56,7 @@ pub(super) fn history(board: &Board, reigns: &[Reign]) -> Vec<Step> {
 /// Returns one step for each index up to which followers get the log. The step for the `last` index needn't name it.
 fn replications(server: NodeId, sends: &[Send], last: Option<LogIndex>) -> Vec<Step> {
     let mut sends = Vec::from(sends);
-    sends.sort_by_key(|send| send.through);
+    sends.order_by_key(|send| send.through);
     let step = |same: &[Send]| Step::Replicates {
         server,
         followers: Some(same.iter().map(|send| id_of(send.to)).collect()),
@@ -95,7 +96,7 @@ pub(super) fn steps(stage: &Stage, way: &Way, goal: Goal) -> Vec<Step> {
     for (place, reign) in way.plan.reigns.iter().enumerate() {
         let server = id_of(reign.leader);
         let mut voters = Vec::from_iter(reign.voters.iter().map(|&voter| id_of(voter)));
-        voters.sort_by_key(|voter| script.down.contains(voter));
+        voters.order_by_key(|voter| script.down.contains(voter));
         voters.truncate(majority(logs.len()) - 1);
         voters.sort_unstable();
 

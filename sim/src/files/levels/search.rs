@@ -9,6 +9,7 @@ use raftarium_core::{Instant, NodeId};
 
 use super::{Level, LevelError, Move, Moves, TimedMove, Tools, Torn, torn};
 use crate::model::command::{Command, Timed};
+use crate::model::order::Order;
 use crate::model::run::Run;
 use crate::world::World;
 use crate::world::driver::Driver;
@@ -131,7 +132,7 @@ impl Search {
                 shifted(timed, by)
             };
             let mut moves = Moves(moves.0.iter().map(&mut next).collect());
-            moves.0.sort_by_key(|timed| timed.after);
+            moves.0.order_by_key(|timed| timed.after);
             moves
         };
         ((0..count).filter(|number| self.damage(&variant(*number)).is_some()).count(), count)

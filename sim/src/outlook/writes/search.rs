@@ -13,6 +13,7 @@ use raftarium_core::NodeId;
 use super::attempt::{Attempt, Outcome};
 use super::margin::{Claim, Margin};
 use super::weakness::{Weakness, causes, is_plain, status, voters, weaknesses};
+use crate::model::order::Order;
 use crate::world::World;
 
 /// The largest number of running voters of which all sets are tried. Seven have 63 sets of up to three.
@@ -51,7 +52,7 @@ impl Search {
         };
         let mut voters = voters(world);
         voters.retain(|id| world.servers().iter().any(|it| it.id == *id && it.node().is_some() && !it.paused));
-        voters.sort_by_key(rank);
+        voters.order_by_key(rank);
 
         let (tries_all, most) = (voters.len() <= FEW && !is_plain(world), status(world).losses().spare());
         let world = Rc::new(world.clone());

@@ -11,6 +11,7 @@ use raftarium_ops::ClusterStatus;
 
 use super::copy::PROMPT;
 use crate::model::link::LinkSettings;
+use crate::model::order::Order;
 use crate::model::packet::PacketClass;
 use crate::model::text::{count, list};
 use crate::world::World;
@@ -263,7 +264,7 @@ pub(super) fn causes(world: &World, lost: &[NodeId]) -> Vec<Weakness> {
         let status = status(world);
         let needs_election = status.leader.is_none_or(|leader| lost.contains(&leader));
         let waits_for_timer = needs_election && status.works_without(|server| lost.contains(&server.id));
-        found.sort_by_key(|it| (!waits_for_timer || it.gravity != Gravity::Delays, it.gravity == Gravity::Absent));
+        found.order_by_key(|it| (!waits_for_timer || it.gravity != Gravity::Delays, it.gravity == Gravity::Absent));
     } else {
         let is_absent = |id: &NodeId| !lost.contains(id) && answers(*id) == Some(false);
         found.retain(|weakness| weakness.gravity <= Gravity::Absent && weakness.servers.iter().any(is_absent));
@@ -291,7 +292,7 @@ fn remaining_after(world: &World, lost: &[NodeId]) -> Vec<Weakness> {
     let running = Vec::from_iter(servers.into_iter().filter(|server| server.node().is_some()));
     found.extend(of_links(world, &running, lost));
     found.extend(of_members(world));
-    found.sort_by_key(|weakness| weakness.gravity);
+    found.order_by_key(|weakness| weakness.gravity);
     found
 }
 

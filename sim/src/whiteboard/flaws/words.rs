@@ -8,6 +8,7 @@ use raftarium_core::EntryId;
 
 use super::{Flaw, first_entry};
 use crate::model::naming::Naming;
+use crate::model::order::Order;
 use crate::model::text::{count, list, subject};
 use crate::outlook::log::{Log, majority};
 use crate::outlook::reasons::{Cluster, entry};
@@ -105,7 +106,7 @@ fn no_election(logs: &[Log], obstacle: &Obstacle, names: Naming<'_>) -> String {
 
     if !newer.is_empty() {
         let mut newer = newer.clone();
-        newer.sort_by_key(|last| (last.term, last.index));
+        newer.order_by_key(|last| (last.term, last.index));
         let kinds = newer
             .chunk_by(|one, other| one == other)
             .map(|same| format!("{} with {}", count(same.len() as u64, "log", "logs"), entry(same[0])));

@@ -9,6 +9,7 @@ use raftarium_core::{AppendReply, Body, Message, NodeId};
 
 use super::Waiting;
 use crate::model::address::position;
+use crate::model::order::Order;
 use crate::outlook::log::Log;
 use crate::whiteboard::board::id_of;
 use crate::words::figure;
@@ -101,7 +102,7 @@ fn joined(requests: &[&Message], follower: &Log, leader: &Log, reply: &Message) 
         .filter_map(|message| if let Body::AppendRequest(request) = &message.body { Some(request) } else { None });
     let mut entries = Vec::from_iter(sent.clone().flat_map(|request| request.entries.iter().cloned()));
     entries.retain(|entry| entry.id.index <= matched && !follower.contains(entry.id));
-    entries.sort_by_key(|entry| entry.id.index);
+    entries.order_by_key(|entry| entry.id.index);
     entries.dedup_by_key(|entry| entry.id);
 
     let prev = leader.prefix(entries.first()?.id.index.prev()).last();

@@ -27,6 +27,7 @@ use super::names::Names;
 use super::step::Step;
 use crate::model::address::position;
 use crate::model::command::{Command, PacketAct, Timed};
+use crate::model::order::Order;
 use crate::model::packet::PacketId;
 use crate::model::paper;
 use crate::model::run::Run;
@@ -134,7 +135,7 @@ impl Stage {
         let with_message =
             |id| Some(Waiting { id, message: self.world.message(id)?.clone(), is_delayed: self.delayed.contains(&id) });
         let mut waiting = Vec::from_iter(held.filter_map(|packet| with_message(packet.id)));
-        waiting.sort_by_key(|waiting| self.delayed.iter().position(|id| *id == waiting.id));
+        waiting.order_by_key(|waiting| self.delayed.iter().position(|id| *id == waiting.id));
         waiting
     }
 

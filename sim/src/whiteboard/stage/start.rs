@@ -18,6 +18,7 @@ use crate::model::command::Command;
 use crate::model::disk::DiskSettings;
 use crate::model::host::HostSettings;
 use crate::model::initial::{Initial, InitialContent, InitialEntry};
+use crate::model::order::Order;
 use crate::model::paper;
 use crate::model::setup::Setup;
 use crate::outlook::log::{Log, majority};
@@ -134,7 +135,7 @@ impl Start<'_> {
 
         // The fewer votes, the fewer assumptions. But a vote on the board must be cast.
         let has_voted = |server: usize| self.board.servers[server].vote.is_some() && self.terms[server] == leader.term;
-        voters.sort_by_key(|&server| (!has_voted(server), self.terms[server]));
+        voters.order_by_key(|&server| (!has_voted(server), self.terms[server]));
         let needed = majority(self.logs.len()) - 1;
         let enough = voters.get(..needed.max(voters.iter().filter(|&&server| has_voted(server)).count()))?;
         self.logs
@@ -192,7 +193,7 @@ impl Start<'_> {
     fn send(&self, stage: &mut Stage, leader: NodeId, followers: &[NodeId], heard: LogIndex) -> Result<(), Refusal> {
         let length = |server: NodeId| self.logs[position(server)].last().index;
         let mut followers = Vec::from(followers);
-        followers.sort_by_key(|&server| length(server));
+        followers.order_by_key(|&server| length(server));
 
         for same in followers.chunk_by(|&one, &other| length(one) == length(other)) {
             stage.replicate(leader, same, Reach { sent: length(same[0]), heard })?;

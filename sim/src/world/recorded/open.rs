@@ -17,6 +17,7 @@ use super::survey::{End as MessageEnd, Survey, origins};
 use super::tape::{Fate, Part, Sending, Tape};
 use super::{Head, Recorded, clocks};
 use crate::model::address::position;
+use crate::model::order::Order;
 use crate::model::run::RUN_END;
 use crate::model::setup::{SERVERS_MAX, Setup, SetupError};
 use crate::model::trace::LossReason;
@@ -140,7 +141,7 @@ fn tapes(recordings: Vec<Recording>) -> Result<Vec<Tape>, RecordingsError> {
         tapes[position(id)].parts.push(Part { recording, ahead });
     }
     for tape in &mut tapes {
-        tape.parts.sort_by_key(|part| (part.recording.node().boot(), part.recording.number()));
+        tape.parts.order_by_key(|part| (part.recording.node().boot(), part.recording.number()));
         tape.parts.dedup_by_key(|part| (part.recording.node().boot(), part.recording.number()));
     }
     Ok(tapes)

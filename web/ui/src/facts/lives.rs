@@ -1,5 +1,6 @@
 //! The role and the term of each server over time, read from the trace.
 
+use raftarium_sim::Order;
 use raftarium_sim::core::{Event, Instant, NodeId, Role, Term};
 use raftarium_sim::{Command, Record, RecordId, TraceEvent};
 
@@ -55,7 +56,7 @@ impl Lives {
         // The others hear nothing from a paused leader.
         if phase.role == Some(Role::Leader) && !phase.paused {
             self.leading.push(phase);
-            self.leading.sort_by_key(|phase| (phase.term, phase.server));
+            self.leading.order_by_key(|phase| (phase.term, phase.server));
         }
     }
 

@@ -1,5 +1,6 @@
 //! Selects the sentences that a screen reader announces.
 
+use raftarium_sim::Order;
 use raftarium_sim::core::{Event, NodeId};
 use raftarium_sim::story::Topic;
 use raftarium_sim::{Record, TraceEvent};
@@ -181,7 +182,7 @@ impl Waiting {
     pub(crate) fn say(&mut self) -> String {
         self.skip_to(AT_ONCE);
         // The sort is stable, so the other sentences keep their order.
-        self.told.sort_by_key(|told| told.weight != Weight::First);
+        self.told.order_by_key(|told| told.weight != Weight::First);
         let mut words = self.told.iter().map(|told| told.text.as_str()).collect::<Vec<_>>().join(" ");
         if self.skipped > 0 {
             words += &format!(" And {} more.", self.skipped);

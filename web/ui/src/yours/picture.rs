@@ -2,6 +2,7 @@
 
 use raftarium_observe::{Code, Doing, Effect, Incident, Lane, Mark, Moment, Outage, Stretch};
 use raftarium_readers::logs::Report;
+use raftarium_sim::Order;
 use raftarium_sim::core::Term;
 use yew::prelude::*;
 
@@ -106,7 +107,7 @@ impl<'a> Picture<'a> {
     /// Returns the servers with their places in the report, sorted by name. Those without a log come last.
     fn servers(self) -> impl Iterator<Item = (usize, &'a Lane)> {
         let mut servers: Vec<_> = self.report.servers.iter().enumerate().collect();
-        servers.sort_by_key(|&(_, lane)| (!lane.has_log, &lane.name));
+        servers.order_by_key(|&(_, lane)| (!lane.has_log, &lane.name));
         servers.into_iter()
     }
 

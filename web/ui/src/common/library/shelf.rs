@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use raftarium_sim::Order;
 use raftarium_sim::Rule;
 use raftarium_sim::gallery::Gallery;
 use raftarium_sim::scenario::{Group, IndexScenario};
@@ -121,7 +122,7 @@ impl Cards {
                 lesson: 0,
             });
         }
-        cards.sort_by_key(|card| card.group);
+        cards.order_by_key(|card| card.group);
         Self { groups: vec!["Wrong or lost data".into(), "The cluster gets stuck".into()], cards }
     }
 

@@ -3,6 +3,7 @@
 //! Each text asks for a box. The boxes are granted in the order of their [`Kind`], and a text whose box is taken is
 //! left out. The painter squeezes a text that is wider than its box, so no font can make two of them overlap.
 
+use raftarium_sim::Order;
 use raftarium_sim::core::{Instant, NodeId, Role};
 use raftarium_sim::{Address, ClientId};
 
@@ -88,7 +89,7 @@ impl Label {
 pub(super) fn placed(picture: &Picture<'_>) -> Vec<Label> {
     let mut wanted = wanted(picture);
     wanted.retain(|label| label.left >= 0.0 && label.right() <= picture.chart.size.width);
-    wanted.sort_by_key(|label| label.kind);
+    wanted.order_by_key(|label| label.kind);
 
     let mut placed: Vec<Label> = Vec::new();
     for label in wanted {

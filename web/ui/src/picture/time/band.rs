@@ -3,6 +3,7 @@
 use std::ops::Range;
 use std::rc::Rc;
 
+use raftarium_sim::Order;
 use raftarium_sim::core::Instant;
 use raftarium_sim::outlook::writes::Outcome;
 use yew::prelude::*;
@@ -201,7 +202,7 @@ enum Place {
 fn placed(notes: &[&Note], axis: Axis, width: f64) -> Vec<Place> {
     const SIGN: f64 = 12.0;
     let mut order: Vec<usize> = (0..notes.len()).collect();
-    order.sort_by_key(|at| (notes[*at].tone, core::cmp::Reverse(*at)));
+    order.order_by_key(|at| (notes[*at].tone, core::cmp::Reverse(*at)));
     let x = |note: &Note| axis.percent(note.at) / 100.0 * width;
     let mut taken: Vec<(f64, f64)> = Vec::new();
     let mut places = vec![Place::Nowhere; notes.len()];

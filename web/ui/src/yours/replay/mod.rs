@@ -10,6 +10,7 @@ use std::time::Duration;
 
 use raftarium_observe::{Code, Effect, Incident};
 use raftarium_readers::logs::Report;
+use raftarium_sim::Order;
 use raftarium_sim::core::{Event, Instant, Settings};
 use raftarium_sim::{Answer, ClientId, Command, Difference, Driver, Op, Pace, Run, Shared, Timed, TraceEvent};
 
@@ -73,7 +74,7 @@ fn build(case: &Case) -> Option<Replay> {
         commands.extend(fault.end.into_iter().filter_map(|command| Some((from + fault.lasts?, command))));
     }
     commands.push((from, Command::Requests { client: ClientId(1), server: None, ops, pace: Pace::Every(every) }));
-    commands.sort_by_key(|(at, _)| *at);
+    commands.order_by_key(|(at, _)| *at);
     let commands = commands.into_iter().map(|(at, command)| Timed { at, command }).collect();
     let trial = Trial { run: Run { setup: cluster.setup, commands }, from, until: from + watched, every };
 

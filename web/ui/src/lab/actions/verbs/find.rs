@@ -1,5 +1,6 @@
 //! The search for actions, settings, stories and views.
 
+use raftarium_sim::Order;
 use raftarium_sim::core::NodeId;
 use raftarium_sim::{ClientId, View};
 
@@ -120,7 +121,7 @@ pub(crate) fn find(scene: &Scene<'_>, wish: Wish<'_>, selected: Subject) -> Vec<
     let place = |(score, hit): &(u32, Hit)| (best(hit.kind), hit.kind, words.is_empty() && hit.refused, *score);
     let places: Vec<(Option<u32>, Kind, bool, u32)> = found.iter().map(place).collect();
     let mut sorted: Vec<_> = places.into_iter().zip(found).collect();
-    sorted.sort_by_key(|(place, _)| *place);
+    sorted.order_by_key(|(place, _)| *place);
     sorted.into_iter().map(|(_, (_, hit))| hit).collect()
 }
 
@@ -209,7 +210,7 @@ fn verbs(scene: &Scene<'_>, of: Option<&str>, words: &[String], selected: Subjec
             found.push((near(score, distance), verb, subject, name));
         }
     }
-    found.sort_by_key(|(score, ..)| *score);
+    found.order_by_key(|(score, ..)| *score);
     found.truncate(MOST);
     let hit = |(score, verb, subject, name): (u32, &'static Verb, Subject, String)| {
         let general = general(verb);
@@ -296,7 +297,7 @@ fn stories(shelf: Shelf, cards: &Cards, words: &[String]) -> Vec<(u32, Hit)> {
         Some((near(score, 3).max(AFTER_ACTIONS), Hit { kind, name, says, key: None, refused: false, gives }))
     };
     let mut found: Vec<(u32, Hit)> = cards.cards.iter().filter_map(hit).collect();
-    found.sort_by_key(|(score, _)| *score);
+    found.order_by_key(|(score, _)| *score);
     found.truncate(STORIES);
     found
 }

@@ -13,6 +13,7 @@ pub(crate) use crate::lab::actions::verbs::table::VERBS;
 pub(crate) use crate::lab::actions::verbs::verb::{Group, On, Verb};
 
 use crate::state::Subject;
+use raftarium_sim::Order;
 
 /// A verb for a certain object.
 #[derive(Clone, Debug)]
@@ -75,7 +76,7 @@ pub(crate) fn items(scene: &Scene<'_>, subject: Subject, verbs: &[&'static Verb]
         let name = subject.fill(verb.name, "") + verb.ellipsis();
         items.push(Item { verb, subject, name, refusal: scene.refusal(verb, subject) });
     }
-    items.sort_by_key(|item| item.refusal.is_some());
+    items.order_by_key(|item| item.refusal.is_some());
     items
 }
 

@@ -1,5 +1,6 @@
 //! Troubles that are too small for a search: short times without a leader or without commits, and faults that last.
 
+use raftarium_sim::Order;
 use raftarium_sim::World;
 use raftarium_sim::core::Instant;
 use raftarium_sim::outlook::writes::weaknesses;
@@ -15,7 +16,7 @@ pub(crate) fn troubles(chronicle: &Chronicle, world: &World, now: Instant) -> Ve
     // Every run begins without a leader.
     let later = chronicle.reigns(now).skip_while(|(reign, _)| reign.leader.is_none());
     let mut gaps: Vec<_> = later.filter(|(reign, until)| reign.leader.is_none() && reign.from < *until).collect();
-    gaps.sort_by_key(|(reign, until)| std::cmp::Reverse(until.since(reign.from)));
+    gaps.order_by_key(|(reign, until)| std::cmp::Reverse(until.since(reign.from)));
     let gap = |(from, until): (Instant, Instant)| {
         let fault = chronicle.notes().iter().rfind(|note| note.tone == Tone::Fault && note.at <= from);
         let fault = fault.map_or(String::new(), |fault| format!(" The last fault before it: {}.", fault.words));
@@ -25,7 +26,7 @@ pub(crate) fn troubles(chronicle: &Chronicle, world: &World, now: Instant) -> Ve
 
     let mut stuck = chronicle.parts(now);
     stuck.retain(Part::is_stuck);
-    stuck.sort_by_key(|part| std::cmp::Reverse(part.length()));
+    stuck.order_by_key(|part| std::cmp::Reverse(part.length()));
     all.extend(stuck.iter().take(LONGEST).filter_map(|part| Some((part.first.from.as_micros(), standstill(part)?))));
     all.sort();
 
