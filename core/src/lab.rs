@@ -9,11 +9,15 @@
 mod facts;
 #[cfg(feature = "lab")]
 mod made;
+#[cfg(feature = "lab")]
+mod skipped;
 
 #[cfg(feature = "lab")]
 pub use facts::Harm;
 #[cfg(feature = "lab")]
 pub use made::Mistakes;
+#[cfg(feature = "lab")]
+pub use skipped::Skipped;
 
 /// A mistake that a server can make on purpose.
 ///

@@ -130,6 +130,9 @@ pub use error::{
 };
 pub use event::{ElectionReason, Event, Role, StepDownReason, TransferEnd, VoteRefusal};
 #[cfg(feature = "lab")]
+#[doc(hidden)]
+pub use lab::Skipped;
+#[cfg(feature = "lab")]
 pub use lab::{Harm, Mistake, Mistakes};
 pub use membership::change::{Change, ChangeError, Transition};
 pub use membership::{CONTEXT_MAX, Membership, MembershipError};

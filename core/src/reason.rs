@@ -72,6 +72,9 @@ impl Reason {
 pub struct Share {
     /// The counted voters, in ascending order.
     pub servers: Vec<NodeId>,
+    /// All voters, without the old voters of a joint membership.
+    pub electorate: Vec<NodeId>,
+    /// The count among the electorate.
     pub voters: Tally,
     /// The count among the old voters of a joint membership (§6).
     pub outgoing: Option<Tally>,
@@ -98,7 +101,7 @@ impl Share {
 
         let voters = Tally::among(membership.voters(), &servers);
         let outgoing = membership.is_joint().then(|| Tally::among(membership.outgoing(), &servers));
-        Self { servers, voters, outgoing }
+        Self { servers, electorate: membership.voters().to_vec(), voters, outgoing }
     }
 
     /// Whether each group of voters has a majority.

@@ -394,6 +394,13 @@ impl<R> Sessions<R> {
         self.open.values().map(|session| session.answers.len()).sum()
     }
 
+    /// Returns the stored answers by which an open session recognizes a repeated command.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn answers_of(&self, session: SessionId) -> Option<&Sorted<Sequence, R>> {
+        self.open.get(&session).map(|session| &session.answers)
+    }
+
     /// The number of open sessions.
     #[must_use]
     pub fn len(&self) -> usize {

@@ -1,10 +1,14 @@
-//! The side effects of deliberate mistakes.
+//! The side effects of deliberate mistakes, and the reports of the checks that they skip.
+
+use alloc::vec::Vec;
 
 use super::Node;
 use super::role::Candidate;
-use crate::lab::{Mistake, Mistakes};
+use crate::lab::{Mistake, Mistakes, Skipped};
 use crate::message::AppendRequest;
-use crate::types::{NodeId, Term};
+use crate::quorum::majority;
+use crate::reason::{Reason, Share};
+use crate::types::{EntryId, LogIndex, NodeId, Term};
 
 impl Node {
     /// Replaces the set of mistakes that this server makes.
@@ -38,6 +42,7 @@ impl Node {
     /// the current term.
     pub(super) fn obey_earlier_term(&mut self, leader: NodeId, term: Term, request: AppendRequest) {
         let (current, vote) = self.replica.swap_term(term, None);
+        self.report(Skipped::Term { leader, theirs: term, own: current, entries: entry_ids(&request) });
         self.on_append_request(leader, term, request);
         self.replica.swap_term(current, vote);
     }
@@ -51,4 +56,70 @@ impl Node {
             self.replica.save_hard_state();
         }
     }
+}
+
+impl Node {
+    /// Takes the checks that mistakes have skipped since the last call. Only a node that [explains](Self::explain)
+    /// collects them.
+    #[doc(hidden)]
+    pub fn take_skipped(&mut self) -> Vec<Skipped> {
+        core::mem::take(&mut self.outbox.skipped)
+    }
+
+    /// With [`Mistake::SkipPreviousEntry`], reports an accepted request whose previous entry differs.
+    pub(super) fn report_skipped_previous(&mut self, leader: NodeId, request: &AppendRequest) {
+        let theirs = request.prev;
+        if self.rules().breaks(Mistake::SkipPreviousEntry)
+            && let Some(term) = self.log().term_at(theirs.index)
+            && term != theirs.term
+        {
+            let own = EntryId::new(theirs.index, term);
+            self.report(Skipped::Previous { leader, theirs, own, entries: entry_ids(request) });
+        }
+    }
+
+    /// With [`Mistake::AcknowledgeBeforeFsync`], reports that the entry at `index` counts before it is durable.
+    pub(super) fn report_unsaved_copy(&mut self, leader: Option<NodeId>, index: LogIndex) {
+        let disk = self.durable_index();
+        if !self.rules().must_save_entries()
+            && disk < index
+            && let Some(term) = self.log().term_at(index)
+        {
+            self.report(Skipped::Disk { leader, memory: EntryId::new(index, term), disk });
+        }
+    }
+
+    /// With [`Mistake::AcknowledgeBeforeFsync`], reports a commit whose majority needs the leader's unsaved copy.
+    pub(super) fn report_unsaved_majority(&mut self, commit: Option<&Reason>) {
+        if let Some(Reason::Copies { entry, copies, .. }) = commit
+            && copies.servers.contains(&self.id)
+            && copies.voters.counted == majority(copies.voters.all)
+        {
+            self.report_unsaved_copy(None, entry.index);
+        }
+    }
+
+    /// With [`Mistake::ConfigurationOnApply`], reports a victory without a majority of the last members in the log.
+    pub(super) fn report_skipped_members(&mut self, victory: Option<&Reason>) {
+        let Some(Reason::Votes { votes }) = victory else { return };
+        if !self.rules().breaks(Mistake::ConfigurationOnApply) {
+            return;
+        }
+
+        let members = self.replica.memberships().at(self.log().last_index());
+        let logged = Share::of(members, |voter| self.votes().any(|vote| vote == (voter, true)));
+        if logged.voters.missing() > 0 {
+            self.report(Skipped::Members { term: self.replica.term(), applied: votes.clone(), logged });
+        }
+    }
+
+    fn report(&mut self, skipped: Skipped) {
+        if self.outbox.explains {
+            self.outbox.skipped.push(skipped);
+        }
+    }
+}
+
+fn entry_ids(request: &AppendRequest) -> Vec<EntryId> {
+    request.entries.iter().map(|entry| entry.id).collect()
 }

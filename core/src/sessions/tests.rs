@@ -273,3 +273,14 @@ fn errors_name_the_command_or_the_session() {
     let error = SessionError::NotOpen { session: session(7) };
     assert_eq!(error.to_string(), "session 7 is not open: it expired, was closed, or never existed");
 }
+
+#[test]
+fn an_open_session_shows_the_answers_that_it_still_stores() {
+    let mut machine = Machine::new(8, 8, None);
+    assert_eq!(machine.send(Request::Open), Ok(Opened(1)));
+    assert_eq!(machine.send(command(1, 1, 1)), Ok(Fresh));
+    assert_eq!(machine.send(command(1, 2, 2)), Ok(Fresh));
+
+    assert_eq!(machine.sessions.answers_of(session(1)), Some(&Sorted::from([(Sequence(2), 3)])));
+    assert_eq!(machine.sessions.answers_of(session(2)), None);
+}

@@ -52,6 +52,29 @@ pub(crate) struct Effect {
     pub(crate) once: Option<(SessionId, Sequence)>,
     /// The answer for the client, if there is one.
     pub(crate) answer: Option<Answer>,
+    /// The report of an operation that was applied before.
+    pub(crate) repeat: Option<Repeat>,
+}
+
+/// A request is applied although its session knows it. Only a deliberate mistake causes this (§8).
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Repeat {
+    pub(crate) entry: EntryId,
+    pub(crate) known: KnownRequest,
+    /// The key of the operation. `before` and `after` are its values.
+    pub(crate) key: String,
+    pub(crate) before: Option<String>,
+    pub(crate) after: Option<String>,
+}
+
+/// A request whose answer is stored in its session.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct KnownRequest {
+    pub(crate) number: Sequence,
+    /// The entry that has produced the answer.
+    pub(crate) entry: EntryId,
+    /// The highest number that the session has applied.
+    pub(crate) last: Sequence,
 }
 
 impl Kv {
@@ -67,34 +90,53 @@ impl Kv {
     }
 
     pub(crate) fn apply(&mut self, entry: &Entry) -> Effect {
-        let nothing = Effect { op: None, once: None, answer: None };
+        let nothing = Effect { op: None, once: None, answer: None, repeat: None };
         let Payload::Command(bytes) = &entry.payload else { return nothing };
         match LogCommand::decode(bytes) {
             None => nothing,
             Some(LogCommand::Plain(op)) => {
                 let answer = Answer::Committed { entry: entry.id, result: apply(&mut self.values, &mut self.sum, &op) };
-                Effect { op: Some(op), once: None, answer: Some(answer) }
+                Effect { op: Some(op), once: None, answer: Some(answer), repeat: None }
             }
             Some(LogCommand::Session(envelope)) => self.apply_in_session(entry.id, &envelope),
         }
     }
 
     fn apply_in_session(&mut self, entry: EntryId, envelope: &Envelope) -> Effect {
+        let known = self.known_request(envelope);
         let Self { values, sessions, sum } = self;
-        let only = |answer| Effect { op: None, once: None, answer };
+        let only = |answer| Effect { op: None, once: None, answer, repeat: None };
         match sessions.apply(entry.index, envelope) {
             Ok(Verdict::Opened(session)) => only(Some(Answer::Opened { entry, session })),
             Ok(Verdict::Fresh(unanswered)) => {
                 let Some(op) = Op::decode(unanswered.command()) else { return only(None) };
+
+                let mut repeat = None;
+                if let Some(known) = known {
+                    let (key, _) = KeyOp::of(&op);
+                    let before = values.get(key).cloned();
+                    repeat = Some(Repeat { entry, known, key: key.to_string(), before, after: None });
+                }
                 let result = apply(values, sum, &op);
+                if let Some(repeat) = &mut repeat {
+                    repeat.after = values.get(repeat.key.as_str()).cloned();
+                }
+
                 let remembered = unanswered.answer(Remembered { entry, output: result });
                 let answer = remembered.answer();
-                Effect { op: Some(op), once: number(envelope), answer: Some(answer) }
+                Effect { op: Some(op), once: number(envelope), answer: Some(answer), repeat }
             }
             Ok(Verdict::Duplicate(remembered)) => only(Some(remembered.answer())),
             Ok(Verdict::Forgotten { .. } | Verdict::KeptAlive | Verdict::Closed) => only(None),
             Err(_) => only(Some(Answer::SessionEnded { entry })),
         }
+    }
+
+    fn known_request(&self, envelope: &Envelope) -> Option<KnownRequest> {
+        let (session, number) = number(envelope)?;
+        let answers = self.sessions.answers_of(session)?;
+        let (&last, _) = answers.last_key_value()?;
+        Some(KnownRequest { number, entry: answers.get(&number)?.entry, last })
     }
 
     /// Returns the value of a key.

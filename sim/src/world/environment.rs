@@ -14,6 +14,7 @@ use crate::model::trace::{LossReason, Record, RecordId, TraceEvent, TraceHash};
 use crate::world::network::Network;
 use crate::world::packet::{Content, Packet};
 use crate::world::queue::Queue;
+use crate::world::skip::{Skip, SkippedBy};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Environment {
@@ -31,6 +32,8 @@ pub(crate) struct Recorder {
     pub(crate) tally: Tally,
     /// The reasons for the records of the current step.
     pub(crate) decisions: Vec<Decision>,
+    /// The checks that servers have skipped in the current step.
+    pub(crate) skips: Vec<Skip>,
     fresh: Vec<Record>,
     scratch: Vec<u8>,
 }
@@ -71,6 +74,11 @@ impl Environment {
         if let Some(reason) = reason {
             self.recorder.decisions.push(Decision { record, server, reason });
         }
+    }
+
+    /// Keeps a skipped check beside the trace.
+    pub(crate) fn record_skip(&mut self, server: NodeId, check: SkippedBy) {
+        self.recorder.skips.push(Skip { server, check });
     }
 
     /// Handles a packet that arrives at a server that is down.

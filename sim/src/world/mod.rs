@@ -17,6 +17,7 @@ mod queue;
 pub(crate) mod recorded;
 pub(crate) mod script;
 pub(crate) mod server;
+pub(crate) mod skip;
 mod status;
 pub(crate) mod stream;
 pub(crate) mod view;
@@ -50,6 +51,7 @@ use crate::world::packet::{Content, Packet};
 use crate::world::playback::Playback;
 use crate::world::queue::{Due, Queue};
 use crate::world::server::Server;
+use crate::world::skip::Skip;
 use crate::world::stream::{Concern, Stream, election_seed};
 use crate::world::view::{CutView, LinkView, PacketView};
 
@@ -316,6 +318,11 @@ impl World {
         &self.environment.recorder.decisions
     }
 
+    /// Returns the checks that servers have skipped in the last event or command.
+    pub(crate) fn skips(&self) -> &[Skip] {
+        &self.environment.recorder.skips
+    }
+
     /// Removes and returns the records since the last call.
     pub fn take_records(&mut self) -> Vec<Record> {
         self.environment.recorder.take()
@@ -421,6 +428,7 @@ impl World {
         self.environment.now = at;
         self.entered = true;
         self.environment.recorder.decisions.clear();
+        self.environment.recorder.skips.clear();
         self.steps += 1;
         self.last_event_at = at;
     }

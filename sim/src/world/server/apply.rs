@@ -12,6 +12,7 @@ use crate::checks::Checks;
 use crate::model::trace::{RecordId, TraceEvent};
 use crate::world::environment::Environment;
 use crate::world::queue::{Due, Key};
+use crate::world::skip::SkippedBy;
 
 /// The entries that the apply thread has to apply.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
@@ -94,6 +95,9 @@ impl Machine {
         let apply = |entry: &Entry| {
             let effect = self.kv.apply(entry);
             checks.took_effect(server, entry.id, &effect);
+            if let Some(repeat) = effect.repeat {
+                environment.record_skip(server, SkippedBy::StateMachine(repeat));
+            }
             self.waiting.applied(entry.id, effect.answer)
         };
         let answers: Vec<PendingAnswer> = entries.iter().filter_map(apply).collect();

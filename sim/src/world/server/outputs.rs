@@ -12,6 +12,7 @@ use crate::model::paper::Votes;
 use crate::model::trace::{RecordId, TraceEvent};
 use crate::world::disk::{Content, Disk, Snapshot};
 use crate::world::environment::Environment;
+use crate::world::skip::SkippedBy;
 
 impl Server {
     /// Polls the node, and handles all of its outputs. The server may stop in between.
@@ -27,6 +28,9 @@ impl Server {
         }
         let votes = Votes::of(running.node.config().settings());
         let stop = loop {
+            for skipped in running.node.take_skipped() {
+                environment.record_skip(server, SkippedBy::Node(skipped));
+            }
             if self.fuse == Some(0) {
                 break Some(Stop::PowerFailure);
             }

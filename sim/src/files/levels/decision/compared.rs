@@ -88,7 +88,7 @@ pub enum Compared {
     Request {
         /// The entry with the repeated request.
         entry: EntryId,
-        /// The entry that had the request first.
+        /// The earlier entry with the same request.
         first: EntryId,
         /// The number of the request.
         number: Sequence,
@@ -128,7 +128,7 @@ impl Compared {
             Self::Members { ref new, .. } => {
                 return format!("Among the new members, {}.", because(server, &Reason::Votes { votes: new.share() }));
             }
-            // The host and the state machine keep these two rules, so the core has no reason for them.
+            // These two rules cause no event of the core, so they have no `Reason`.
             Self::Disk { .. } => return format!("{server} checks whether the entry would survive a crash."),
             Self::Request { .. } => return format!("{server} checks whether it knows the request."),
         };
@@ -163,13 +163,15 @@ pub struct Count {
 }
 
 impl Count {
-    pub(super) fn among(voters: &[NodeId], counts: impl Fn(NodeId) -> bool) -> Self {
-        Self { counted: voters.iter().copied().filter(|voter| counts(*voter)).collect(), voters: voters.to_vec() }
+    pub(super) fn of(share: &Share) -> Self {
+        let mut counted = share.electorate.clone();
+        counted.retain(|voter| share.servers.contains(voter));
+        Self { counted, voters: share.electorate.clone() }
     }
 
     fn share(&self) -> Share {
         let voters = Tally { counted: self.counted.len(), all: self.voters.len() };
-        Share { servers: self.counted.clone(), voters, outgoing: None }
+        Share { servers: self.counted.clone(), electorate: self.voters.clone(), voters, outgoing: None }
     }
 
     /// Returns the size of a majority.

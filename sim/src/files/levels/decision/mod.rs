@@ -18,7 +18,7 @@ use core::time::Duration;
 use raftarium_core::{EntryId, Instant, Mistakes, NodeId, Role};
 
 pub use self::compared::{Compared, Count};
-use self::lapse::{Lapse, Watch};
+use self::lapse::{Lapse, lapses_until};
 use super::{Level, Moves, Receipt, Torn, entry_at, is_confirmed, receipts, torn};
 use crate::model::command::{Command, Timed};
 use crate::model::run::Run;
@@ -83,9 +83,9 @@ impl Decision {
         let mut run = run.clone();
         run.commands.retain(|timed| timed.at <= broke);
 
-        let mut watch = Watch::new(&run, run.setup.raft.mistakes)?;
-        let lapses = watch.until(broke);
-        let end = End::of(watch.view(), broke)?;
+        let mut driver = Driver::new(run.clone()).ok()?;
+        let lapses = lapses_until(&mut driver, broke);
+        let end = End::of(driver.world().view(), broke)?;
         drop_unasked(&mut run, &end.view);
 
         let concerning = lapses.iter().position(|lapse| lapse.at >= begins && end.follows_from(lapse));
@@ -113,14 +113,14 @@ impl Decision {
     /// Switches the rule on at a lapse. Returns `None` if the server still acts in the same way, or the promise breaks.
     fn prevent(lapse: &Lapse, run: &Run, end: &End) -> Option<Self> {
         let with_rule = switch_rule_on(run, lapse.at, &end.view);
-        let mut watch = Watch::new(&with_rule, run.setup.raft.mistakes)?;
-        watch.skip_to(lapse.at);
-        let before = watch.view();
-        if watch.until(lapse.at).iter().any(|again| again.server == lapse.server) {
+        let mut driver = Driver::new(with_rule.clone()).ok()?;
+        driver.run_until(Instant::from_micros(lapse.at.as_micros().saturating_sub(1)), |_| {});
+        let before = driver.world().view();
+        if lapses_until(&mut driver, lapse.at).iter().any(|again| again.server == lapse.server) {
             return None;
         }
 
-        let (mut driver, until) = (watch.into_driver(), end.at + AFTERMATH);
+        let until = end.at + AFTERMATH;
         if next_damage(&mut driver, until).is_some() {
             return None;
         }
