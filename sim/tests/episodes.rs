@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use raftarium_sim::core::{Change, Event, Instant, Mistake, NodeId, Role, Transition};
 use raftarium_sim::reason::{Decision, Reason, Share};
-use raftarium_sim::story::{Line, Story, Topic};
+use raftarium_sim::story::{LINES_KEPT, Line, Story, Topic};
 use raftarium_sim::swarm::{self, Profile};
 use raftarium_sim::why::why;
 use raftarium_sim::{
@@ -82,8 +82,8 @@ fn an_election_and_a_write_grow_and_then_remain() {
     assert_eq!(
         watched.finished(),
         [
-            "S1 gets 3 of 5 votes, a majority, so it leads term 1.",
-            "x=1 is confirmed on 3 of 5 disks, a majority, so S1 commits it."
+            "S1 has 3 of 5 votes, a majority, so it leads term 1.",
+            "S1 sees x=1 confirmed on 3 of 5 servers, a majority, so S1 commits it."
         ]
     );
     assert!(watched.running().is_empty());
@@ -116,21 +116,34 @@ fn the_write_of_a_minority_waits_and_is_then_lost() {
     assert!(watched.running().is_empty());
 }
 
+fn lonely_defeat(term: u64) -> String {
+    format!("S4 gets only 1 of 5 votes in term {term}, because no vote arrives from S1, S2, S3 and S5.")
+}
+
 #[test]
-fn one_sentence_tells_the_elections_of_a_lonely_server() {
+fn a_long_isolation_keeps_its_cause_and_its_latest_terms() {
+    let mut watched = Watched::new(Setup::default());
+    watched.act(Command::Isolate { server: NodeId(4) }, 1);
+    let beginning = Vec::from_iter(watched.finished().into_iter().map(String::from));
+
+    watched.timeline.advance(Duration::from_secs(10));
+    watched.story.follow(&watched.timeline);
+
+    let term = watched.timeline.view().servers[3].term.0;
+    let first_kept = term - (LINES_KEPT - beginning.len()) as u64;
+    assert!(first_kept > 2, "the story has dropped terms");
+    assert_eq!(watched.finished(), [beginning, Vec::from_iter((first_kept..term).map(lonely_defeat))].concat());
+}
+
+#[test]
+fn each_term_of_a_lonely_server_has_its_own_sentence() {
     let mut watched = Watched::new(Setup::default());
 
     watched.act(Command::Isolate { server: NodeId(4) }, 3_000);
 
-    let term = watched.timeline.view().servers[3].term.0 - 1;
-    assert_eq!(watched.finished().len(), 3);
-    assert_eq!(
-        watched.finished()[2],
-        format!(
-            "S4 gets only 1 of 5 votes in term {term}, because no vote arrives from S1, S2, S3 and S5. \
-             Such attempts began in term 2."
-        )
-    );
+    let term = watched.timeline.view().servers[3].term.0;
+    assert!(term > 3, "S4 has lost several terms");
+    assert_eq!(watched.finished()[2..], Vec::from_iter((2..term).map(lonely_defeat)));
     assert_eq!(
         watched.story.finished().last().and_then(|line| line.question),
         None,
@@ -186,7 +199,7 @@ fn the_entry_that_opens_a_session_is_not_the_write() {
 
     watched.write(1, 1, "x");
 
-    assert_eq!(watched.finished()[1..], ["x=1 is confirmed on 3 of 5 disks, a majority, so S1 commits it."]);
+    assert_eq!(watched.finished()[1..], ["S1 sees x=1 confirmed on 3 of 5 servers, a majority, so S1 commits it."]);
 }
 
 #[test]
@@ -200,12 +213,12 @@ fn the_story_follows_into_the_past_and_into_another_branch() {
     assert_eq!(watched.finished().len(), 1);
 
     watched.write(1, 1, "y");
-    assert!(watched.finished()[1].starts_with("y=1 "));
+    assert!(watched.finished()[1].starts_with("S1 sees y=1 "));
 
     watched.timeline.switch(first).expect("the branch remains");
     watched.timeline.seek(end);
     watched.story.follow(&watched.timeline);
-    assert!(matches!(watched.finished()[..], [_, write] if write.starts_with("x=1 ")));
+    assert!(matches!(watched.finished()[..], [_, write] if write.starts_with("S1 sees x=1 ")));
 }
 
 /// Returns a run as people make them in the lab: many writes, also to old leaders, among a few splits and crashes. The
@@ -270,9 +283,9 @@ fn between<'a>(text: &'a str, before: &str, after: &str) -> Option<&'a str> {
     Some(text.split_once(before)?.1.split_once(after)?.0)
 }
 
-/// Whether the write that begins the line is committed. A snapshot or a crash in the same step hides it.
+/// Whether the write in a line such as `S1 sees x=1 …` is committed. A snapshot or a crash in the same step hides it.
 fn has_committed(leader: &ServerView, line: &Line) -> bool {
-    let name = line.text.split(' ').next().expect("the write");
+    let name = line.text.split(' ').nth(2).expect("the write");
     let is_named = |op: &Op| !matches!(op, Op::Put { .. }) || op.to_string() == name || name.contains('…');
     let is_in_log = leader.log.iter().any(|entry| entry.committed && entry.op.as_ref().is_some_and(is_named));
     is_in_log || leader.base.index == leader.commit || leader.role.is_none()
@@ -283,8 +296,8 @@ fn check(line: &Line, timeline: &Timeline) -> Result<&'static str, String> {
     let view = &timeline.view();
     let holds = |kind, is_true: bool| if is_true { Ok(kind) } else { Err(format!("{} {}", line.text, line.reason)) };
     let server = |id: &NodeId| &view.servers[id.0 as usize - 1];
-    let stated_votes = between(&line.text, " gets ", " votes, a majority");
-    let stated_copies = between(&line.text, " confirmed on ", " disks, a majority");
+    let stated_votes = between(&line.text, " has ", " votes, a majority");
+    let stated_copies = between(&line.text, " confirmed on ", " servers, a majority");
     let states_no_count = stated_votes.is_none() && stated_copies.is_none();
     let Some(Decision { record, server: decider, reason }) = line.decisions.first() else {
         return holds("other", states_no_count);

@@ -10,19 +10,19 @@ use raftarium_sim::{ClientId, Command, Op, ServerView, Setup, Timeline, TraceEve
 fn by_the_paper(message: &Message, server: &ServerView) -> Option<(usize, &'static str)> {
     let is_stale = message.term < server.term;
     match &message.body {
-        Body::AppendRequest(_) | Body::VoteRequest(_) if is_stale => Some((0, "refuse.")),
+        Body::AppendRequest(_) | Body::VoteRequest(_) if is_stale => Some((0, "reject.")),
         Body::AppendRequest(request) => {
             let matches = request.prev.index.0 == 0 || server.log.iter().any(|entry| entry.id == request.prev);
-            Some((1, if matches { "accept." } else { "refuse." }))
+            Some((1, if matches { "accept." } else { "reject." }))
         }
         Body::VoteRequest(_) if message.term == server.term && server.vote.is_some_and(|vote| vote != message.from) => {
-            Some((1, "refuse."))
+            Some((1, "reject."))
         }
         Body::VoteRequest(request) => {
             let ours = server.log.last().map_or(server.base, |last| last.id);
             Some((
                 2,
-                if (request.last.term, request.last.index) >= (ours.term, ours.index) { "vote." } else { "refuse." },
+                if (request.last.term, request.last.index) >= (ours.term, ours.index) { "vote." } else { "reject." },
             ))
         }
         _ => None,
@@ -76,7 +76,7 @@ fn the_deciding_rule_is_that_of_the_paper_and_the_reply_agrees() {
                 at == nth && rule.finds.as_ref().is_some_and(|finds| finds.ends_with(word)),
                 "{message:?}: {rules:?}"
             );
-            assert_eq!(rules.iter().all(|rule| rule.finds.is_some()), word != "refuse." || at + 1 == rules.len());
+            assert_eq!(rules.iter().all(|rule| rule.finds.is_some()), word != "reject." || at + 1 == rules.len());
 
             let (reply, now) =
                 (reply.unwrap_or_else(|| panic!("seed {seed}: no reply to {message:?}")), timeline.now());
@@ -86,7 +86,7 @@ fn the_deciding_rule_is_that_of_the_paper_and_the_reply_agrees() {
                 Body::VoteReply(reply) => reply.granted,
                 other => panic!("{other:?}"),
             };
-            assert_eq!(is_yes, word != "refuse.", "seed {seed}: {rules:?}");
+            assert_eq!(is_yes, word != "reject.", "seed {seed}: {rules:?}");
             timeline.seek(now);
         }
     }

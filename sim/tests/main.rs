@@ -14,6 +14,7 @@ mod format;
 mod late;
 mod membership;
 mod network;
+mod notation;
 mod of_run;
 mod reasons;
 mod recordings;

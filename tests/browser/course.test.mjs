@@ -175,12 +175,12 @@ test("a lesson opens the card of a message by click, touch and key, and shows th
     await open();
     await panel(page).getByText("What should S5 do?").waitFor();
     assert.match(await card.innerText(), /prevLogIndex\s+4\s+prevLogTerm\s+1/);
-    assert.doesNotMatch(await card.innerText(), /refuse/, "the card gives the answer away");
+    assert.doesNotMatch(await card.innerText(), /reject/, "the card gives the answer away");
     await page.keyboard.press("PageUp");
   }
 
   for (const key of ["PageDown", "."]) await page.keyboard.press(key);
-  await card.getByText(/^prevLogIndex is 4\. S\d’s log ends at index 2, and has no entry 4: refuse\.$/).waitFor();
+  await card.getByText(/^prevLogIndex is 4\. S\d’s log ends at index 2, and has no entry 4: reject\.$/).waitFor();
   assert.equal(await pins(), "matchIndex 4, nextIndex 5");
   await person.server("S2").click();
   await card.getByRole("table", { name: "Followers" }).waitFor();

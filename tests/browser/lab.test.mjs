@@ -14,8 +14,8 @@ test("four buttons lead through a commit, a split and a lost write", async (t) =
   const hasHeard = await person.listen();
 
   await person.button("Write").click();
-  assert.deepEqual(await person.story(), ["S1 gets 3 of 5 votes, a majority, so it leads term 1.", "The client C1 sends x=1 to S1."]);
-  await person.playUntilTold(/^x=1 is confirmed on 3 of 5 disks, a majority, so S1 commits it\.$/);
+  assert.deepEqual(await person.story(), ["S1 has 3 of 5 votes, a majority, so it leads term 1.", "The client C1 sends x=1 to S1."]);
+  await person.playUntilTold(/^S1 sees x=1 confirmed on 3 of 5 servers, a majority, so S1 commits it\.$/);
   await eventually("a screen reader gets the finished sentence", () => hasHeard(/so S1 commits it/));
   assert.equal(await hasHeard(/sends x=1|needs/), false);
 
@@ -55,7 +55,7 @@ test("a fourth write goes through, although all three clients wait", async (t) =
 
   await person.button("Write").click();
 
-  await person.playUntilTold(/^x=4 is confirmed on 3 of 5 disks, a majority/);
+  await person.playUntilTold(/^S\d sees x=4 confirmed on 3 of 5 servers, a majority/);
   assert.deepEqual(problems, []);
 });
 

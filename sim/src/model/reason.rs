@@ -6,6 +6,7 @@
 use alloc::format;
 use alloc::string::String;
 use core::cmp::Ordering;
+use core::fmt::Display;
 
 use raftarium_core::{EntryId, Event, LogIndex, NodeId, Term};
 pub use raftarium_core::{Reason, Share, Tally};
@@ -17,6 +18,59 @@ use crate::model::trace::RecordId;
 pub(crate) const ELECTION_RULE: &str = "A candidate needs the votes of a majority.";
 pub(crate) const COMMIT_RULE: &str =
     "A leader commits an entry of its own term, and all entries before it, once a majority has confirmed it.";
+
+/// States a rule without its full stop. This is a macro because `concat!` joins only literals.
+macro_rules! statement {
+    (stale_term) => {
+        "A server rejects a request whose term is out of date"
+    };
+    (one_vote) => {
+        "Each server has one vote per term"
+    };
+    (older_log) => {
+        "A server never votes for a candidate whose log is older than its own"
+    };
+    (previous_entry) => {
+        "A follower accepts new entries only if the entry before them has the same term as the leader’s"
+    };
+    (conflict) => {
+        "Where two logs conflict, the leader’s entries replace the follower’s"
+    };
+    (told_commit) => {
+        "Only a leader counts copies. The other servers learn of a commit from messages"
+    };
+}
+
+// A practice question needs all rules of one decision, with their limits and their sections.
+pub(crate) const LOG_COMPARISON_RULES: &str =
+    concat!(statement!(older_log), ". The last terms decide, and the lengths only break a tie (§5.4.1).");
+pub(crate) const VOTING_RULES: &str = concat!(
+    statement!(stale_term),
+    ". ",
+    statement!(one_vote),
+    ", and may repeat it. ",
+    statement!(older_log),
+    " (§5.2, §5.4.1)."
+);
+pub(crate) const ACCEPTANCE_RULES: &str =
+    concat!(statement!(stale_term), ". ", statement!(previous_entry), " (§5.1, §5.3).");
+pub(crate) const DELETION_RULES: &str = concat!(
+    statement!(conflict),
+    ". Only a conflict with an accepted entry deletes anything: the old entry, and all after it (§5.3)."
+);
+pub(crate) const FOLLOWER_COMMIT_RULES: &str = concat!(
+    statement!(told_commit),
+    ": up to leaderCommit, but not beyond the last entry that an accepted message confirms (§5.3)."
+);
+
+/// How much a count tells.
+#[derive(Clone, Copy)]
+pub(crate) enum Detail<'a> {
+    /// Only the numbers, for a headline that must fit a phone.
+    Numbers,
+    /// The counted servers as well.
+    Servers(Naming<'a>),
+}
 
 /// The reason of an event in the trace. It is kept beside the trace, and doesn't change the hash.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -54,7 +108,7 @@ pub(crate) fn because_named(id: NodeId, reason: &Reason, names: Naming<'_>) -> S
             format!("{server} has recently heard from the leader {}", names.of(*leader))
         }
         Reason::LeaderActive { leader: None } => format!("{server} waits until any leader’s lease has ended"),
-        Reason::Votes { votes } => format!("{server} has {}", counted(votes, "votes", names)),
+        Reason::Votes { votes } => has_votes(&server, votes, Detail::Servers(names)),
         Reason::LogEnds { wanted, last: LogIndex::ZERO } => {
             format!("{server}’s log is empty, and has no entry {wanted}")
         }
@@ -107,7 +161,7 @@ pub(crate) fn earlier_term(entry: EntryId, term: Term) -> String {
 }
 
 fn counted_copies(leader: Name<'_>, entry: EntryId, term: Term, copies: &Share, names: Naming<'_>) -> String {
-    let count = format!("{leader} sees entry {} confirmed on {}", entry.index, counted(copies, "servers", names));
+    let count = sees_copies(&leader, &format!("entry {}", entry.index), copies, Detail::Servers(names));
     if !copies.is_majority() {
         count
     } else if entry.term == term {
@@ -117,10 +171,22 @@ fn counted_copies(leader: Name<'_>, entry: EntryId, term: Term, copies: &Share, 
     }
 }
 
+/// Words the count that decides an election (§5.2).
+pub(crate) fn has_votes(candidate: &dyn Display, votes: &Share, detail: Detail<'_>) -> String {
+    format!("{candidate} has {}", counted(votes, "votes", detail))
+}
+
+/// Words the count that decides a commit (§5.3). `entry` is a name such as `entry 2` or `x=1`.
+pub(crate) fn sees_copies(leader: &dyn Display, entry: &str, copies: &Share, detail: Detail<'_>) -> String {
+    format!("{leader} sees {entry} confirmed on {}", counted(copies, "servers", detail))
+}
+
 /// Returns `3 of 5 votes (S1, S2 and S4), a majority`.
-pub(crate) fn counted(share: &Share, things: &str, names: Naming<'_>) -> String {
-    let servers =
-        if share.servers.is_empty() { String::new() } else { format!(" ({})", list(&names.each(&share.servers))) };
+pub(crate) fn counted(share: &Share, things: &str, detail: Detail<'_>) -> String {
+    let servers = match detail {
+        Detail::Servers(names) if !share.servers.is_empty() => format!(" ({})", list(&names.each(&share.servers))),
+        _ => String::new(),
+    };
     let verdict = match share.outgoing {
         _ if share.is_majority() => "a majority",
         Some(_) => "but each group needs a majority",
@@ -151,20 +217,20 @@ pub fn section(reason: &Reason) -> &'static str {
 #[must_use]
 pub const fn rule(event: &Event, reason: &Reason) -> &'static str {
     match reason {
-        Reason::StaleTerm { .. } => "A server rejects a request whose term is out of date.",
-        Reason::AlreadyVoted { .. } => "Each server has one vote per term.",
-        Reason::Logs { .. } => "A server never votes for a candidate whose log is older than its own.",
+        Reason::StaleTerm { .. } => concat!(statement!(stale_term), "."),
+        Reason::AlreadyVoted { .. } => concat!(statement!(one_vote), "."),
+        Reason::Logs { .. } => concat!(statement!(older_log), "."),
         Reason::Outranked { .. } => "A candidate with a lower priority needs a newer log.",
         Reason::LeaderActive { .. } => "A server ignores candidates while a leader may be at work.",
         Reason::Votes { .. } => ELECTION_RULE,
         Reason::LogEnds { .. } => "A follower accepts new entries only if it has the entry before them.",
         Reason::EntryTerms { .. } if matches!(event, Event::AppendRefused { .. }) => {
-            "A follower accepts new entries only if the entry before them has the same term as the leader’s."
+            concat!(statement!(previous_entry), ".")
         }
-        Reason::EntryTerms { .. } => "Where two logs conflict, the leader’s entries replace the follower’s.",
+        Reason::EntryTerms { .. } => concat!(statement!(conflict), "."),
         Reason::Copies { .. } => COMMIT_RULE,
         Reason::LeaderCommit { .. } | Reason::ToldCommitted { .. } => {
-            "Only a leader counts copies. The other servers learn of a commit from messages."
+            concat!(statement!(told_commit), ".")
         }
     }
 }

@@ -4,12 +4,13 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use raftarium_core::{EntryId, Event, LogIndex};
+use raftarium_core::{EntryId, Event, LogIndex, Membership};
 
 use super::logs;
 use super::picture::{Look, Outcome, Picture};
 use crate::model::address::position;
 use crate::model::naming::Naming;
+use crate::model::reason::{Detail, Share, has_votes};
 use crate::whiteboard::walk::{Change, Deed, Effect, Handling, Messages, Step, Walk};
 use crate::whiteboard::{Board, Role, State, id_of};
 
@@ -64,15 +65,17 @@ fn election(board: &Board, candidate: usize) -> Option<Vec<Scene>> {
     let votes = Vec::from_iter(walk.states().iter().map(|state| state.vote == Some(candidate)));
     for (row, &is_yes) in vote.picture.rows.iter_mut().zip(&votes) {
         row.show(LogIndex(row.tiles.len() as u64), Look::Watched);
-        row.outcome = Some(Outcome { is_yes, text: if is_yes { format!("votes for {id}") } else { "refuses".into() } });
+        row.outcome = Some(Outcome { is_yes, text: if is_yes { format!("votes for {id}") } else { "rejects".into() } });
     }
 
     let replies = Step::Handles { how: Handling::Deliver, messages: Messages::All { from: None, to: Some(id) } };
     let mut count = scene(walk, format!("{id} counts the votes"), &[replies])?;
     let is_yes = walk.states()[candidate].role == Role::Leader;
-    let share = format!("{} of {} votes", votes.iter().filter(|is_yes| **is_yes).count(), votes.len());
-    count.text = format!("{id} has {share}, and {}.", if is_yes { "leads" } else { "loses the election" });
-    count.picture.rows[candidate].outcome = Some(Outcome { is_yes, text: share });
+    let members = Membership::new((0..votes.len()).map(id_of)).ok()?;
+    let share = Share::of(&members, |voter| votes[position(voter)]);
+    let result = if is_yes { "leads" } else { "loses the election" };
+    count.text = format!("{}, so it {result}.", has_votes(&id, &share, Detail::Numbers));
+    count.picture.rows[candidate].outcome = Some(Outcome { is_yes, text: format!("{share} votes") });
     Some(Vec::from([call, vote, count]))
 }
 

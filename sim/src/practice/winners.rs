@@ -10,6 +10,7 @@ use super::Misconception::{ForgetsOwnVote, LongestLog, OnlyLastTerm, OnlyNewestW
 use super::logs::{Shape, asking, board, can_arise, terms};
 use super::scenes::Demo;
 use super::{Choice, Kind, Picks, Picture, Question, first, traps};
+use crate::model::reason::LOG_COMPARISON_RULES;
 use crate::outlook::log::{Log, majority};
 use crate::outlook::plan::can_win;
 use crate::swarm::dice::Dice;
@@ -68,8 +69,7 @@ fn draft(logs: &[Log], winners: usize) -> Option<Question> {
         instruction: "Each box is an entry, with its term. Mark every server that a majority would vote for.",
         picture,
         choices: Vec::from_iter(board.elections().into_iter().enumerate().map(choice)),
-        rule: "A voter refuses a candidate with an older log. It compares the last terms first, and the lengths only \
-               if these are equal (§5.4.1).",
+        rule: LOG_COMPARISON_RULES,
         lesson: "04-the-leader-crashes",
         traps: traps(right, beliefs),
     })

@@ -263,6 +263,19 @@ fn the_snapshots_of_all_servers_are_one_sentence() {
 }
 
 #[test]
+fn a_headline_is_the_shared_reason_without_the_list_of_servers() {
+    let mut watched = Watched::new(Setup::default());
+    watched.write(1, 1, "x");
+
+    for topic in [Topic::Won, Topic::Done] {
+        let line = watched.lines(topic)[0];
+        let clause = because(S1, &line.decisions[0].reason).replace("entry 2", "x=1");
+        let (count, _) = clause.split_once(" (").expect("the reason lists the servers");
+        assert!(line.text.starts_with(count), "{line:?}");
+    }
+}
+
+#[test]
 fn a_victory_explains_why_it_counts_only_some_votes() {
     let watched = Watched::new(Setup::default());
 

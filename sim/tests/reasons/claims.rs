@@ -51,11 +51,11 @@ phrases! {
     SAME_TERM = "S#’s entry # has term #, like the leader’s";
     FIGURE_8 = "A majority has entry #, but S# doesn't commit it: the entry is from term #, not from its own term #";
 
-    VICTORY = "S# gets # of # votes, a majority, so it leads term #";
+    VICTORY = "S# has # of # votes, a majority, so it leads term #";
     CAMPAIGN = "S# wants to lead term #, and has # of # votes";
     DEFEAT = "S# gets only # of # votes in term #";
     SPLIT_VOTE = "split the vote, so nobody wins term #";
-    CONFIRMED = "confirmed on # of # disks, a majority, so S# commits";
+    CONFIRMED = "confirmed on # of # servers, a majority, so S# commits";
     ONE_VOTE_RULE = "one vote per term";
     OLDER_LOG_RULE = "never votes for a candidate whose log is older";
 }

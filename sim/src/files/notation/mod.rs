@@ -9,6 +9,7 @@ mod legend;
 pub(crate) mod svg;
 pub(crate) mod wrap;
 
+use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -89,6 +90,19 @@ pub struct Snapshot {
     pub last: EntryId,
     /// The number of columns that it takes.
     pub columns: usize,
+}
+
+impl Snapshot {
+    /// The number of columns from which a block has room for the word "snapshot".
+    const WIDE: usize = 3;
+
+    /// Returns the text of the block: `snapshot 1–8`, or `1–8` in a narrow block.
+    #[must_use]
+    pub fn label(self) -> String {
+        let word = if self.columns >= Self::WIDE { "snapshot " } else { "" };
+        let from = if self.last.index.0 > 1 { "1–" } else { "" };
+        format!("{word}{from}{}", self.last.index)
+    }
 }
 
 /// A variable of Figure 2, with its value.

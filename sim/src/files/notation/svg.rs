@@ -11,7 +11,7 @@ use core::fmt::Write;
 use raftarium_core::Term;
 
 use super::wrap::width_of;
-use super::{Column, Mark, Picture, Row, Tile};
+use super::{Column, Mark, Picture, Row, Snapshot, Tile};
 use crate::files::chart::escape;
 
 const ROW: usize = 38;
@@ -63,6 +63,11 @@ impl Layout {
         let name = width_of(&row.name) * 3 / 2;
         self.names = self.names.max(name.max(width_of(&row.facts.join(", "))) + GAP);
 
+        // A picture that continues below can leave a snapshot with a single column.
+        if let Some(snapshot) = row.snapshot {
+            let narrow = Snapshot { columns: 1, ..snapshot };
+            self.column = self.column.max(width_of(&narrow.label()) + 2 * GAP);
+        }
         for tile in row.cells.iter().filter_map(|cell| cell.tile.as_ref()) {
             self.column = self.column.max(width_of(&tile.command) + 3 * GAP);
         }
@@ -114,7 +119,7 @@ impl Layout {
                 Mark::CommitIndex => row.commit == Some(snapshot.last.index),
                 _ => matches!(mark, Mark::Committed | Mark::InSnapshot),
             });
-            text(svg, block.x + block.width / 2, y + 20, CENTRED, &format!("…{}", snapshot.last.index));
+            text(svg, block.x + block.width / 2, y + 20, CENTRED, &snapshot.label());
             area.x += block.width + GAP;
         }
 

@@ -13,6 +13,7 @@ use self::situation::Situation;
 use super::logs::{can_arise, length};
 use super::scenes::Demo;
 use super::{Choice, Kind, Misconception, Picks, Question, Scene, first, traps};
+use crate::model::reason::{ACCEPTANCE_RULES, DELETION_RULES, FOLLOWER_COMMIT_RULES, VOTING_RULES};
 use crate::swarm::dice::Dice;
 
 const SERVERS: usize = 5;
@@ -52,8 +53,7 @@ impl Form {
                 text: "Which servers grant their vote?",
                 instruction: "The request reaches each server, perhaps late or for the second time. Mark all that \
                               grant it.",
-                rule: "A server refuses an older term. It has one vote in each term, and may repeat it. The \
-                       candidate's log must be at least as new as its own (§5.2, §5.4.1).",
+                rule: VOTING_RULES,
                 beliefs: &[
                     M::LongestLog,
                     M::OnlyLastTerm,
@@ -67,8 +67,7 @@ impl Form {
                 text: "Which servers accept this message?",
                 instruction: "It reaches each server, perhaps late or for the second time. Mark all that reply with \
                               success.",
-                rule: "A server accepts unless the term is older than its own, or its log has no entry of prevLogTerm \
-                       at prevLogIndex (§5.1, §5.3).",
+                rule: ACCEPTANCE_RULES,
                 beliefs: &[
                     M::OnlyIndexMatches,
                     M::RefusesConflict,
@@ -81,16 +80,14 @@ impl Form {
                 text: "Which entries does this message delete?",
                 instruction: "It reaches each server, perhaps late or for the second time. Mark each entry that is \
                               deleted or replaced.",
-                rule: "Only a conflict with a new entry deletes anything: that entry, and all after it. A refusal \
-                       deletes nothing, and neither does an entry that the log already has (§5.3).",
+                rule: DELETION_RULES,
                 beliefs: &[M::AlwaysTruncates, M::OnlyOverwrites, M::DeletesOnRefusal, M::IgnoresTerm],
             },
             Self::Commit => Wording {
                 text: "Which further entries may the servers apply?",
                 instruction: "The heartbeat reaches each server, perhaps late. Mark each entry that its server now \
                               learns is committed.",
-                rule: "A server that accepts raises commitIndex to leaderCommit, but not beyond the last entry that \
-                       the message confirms. Its later entries may be wrong (§5.3).",
+                rule: FOLLOWER_COMMIT_RULES,
                 beliefs: &[M::CommitsToLeaderCommit, M::CommitsOnRefusal, M::CommitsAllMatching, M::IgnoresTerm],
             },
         }

@@ -29,7 +29,7 @@ impl Form {
 
     pub(super) const fn reply(self, reaction: &Reaction) -> &'static str {
         match self {
-            _ if !reaction.is_yes => "refuses",
+            _ if !reaction.is_yes => "rejects",
             Self::Vote => "grants its vote",
             Self::Accept | Self::Delete | Self::Commit => "accepts",
         }

@@ -112,7 +112,7 @@ fn no_election(logs: &[Log], obstacle: &Obstacle, names: Naming<'_>) -> String {
             .map(|same| format!("{} with {}", count(same.len() as u64, "log", "logs"), entry(same[0])));
         sentences.push(format!(
             "At least {} of the {} servers had a newer log by then: {}. No later leader can have brought them these entries. \
-             Such a server refuses its vote (§5.4.1).",
+             Such a server rejects the candidate (§5.4.1).",
             newer.len(),
             logs.len(),
             list(&Vec::from_iter(kinds))

@@ -15,7 +15,7 @@ const NOT_REACHED: Finding = Passes.saying(String::new());
 
 impl Call<'_> {
     pub(super) fn append_entries(&self, request: &AppendRequest) -> Findings {
-        let term = if self.is_ignored() { self.older("refuse") } else { self.term_passes() };
+        let term = if self.is_ignored() { self.older("reject") } else { self.term_passes() };
         let new =
             find!(self.events, Event::Appended { first, last } => format!("Append {}.", entries(*first, last.index)));
         let none = if request.entries.is_empty() { "A heartbeat has no entries." } else { "The log has them already." };
@@ -30,7 +30,7 @@ impl Call<'_> {
 
     fn previous_entry(&self, prev: EntryId) -> Finding {
         let log = self.before.log();
-        let refusal = self.decided(|event| matches!(event, Event::AppendRefused { .. }), Ends, "refuse");
+        let refusal = self.decided(|event| matches!(event, Event::AppendRefused { .. }), Ends, "reject");
         let mut finding = match refusal {
             Some(refusal) => refusal,
             None if prev.index == LogIndex::ZERO => Accepts.saying("That is the start of every log: accept.".into()),
@@ -62,7 +62,7 @@ impl Call<'_> {
     pub(super) fn install_snapshot(&self, chunk: &SnapshotChunk) -> Findings {
         let (log, last) = (self.before.log(), chunk.last);
         let is_old = self.message.term < self.before.hard_state().term;
-        let term = if is_old { self.older("refuse") } else { self.term_passes() };
+        let term = if is_old { self.older("reject") } else { self.term_passes() };
 
         let keeps_rest = find!(self.events, Event::SnapshotInstalled { keep_suffix, .. } => *keep_suffix);
         let is_acknowledged = self.reply.as_ref().is_some_and(|reply| matches!(reply.body, Body::AppendReply(_)));
@@ -140,7 +140,7 @@ impl Call<'_> {
         let mut log = granted.unwrap_or_else(|| Passes.saying("Yes.".into()));
         let mut priority = None;
         if let Some(refusal) = find!(self.events, Event::VoteRefused { reason, .. } => *reason) {
-            let refused = self.compared(Reason::of_refusal(self.message.from, refusal), Ends, "refuse");
+            let refused = self.compared(Reason::of_refusal(self.message.from, refusal), Ends, "reject");
             match refusal {
                 VoteRefusal::StaleTerm { .. } => term = refused,
                 VoteRefusal::AlreadyVoted { .. } => vote = refused,

@@ -13,7 +13,7 @@ use crate::model::address::Address;
 use crate::model::command::Command;
 use crate::model::naming::Naming;
 use crate::model::packet::{PacketId, PacketKind};
-use crate::model::reason::{Reason, Share, counted, section};
+use crate::model::reason::{Detail, Reason, Share, counted, section};
 use crate::model::text::subject;
 use crate::model::trace::{LossReason, Record, RecordId, TraceEvent};
 use crate::words::story::{list, seconds};
@@ -114,8 +114,11 @@ pub(super) fn first_refusal(look: &Look<'_>, server: &ServerView, stood: &Record
 /// Counts the votes or pre-votes that a server has for `term`.
 fn tally(server: &ServerView, term: Term) -> Cause {
     let votes = Share::of(&server.membership, |id| server.votes.iter().any(|vote| vote.from == id && vote.granted));
-    let count =
-        counted(&votes, if server.role == Some(Role::PreCandidate) { "pre-votes" } else { "votes" }, Naming::IDS);
+    let count = counted(
+        &votes,
+        if server.role == Some(Role::PreCandidate) { "pre-votes" } else { "votes" },
+        Detail::Servers(Naming::IDS),
+    );
     let words = format!("For term {term}, {} has {count} ({}).", server.id, section(&Reason::Votes { votes }));
     Cause::new(words, Thing::Server(server.id))
 }

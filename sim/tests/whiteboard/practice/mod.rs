@@ -4,8 +4,9 @@ mod answers;
 mod guesses;
 
 use raftarium_kit::Part;
-use raftarium_sim::core::random;
+use raftarium_sim::core::{EntryId, Event, NodeId, Term, random};
 use raftarium_sim::practice::{Kind, Question, Row};
+use raftarium_sim::reason::{Reason, rule};
 
 use super::Terms;
 
@@ -61,4 +62,29 @@ fn a_wrong_answer_names_its_misconception_and_its_wrong_choice() {
             assert!(question.misconception(trap.picks).is_some());
         }
     }
+}
+
+#[test]
+fn questions_about_votes_state_the_rule_of_the_lab() {
+    let candidate = NodeId(1);
+    let vote = Event::VoteGranted { to: candidate, term: Term(1) };
+    let shared = rule(&vote, &Reason::Logs { candidate, theirs: EntryId::ZERO, own: EntryId::ZERO });
+
+    let mut receivers = (0..EACH).map(|seed| Question::new(Kind::Receiver, seed));
+    let voters = receivers.find(|question| question.text.contains("vote")).expect("a question about votes");
+    for question in [Question::new(Kind::Winners, 1), voters] {
+        assert!(question.rule.contains(shared.trim_end_matches('.')), "{}", question.rule);
+    }
+}
+
+#[test]
+fn servers_reject_requests_as_in_the_lab() {
+    let mut shown = Vec::new();
+    for (_, question) in Kind::ALL.into_iter().flat_map(|kind| questions(kind, Part::Quick)) {
+        shown.extend(question.traps.iter().map(|trap| trap.misconception.belief().to_owned()));
+        shown.push(format!("{question:?} {:?}", question.choices[0].scenes()));
+    }
+
+    assert!(shown.iter().any(|text| text.contains("rejects")));
+    assert_eq!(shown.iter().find(|text| text.contains("refus")), None);
 }

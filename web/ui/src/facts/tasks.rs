@@ -73,7 +73,7 @@ static TASKS: [Plan; 11] = [
         goal: "Get a write confirmed with as few running servers as possible.",
         steps: &[
             step(Goal::Down(2), "A majority must remain. Click two servers, and crash each of them."),
-            step(Goal::Written(2), "Press Write while exactly two servers are down."),
+            step(Goal::Written(2), "Press Write while exactly two servers are crashed."),
         ],
         moral: "A majority was enough for this write.",
     },

@@ -293,7 +293,7 @@ mod tests {
     fn listeners_get_the_finished_sentences_and_on_request_the_votes() {
         let heard = |voice| said(&after(start(), [VisitorAction::SetVoice(voice).into(), at(1_000)]).news.told);
 
-        assert_eq!(heard(Voice::default()), "S1 gets 3 of 5 votes, a majority, so it leads term 1.");
+        assert_eq!(heard(Voice::default()), "S1 has 3 of 5 votes, a majority, so it leads term 1.");
 
         let all = heard(Voice::All);
         let places = ["starts an election", "vote for S1", "leads term 1"].map(|part| all.find(part));

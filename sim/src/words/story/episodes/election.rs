@@ -9,7 +9,7 @@ use raftarium_core::{NodeId, Term};
 use super::Topic;
 use super::campaign::{Campaign, candidates, is_split_vote};
 use super::words::{Decided, Words, names};
-use crate::model::reason::{ELECTION_RULE, Reason, because};
+use crate::model::reason::{Detail, ELECTION_RULE, Reason, because, has_votes};
 use crate::words::why::{Asks, Thing};
 
 /// The most candidates whose refusals one line explains. More would fill a phone's screen.
@@ -31,8 +31,6 @@ pub(super) struct Failure {
     pub(super) term: Term,
     /// The candidates, in the order of their defeats.
     pub(super) defeats: Vec<Defeat>,
-    /// The first term of a series in which the candidates reached too few voters.
-    pub(super) since: Term,
 }
 
 #[derive(Clone, Debug)]
@@ -54,7 +52,7 @@ impl Victory {
         let Campaign { candidate, term, .. } = self.campaign;
         let mut text = match self.decided.as_ref().map(|decided| &decided.decision.reason) {
             Some(Reason::Votes { votes }) if votes.is_majority() => {
-                format!("{candidate} gets {votes} votes, a majority, so it leads term {term}.")
+                format!("{}, so it leads term {term}.", has_votes(&candidate, votes, Detail::Numbers))
             }
             _ => format!("{candidate} wins the election, and leads term {term}."),
         };
@@ -78,24 +76,14 @@ impl Victory {
 }
 
 impl Failure {
-    /// Whether each candidate has lost because it reached too few voters.
-    pub(super) fn is_unanswered(&self) -> bool {
-        self.defeats
-            .iter()
-            .all(|defeat| defeat.ending != Ending::Crashes && defeat.campaign.deciding_refusal().is_none())
-    }
-
     pub(super) fn words(&self) -> Option<Words> {
         let campaigns: Vec<&Campaign> = self.defeats.iter().map(|defeat| &defeat.campaign).collect();
         let closest = self.defeats.iter().max_by_key(|defeat| defeat.campaign.support())?;
-        let mut text = if is_split_vote(&campaigns) {
+        let text = if is_split_vote(&campaigns) {
             format!("{} split the vote, so nobody wins term {}.", candidates(&campaigns), self.term)
         } else {
             closest.sentence()
         };
-        if self.since < self.term {
-            text += &format!(" Such attempts began in term {}.", self.since);
-        }
 
         let mut words = Words::new(Topic::Deposed, text);
         closest.explain(&mut words);

@@ -25,6 +25,10 @@ use crate::words::why::{Asks, Thing};
 pub(super) const ONLY_LEADERS: &str =
     "Only the leader puts requests into the log. Other servers send the client on to it.";
 
+/// A full story drops its oldest lost term while it has this many. A server that is cut off loses term after term, and
+/// those sentences would otherwise push out the partition that explains them.
+const MANY_LOST_TERMS: usize = LINES_KEPT / 3;
+
 /// The finished episodes, oldest first.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Ended(VecDeque<Episode>);
@@ -74,9 +78,18 @@ impl Ended {
 
         self.0.retain(|episode| episode.began != began);
         if self.0.len() == LINES_KEPT {
-            self.0.pop_front();
+            self.make_room();
         }
         self.0.push_back(Episode { began, record: record.id, at: record.at, end, line: None });
+    }
+
+    /// Drops the oldest episode, or the oldest of many lost terms.
+    fn make_room(&mut self) {
+        let lost_terms = self.0.iter().filter(|episode| episode.is_lost_term()).count();
+        match self.0.iter().position(Episode::is_lost_term) {
+            Some(oldest) if lost_terms >= MANY_LOST_TERMS => self.0.remove(oldest),
+            _ => self.0.pop_front(),
+        };
     }
 
     /// Removes the latest episode that is `wanted`.
@@ -108,6 +121,12 @@ impl Ended {
 
     pub(super) fn lines(&self) -> impl DoubleEndedIterator<Item = &Line> {
         self.0.iter().filter_map(|episode| episode.line.as_ref())
+    }
+}
+
+impl Episode {
+    const fn is_lost_term(&self) -> bool {
+        matches!(self.end, End::NotWon(_))
     }
 }
 

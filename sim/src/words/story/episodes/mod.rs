@@ -112,7 +112,8 @@ impl Story {
         self.bookmark = last.map(|record| Bookmark { branch: timeline.branch(), record });
     }
 
-    /// Returns the last [`LINES_KEPT`] finished sentences, oldest first.
+    /// Returns at most [`LINES_KEPT`] finished sentences, oldest first. A full story drops its oldest sentence, or the
+    /// oldest of many terms without a winner.
     pub fn finished(&self) -> impl DoubleEndedIterator<Item = &Line> {
         self.reader.ended.lines()
     }

@@ -100,14 +100,7 @@ impl Terms {
             return;
         }
 
-        // Servers that reach no majority try again and again. One sentence tells the whole series.
-        let mut failure = self.take_defeats(term, ended);
-        if failure.is_unanswered()
-            && let Some(End::NotWon(before)) =
-                ended.take_last(&|end| matches!(end, End::NotWon(it) if it.is_unanswered()))
-        {
-            failure.since = failure.since.min(before.since);
-        }
+        let failure = self.take_defeats(term, ended);
         ended.push(began, record, End::NotWon(failure));
     }
 
@@ -115,7 +108,7 @@ impl Terms {
     fn take_defeats(&mut self, term: Term, ended: &mut Ended) -> Failure {
         let mut failure = match ended.take(&|end| matches!(end, End::NotWon(told) if told.term == term)) {
             Some(End::NotWon(told)) => told,
-            _ => Failure { term, defeats: Vec::new(), since: term },
+            _ => Failure { term, defeats: Vec::new() },
         };
         for defeat in self.defeats.extract_if(.., |defeat| defeat.campaign.term == term) {
             // A candidate that crashes before it has saved its term can run for that term again.

@@ -9,7 +9,7 @@ use super::Topic;
 use super::words::{Decided, Words, name, names};
 use crate::model::command::Command;
 use crate::model::op::Op;
-use crate::model::reason::{COMMIT_RULE, Reason, Share};
+use crate::model::reason::{COMMIT_RULE, Detail, Reason, Share, sees_copies};
 use crate::model::request::RequestId;
 use crate::model::trace::{Record, RecordId, TraceEvent};
 use crate::outlook::Prospect;
@@ -92,10 +92,11 @@ impl Write {
         let text = match &commit.copies {
             None => format!("{by} commits {name}."),
             Some(copies) if commit.through.term == self.entry.term => {
-                format!("{name} is confirmed on {copies} disks, a majority, so {by} commits it.")
+                format!("{}, so {by} commits it.", sees_copies(&by, &name, copies, Detail::Numbers))
             }
             Some(copies) => {
-                format!("{name} and a later entry are confirmed on {copies} disks, a majority, so {by} commits both.")
+                let both = format!("{name} and a later entry");
+                format!("{}, so {by} commits both.", sees_copies(&by, &both, copies, Detail::Numbers))
             }
         };
 

@@ -8,9 +8,6 @@ use super::button::{Spot, as_button, verdict};
 use super::cell::Place;
 use crate::widgets::{keyed, term};
 
-/// The number of columns from which a block has room for the word "snapshot".
-const WIDE_SNAPSHOT: usize = 3;
-
 #[derive(Properties, PartialEq)]
 pub(super) struct LineProps {
     pub(super) row: Row,
@@ -125,18 +122,17 @@ fn edge_after(columns: u64) -> String {
     format!("calc(var(--side) + {columns} * var(--column))")
 }
 
-/// Draws the block in place of the entries in a snapshot: `snapshot 1–8`, or `1–8` in a narrow block.
-fn block(row: &Row, Snapshot { last, columns }: Snapshot) -> Html {
+/// Draws the block in place of the entries in a snapshot.
+fn block(row: &Row, snapshot: Snapshot) -> Html {
+    let Snapshot { last, columns } = snapshot;
     let name = format!("{} snapshot up to index {}, term {}", row.name, last.index, last.term);
-    let word = if columns >= WIDE_SNAPSHOT { "snapshot " } else { "" };
-    let from = if last.index.0 > 1 { "1–" } else { "" };
     let class = classes!("place", (row.commit == Some(last.index)).then_some("commit"));
     let style = format!("width:calc({columns} * var(--column))");
 
     html! {
         <div {class} {style} role="cell" aria-colspan={columns.to_string()}>
             <div class={classes!("snapshot", term::class(last.term))} title={name.clone()}>
-                <span aria-hidden="true">{ format!("{word}{from}{}", last.index) }</span>
+                <span aria-hidden="true">{ snapshot.label() }</span>
                 <span class="unseen">{ name }</span>
             </div>
         </div>
