@@ -285,7 +285,15 @@ fn take(dispatch: &Dispatch, file: &File) {
             dispatch.emit(NoticeAction::Tell(format!("Opened the run in {name}.")).into());
         }
         Ok(Ok((Parsed::Lesson(lesson), text))) => {
-            let opened = Opened { lesson: *lesson, place: None, at: None, beat: 0, next: None, own: Some(text.into()) };
+            let opened = Opened {
+                lesson: *lesson,
+                place: None,
+                at: None,
+                beat: 0,
+                title: None,
+                next: None,
+                own: Some(text.into()),
+            };
             let what = match opened.lesson.kind {
                 LessonKind::Scenario => "scenario",
                 LessonKind::Mistake => "mistake",

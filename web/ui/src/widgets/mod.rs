@@ -33,8 +33,3 @@ pub(crate) fn capitalized(text: &str) -> String {
     let first = characters.next().map(|first| first.to_ascii_uppercase());
     first.into_iter().chain(characters).collect()
 }
-
-/// Returns a title without its number.
-pub(crate) fn unnumbered(title: &str) -> &str {
-    title.split_once(". ").filter(|(number, _)| number.parse::<u32>().is_ok()).map_or(title, |(_, title)| title)
-}

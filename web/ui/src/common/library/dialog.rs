@@ -179,6 +179,7 @@ fn open_own(text: Rc<str>, beat: usize) -> Action {
             place: None,
             at: None,
             beat,
+            title: None,
             next: None,
             own: Some(text),
         }))
@@ -235,12 +236,12 @@ fn find(wanted: Rc<Wanted>, current: Weak<()>, dispatch: Dispatch) {
         let file = cards.and_then(|cards| match cards.named(&wanted.name) {
             Some(name) => Ok(cards.beside(name, wanted.beside).map(|card| {
                 let next = cards.beside(&card.name, 1).map(|next| next.short_title().to_owned());
-                (card.name.clone(), next)
+                (card.clone(), next)
             })),
             None => Err(unknown(wanted.shelf, &wanted.name)),
         });
         match file {
-            Ok(Some((name, next))) => open(&wanted, name, next, current.clone(), &dispatch),
+            Ok(Some((card, next))) => open(&wanted, &card, next, current.clone(), &dispatch),
             // The list ends here.
             Ok(None) => dispatch.emit(PanelAction::ShowLibrary(Some(wanted.shelf)).into()),
             Err(why) => dispatch.emit(OpenAction::CannotFetch(why).into()),
@@ -248,7 +249,8 @@ fn find(wanted: Rc<Wanted>, current: Weak<()>, dispatch: Dispatch) {
     });
 }
 
-fn open(wanted: &Rc<Wanted>, name: String, next: Option<String>, current: Weak<()>, dispatch: &Dispatch) {
+fn open(wanted: &Rc<Wanted>, card: &Card, next: Option<String>, current: Weak<()>, dispatch: &Dispatch) {
+    let (name, title) = (card.name.clone(), card.short_title().to_owned());
     let (wanted, dispatch) = (Rc::clone(wanted), dispatch.clone());
     fetch::text(&format!("{}/{name}.json", wanted.shelf.folder()), move |text| {
         if current.upgrade().is_none() {
@@ -265,7 +267,16 @@ fn open(wanted: &Rc<Wanted>, name: String, next: Option<String>, current: Weak<(
             Some(Ok(lesson)) => {
                 let place = Some((shelf, name.clone()));
                 let (at, beat, next) = (wanted.at, wanted.beat, next.clone());
-                OpenAction::OpenLesson(Box::new(Opened { lesson, place, at, beat, next, own: None })).into()
+                OpenAction::OpenLesson(Box::new(Opened {
+                    lesson,
+                    place,
+                    at,
+                    beat,
+                    title: Some(title.clone()),
+                    next,
+                    own: None,
+                }))
+                .into()
             }
             Some(Err(error)) => {
                 OpenAction::CannotFetch(format!("The {} “{name}” cannot be shown: {error}.", shelf.one())).into()

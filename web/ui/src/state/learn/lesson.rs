@@ -47,6 +47,8 @@ pub(crate) struct Taught {
     pub(crate) lesson: Rc<Lesson>,
     /// The list and the file name without `.json`, if the lesson comes with the page.
     pub(crate) place: Option<(Shelf, String)>,
+    /// The title in the list, without its number.
+    pub(crate) short_title: Option<String>,
     /// The title of the next lesson in the list.
     pub(crate) next_title: Option<String>,
     /// The text of a lesson that doesn't come with the page. Its link contains it.
@@ -113,6 +115,7 @@ impl Taught {
         Self {
             lesson: Rc::new(lesson),
             place: None,
+            short_title: None,
             next_title: None,
             given: own.as_deref().and_then(kept_answers).unwrap_or_default(),
             own,
@@ -408,7 +411,16 @@ mod tests {
         let place = Some((Shelf::Lessons, "04-the-leader-crashes".to_owned()));
         let state = Rc::new(State::new(Address::default().setup(), true));
         state.reduce(
-            OpenAction::OpenLesson(Box::new(Opened { lesson, place, at: None, beat, next: None, own: None })).into(),
+            OpenAction::OpenLesson(Box::new(Opened {
+                lesson,
+                place,
+                at: None,
+                beat,
+                title: None,
+                next: None,
+                own: None,
+            }))
+            .into(),
         )
     }
 
@@ -555,7 +567,7 @@ mod tests {
 
     fn open_at(text: &str, place: Option<(Shelf, String)>) -> Rc<State> {
         let (lesson, own) = (Lesson::read(text).expect("a valid lesson"), place.is_none().then(|| text.into()));
-        let opened = Opened { lesson, place, at: None, beat: 0, next: None, own };
+        let opened = Opened { lesson, place, at: None, beat: 0, title: None, next: None, own };
         crate::fixture::start().reduce(OpenAction::OpenLesson(Box::new(opened)).into())
     }
 

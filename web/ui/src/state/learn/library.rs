@@ -93,6 +93,8 @@ pub(crate) struct Opened {
     pub(crate) place: Option<(Shelf, String)>,
     pub(crate) at: Option<Instant>,
     pub(crate) beat: usize,
+    /// The title in the list, without its number.
+    pub(crate) title: Option<String>,
     /// The title of the next lesson in the list.
     pub(crate) next: Option<String>,
     /// The text of a lesson that doesn't come with the page.
@@ -117,7 +119,8 @@ mod tests {
 
     fn opened(shelf: Shelf, name: &str, text: &str, at: Option<Instant>) -> Rc<State> {
         let lesson = Lesson::read(text).expect("a valid lesson");
-        let opened = Opened { lesson, place: Some((shelf, name.into())), at, beat: 0, next: None, own: None };
+        let opened =
+            Opened { lesson, place: Some((shelf, name.into())), at, beat: 0, title: None, next: None, own: None };
         after(start(), [OpenAction::OpenLesson(Box::new(opened)).into()])
     }
 
@@ -188,7 +191,7 @@ mod tests {
         assert_eq!((&lesson.title, &lesson.source), (&told.title, &told.source));
         assert!(lesson.outcome.as_ref().is_some_and(|outcome| outcome.expected));
         let end = lesson.steps.last().and_then(|step| step.at).expect("the last step was reached");
-        let opened = Opened { lesson, place: None, at: Some(end), beat: 0, next: None, own: None };
+        let opened = Opened { lesson, place: None, at: Some(end), beat: 0, title: None, next: None, own: None };
         let again = after(
             Rc::clone(&state),
             [OpenAction::Begin(Address::default()).into(), OpenAction::OpenLesson(Box::new(opened)).into()],

@@ -14,7 +14,6 @@ use crate::state::learn::practice::{PracticeAction, Scope, Verdict};
 use crate::state::{
     About, Action, LectureAction, OpenAction, Opened, Page, Place, PlaceAction, Shelf, State, Wanted, address,
 };
-use crate::widgets::unnumbered;
 
 /// A beat or a step beyond the end of each part. The part then opens at its last one.
 const LAST: u32 = 99_999;
@@ -219,7 +218,7 @@ impl State {
         if let Some(taught) = self.place.lesson() {
             let included = taught.place.clone().map(|(shelf, name)| Content::Included(shelf, name));
             let content = included.or_else(|| taught.own.as_deref().and_then(Own::of_lesson).map(Content::Own));
-            let title = unnumbered(&taught.lesson.title);
+            let title = taught.short_title.as_ref().unwrap_or(&taught.lesson.title);
             return Ok(Part::titled(title, content.ok_or("This lesson has no file.")?));
         }
 

@@ -17,7 +17,7 @@ const HURRY: u32 = 6;
 impl State {
     /// Opens a lesson at a beat or at a time. A file without texts opens as a run in the lab.
     pub(crate) fn open_lesson(&mut self, opened: Opened) {
-        let Opened { mut lesson, place, at, beat, next: next_title, own } = opened;
+        let Opened { mut lesson, place, at, beat, title, next: next_title, own } = opened;
         self.opening.wanted = None;
         let warning = own.as_ref().and_then(|_| warning(&lesson));
         let Some(path) = lesson.path.take().filter(|path| !path.beats.is_empty()) else {
@@ -29,6 +29,7 @@ impl State {
         let beat = at.map_or(beat, |at| path.beats.iter().rposition(|beat| beat.since <= at).unwrap_or(0));
         let mut taught = Taught::new(lesson, path, own).at(beat);
         taught.place = place;
+        taught.short_title = title;
         taught.next_title = next_title;
         taught.warning = warning.map(Rc::from);
         self.open_beat(taught);

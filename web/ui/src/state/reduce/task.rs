@@ -109,8 +109,15 @@ mod tests {
         files.into_iter().filter(|file| !file.ends_with("README.md")).map(|file| {
             let lesson = Lesson::read(&fs::read_to_string(&file).expect("a text")).expect("a lesson");
             let place = Some((Shelf::Lessons, file.file_stem().expect("a name").to_string_lossy().into_owned()));
-            let open =
-                |beat| Opened { lesson: lesson.clone(), place: place.clone(), at: None, beat, next: None, own: None };
+            let open = |beat| Opened {
+                lesson: lesson.clone(),
+                place: place.clone(),
+                at: None,
+                beat,
+                title: None,
+                next: None,
+                own: None,
+            };
             let count = lesson.path.as_ref().expect("beats").beats.len();
             (0..count).map(|beat| after(start(), [OpenAction::OpenLesson(Box::new(open(beat))).into()])).collect()
         })
