@@ -84,7 +84,7 @@ impl Rules {
 
 /// Replication and commitment.
 impl Rules {
-    /// A server refuses the entries of a leader of an earlier term (§5.1).
+    /// A server rejects the entries of a leader of an earlier term (§5.1).
     pub(crate) const fn refuses_earlier_terms(self) -> bool {
         !self.breaks(Mistake::ObeyEarlierTerms)
     }

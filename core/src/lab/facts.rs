@@ -241,7 +241,7 @@ impl Mistake {
             },
             Self::EchoOldRound => &Facts {
                 name: "echo-old-round",
-                statement: "A follower that refuses an old message confirms its heartbeat round.",
+                statement: "A follower that rejects an old message confirms its heartbeat round.",
                 rule: "Only replies to messages of the current term confirm a heartbeat round.",
                 harm: Harm::StaleRead,
                 section: "dissertation §6.4",
@@ -382,7 +382,7 @@ impl Mistake {
             Self::ObeyEarlierTerms => &Facts {
                 name: "obey-earlier-terms",
                 statement: "A server accepts the entries of a leader of an earlier term.",
-                rule: "A server refuses the entries of a leader of an earlier term.",
+                rule: "A server rejects the entries of a leader of an earlier term.",
                 harm: Harm::LeaderCompleteness,
                 section: "§5.1",
             },
