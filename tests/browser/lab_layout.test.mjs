@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { hidden } from "./fit.mjs";
 import { startVisit } from "./harness.mjs";
-import { covered, cutOff, illegible } from "./looks.mjs";
+import { WINDOWS, faults, resize } from "./layout.mjs";
+import { illegible } from "./looks.mjs";
 import { eventually, meet } from "./person.mjs";
 import { painted } from "./picture.mjs";
 
@@ -15,13 +16,6 @@ after(() => visit.close());
 const PARTITION =
   "#run=1.sYN07ZmrDQAgDAV3YQAC5SO6Sw2FEVAsTytIkAiCwj_5xOVu_LD1OmxBiqckQ5vzSTY7uPFHUonfl0tUy4tGsocgHaBvJTBX3U0&at=857.202";
 const SENTENCE_AND_BUTTONS = [".story .latest", ".first button"];
-
-async function resize(page, size) {
-  const [width, height] = size.split("×").map(Number);
-  await page.setViewportSize({ width, height });
-  // The first picture after a change of the size measures the panels for the next one.
-  for (let picture = 0; picture < 2; picture++) await painted(page);
-}
 
 test("the empty lab has at most 20 buttons, links and lists", async (t) => {
   const { page } = await meet(visit, t, "#seed=42&servers=5");
@@ -125,9 +119,7 @@ async function flaws(page, person, sizes) {
       await person.shortcut(...opens);
       await painted(page);
       await page.evaluate(() => scrollTo(0, 0));
-      for (const check of [illegible, cutOff, covered]) {
-        found.push(...(await check(page)).map((flaw) => `${size}, ${view}: ${flaw}`));
-      }
+      found.push(...(await faults(page)).map((flaw) => `${size}, ${view}: ${flaw}`));
       await page.keyboard.press("Escape");
     }
   }
@@ -137,7 +129,7 @@ async function flaws(page, person, sizes) {
 test("no label of the lab overlaps another, is cut off, or is smaller than 11 px", async (t) => {
   const { page, person, problems } = await meet(visit, t, PARTITION);
 
-  assert.equal(await flaws(page, person, ["360×640", "375×553", "390×664", "1280×720", "1920×1080"]), "");
+  assert.equal(await flaws(page, person, ["360×640", ...WINDOWS]), "");
   assert.deepEqual(problems, []);
 });
 

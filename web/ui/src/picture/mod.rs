@@ -1,9 +1,11 @@
 //! The pictures that the places share. They take plain data and callbacks.
 
 pub(crate) mod logs;
+pub(crate) mod primer;
 pub(crate) mod ring;
 pub(crate) mod steps;
 pub(crate) mod time;
+pub(crate) mod words;
 
 use yew::prelude::*;
 

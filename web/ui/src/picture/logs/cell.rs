@@ -8,6 +8,7 @@ use yew::virtual_dom::VTag;
 
 use super::button::{Spot, as_button, verdict};
 use super::legend::class_of;
+use crate::picture::words::{Word, Words};
 use crate::widgets::term;
 
 /// The marks of an entry, in the order in which its accessible name lists them.
@@ -36,6 +37,7 @@ pub(super) struct Props {
     pub(super) owner: AttrValue,
     pub(super) server: usize,
     pub(super) ids: Option<AttrValue>,
+    pub(super) words: Words,
     pub(super) is_commit_index: bool,
     /// Whether the table skips indexes before this one.
     pub(super) follows_gap: bool,
@@ -54,19 +56,21 @@ pub(super) fn Place(props: &Props) -> Html {
     html! {
         <div {class} role="cell" aria-colindex={(cell.index.0 + 1).to_string()}>
             { content(props) }
-            { cell.deleted.as_ref().map(deleted) }
+            { cell.deleted.as_ref().map(|entry| deleted(entry, &props.words)) }
         </div>
     }
 }
 
 /// Draws an entry outside of a table.
 pub(crate) fn single_tile(tile: &Tile) -> Html {
-    entry(tile, None, "Entry").into()
+    entry(tile, None, "Entry", &Words::default()).into()
 }
 
-fn content(Props { cell, owner, server, ids, .. }: &Props) -> Option<Html> {
+fn content(Props { cell, owner, server, ids, words, .. }: &Props) -> Option<Html> {
     let mut element = match &cell.tile {
-        Some(tile) => entry(tile, cell.button, &format!("{owner} index {}", cell.index)),
+        Some(tile) => {
+            entry(tile, cell.button, &words.fill(Word::Entry, &[("server", owner), ("index", &cell.index)]), words)
+        }
         None => plus(cell.button?, owner),
     };
     if let Some(prefix) = ids {
@@ -75,7 +79,7 @@ fn content(Props { cell, owner, server, ids, .. }: &Props) -> Option<Html> {
     Some(element.into())
 }
 
-fn entry(tile: &Tile, button: Option<Button>, place: &str) -> VTag {
+fn entry(tile: &Tile, button: Option<Button>, place: &str, words: &Words) -> VTag {
     let mut class = classes!("cell", term::class(tile.term));
     class.extend(SPOKEN.into_iter().chain(SILENT).filter(|mark| tile.has(*mark)).map(class_of));
     class.push((tile.commitment == Commitment::Receipt).then_some("is-receipt"));
@@ -88,8 +92,10 @@ fn entry(tile: &Tile, button: Option<Button>, place: &str) -> VTag {
         image.add_attribute("role", "img");
         image
     };
-    element.add_attribute("data-term", tile.term.to_string());
-    element.add_attribute("aria-label", accessible_name(tile, place) + button.map_or("", verdict));
+    if has_term(tile) {
+        element.add_attribute("data-term", tile.term.to_string());
+    }
+    element.add_attribute("aria-label", accessible_name(tile, place, words) + button.map_or("", verdict));
 
     if let Some(note) = tile.note {
         element.add_child(html! { <mark>{ note }</mark> });
@@ -99,6 +105,11 @@ fn entry(tile: &Tile, button: Option<Button>, place: &str) -> VTag {
         element.add_child(command(tile));
     }
     element
+}
+
+/// No entry is from term 0, so a picture uses that number to leave the term out.
+const fn has_term(tile: &Tile) -> bool {
+    tile.term.0 > 0
 }
 
 fn command(tile: &Tile) -> Html {
@@ -123,17 +134,19 @@ const fn is_narrow(letter: u8) -> bool {
 }
 
 /// Returns a name such as `S1 index 3, x=1, term 2, committed, applied`.
-fn accessible_name(tile: &Tile, place: &str) -> String {
-    let term = format!("term {}", tile.term);
+fn accessible_name(tile: &Tile, place: &str, words: &Words) -> String {
+    let term = words.fill(Word::Term, &[("term", &tile.term)]);
     let mut parts = vec![place];
     if !tile.command.is_empty() {
         parts.push(&tile.command);
     }
-    parts.push(&term);
+    if has_term(tile) {
+        parts.push(&term);
+    }
     parts.extend(tile.note);
     for mark in SPOKEN {
         if tile.has(mark) {
-            parts.push(mark.words());
+            parts.push(words.mark(mark));
         }
     }
     parts.join(", ")
@@ -147,9 +160,10 @@ fn plus(button: Button, owner: &str) -> VTag {
     element
 }
 
-fn deleted(deleted: &Deleted) -> Html {
+fn deleted(deleted: &Deleted, words: &Words) -> Html {
     let class = classes!("gone", deleted.is_harmed.then_some(class_of(Mark::Harm)));
+    let spoken = format!(" {}", words.mark(Mark::Deleted));
     html! {
-        <del {class}><span translate="no">{ &deleted.text }</span><span class="unseen">{ " deleted" }</span></del>
+        <del {class}><span translate="no">{ &deleted.text }</span><span class="unseen">{ spoken }</span></del>
     }
 }

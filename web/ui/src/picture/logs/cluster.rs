@@ -1,6 +1,6 @@
 //! Describes the servers of a [`View`] as rows of a picture. Each place then adds the marks that it knows.
 
-use raftarium_sim::core::{LogIndex, Membership, Role};
+use raftarium_sim::core::{LogIndex, Membership, NodeId, Role};
 use raftarium_sim::levels::entry_at;
 use raftarium_sim::notation::{Cell, Row, Snapshot, Storage, Tile};
 use raftarium_sim::{EntryView, ServerView, View};
@@ -61,13 +61,22 @@ pub(crate) fn last_index(view: &View) -> u64 {
 
 /// Returns the voters in short: `S1–S3`, or `S1,2,5`.
 pub(crate) fn voters(membership: &Membership) -> String {
-    match membership.voters() {
+    short_list(membership.voters())
+}
+
+fn short_list(servers: &[NodeId]) -> String {
+    match servers {
         all @ [first, .., last] if last.0.abs_diff(first.0) + 1 == all.len() as u64 => format!("{first}–{last}"),
         all => format!("S{}", Vec::from_iter(all.iter().map(|id| id.0.to_string())).join(",")),
     }
 }
 
-/// Returns the text of a membership in a cell. Two lists of voters would not fit.
+/// Returns the text of a membership in a cell: `S1–S3`, or `S1–S3 +S4` with a learner. The two lists of a joint
+/// membership would not fit.
 pub(crate) fn short_membership(membership: &Membership) -> String {
-    if membership.is_joint() { "joint".to_owned() } else { voters(membership) }
+    match membership.learners() {
+        _ if membership.is_joint() => "joint".to_owned(),
+        [] => voters(membership),
+        learners => format!("{} +{}", voters(membership), short_list(learners)),
+    }
 }

@@ -3,23 +3,25 @@
 use raftarium_sim::notation::{Column, Copies};
 use yew::prelude::*;
 
+use crate::picture::words::{Word, Words};
 use crate::widgets::keyed;
 
 /// The most pips that fit above a column. A larger majority is a bar.
 const PIPS_MAX: usize = 4;
 
 /// Draws the row. An excerpt leaves room for the `skipped` columns before its first one.
-pub(super) fn indexes(columns: &[Column], skipped: Option<u64>) -> Html {
+pub(super) fn indexes(columns: &[Column], skipped: Option<u64>, words: &Words) -> Html {
     let indexes = columns.iter().enumerate().map(|(position, column)| {
         let follows_gap = position > 0 && columns[position - 1].index.next() != column.index;
-        html! { <Index key={column.index.0} column={column.clone()} {follows_gap} /> }
+        html! { <Index key={column.index.0} column={column.clone()} words={words.clone()} {follows_gap} /> }
     });
     let style = skipped.map(|skipped| format!("margin-right:calc({skipped} * var(--column))"));
 
     html! {
         <div class="indexes" role="row" aria-rowindex="1">
             <span class="index-title" role="columnheader" aria-colindex="1" {style}>
-                <span class="unseen">{ "Server" }</span><span aria-hidden="true">{ "index" }</span>
+                <span class="unseen">{ words.text(Word::Server) }</span>
+                <span aria-hidden="true">{ words.text(Word::Index) }</span>
             </span>
             { keyed(indexes) }
         </div>
@@ -29,11 +31,12 @@ pub(super) fn indexes(columns: &[Column], skipped: Option<u64>) -> Html {
 #[derive(Properties, PartialEq)]
 struct Props {
     column: Column,
+    words: Words,
     follows_gap: bool,
 }
 
 #[component]
-fn Index(Props { column, follows_gap }: &Props) -> Html {
+fn Index(Props { column, words, follows_gap }: &Props) -> Html {
     let class = follows_gap.then_some("after-gap");
     html! {
         <span {class} role="columnheader" aria-colindex={(column.index.0 + 1).to_string()}>
@@ -41,16 +44,16 @@ fn Index(Props { column, follows_gap }: &Props) -> Html {
             if column.waits {
                 <span class="waits">{ "waits" }</span>
             } else if !column.copies.is_empty() {
-                { count(&column.copies) }
+                { count(&column.copies, words) }
             }
         </span>
     }
 }
 
 /// Shows one pip for each copy that an entry needs, and fills those that it has.
-fn count(majorities: &[Copies]) -> Html {
+fn count(majorities: &[Copies], words: &Words) -> Html {
     let counts =
-        majorities.iter().map(|copies| format!("on {} of the {} disks that it needs", copies.saved, copies.needed));
+        majorities.iter().map(|copies| words.fill(Word::Copies, &[("count", &copies.saved), ("all", &copies.needed)]));
     let title = Vec::from_iter(counts).join(" and ");
 
     match majorities {

@@ -1,10 +1,15 @@
-use raftarium_sim::core::LogIndex;
+use std::rc::Rc;
+use std::time::Duration;
+
+use raftarium_sim::core::{Change, LogIndex, Membership, NodeId, Term, Transition};
 use raftarium_sim::notation::{Cell, Commitment, Mark, Picture, Row, Tile};
 use raftarium_sim::outlook::Fate;
+use raftarium_sim::{ClientId, Op};
 
 use super::legend::class_of;
-use super::{Spot, cluster};
+use super::{Spot, cluster, primed};
 use crate::fixture;
+use crate::picture::primer::{Concept, Primer};
 
 #[test]
 fn a_button_is_found_by_its_id() {
@@ -55,4 +60,38 @@ fn the_logs_of_a_question_give_nothing_away() {
 
     cluster::conceal_progress(&mut row);
     assert_eq!(Picture::new(&[LogIndex(1)], vec![row]).legend(), [Mark::Unstated, Mark::Term]);
+}
+
+#[test]
+fn each_configuration_of_a_replacement_looks_different() {
+    let members = |voters: [u64; 3], learner: Option<u64>| {
+        Membership::with_learners(voters.map(NodeId), learner.map(NodeId)).expect("no server is named twice")
+    };
+    let old = members([1, 2, 3], None);
+    let changes = [Change::AddVoter(NodeId(4)), Change::Remove(NodeId(3))];
+    let joint = old.enter_joint(&changes, Transition::Joint).expect("voters remain");
+
+    let steps = [old, members([1, 2, 3], Some(4)), joint, members([1, 2, 4], None)];
+    assert_eq!(steps.each_ref().map(cluster::short_membership), ["S1–S3", "S1–S3 +S4", "joint", "S1,2,4"]);
+}
+
+#[test]
+fn a_primer_shows_only_the_introduced_facts_of_an_entry() {
+    let mut timeline = fixture::settled(3);
+    let op = Op::Put { key: "x".into(), value: "1".into() };
+    timeline.dispatch(fixture::request(ClientId(1), op)).expect("the client is free");
+    timeline.advance(Duration::from_millis(300));
+
+    let bare = Tile { command: "x=1".into(), ..Tile::default() };
+    let cases = [
+        (Concept::Logs, bare.clone()),
+        (Concept::Terms, Tile { term: Term(1), ..bare.clone() }),
+        (Concept::Committed, Tile { commitment: Commitment::Committed, ..bare.clone() }),
+        (Concept::NoOps, Tile { command: "no-op".into(), ..bare }),
+    ];
+    for (concept, first) in cases {
+        let primer = Primer { introduced: [concept].into_iter().collect(), ..Primer::default() };
+        let logs = primed::Props { view: Rc::new(timeline.view()), primer, chosen: Vec::new() };
+        assert_eq!(logs.picture().rows[0].cells[0], Cell::new(LogIndex(1), Some(first)), "{concept:?}");
+    }
 }

@@ -10,6 +10,9 @@ use crate::widgets::geometry::Point;
 /// The colour of parts that aren't drawn.
 pub(crate) const CLEAR: &str = "transparent";
 
+/// The size of the brush's type, in pixels.
+pub(crate) const TYPE: f64 = 11.0;
+
 /// The place and the look of a figure.
 #[derive(Clone, Copy)]
 pub(crate) struct Pose {
@@ -57,6 +60,23 @@ impl<'a> Brush<'a> {
             context.set_line_width(width);
             context.fill_with_path_2d(&path);
             context.stroke_with_path(&path);
+        });
+    }
+
+    /// Draws a box with round ends. `half` is half its size.
+    pub(crate) fn pill(&self, pose: &Pose, half: Point, fill: &str, edge: &str) {
+        self.posed(pose, |context| {
+            let straight = (half.x - half.y).max(0.0);
+            context.begin_path();
+            let _ = context.arc(straight, 0.0, half.y, -FRAC_PI_2, FRAC_PI_2);
+            let _ = context.arc(-straight, 0.0, half.y, FRAC_PI_2, -FRAC_PI_2);
+            context.close_path();
+
+            context.set_fill_style_str(fill);
+            context.set_stroke_style_str(edge);
+            context.set_line_width(1.7);
+            context.fill();
+            context.stroke();
         });
     }
 

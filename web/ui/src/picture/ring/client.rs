@@ -2,18 +2,21 @@
 
 use std::rc::Rc;
 
-use raftarium_sim::{ClientId, Request, View};
+use raftarium_sim::{ClientId, Op, Request, View};
 use yew::prelude::*;
 
 use crate::facts::request::{Standing, asked, standing};
 use crate::facts::subject::Subject;
+use crate::picture::ring::Setting;
 use crate::picture::ring::layout::{Ring, Seat};
+use crate::picture::words::{Word, Words};
 use crate::widgets::geometry::{Point, px};
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub(crate) ring: Rc<Ring>,
     pub(crate) requests: Vec<Request>,
+    pub(crate) setting: Setting,
 }
 
 /// Returns the last request of each client that has sent one.
@@ -24,13 +27,12 @@ pub(crate) fn last_requests(ring: &Ring, view: &View) -> Vec<Request> {
 
 /// Draws the clients. Screen readers skip them, because the list of requests has the same information.
 #[component]
-pub(crate) fn Clients(Props { ring, requests }: &Props) -> Html {
+pub(crate) fn Clients(Props { ring, requests, setting }: &Props) -> Html {
     let clients = requests.iter().map(|request| {
         let (client, standing) = (request.client, standing(request));
         let at = client.0 as usize - 1;
         let Seat { frame, caption } = ring.clients[at];
         let (Point { x, y }, half) = (frame.centre, frame.half);
-        let server = ring.plan.numbering.place(request.server);
         let name = match caption {
             None => client.to_string(),
             Some(_) if ring.clients.len() == 1 => "Client".to_owned(),
@@ -39,7 +41,7 @@ pub(crate) fn Clients(Props { ring, requests }: &Props) -> Html {
 
         // Without room for a caption, the outcome stands beside the name.
         let (name_x, words) = match caption {
-            Some(_) => (x, words(request)),
+            Some(_) => (x, words(request, *setting)),
             None => (x - half.x * 0.3, standing.mark().to_owned()),
         };
         let is_right = x > ring.oval.centre.x;
@@ -51,10 +53,7 @@ pub(crate) fn Clients(Props { ring, requests }: &Props) -> Html {
 
         html! {
             <g key={client.0} class="client" data-subject={Subject::Client(client).mark()}>
-                if standing == Standing::Waiting && server < ring.servers.len() {
-                    <path class="way" d={ring.way(at, server).path.clone()} />
-                }
-                <rect x={px(x - half.x)} y={px(y - half.y)} width={px(half.x * 2.0)} height={px(half.y * 2.0)} rx="7" />
+                { outline(ring, at, Some(request)) }
                 <text class="name" x={px(name_x)} y={px(y)} dy=".35em">{ name }</text>
                 <text {class} x={px(spot.x)} y={px(spot.y)} dy=".35em">{ words }</text>
             </g>
@@ -63,10 +62,67 @@ pub(crate) fn Clients(Props { ring, requests }: &Props) -> Html {
     html! { <g class="clients" aria-hidden="true">{ for clients }</g> }
 }
 
-/// Returns a caption such as `put y=7 …`. Shortens a long request.
-fn words(request: &Request) -> String {
+/// Draws the clients for a beginner. Each box tells in words what has become of the last request. The first client is
+/// there from the start, and the others appear with their first requests.
+pub(super) fn primed(ring: &Ring, requests: &[Request], words: &Words) -> Html {
+    let mut clients = Vec::new();
+    for (at, seat) in ring.clients.iter().enumerate() {
+        let request = requests.iter().find(|request| request.client.0 as usize == at + 1);
+        if at > 0 && request.is_none() {
+            continue;
+        }
+
+        let Point { x, y } = seat.frame.centre;
+        let class = classes!("client", request.map(|request| standing(request).class()));
+        let shift = if request.is_some() { "-.25em" } else { ".35em" };
+        clients.push(html! {
+            <g key={at} {class}>
+                { outline(ring, at, request) }
+                <text class="name" x={px(x)} y={px(y)} dy={shift}>{ words.text(Word::Client) }</text>
+                if let Some(request) = request {
+                    <text class="fate" x={px(x)} y={px(y)} dy="1.05em">{ fate(request, words) }</text>
+                }
+            </g>
+        });
+    }
+    html! { <g class="clients">{ for clients }</g> }
+}
+
+/// Returns a line such as `x=1 saved`.
+fn fate(request: &Request, words: &Words) -> String {
+    let word = match standing(request) {
+        Standing::Waiting => Word::Waiting,
+        Standing::Done => Word::Done,
+        Standing::Refused => Word::Failed,
+        Standing::Unknown => Word::Unanswered,
+    };
+    format!("{} {}", request.op, words.text(word))
+}
+
+/// Draws the box of a client, and the way to the server that it waits for.
+fn outline(ring: &Ring, at: usize, request: Option<&Request>) -> Html {
+    let frame = ring.clients[at].frame;
+    let (Point { x, y }, half) = (frame.centre, frame.half);
+    let waiting = request.filter(|request| standing(request) == Standing::Waiting);
+    let server = waiting.map(|request| ring.plan.numbering.place(request.server));
+
+    html! {
+        <>
+            if let Some(server) = server.filter(|server| *server < ring.servers.len()) {
+                <path class="way" d={ring.way(at, server).path.clone()} />
+            }
+            <rect x={px(x - half.x)} y={px(y - half.y)} width={px(half.x * 2.0)} height={px(half.y * 2.0)} rx="7" />
+        </>
+    }
+}
+
+/// Returns a caption such as `put y=7 …`. The course writes `y=7`, as its texts do. Shortens a long request.
+fn words(request: &Request, setting: Setting) -> String {
     const MOST: usize = 12;
-    let asked = asked(&request.op);
+    let asked = match (&request.op, setting) {
+        (write @ Op::Put { .. }, Setting::Course) => write.to_string(),
+        (op, _) => asked(op),
+    };
     let asked =
         if asked.chars().count() > MOST { asked.chars().take(MOST - 1).chain(['…']).collect() } else { asked };
     format!("{asked} {}", standing(request).mark())

@@ -5,6 +5,7 @@ use raftarium_sim::{DiskSettings, ServerView, View};
 
 use crate::facts::names;
 use crate::picture::ring::machinery::is_slow;
+use crate::picture::ring::primed::Wording;
 use crate::picture::ring::tally::{Tally, tallies};
 
 /// A server in the ring.
@@ -26,16 +27,31 @@ pub(crate) struct Disc {
     pub(crate) badges: Vec<Badge>,
     /// The newest write in the server's log, if the picture shows it instead of the term. Empty if there is none.
     pub(crate) holds: Option<String>,
+    /// The texts for a beginner, which replace all others.
+    pub(super) wording: Option<Wording>,
 }
 
 impl Disc {
     /// Returns the accessible name: `S1, leader, term 2, cut off`.
     pub(crate) fn name(&self) -> String {
+        if let Some(wording) = &self.wording {
+            return wording.name.clone();
+        }
+
         let standing = self.standing.words();
         let badges = self.badges.iter().map(|badge| badge.words()).filter(|words| Some(*words) != standing);
         let write = self.holds.as_deref().map(|write| if write.is_empty() { "empty" } else { write });
 
         standing.into_iter().chain(badges).chain(write).fold(self.title.clone(), |name, words| name + ", " + words)
+    }
+
+    /// Shows a pre-candidate as a candidate, for readers who don't know pre-votes yet.
+    pub(super) fn conceal_pre_vote(&mut self, server: &ServerView) {
+        if self.role == Some(Role::PreCandidate) {
+            let candidate = ServerView { role: Some(Role::Candidate), ..server.clone() };
+            self.word = names::role(&candidate);
+            self.title = names::server(&candidate);
+        }
     }
 
     /// Returns the text beside the disc. Ordinary followers need none.
@@ -199,6 +215,7 @@ pub(crate) fn discs(view: &View, besides: &Besides<'_>) -> Vec<Disc> {
             standing,
             badges: badges(server, standing, besides),
             holds: None,
+            wording: None,
         }
     };
     view.servers.iter().map(one).collect()

@@ -1,8 +1,13 @@
-//! A hand that shows the first gesture: it draws a line around a server.
+//! A hand that shows how to cut the network: it draws a line around some servers.
 
+use raftarium_sim::core::NodeId;
 use yew::prelude::*;
 
-use crate::picture::ring::layout::Ring;
+use crate::picture::ring::divide::Divide;
+use crate::picture::ring::layout::{LINE_HEIGHT, Ring};
+use crate::picture::ring::obstacles::Area;
+use crate::picture::ring::route::Route;
+use crate::picture::words::width_in_ems;
 use crate::widgets::geometry::{Point, px, xy};
 use crate::widgets::trig::angle;
 
@@ -11,23 +16,59 @@ const HAND: &str = "M-3.5 19V2.5a3.5 3.5 0 0 1 7 0V13a3.3 3.3 0 0 1 6.5 1a3.3 3.
                     0-6.5-2-8.5-5l-8-11.5a3.2 3.2 0 0 1 5-4Z";
 /// The angle from the middle of the line to each of its ends.
 const SWEEP: f64 = 1.45;
-const WORDS_WIDTH: f64 = 140.0;
 
-/// Draws the line that cuts the server at `place` off from the others.
-pub(super) fn hand(ring: &Ring, place: Point) -> Html {
-    let inward = place.direction(ring.oval.centre);
-    let radius = (ring.radius * 2.2).min(place.distance(ring.oval.centre) * 0.62);
-    let [start, end] = [SWEEP, -SWEEP].map(|turn| place.on_ellipse(radius, radius, angle(inward.x, inward.y) + turn));
-    let path = format!("M{}A{r} {r} 0 0 0 {}", xy(start), xy(end), r = px(radius));
-    // In a narrow picture, the words would cover the server.
-    let right = (end.x + WORDS_WIDTH).min(ring.plan.size.width - 4.0);
-    let words = Point::new(right, if right - place.x < WORDS_WIDTH + ring.radius { 16.0 } else { end.y - 14.0 });
+/// Draws the line that cuts the neighbours in `group` off from the other servers, with `words` if they have room.
+pub(super) fn hand(ring: &Ring, group: &[NodeId], words: &str) -> Option<Html> {
+    let (inside, outside): (Vec<usize>, Vec<usize>) =
+        (0..ring.servers.len()).partition(|at| group.contains(&ring.plan.numbering.id(*at)));
+    let Stroke { path, end } = match inside[..] {
+        [only] => around_server(ring, ring.servers[only]),
+        _ => along(&Divide::new(ring, &[inside, outside]))?,
+    };
 
-    html! {
+    let style = format!("font-size:{}px", px(font(ring)));
+    Some(html! {
         <g class="hand" aria-hidden="true">
             <path class="way" d={path.clone()} pathLength="1" />
             <path class="finger" d={HAND} style={format!("offset-path:path('{path}')")} />
-            <text x={px(words.x)} y={px(words.y)}>{ "Draw a line to cut" }</text>
+            if let Some(Area { centre, half, .. }) = room_for(words, end, ring) {
+                <text {style} x={px(centre.x + half.x)} y={px(centre.y)} dy=".35em">{ words }</text>
+            }
         </g>
-    }
+    })
+}
+
+/// The way of the finger.
+struct Stroke {
+    path: String,
+    end: Point,
+}
+
+fn around_server(ring: &Ring, place: Point) -> Stroke {
+    let inward = place.direction(ring.oval.centre);
+    let radius = (ring.radius * 2.2).min(place.distance(ring.oval.centre) * 0.62);
+    let [start, end] = [SWEEP, -SWEEP].map(|turn| place.on_ellipse(radius, radius, angle(inward.x, inward.y) + turn));
+    Stroke { path: format!("M{}A{r} {r} 0 0 0 {}", xy(start), xy(end), r = px(radius)), end }
+}
+
+/// Follows the line that the partition will have. `None` if it takes more than one stroke.
+fn along(divide: &Divide) -> Option<Stroke> {
+    let [fence, way_in, way_out] = &divide.lines[..] else { return None };
+    let end = way_out.end();
+    Some(Stroke { path: Route::new(way_in.end()).through(&fence.points).line(end).path, end })
+}
+
+fn font(ring: &Ring) -> f64 {
+    ring.plan.font().max(13.0)
+}
+
+/// Returns a free place for the words: beside the `end` of the line, or else inside the ring.
+pub(super) fn room_for(words: &str, end: Point, ring: &Ring) -> Option<Area> {
+    let half = Point::new(font(ring) * width_in_ems(words) / 2.0, font(ring) * LINE_HEIGHT / 2.0);
+    let centre = ring.oval.centre;
+    let places =
+        [Point::new(end.x + half.x + 8.0, end.y - half.y - 4.0), Point::new(centre.x, centre.y + half.y), centre];
+
+    let taken = ring.room();
+    places.into_iter().map(|place| Area::frame(place, half).inside(ring.plan.size)).find(|area| taken.gap(area) >= 0.0)
 }

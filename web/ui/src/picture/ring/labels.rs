@@ -15,11 +15,10 @@ use crate::picture::ring::layout::{LINE_HEIGHT, Ring};
 use crate::picture::ring::moment::{Feat, Moment};
 use crate::picture::ring::obstacles::{Area, Obstacles};
 use crate::picture::ring::tally::Tally;
+use crate::picture::words::width_in_ems;
 use crate::widgets::geometry::{Point, px};
 use crate::widgets::term;
 
-/// The average width of a letter, relative to the size of the type.
-const LETTER: f64 = 0.54;
 /// The area of a label is larger than its words, so it may overlap another area by this many pixels.
 const PADDING: f64 = 4.0;
 
@@ -29,6 +28,7 @@ pub(crate) struct Props {
     /// The servers that may have a label.
     pub(crate) discs: Vec<Disc>,
     pub(crate) moments: Vec<Moment>,
+    pub(crate) setting: Setting,
 }
 
 /// Returns the servers that may have a label.
@@ -47,13 +47,13 @@ pub(crate) fn labelled(discs: &[Disc], ring: &Ring, setting: Setting) -> Vec<Dis
 pub(crate) fn Labels(props: &Props) -> Html {
     let now = use_context::<Instant>().unwrap_or_default();
     let moments: Vec<Moment> = props.moments.iter().filter(|moment| moment.is_shown(now)).cloned().collect();
-    html! { <Shown ring={Rc::clone(&props.ring)} discs={props.discs.clone()} {moments} /> }
+    html! { <Shown ring={Rc::clone(&props.ring)} discs={props.discs.clone()} setting={props.setting} {moments} /> }
 }
 
 /// Screen readers skip the labels, because each server has a more detailed name.
 #[component]
-fn Shown(Props { ring, discs, moments }: &Props) -> Html {
-    let labels = arrange(ring, discs, moments).into_iter().map(|label| label.draw(ring));
+fn Shown(Props { ring, discs, moments, setting }: &Props) -> Html {
+    let labels = arrange(ring, discs, moments, *setting).into_iter().map(|label| label.draw(ring));
     html! { <g aria-hidden="true">{ for labels }</g> }
 }
 
@@ -66,7 +66,7 @@ pub(super) struct Label<'a> {
 }
 
 /// Returns the labels that have room. Leaders choose first, then candidates, and then the others.
-pub(super) fn arrange<'a>(ring: &Ring, discs: &'a [Disc], moments: &[Moment]) -> Vec<Label<'a>> {
+pub(super) fn arrange<'a>(ring: &Ring, discs: &'a [Disc], moments: &[Moment], setting: Setting) -> Vec<Label<'a>> {
     let servers = ring.servers.iter().map(|place| Area::disc(*place, ring.radius));
     let mut taken = Obstacles(servers.chain(ring.clients.iter().map(|seat| seat.frame)).collect());
 
@@ -74,12 +74,15 @@ pub(super) fn arrange<'a>(ring: &Ring, discs: &'a [Disc], moments: &[Moment]) ->
     for role in [Some(Role::Leader), Some(Role::Candidate), Some(Role::PreCandidate), None, Some(Role::Follower)] {
         for disc in discs.iter().filter(|disc| disc.role == role) {
             let feat = feat_of(disc, moments);
-            let lines = match recent_vote(disc, discs, moments) {
+            let lines = match (&disc.wording, recent_vote(disc, discs, moments)) {
+                (Some(wording), _) => wording.label.clone(),
                 _ if ring.many => vec![headline(disc, feat)],
-                Some(candidate) => vec![format!("voted for {candidate}")],
-                None if disc.label().is_some() => lines(disc, feat, ring.plan.lines()),
-                None => continue,
+                (None, Some(candidate)) => vec![format!("voted for {candidate}")],
+                (None, None) => lines(disc, feat, ring.plan.lines(), setting),
             };
+            if lines.is_empty() {
+                continue;
+            }
 
             let area = area_for(&lines, disc, ring);
             if taken.gap(&area) >= -PADDING {
@@ -103,15 +106,22 @@ fn recent_vote(voter: &Disc, discs: &[Disc], moments: &[Moment]) -> Option<NodeI
 }
 
 /// Returns at most `room` lines about a server.
-fn lines(disc: &Disc, feat: Option<&Feat>, room: usize) -> Vec<String> {
-    let role = disc.label().unwrap_or_default();
+fn lines(disc: &Disc, feat: Option<&Feat>, room: usize, setting: Setting) -> Vec<String> {
+    let Some(role) = disc.label() else { return Vec::new() };
+
+    // The texts of the course speak of "the leader", so that word never gives way to a detail.
+    let keeps_role = setting == Setting::Course && disc.role == Some(Role::Leader);
+    if keeps_role && room == 1 {
+        return vec![role.to_owned()];
+    }
+
     let (role, detail) = match (feat, &disc.tallies[..]) {
         (Some(Feat::Won { votes: Some(votes), voters }), _) if room > 1 => {
-            ("wins with", format!("{votes} of {voters} votes"))
+            (if keeps_role { role } else { "wins with" }, format!("{votes} of {voters} votes"))
         }
         (Some(Feat::Won { .. }), _) => (role, format!("wins term {}", disc.term)),
         (Some(Feat::Committed(entry)), _) => (role, format!("commits {entry}")),
-        (None, []) if disc.is_old && room > 1 => (role, format!("of term {}", disc.term)),
+        (None, []) if disc.is_old && disc.holds.is_none() && room > 1 => (role, format!("of term {}", disc.term)),
         (None, []) => return vec![role.to_owned()],
         (None, [_]) if disc.role == Some(Role::PreCandidate) => (role, format!("{} agree", votes(&disc.tallies))),
         (None, [_]) => (role, format!("{} votes", votes(&disc.tallies))),
@@ -144,8 +154,8 @@ fn area_for(lines: &[String], disc: &Disc, ring: &Ring) -> Area {
     let goal = if ring.many { room.centre } else { ring.servers[at] };
 
     let font = ring.plan.font();
-    let letters = lines.iter().map(String::len).max().unwrap_or(0) as f64;
-    let width = (font * (letters * LETTER + 1.3)).min(2.0 * room.half.x);
+    let longest = lines.iter().map(|line| width_in_ems(line)).fold(0.0, f64::max);
+    let width = (font * (longest + 1.3)).min(2.0 * room.half.x);
     let height = font * (LINE_HEIGHT * lines.len() as f64 + 0.3);
     let half = Point::new(width / 2.0, height / 2.0);
     Area::frame(room.nearest(half, goal), half)

@@ -34,6 +34,12 @@ const LARGEST_OF_MANY: f64 = 26.0;
 pub(crate) const LINE_HEIGHT: f64 = 1.3;
 const LABEL_WIDTH: f64 = 7.8;
 const CAPTION_WIDTH: f64 = 7.0;
+/// A primer has shorter labels, and the box of a client contains its caption.
+const PRIMER_LABEL_WIDTH: f64 = 6.2;
+const PRIMER_CLIENT: Size = Size { width: 7.4, height: 3.0 };
+
+/// The clients of a primer stay within this multiple of the height, so that they remain near the ring.
+const PRIMER_ASPECT: f64 = 2.1;
 
 /// The ring gets narrower to make room for this number of clients. Further ones may overlap in a small picture.
 const USUAL_CLIENTS: usize = 4;
@@ -46,6 +52,8 @@ pub(crate) struct Plan {
     pub(crate) clients: usize,
     pub(crate) numbering: Numbering,
     pub(crate) ease: Ease,
+    /// Whether the picture is for a beginner. It has fewer objects, so each of them is larger.
+    pub(crate) is_primer: bool,
 }
 
 /// The layout of the picture.
@@ -110,6 +118,10 @@ impl Plan {
     /// Returns the size of the type beside the discs, in pixels.
     pub(crate) fn font(&self) -> f64 {
         let side = self.size.width.min(self.size.height);
+        if self.is_primer {
+            return within((side / 20.0).min(self.size.width / 28.0), 12.0, 26.0);
+        }
+
         let usual = within(side / 35.0, 11.5, if self.servers > FEW { 16.0 } else { 24.0 });
         if self.ease.large && side >= LOW { usual.max(15.0) } else { usual }
     }
@@ -117,18 +129,28 @@ impl Plan {
     /// Returns the number of lines that a label can have.
     pub(crate) fn lines(&self) -> usize {
         let side = self.size.width.min(self.size.height);
+        if self.is_primer && self.servers <= 3 {
+            return 2;
+        }
         if self.servers <= 5 && side >= LOW || self.servers <= 7 && side >= 1.3 * LOW { 2 } else { 1 }
     }
 
     /// Returns half the size of the largest label.
     fn label(&self) -> Point {
-        Point::new(self.font() * LABEL_WIDTH / 2.0, self.font() * (LINE_HEIGHT * self.lines() as f64 + 0.3) / 2.0)
+        let width = if self.is_primer { PRIMER_LABEL_WIDTH } else { LABEL_WIDTH };
+        Point::new(self.font() * width / 2.0, self.font() * (LINE_HEIGHT * self.lines() as f64 + 0.3) / 2.0)
     }
 }
 
 impl Ring {
     pub(crate) fn new(plan: Plan) -> Self {
-        let arrange = if plan.servers > FEW { of_many } else { of_few };
+        let arrange = if plan.servers > FEW {
+            of_many
+        } else if plan.is_primer {
+            of_primer
+        } else {
+            of_few
+        };
 
         // A narrower ring leaves more room for labels.
         let rings = (0..12).map(|step| arrange(plan, 1.0 - 0.04 * f64::from(step)));
@@ -149,7 +171,9 @@ impl Ring {
         };
         ring.place_labels();
         ring.place_clients();
-        ring.place_captions();
+        if !plan.is_primer {
+            ring.place_captions();
+        }
         ring
     }
 
@@ -192,11 +216,16 @@ impl Ring {
     /// bottom, where they take the room of captions.
     pub(crate) fn corners(&self, half: Point) -> impl Iterator<Item = Area> {
         let size = self.plan.size;
+        let inset = if self.plan.is_primer {
+            (size.width - PRIMER_ASPECT * size.height.max(STRIP)).max(0.0) / 2.0
+        } else {
+            0.0
+        };
         (0..80_u32).map(move |number| {
             let (corner, steps) = (number % 4, f64::from(number / 4));
             let (across, down) = if steps < 10.0 { (0.0, steps) } else { (steps - 9.0, 0.0) };
             let (x, y) = (half.x + 6.0 + across * (half.x + 3.0), half.y + 6.0 + down * (half.y + 3.0));
-            let x = if corner % 2 == 0 { x } else { size.width - x };
+            let x = if corner % 2 == 0 { inset + x } else { size.width - inset - x };
             Area::frame(Point::new(x, if corner < 2 { y } else { size.height - y }), half).inside(size)
         })
     }
@@ -226,16 +255,36 @@ impl Ring {
                 let disc = Area::disc(place, self.radius + AROUND - 2.0);
                 Area::frame(place, half).beside(&disc, Point::new(out * sin, up * cos)).inside(size)
             };
-            let label = best((0..=12).map(turned), |label| self.overlap_of(label, &room));
+            // A primer keeps no margin for labels, so it tries the outer side first.
+            let side = self.plan.is_primer.then_some(6);
+            let label = best(side.into_iter().chain(0..=12).map(turned), |label| self.overlap_of(label, &room));
 
             self.overlap += label.map_or(0.0, |label| self.overlap_of(&label, &room));
             self.labels.extend(label);
         }
     }
 
+    /// Returns the possible boxes of clients, the best one first.
+    fn client_frames(&self) -> Vec<Area> {
+        let font = self.plan.font();
+        if !self.plan.is_primer {
+            let scale = (font / 14.0).max(1.0);
+            return self.corners(Point::new(27.0 * scale, 14.0 * scale)).collect();
+        }
+
+        let half = Point::new(font * PRIMER_CLIENT.width / 2.0, font * PRIMER_CLIENT.height / 2.0);
+        let mut frames = Vec::from_iter(self.corners(half));
+        // A single server faces its client, if a message fits between them.
+        if let [server] = self.servers[..]
+            && server.x - frames[0].centre.x > self.radius + 2.0 * half.x
+        {
+            frames[0].centre.y = server.y;
+        }
+        frames
+    }
+
     fn place_clients(&mut self) {
-        let scale = (self.plan.font() / 14.0).max(1.0);
-        let frames: Vec<Area> = self.corners(Point::new(27.0 * scale, 14.0 * scale)).collect();
+        let frames = self.client_frames();
 
         for at in 0..self.plan.clients {
             let room = self.room();
@@ -285,11 +334,38 @@ fn of_few(plan: Plan, part: f64) -> Ring {
     };
     let radius = within(width.min(height) * share, 20.0, 72.0);
 
+    let margin = if height < STRIP { 0.0 } else { 2.0 * plan.label().y + 5.0 };
+    in_one_ring(plan, part, radius, margin)
+}
+
+/// Arranges the servers of a primer. Even on a phone, their discs have room for a term or a value.
+fn of_primer(plan: Plan, part: f64) -> Ring {
+    let Size { width, height } = plan.size;
+    let (share, least) = match plan.servers {
+        ..=1 => (0.22, 36.0),
+        2 | 3 => (0.155, 32.0),
+        _ => (0.115, 22.0),
+    };
+    let radius = within(height.min(0.8 * width) * share, least, 110.0);
+
+    // In a narrow picture, the labels need a margin above and below the ring.
+    let margins = [2.0, 2.0 * plan.label().y + 5.0];
+    let rings = margins
+        .into_iter()
+        .take(if height < STRIP { 1 } else { 2 })
+        .map(|margin| in_one_ring(plan, part, radius, margin));
+    best(rings, |ring| ring.overlap).expect("there is a margin")
+}
+
+/// Arranges discs of at most this `radius`, and keeps a `margin` above and below them.
+fn in_one_ring(plan: Plan, part: f64, radius: f64, margin: f64) -> Ring {
+    let (Size { width, height }, count) = (plan.size, plan.servers);
+
     // An odd number of servers has a flat bottom.
     let step = 2.0 * PI / count.max(1) as f64;
     let lowest = if count % 2 == 1 { sin_cos(step / 2.0).1 } else { 1.0 };
     let widest = (0..count).map(|at| sin_cos(step * at as f64).0).fold(0.5, f64::max);
-    let above = radius + AROUND + if height < STRIP { 0.0 } else { 2.0 * plan.label().y + 5.0 };
+    let above = radius + AROUND + margin;
     let ry = if count > 1 { ((height - 2.0 * above) / (1.0 + lowest)).max(radius) } else { 0.0 };
     let rx = ((width / 2.0 - radius - AROUND - 4.0) / widest).max(radius);
     let ry = ry.min(rx * 1.15);
@@ -343,6 +419,13 @@ fn nearest_neighbours(places: &[Point]) -> f64 {
 impl Ring {
     /// Returns the ring of a run with three clients.
     pub(crate) fn sample(size: Size, servers: usize) -> Self {
-        Self::new(Plan { size, servers, clients: 3, numbering: Numbering::default(), ease: Ease::default() })
+        Self::new(Plan {
+            size,
+            servers,
+            clients: 3,
+            numbering: Numbering::default(),
+            ease: Ease::default(),
+            is_primer: false,
+        })
     }
 }

@@ -3,6 +3,8 @@
 //! [`Ring`] has the layout. An SVG has everything that changes with an event, and a canvas in front of it has
 //! everything that moves. Each part of the SVG is a component that gets only its own data, so a heartbeat draws none of
 //! them again. The picture reports what the visitor does as an [`Input`].
+//!
+//! A scene with a [`Primer`] is put together from the same parts, which get their data through [`primed`].
 
 pub(crate) mod brush;
 pub(crate) mod canvas;
@@ -25,6 +27,7 @@ pub(crate) mod obstacles;
 pub(crate) mod packet;
 pub(crate) mod paint;
 pub(crate) mod partition;
+mod primed;
 pub(crate) mod route;
 pub(crate) mod server;
 pub(crate) mod tally;
@@ -36,7 +39,7 @@ pub(crate) mod wires;
 
 use std::rc::Rc;
 
-use raftarium_sim::core::NodeId;
+use raftarium_sim::core::{NodeId, Role};
 use raftarium_sim::{PacketId, Protection, Setup, View, levels};
 use yew::prelude::*;
 
@@ -48,6 +51,7 @@ use crate::facts::pointed::Pointed;
 use crate::facts::reach::Reach;
 use crate::facts::selection::Selection;
 use crate::facts::side::Side;
+use crate::picture::primer::{Concept, Invitation, Primer};
 use crate::picture::ring::canvas::Canvas;
 use crate::picture::ring::carries::Odds;
 use crate::picture::ring::client::{Clients, last_requests};
@@ -63,6 +67,7 @@ use crate::picture::ring::moment::Moment;
 use crate::picture::ring::server::Servers;
 use crate::picture::ring::wires::{Wire, Wires, in_use};
 use crate::picture::use_side;
+use crate::picture::words::Word;
 use crate::widgets::geometry::{Point, Size, px, px_hundredths};
 
 /// The size before the element is measured, as in the opening view. Browsers scale it.
@@ -124,6 +129,9 @@ pub(crate) struct Scene {
     /// Whether a hand shows how to cut S1 off.
     #[prop_or_default]
     pub(crate) has_hand: bool,
+    /// Reduces the picture for a beginner.
+    #[prop_or_default]
+    pub(crate) primer: Option<Primer>,
 }
 
 /// The second line in the disc of a server.
@@ -133,6 +141,8 @@ pub(crate) enum Line {
     Term,
     /// The newest write in the server's log.
     Write,
+    /// The newest write, for readers who don't know elections yet. Only leaders and crashed servers have labels.
+    Plain,
 }
 
 /// The ring of servers, with all clients, links and messages.
@@ -144,27 +154,44 @@ pub(crate) fn ClusterPicture(props: &Props) -> Html {
     let node = use_node_ref();
     let size = use_size(node.clone()).unwrap_or(OPENING);
     let (servers, clients) = (view.servers.len(), setup.clients as usize);
-    let plan = Plan { size, servers, clients, numbering: Numbering::of(view), ease: scene.ease };
+    let plan = Plan {
+        size,
+        servers,
+        clients,
+        numbering: Numbering::of(view),
+        ease: scene.ease,
+        is_primer: scene.primer.is_some(),
+    };
     let ring = use_memo(plan, |plan| Ring::new(*plan));
 
     let cuts = use_memo((view.cuts.clone(), plan), |(cuts, _)| Cuts::new(Reach::new(servers, cuts), &ring));
     let odds = use_memo((view.links.clone(), setup.link, servers), |(links, usual, servers)| {
         Odds::new(links, usual, *servers)
     });
+    let subject = use_mut_ref(|| NodeId(1));
+    let drawn = use_state_eq(|| None::<Drawn>);
+    let drawing = use_drawing(&ring, view, &drawn, *setting, oninput);
+    if let Some(primer) = &scene.primer {
+        return for_beginner(props, primer, Stage { node, ring, cuts, drawing, drawn: (*drawn).clone() });
+    }
+
     let wires: Rc<[Wire]> = in_use(&ring, view, &cuts.reach, &cuts.divide.bridges).into();
-    let discs = shown_discs(scene, &cuts);
+    let discs = shown_discs(scene, view, &cuts);
+    let mut labelled = labelled(&discs, &ring, *setting);
+    if scene.line == Line::Plain {
+        labelled.retain(|disc| disc.role.is_none_or(|role| role == Role::Leader));
+    }
+
     let has_cargo = !ring.many && ring.radius >= LABELS_RADIUS_MIN;
     let cargo = if has_cargo { Rc::clone(&props.cargo) } else { Cargo::default() };
+    // In an attack, the receipt tells of a commit.
+    let moments = if scene.is_attacked { Vec::new() } else { props.moments.clone() };
 
-    let subject = use_mut_ref(|| NodeId(1));
     let leader = names::leader(view).map(|leader| leader.id);
     let of = (ring.many || scene.is_attacked).then(|| links_of(*selection, leader, &mut subject.borrow_mut()));
     let link = if matches!(selection, Selection::Link(..)) { *selection } else { Selection::Nothing };
 
-    let drawn = use_state_eq(|| None::<Drawn>);
-    let Drawing { onpointerdown, onpointermove, onpointerup, onpointercancel } =
-        use_drawing(&ring, view, &drawn, *setting, oninput);
-
+    let Drawing { onpointerdown, onpointermove, onpointerup, onpointercancel } = drawing;
     let (selection, longest) = (*selection, setup.raft.election_timeout_min);
     let is_unnamed = side == Side::Only || scene.is_attacked;
     html! {
@@ -174,14 +201,14 @@ pub(crate) fn ClusterPicture(props: &Props) -> Html {
             tabindex="-1"
             aria-labelledby={side.id("cluster-title")}
         >
-            <h2 class={is_unnamed.then_some("unseen")} id={side.id("cluster-title")}>{ side.title("Cluster") }</h2>
+            <h2 class={is_unnamed.then_some("unseen")} id={side.id("cluster-title")}>{ side.title(Word::Cluster.english()) }</h2>
             <div class="stage" ref={node.clone()}>
                 <svg
                     class={classes!("ring", ring.many.then_some("many"))}
                     viewBox={format!("0 0 {} {}", px(size.width), px(size.height))}
                     style={format!("--scale:{};--label:{}px", px_hundredths(ring.type_scale()), px(plan.font()))}
                     role="group"
-                    aria-label={side.name("Servers and links")}
+                    aria-label={side.name(Word::Servers.english())}
                     {onpointerdown}
                     {onpointermove}
                     {onpointerup}
@@ -189,8 +216,8 @@ pub(crate) fn ClusterPicture(props: &Props) -> Html {
                 >
                     <Ground cuts={Rc::clone(&cuts)} />
                     <Wires ring={Rc::clone(&ring)} wires={Rc::clone(&wires)} />
-                    <Labels ring={Rc::clone(&ring)} discs={labelled(&discs, &ring, *setting)} moments={props.moments.clone()} />
-                    <Clients ring={Rc::clone(&ring)} requests={last_requests(&ring, view)} />
+                    <Labels ring={Rc::clone(&ring)} discs={labelled} setting={*setting} {moments} />
+                    <Clients ring={Rc::clone(&ring)} requests={last_requests(&ring, view)} setting={*setting} />
                     <Servers ring={Rc::clone(&ring)} {discs} selected={selection.server()} protection={*protection} {oninput} />
                     <Links
                         ring={Rc::clone(&ring)}
@@ -211,8 +238,8 @@ pub(crate) fn ClusterPicture(props: &Props) -> Html {
                     />
                     if let Some(drawn) = &*drawn {
                         { draw::line(drawn) }
-                    } else if let (true, Some(&first)) = (scene.has_hand, ring.servers.first()) {
-                        { hand::hand(&ring, first) }
+                    } else if scene.has_hand {
+                        { hand::hand(&ring, &[NodeId(1)], Word::Draw.english()) }
                     }
                 </svg>
                 <Canvas ring={Rc::clone(&ring)} view={Rc::clone(view)} {selection} {longest} {cargo} />
@@ -229,14 +256,83 @@ pub(crate) fn ClusterPicture(props: &Props) -> Html {
     }
 }
 
-/// Returns the servers, with the second line that the picture asks for.
-fn shown_discs(scene: &Scene, cuts: &Cuts) -> Vec<Disc> {
-    let besides = Besides { usual: &scene.setup.disk, mistaken: &scene.mistaken, cut_off: &cuts.cut_off };
-    let mut shown = discs(&scene.view, &besides);
+/// The layout of a picture, and the line that is being drawn in it.
+struct Stage {
+    node: NodeRef,
+    ring: Rc<Ring>,
+    cuts: Rc<Cuts>,
+    drawing: Drawing,
+    drawn: Option<Drawn>,
+}
 
-    if scene.line == Line::Write {
-        for (disc, server) in shown.iter_mut().zip(&scene.view.servers) {
+/// Draws the ring with only the introduced concepts, and with no controls except for the gesture that the text asks for.
+fn for_beginner(props: &Props, primer: &Primer, Stage { node, ring, cuts, drawing, mut drawn }: Stage) -> Html {
+    let Props { scene, oninput, .. } = props;
+    let (words, size) = (&primer.words, ring.plan.size);
+
+    let view = Rc::new(primed::view(&scene.view, &props.cargo, primer));
+    let cargo = primed::cargo(&view, &props.cargo, primer, &ring);
+    let mut discs = shown_discs(scene, &view, &cuts);
+    primed::word_discs(&mut discs, &view, primer, &ring);
+    let wires: Rc<[Wire]> = in_use(&ring, &view, &cuts.reach, &cuts.divide.bridges).into();
+
+    // The names of the two sides would be English.
+    if let Some(drawn) = &mut drawn {
+        drawn.parts = None;
+    }
+    let can_draw = matches!(primer.invitation, Invitation::Cut(_));
+    let Drawing { onpointerdown, onpointermove, onpointerup, onpointercancel } = drawing;
+
+    html! {
+        <section class="panel cluster primer" id="cluster" tabindex="-1" aria-label={words.text(Word::Cluster).to_owned()}>
+            <div class="stage" ref={node}>
+                <svg
+                    class={classes!("ring", can_draw.then_some("invited"))}
+                    viewBox={format!("0 0 {} {}", px(size.width), px(size.height))}
+                    style={format!("--label:{}px", px(ring.plan.font()))}
+                    role="group"
+                    aria-label={words.text(Word::Servers).to_owned()}
+                    onpointerdown={can_draw.then_some(onpointerdown)}
+                    {onpointermove}
+                    {onpointerup}
+                    {onpointercancel}
+                >
+                    <Ground {cuts} />
+                    <Wires ring={Rc::clone(&ring)} {wires} />
+                    <Labels ring={Rc::clone(&ring)} discs={discs.clone()} setting={props.setting} moments={Vec::<Moment>::new()} />
+                    if primer.shows(Concept::Clients) {
+                        { client::primed(&ring, &last_requests(&ring, &view), words) }
+                    }
+                    <Servers ring={Rc::clone(&ring)} {discs} selected={None::<NodeId>} protection={Protection::None} {oninput} />
+                    if let Some(drawn) = &drawn {
+                        { draw::line(drawn) }
+                    } else if let Invitation::Cut(group) = &primer.invitation {
+                        { hand::hand(&ring, group, words.text(Word::Draw)) }
+                    }
+                </svg>
+                <Canvas
+                    ring={Rc::clone(&ring)}
+                    view={Rc::clone(&view)}
+                    selection={Selection::Nothing}
+                    longest={scene.setup.raft.election_timeout_min}
+                    {cargo}
+                />
+            </div>
+        </section>
+    }
+}
+
+/// Returns the servers of `view`, with the words that the scene asks for.
+fn shown_discs(scene: &Scene, view: &View, cuts: &Cuts) -> Vec<Disc> {
+    let besides = Besides { usual: &scene.setup.disk, mistaken: &scene.mistaken, cut_off: &cuts.cut_off };
+    let mut shown = discs(view, &besides);
+
+    for (disc, server) in shown.iter_mut().zip(&view.servers) {
+        if scene.line != Line::Term {
             disc.holds = Some(levels::holds(server));
+        }
+        if scene.is_attacked {
+            disc.conceal_pre_vote(server);
         }
     }
     shown

@@ -10,11 +10,13 @@ use web_sys::HtmlCanvasElement;
 use crate::browser::window;
 use crate::facts::selection::Selection;
 use crate::facts::traffic::is_quiet;
-use crate::picture::ring::brush::{Brush, CLEAR, Ink, Pose};
+use crate::picture::ring::brush::{Brush, CLEAR, Ink, Pose, TYPE};
 use crate::picture::ring::layout::Ring;
 use crate::picture::ring::mark::{Mark, marks};
+use crate::picture::ring::obstacles::Area;
 use crate::picture::ring::packet::{CROSS, Shape, glyph};
 use crate::picture::ring::wait::{WHOLE, Wait, lease, wait};
+use crate::picture::words::width_in_ems;
 use crate::widgets::geometry::Point;
 use crate::widgets::term;
 use crate::widgets::trig::{angle, within};
@@ -111,12 +113,14 @@ pub(crate) fn paint<'a>(brush: &Brush<'a>, palette: &'a Palette, picture: &Pictu
     for mark in marks(view, ring, *now) {
         let Mark { packet, flight } = mark;
         let mut pose = Pose { scale: size, opacity: flight.strength, ..Pose::at(flight.place) };
-        let write = picture.cargo.iter().find(|(id, _)| *id == packet.id && !flight.lost);
-        if is_quiet(view, packet) {
+        let label = picture.cargo.iter().find(|(id, _)| *id == packet.id && !flight.lost);
+        if let Some((_, label)) = label {
+            let half = Point::new(TYPE * width_in_ems(label) / 2.0 + 8.0, 9.0);
+            pose = pose_of_label(ring, pose, half);
+            brush.pill(&pose, half, palette.panel(), palette.term(packet.what.term));
+            brush.text(&pose, label, palette.ink(), 0.5);
+        } else if is_quiet(view, packet) {
             quiet(brush, palette, &pose, &mark);
-        } else if let Some((_, write)) = write {
-            pose.scale = within(ring.radius / 30.0, 1.0, 2.0);
-            labelled(brush, palette, &pose, &mark, write);
         } else {
             message(brush, palette, &pose, &mark);
         }
@@ -151,6 +155,9 @@ struct Countdown<'a> {
 fn countdown<'a>(palette: &'a Palette, picture: &Picture<'_>, server: &ServerView) -> Option<Countdown<'a>> {
     let Wait { timer, left } = wait(server, picture.now)?;
     let (colour, width, opacity) = match timer {
+        Timer::Election if picture.ring.plan.is_primer => {
+            (palette.line(), 3.0, if left < RUNS_LOW { 1.0 } else { 0.6 })
+        }
         Timer::Election if left < RUNS_LOW => (palette.line(), 2.5, 1.0),
         Timer::Election if server.leader.is_none() => (palette.line(), 2.0, 0.55),
         Timer::Election | Timer::Heartbeat if picture.ring.many => return None,
@@ -203,13 +210,20 @@ fn quiet<'a>(brush: &Brush<'a>, palette: &'a Palette, pose: &Pose, Mark { packet
     }
 }
 
-/// Draws a message with its write.
-fn labelled(brush: &Brush<'_>, palette: &Palette, pose: &Pose, mark: &Mark<'_>, write: &str) {
-    const SHORT: &str = "M-12 -8H12Q16 -8 16 -4V4Q16 8 12 8H-12Q-16 8 -16 4V-4Q-16 -8 -12 -8Z";
-    const LONG: &str = "M-20 -8H20Q24 -8 24 -4V4Q24 8 20 8H-20Q-24 8 -24 4V-4Q-24 -8 -20 -8Z";
-    let outline = if write.len() > 4 { LONG } else { SHORT };
-    brush.shape(pose, outline, palette.panel(), palette.term(mark.packet.what.term), 2.0);
-    brush.text(pose, write, palette.ink(), 0.5);
+/// Returns the size and the place of a message with a label. `half` is half its usual size.
+fn pose_of_label(ring: &Ring, pose: Pose, half: Point) -> Pose {
+    if !ring.plan.is_primer {
+        return Pose { scale: within(ring.radius / 30.0, 1.0, 2.0), ..pose };
+    }
+
+    // A whole word would cover the text of its sender or its receiver, so it waits at their edges.
+    let scale = (0.85 * ring.plan.font() / TYPE).max(1.0);
+    let mut area = Area::frame(pose.place, Point::new(half.x * scale, half.y * scale));
+    let servers = ring.servers.iter().map(|place| Area::disc(*place, ring.radius - 4.0));
+    for end in servers.chain(ring.clients.iter().map(|seat| seat.frame)) {
+        area = area.beside(&end, end.centre.direction(pose.place));
+    }
+    Pose { scale, place: area.centre, ..pose }
 }
 
 /// Draws a message.

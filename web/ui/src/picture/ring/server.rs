@@ -11,6 +11,7 @@ use crate::facts::selection::Selection;
 use crate::picture::ring::Input;
 use crate::picture::ring::disc::{Badge, Disc};
 use crate::picture::ring::layout::Ring;
+use crate::picture::ring::primed::Wording;
 use crate::picture::ring::tally::gauges;
 use crate::picture::use_side;
 use crate::widgets::geometry::{Point, px, px_hundredths};
@@ -89,6 +90,27 @@ fn Server(props: &ServerProps) -> Html {
     });
 
     let (place, selected) = (ring.servers[at], props.is_selected.then_some("selected"));
+    if let Some(wording) = &server.wording {
+        let is_button = wording.is_invited;
+        return html! {
+            <>
+                <g
+                    id={side.id(&format!("server-{}", id.0))}
+                    data-server={id.0.to_string()}
+                    class={classes!("server", server.classes(), term::class(server.term), is_button.then_some("invited"))}
+                    role={if is_button { "button" } else { "img" }}
+                    tabindex={is_button.then_some("0")}
+                    aria-label={server.name()}
+                    onclick={is_button.then_some(onclick)}
+                    onkeydown={is_button.then_some(onkeydown)}
+                >
+                    { disc(server, place, ring) }
+                </g>
+                <g class={classes!("words", server.classes())} aria-hidden="true">{ stacked(id, wording, place, ring) }</g>
+            </>
+        };
+    }
+
     html! {
         <>
             <g
@@ -173,6 +195,28 @@ const TWO_LINES: f64 = 19.0;
 /// The radii that `S51` and `51` need in the smallest type, which has 11 px.
 const WHOLE_NAME: f64 = 13.0;
 const NUMBER: f64 = 10.0;
+
+/// Draws a beginner's lines as one block in the middle of the disc.
+fn stacked(id: NodeId, wording: &Wording, place: Point, ring: &Ring) -> Html {
+    const LEADING: f64 = 1.15;
+    let size = |share: f64| (ring.radius * share).max(11.0);
+
+    let name = id.to_string();
+    let mut lines = vec![("name", &name, size(0.38).max(13.0))];
+    if ring.radius >= TWO_LINES {
+        lines.extend(wording.values.as_ref().map(|values| ("value", values, size(0.3))));
+        lines.extend(wording.term.as_ref().map(|term| ("term", term, size(0.25))));
+    }
+
+    let mut top = place.y - LEADING * lines.iter().map(|(_, _, size)| size).sum::<f64>() / 2.0;
+    let mut texts = Vec::new();
+    for (class, text, size) in lines {
+        let style = format!("font-size:{}px", px(size));
+        texts.push(html! { <text {class} {style} x={px(place.x)} y={px(top + 0.88 * size)}>{ text }</text> });
+        top += LEADING * size;
+    }
+    Html::from_iter(texts)
+}
 
 /// Draws the name inside the disc, and below it the term or the newest write.
 fn words(server: &Disc, place: Point, ring: &Ring) -> Html {

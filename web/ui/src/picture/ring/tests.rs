@@ -10,10 +10,10 @@ use crate::picture::ring::disc::{Besides, discs};
 use crate::picture::ring::divide::{Divide, HANDLE};
 use crate::picture::ring::labels::arrange;
 use crate::picture::ring::layout::{Plan, Ring};
-use crate::picture::ring::links_of;
 use crate::picture::ring::moment::moments;
 use crate::picture::ring::obstacles::Area;
 use crate::picture::ring::route::Route;
+use crate::picture::ring::{Setting, hand, links_of};
 use crate::widgets::geometry::{Point, Size};
 
 /// The stages of windows with 390×844 (in the lab and in a lesson), 844×390, 1280×720 and 1920×1080 pixels.
@@ -107,7 +107,7 @@ fn a_small_ring_names_the_voters_without_overlaps() {
         }
         let view = timeline.view();
         let discs = discs(&view, &Besides { usual: &timeline.setup().disk, mistaken: &[], cut_off: &[] });
-        let labels = arrange(ring, &discs, &moments(&view, timeline.records()));
+        let labels = arrange(ring, &discs, &moments(&view, timeline.records()), Setting::Lab);
 
         for (at, label) in labels.iter().enumerate() {
             if labels[..at].iter().any(|other| overlap(&other.area, &label.area)) {
@@ -117,6 +117,48 @@ fn a_small_ring_names_the_voters_without_overlaps() {
         let has_winner = labels.iter().any(|label| label.disc.role == Some(Role::Leader));
         let has_voters = discs.len() > 5 || labels.len() == discs.len();
         (!has_winner || !has_voters).then(|| format!("only {} labels have room", labels.len()))
+    });
+}
+
+#[test]
+fn the_course_always_calls_its_leader_a_leader() {
+    let mut timeline = fixture::timeline(5);
+    while timeline.world().leader().is_none() {
+        timeline.step_forward();
+    }
+    let view = timeline.view();
+    let discs = discs(&view, &Besides { usual: &timeline.setup().disk, mistaken: &[], cut_off: &[] });
+    let moments = moments(&view, timeline.records());
+    assert_eq!(moments.len(), 1);
+
+    for size in STAGES {
+        assert_eq!(arrange(&Ring::sample(size, 5), &discs, &moments, Setting::Course)[0].lines[0], "leader");
+    }
+}
+
+#[test]
+fn the_words_of_the_hand_cover_no_label() {
+    let rings = [170.0, 200.0, 240.0, 400.0].map(|height| Ring::sample(Size { width: 355.0, height }, 5));
+    check(rings.into_iter(), |ring| match hand::room_for("Draw a line to cut", ring.servers[0], ring) {
+        Some(words) => boxes(ring).iter().find(|area| overlap(area, &words)).map(|area| format!("they cover {area:?}")),
+        None => Some("they have no room".to_owned()),
+    });
+}
+
+#[test]
+fn a_primer_has_large_discs_and_room_for_all_its_words() {
+    let sizes = [(355.0, 190.0), (370.0, 230.0), (370.0, 280.0), (370.0, 420.0), (760.0, 400.0), (1880.0, 700.0)];
+    let mut rings = Vec::new();
+    for (width, height) in sizes {
+        for (servers, clients) in [(1, 1), (3, 1), (5, 2)] {
+            let plan = Ring::sample(Size { width, height }, servers).plan;
+            rings.push(Ring::new(Plan { clients, is_primer: true, ..plan }));
+        }
+    }
+
+    check(rings.into_iter(), |ring| {
+        let least = if ring.servers.len() > 3 { 22.0 } else { 32.0 };
+        misplaced(ring).or_else(|| (ring.radius < least).then(|| format!("the radius is {}", ring.radius)))
     });
 }
 

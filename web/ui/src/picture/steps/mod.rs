@@ -11,6 +11,7 @@ mod keys;
 use yew::prelude::*;
 
 pub(crate) use self::keys::StepKey;
+use crate::picture::words::{Word, Words};
 use crate::widgets::keyed;
 
 /// The id of the button "Next", for places that move the focus there.
@@ -35,13 +36,18 @@ impl StepBar {
     }
 
     pub(crate) fn html(self) -> Html {
-        let mut parts = vec![self.back.html(&BACKWARD)];
-        parts.extend(self.position.map(Position::html));
+        self.html_in(&Words::default())
+    }
+
+    /// Draws the bar in the language of `words`.
+    pub(crate) fn html_in(self, words: &Words) -> Html {
+        let mut parts = vec![self.back.html(&BACKWARD, words)];
+        parts.extend(self.position.map(|position| position.html(words)));
         parts.extend(self.extras);
-        parts.extend(self.next.map(|next| next.html(&FORWARD)));
+        parts.extend(self.next.map(|next| next.html(&FORWARD, words)));
         parts.extend(self.exits);
 
-        html! { <div class="step-bar" role="group" aria-label="Steps">{ keyed(parts) }</div> }
+        html! { <div class="step-bar" role="group" aria-label={words.text(Word::Steps).to_owned()}>{ keyed(parts) }</div> }
     }
 }
 
@@ -58,10 +64,14 @@ impl Position {
         Self { step, count, note: Html::default() }
     }
 
-    fn html(self) -> Html {
+    fn html(self, words: &Words) -> Html {
         let Self { step, count, note } = self;
-        let words = if step == 0 { "The start".to_owned() } else { format!("Step {step} of {count}") };
-        html! { <p key="position" class="position"><span>{ words }</span>{ note }</p> }
+        let text = if step == 0 {
+            "The start".to_owned()
+        } else {
+            words.fill(Word::Position, &[("step", &step), ("count", &count)])
+        };
+        html! { <p key="position" class="position"><span>{ text }</span>{ note }</p> }
     }
 }
 
@@ -83,24 +93,25 @@ impl Weight {
 
 /// Back or Next. Without a callback, the button is shown as unavailable.
 pub(crate) struct StepButton {
-    label: String,
+    /// `None` for the usual label of its direction.
+    label: Option<String>,
     weight: Weight,
     onclick: Option<Callback<MouseEvent>>,
 }
 
 impl StepButton {
     pub(crate) fn back(onclick: Option<Callback<MouseEvent>>) -> Self {
-        Self { label: "Back".to_owned(), weight: Weight::Plain, onclick }
+        Self { label: None, weight: Weight::Plain, onclick }
     }
 
     pub(crate) fn next(onclick: Option<Callback<MouseEvent>>) -> Self {
         let weight = if onclick.is_some() { Weight::Primary } else { Weight::Plain };
-        Self { label: "Next".to_owned(), weight, onclick }
+        Self { label: None, weight, onclick }
     }
 
     /// Replaces the label with one that says what this step does.
     pub(crate) fn labelled(self, label: &str) -> Self {
-        Self { label: label.to_owned(), ..self }
+        Self { label: Some(label.to_owned()), ..self }
     }
 
     /// Leaves the emphasis to another button of the bar.
@@ -108,8 +119,9 @@ impl StepButton {
         Self { weight: Weight::Plain, ..self }
     }
 
-    fn html(self, direction: &Direction) -> Html {
+    fn html(self, direction: &Direction, words: &Words) -> Html {
         let Self { label, weight, onclick } = self;
+        let label = label.unwrap_or_else(|| words.text(direction.word).to_owned());
         let title = format!("{label} ({})", direction.arrow);
         let unavailable = onclick.is_none().then_some("true");
         html! {
@@ -132,9 +144,11 @@ impl StepButton {
 /// The attributes in which Back and Next differ.
 struct Direction {
     id: &'static str,
+    word: Word,
     arrow: char,
     shortcuts: &'static str,
 }
 
-const BACKWARD: Direction = Direction { id: "previous-step", arrow: '←', shortcuts: "ArrowLeft PageUp" };
-const FORWARD: Direction = Direction { id: NEXT, arrow: '→', shortcuts: "ArrowRight PageDown" };
+const BACKWARD: Direction =
+    Direction { id: "previous-step", word: Word::Back, arrow: '←', shortcuts: "ArrowLeft PageUp" };
+const FORWARD: Direction = Direction { id: NEXT, word: Word::Next, arrow: '→', shortcuts: "ArrowRight PageDown" };

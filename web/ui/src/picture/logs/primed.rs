@@ -1,0 +1,106 @@
+//! The logs for a beginner: only the concepts of a [`Primer`], in its words.
+
+use std::rc::Rc;
+
+use raftarium_sim::core::{LogIndex, NodeId, Role, Term};
+use raftarium_sim::notation::{Cell, Column, Commitment, Copies, Mark, Picture, Row, Tile};
+use raftarium_sim::{EntryView, ServerView, View};
+use yew::prelude::*;
+
+use super::LogTable;
+use super::legend::Legend;
+use super::tally::Tally;
+use crate::facts::names;
+use crate::picture::primer::{Concept, Primer};
+use crate::picture::words::Word;
+
+/// Short logs have empty columns, so that the table doesn't move when they grow.
+const COLUMNS_MIN: usize = 3;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) view: Rc<View>,
+    pub(crate) primer: Primer,
+    /// The entries that the text is about. Their indexes count the no-ops.
+    #[prop_or_default]
+    pub(crate) chosen: Vec<(NodeId, LogIndex)>,
+}
+
+/// The table with its legend, once logs have been introduced.
+#[component]
+pub(crate) fn PrimerLogs(props: &Props) -> Html {
+    let Props { primer, .. } = props;
+    if !primer.shows(Concept::Logs) {
+        return Html::default();
+    }
+
+    let mut marks = Vec::new();
+    if primer.shows(Concept::Terms) {
+        marks.push(Mark::Term);
+    }
+    if primer.shows(Concept::Committed) {
+        marks.extend([Mark::Committed, Mark::NotCommitted]);
+    }
+
+    let words = &primer.words;
+    html! {
+        <div class="primer-logs">
+            <LogTable picture={Rc::new(props.picture())} label={words.text(Word::Logs).to_owned()} words={words.clone()} />
+            <Legend {marks} words={words.clone()} />
+        </div>
+    }
+}
+
+impl Props {
+    pub(super) fn picture(&self) -> Picture {
+        let rows = Vec::from_iter(self.view.servers.iter().map(|server| self.row(server)));
+        let length = rows.iter().map(|row| row.cells.len()).fold(COLUMNS_MIN, usize::max);
+
+        let columns = (0..length).map(|position| Column {
+            index: LogIndex(position as u64 + 1),
+            copies: self.copies(position).unwrap_or_default(),
+            ..Column::default()
+        });
+        Picture { columns: columns.collect(), rows }
+    }
+
+    fn entries<'a>(&self, server: &'a ServerView) -> impl Iterator<Item = &'a EntryView> {
+        server.log.iter().filter(|entry| self.primer.shows(Concept::NoOps) || !names::is_no_op(entry))
+    }
+
+    fn row(&self, server: &ServerView) -> Row {
+        let mut row = Row { number: server.id.0 as usize, name: server.id.to_string(), ..Row::default() };
+        if server.role.is_none_or(|role| role != Role::Follower && self.primer.shows(Concept::Roles)) {
+            row.facts.push(self.primer.words.text(Word::of_role(server.role)).to_owned());
+        }
+        for (entry, index) in self.entries(server).zip(1..) {
+            row.cells.push(Cell::new(LogIndex(index), Some(self.tile(server.id, entry))));
+        }
+        row
+    }
+
+    fn tile(&self, server: NodeId, entry: &EntryView) -> Tile {
+        let primer = &self.primer;
+        Tile {
+            term: if primer.shows(Concept::Terms) { entry.id.term } else { Term(0) },
+            command: if names::is_no_op(entry) {
+                primer.words.text(Word::NoOp).to_owned()
+            } else {
+                names::carried(entry)
+            },
+            commitment: if primer.shows(Concept::Committed) { entry.committed.into() } else { Commitment::Unstated },
+            is_chosen: self.chosen.contains(&(server, entry.id.index)),
+            ..Tile::default()
+        }
+    }
+
+    /// Counts the copies of the newest leader's entry in a column, until that entry is committed.
+    fn copies(&self, position: usize) -> Option<Vec<Copies>> {
+        let leader = names::leader(&self.view)?;
+        let entry = self.entries(leader).nth(position)?;
+        if entry.committed || !self.primer.shows(Concept::Replication) {
+            return None;
+        }
+        Some(Tally::of(&self.view, leader, entry)?.copies())
+    }
+}

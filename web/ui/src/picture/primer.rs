@@ -1,0 +1,85 @@
+//! Describes a picture for a reader who has never heard of Raft.
+//!
+//! With a [`Primer`], the ring and the logs show only the concepts that the text has introduced, in the reader's
+//! language. The run is the same as without it: a primer leaves facts out, and never adds any.
+
+use raftarium_sim::core::NodeId;
+use serde::Deserialize;
+
+pub(crate) use crate::picture::words::Words;
+
+/// What a picture may show, its words, and the gesture that it asks for.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Primer {
+    pub(crate) introduced: Introduced,
+    pub(crate) words: Words,
+    pub(crate) invitation: Invitation,
+}
+
+impl Primer {
+    pub(crate) const fn shows(&self, concept: Concept) -> bool {
+        self.introduced.has(concept)
+    }
+}
+
+/// A part of the picture that needs an explanation. Servers, crashes and the line of a partition are always shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Concept {
+    /// The clients, with their requests and answers.
+    Clients,
+    /// The data that each server has applied.
+    Values,
+    Roles,
+    /// The arcs of the election timeouts.
+    Timeouts,
+    /// The numbers and the colours of terms.
+    Terms,
+    /// The messages of an election, and the tally of a candidate.
+    Votes,
+    Heartbeats,
+    Logs,
+    /// The messages that carry and acknowledge entries, and the count of the copies.
+    Replication,
+    /// Whether an entry is committed.
+    Committed,
+    /// Until no-ops are introduced, the logs are numbered without them, and they travel as heartbeats.
+    NoOps,
+}
+
+impl Concept {
+    /// Returns the concept that has this name in a file.
+    pub(crate) fn named(name: &str) -> Option<Self> {
+        Self::deserialize(serde::de::value::StrDeserializer::<serde_json::Error>::new(name)).ok()
+    }
+}
+
+/// A set of concepts.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Introduced(u16);
+
+impl Introduced {
+    pub(crate) const fn with(self, concept: Concept) -> Self {
+        Self(self.0 | 1 << concept as u16)
+    }
+
+    pub(crate) const fn has(self, concept: Concept) -> bool {
+        self.0 & 1 << concept as u16 != 0
+    }
+}
+
+impl FromIterator<Concept> for Introduced {
+    fn from_iter<I: IntoIterator<Item = Concept>>(concepts: I) -> Self {
+        concepts.into_iter().fold(Self::default(), Self::with)
+    }
+}
+
+/// The gesture that the text asks for. The ring reacts to no other gesture.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Invitation {
+    #[default]
+    Nothing,
+    Press(NodeId),
+    /// A line that cuts these neighbours off from the other servers.
+    Cut(Vec<NodeId>),
+}

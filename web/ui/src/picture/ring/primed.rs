@@ -1,0 +1,232 @@
+//! Reduces the ring to the concepts of a [`Primer`], and words it.
+//!
+//! The parts of the ring draw whatever data they get. So this module only prepares less data for them, and a ring
+//! without a primer does none of this work.
+
+use raftarium_sim::core::{Role, Term, Timer};
+use raftarium_sim::{Address, PacketKind, PacketView, ServerView, View};
+
+use crate::facts::names;
+use crate::facts::traffic::{is_quiet, server_at};
+use crate::picture::primer::{Concept, Invitation, Primer};
+use crate::picture::ring::Cargo;
+use crate::picture::ring::disc::{Badge, Disc};
+use crate::picture::ring::layout::Ring;
+use crate::picture::words::Word;
+
+/// A smaller disc has room for only one line below its name.
+const THREE_LINES: f64 = 31.0;
+/// Smaller discs stand so close together that only the writes among the messages get labels.
+const WORDED_MESSAGES: f64 = 29.0;
+
+/// All texts of a server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Wording {
+    /// The accessible name.
+    pub(super) name: String,
+    /// The lines below the name in the disc.
+    pub(super) term: Option<String>,
+    pub(super) values: Option<String>,
+    /// The lines beside the disc.
+    pub(super) label: Vec<String>,
+    /// Whether the text asks the reader to press this server.
+    pub(super) is_invited: bool,
+}
+
+/// Returns the view without the facts that haven't been introduced. `writes` names the messages that carry a write.
+pub(super) fn view(whole: &View, writes: &Cargo, primer: &Primer) -> View {
+    let mut view = whole.clone();
+    for server in &mut view.servers {
+        server.writes = 0;
+        if !primer.shows(Concept::Roles) && server.role.is_some() {
+            server.role = Some(Role::Follower);
+        }
+        if !primer.shows(Concept::Terms) {
+            server.term = Term(0);
+        }
+        server.deadline.take_if(|deadline| deadline.timer != Timer::Election || !primer.shows(Concept::Timeouts));
+    }
+
+    for packet in &mut view.packets {
+        let has_write = writes.iter().any(|(id, _)| *id == packet.id);
+        if matches!(packet.what.kind, PacketKind::Append { .. }) && !has_write && !primer.shows(Concept::NoOps) {
+            packet.what.kind = PacketKind::Heartbeat;
+        }
+        if !primer.shows(Concept::Terms) && packet.what.term.is_some() {
+            packet.what.term = Some(Term(0));
+        }
+    }
+    view.packets.retain(|packet| concept_of(packet, whole).is_some_and(|concept| primer.shows(concept)));
+    view
+}
+
+/// Returns the concept that explains a message. `None` for a message that a beginner doesn't need.
+fn concept_of(packet: &PacketView, view: &View) -> Option<Concept> {
+    match packet.what.kind {
+        PacketKind::Request | PacketKind::Answer { .. } => Some(Concept::Clients),
+        PacketKind::VoteRequest | PacketKind::VoteReply { .. } => Some(Concept::Votes),
+        PacketKind::Heartbeat => Some(Concept::Heartbeats),
+        PacketKind::AppendReply { .. } if is_quiet(view, packet) => None,
+        PacketKind::AppendReply { accepted: true } if ends_with_no_op(view, packet.from) => Some(Concept::NoOps),
+        PacketKind::Append { .. } | PacketKind::AppendReply { .. } => Some(Concept::Replication),
+        _ => None,
+    }
+}
+
+fn ends_with_no_op(view: &View, server: Address) -> bool {
+    server_at(view, server).and_then(|server| server.log.last()).is_some_and(names::is_no_op)
+}
+
+/// Returns the labels of the messages in a reduced view.
+pub(super) fn cargo(view: &View, writes: &Cargo, primer: &Primer, ring: &Ring) -> Cargo {
+    let mut labels = writes.to_vec();
+    for packet in &view.packets {
+        if let Address::Client(client) = packet.from {
+            let request = view.requests.iter().rfind(|request| request.client == client);
+            labels.extend(request.map(|request| (packet.id, request.op.to_string())));
+        } else if ring.radius >= WORDED_MESSAGES {
+            labels.extend(word_of(packet, primer).map(|word| (packet.id, primer.words.text(word).to_owned())));
+        }
+    }
+    labels.into()
+}
+
+fn word_of(packet: &PacketView, primer: &Primer) -> Option<Word> {
+    match packet.what.kind {
+        PacketKind::VoteRequest => Some(Word::AskVote),
+        PacketKind::VoteReply { granted } => Some(if granted { Word::Grant } else { Word::Refuse }),
+        // Once there are entries to follow, heartbeats shrink to dots.
+        PacketKind::Heartbeat if !primer.shows(Concept::Logs) => Some(Word::Heartbeat),
+        PacketKind::AppendReply { accepted: true } => Some(Word::Acknowledge),
+        PacketKind::Answer { done: true } => Some(Word::Answer),
+        _ => None,
+    }
+}
+
+/// Gives the discs of a reduced view their texts, and removes their unexplained marks.
+pub(super) fn word_discs(discs: &mut [Disc], view: &View, primer: &Primer, ring: &Ring) {
+    let terms_differ = view.servers.windows(2).any(|pair| pair[0].term != pair[1].term);
+
+    for (disc, server) in discs.iter_mut().zip(&view.servers) {
+        if !primer.shows(Concept::Votes) {
+            disc.tallies.clear();
+        }
+
+        // A small ring keeps the lines that carry the news. The accessible name always has everything.
+        let mut wording = wording(disc, server, primer);
+        if ring.radius < THREE_LINES && wording.values.is_some() {
+            if terms_differ {
+                wording.values = None;
+            } else {
+                wording.term = None;
+            }
+        }
+        if wording.label.len() > ring.plan.lines() {
+            wording.label.remove(0);
+        }
+
+        // Both leaders of a partition look alike, because neither of them knows which one is outdated.
+        disc.is_old = false;
+        disc.badges.clear();
+        disc.wording = Some(wording);
+    }
+}
+
+fn wording(disc: &Disc, server: &ServerView, primer: &Primer) -> Wording {
+    let words = &primer.words;
+    let term = primer.shows(Concept::Terms).then(|| words.fill(Word::Term, &[("term", &server.term)]));
+    let values = values(server, primer);
+
+    let mut label = Vec::new();
+    if primer.shows(Concept::Roles) || server.role.is_none() {
+        label.push(words.text(Word::of_role(server.role)).to_owned());
+    }
+    if let Some(tally) = disc.tallies.first() {
+        label.push(words.fill(Word::Votes, &[("count", &tally.granted), ("all", &tally.voters)]));
+    }
+
+    let mut name = vec![server.id.to_string()];
+    name.extend(label.iter().chain(&term).chain(&values).cloned());
+    if disc.badges.contains(&Badge::CutOff) {
+        name.push(words.text(Word::CutOff).to_owned());
+    }
+
+    let is_invited = primer.invitation == Invitation::Press(server.id);
+    Wording { name: name.join(", "), term, values, label, is_invited }
+}
+
+/// Returns the data of a running server: `x=1 y=2`.
+fn values(server: &ServerView, primer: &Primer) -> Option<String> {
+    if !primer.shows(Concept::Values) || server.role.is_none() {
+        return None;
+    }
+    if !server.state.is_empty() {
+        return Some(Vec::from_iter(server.state.iter().map(|pair| format!("{}={}", pair.key, pair.value))).join(" "));
+    }
+
+    // A restarted server applies its log again. Calling it empty until then would suggest that it has lost its data.
+    let has_data = server.log.iter().any(|entry| entry.committed && entry.op.is_some());
+    (!has_data).then(|| primer.words.text(Word::Empty).to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use raftarium_sim::core::Instant;
+    use raftarium_sim::{ClientId, Op};
+
+    use super::*;
+    use crate::fixture;
+    use crate::picture::ring::disc::{Besides, discs};
+    use crate::picture::words::Words;
+    use crate::widgets::geometry::Size;
+
+    /// Returns everything that the ring shows during an election and a write. Each word is its key in capitals.
+    fn seen(concepts: &[Concept]) -> String {
+        let words = Words::new(|key| Some(key.to_uppercase()));
+        let primer = Primer { introduced: concepts.iter().copied().collect(), words, ..Primer::default() };
+        let ring = Ring::sample(Size { width: 700.0, height: 400.0 }, 3);
+        let mut timeline = fixture::timeline(3);
+
+        let mut seen = BTreeSet::new();
+        for millis in (0..700).step_by(4) {
+            timeline.seek(Instant::from_millis(millis));
+            if millis == 500 {
+                let op = Op::Put { key: "x".into(), value: "1".into() };
+                timeline.dispatch(fixture::request(ClientId(1), op)).expect("the client is free");
+            }
+
+            let view = view(&timeline.view(), &Cargo::default(), &primer);
+            let mut discs = discs(&view, &Besides { usual: &timeline.setup().disk, mistaken: &[], cut_off: &[] });
+            word_discs(&mut discs, &view, &primer, &ring);
+
+            seen.extend(cargo(&view, &Cargo::default(), &primer, &ring).iter().map(|(_, label)| label.clone()));
+            seen.extend(view.packets.first().map(|_| "message".to_owned()));
+            for (disc, server) in discs.iter().zip(&view.servers) {
+                seen.extend(disc.name().split(", ").skip(1).map(str::to_owned));
+                seen.extend(server.deadline.map(|_| "arc".to_owned()));
+                seen.extend((disc.term != Term(0)).then(|| "colour".to_owned()));
+            }
+        }
+        Vec::from_iter(seen).join(" ")
+    }
+
+    #[test]
+    fn each_concept_shows_only_its_own_parts_in_the_given_words() {
+        let cases: [(&[Concept], &str); 9] = [
+            (&[], ""),
+            (&[Concept::Clients], "ANSWER message x=1"),
+            (&[Concept::Values], "EMPTY x=1"),
+            (&[Concept::Roles], "CANDIDATE FOLLOWER LEADER"),
+            (&[Concept::Timeouts], "arc"),
+            (&[Concept::Terms], "TERM colour"),
+            (&[Concept::Roles, Concept::Votes], "ASK_VOTE CANDIDATE FOLLOWER GRANT LEADER VOTES message"),
+            (&[Concept::Heartbeats], "HEARTBEAT message"),
+            (&[Concept::Replication], "ACKNOWLEDGE message"),
+        ];
+        for (concepts, expected) in cases {
+            assert_eq!(seen(concepts), expected, "{concepts:?}");
+        }
+    }
+}
