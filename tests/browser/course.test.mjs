@@ -46,7 +46,7 @@ test("the course continues at its last beat", async (t) => {
   await person.button("I'd rather read").click();
   await page.getByText("One server is not enough").waitFor();
   await person.button("Next").click();
-  await eventually("the address names the beat", async () => (await hash(page)) === "#lesson=01-one-server-is-not-enough&beat=2");
+  await eventually("the address names the beat", async () => (await hash(page)) === "#lesson=01-one-server-is-not-enough&step=2");
   const text = await panel(page).innerText();
   await page.goto(visit.url);
   await eventually("the lesson continues", async () => (await panel(page).innerText()) === text);
@@ -59,7 +59,7 @@ test("the course continues at its last beat", async (t) => {
 });
 
 test("a beat plays at once, repeats on demand, and waits for the student", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#lesson=3&beat=3");
+  const { page, person, problems } = await meet(visit, t, "#lesson=3&step=5");
   const now = async () => Number(await page.locator("main").getAttribute("data-now"));
   const from = await now();
   await eventually("the beat plays", async () => (await now()) > from);
@@ -106,7 +106,7 @@ test("an own exercise travels whole in its link, also to the presenter view", as
 });
 
 test("two majorities share a server", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#lesson=1&beat=7", STILL);
+  const { page, person, problems } = await meet(visit, t, "#lesson=1&step=13", STILL);
   // The mouse, the keyboard and a finger mark servers.
   await person.server("S1").click();
   await person.server("S3").focus();
@@ -122,7 +122,7 @@ test("two majorities share a server", async (t) => {
   await person.server("S4").click();
   await panel(page).getByText("Both groups contain S4.").waitFor();
   await person.button("Next").click();
-  await panel(page).getByText("Any two majorities of five share at least one server.").waitFor();
+  await panel(page).getByText("Any two majorities share at least one server.").waitFor();
   assert.deepEqual(problems, []);
 });
 
@@ -130,7 +130,7 @@ for (const [width, height] of [[1280, 720], [390, 844]]) {
   test(`a second click on Next gives no answer, with ${width}×${height}`, async (t) => {
     const covers = (a, b) => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
     // The beats before each question, and the end of an exercise before the next one.
-    for (const suffix of ["#lesson=1&beat=4", "#lesson=4&beat=2", "#lesson=9&beat=1", "#lesson=17&beat=3"]) {
+    for (const suffix of ["#lesson=1&step=7", "#lesson=4&step=2", "#lesson=9&beat=1", "#lesson=17&beat=3"]) {
       const { page, person, problems } = await meet(visit, t, suffix, { size: { width, height }, ...STILL });
       const next = person.page.getByRole("button", { name: /^Next/ });
       const place = await next.boundingBox();
@@ -147,9 +147,9 @@ for (const [width, height] of [[1280, 720], [390, 844]]) {
 }
 
 test("a click on a server answers a question, and a wrong answer shows its harm", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#lesson=4&beat=3", STILL);
+  const { page, person, problems } = await meet(visit, t, "#lesson=4&step=3", STILL);
   await person.server("S4").click();
-  await panel(page).getByText("Not quite.").waitFor();
+  await panel(page).getByText("is not right.").waitFor();
   await person.button("Next").click();
   await panel(page).getByText("and now it's gone").waitFor();
   assert.deepEqual(await person.holders("x=1"), ["S1"]);
@@ -161,7 +161,7 @@ test("a click on a server answers a question, and a wrong answer shows its harm"
 });
 
 test("a lesson opens the card of a message by click, touch and key, and shows the variables that it names", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#lesson=3&beat=6", STILL);
+  const { page, person, problems } = await meet(visit, t, "#lesson=3&step=16", STILL);
   const card = page.getByRole("complementary", { name: "Card" });
   const pins = async () => (await person.logGrid.getByRole("row").last().locator(".pin").allTextContents()).join(", ");
   const marked = async () => {
@@ -171,7 +171,7 @@ test("a lesson opens the card of a message by click, touch and key, and shows th
   const ways = [async () => page.mouse.click(...(await marked())), async () => page.touchscreen.tap(...(await marked())), () => page.keyboard.press("n")];
 
   for (const open of ways) {
-    await eventually("S2 guesses", async () => (await pins()) === "matchIndex 0, nextIndex 5");
+    await eventually("S2 guesses", async () => (await pins()) === "nextIndex 5");
     await open();
     await panel(page).getByText("What should S5 do?").waitFor();
     assert.match(await card.innerText(), /prevLogIndex\s+4\s+prevLogTerm\s+1/);
@@ -181,7 +181,10 @@ test("a lesson opens the card of a message by click, touch and key, and shows th
 
   for (const key of ["PageDown", "."]) await page.keyboard.press(key);
   await card.getByText(/^prevLogIndex is 4\. S\d’s log ends at index 2, and has no entry 4: reject\.$/).waitFor();
-  assert.equal(await pins(), "matchIndex 4, nextIndex 5");
+  for (const expected of ["nextIndex 4", "nextIndex 3", "", "matchIndex 4, nextIndex 5"]) {
+    await person.button("Next").click();
+    await eventually(`the pins of S5 are “${expected}”`, async () => (await pins()) === expected);
+  }
   await person.server("S2").click();
   await card.getByRole("table", { name: "Followers" }).waitFor();
   await page.keyboard.press("Escape");
@@ -268,7 +271,7 @@ const PARTITION = "#run=1.QzjbpVkxCoAwDPyQi8biY0oHBZ2cxK34d71S8NCGBrp2uKbpJRdysW
 for (const [width, height] of [[1920, 1080], [1280, 720], [1280, 800]]) {
   test(`a lesson, a story and a run fill a projector with ${width}×${height}`, async (t) => {
     const scale = Math.min(width / 1920, height / 1080);
-    for (const [suffix, words] of [["#lesson=4&beat=2", "S1 gets two more writes"], ["#scenario=5&beat=6", "S3 commits b"], [PARTITION, /^The client C2 sends /]]) {
+    for (const [suffix, words] of [["#lesson=4&step=2", "S1 gets two more writes"], ["#scenario=5&beat=6", "S3 commits b"], [PARTITION, /^The client C2 sends /]]) {
       const { page, person, problems } = await meet(visit, t, `?view=present${suffix}`, { size: { width, height }, ...STILL });
       const sentence = page.getByRole("region", { name: /^(Lesson|Story)$/ }).getByText(words).first();
       await sentence.waitFor();

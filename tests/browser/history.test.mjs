@@ -107,7 +107,7 @@ test("Undo takes a new run back, also after a reload", async (t) => {
 
 test("a reload keeps the way back to a lesson and to an attack, and each tab has its own", async (t) => {
   const tabs = [];
-  for (const link of ["#lesson=04-the-leader-crashes&beat=2", "#attack=04-who-may-win"]) {
+  for (const link of ["#lesson=04-the-leader-crashes&step=2", "#attack=04-who-may-win"]) {
     const met = await meet(visit, t, link, STILL);
     await met.person.server("S1").waitFor();
     await eventually("the file is loaded", () => met.page.evaluate(() => history.state !== null));

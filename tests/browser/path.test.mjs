@@ -40,7 +40,7 @@ test("a lesson leads to a task on a running cluster, and from there to the next 
 const PLACES = {
   "the first screen": ["", "I'd rather read"],
   "an attack": ["#attack=10", "Attack 10 of 10"],
-  "a lesson": ["#lesson=4&beat=3", "Which server can win?"],
+  "a lesson": ["#lesson=4&step=3", "Which server can safely become the leader?"],
   "an exercise": ["#lesson=16", "Nobody can win"],
   "a scenario": ["#scenario=8&beat=3", "(a) S1 leads term 2."],
   "a broken rule": ["#mistake=1", "The rule:"],
@@ -75,7 +75,7 @@ for (const [name, [suffix, words]] of Object.entries(PLACES)) {
 }
 
 test("a slider plays a cluster of each size, and a click on a server makes the next move", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#lesson=1&beat=8", { media: { reducedMotion: "reduce" } });
+  const { page, person, problems } = await meet(visit, t, "#lesson=1&step=15", { media: { reducedMotion: "reduce" } });
   await page.getByRole("slider", { name: "Number of servers" }).focus();
   for (const [count, words] of /** @type {const} */ ([[2, "two"], [3, "three"], [4, "four"]])) {
     await page.keyboard.press("ArrowRight");
@@ -83,15 +83,15 @@ test("a slider plays a cluster of each size, and a click on a server makes the n
     assert.equal((await person.servers()).length, count);
   }
   await page.keyboard.press("Home");
-  await person.lesson.getByText("Any two majorities").waitFor();
+  await person.lesson.getByText("A larger cluster needs a larger majority.").waitFor();
   await page.keyboard.press("End");
   await person.button("Next").click();
-  await person.lesson.getByText("is called consensus").waitFor();
+  await person.lesson.getByText("keep agreeing on one order").waitFor();
   assert.equal((await person.servers()).length, 5);
-  await page.goto(`${visit.url}#lesson=3&beat=4`);
+  await page.goto(`${visit.url}#lesson=3&step=11`);
   await person.lesson.getByText("Click S5 to crash it.").waitFor();
   await person.server("S5").click();
-  await person.lesson.getByText("S5 crashes, and misses two writes.").waitFor();
+  await person.lesson.getByText("S5 crashes and misses two writes").waitFor();
   assert.deepEqual(problems, []);
 });
 
