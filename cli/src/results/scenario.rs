@@ -1,5 +1,6 @@
 //! Plays scenarios from files, and reports failed expectations.
 
+use raftarium_sim::gallery::markup;
 use raftarium_sim::scenario::{Failure, Place, Played, Scenario};
 use raftarium_sim::{Timeline, story};
 use serde::Serialize;
@@ -55,11 +56,24 @@ pub(crate) fn run(loaded: &Loaded, name: &str, format: Format) -> Exit {
         say::json(&report(loaded, &played, answers));
     } else {
         tell(loaded, name, &played);
-        for AnswerReport { answer, reason, .. } in answers {
-            say::line(format_args!("The answer “{}” failed: {reason}", text::part(answer)));
-        }
+        tell_answers(&loaded.scenario, &answers);
     }
     if fails { Exit::Found } else { Exit::Fine }
+}
+
+/// Prints the outcome of each further scene of a lesson, and the answers that have failed.
+fn tell_answers(lesson: &Scenario, failed: &[AnswerReport<'_>]) {
+    let titles: Vec<&str> = lesson.further_scenes().map(|scene| scene.text.as_str()).collect();
+    for title in &titles {
+        if failed.iter().all(|report| report.answer != *title) {
+            say::line(format_args!("The scene “{}” succeeded.", text::part(title)));
+        }
+    }
+
+    for AnswerReport { answer, reason, .. } in failed {
+        let kind = if titles.contains(answer) { "scene" } else { "answer" };
+        say::line(format_args!("The {kind} “{}” failed: {reason}", text::part(answer)));
+    }
 }
 
 fn timeline(played: &Result<Played, Failure>) -> Option<&Timeline> {
@@ -135,6 +149,6 @@ fn fails(loaded: &Loaded, name: &str, played: &Result<Played, Failure>) {
     if let Place::Step(number) = failure.place
         && let Some(said) = number.checked_sub(1).and_then(|place| loaded.scenario.steps[place].say.as_ref())
     {
-        say::line(format_args!("The text of this step: {}", text::part(said)));
+        say::line(format_args!("The text of this step: {}", text::part(&markup::plain(said))));
     }
 }

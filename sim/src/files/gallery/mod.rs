@@ -6,8 +6,11 @@
 mod beats;
 mod error;
 mod list;
+#[doc(hidden)]
+pub mod markup;
 mod mistake;
 mod scenario;
+mod scenes;
 
 use alloc::boxed::Box;
 use alloc::string::String;
@@ -20,6 +23,8 @@ use serde::de::IgnoredAny;
 pub use beats::{Beat, Choice, Path, Question};
 pub use error::LessonError;
 pub use list::{Gallery, GalleryMistake};
+#[doc(hidden)]
+pub use scenes::Scene;
 
 use crate::files::scenario::{Group, Scenario};
 use crate::files::share::{ShareError, Shared, trace};

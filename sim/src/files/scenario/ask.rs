@@ -131,11 +131,23 @@ impl Scenario {
         }
     }
 
-    /// Returns the scenario of each answer to each question, with the text of the answer.
+    /// Returns the scenario of each answer to each question, with the text of the answer. This includes the questions
+    /// in the steps of an answer.
     pub fn answers(&self) -> impl Iterator<Item = (&str, Self)> {
-        let asks = self.steps.iter().enumerate().filter_map(|(number, step)| Some((number, step.ask.as_ref()?)));
-        asks.flat_map(move |(number, ask)| {
-            ask.answers.iter().map(move |answer| (&*answer.text, self.answered(number, answer)))
-        })
+        self.answers_in(&self.steps).into_iter()
+    }
+
+    /// Returns the answers to the questions in `steps`, which are the last steps of this scenario.
+    fn answers_in<'a>(&self, steps: &'a [Step]) -> Vec<(&'a str, Self)> {
+        let mut found = Vec::new();
+        for (number, step) in (self.steps.len() - steps.len()..).zip(steps) {
+            for answer in step.ask.iter().flat_map(|ask| &ask.answers) {
+                let answered = self.answered(number, answer);
+                let nested = answered.answers_in(&answer.steps);
+                found.push((answer.text.as_str(), answered));
+                found.extend(nested);
+            }
+        }
+        found
     }
 }

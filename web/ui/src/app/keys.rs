@@ -11,7 +11,7 @@ use crate::lab::actions::press;
 use crate::lab::actions::verbs::by_key;
 use crate::lab::actions::verbs::scene::{action_of, with_scene};
 use crate::learn::attack::keys::in_attack;
-use crate::learn::lesson::keys::in_lesson;
+use crate::learn::lesson::keys::{in_lesson, in_task};
 use crate::learn::{lecture, practice};
 use crate::picture::steps::StepKey;
 use crate::state::learn::lecture::Edit;
@@ -63,6 +63,13 @@ pub(crate) fn meaning(event: &KeyboardEvent, state: &State) -> Option<Action> {
     }
     if let Some(attack) = state.place.attack() {
         return in_attack(&event.key(), focus, attack);
+    }
+    // Ctrl D and Ctrl 1, for example, belong to the browser.
+    if state.has_simple_picture() && (event.ctrl_key() || event.meta_key()) {
+        return None;
+    }
+    if let Some(task) = state.lesson_task() {
+        return in_task(&event.key(), focus, task, &state.run.view);
     }
     if state.place.is_learn() {
         return in_lesson(&event.key(), focus).map(|turn| PlaceAction::Learn(turn).into());

@@ -65,7 +65,7 @@ use crate::learn::lecture;
 use crate::learn::lecture::editor::Teach;
 use crate::learn::lesson::data::data;
 use crate::learn::lesson::result::ExamResult;
-use crate::learn::lesson::task::TaskBar;
+use crate::learn::lesson::task::{self, TaskBar, TaskPanel};
 use crate::learn::lesson::{BeatPanel, LessonBar};
 use crate::state::learn::attack::Attack;
 use crate::state::{
@@ -108,14 +108,14 @@ fn Page(PageProps { state }: &PageProps) -> Html {
     let calm = use_memo(state.panel_version, |_| State::clone(state));
     let gone = use_memo(state.panel_version, |_| calm.overwritten());
     let mistaken = use_memo(Rc::clone(&state.run.view), |_| state.run.mistaken());
-    let told = use_memo(state.panel_version, |_| (!calm.place.is_learn()).then(|| story::Props::of(&calm)));
+    let told = use_memo(state.panel_version, |_| (!calm.has_simple_picture()).then(|| story::Props::of(&calm)));
     let first = use_memo(state.panel_version, |_| first::Props::of(&calm.shown()));
     let shape = use_shape();
     use_uncover(&state.panels);
 
     let low = calm.panels.table == Table::Messages;
-    let is_lab = !state.place.is_learn();
-    let moment = if is_lab && !state.playback.playing { state.time_of_link() } else { None };
+    let is_lab = !state.has_simple_picture();
+    let moment = if state.place.is_learn() || state.playback.playing { None } else { state.time_of_link() };
     let viewpoint = use_memo((state.panel_version, moment), |_| state.viewpoint(moment));
     let logs = html! {
         <Log
@@ -139,7 +139,7 @@ fn Page(PageProps { state }: &PageProps) -> Html {
                 if let Some(reopened) = state.run.reopened.as_ref().filter(|_| state.run.warns) {
                     <Warning reopened={Rc::clone(reopened)} />
                 }
-                if let Some(task) = state.place.task() {
+                if let (Some(task), true) = (state.place.task(), is_lab) {
                     <TaskBar {task} />
                 }
                 { note_bar(&dispatch, &state.place.note()) }
@@ -243,6 +243,8 @@ fn header(dispatch: &Dispatch, state: &State) -> Html {
             { attack_bar(dispatch, attack) }
         } else if let Some(learning) = state.place.learning() {
             <LessonBar learning={Rc::clone(learning)} />
+        } else if let Some(task) = state.lesson_task() {
+            { task::header(dispatch, task) }
         } else {
             <TopBar
                 offer={state.opening.offer.clone()}
@@ -267,6 +269,15 @@ fn footer(state: &State, calm: &State) -> Html {
                 view={Rc::clone(&state.run.view)}
                 card={lesson_card(calm, CardPlace::BelowText)}
             />
+        } else if let Some(task) = state.lesson_task() {
+            <TaskPanel
+                {task}
+                notice={state.notice.clone()}
+                is_playing={state.playback.playing}
+                needs_healing={first::Props::of(calm).needs_healing}
+                write={Callback::from(|()| first::write(&latest()))}
+                heal={Callback::from(|()| first::heal(&latest()))}
+            />
         } else {
             { time_bar(state, calm) }
         }
@@ -275,7 +286,7 @@ fn footer(state: &State, calm: &State) -> Html {
 
 /// Returns the classes of the main part of the page.
 fn classes(state: &State) -> Classes {
-    let is_lab = !state.place.is_learn();
+    let is_lab = !state.has_simple_picture();
     let question = state.place.lesson().and_then(|taught| taught.question());
     let picks = question.is_some_and(|it| it.mark.is_some() || it.choices.iter().any(|choice| choice.server.is_some()));
     let flags = [
@@ -284,7 +295,7 @@ fn classes(state: &State) -> Classes {
         ("taught", !is_lab && state.place.attack().is_none()),
         ("playing", state.playback.playing),
         ("inspected", is_lab && state.panels.fills_side()),
-        ("picking", picks),
+        ("picking", picks || state.lesson_task().is_some_and(|task| task.click().is_some())),
         ("awaiting", state.opening.awaits_build()),
     ];
     let set = flags.into_iter().filter_map(|(name, is_set)| is_set.then_some(name));

@@ -104,7 +104,9 @@ fn save(what: What, dispatch: &Dispatch, state: &State) {
 fn drawn(state: &State) -> Option<String> {
     let now = seconds(state.playback.now);
     let (heading, sentence) = match state.place.lesson() {
-        Some(taught) => (format!("{} · {now}", taught.lesson.title), taught.shown().map(|beat| beat.says.clone())),
+        Some(taught) => {
+            (format!("{} · {now}", taught.lesson.title), taught.shown().map(|beat| taught.plain(&beat.says)))
+        }
         None => {
             let sentence = sentence(state, &now);
             (now, sentence)

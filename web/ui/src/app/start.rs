@@ -30,8 +30,8 @@ pub(crate) fn first_state() -> State {
         }
         progress => {
             let progress = progress.unwrap_or_default();
-            if let Some((name, beat)) = progress.place.clone().filter(|_| !by_link) {
-                state.opening.wanted = Some(Rc::new(Wanted { beat, ..Wanted::new(Shelf::Lessons, name) }));
+            if let Some(place) = Wanted::saved_place(&progress).filter(|_| !by_link) {
+                state.opening.wanted = Some(Rc::new(place));
             }
             if let Some(number) = progress.attack.filter(|_| !by_link) {
                 state.opening.wanted = Some(Rc::new(Wanted::new(Shelf::Attacks, number.to_string())));

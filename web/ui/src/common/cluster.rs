@@ -27,7 +27,7 @@ pub(crate) fn Cluster(scene: &Scene) -> Html {
 
     let cargo = state.run.cargo();
     let protection = state.run.with_world(World::protection);
-    let setting = if page.place.is_learn() { Setting::Course } else { Setting::Lab };
+    let setting = if page.has_simple_picture() { Setting::Course } else { Setting::Lab };
     html! { <ClusterPicture scene={scene.clone()} {cargo} {moments} {protection} {setting} {oninput} /> }
 }
 

@@ -1,6 +1,7 @@
 //! The parts that several panels use. They know the state, but no panel.
 
 pub(crate) mod cluster;
+pub(crate) mod glossary;
 pub(crate) mod header;
 pub(crate) mod library;
 pub(crate) mod logs;

@@ -7,6 +7,7 @@ pub(crate) mod digest;
 pub(crate) mod ease;
 pub(crate) mod forks;
 pub(crate) mod forms;
+pub(crate) mod glossary;
 pub(crate) mod jump;
 pub(crate) mod lives;
 pub(crate) mod names;

@@ -5,6 +5,8 @@
 pub(crate) struct Progress {
     /// The current lesson, and its beat, from 0.
     pub(crate) place: Option<(String, usize)>,
+    /// The edition whose beats `place` counts.
+    pub(crate) edition: Edition,
     /// The attack with which the next visit continues, if there is no current lesson.
     pub(crate) attack: Option<u32>,
     done: Vec<String>,
@@ -12,6 +14,31 @@ pub(crate) struct Progress {
     answers: Vec<(String, bool)>,
     /// The text of each such answer.
     texts: Vec<(String, String)>,
+}
+
+/// A numbering of the beats. Only the lessons of the course have a second edition.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+pub(crate) enum Edition {
+    /// Written as `beat=3` in a link, and as `/2` in a saved place.
+    #[default]
+    First,
+    /// Written as `step=3` in a link, and as `/s2` in a saved place.
+    Second,
+}
+
+impl Edition {
+    /// Returns the oldest edition in which a beat of a lesson or an exercise has today's number.
+    pub(crate) fn of(name: &str, beat: usize) -> Self {
+        if beat == 0 || is_exercise(name) { Self::First } else { Self::Second }
+    }
+
+    /// Returns the name of the beat's number in a link.
+    pub(crate) const fn parameter(self) -> &'static str {
+        match self {
+            Self::First => "beat",
+            Self::Second => "step",
+        }
+    }
 }
 
 /// The number of the first exercise. The lessons of the course have lower numbers.
@@ -30,7 +57,8 @@ impl Progress {
         let mut progress = Self::default();
         for word in text.split(' ').filter(|word| !word.is_empty()) {
             if let Some((name, beat)) = word.strip_prefix('@').and_then(|place| place.split_once('/')) {
-                progress.place = beat.parse().ok().map(|beat| (name.to_owned(), beat));
+                progress.edition = if beat.starts_with('s') { Edition::Second } else { Edition::First };
+                progress.place = beat.trim_start_matches('s').parse().ok().map(|beat| (name.to_owned(), beat));
             } else if let Some((name, text)) = word.strip_prefix(':').and_then(|word| word.split_once(':')) {
                 progress.texts.push((name.to_owned(), text.trim_end_matches(':').replace('_', " ")));
             } else if let Some(number) = word.strip_prefix('>') {
@@ -48,7 +76,8 @@ impl Progress {
 
     /// Returns the text to store.
     pub(crate) fn to_text(&self) -> String {
-        let place = self.place.iter().map(|(name, beat)| format!("@{name}/{beat}"));
+        let mark = if self.edition == Edition::Second { "s" } else { "" };
+        let place = self.place.iter().map(|(name, beat)| format!("@{name}/{mark}{beat}"));
         let place = place.chain(self.attack.map(|number| format!(">{number}")));
         let answers = self.answers.iter().map(|(name, right)| format!("{name}{}", if *right { '+' } else { '!' }));
         let texts = self.texts.iter().map(|(name, text)| format!(":{name}:{}:", text.replace(' ', "_")));
@@ -58,6 +87,7 @@ impl Progress {
     /// Records that the student has reached a beat. The last beat finishes the lesson.
     pub(crate) fn reached(&mut self, name: &str, beat: usize, ends: bool) {
         (self.place, self.attack) = (Some((name.to_owned(), beat)), None);
+        self.edition = Edition::of(name, beat);
         if ends && !self.has(name) {
             self.done.push(name.to_owned());
         }
@@ -86,13 +116,14 @@ impl Progress {
 
     /// Records that the student has left the course for the lab.
     pub(crate) fn left(&mut self) {
-        (self.place, self.attack) = (None, None);
+        (self.place, self.edition, self.attack) = (None, Edition::default(), None);
     }
 
     /// Records that the path continues with this attack, if it exists.
     pub(crate) fn attacks(&mut self, number: u32) {
         if (1..=LESSONS).contains(&number) {
-            (self.place, self.attack) = (None, Some(number));
+            self.left();
+            self.attack = Some(number);
         }
     }
 
@@ -148,7 +179,7 @@ mod tests {
         for (name, right) in [("02-two", true), ("11-logs", false), ("11-logs", true), ("12-safe", true)] {
             progress.answered(name, right, "x=1 stays!");
         }
-        assert_eq!(progress.to_text(), "@02-two/8 02-two 11-logs! 12-safe+ :11-logs:x=1_stays!: :12-safe:x=1_stays!:");
+        assert_eq!(progress.to_text(), "@02-two/s8 02-two 11-logs! 12-safe+ :11-logs:x=1_stays!: :12-safe:x=1_stays!:");
         assert_eq!(Progress::read(&progress.to_text()), progress);
         assert_eq!((progress.has("01-one"), progress.has("02-two")), (false, true));
         assert_eq!(progress.answer("11-logs"), Some(false), "only the first answer counts");

@@ -1,9 +1,10 @@
 //! The short tasks on a running cluster that follow the lessons.
 //!
 //! A task states only its goal. Its steps are states that every solution passes, and each has a hint with the clicks.
+//! Each task also lists the controls that it needs, and the page shows no others.
 
-use raftarium_sim::core::{EntryId, Role, Term};
-use raftarium_sim::{Answer, EntryView, Op, PacketClass, RequestStatus, ServerView, View};
+use raftarium_sim::core::{EntryId, NodeId, Role, Term};
+use raftarium_sim::{Answer, Command, EntryView, Op, RequestStatus, ServerView, View};
 
 use crate::facts::names::leader;
 use crate::facts::reach::is_cut;
@@ -34,8 +35,6 @@ enum Goal {
     Inherited,
     /// All servers run, and have the same last entry.
     Agreed,
-    /// The card of an AppendEntries is open.
-    Card,
     /// A server has a higher term than the leader.
     Disturber,
     Voters(usize),
@@ -51,30 +50,64 @@ const fn step(goal: Goal, hint: &'static str) -> Step {
     Step { goal, hint }
 }
 
+/// A button of a task.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Control {
+    Write,
+    Read,
+    /// Restarts a crashed server, and lets its election timeout run out before the leader can repair its log.
+    RestartAsCandidate,
+    RemoveFollower,
+}
+
+/// The effect of a click on a server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Click {
+    CrashOrRestart,
+    CutOff,
+}
+
+impl Click {
+    pub(crate) fn command(self, server: NodeId, view: &View) -> Command {
+        let is_crashed = view.servers.iter().any(|other| other.id == server && other.role.is_none());
+        match self {
+            _ if is_crashed => Command::Restart { server },
+            Self::CrashOrRestart => Command::Crash { server },
+            Self::CutOff => Command::Partition { groups: vec![vec![server]] },
+        }
+    }
+}
+
 /// The texts and the steps of a task.
 struct Plan {
     goal: &'static str,
     steps: &'static [Step],
+    click: Option<Click>,
+    controls: &'static [Control],
     /// The sentence after the last step.
     moral: &'static str,
 }
 
 const WRITE: Step = step(Goal::Written(0), "Press Write.");
-const CRASH_FOLLOWER: Step = step(Goal::FollowerAway, "Click a follower, and crash it.");
+const CRASH_FOLLOWER: Step = step(Goal::FollowerAway, "Click a follower to crash it.");
 
 /// The first task is for a cluster that has left a lesson in the middle. Stored tasks have a position in these lists.
 static TASKS: [Plan; 11] = [
     Plan {
         goal: "Get a write confirmed.",
         steps: &[step(Goal::Written(0), "A majority must run, and be connected. Press Heal, and then Write.")],
+        click: None,
+        controls: &[],
         moral: "The write is committed. The cluster is all yours.",
     },
     Plan {
         goal: "Get a write confirmed with as few running servers as possible.",
         steps: &[
-            step(Goal::Down(2), "A majority must remain. Click two servers, and crash each of them."),
+            step(Goal::Down(2), "A majority must remain. Click two servers to crash them."),
             step(Goal::Written(2), "Press Write while exactly two servers are crashed."),
         ],
+        click: Some(Click::CrashOrRestart),
+        controls: &[Control::Write],
         moral: "A majority was enough for this write.",
     },
     Plan {
@@ -83,35 +116,38 @@ static TASKS: [Plan; 11] = [
             step(Goal::LeaderGone, "Heartbeats prevent elections. Crash the leader."),
             step(Goal::NewLeader, "Let the time run until an election timeout ends."),
         ],
+        click: Some(Click::CrashOrRestart),
+        controls: &[],
         moral: "An election timeout ran out, and a majority voted.",
     },
     Plan {
-        goal: "Let a follower miss a write, and catch up. Then find prevLogIndex on the card of a message.",
+        goal: "Let a follower miss a write, and then let it catch up.",
+        steps: &[CRASH_FOLLOWER, WRITE, step(Goal::Agreed, "Press Heal, and watch the log of the follower.")],
+        click: Some(Click::CrashOrRestart),
+        controls: &[Control::Write],
+        moral: "The leader kept trying, and sent the missing entry as soon as the follower was back.",
+    },
+    Plan {
+        goal: "Make the servers refuse their votes to a candidate whose log is not up to date.",
         steps: &[
             CRASH_FOLLOWER,
             WRITE,
-            step(Goal::Agreed, "Press Heal, and watch the log of the follower."),
-            step(Goal::Card, "Pause while a message leaves the leader. Click the message, or press n."),
+            step(Goal::Refused, "Press “Restart as a candidate” while a crashed follower is missing a write."),
         ],
-        moral: "Each AppendEntries names the entry before its own, even a heartbeat.",
+        click: Some(Click::CrashOrRestart),
+        controls: &[Control::Write, Control::RestartAsCandidate],
+        moral: "A candidate that is missing a committed entry cannot win a majority.",
     },
     Plan {
-        goal: "Let a candidate be refused because its log is too old.",
+        goal: "Get two leaders at the same time. Then get back to one leader, with equal logs.",
         steps: &[
-            CRASH_FOLLOWER,
-            WRITE,
-            step(Goal::Refused, "Pause. Restart a follower that lacks a write, start an election on it, and play."),
-        ],
-        moral: "A server without a committed entry gets no majority.",
-    },
-    Plan {
-        goal: "Get two leaders at the same time. Then get back to one, with equal logs.",
-        steps: &[
-            step(Goal::LeaderAlone, "Draw a line that cuts the leader off from the majority."),
+            step(Goal::LeaderAlone, "Click the leader to cut it off from the majority."),
             step(Goal::TwoLeaders, "Let the time run until the majority elects its own leader."),
             step(Goal::Agreed, "Press Heal, and watch the old leader."),
         ],
-        moral: "The old leader has met a higher term, and follows now.",
+        click: Some(Click::CutOff),
+        controls: &[],
+        moral: "The old leader saw the higher term and stepped down.",
     },
     Plan {
         goal: "Get a write onto too few servers to commit it. Then make the next leader commit it.",
@@ -120,43 +156,44 @@ static TASKS: [Plan; 11] = [
             step(Goal::Stranded, "Press Write."),
             step(Goal::Inherited, "Crash the leader, and restart only two of the followers. Who can win now?"),
         ],
+        click: Some(Click::CrashOrRestart),
+        controls: &[Control::Write],
         moral: "The new leader has committed its no-op, and with it your write.",
     },
     Plan {
         goal: "Show that a confirmed write survives a moment in which no server runs.",
         steps: &[
             WRITE,
-            step(Goal::Down(5), "Click each server, and crash it."),
+            step(Goal::Down(5), "Click each server to crash it."),
             step(Goal::NewLeader, "Restart three servers, and wait for a leader."),
         ],
+        click: Some(Click::CrashOrRestart),
+        controls: &[Control::Write],
         moral: "Terms, votes and logs have survived on the disks.",
     },
     Plan {
         goal: "Store a value, and read it back without a new entry in the log.",
-        steps: &[
-            WRITE,
-            step(Goal::Read, "In the menu “Cluster”, open “Read or write a key”. Choose “Read”, and press Send."),
-        ],
+        steps: &[WRITE, step(Goal::Read, "Press Read, and watch the logs.")],
+        click: None,
+        controls: &[Control::Write, Control::Read],
         moral: "A read changes nothing, so it needs no entry.",
     },
     Plan {
         goal: "Get a write confirmed by a cluster of four members.",
-        steps: &[
-            step(
-                Goal::Voters(4),
-                "Open the menu of a follower with a right-click or a long press. Under “Membership”, remove it.",
-            ),
-            WRITE,
-        ],
+        steps: &[step(Goal::Voters(4), "Press “Remove a follower”."), WRITE],
+        click: None,
+        controls: &[Control::Write, Control::RemoveFollower],
         moral: "Three of four members are a majority now.",
     },
     Plan {
-        goal: "Force an election with only the cables of one follower.",
+        goal: "Force an election by disturbing only the connections of one follower.",
         steps: &[
-            step(Goal::Disturber, "Draw a line around one follower, and watch its term rise."),
+            step(Goal::Disturber, "Click a follower to cut it off, and watch its term rise."),
             step(Goal::NewLeader, "Press Heal, and watch the leader."),
         ],
-        moral: "One bad cable has forced an election. PreVote prevents this.",
+        click: Some(Click::CutOff),
+        controls: &[],
+        moral: "The follower's higher term forced a healthy leader to step down. PreVote prevents this.",
     },
 ];
 
@@ -197,6 +234,19 @@ impl Task {
         TASKS.get(self.number as usize).unwrap_or(&TASKS[0])
     }
 
+    /// Whether the task ends a lesson. It then keeps the lesson's picture.
+    pub(crate) const fn ends_lesson(self) -> bool {
+        self.number > 0
+    }
+
+    pub(crate) fn click(self) -> Option<Click> {
+        self.plan().click
+    }
+
+    pub(crate) fn controls(self) -> &'static [Control] {
+        self.plan().controls
+    }
+
     pub(crate) fn is_done(self) -> bool {
         self.step >= self.plan().steps.len()
     }
@@ -216,10 +266,10 @@ impl Task {
         self.plan().steps.get(self.step).map(|step| step.hint)
     }
 
-    /// Returns the task after the student has reached this view. `card` is the kind of the message in the inspector.
-    pub(crate) fn after(self, view: &View, card: Option<PacketClass>) -> Self {
+    /// Returns the task after the student has reached this view.
+    pub(crate) fn after(self, view: &View) -> Self {
         match self.plan().steps.get(self.step).map(|step| step.goal) {
-            Some(goal) if self.reaches(goal, view, card) => Self { step: self.step + 1, ..self }.begun(view),
+            Some(goal) if self.reaches(goal, view) => Self { step: self.step + 1, ..self }.begun(view),
             Some(Goal::Inherited) if !self.can_be_inherited(view) => Self::new(self.number, view),
             // After a step back in time, the next request has an old number.
             _ => Self { requests: self.requests.min(view.requests.len()), ..self },
@@ -238,7 +288,7 @@ impl Task {
         self.stranded(view).any(|entry| !entry.committed)
     }
 
-    fn reaches(self, goal: Goal, view: &View, card: Option<PacketClass>) -> bool {
+    fn reaches(self, goal: Goal, view: &View) -> bool {
         let succeeded = |fits: fn(&Op) -> bool| {
             view.requests.iter().skip(self.requests).any(|request| {
                 let RequestStatus::Answered { answer, .. } = &request.status else { return false };
@@ -257,7 +307,6 @@ impl Task {
             (Goal::LeaderGone, leader) => leader.is_none_or(is_alone),
             (Goal::TwoLeaders, _) => view.servers.iter().any(|server| view.is_old_leader(server)),
             (Goal::Refused, _) => view.servers.iter().any(|server| is_refused_for_its_log(server, view)),
-            (Goal::Card, _) => matches!(card, Some(PacketClass::Append | PacketClass::Heartbeat)),
             (_, None) => false,
             (Goal::FollowerAway, Some(leader)) => reached_by(leader, view) < view.servers.len(),
             (Goal::LeaderAlone, Some(leader)) => is_alone(leader),

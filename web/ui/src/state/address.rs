@@ -10,6 +10,7 @@ use raftarium_sim::gallery::{Lesson, LessonError, LessonKind};
 use raftarium_sim::levels::{Level, MovesError};
 use raftarium_sim::{SERVERS_MAX, Setup, ShareError, Shared, Stored, share};
 
+use crate::facts::progress::Edition;
 use crate::facts::results::RESULT;
 use crate::facts::route::{self, Route};
 use crate::state::from_build::{FROM_BUILD, PROGRAM};
@@ -220,7 +221,9 @@ fn open_lesson(shelf: Shelf, route: &Route) -> Result<Asked, AddressError> {
     let mut wanted = Wanted::new(shelf, name);
     if let Some(moves) = route.get("moves") {
         wanted.moves = moves.parse().map_err(AddressError::Moves)?;
-    } else if let Some(beat) = route.get("beat") {
+    } else if let Some(step) = route.get(Edition::Second.parameter()) {
+        (wanted.beat, wanted.edition) = (parse_beat(step)?, Edition::Second);
+    } else if let Some(beat) = route.get(Edition::First.parameter()) {
         wanted.beat = parse_beat(beat)?;
     } else if let Some(at) = route.get("at") {
         wanted.at = Shared::from_link(&format!("#at={at}"))?.at;

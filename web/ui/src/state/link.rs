@@ -6,12 +6,13 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::share::text;
 use raftarium_sim::{ShareError, Stored, World};
 
+use crate::facts::progress::Edition;
 use crate::facts::route;
 use crate::facts::route::Route;
-use crate::state::State;
 use crate::state::address::OWN;
 use crate::state::learn::lecture::{Bookmark, LecturePosition};
 use crate::state::learn::lesson::{Learning, Taught};
+use crate::state::{Shelf, State};
 
 /// A function that puts a run into a link.
 type WriteLink = fn(&Stored) -> Result<String, ShareError>;
@@ -58,7 +59,10 @@ impl State {
         };
         match taught {
             Some(((shelf, name), 0)) => Ok(format!("#{}={name}", shelf.one())),
-            Some(((shelf, name), beat)) => Ok(format!("#{}={name}&beat={}", shelf.one(), beat + 1)),
+            Some(((shelf, name), beat)) => {
+                let edition = if *shelf == Shelf::Lessons { Edition::of(name, beat) } else { Edition::First };
+                Ok(format!("#{}={name}&{}={}", shelf.one(), edition.parameter(), beat + 1))
+            }
             // The files of a recording stay on the person's computer. Only a run from "Build" has an address.
             None if self.run.with_world(World::is_recorded) => {
                 Ok(self.run.foreign.as_ref().and_then(|foreign| foreign.link.clone()).unwrap_or_default())

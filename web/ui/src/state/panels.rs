@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use raftarium_sim::core::Instant;
 use raftarium_sim::why::{Cause, Question};
-use raftarium_sim::{ClientId, PacketClass, RecordId};
+use raftarium_sim::{ClientId, RecordId};
 
 use crate::facts::forms::{Form, Sheet};
 use crate::state::learn::teaching::Teaching;
@@ -251,11 +251,5 @@ impl Panels {
     /// Whether the inspector has something to show.
     pub(crate) fn inspects(&self) -> bool {
         self.selection != Selection::Nothing || self.sheet.is_some() || self.why.is_some()
-    }
-
-    /// Returns the kind of the message whose card is open in the lab.
-    pub(in crate::state) fn open_message(&self) -> Option<PacketClass> {
-        let Selection::Packet(packet) = self.selection else { return None };
-        Some(packet.what.kind.class())
     }
 }

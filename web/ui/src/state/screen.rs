@@ -9,6 +9,7 @@ use raftarium_sim::{RunError, Timed, Timeline};
 
 use crate::facts::overwritten::{Overwritten, overwritten};
 use crate::facts::progress::Progress;
+use crate::facts::tasks::Task;
 use crate::state::lab::whiteboard::Editor;
 use crate::state::learn::attack::Stage;
 use crate::state::learn::lesson::Turn;
@@ -18,6 +19,18 @@ impl State {
     /// Returns the whiteboard, if the page shows it.
     pub(crate) fn whiteboard(&self) -> Option<&Rc<Editor>> {
         self.editor.as_ref().filter(|_| matches!(&self.place, Place::Lab(lab) if lab.shows_whiteboard))
+    }
+
+    /// Returns the task, if the page shows it in the picture of a lesson. Its cluster runs in the lab, whose controls
+    /// stay hidden.
+    pub(crate) fn lesson_task(&self) -> Option<Task> {
+        let is_single_run = self.place.page().is_none() && self.whiteboard().is_none() && self.run.other.is_none();
+        self.place.task().filter(|task| task.ends_lesson() && is_single_run)
+    }
+
+    /// Whether the page has the simple picture of "Learn", without the controls of the lab.
+    pub(crate) fn has_simple_picture(&self) -> bool {
+        self.place.is_learn() || self.lesson_task().is_some()
     }
 
     /// Returns the object that the picture marks as selected. In a lesson, this can be the message to click.
@@ -121,6 +134,9 @@ impl State {
         }
         if self.place.of_run().is_learn() {
             steps.push(PlaceAction::Learn(Turn::Lab).into());
+        }
+        if self.place.task().is_some_and(Task::ends_lesson) {
+            steps.push(PlaceAction::CloseTask.into());
         }
         steps
     }

@@ -263,6 +263,7 @@ fn open(wanted: &Rc<Wanted>, card: &Card, next: Option<String>, current: Weak<()
             }
             text => text,
         };
+        let wanted = wanted.in_current_edition(text.as_deref().unwrap_or_default());
         dispatch.emit(match text.map(|text| Lesson::read(&text)) {
             Some(Ok(lesson)) => {
                 let place = Some((shelf, name.clone()));

@@ -61,6 +61,7 @@ pub(crate) fn Log(props: &Props) -> Html {
     let detail = match lesson {
         Some(lesson) if lesson.is_test() => Detail::Exam,
         Some(lesson) => Detail::Lesson(lesson.variables()),
+        None if page.lesson_task().is_some() => Detail::Lesson(Vec::new()),
         None => Detail::Lab,
     };
 

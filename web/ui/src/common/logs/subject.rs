@@ -4,7 +4,7 @@
 //! as `x=1`, and numbers. The focus and the writes are certain. A number is only a hint, and never hides them.
 
 use raftarium_sim::View;
-use raftarium_sim::gallery::Beat;
+use raftarium_sim::gallery::{Beat, markup};
 
 use crate::picture::logs::cluster::last_index;
 
@@ -12,7 +12,8 @@ use crate::picture::logs::cluster::last_index;
 pub(super) fn first_in_question(beat: &Beat, view: &View, fitting: u64) -> Option<u64> {
     let question = beat.question.as_ref().map_or("", |question| &question.text);
     let is_border = |letter: char| !letter.is_ascii_alphanumeric() && letter != '=';
-    let words = Vec::from_iter(beat.says.split(is_border).chain(question.split(is_border)));
+    let text = markup::plain(&format!("{} {question}", beat.says));
+    let words = Vec::from_iter(text.split(is_border));
 
     let mut certain = Vec::from_iter(beat.focus.iter().filter_map(|focus| Some(focus.entry?.0)));
     certain.extend(words.iter().filter_map(|word| index_of_write(word, view)));

@@ -12,7 +12,7 @@ use crate::state::{About, Action, NoticeAction, RunAction, State, latest, use_di
 #[derive(Clone, Properties, PartialEq)]
 pub(crate) struct Props {
     has_leader: bool,
-    needs_healing: bool,
+    pub(crate) needs_healing: bool,
 }
 
 impl Props {
@@ -73,7 +73,7 @@ pub(crate) fn FirstButtons(props: &Props) -> Html {
     }
 }
 
-fn write(state: &State) -> Action {
+pub(crate) fn write(state: &State) -> Action {
     with_scene(state, |scene| scene.write(None))
 }
 
@@ -99,7 +99,7 @@ pub(crate) fn split(view: &View) -> Action {
     RunAction::Do(Command::Partition { groups: vec![side] }).into()
 }
 
-fn heal(state: &State) -> Action {
+pub(crate) fn heal(state: &State) -> Action {
     with_scene(state, |scene| scene.heal())
 }
 

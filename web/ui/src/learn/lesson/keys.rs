@@ -1,9 +1,12 @@
-//! The keys of a lesson.
+//! The keys of a lesson and of its task.
+
+use raftarium_sim::View;
 
 use crate::browser::shape::shape;
+use crate::facts::tasks::Task;
 use crate::picture::steps::StepKey;
-use crate::state::latest;
 use crate::state::learn::lesson::{Taught, Turn};
+use crate::state::{Action, OpenAction, PanelAction, PlaceAction, PlaybackAction, Selection, latest};
 use crate::widgets::key_focus::Focus;
 
 /// Returns the turn for a key in a lesson. The keys of a clicker for presentations are among them.
@@ -19,9 +22,23 @@ pub(crate) fn in_lesson(key: &str, focus: Focus) -> Option<Turn> {
     match key {
         " " | "Enter" if focus == Focus::Nothing => Some(Turn::Next),
         "." | "b" => Some(Turn::Reveal),
+        "d" => Some(Turn::Deeper),
         "r" => Some(Turn::Again),
         "n" => Some(Turn::NextMessage),
         "Escape" => Some(Turn::CloseCard),
         _ => key.parse::<usize>().ok()?.checked_sub(1).map(Turn::Answer),
+    }
+}
+
+/// Returns the action for a key in a task. A digit stands for a click on that server.
+pub(crate) fn in_task(key: &str, focus: Focus, task: Task, view: &View) -> Option<Action> {
+    match StepKey::of(key, focus) {
+        Some(step) if step.is_forward() => Some(OpenAction::Want(super::task::after(task)).into()),
+        Some(_) => Some(PlaceAction::Learn(Turn::Return).into()),
+        None if key == " " && focus == Focus::Nothing => Some(PlaybackAction::PlayOrPause.into()),
+        None => {
+            let server = view.servers.iter().find(|server| key.parse() == Ok(server.id.0))?;
+            Some(PanelAction::Select(Selection::Server(server.id)).into())
+        }
     }
 }

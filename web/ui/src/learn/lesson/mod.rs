@@ -1,5 +1,6 @@
 //! Lessons in beats, with questions whose answers run. Scenarios and broken rules are told in the same way.
 
+mod controls;
 pub(crate) mod data;
 pub(crate) mod keys;
 mod reports;
@@ -20,10 +21,10 @@ use crate::browser::element;
 use crate::browser::focus::recover;
 use crate::common::header::{Tab, places};
 use crate::common::share::share;
-use crate::common::words::{coloured, with_names};
+use crate::common::words::{coloured, untranslated_names, with_names};
 use crate::facts::progress::{EXAM, LESSONS};
 use crate::learn::lesson::reports::Reports;
-use crate::state::learn::lesson::{Learning, Note, Taught, Turn};
+use crate::state::learn::lesson::{Feedback, Learning, Taught, Turn, minutes};
 use crate::state::{About, Dispatch, Notice, Page, PlaceAction, PracticeAction, latest, on, use_dispatch};
 use crate::widgets::drop::drop_down;
 
@@ -83,6 +84,7 @@ fn place(taught: &Taught) -> Html {
         }
         .to_owned(),
         number if number >= EXAM => format!("Exercise {} of {EXERCISES}", number - LESSONS),
+        number if taught.scene().is_deeper => format!("Lesson {number} · Go deeper"),
         number => format!("Lesson {number} of {LESSONS}"),
     };
     html! {
@@ -95,7 +97,7 @@ fn place(taught: &Taught) -> Html {
 
 /// Returns the position in the lesson, with a dot for each beat.
 fn dots(taught: &Taught) -> Html {
-    let (beat, count) = (taught.beat + 1, taught.len());
+    let (beat, count) = (taught.beat + 1, taught.visible_len());
     let dots = (1..=count).filter(|_| count <= DOTS_MAX).map(|dot| {
         let class = if dot == beat {
             "here"
@@ -170,7 +172,7 @@ pub(crate) fn BeatPanel(props: &BeatProps) -> Html {
 
 fn text(dispatch: &Dispatch, taught: &Taught, view: &View) -> Html {
     let Some(beat) = taught.shown() else { return Html::default() };
-    let verdict = taught.verdict.map(|right| if right { "Right. " } else { "Not quite. " });
+    let scene = taught.scene();
     let mistakes = (taught.lesson.kind == LessonKind::Mistake).then_some(taught.lesson.run.setup.raft.mistakes);
     let mistake = mistakes.and_then(|made| Mistake::ALL.into_iter().find(|&one| made.has(one)));
     html! {
@@ -181,23 +183,22 @@ fn text(dispatch: &Dispatch, taught: &Taught, view: &View) -> Html {
             if let Some(warning) = taught.warning.as_deref().filter(|_| taught.begins()) {
                 <p class="source wrong">{ warning }</p>
             }
-            if taught.note == Some(Note::Rewound) {
+            { taught.feedback.as_ref().map(feedback) }
+            if taught.is_rewound {
                 <p class="source">{ "Rewound to the moment before your answer." }</p>
             }
-            <p key={beat.says.clone()}>
-                if let Some(verdict) = verdict {
-                    <strong>{ verdict }</strong>
-                }
-                { coloured(&beat.says, view) }
-            </p>
-            if let Some(Note::Solution(answer)) = &taught.note {
-                <p class="question">{ "The right answer: " }{ with_names(answer) }</p>
+            if !scene.title.is_empty() && scene.path.beats.first() == Some(beat) {
+                <p class="source">{ &scene.title }</p>
             }
+            <p key={beat.says.clone()}>{ coloured(&beat.says, view) }</p>
             if let Some(question) = beat.question.as_ref().filter(|question| !question.is_slider()) {
                 <p class="question">{ with_names(&question.text) }</p>
             }
             if let Some((groups, size)) = taught.groups() {
-                <p>{ marks(groups, size, taught.lesson.run.setup.servers as usize) }</p>
+                <p>{ marks(groups, size, scene.path.run.setup.servers as usize) }</p>
+            }
+            if taught.offers_deeper() {
+                { go_deeper(dispatch, taught) }
             }
             if taught.ends() && [LESSONS, LESSONS + EXERCISES].contains(&taught.number()) {
                 { onward(dispatch) }
@@ -206,6 +207,44 @@ fn text(dispatch: &Dispatch, taught: &Taught, view: &View) -> Html {
                 <p class="source">{ "This story ends here." }if let Some(mistake) = mistake { <Reports mistake={mistake.name()} /> }</p>
             }
         </>
+    }
+}
+
+/// Repeats the question, and says whether the answer was right.
+fn feedback(feedback: &Feedback) -> Html {
+    let is_missed = feedback.given.is_some() && !feedback.is_right;
+    html! {
+        <p class={classes!("feedback", is_missed.then_some("missed"))}>
+            { with_names(&feedback.question) }{ " " }<strong>{ untranslated_names(&verdict(feedback)) }</strong>
+        </p>
+    }
+}
+
+fn verdict(Feedback { given, right, is_right, .. }: &Feedback) -> String {
+    let mut sentences = Vec::new();
+    if let Some(given) = given {
+        sentences.push(format!("Your answer “{given}” is {}.", if *is_right { "right" } else { "not right" }));
+    }
+    if let (Some(right), false) = (right, is_right) {
+        // An answer can be a sentence with its own full stop.
+        let stop = if right.ends_with(['.', '!', '?']) { "" } else { "." };
+        sentences.push(format!("The right answer is “{right}”{stop}"));
+    }
+    sentences.join(" ")
+}
+
+/// Offers the optional scenes, with their topics and their length.
+fn go_deeper(dispatch: &Dispatch, taught: &Taught) -> Html {
+    let topics: Vec<&str> = taught.deeper_scenes().map(|scene| scene.title.as_str()).collect();
+    let onclick = on(dispatch, PlaceAction::Learn(Turn::Deeper));
+    html! {
+        <p class="deeper">
+            <button type="button" class="button" title="Go deeper (d)" aria-keyshortcuts="d" {onclick}>{ "Go deeper" }</button>
+            <span>
+                { format!("Optional, {} min", minutes(taught.deeper_scenes())) }
+                <span class="wide-only">{ ": " }{ untranslated_names(&topics.join(" · ")) }</span>
+            </span>
+        </p>
     }
 }
 
@@ -244,7 +283,7 @@ fn answers(dispatch: &Dispatch, taught: &Taught, question: &Question) -> Html {
     };
     let buttons: Html = if let Some(([one, two], size)) = taught.groups() {
         let group = if one.len() < size { one } else { two };
-        let servers = (1..=u64::from(taught.lesson.run.setup.servers)).map(NodeId).enumerate();
+        let servers = (1..=u64::from(taught.scene().path.run.setup.servers)).map(NodeId).enumerate();
         servers.map(|(at, id)| answer(at, id.to_string(), Some(id), Some(group.contains(&id)))).collect()
     } else {
         let choices = question.choices.iter().enumerate();

@@ -16,6 +16,13 @@ pub(super) fn step_bar(dispatch: &Dispatch, taught: &Taught) -> StepBar {
     let mut bar = StepBar::new(StepButton::back((!is_first).then(|| turn(dispatch, Turn::Back))));
     bar.position = Some(position(taught));
 
+    if let Some((question, chosen)) = taught.slider() {
+        bar.extras.push(slider(dispatch, question, chosen));
+    }
+    if taught.moves() && !latest().visitor.ease.still {
+        bar.extras.push(again(dispatch));
+    }
+
     // Only an answer leads on from a question.
     if taught.question().is_some() {
         return bar;
@@ -29,12 +36,6 @@ pub(super) fn step_bar(dispatch: &Dispatch, taught: &Taught) -> StepBar {
         return bar;
     }
 
-    if let Some((question, chosen)) = taught.slider() {
-        bar.extras.push(slider(dispatch, question, chosen));
-    }
-    if taught.moves() && !latest().visitor.ease.still {
-        bar.extras.push(again(dispatch));
-    }
     if taught.ends() {
         add_ways_on(&mut bar, dispatch, taught);
     } else {
@@ -47,20 +48,22 @@ pub(super) fn step_bar(dispatch: &Dispatch, taught: &Taught) -> StepBar {
 fn position(taught: &Taught) -> Position {
     let note = html! {
         <>
-            if taught.len() <= DOTS_MAX {
+            if taught.visible_len() <= DOTS_MAX {
                 { dots(taught) }
             }
             if taught.question().is_some() {
                 <span>{ "answer: 1, 2 … · reveal: b" }</span>
+            } else if taught.offers_deeper() {
+                <span>{ "go deeper: b" }</span>
             } else if !taught.ends() {
                 <span>{ "next: →" }</span>
             }
         </>
     };
-    Position { step: taught.beat + 1, count: taught.len(), note }
+    Position { step: taught.beat + 1, count: taught.visible_len(), note }
 }
 
-/// Adds the buttons of the last step. A lesson of the course ends with a task in the lab, which gets the emphasis.
+/// Adds the buttons of the last step. A lesson of the course ends with a task, which gets the emphasis.
 fn add_ways_on(bar: &mut StepBar, dispatch: &Dispatch, taught: &Taught) {
     let label = next_label(taught);
     let next = StepButton::next(Some(turn(dispatch, Turn::Next)));
@@ -80,7 +83,7 @@ fn add_ways_on(bar: &mut StepBar, dispatch: &Dispatch, taught: &Taught) {
 
     if (1..=LESSONS).contains(&taught.number()) {
         bar.next = bar.next.take().map(StepButton::plain);
-        bar.exits.push(button("Try it in the lab", Weight::Primary, turn(dispatch, Turn::Task)));
+        bar.exits.push(button("Try it yourself", Weight::Primary, turn(dispatch, Turn::Task)));
     } else {
         bar.extras.push(button("Try it in the lab", Weight::Plain, turn(dispatch, Turn::Lab)));
     }
@@ -111,7 +114,7 @@ fn again(dispatch: &Dispatch) -> Html {
     }
 }
 
-fn button(label: &str, weight: Weight, onclick: Callback<MouseEvent>) -> Html {
+pub(super) fn button(label: &str, weight: Weight, onclick: Callback<MouseEvent>) -> Html {
     html! { <button key={label} type="button" class={weight.class()} {onclick}>{ label }</button> }
 }
 

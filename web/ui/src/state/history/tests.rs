@@ -266,7 +266,7 @@ fn each_kind_of_link_survives_a_chat() {
     let links = [
         address(&worked()),
         "#seed=7&servers=3&at=5&note=Why%3F+A+%26+B".to_owned(),
-        "#lesson=04-the-leader-crashes&beat=2".to_owned(),
+        "#lesson=04-the-leader-crashes&step=2".to_owned(),
         "#attack=04-who-may-win&moves=100-cut-4-5_600-heal".to_owned(),
         format!("#own={text}&beat=2"),
         format!("#result={text}"),

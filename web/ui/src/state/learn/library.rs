@@ -6,6 +6,7 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::gallery::Lesson;
 use raftarium_sim::levels::Moves;
 
+use crate::facts::progress::Edition;
 use crate::state::learn::lecture::FetchPurpose;
 
 /// A list of lessons that come with the page.
@@ -60,6 +61,8 @@ pub(crate) struct Wanted {
     pub(crate) at: Option<Instant>,
     /// The beat to show, from 0.
     pub(crate) beat: usize,
+    /// The edition to which `at` and `beat` refer.
+    pub(crate) edition: Edition,
     /// The distance from `name` in its list: 1 is the next lesson, and -1 the previous one.
     pub(crate) beside: isize,
     /// The moves of a shared attack.
@@ -77,6 +80,7 @@ impl Wanted {
             name: name.into(),
             at: None,
             beat: 0,
+            edition: Edition::First,
             beside: 0,
             moves: Moves::default(),
             own: None,

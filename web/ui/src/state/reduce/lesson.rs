@@ -27,7 +27,10 @@ impl State {
         };
 
         let beat = at.map_or(beat, |at| path.beats.iter().rposition(|beat| beat.since <= at).unwrap_or(0));
-        let mut taught = Taught::new(lesson, path, own).at(beat);
+        let start = Taught::new(lesson, path, own);
+
+        // A number beyond the last beat stands for the end of the lesson, which comes before its optional scenes.
+        let mut taught = start.at(if beat < start.len() { beat } else { start.required_len().saturating_sub(1) });
         taught.place = place;
         taught.short_title = title;
         taught.next_title = next_title;
@@ -62,7 +65,7 @@ impl State {
     fn carry_out(&mut self, effect: Option<Effect>) {
         let (Some(effect), Some(before)) = (effect, self.place.lesson()) else { return };
         if let Effect::Continue(next) | Effect::Reopen(next) = &effect
-            && (next.verdict.is_some() || next.given != before.given)
+            && (next.feedback.is_some() || next.given != before.given)
         {
             next.record_answers(&mut self.visitor.progress);
         }

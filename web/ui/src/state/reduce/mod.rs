@@ -52,7 +52,7 @@ impl Reducible for State {
             state.release_address(&self);
             state.notice_move(&self);
         }
-        state.place.set_task(state.place.task().map(|task| task.after(&state.run.view, state.panels.open_message())));
+        state.place.set_task(state.place.task().map(|task| task.after(&state.run.view)));
 
         // The ring shows a win or a commit at once, and the panels must not contradict it. Under load, every other
         // update still waits.
@@ -103,6 +103,7 @@ impl State {
                 action => self.act_in_attack(action),
             };
         }
+        let Some(action) = self.meaning_in_task(action) else { return };
         if action.needs_simulation() && self.run.with_world(World::is_recorded) {
             return self.complain(About::Command, recorded::UNCHANGED.to_owned());
         }

@@ -10,7 +10,7 @@ use crate::facts::tasks::Task;
 use crate::state::address::Address;
 use crate::state::learn::lesson::{Learning, Taught};
 use crate::state::place::{Heading, Told};
-use crate::state::{About, Extras, Lab, Place, State};
+use crate::state::{About, Action, Extras, Lab, PanelAction, Place, RunAction, Selection, State};
 
 /// Stories switch elections off with a timeout of at least this length.
 const NEVER: Duration = Duration::from_secs(10);
@@ -75,6 +75,18 @@ impl State {
         }
     }
 
+    /// Translates the clicks in the picture of a task, which has neither cards nor menus.
+    pub(in crate::state) fn meaning_in_task(&self, action: Action) -> Option<Action> {
+        let Some(task) = self.lesson_task() else { return Some(action) };
+        match action {
+            Action::Panel(PanelAction::Select(Selection::Server(server))) => {
+                Some(RunAction::Do(task.click()?.command(server, &self.run.view)).into())
+            }
+            Action::Panel(PanelAction::Select(_) | PanelAction::ShowMenu(Some(_))) => None,
+            action => Some(action),
+        }
+    }
+
     /// Opens a healthy cluster with the task of a lesson.
     pub(in crate::state) fn begin_task(&mut self, taught: &Taught) {
         let told = self.told();
@@ -99,7 +111,7 @@ mod tests {
     use crate::facts::names::leader;
     use crate::fixture::{after, request, start};
     use crate::state::learn::lesson::Turn;
-    use crate::state::{Action, OpenAction, Opened, PanelAction, PlaceAction, PlaybackAction, RunAction, Shelf};
+    use crate::state::{OpenAction, Opened, PlaceAction, PlaybackAction, Shelf};
 
     /// Returns the lessons of the course and the exam, each at every beat.
     fn beats() -> impl Iterator<Item = Vec<Rc<State>>> {
@@ -118,7 +130,7 @@ mod tests {
                 next: None,
                 own: None,
             };
-            let count = lesson.path.as_ref().expect("beats").beats.len();
+            let count = Taught::new(lesson.clone(), lesson.path.clone().expect("beats"), None).len();
             (0..count).map(|beat| after(start(), [OpenAction::OpenLesson(Box::new(open(beat))).into()])).collect()
         })
     }
@@ -175,12 +187,11 @@ mod tests {
         let read = request(ClientId(1), Op::Read { key: "mine".into(), by: ReadBy::Index });
         let remove =
             Command::ChangeMembership { server: one, changes: vec![Change::Remove(two)], how: Default::default() };
-        let card = (0..9).flat_map(|_| [PlaybackAction::StepForward.into(), PanelAction::NextMessage(true).into()]);
 
         [
             vec![crash(&[4, 5]), put()],
             vec![crash(&[1])],
-            vec![crash(&[2]), put(), restart(&[2]), card.collect()],
+            vec![crash(&[2]), put(), restart(&[2])],
             vec![crash(&[5]), put(), [restart(&[5]), all(&[Command::TimeOut { server: five }])].concat()],
             vec![cut(one), heal()],
             vec![crash(&[3, 4, 5]), put(), crash(&[1]), restart(&[3, 4])],

@@ -47,7 +47,8 @@ impl Taught {
         if self.answer.is_some() {
             return None;
         }
-        match &self.path.beats[..self.beat] {
+        let scene = self.scene();
+        match &scene.path.beats[..self.beat - scene.first] {
             [.., last] if call(last).is_some() => Some(last),
             [.., asking, last] if call(asking).is_some() && last.question.is_some() => Some(asking),
             _ => None,

@@ -35,6 +35,8 @@ impl Taught {
             Turn::Answer(answer) => {
                 self.slide(Some(answer)).or_else(|| Some(self.after_answer(self.answered(answer)?)))
             }
+            // A clicker has only one button besides Back and Next, and at the end there is nothing to reveal.
+            Turn::Deeper | Turn::Reveal if self.offers_deeper() => Some(Effect::Reopen(self.at(self.beat + 1))),
             Turn::Reveal => {
                 let answered = self.answered(self.choice(|choice| choice.right)?)?;
                 Some(self.after_answer(answered.revealed_after(self)))
@@ -46,7 +48,7 @@ impl Taught {
             Turn::Again => Some(Effect::Replay(Self { marks: Vec::new(), ..self.clone() })),
             Turn::NextMessage => self.pick(Selection::Packet(self.next_message(view)?), view, progress),
             Turn::CloseCard => self.pick(Selection::Nothing, view, progress),
-            Turn::Start | Turn::Task | Turn::Lab | Turn::Return => None,
+            Turn::Deeper | Turn::Start | Turn::Task | Turn::Lab | Turn::Return => None,
         }
     }
 
@@ -77,14 +79,15 @@ impl Taught {
             return self.attack_after(progress).or_else(|| self.neighbour(1)).map(Effect::Fetch);
         }
 
-        // An answer may have its own run.
+        // Each answer and each scene has its own run.
         let next = self.next()?;
-        let is_same_run = next.answer.is_some() == self.answer.is_some();
+        let is_same_run = next.answer.is_some() == self.answer.is_some() && self.beat_in_scene(next.beat).is_some();
         Some(if is_same_run { Effect::Continue(next) } else { Effect::Reopen(next) })
     }
 
-    const fn after_answer(&self, next: Self) -> Effect {
-        let is_same_run = next.answer.is_none() && self.answer.is_none() && next.beat > self.beat;
+    fn after_answer(&self, next: Self) -> Effect {
+        let goes_on = next.answer.is_none() && self.answer.is_none() && next.beat > self.beat;
+        let is_same_run = goes_on && self.beat_in_scene(next.beat).is_some();
         if is_same_run { Effect::Continue(next) } else { Effect::Reopen(next) }
     }
 

@@ -1,0 +1,226 @@
+use yew::Reducible;
+
+use super::*;
+use crate::facts::path::LESSON_MINUTES;
+use crate::state::address::Address;
+use crate::state::{OpenAction, Opened, PanelAction, PlaceAction, PlaybackAction, RunAction, State};
+
+const CRASH: &str = include_str!("../../../../../../static/lessons/04-the-leader-crashes.json");
+const MAJORITIES: &str = include_str!("../../../../../../static/lessons/01-one-server-is-not-enough.json");
+
+fn opened(beat: usize) -> Rc<State> {
+    open(CRASH, beat)
+}
+
+fn open(text: &str, beat: usize) -> Rc<State> {
+    let lesson = Lesson::read(text).expect("a valid lesson");
+    let place = Some((Shelf::Lessons, "04-the-leader-crashes".to_owned()));
+    let state = Rc::new(State::new(Address::default().setup(), true));
+    state.reduce(
+        OpenAction::OpenLesson(Box::new(Opened { lesson, place, at: None, beat, title: None, next: None, own: None }))
+            .into(),
+    )
+}
+
+fn taught(state: &State) -> &Taught {
+    let Some(taught) = state.place.lesson() else { panic!("a lesson") };
+    taught
+}
+
+fn after(state: Rc<State>, turns: impl IntoIterator<Item = Turn>) -> Rc<State> {
+    turns.into_iter().fold(state, |state, turn| state.reduce(PlaceAction::Learn(turn).into()))
+}
+
+#[test]
+fn a_beat_plays_once_and_stops() {
+    let mut state = opened(0);
+    let until = taught(&state).shown().expect("a beat").until;
+    assert!(state.playback.playing && state.playback.now < until);
+    for _ in 0..2_000 {
+        state = state.reduce(PlaybackAction::Frame(16_000).into());
+    }
+    assert_eq!((state.playback.playing, state.playback.now), (false, until));
+}
+
+#[test]
+fn a_beat_moves_at_once_and_next_skips_no_motion() {
+    let frames =
+        |state: Rc<State>, count| (0..count).fold(state, |state, _| state.reduce(PlaybackAction::Frame(20_000).into()));
+    let start = opened(0);
+    let begun = frames(Rc::clone(&start), 1);
+    assert!(begun.playback.now > start.playback.now);
+    let next = after(Rc::clone(&begun), [Turn::Next]);
+    let Beat { from, until, .. } = *taught(&next).shown().expect("a beat");
+    assert_eq!((taught(&next).beat, next.playback.now), (1, begun.playback.now));
+    let hurried = frames(next, 15);
+    assert!(begun.playback.now < hurried.playback.now && hurried.playback.now < from);
+    let own = frames(hurried, 20);
+    assert!(from < own.playback.now && own.playback.now < until);
+    let again = after(frames(own, 400), [Turn::Again]);
+    assert_eq!((again.playback.now, again.playback.playing), (from, true));
+}
+
+#[test]
+fn an_erased_entry_does_not_hide_its_successor_in_a_later_beat() {
+    let splits = include_str!("../../../../../../static/lessons/05-the-network-splits.json");
+    let shows_erased = |beat| {
+        let frames = std::iter::successors(Some(open(splits, beat)), |state| {
+            Some(Rc::clone(state).reduce(PlaybackAction::Frame(200_000).into()))
+        });
+        frames.skip(1).take(30).any(|state| !state.overwritten().is_empty())
+    };
+    assert_eq!([4, 6].map(shows_erased), [true, false]);
+}
+
+#[test]
+fn two_majorities_share_a_server() {
+    let names = |ids: &[u64]| ids.iter().map(|id| NodeId(*id)).collect::<Vec<_>>();
+    let marks = |state: &State| taught(state).groups().map(|(groups, _)| groups.map(<[NodeId]>::to_vec));
+    let mut state = open(MAJORITIES, 6);
+    assert_eq!(marks(&state), Some([vec![], vec![]]));
+    // The second click on S5 takes its mark back.
+    for server in [1, 5, 5, 2, 3] {
+        state = state.reduce(PanelAction::Select(Selection::Server(NodeId(server))).into());
+    }
+    state = after(state, [Turn::Answer(3), Turn::Answer(4)]);
+    assert_eq!(marks(&state), Some([names(&[1, 2, 3]), names(&[4, 5])]));
+    assert_eq!(taught(&after(Rc::clone(&state), [Turn::Next])).beat, 6, "a mark is missing");
+    state = after(state, [Turn::Reveal]);
+    assert_eq!(marks(&state), Some([names(&[1, 2, 3]), names(&[4, 5, 1])]));
+    assert!(state.place.marked().contains("#server-1{--lit:var(--both)"), "{}", state.place.marked());
+    assert_eq!(marks(&after(Rc::clone(&state), [Turn::Again])), Some([vec![], vec![]]));
+    assert_eq!(taught(&after(state, [Turn::Next])).beat, 7);
+}
+
+#[test]
+fn a_question_waits_for_an_answer_and_returns_to_its_moment() {
+    let state = opened(2);
+    let (hash, now) = (state.run.view.hash, state.playback.now);
+    assert_eq!(taught(&after(Rc::clone(&state), [Turn::Next])).beat, 2, "it needs an answer");
+    // The wrong answer breaks rules, and the lesson continues without the damage.
+    let wrong = Rc::clone(&state).reduce(PanelAction::Select(Selection::Server(NodeId(4))).into());
+    assert_eq!(taught(&wrong).feedback.as_ref().map(|feedback| feedback.is_right), Some(false));
+    let wrong = after(wrong, [Turn::Next, Turn::Again]);
+    let end = taught(&wrong).shown().expect("a beat").until;
+    let broken = Rc::clone(&wrong).reduce(PlaybackAction::Frame(u64::MAX / 1_000_000_000).into());
+    assert!(broken.playback.now == end && !broken.run.view.violations.is_empty());
+    let next = after(broken, [Turn::Next]);
+    assert_eq!((taught(&next).beat, next.playback.now, next.run.view.hash), (3, now, hash));
+    assert!(taught(&next).is_rewound);
+    assert!(!taught(&after(Rc::clone(&next), [Turn::Back])).is_rewound);
+    assert_eq!(taught(&after(next, [Turn::Back])).beat, 2);
+}
+
+#[test]
+fn the_lab_continues_without_the_rest_of_the_lesson() {
+    let state = opened(1);
+    let lab = after(Rc::clone(&state), [Turn::Lab]);
+    let logs = |state: &State| state.run.view.servers.iter().map(|server| server.log.clone()).collect::<Vec<_>>();
+    assert!(!lab.place.is_learn() && lab.playback.now.since(state.playback.now) < Duration::from_micros(10));
+    assert_eq!(logs(&lab), logs(&state));
+    let later = lab.reduce(PlaybackAction::Seek(Instant::from_millis(5_000)).into());
+    assert!(later.run.view.servers.iter().all(|server| server.role.is_some()), "S1 crashes only in the lesson");
+}
+
+#[test]
+fn a_link_leads_to_a_beat_and_other_actions_wait() {
+    let state = opened(3);
+    assert_eq!(state.link(None).as_deref(), Ok("#lesson=04-the-leader-crashes&step=4"));
+    let same = Rc::clone(&state).reduce(RunAction::Do(Command::HealAll).into());
+    assert_eq!(same.run.view.hash, state.run.view.hash);
+}
+
+/// Returns the file names and the texts of all lessons and exercises.
+fn files() -> Vec<(String, String)> {
+    let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/lessons")).expect("a folder");
+    let files = folder.map(|file| file.expect("a file").path()).filter(|file| !file.ends_with("README.md"));
+    let name = |file: &std::path::Path| file.file_stem().expect("a name").to_string_lossy().into_owned();
+    let mut files = Vec::from_iter(files.map(|file| (name(&file), std::fs::read_to_string(&file).expect("a text"))));
+    files.sort();
+    files
+}
+
+#[test]
+fn the_map_has_the_minutes_of_each_lesson_without_its_optional_scenes() {
+    let mut computed = Vec::new();
+    for (_, text) in files().iter().take(LESSON_MINUTES.len()) {
+        let scenes = Lesson::read(text).expect("a lesson").path.expect("it has beats").into_scenes();
+        computed.push(minutes(scenes.iter().filter(|scene| !scene.is_deeper)));
+    }
+    assert_eq!(computed, LESSON_MINUTES);
+}
+
+fn open_at(text: &str, place: Option<(Shelf, String)>) -> Rc<State> {
+    let (lesson, own) = (Lesson::read(text).expect("a valid lesson"), place.is_none().then(|| text.into()));
+    let opened = Opened { lesson, place, at: None, beat: 0, title: None, next: None, own };
+    crate::fixture::start().reduce(OpenAction::OpenLesson(Box::new(opened)).into())
+}
+
+#[test]
+fn a_question_that_counts_hides_its_answer_and_a_revealed_one_is_wrong() {
+    let (name, text) = files().into_iter().find(|(name, _)| name.starts_with("13-")).expect("an exercise");
+    for place in [Some((Shelf::Lessons, name)), None] {
+        let asked = open_at(&text, place);
+        assert!(asked.place.is_examining());
+
+        let revealed = after(asked, [Turn::Reveal]);
+        assert!(matches!(&revealed.place.given()[..], [Given { is_right: false, .. }]));
+        assert!(matches!(taught(&revealed).feedback, Some(Feedback { given: None, right: Some(_), .. })));
+    }
+}
+
+/// Plays the rest of a beat.
+fn played(state: Rc<State>) -> Rc<State> {
+    crate::fixture::after(state, vec![PlaybackAction::Frame(9_000_000).into(); 2])
+}
+
+#[test]
+fn a_clicker_reaches_every_end_and_opens_every_card_that_a_lesson_asks_for() {
+    let mut cards = 0;
+    for (name, text) in files() {
+        let mut state = played(open_at(&text, Some((Shelf::Lessons, name.clone()))));
+        for _ in 0..60 {
+            if taught(&state).ends() {
+                break;
+            }
+            let asks = taught(&state).question().is_some_and(|it| it.text.contains("message to"));
+            let (marked, turn) = (state.selection(), taught(&state).presented());
+            state = played(after(state, [turn]));
+
+            assert!(!asks || matches!(marked, Selection::Packet(_)) && taught(&state).card == marked, "{name}");
+            cards += usize::from(asks);
+        }
+        assert!(taught(&state).ends(), "{name}");
+    }
+    assert_eq!(cards, 5);
+}
+
+#[test]
+fn a_click_that_is_no_answer_opens_a_card_except_in_a_test() {
+    let click = |state: Rc<State>| state.reduce(PanelAction::Select(Selection::Server(NodeId(1))).into());
+    let card = click(opened(2));
+    assert_eq!((taught(&card).beat, taught(&card).card), (2, Selection::Server(NodeId(1))));
+    assert_eq!(taught(&click(Rc::clone(&card))).card, Selection::Nothing);
+    assert_eq!(taught(&after(card, [Turn::Back])).card, Selection::Nothing);
+
+    let (name, text) = files().into_iter().find(|(name, _)| name.starts_with("14-")).expect("an exercise");
+    let text = text.replace("With each entry,", "With nextIndex,").replace("It guesses", "Its nextIndex says");
+    for place in [Some((Shelf::Lessons, name)), None] {
+        let test = click(open_at(&text, place));
+        assert!(taught(&test).card == Selection::Nothing && taught(&test).variables().is_empty());
+        assert_eq!(taught(&after(test, [Turn::Reveal])).variables(), [Variable::NextIndex]);
+    }
+}
+
+#[test]
+fn a_file_with_impossible_logs_opens_with_a_warning() {
+    let file = |third: &str, steps: &str| {
+        let start = format!(r#"[{{"servers":["S1","S2"],"log":[1,2,2]}},{{"servers":["S3"],"log":{third}}}]"#);
+        format!(r#"{{"version":1,"title":"Logs","world":{{"servers":3,"start":{start}}},"steps":[{steps}]}}"#)
+    };
+
+    let told = open_at(&file("[1,1,1,2]", r#"{"say":"Look."}"#), None);
+    assert!(taught(&told).warning.as_ref().is_some_and(|words| words.starts_with("These logs can't arise. ")));
+    assert!(open_at(&file("[1,1,1,2]", ""), None).place.note().starts_with("These logs can't arise. "));
+    assert_eq!(open_at(&file("[1,1,1]", ""), None).place.note(), "");
+}
