@@ -19,7 +19,7 @@ pub use library::list;
 pub const TARGET: &str = "wasm32-unknown-unknown";
 
 /// The folders of `static` that the page loads on demand.
-const FOLDERS: [&str; 7] = ["attacks", "icons", "lectures", "lessons", "mistakes", "outages", "scenarios"];
+const FOLDERS: [&str; 8] = ["attacks", "icons", "lectures", "lessons", "mistakes", "outages", "scenarios", "tour"];
 /// The crates of the wasm modules in the npm package.
 const PACKAGE_MODULES: [&str; 4] = ["raftarium-js", "raftarium-node-js", "raftarium-explain-js", "raftarium-check-js"];
 const OTHER_NOTICES: &str =

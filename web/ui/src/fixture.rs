@@ -10,8 +10,9 @@ use yew::prelude::*;
 
 use crate::learn::attack::{attack_panel, clusters};
 
-use crate::state::address::Address;
-use crate::state::{Action, Dispatch, PlaybackAction, State, set_latest};
+use crate::state::address::{self, Address, Asked};
+use crate::state::learn::tour::{self, LESSON, PLAN};
+use crate::state::{Action, Dispatch, OpenAction, PlaybackAction, State, Wanted, set_latest};
 
 /// Returns a new run with this many servers and the default seed.
 pub(crate) fn timeline(servers: u32) -> Timeline {
@@ -55,6 +56,26 @@ pub(crate) fn after(state: Rc<State>, actions: impl IntoIterator<Item = Action>)
 /// Returns the action that goes to this time.
 pub(crate) fn at(millis: u64) -> Action {
     PlaybackAction::Seek(Instant::from_millis(millis)).into()
+}
+
+/// Returns the text of a file of the tour.
+pub(crate) fn tour_file(name: &str) -> String {
+    let path = format!("{}/../../static/tour/{name}.json", env!("CARGO_MANIFEST_DIR"));
+    std::fs::read_to_string(path).expect("a file of the tour")
+}
+
+/// Returns the action that follows when the files of the tour have arrived.
+pub(crate) fn open_tour(wanted: &Wanted) -> Action {
+    let plan = tour_file(PLAN);
+    let languages: Vec<_> = tour::languages_in(&plan).expect("a plan").iter().map(|tag| tour_file(tag)).collect();
+    let taught = tour::open(&plan, &tour_file(LESSON), &languages, wanted).expect("a valid tour");
+    OpenAction::OpenTour(Box::new(taught)).into()
+}
+
+/// Returns the page at a link to the tour.
+pub(crate) fn tour(link: &str) -> Rc<State> {
+    let Ok(Asked::Lesson(wanted)) = address::parse(link) else { panic!("{link} is no link to the tour") };
+    after(start(), [open_tour(&wanted)])
 }
 
 #[derive(Properties, PartialEq)]

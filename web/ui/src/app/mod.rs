@@ -67,6 +67,7 @@ use crate::learn::lesson::data::data;
 use crate::learn::lesson::result::ExamResult;
 use crate::learn::lesson::task::{self, TaskBar, TaskPanel};
 use crate::learn::lesson::{BeatPanel, LessonBar};
+use crate::learn::tour;
 use crate::state::learn::attack::Attack;
 use crate::state::{
     Dialog, Dispatch, News, PanelAction, PlaybackAction, Pointed, Settings, State, Table, Viewpoint, VisitorAction,
@@ -131,6 +132,8 @@ fn Page(PageProps { state }: &PageProps) -> Html {
         <>
             if let Some(page) = state.place.page() {
                 { pages::page(state, page) }
+            } else if state.place.tour().is_some() {
+                { tour::page(state) }
             } else if let Some(editor) = state.whiteboard() {
                 <WhiteboardView editor={Rc::clone(editor)} notice={state.notice.clone()} />
             } else {

@@ -8,6 +8,7 @@ pub(crate) mod files;
 pub(crate) mod focus;
 pub(crate) mod folders;
 pub(crate) mod frames;
+pub(crate) mod language;
 pub(crate) mod location;
 pub(crate) mod picture;
 pub(crate) mod random;

@@ -7,3 +7,4 @@ pub(crate) mod map;
 pub(crate) mod practice;
 pub(crate) mod send;
 pub(crate) mod sheet;
+pub(crate) mod tour;

@@ -17,6 +17,7 @@ use crate::state::from_build::{FROM_BUILD, PROGRAM};
 use crate::state::lab::schedule;
 use crate::state::lab::whiteboard::{Draft, WHITEBOARD};
 use crate::state::learn::lecture::{self, Bookmark, FetchPurpose, Lecture};
+use crate::state::learn::tour::{TOUR, TourLink};
 use crate::state::{About, Page, Scheduled, Shelf, Viewpoint, Wanted};
 
 /// The allowed numbers of servers.
@@ -199,6 +200,7 @@ fn open(route: Route) -> Result<Asked, AddressError> {
     }
 
     match route.head.name.as_str() {
+        TOUR => Ok(Asked::Lesson(Wanted { in_tour: TourLink::from_route(&route), ..Wanted::tour() })),
         LAB => Ok(Asked::Lab),
         WHITEBOARD => Draft::from_route(&route).map(Asked::Whiteboard),
         FROM_BUILD => Ok(Asked::FromBuild(route.head.text().to_owned())),

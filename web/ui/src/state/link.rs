@@ -44,6 +44,9 @@ impl State {
         if let Some(editor) = self.whiteboard() {
             return editor.draft.to_link();
         }
+        if let Some(tour) = self.place.tour() {
+            return Ok(tour.link().to_string());
+        }
         let taught = match self.place.learning().map(Rc::as_ref) {
             Some(Learning::Loading) => return Ok(String::new()),
             Some(Learning::Attack(attack)) if attack.welcomes => return Ok(String::new()),

@@ -10,6 +10,7 @@ use crate::state::address::Address;
 use crate::state::foreign::Request;
 use crate::state::history::StopId;
 use crate::state::learn::attack::OpenedLevel;
+use crate::state::learn::lesson::Taught;
 use crate::state::{Extras, Offer, Opened, Wanted};
 
 /// The runs that may replace the displayed one. A new run cancels all of them.
@@ -48,6 +49,8 @@ pub(crate) enum OpenAction {
     CannotFetch(String),
     /// Opens a lesson.
     OpenLesson(Box<Opened>),
+    /// Shows a screen of the tour.
+    OpenTour(Box<Taught>),
     OpenLevel(Box<OpenedLevel>),
     /// Continues the run of the last visit.
     TakeOffer,

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use crate::browser::fetch;
 use crate::common::library::shelf::{Card, Cards};
+use crate::common::library::tour::open_tour;
 use crate::facts::route::Route;
 use crate::state::address::{self, Parsed};
 use crate::state::learn::attack::OpenedLevel;
@@ -165,6 +166,7 @@ pub(crate) fn use_wanted(wanted: &Option<Rc<Wanted>>, dispatch: &Dispatch) {
                 (None, Some(FetchPurpose::Lecture(address))) => {
                     open_lecture(&wanted.name, Route::clone(address), Rc::downgrade(&current), dispatch);
                 }
+                (None, _) if wanted.is_tour() => open_tour(Rc::clone(wanted), Rc::downgrade(&current), dispatch),
                 (None, _) => find(Rc::clone(wanted), Rc::downgrade(&current), dispatch),
             }
         }

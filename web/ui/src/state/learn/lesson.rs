@@ -16,6 +16,8 @@ use raftarium_sim::gallery::{Beat, Choice, Lesson, Path, Question, Scene, markup
 use raftarium_sim::scenario::Focus;
 use raftarium_sim::{Command, Op, Run, Shared, Timed};
 pub(crate) use scenes::minutes;
+#[cfg(test)]
+pub(super) use scenes::time_for;
 pub(in crate::state) use turn::Effect;
 pub(crate) use variables::Variable;
 
@@ -23,6 +25,7 @@ use crate::facts::progress::{EXAM, Progress};
 use crate::facts::results::Given;
 use crate::state::learn::attack::Attack;
 use crate::state::learn::teaching::{keep_answers, kept_answers};
+use crate::state::learn::tour::{Guide, TOUR};
 use crate::state::{Entry, Place, Pointed, Selection, Shelf};
 
 /// The shortest and the longest playing time of a beat, and the simulated time per second in between. A message then
@@ -58,6 +61,8 @@ pub(crate) struct Taught {
     pub(crate) next_title: Option<String>,
     /// The text of a lesson that doesn't come with the page. Its link contains it.
     pub(crate) own: Option<Rc<str>>,
+    /// `None` unless the lesson is the tour.
+    pub(super) guide: Option<Guide>,
     scenes: Rc<Vec<Scene>>,
     /// The current beat of the lesson, from 0, counted through all scenes.
     pub(crate) beat: usize,
@@ -129,6 +134,7 @@ impl Taught {
             next_title: None,
             given: own.as_deref().and_then(kept_answers).unwrap_or_default(),
             own,
+            guide: None,
             scenes: Rc::new(path.into_scenes()),
             beat: 0,
             answer: None,
@@ -230,6 +236,11 @@ impl Taught {
         Self { beat, answer: None, feedback: None, is_rewound: false, marks: Vec::new(), ..self.clone() }
     }
 
+    /// Returns the lesson at a beat of an answer to the current question.
+    pub(super) fn in_answer(self, answer: usize, beat: usize) -> Self {
+        Self { answer: Some((answer, beat)), ..self }
+    }
+
     /// Returns the next beat. `None` at the end, or if a question needs an answer first.
     fn next(&self) -> Option<Self> {
         if self.ends() || self.question().is_some() {
@@ -325,8 +336,15 @@ impl Taught {
         self.place.as_ref().filter(|(shelf, _)| *shelf == Shelf::Lessons).map(|(_, name)| &**name)
     }
 
-    /// Records that the student has reached this beat, if it belongs to the course.
+    /// Records that the student has reached this beat, if it belongs to the tour or the course.
     pub(in crate::state) fn note_in(&self, progress: &mut Rc<Progress>) {
+        if self.guide.is_some() {
+            let progress = Rc::make_mut(progress);
+            progress.reached(TOUR, self.beat, self.ends());
+            if self.ends() {
+                progress.left();
+            }
+        }
         if let Some(name) = self.course() {
             Rc::make_mut(progress).reached(name, self.beat, self.ends());
         }

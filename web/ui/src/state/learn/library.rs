@@ -8,6 +8,7 @@ use raftarium_sim::levels::Moves;
 
 use crate::facts::progress::Edition;
 use crate::state::learn::lecture::FetchPurpose;
+use crate::state::learn::tour::TourLink;
 
 /// A list of lessons that come with the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,6 +66,8 @@ pub(crate) struct Wanted {
     pub(crate) edition: Edition,
     /// The distance from `name` in its list: 1 is the next lesson, and -1 the previous one.
     pub(crate) beside: isize,
+    /// The screen and the language, if the lesson is the tour.
+    pub(crate) in_tour: TourLink,
     /// The moves of a shared attack.
     pub(crate) moves: Moves,
     /// The text of the lesson, if the link has brought it.
@@ -82,6 +85,7 @@ impl Wanted {
             beat: 0,
             edition: Edition::First,
             beside: 0,
+            in_tour: TourLink::default(),
             moves: Moves::default(),
             own: None,
             errand: None,

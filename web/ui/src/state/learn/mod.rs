@@ -6,3 +6,4 @@ pub(crate) mod lesson;
 pub(crate) mod library;
 pub(crate) mod practice;
 pub(crate) mod teaching;
+pub(crate) mod tour;

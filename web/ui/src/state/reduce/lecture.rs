@@ -41,7 +41,7 @@ impl State {
                     self.open_lesson_from_behind(Opened::clone(opened));
                     return self.take_seat(seat);
                 }
-                OpenAction::OpenLesson(_) | OpenAction::OpenLevel(_) => {
+                OpenAction::OpenLesson(_) | OpenAction::OpenTour(_) | OpenAction::OpenLevel(_) => {
                     self.apply(action);
                     return self.take_seat(seat);
                 }

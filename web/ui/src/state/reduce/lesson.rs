@@ -90,7 +90,7 @@ impl State {
     }
 
     /// Opens the run of a beat, and shows the beat.
-    fn open_beat(&mut self, taught: Taught) {
+    pub(super) fn open_beat(&mut self, taught: Taught) {
         let Some(start) = taught.start_of_beat() else { return };
         match Self::open(start, false) {
             Ok(fresh) => self.replace_by(fresh),

@@ -41,6 +41,7 @@ impl State {
             OpenAction::Want(wanted) => self.opening.wanted = Some(Rc::new(wanted)),
             OpenAction::CannotFetch(why) => self.give_up_fetching(why),
             OpenAction::OpenLesson(opened) => self.open_lesson(*opened),
+            OpenAction::OpenTour(taught) => self.open_beat(*taught),
             OpenAction::OpenLevel(opened) => self.open_level(*opened),
             OpenAction::TakeOffer => self.take_offer(),
         }

@@ -145,7 +145,8 @@ impl State {
         self.playback.end = self.run.timeline.borrow().end();
 
         let new = self.news_since(RecordId(before as u64));
-        if !new.is_empty() {
+        // The tour tells its own events, in the reader's language and with the terms that it has explained.
+        if !new.is_empty() && self.place.tour().is_none() {
             self.news = Rc::new(News { number: self.news.number + 1, told: new });
         }
         self.lead_on();

@@ -60,7 +60,7 @@ pub(crate) fn minutes<'a>(scenes: impl Iterator<Item = &'a Scene>) -> u32 {
 }
 
 /// Returns the time to read a beat, to watch it, and to follow its longest answer.
-fn time_for(beat: &Beat) -> Duration {
+pub(in crate::state) fn time_for(beat: &Beat) -> Duration {
     let question = beat.question.as_ref().map_or("", |question| &question.text);
     let words = beat.says.split_whitespace().count() + question.split_whitespace().count();
     let reading = Duration::from_secs(60) * words as u32 / WORDS_PER_MINUTE;

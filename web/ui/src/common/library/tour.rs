@@ -1,0 +1,43 @@
+//! Fetches the files of the tour. All languages come along, so that each language can offer itself in its own words.
+
+use std::rc::{Rc, Weak};
+
+use wasm_bindgen_futures::spawn_local;
+
+use crate::browser::fetch;
+use crate::state::learn::lesson::Taught;
+use crate::state::learn::tour::{self, LESSON, PLAN, TOUR};
+use crate::state::{Dispatch, OpenAction, Wanted};
+
+/// Opens the tour, unless a later choice has dropped `current` by then.
+pub(super) fn open_tour(wanted: Rc<Wanted>, current: Weak<()>, dispatch: Dispatch) {
+    spawn_local(async move {
+        let action = match load(&wanted).await {
+            Ok(taught) => OpenAction::OpenTour(Box::new(taught)),
+            Err(why) => OpenAction::CannotFetch(why),
+        };
+        if current.upgrade().is_some() {
+            dispatch.emit(action.into());
+        }
+    });
+}
+
+async fn load(wanted: &Wanted) -> Result<Taught, String> {
+    let lesson = request(LESSON);
+    let plan = request(PLAN).await?;
+
+    // All requests start before the first wait, so that the files travel together.
+    let requests: Vec<_> = tour::languages_in(&plan)?.iter().map(|tag| request(tag)).collect();
+    let mut languages = Vec::new();
+    for language in requests {
+        languages.push(language.await?);
+    }
+
+    tour::open(&plan, &lesson.await?, &languages, wanted)
+}
+
+fn request(name: &str) -> impl Future<Output = Result<String, String>> + use<> {
+    let path = format!("{TOUR}/{name}.json");
+    let text = fetch::start(&path);
+    async move { text.await.ok_or_else(|| format!("The tour could not load its file {path}. Check your connection.")) }
+}

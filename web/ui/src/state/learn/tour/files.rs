@@ -1,0 +1,73 @@
+//! Puts the tour together from the texts of its files. Errors are sentences that name the file.
+
+use std::collections::BTreeMap;
+use std::fmt::Display;
+use std::rc::Rc;
+
+use raftarium_sim::gallery::Lesson;
+use raftarium_sim::scenario::Name;
+use serde::Deserialize;
+
+use super::{Contents, Guide, Language, TOUR, Tour, screens};
+use crate::picture::primer::Concept;
+use crate::state::Wanted;
+use crate::state::learn::lesson::Taught;
+
+/// The name of the file with the [`Plan`], without `.json`.
+pub(crate) const PLAN: &str = "tour";
+/// The name of the file with the runs.
+pub(crate) const LESSON: &str = "lesson";
+
+/// Everything that is the same in all languages, and has no place in the lesson format.
+#[derive(Debug, PartialEq, Eq, Deserialize)]
+pub(super) struct Plan {
+    languages: Vec<String>,
+    /// The screens that begin a chapter.
+    pub(super) chapters: Vec<String>,
+    /// The screens on which the reader draws a line, with the servers to cut off.
+    pub(super) cuts: BTreeMap<String, Vec<Name>>,
+    /// The screens at which the picture changes, with all that it shows from there on.
+    pub(super) pictures: BTreeMap<String, Vec<Concept>>,
+}
+
+impl Plan {
+    fn read(text: &str) -> Result<Self, String> {
+        let plan: Self = serde_json::from_str(text).map_err(|error| invalid(PLAN, &error))?;
+        if plan.languages.is_empty() {
+            return Err(invalid(PLAN, &"it lists no language"));
+        }
+        Ok(plan)
+    }
+}
+
+/// Returns the names of the language files that a plan lists.
+pub(crate) fn languages_in(plan: &str) -> Result<Vec<String>, String> {
+    Ok(Plan::read(plan)?.languages)
+}
+
+/// Returns the tour at the wanted screen. `languages` has the texts of the files from [`languages_in`], in order.
+pub(crate) fn open(plan: &str, lesson: &str, languages: &[String], wanted: &Wanted) -> Result<Taught, String> {
+    let plan = Plan::read(plan)?;
+    let files = plan.languages.iter().zip(languages);
+    let languages = files.map(|(tag, text)| Language::read(tag, text).map_err(|error| invalid(tag, &error)));
+    let languages = languages.collect::<Result<_, _>>()?;
+
+    let mut lesson = Lesson::read(lesson).map_err(|error| invalid(LESSON, &error))?;
+    let path = lesson.path.take().filter(|path| !path.beats.is_empty());
+    let path = path.ok_or_else(|| invalid(LESSON, &"it has no text"))?;
+    let start = Taught::new(lesson, path, None).at(wanted.beat);
+
+    let screens = screens::screens(&start, &plan);
+    let chapters = screens::chapters(&screens, &plan);
+    let guide = Guide { contents: Rc::new(Contents { plan, screens, chapters, languages }), chosen: None };
+
+    // A newcomer with a damaged link is better served by the start of the tour than by an error in the lab.
+    let link = &wanted.in_tour;
+    let linked = link.screen.as_ref().and_then(|name| Tour { taught: &start, guide: &guide }.at(name));
+    let tour = Tour { taught: linked.as_ref().unwrap_or(&start), guide: &guide };
+    Ok(tour.in_language(link.language.as_deref().unwrap_or_default()))
+}
+
+fn invalid(name: &str, reason: &dyn Display) -> String {
+    format!("The tour cannot be shown, because {TOUR}/{name}.json is invalid: {reason}.")
+}

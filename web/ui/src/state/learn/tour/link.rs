@@ -1,0 +1,48 @@
+//! The address of the tour, such as `#tour&screen=election&lang=zh-Hans`.
+
+use std::fmt;
+
+use crate::facts::route::Route;
+use crate::state::{Shelf, Wanted};
+
+/// The name of the tour's route and of its folder. The saved progress knows the tour as a lesson of this name.
+pub(crate) const TOUR: &str = "tour";
+const SCREEN: &str = "screen";
+const LANGUAGE: &str = "lang";
+
+/// The parameters of the address.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct TourLink {
+    pub(super) screen: Option<String>,
+    pub(super) language: Option<String>,
+}
+
+impl TourLink {
+    pub(in crate::state) fn from_route(route: &Route) -> Self {
+        Self { screen: route.get(SCREEN).map(str::to_owned), language: route.get(LANGUAGE).map(str::to_owned) }
+    }
+}
+
+impl fmt::Display for TourLink {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "#{TOUR}")?;
+        if let Some(screen) = &self.screen {
+            write!(f, "&{SCREEN}={screen}")?;
+        }
+        if let Some(language) = &self.language {
+            write!(f, "&{LANGUAGE}={language}")?;
+        }
+        Ok(())
+    }
+}
+
+impl Wanted {
+    /// Returns the request for the first screen of the tour.
+    pub(crate) fn tour() -> Self {
+        Self::new(Shelf::Lessons, TOUR)
+    }
+
+    pub(crate) fn is_tour(&self) -> bool {
+        self.shelf == Shelf::Lessons && self.name == TOUR
+    }
+}

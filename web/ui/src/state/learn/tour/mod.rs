@@ -1,0 +1,145 @@
+//! The tour: Raft in ten minutes, for a reader who has never heard of it.
+//!
+//! The tour is one lesson with several scenes, so [`Taught`] plays it like any other lesson. Its file has keys in the
+//! place of texts, and the view looks them up in a [`Language`]. All languages therefore play the same runs. The key of
+//! a beat's text is also the name of its screen, so a link keeps its meaning when screens are added.
+
+mod files;
+mod language;
+mod link;
+mod screens;
+#[cfg(test)]
+mod tests;
+
+use std::rc::Rc;
+
+use raftarium_sim::core::NodeId;
+
+use self::files::Plan;
+pub(crate) use self::files::{LESSON, PLAN, languages_in, open};
+pub(crate) use self::language::Language;
+pub(crate) use self::link::{TOUR, TourLink};
+pub(crate) use self::screens::{Chapter, Screen};
+use crate::picture::primer::{Invitation, Primer};
+use crate::state::Place;
+use crate::state::learn::lesson::Taught;
+
+/// The contents of the tour's files. Each list has at least one item.
+#[derive(Debug, PartialEq, Eq)]
+struct Contents {
+    plan: Plan,
+    screens: Vec<Screen>,
+    chapters: Vec<Chapter>,
+    languages: Vec<Language>,
+}
+
+/// The data that makes a lesson the tour.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Guide {
+    contents: Rc<Contents>,
+    /// The index of the language that the reader or the link has chosen.
+    chosen: Option<usize>,
+}
+
+/// The tour at one of its screens.
+#[derive(Clone, Copy)]
+pub(crate) struct Tour<'a> {
+    pub(crate) taught: &'a Taught,
+    guide: &'a Guide,
+}
+
+impl Taught {
+    pub(crate) fn tour(&self) -> Option<Tour<'_>> {
+        Some(Tour { taught: self, guide: self.guide.as_ref()? })
+    }
+}
+
+impl Place {
+    pub(crate) fn tour(&self) -> Option<Tour<'_>> {
+        self.lesson()?.tour()
+    }
+}
+
+impl<'a> Tour<'a> {
+    pub(crate) fn languages(self) -> &'a [Language] {
+        &self.guide.contents.languages
+    }
+
+    pub(crate) fn language(self) -> &'a Language {
+        &self.languages()[self.guide.chosen.unwrap_or(0)]
+    }
+
+    /// Returns the language to offer to a browser with these preferences. A reader who has chosen gets no offer.
+    pub(crate) fn offer(self, preferences: &[String]) -> Option<&'a Language> {
+        if self.guide.chosen.is_some() {
+            return None;
+        }
+        let best = preferences.iter().find_map(|tag| self.languages().iter().find(|language| language.suits(tag)));
+        best.filter(|best| best.tag != self.language().tag)
+    }
+
+    pub(crate) fn chapters(self) -> &'a [Chapter] {
+        &self.guide.contents.chapters
+    }
+
+    pub(crate) fn screen(self) -> &'a Screen {
+        let shown = self.taught.shown().and_then(|beat| self.screen_named(&beat.says));
+        shown.expect("each beat of the tour is a screen")
+    }
+
+    fn screen_named(self, name: &str) -> Option<&'a Screen> {
+        self.guide.contents.screens.iter().find(|screen| screen.name == name)
+    }
+
+    /// Returns the tour at the screen with this name, if there is such a screen.
+    pub(crate) fn at(self, name: &str) -> Option<Taught> {
+        let screen = self.screen_named(name)?;
+        let asking = self.taught.at(screen.beat);
+        Some(match screen.branch {
+            Some(branch) => asking.in_answer(branch.answer, branch.beat),
+            None => asking,
+        })
+    }
+
+    /// Returns the same screen in the language that suits `tag`, or else in the first language.
+    pub(crate) fn in_language(self, tag: &str) -> Taught {
+        let exact = self.languages().iter().position(|language| language.tag.eq_ignore_ascii_case(tag));
+        let chosen = exact.or_else(|| self.languages().iter().position(|language| language.suits(tag)));
+
+        let mut taught = self.taught.clone();
+        taught.guide = Some(Guide { chosen, ..self.guide.clone() });
+        taught
+    }
+
+    /// Describes the picture of this screen.
+    pub(crate) fn primer(self) -> Primer {
+        Primer {
+            introduced: self.screen().shows,
+            words: self.language().picture.clone(),
+            invitation: self.invitation(),
+        }
+    }
+
+    /// Returns the gesture that makes the move of this screen.
+    fn invitation(self) -> Invitation {
+        if let Some(group) = self.guide.contents.plan.cuts.get(&self.screen().name) {
+            return Invitation::Cut(group.iter().map(|name| name.0).collect());
+        }
+        match self.taught.question().map(|question| question.choices.as_slice()) {
+            Some([only]) => only.server.map_or(Invitation::Nothing, Invitation::Press),
+            _ => Invitation::Nothing,
+        }
+    }
+
+    /// Whether a drawn line that leaves these groups is the line that the screen asks for.
+    pub(crate) fn asks_for_cut(self, groups: &[Vec<NodeId>]) -> bool {
+        matches!(self.invitation(), Invitation::Cut(group) if groups.len() == 2 && groups.contains(&group))
+    }
+
+    pub(in crate::state) fn link(self) -> TourLink {
+        TourLink {
+            screen: (!self.taught.begins()).then(|| self.screen().name.clone()),
+            language: self.guide.chosen.map(|_| self.language().tag.clone()),
+        }
+    }
+}
