@@ -1,11 +1,11 @@
 //! Checks the servers, values and counts in the sentences of every beat and every answer against the simulated state.
 
 use raftarium_sim::core::{Instant, NodeId, Role};
-use raftarium_sim::gallery::{Beat, Lesson, Path};
+use raftarium_sim::gallery::{Beat, Lesson, Path, markup};
 use raftarium_sim::outlook::writes::Search;
 use raftarium_sim::{ClientId, Command, Op, ServerView, Setup, Timeline, View};
 
-use crate::course::lessons;
+use crate::course::tour_and_lessons;
 
 const NUMBERS: [&str; 8] = ["no", "one", "two", "three", "four", "five", "six", "seven"];
 /// A sentence with such a word is about another world, or about the future.
@@ -25,9 +25,33 @@ fn number(word: &str) -> Option<usize> {
     NUMBERS.iter().position(|name| name.eq_ignore_ascii_case(word)).or(word.parse().ok())
 }
 
+fn has(server: &ServerView, write: &str) -> bool {
+    server.log.iter().flat_map(|entry| &entry.op).any(|op| op.to_string() == write)
+}
+
 fn copies(view: &View, write: &str) -> usize {
-    let has = |server: &&ServerView| server.log.iter().flat_map(|entry| &entry.op).any(|op| op.to_string() == write);
-    view.servers.iter().filter(has).count()
+    view.servers.iter().filter(|server| has(server, write)).count()
+}
+
+fn is_committed(view: &View, write: &str) -> bool {
+    let mut entries = view.servers.iter().flat_map(|server| &server.log);
+    entries.any(|entry| entry.committed && entry.op.as_ref().is_some_and(|op| op.to_string() == write))
+}
+
+/// Judges a statement about the vote, the term or the log of one server. `words` follow the server's name.
+fn holds_for(subject: &ServerView, words: &[&str]) -> Option<bool> {
+    Some(match *words {
+        ["votes", "for", "itself", ..] => subject.vote == Some(subject.id),
+        ["votes", "for", name, ..] | ["has", "voted", "for", name, ..] if is_server(name) => {
+            subject.vote.is_some_and(|vote| vote.to_string() == name)
+        }
+        ["starts", "term", term, ..] | ["is", "in", "term", term, ..] => subject.term.0 == term.parse::<u64>().ok()?,
+        ["has" | "stores" | "appends" | "keeps", write, ..] if write.contains('=') => has(subject, write),
+        ["lacks", write, ..] | ["has", "missed", write, ..] | ["is", "missing", write, ..] if write.contains('=') => {
+            !has(subject, write)
+        }
+        _ => return None,
+    })
 }
 
 /// Returns a variable of Figure 2. The outer `None` is for other words, the inner one if no leader has the value.
@@ -78,11 +102,11 @@ fn holds(words: &[&str], view: &View) -> Option<bool> {
         [name, "takes" | "installs", "a" | "the", "snapshot", ..] if is_server(name) => {
             is(name, &|server| server.base.index.0 > 0)
         }
-        [name, "leads", "term", term, ..] | [name, "still", "leads", "term", term, ..] if is_server(name) => {
+        [name, "leads" | "wins", "term", term, ..] | [name, "still", "leads", "term", term, ..] if is_server(name) => {
             is(name, &|server| leads(server) && server.term.0.to_string() == term)
         }
         [name, "leads" | "wins", ..]
-        | [name, "becomes" | "stays", "the", "leader", ..]
+        | [name, "is" | "becomes" | "stays", "the", "leader", ..]
         | [name, "the", "leader", ..]
         | ["elect", name, ..]
             if is_server(name) =>
@@ -102,13 +126,10 @@ fn holds(words: &[&str], view: &View) -> Option<bool> {
         [name, "is", "cut", "off", ..] if is_server(name) => {
             is(name, &|server| view.cuts.iter().any(|cut| cut.from == server.id))
         }
-        [name, "has", write, ..] if is_server(name) && write.contains('=') => {
-            is(name, &|server| server.log.iter().flat_map(|entry| &entry.op).any(|op| op.to_string() == write))
+        [write, "is", "committed", ..] | [write, "is", "now", "committed", ..] if write.contains('=') => {
+            is_committed(view, write)
         }
-        [write, "is", "committed", ..] if write.contains('=') => {
-            let mut entries = view.servers.iter().flat_map(|server| &server.log);
-            entries.any(|entry| entry.committed && entry.op.as_ref().is_some_and(|op| op.to_string() == write))
-        }
+        [write, "is", "not", "committed", ..] if write.contains('=') => !is_committed(view, write),
         [count, "of", "five", "servers", "have", write, ..]
         | [count, "of", "five", "servers", "now", "have", write, ..]
         | ["All", count, "logs", "now", "contain", write, ..]
@@ -129,7 +150,7 @@ fn holds(words: &[&str], view: &View) -> Option<bool> {
                 || view.requests.iter().any(|request| request.op.to_string() == write)
                 || view.servers.iter().any(is_value)
         }
-        [name, ..] if is_server(name) => server(view, name).is_some(),
+        [name, ..] if is_server(name) => is(name, &|server| holds_for(server, &words[1..]) != Some(false)),
         _ => return None,
     })
 }
@@ -150,7 +171,7 @@ fn check(path: &Path, wrong: &mut Vec<String>) -> usize {
     let mut checked = 0;
     for beat in &path.beats {
         let views = states(&mut timeline, beat);
-        for sentence in beat.says.split(['.', '?']) {
+        for sentence in markup::plain(&beat.says).split(['.', '?']) {
             let words: Vec<&str> = sentence.split([' ', ',', ':']).filter(|word| !word.is_empty()).collect();
             if words.iter().any(|word| UNREAL.contains(&&*word.to_lowercase())) {
                 continue;
@@ -175,19 +196,33 @@ fn path(text: &str) -> Path {
 #[test]
 fn the_sentences_of_every_beat_and_every_answer_are_true() {
     let mut wrong = Vec::new();
-    let checked: usize = lessons().iter().map(|(_, text, _)| check(&path(text), &mut wrong)).sum();
+    let checked: usize = tour_and_lessons().iter().map(|(_, text, _)| check(&path(text), &mut wrong)).sum();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     assert!(checked > 350, "only {checked} statements were understood");
 }
 
 #[test]
 fn a_wrong_server_value_or_count_is_noticed() {
-    let (_, text, _) = lessons().swap_remove(5);
+    let text = r#"{ "version": 1, "title": "A write", "group": "course", "world": { "initial": [] }, "steps": [
+        { "at": 1, "do": [{ "crash": "S4" }, { "crash": "S5" }, { "time_out": "S1" }] },
+        { "when": { "leads": "S1" }, "do": [{ "put": { "client": 1, "key": "x", "value": "3", "server": "S1" } }] },
+        { "after": 80, "say": "S2 has voted for S1, and S1 leads [[term]] 1. A client has written x=3." },
+        { "ask": { "question": "@deeper", "answers": [{ "text": "Copies", "steps": [
+            { "say": "Three of five servers now have x=3, so x=3 is **committed**. S4 lacks x=3." }
+        ] }] } }
+    ] }"#;
+    let mut wrong = Vec::new();
+    check(&path(text), &mut wrong);
+    assert!(wrong.is_empty(), "{wrong:?}");
+
     for (right, changed) in [
-        ("S1 leads term 2", "S2 leads term 2"),
-        ("S1 leads term 2", "S1 leads term 3"),
-        ("A client writes x=3", "A client writes x=8"),
-        ("Three of five servers now", "Four of five servers now"),
+        ("S1 leads", "S2 leads"),
+        ("[[term]] 1", "[[term]] 2"),
+        ("voted for S1", "voted for S3"),
+        ("written x=3", "written x=8"),
+        ("Three of five", "Four of five"),
+        ("is **committed**", "is not **committed**"),
+        ("S4 lacks", "S2 lacks"),
     ] {
         let mut wrong = Vec::new();
         check(&path(&text.replace(right, changed)), &mut wrong);

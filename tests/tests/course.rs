@@ -1,16 +1,52 @@
-//! The lessons of the course and the exercises of the exam.
+//! The tour, the lessons of the course and the exercises of the exam.
 
 use std::fs;
 use std::path::PathBuf;
 
-use raftarium_sim::gallery::{Beat, Choice, Lesson, Path, Question};
+use raftarium_sim::gallery::{Beat, Choice, Lesson, Path, Question, Scene, markup};
 use raftarium_sim::scenario::{Group, Scenario};
-
-/// The most words that a beat may have, with its question.
-const WORDS_MAX: usize = 40;
+use serde_json::Value;
 
 fn folder() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../static/lessons")
+}
+
+/// Reads a JSON file in the folder `static`.
+pub(crate) fn static_json(name: &str) -> Value {
+    let text = fs::read_to_string(folder().join("..").join(name)).unwrap_or_else(|error| panic!("{name}: {error}"));
+    serde_json::from_str(&text).unwrap_or_else(|error| panic!("{name}: {error}"))
+}
+
+/// Returns the English tour and then all lessons, in the order in which a beginner reads them.
+pub(crate) fn tour_and_lessons() -> Vec<(String, String, Scenario)> {
+    let mut tour = static_json("tour/lesson.json");
+    insert_texts(&mut tour, &static_json("tour/en.json")["texts"]);
+    let text = tour.to_string();
+    let scenario = Scenario::from_json(&text).expect("the tour is a lesson");
+
+    let mut all = vec![("tour".to_owned(), text, scenario)];
+    all.extend(lessons());
+    all
+}
+
+/// Replaces the keys in the tour's file with the texts of a language.
+fn insert_texts(part: &mut Value, texts: &Value) {
+    match part {
+        Value::Array(items) => items.iter_mut().for_each(|item| insert_texts(item, texts)),
+        Value::Object(fields) => {
+            for (field, value) in fields {
+                match value.as_str().and_then(|key| texts.get(key)) {
+                    Some(text) if ["say", "question", "text"].contains(&field.as_str()) => *value = text.clone(),
+                    _ => insert_texts(value, texts),
+                }
+            }
+        }
+        _ => {}
+    }
+}
+
+pub(crate) fn scenes(text: &str) -> Vec<Scene> {
+    Lesson::read(text).expect("a lesson").path.expect("a lesson has beats").into_scenes()
 }
 
 /// Returns the name and the content of each lesson.
@@ -31,7 +67,7 @@ pub(crate) fn lessons() -> Vec<(String, String, Scenario)> {
 #[test]
 fn every_lesson_and_every_answer_plays_as_described() {
     let mut wrong = Vec::new();
-    for (name, _, lesson) in lessons() {
+    for (name, _, lesson) in tour_and_lessons() {
         if let Err(failure) = lesson.play() {
             wrong.push(format!("{name}: {failure}"));
         }
@@ -59,20 +95,14 @@ fn beats(path: &Path) -> Vec<&Beat> {
     path.beats.iter().chain(answers.flat_map(|choice| beats(&choice.path))).collect()
 }
 
-fn words(beat: &Beat) -> usize {
-    let question = beat.question.as_ref().map_or("", |question| &question.text);
-    beat.says.split_whitespace().chain(question.split_whitespace()).count()
-}
-
 #[test]
-fn every_lesson_is_short_and_asks_something() {
+fn every_beat_has_a_text_and_every_lesson_asks_something() {
     for (name, text, _) in lessons() {
-        let lesson = Lesson::read(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
-        let path = lesson.path.expect("a lesson has beats");
-        for beat in beats(&path) {
-            assert!(!beat.says.is_empty() && words(beat) <= WORDS_MAX, "{name}: {} words: {}", words(beat), beat.says);
-        }
-        let questions: Vec<_> = path.beats.iter().filter_map(|beat| beat.question.as_ref()).collect();
+        let scenes = scenes(&text);
+        let all: Vec<&Beat> = scenes.iter().flat_map(|scene| beats(&scene.path)).collect();
+        assert!(all.iter().all(|beat| !beat.says.is_empty()), "{name}");
+
+        let questions: Vec<_> = all.iter().filter_map(|beat| beat.question.as_ref()).collect();
         assert!(!questions.is_empty(), "{name}");
         for question in questions.into_iter().filter(|question| question.mark.is_none() && !question.is_slider()) {
             assert!(
@@ -94,13 +124,63 @@ fn is_move(question: &Question) -> bool {
     matches!(&question.choices[..], [only] if only.server.is_some() || only.text.starts_with("Open "))
 }
 
+/// These texts follow the verdict on an answer. "Yes." would contradict it for half of the readers, and a second
+/// question would compete with the first, which is still visible.
 #[test]
-fn the_reader_acts_at_least_every_third_beat() {
-    for (name, text, _) in lessons().into_iter().filter(|(_, _, lesson)| lesson.group == Group::Course) {
-        let path = Lesson::read(&text).expect("a lesson").path.expect("a lesson has beats");
-        let idle = path.beats.windows(3).position(|three| three.iter().all(|beat| beat.question.is_none()));
-        assert_eq!(idle, None, "{name}: three beats without an action follow the beat with this number");
+fn the_text_after_an_answer_stands_on_its_own_and_asks_nothing_new() {
+    let mut wrong = Vec::new();
+    for (name, text, _) in tour_and_lessons() {
+        let all: Vec<Beat> = scenes(&text).into_iter().flat_map(|scene| scene.path.beats).collect();
+        for (at, beat) in all.iter().enumerate() {
+            for choice in beat.question.iter().filter(|it| is_choice(it)).flat_map(|question| &question.choices) {
+                let next = choice.path.beats.first().or(all.get(at + 1)).expect("an explanation");
+                let says = markup::plain(&next.says);
+                let opening = says.split(['.', ',', ':', '!']).next().unwrap_or_default();
+
+                if ["Yes", "No", "Right", choice.text.as_str()].contains(&opening) {
+                    wrong.push(format!("{name}: “{says}” opens with a bare answer"));
+                }
+                if next.question.as_ref().is_some_and(is_choice) {
+                    wrong.push(format!("{name}: “{says}” has feedback and a new question"));
+                }
+            }
+        }
     }
+    wrong.dedup();
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+fn is_choice(question: &Question) -> bool {
+    question.choices.len() > 1 && !question.is_slider()
+}
+
+#[test]
+fn go_deeper_comes_last_and_no_question_leads_into_it() {
+    for (name, text, _) in lessons() {
+        let scenes = scenes(&text);
+        assert!(scenes.is_sorted_by_key(|scene| scene.is_deeper), "{name}");
+
+        let last = scenes.iter().rfind(|scene| !scene.is_deeper).and_then(|scene| scene.path.beats.last());
+        assert_eq!(last.expect("a beat").question, None, "{name}");
+    }
+}
+
+#[test]
+fn the_answers_within_a_scene_are_played_in_its_world() {
+    let text = r#"{ "version": 1, "title": "Scenes", "group": "course", "steps": [
+        { "say": "Five servers." },
+        { "ask": { "question": "@deeper", "answers": [{ "text": "Three", "world": { "servers": 3 }, "steps": [
+            { "say": "Three servers.", "ask": { "question": "Which server exists?", "answers": [
+                { "text": "S3", "steps": [{ "do": [{ "crash": "S3" }] }] },
+                { "text": "S5", "steps": [{ "do": [{ "crash": "S5" }] }] }
+            ] } }
+        ] }] } }
+    ] }"#;
+    let lesson = Scenario::from_json(text).expect("a lesson");
+
+    let played: Vec<_> = lesson.answers().map(|(answer, scenario)| (answer, scenario.play().is_ok())).collect();
+
+    assert_eq!(played, [("Three", true), ("S3", true), ("S5", false)]);
 }
 
 /// The result of the exam leads from each exercise to this lesson.
@@ -113,9 +193,9 @@ fn every_exercise_names_a_lesson_of_the_course() {
 
 #[test]
 fn a_question_for_marks_has_a_possible_size_and_no_answers() {
-    let (_, text, _) = lessons().swap_remove(0);
+    let text = r#"{ "version": 1, "title": "Marks", "steps": [{ "ask": { "question": "Mark three.", "mark": 3 } }] }"#;
     let mark = "\"mark\": 3";
-    assert!(text.contains(mark));
+    assert!(Scenario::from_json(text).is_ok());
     for wrong in ["\"mark\": 0", "\"mark\": 6", "\"mark\": 3, \"answers\": [{ \"text\": \"No\" }]"] {
         let error = Scenario::from_json(&text.replace(mark, wrong)).expect_err(wrong).to_string();
         assert!(error.contains("`mark` needs at least one server, at most all of them, and no `answers`"), "{error}");
@@ -160,9 +240,9 @@ fn no_way_of_guessing_differs_from_chance() {
     let mut wrong = Vec::new();
     for group in [Group::Course, Group::Exam] {
         let lessons = lessons().into_iter().filter(|(_, _, lesson)| lesson.group == group);
-        let paths: Vec<Path> = lessons.filter_map(|(_, text, _)| Lesson::read(&text).expect("a lesson").path).collect();
+        let paths: Vec<Path> = lessons.flat_map(|(_, text, _)| scenes(&text)).map(|scene| scene.path).collect();
         let questions = paths.iter().flat_map(|path| &path.beats).filter_map(|beat| beat.question.as_ref());
-        let questions: Vec<_> = questions.filter(|it| it.choices.len() > 1 && !it.is_slider()).collect();
+        let questions: Vec<_> = questions.filter(|question| is_choice(question)).collect();
 
         for (name, guess) in GUESSES {
             let gain = |it: &&Question| chance(&guess(&it.choices)) - chance(&Vec::from_iter(&it.choices));

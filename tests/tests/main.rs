@@ -16,3 +16,4 @@ mod quota;
 mod released;
 mod scenarios;
 mod stored_runs;
+mod terms;
