@@ -15,7 +15,7 @@ after(() => visit?.close());
 const read = (file) => readFileSync(new URL(file, import.meta.url), "utf8");
 const sample = (name) => JSON.parse(read(`../released/${name}`));
 
-const SIZES = [[640, 360], [390, 844], [844, 390], [1280, 720], [1920, 1080]];
+const SIZES = [[640, 360], [390, 664], [844, 390], [1280, 720], [1920, 1080]];
 
 const told = (page) => page.locator(".practice [role=status]");
 const says = (page, words) => told(page).getByText(words).waitFor();
@@ -24,11 +24,11 @@ const choice = (page, name) => page.locator(".quiz").getByRole("button", { name 
 /** Opens a question without a reload. */
 async function go(page, question) {
   const old = await page.locator(".quiz").textContent();
-  await page.evaluate((hash) => (location.hash = hash), `#practice=1.${question}`);
+  await page.evaluate((hash) => (location.hash = hash), `#practice=2.${question}`);
   await eventually(question, async () => (await page.locator(".quiz").textContent()) !== old);
 }
 
-/** Returns the picture in the form of `version-1.txt`, which the native tests compare. */
+/** Returns the picture in the form of `version-2.txt`, which the native tests compare. */
 const summary = (page) =>
   page.locator(".quiz").evaluate((quiz) => {
     const texts = (owner, selector) => [...owner.querySelectorAll(selector)].map((part) => part.textContent);
@@ -53,7 +53,7 @@ const hidden = (page) =>
       ...outside(".quiz :is(.owner, .cell, .value)", easel),
       // A narrow picture leaves out a result that the mark repeats.
       ...outside(".quiz :is(em, .remark)", easel).filter((result) => result.checkVisibility()),
-      ...outside(".easel, .step-bar .button", new DOMRect(0, 0, innerWidth, innerHeight)),
+      ...outside("#question, .easel, .tells h3, .step-bar .button", new DOMRect(0, 0, innerWidth, innerHeight)),
     ];
     return parts.map((part) => part.textContent);
   });
@@ -81,12 +81,12 @@ test("a wrong answer plays out, leads to the whiteboard, and is remembered", asy
   await person.button("Open the whiteboard").tap();
   await page.locator(".whiteboard").getByText("Entry 3 of term 3 is on a majority, and can still be lost").waitFor();
   await page.goBack();
-  await says(page, "Not quite.");
+  await says(page, "Your answer is not right.");
 
   await page.reload();
   await person.button("All kinds").tap();
   await person.button("What is safe? 0 of 1 right, returns soon").tap();
-  await eventually("a fresh question of this kind", () => /#practice=1\.safe\.\d+&only$/.test(page.url()));
+  await eventually("a fresh question of this kind", () => /#practice=2\.safe\.\d+&only$/.test(page.url()));
   assert.deepEqual(problems, []);
 });
 
@@ -99,7 +99,7 @@ test("a stored link and stored results open, and the keyboard gives a right answ
   for (const key of ["Tab", "Space", "Tab", "Space", "Tab", "Tab", "Tab", "Space", "PageDown"]) {
     await page.keyboard.press(key);
   }
-  await says(page, "Right.");
+  await says(page, "Your answer is right.");
   await person.button("Who can win? 1 of 1 right").waitFor();
   await person.button("What is safe? 0 of 1 right, returns soon").waitFor();
 
@@ -110,7 +110,7 @@ test("a stored link and stored results open, and the keyboard gives a right answ
 
 test("each kind has the native question, and fits five sizes before and after its answer", async (t) => {
   const { page, problems } = await meet(visit, t, "#practice=1.safe.2");
-  const pinned = read("../../sim/tests/whiteboard/practice/version-1.txt").matchAll(/^(\w+) 1: (.*) => /gm);
+  const pinned = read("../../sim/tests/whiteboard/practice/version-2.txt").matchAll(/^(\w+) 1: (.*) => /gm);
 
   const kinds = [];
   for (const [, kind, native] of pinned) {
@@ -136,11 +136,11 @@ test("on a projector, Page Down reveals the answer and then goes on", async (t) 
   assert.equal(await page.locator(".quiz :is(.hit, .missed, em, .remark)").count(), 0);
 
   await page.keyboard.press("PageDown");
-  await says(page, "The answer");
+  await says(page, "The picture shows the answer.");
   assert.deepEqual(await page.locator(".quiz .owner.hit bdi").allTextContents(), ["S1", "S2", "S5"]);
   assert.deepEqual(await hidden(page), []);
 
   await page.keyboard.press("PageDown");
-  await eventually("another kind follows", () => /#practice=1\.(?!winners)/.test(page.url()));
+  await eventually("another kind follows", () => /#practice=2\.(?!winners)/.test(page.url()));
   assert.deepEqual(problems, []);
 });

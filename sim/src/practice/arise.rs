@@ -86,7 +86,8 @@ fn draft(dice: &mut Dice, sorts: [Sort; 3]) -> Option<Question> {
     Some(Question {
         kind: Kind::Arise,
         text: "Which of the logs A, B and C can S3 have?".into(),
-        instruction: "The cluster has three servers. Mark each log that can arise beside those of S1 and S2.",
+        instruction: "The cluster has three servers. Mark each log that can arise together with the logs \
+                      of S1 and S2.",
         picture,
         choices,
         rule: "Terms never decrease in a log. Logs with a common entry agree before it (§5.3). And the creator of each \

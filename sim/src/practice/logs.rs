@@ -13,6 +13,8 @@ use crate::whiteboard::{Board, Members, Server, Verdict, id_of};
 
 /// The chance that a follower gets entries in a troubled term. With more, logs seldom conflict.
 const REACHED_PERCENT: u64 = 35;
+/// The chance that a follower gets old entries from the last leader. This usually leaves three or four copies.
+const SPREAD_PERCENT: u64 = 55;
 
 #[derive(Clone, Copy)]
 pub(super) struct Shape {
@@ -54,17 +56,38 @@ impl Shape {
 
     /// Lets some winner append entries, and send parts of its log to some followers.
     fn reign(self, dice: &mut Dice, logs: &mut [Log], term: Term) {
-        let winners = Vec::from_iter((0..logs.len()).filter(|&server| can_win(logs, server)));
-        let leader = &mut logs[dice.one_of(&winners)];
+        let leader = &mut logs[some_winner(dice, logs)];
         let length = self.length_max.min(length(leader) + dice.one_of(&[0, 1, 1, 1, 2, 2]));
         leader.extend_to(EntryId::new(LogIndex(length), term));
 
         let leader = leader.clone();
-        for follower in logs {
-            let agreed = leader.agreement(follower).0;
-            if agreed < length && dice.percent(REACHED_PERCENT) {
-                *follower = leader.prefix(LogIndex(dice.between(agreed + 1, length)));
-            }
+        replicate(dice, &leader, logs, REACHED_PERCENT);
+    }
+}
+
+/// Lets one more leader replicate entries of earlier terms, as in Figure 8 (c) of the paper. Such entries can get many
+/// copies without becoming safe. With an `own_term`, the leader first appends an entry of that term.
+pub(super) fn spread_old_entries(dice: &mut Dice, logs: &mut [Log], own_term: Option<Term>) {
+    let leader = &mut logs[some_winner(dice, logs)];
+    if let Some(term) = own_term {
+        leader.extend_to(EntryId::new(leader.last().index.next(), term));
+    }
+
+    let leader = leader.clone();
+    replicate(dice, &leader, logs, SPREAD_PERCENT);
+}
+
+fn some_winner(dice: &mut Dice, logs: &[Log]) -> usize {
+    let winners = Vec::from_iter((0..logs.len()).filter(|&server| can_win(logs, server)));
+    dice.one_of(&winners)
+}
+
+/// Gives each follower some of its missing entries, with a chance of `percent`.
+fn replicate(dice: &mut Dice, leader: &Log, followers: &mut [Log], percent: u64) {
+    for follower in followers {
+        let agreed = leader.agreement(follower).0;
+        if agreed < length(leader) && dice.percent(percent) {
+            *follower = leader.prefix(LogIndex(dice.between(agreed + 1, length(leader))));
         }
     }
 }

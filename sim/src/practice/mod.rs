@@ -7,12 +7,13 @@
 //! until a [`Misconception`] gives a wrong answer. Each kind draws the size of its answer first, because the search
 //! would otherwise favour some answers.
 //!
-//! Links and lectures store only the kind and the seed. A change of any draw therefore needs a new [`VERSION`].
+//! Links and lectures store only the version, the kind and the seed. A change of any draw therefore needs a new
+//! [`Version`].
 //!
 //! ```
-//! use raftarium_sim::practice::{Kind, Question};
+//! use raftarium_sim::practice::{Kind, Question, Version};
 //!
-//! let question = Question::new(Kind::Winners, 7);
+//! let question = Question::of_version(Version::LATEST, Kind::Winners, 7);
 //! assert_eq!(question.text, "Which servers can win the next election?");
 //! assert!(question.traps.iter().all(|trap| trap.picks != question.right()));
 //! ```
@@ -38,8 +39,38 @@ use crate::model::text::list;
 use crate::swarm::dice::Dice;
 use crate::whiteboard::Board;
 
-/// The version of the questions that the seeds stand for.
-pub const VERSION: u32 = 1;
+/// The number of the [`Version`] that [`Question::new`] uses.
+pub const VERSION: u32 = Version::V1.number();
+
+/// A set of questions. Within a version, a kind and a seed stand for the same question in every release.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum Version {
+    /// In most questions of [`Kind::Safe`], the safe entries are exactly the entries with four or more copies.
+    V1,
+    /// Draws other logs for [`Kind::Safe`], so that counting copies doesn't help. The other kinds equal version 1.
+    V2,
+}
+
+impl Version {
+    /// The version to use for new questions.
+    pub const LATEST: Self = Self::V2;
+
+    /// Returns the number of the version in links and files.
+    #[must_use]
+    pub const fn number(self) -> u32 {
+        match self {
+            Self::V1 => 1,
+            Self::V2 => 2,
+        }
+    }
+
+    /// Returns the version with this [number](Self::number).
+    #[must_use]
+    pub fn of(number: u32) -> Option<Self> {
+        [Self::V1, Self::V2].into_iter().find(|version| version.number() == number)
+    }
+}
 
 /// The subject of a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -145,12 +176,20 @@ impl Kind {
 }
 
 impl Question {
-    /// Returns the question of a seed. It is the same on every platform.
+    /// Returns the question of a seed in [`Version::V1`]. For new questions, use [`of_version`](Self::of_version) with
+    /// [`Version::LATEST`].
     #[must_use]
     pub fn new(kind: Kind, seed: u64) -> Self {
+        Self::of_version(Version::V1, kind, seed)
+    }
+
+    /// Returns the question of a seed. It is the same on every platform.
+    #[must_use]
+    pub fn of_version(version: Version, kind: Kind, seed: u64) -> Self {
         let dice = &mut Dice::with_key(&[seed, kind as u64]);
         match kind {
             Kind::Winners => winners::question(dice),
+            Kind::Safe if version == Version::V1 => safe::question_of_version_1(dice),
             Kind::Safe => safe::question(dice),
             Kind::Arise => arise::question(dice),
             Kind::Receiver => receiver::question(dice),

@@ -64,14 +64,14 @@ const VARIABLES: [Variable; 10] = [
     Variable {
         name: "currentTerm",
         value: |server| Some(server.term.to_string()),
-        reason: "It is on the disk. Otherwise, the server could obey a deposed leader.",
+        reason: "The term is saved on disk. Otherwise, the server could follow the leader of an old term.",
         kept_by: &[],
         lost_by: &[TermIsForgotten],
     },
     Variable {
         name: "votedFor",
         value: |server| Some(server.vote?.to_string()),
-        reason: "It is on the disk. Otherwise, the server could vote twice in one term.",
+        reason: "The vote is saved on disk. Otherwise, the server could vote twice in one term.",
         kept_by: &[],
         lost_by: &[VoteIsForgotten, TermIsForgotten],
     },
@@ -85,7 +85,7 @@ const VARIABLES: [Variable; 10] = [
     Variable {
         name: "commitIndex",
         value: |server| Some(server.commit.to_string()),
-        reason: "It restarts at the end of the snapshot, or at 0. A leader brings it up again.",
+        reason: "It restarts at the end of the snapshot, or at 0. The leader’s next message raises it again.",
         kept_by: &[CommitIndexIsOnDisk],
         lost_by: &[SnapshotIsForgotten],
     },

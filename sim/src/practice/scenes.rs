@@ -65,7 +65,7 @@ fn election(board: &Board, candidate: usize) -> Option<Vec<Scene>> {
     let votes = Vec::from_iter(walk.states().iter().map(|state| state.vote == Some(candidate)));
     for (row, &is_yes) in vote.picture.rows.iter_mut().zip(&votes) {
         row.show(LogIndex(row.tiles.len() as u64), Look::Watched);
-        row.outcome = Some(Outcome { is_yes, text: if is_yes { format!("votes for {id}") } else { "rejects".into() } });
+        row.outcome = Some(Outcome { is_yes, text: if is_yes { format!("votes for {id}") } else { "refuses".into() } });
     }
 
     let replies = Step::Handles { how: Handling::Deliver, messages: Messages::All { from: None, to: Some(id) } };

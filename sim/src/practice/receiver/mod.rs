@@ -51,8 +51,8 @@ impl Form {
         match self {
             Self::Vote => Wording {
                 text: "Which servers grant their vote?",
-                instruction: "The request reaches each server, perhaps late or for the second time. Mark all that \
-                              grant it.",
+                instruction: "The request reaches each server, perhaps late or for the second time. Mark each server \
+                              that votes for the candidate.",
                 rule: VOTING_RULES,
                 beliefs: &[
                     M::LongestLog,
@@ -65,8 +65,8 @@ impl Form {
             },
             Self::Accept => Wording {
                 text: "Which servers accept this message?",
-                instruction: "It reaches each server, perhaps late or for the second time. Mark all that reply with \
-                              success.",
+                instruction: "The message reaches each server, perhaps late or for the second time. Mark each server \
+                              that replies with success.",
                 rule: ACCEPTANCE_RULES,
                 beliefs: &[
                     M::OnlyIndexMatches,
@@ -78,8 +78,8 @@ impl Form {
             },
             Self::Delete => Wording {
                 text: "Which entries does this message delete?",
-                instruction: "It reaches each server, perhaps late or for the second time. Mark each entry that is \
-                              deleted or replaced.",
+                instruction: "The message reaches each server, perhaps late or for the second time. Mark each entry \
+                              that is deleted or replaced.",
                 rule: DELETION_RULES,
                 beliefs: &[M::AlwaysTruncates, M::OnlyOverwrites, M::DeletesOnRefusal, M::IgnoresTerm],
             },
@@ -168,7 +168,7 @@ fn draft(situation: &Situation, marked: usize, aim: Option<Misconception>) -> Op
             name: target.index.map_or_else(|| id.to_string(), |index| format!("entry {index} of {id}")),
             is_right: form.marks(target, reaction),
             brief: form.reply(reaction).into(),
-            reason: format!("{id} {}. {title} {text}", form.reply(reaction)),
+            reason: format!("{id} {}. {title} {text}", form.decision(reaction)),
             board: board.clone(),
             demo: Demo::Known(scenes.clone()),
         });

@@ -29,9 +29,20 @@ impl Form {
 
     pub(super) const fn reply(self, reaction: &Reaction) -> &'static str {
         match self {
+            Self::Vote if !reaction.is_yes => "refuses",
             _ if !reaction.is_yes => "rejects",
             Self::Vote => "grants its vote",
             Self::Accept | Self::Delete | Self::Commit => "accepts",
+        }
+    }
+
+    /// Returns the reply as it continues a sentence after the name of the server.
+    pub(super) const fn decision(self, reaction: &Reaction) -> &'static str {
+        match (self, reaction.is_yes) {
+            (Self::Vote, true) => "grants its vote",
+            (Self::Vote, false) => "refuses its vote",
+            (_, true) => "accepts the message",
+            (_, false) => "rejects the message",
         }
     }
 

@@ -2,10 +2,13 @@
 
 mod answers;
 mod guesses;
+mod rules_of_thumb;
+
+use std::collections::BTreeSet;
 
 use raftarium_kit::Part;
 use raftarium_sim::core::{EntryId, Event, NodeId, Term, random};
-use raftarium_sim::practice::{Kind, Question, Row};
+use raftarium_sim::practice::{Kind, Question, Row, Version};
 use raftarium_sim::reason::{Reason, rule};
 
 use super::Terms;
@@ -15,8 +18,11 @@ const SEEDS: &str = "RAFTARIUM_QUESTIONS";
 /// The number of questions of each kind. Together, they are 1,000.
 const EACH: u64 = 200;
 
+/// Returns the questions of all versions with their seeds. Only one kind differs between the versions.
 fn questions(kind: Kind, part: Part) -> impl Iterator<Item = (u64, Question)> {
-    part.seeds(SEEDS, 0..EACH, 12).map(move |seed| (seed, Question::new(kind, seed)))
+    let versions: &[Version] = if kind == Kind::Safe { &[Version::V1, Version::V2] } else { &[Version::V2] };
+    part.seeds(SEEDS, 0..EACH, 12)
+        .flat_map(move |seed| versions.iter().map(move |version| (seed, Question::of_version(*version, kind, seed))))
 }
 
 fn terms(row: &Row) -> Terms {
@@ -39,15 +45,24 @@ fn summary(question: &Question) -> String {
     format!("{} => {}", Vec::from_iter(values.chain(rows)).join("; "), question.words(question.right()))
 }
 
-/// Links and lectures store only the kind and the seed. If this test fails, they show other questions.
-#[test]
-fn the_questions_of_version_1_stay_the_same() {
+/// Links and lectures store only the version, the kind and the seed. If this fails, they show other questions.
+fn assert_pinned(question: fn(Kind, u64) -> Question, pinned: &str) {
     let lines = Kind::ALL.map(|kind| {
-        let summaries = Vec::from_iter((1..=20).map(|seed| summary(&Question::new(kind, seed))));
+        let summaries = Vec::from_iter((1..=20).map(|seed| summary(&question(kind, seed))));
         let hash = random::draw(&Vec::from_iter(summaries.concat().bytes().map(u64::from)));
         format!("{} 1: {}\n{} 1 to 20: {hash:016x}\n", kind.name(), summaries[0], kind.name())
     });
-    assert!(lines.concat() == include_str!("version-1.txt"), "{}", lines.concat());
+    assert!(lines.concat() == pinned, "{}", lines.concat());
+}
+
+#[test]
+fn the_questions_of_version_1_stay_the_same() {
+    assert_pinned(Question::new, include_str!("version-1.txt"));
+}
+
+#[test]
+fn the_questions_of_version_2_stay_the_same() {
+    assert_pinned(|kind, seed| Question::of_version(Version::V2, kind, seed), include_str!("version-2.txt"));
 }
 
 #[test]
@@ -78,13 +93,22 @@ fn questions_about_votes_state_the_rule_of_the_lab() {
 }
 
 #[test]
-fn servers_reject_requests_as_in_the_lab() {
-    let mut shown = Vec::new();
-    for (_, question) in Kind::ALL.into_iter().flat_map(|kind| questions(kind, Part::Quick)) {
-        shown.extend(question.traps.iter().map(|trap| trap.misconception.belief().to_owned()));
-        shown.push(format!("{question:?} {:?}", question.choices[0].scenes()));
-    }
+fn servers_refuse_votes_and_reject_entries_as_in_the_lab() {
+    let mut replies = BTreeSet::new();
+    for (seed, question) in Kind::ALL.into_iter().flat_map(|kind| questions(kind, Part::Quick)) {
+        let is_about_votes =
+            matches!(question.kind, Kind::Winners | Kind::Safe) || question.picture.caption.starts_with("RequestVote");
+        let scenes = question.choices[0].scenes();
+        let beliefs = Vec::from_iter(question.traps.iter().map(|trap| trap.misconception.belief()));
+        let shown = format!("{question:?} {scenes:?} {beliefs:?}");
+        assert!(is_about_votes || !shown.contains("refus"), "{:?} {seed}", question.kind);
 
-    assert!(shown.iter().any(|text| text.contains("rejects")));
-    assert_eq!(shown.iter().find(|text| text.contains("refus")), None);
+        let outcomes = scenes.into_iter().flat_map(|scene| scene.picture.rows).filter_map(|row| row.outcome);
+        let briefs = question.choices.into_iter().map(|choice| choice.brief);
+        for reply in outcomes.map(|outcome| outcome.text).chain(briefs) {
+            assert_ne!(reply, if is_about_votes { "rejects" } else { "refuses" }, "{:?} {seed}", question.kind);
+            replies.insert(reply);
+        }
+    }
+    assert!(replies.contains("refuses") && replies.contains("rejects"));
 }

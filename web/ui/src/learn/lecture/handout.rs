@@ -10,7 +10,7 @@ use crate::browser::window;
 use crate::common::library::dialog::fetch_file;
 use crate::facts::results::table::label;
 use crate::learn::practice::Printed;
-use crate::state::learn::lecture::{Content, Generated, LecturePosition, Part, Spot};
+use crate::state::learn::lecture::{Content, LecturePosition, Part, Spot};
 use crate::state::{Shelf, on, use_dispatch};
 use crate::widgets::icon::{Picture, icon};
 
@@ -93,8 +93,8 @@ fn OfPart(PartProps { number, part, sheet }: &PartProps) -> Html {
         Content::Own(own) => setter.set(Some(own.to_lesson(&part.heading()))),
     });
 
-    if let Content::Generated(Generated { kind, seed }) = part.content {
-        return numbered(number.to_string(), html! { <Printed {kind} {seed} shows_key={*sheet == Sheet::Key} /> });
+    if let Content::Generated(name) = part.content {
+        return numbered(number.to_string(), html! { <Printed {name} shows_key={*sheet == Sheet::Key} /> });
     }
 
     let Some(file) = Option::clone(&file) else { return Html::default() };

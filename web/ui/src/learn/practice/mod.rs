@@ -36,7 +36,7 @@ pub(crate) fn page(state: &State, practice: &Rc<Practice>) -> Html {
 #[component]
 fn PracticePage(Props { practice, notice }: &Props) -> Html {
     let (dispatch, question) = (use_dispatch(), &practice.question);
-    use_effect_with((question.kind, practice.seed), |_| focus(QUESTION));
+    use_effect_with(practice.name, |_| focus(QUESTION));
     use_effect_with(practice.stage, |_| recover(NEXT));
 
     let (picture, marks) = match practice.stage {

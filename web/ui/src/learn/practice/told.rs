@@ -1,6 +1,6 @@
 //! The words beside the picture: the instruction, a scene, or the answer with its reason.
 
-use raftarium_sim::practice::{Picks, Scene};
+use raftarium_sim::practice::{Picks, Question, Scene};
 use yew::prelude::*;
 
 use crate::state::lab::whiteboard::Draft;
@@ -12,9 +12,16 @@ pub(super) fn answer(practice: &Practice, verdict: Verdict) -> Picks {
     if verdict == Verdict::Revealed { practice.question.right() } else { practice.picks }
 }
 
+/// Returns the right answer as a sentence.
+pub(super) fn right_answer(question: &Question) -> String {
+    let right = question.right();
+    let marks = if right.count() == 0 { "nothing".to_owned() } else { question.words(right) };
+    format!("The right answer is to mark {marks}.")
+}
+
 pub(super) fn told(dispatch: &Dispatch, practice: &Practice) -> Html {
     // The key lets each text begin at its top.
-    let key = format!("{}{:?}", practice.seed, practice.stage);
+    let key = format!("{}{:?}", practice.name.to_text(), practice.stage);
     let words = match practice.stage {
         Stage::Open => html! { <p class="muted">{ practice.question.instruction }</p> },
         Stage::Scene(verdict, step) => scene(practice, verdict, &practice.scenes[step]),
@@ -29,7 +36,7 @@ fn scene(practice: &Practice, verdict: Verdict, Scene { title, text, .. }: &Scen
     let lead = match (is_mistake, choice.is_right) {
         (true, false) => format!("You marked {}. Watch what happens.", choice.name),
         (true, true) => format!("You didn’t mark {}. Watch what happens.", choice.name),
-        (false, _) => format!("The case of {}", choice.name),
+        (false, _) => format!("Watch what happens to {}.", choice.name),
     };
     html! {
         <>
@@ -42,11 +49,11 @@ fn scene(practice: &Practice, verdict: Verdict, Scene { title, text, .. }: &Scen
 
 fn solution(dispatch: &Dispatch, practice: &Practice, verdict: Verdict) -> Html {
     let question = &practice.question;
-    let (choice, right) = (&question.choices[practice.explained], question.words(question.right()));
+    let choice = &question.choices[practice.explained];
     let (class, headline) = match verdict {
-        Verdict::Right => ("right", "Right."),
-        Verdict::Wrong => ("wrong", "Not quite."),
-        Verdict::Revealed => ("", "The answer"),
+        Verdict::Right => ("right", "Your answer is right."),
+        Verdict::Wrong => ("wrong", "Your answer is not right."),
+        Verdict::Revealed => ("", "The picture shows the answer."),
     };
 
     let play = on(dispatch, PracticeAction::Play);
@@ -55,7 +62,11 @@ fn solution(dispatch: &Dispatch, practice: &Practice, verdict: Verdict) -> Html 
     let to_lesson = on(dispatch, OpenAction::Want(Wanted::new(Shelf::Lessons, question.lesson)));
     html! {
         <>
-            <h3 {class}>{ headline }<span class="unseen">{ format!(" The right marks: {right}.") }</span></h3>
+            <h3 {class}>{ headline }<span class="unseen">{ " " }{ right_answer(question) }</span></h3>
+            // An empty answer leaves no mark in the picture. Screen readers get it with the heading.
+            if question.right().count() == 0 {
+                <p aria-hidden="true">{ right_answer(question) }</p>
+            }
             if let Some(misconception) = question.misconception(answer(practice, verdict)) {
                 <p class="belief">{ format!("Your answer fits a common mistake: “{}”", misconception.belief()) }</p>
             }
@@ -68,7 +79,7 @@ fn solution(dispatch: &Dispatch, practice: &Practice, verdict: Verdict) -> Html 
                 <button type="button" class="button" onclick={to_whiteboard}>{ "Open the whiteboard" }</button>
                 <button type="button" class="button" onclick={to_lesson}>{ "Open the lesson" }</button>
             </p>
-            <p class="muted aside">{ "Press another part of the picture for its reason." }</p>
+            <p class="muted aside">{ "Press another part of the picture to see its explanation." }</p>
         </>
     }
 }

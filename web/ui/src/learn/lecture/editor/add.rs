@@ -4,9 +4,9 @@ use raftarium_sim::practice::Kind;
 use raftarium_sim::whiteboard::EXAMPLES;
 use yew::prelude::*;
 
-use crate::browser::random;
 use crate::common::library::dialog::use_list;
-use crate::state::learn::lecture::{Content, Edit, FIRST_LOGS, Generated, Own, Part};
+use crate::state::learn::lecture::{Content, Edit, FIRST_LOGS, Own, Part};
+use crate::state::learn::practice::Generated;
 use crate::state::{Shelf, on, use_dispatch};
 use crate::widgets::drop::drop_down;
 
@@ -21,7 +21,7 @@ pub(super) fn AddPart() -> Html {
     let boards = EXAMPLES.iter().map(|example| board(example.title, example.text));
     let boards = std::iter::once(board("Your own logs", FIRST_LOGS)).chain(boards);
     let generated = Kind::ALL.map(|kind| {
-        let fresh = move |_| Edit::Add(Part::new(Content::Generated(Generated { kind, seed: random::seed() }))).into();
+        let fresh = move |_| Edit::Add(Part::new(Content::Generated(Generated::fresh(kind)))).into();
         item("add-generated", kind.title(), dispatch.reform(fresh))
     });
     let question = Edit::Add(Part::new(Content::Own(Own::about_logs())));

@@ -5,10 +5,11 @@ use raftarium_sim::gallery::Lesson;
 use yew::prelude::*;
 
 use super::row::typing;
-use crate::browser::{focus, random};
+use crate::browser::focus;
 use crate::learn::lecture::logs::{logs, view_of};
 use crate::learn::practice::Printed;
-use crate::state::learn::lecture::{ANSWERS, Content, Edit, Field, Generated, Own, Text};
+use crate::state::learn::lecture::{ANSWERS, Content, Edit, Field, Own, Text};
+use crate::state::learn::practice::Generated;
 use crate::state::{Dispatch, on, use_dispatch};
 
 /// The most characters of a text. More don't fit on a slide.
@@ -44,12 +45,12 @@ pub(super) fn Form(&Props { index, ref content }: &Props) -> Html {
     html! { <div class="form">{ fields }</div> }
 }
 
-fn generated(dispatch: &Dispatch, index: usize, Generated { kind, seed }: Generated) -> Html {
-    let onclick = dispatch.reform(move |_| Edit::Redraw(index, Generated { kind, seed: random::seed() }).into());
+fn generated(dispatch: &Dispatch, index: usize, name: Generated) -> Html {
+    let onclick = dispatch.reform(move |_| Edit::Redraw(index, Generated::fresh(name.kind)).into());
     html! {
         <>
             <div><button type="button" id={FIRST} class="button" {onclick}>{ "Other logs" }</button></div>
-            <Printed {kind} {seed} shows_key=true />
+            <Printed {name} shows_key=true />
         </>
     }
 }

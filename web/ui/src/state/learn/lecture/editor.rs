@@ -1,8 +1,9 @@
 //! The lecture that a teacher is writing. The browser stores it after each change, and all its tabs share it.
 
-use super::file::{Content, Generated, Lecture, MINUTES_MAX, PARTS_MAX, Part};
+use super::file::{Content, Lecture, MINUTES_MAX, PARTS_MAX, Part};
 use super::own::{Own, Text};
 use crate::browser::storage;
+use crate::state::learn::practice::Generated;
 use crate::state::{About, NoticeAction};
 
 const DRAFT: &str = "raftarium-lecture";

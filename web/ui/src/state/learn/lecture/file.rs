@@ -3,15 +3,15 @@
 //! A part names its content wherever it can, because the whole file must fit into a QR code. Reading checks only the
 //! form, so that an unfinished draft can be stored. [`Lecture::check`] decides whether a class can get it.
 
-use raftarium_sim::practice::{self, Kind};
 use raftarium_sim::scenario::VERSION;
 use raftarium_sim::whiteboard::{EXAMPLES, Example};
 use serde_json::{Map, Value, json};
 
 use super::own::Own;
 use crate::state::Shelf;
-use crate::state::address::{OWN, is_name, number, short};
+use crate::state::address::{OWN, is_name, short};
 use crate::state::lab::whiteboard::Draft;
+use crate::state::learn::practice::Generated;
 
 /// More parts don't fit beside each other in the bar of a phone.
 pub(crate) const PARTS_MAX: usize = 60;
@@ -46,25 +46,6 @@ pub(crate) enum Content {
     Whiteboard(String),
     Generated(Generated),
     Own(Own),
-}
-
-/// A question of the practice. Its text form is that of its address, such as `1.safe.42`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Generated {
-    pub(crate) kind: Kind,
-    pub(crate) seed: u64,
-}
-
-impl Generated {
-    fn read(text: &str) -> Option<Self> {
-        let (version, rest) = text.split_once('.')?;
-        let (kind, seed) = rest.split_once('.').filter(|_| number(version) == Some(practice::VERSION.into()))?;
-        Some(Self { kind: Kind::of(kind)?, seed: number(seed)? })
-    }
-
-    fn to_text(self) -> String {
-        format!("{}.{}.{}", practice::VERSION, self.kind.name(), self.seed)
-    }
 }
 
 /// The reason why a lecture can't be shown.
@@ -231,7 +212,7 @@ impl Content {
             let example = EXAMPLES.iter().find(|example| example.name == text);
             Self::Whiteboard(example.map_or(text, |example| example.text).to_owned())
         } else if let Some(given) = fields.remove("practice") {
-            let form = "a version, a kind and a seed, such as \"1.safe.42\"";
+            let form = "a version, a kind and a seed, such as \"2.safe.42\"";
             Self::Generated(given.as_str().and_then(Generated::read).ok_or_else(|| invalid("practice", &given, form))?)
         } else {
             let kinds = "“lesson”, “attack”, “scenario”, “mistake”, “whiteboard”, “practice” or “steps”";

@@ -96,7 +96,7 @@ fn an_invalid_file_names_the_value_and_the_cause() {
         (of_part(json!({ "lesson": "../x" })), "“lesson” is \"../x\", but must be a number, or a file name"),
         (of_part(json!({ "lesson": "2", "minutes": -1 })), "“minutes” is -1, but must be a whole number from 0 to 240"),
         (of_part(json!({ "lesson": "2", "title": "x".repeat(121) })), "a text with at most 120 characters"),
-        (of_part(json!({ "practice": "2.safe.1" })), "“practice” is \"2.safe.1\", but must be a version, a kind"),
+        (of_part(json!({ "practice": "3.safe.1" })), "“practice” is \"3.safe.1\", but must be a version, a kind"),
         (of_part(json!({ "whiteboard": 7 })), "“whiteboard” is 7, but must be a text."),
         (of_part(json!({ "whiteboard": "figure-77" })), "Part 2: "),
         (of_part(json!({ "steps": [{ "sai": "x" }] })), "Part 2: The lesson is invalid: unknown field `sai`"),

@@ -1,10 +1,10 @@
-//! The address of a question: `#practice=1.safe.42`, with the version, the kind and the seed.
+//! The address of a question: `#practice=2.safe.42`, with the version, the kind and the seed.
 
 use raftarium_sim::ShareError;
-use raftarium_sim::practice::{Kind, VERSION};
+use raftarium_sim::practice::{Kind, Version};
 
 use super::record::Record;
-use super::{Practice, Scope};
+use super::{Generated, Practice, Scope};
 use crate::facts::route::Route;
 use crate::state::address::{number, short};
 
@@ -25,21 +25,18 @@ impl Practice {
         let scope = if route.get(ONLY).is_some() { Scope::Kind } else { Scope::Mix };
         let question = match *Vec::from_iter(given.split('.')) {
             [kind] => Kind::of(kind).map(Self::only),
-            [version, ..] if number(version).is_some_and(|version| version > VERSION.into()) => {
+            [version, ..] if number(version).is_some_and(|version| version > Version::LATEST.number().into()) => {
                 return Some(Err("This question comes from a later version of the page.".to_owned()));
             }
-            [version, kind, seed] if number(version) == Some(VERSION.into()) => {
-                Kind::of(kind).zip(number(seed)).map(|(kind, seed)| Self { scope, ..Self::of(kind, seed) })
-            }
-            _ => None,
+            _ => Generated::read(given).map(|name| Self { scope, ..Self::of(name) }),
         };
         Some(question.ok_or_else(|| {
-            format!("“{}” is no practice question. Its address looks like #{PRACTICE}={VERSION}.safe.42.", short(given))
+            format!("“{}” is not a practice question. Its address looks like #{PRACTICE}=2.safe.42.", short(given))
         }))
     }
 
     pub(crate) fn to_link(&self) -> Result<String, ShareError> {
-        let link = format!("#{PRACTICE}={VERSION}.{}.{}", self.question.kind.name(), self.seed);
+        let link = format!("#{PRACTICE}={}", self.name.to_text());
         Ok(if self.scope == Scope::Kind { format!("{link}&{ONLY}") } else { link })
     }
 }

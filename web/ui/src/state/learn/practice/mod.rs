@@ -2,6 +2,7 @@
 //!
 //! Only the first answer to a question counts. The address has the question, and the storage has the [`Record`].
 
+mod generated;
 mod link;
 pub(crate) mod record;
 #[cfg(test)]
@@ -11,6 +12,7 @@ use std::rc::Rc;
 
 use raftarium_sim::practice::{Kind, Picks, Question, Scene};
 
+pub(crate) use self::generated::Generated;
 use self::record::Record;
 use crate::browser::random;
 use crate::facts::results::Given;
@@ -19,7 +21,7 @@ use crate::facts::results::Given;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Practice {
     pub(crate) question: Rc<Question>,
-    pub(crate) seed: u64,
+    pub(crate) name: Generated,
     pub(crate) scope: Scope,
     pub(crate) record: Record,
     pub(crate) picks: Picks,
@@ -79,10 +81,10 @@ pub(crate) enum PracticeAction {
 
 impl Practice {
     /// Returns the page with only this question.
-    pub(crate) fn of(kind: Kind, seed: u64) -> Self {
+    pub(crate) fn of(name: Generated) -> Self {
         Self {
-            question: Rc::new(Question::new(kind, seed)),
-            seed,
+            question: Rc::new(name.question()),
+            name,
             scope: Scope::Alone,
             record: Record::load(),
             picks: Picks::default(),
@@ -94,12 +96,12 @@ impl Practice {
     }
 
     fn only(kind: Kind) -> Self {
-        Self { scope: Scope::Kind, ..Self::of(kind, random::seed()) }
+        Self { scope: Scope::Kind, ..Self::of(Generated::fresh(kind)) }
     }
 
     /// Returns a fresh question of any kind but the `last` one.
     fn mixed(record: Record, last: Option<Kind>) -> Self {
-        Self { scope: Scope::Mix, record, ..Self::of(record.draw(random::seed(), last), random::seed()) }
+        Self { scope: Scope::Mix, record, ..Self::of(Generated::fresh(record.draw(random::seed(), last))) }
     }
 
     /// Returns the first answer. A revealed answer counts as a wrong one.

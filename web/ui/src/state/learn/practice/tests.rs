@@ -1,9 +1,15 @@
+use raftarium_sim::practice::Version;
+
 use super::PracticeAction::{Back, Check, Next, Pick};
 use super::*;
 use crate::facts::route::Route;
 
+fn first_of(kind: Kind) -> Practice {
+    Practice::of(Generated { version: Version::LATEST, kind, seed: 1 })
+}
+
 fn marked(kind: Kind, picks: impl Fn(&Question) -> Picks) -> Practice {
-    let mut practice = Practice::of(kind, 1);
+    let mut practice = first_of(kind);
     let picks = picks(&practice.question);
     (0..practice.question.choices.len()).filter(|choice| picks.has(*choice)).for_each(|it| practice.apply(&Pick(it)));
     practice
@@ -32,7 +38,7 @@ fn a_wrong_answer_plays_out_and_only_the_first_answer_counts() {
 
 #[test]
 fn next_reveals_the_answer_before_it_goes_on() {
-    let mut practice = Practice { scope: Scope::Mix, ..Practice::of(Kind::Safe, 1) };
+    let mut practice = Practice { scope: Scope::Mix, ..first_of(Kind::Safe) };
 
     practice.apply(&Next);
     assert_eq!((practice.stage, practice.record), (Stage::Solved(Verdict::Revealed), Record::default()));
@@ -69,12 +75,23 @@ fn the_address_has_the_question() {
         Practice::from_route(&Route::of_intact(link)).map(|it| it.map(|it| it.to_link().expect("it is short")))
     };
 
-    for link in ["#practice=1.safe.42", "#practice=1.restart.18446744073709551615&only"] {
+    for link in ["#practice=1.safe.42", "#practice=2.safe.42", "#practice=1.restart.18446744073709551615&only"] {
         assert_eq!(open(link), Some(Ok(link.to_owned())));
     }
-    assert!(open("#practice=arise").is_some_and(|link| link.is_ok_and(|it| it.starts_with("#practice=1.arise."))));
-    for link in ["#practice=", "#practice=1.safe", "#practice=1.easy.1", "#practice=0.safe.1", "#practice=2.safe.1"] {
+    assert!(open("#practice=arise").is_some_and(|link| link.is_ok_and(|it| it.starts_with("#practice=2.arise."))));
+    for link in ["#practice=", "#practice=1.safe", "#practice=1.easy.1", "#practice=0.safe.1", "#practice=3.safe.1"] {
         assert!(matches!(open(link), Some(Err(_))), "{link}");
     }
     assert_eq!(open("#practices"), None);
+}
+
+#[test]
+fn an_old_link_keeps_its_question_and_the_next_question_has_the_latest_version() {
+    let route = Route::of_intact("#practice=1.safe.42&only");
+    let mut practice = Practice::from_route(&route).expect("a practice link").expect("a valid link");
+    assert_eq!(*practice.question, Question::new(Kind::Safe, 42));
+
+    practice.apply(&Next);
+    practice.apply(&Next);
+    assert_eq!(practice.name.version, Version::LATEST);
 }
