@@ -208,3 +208,26 @@ test("a saved mail is counted, and a file without a result is named", async (t) 
   await page.getByText("The file “notes.txt” has no result.").waitFor();
   assert.deepEqual(problems, []);
 });
+
+test("a presented whiteboard has large logs and step text, and small cards", async (t) => {
+  const { page, problems } = await meet(visit, t, "?view=present#whiteboard=figure-8&step=5", STILL);
+  await page.getByRole("status", { name: "This step" }).getByText("S5 wins").waitFor();
+
+  /** Returns the size of the type and the lower edge of the last match, as shares of the screen's height. */
+  const measure = (/** @type {string} */ selector) =>
+    page.locator(`.whiteboard ${selector}`).last().evaluate((element) => ({
+      type: parseFloat(getComputedStyle(element).fontSize) / innerHeight,
+      bottom: element.getBoundingClientRect().bottom / innerHeight,
+    }));
+
+  for (const size of [{ width: 1280, height: 720 }, { width: 1920, height: 1080 }]) {
+    await page.setViewportSize(size);
+    for (const selector of [".log-frame .cell", ".told p"]) {
+      await eventually(`${selector} is large and in sight at ${size.width} px`, async () => {
+        const [shown, card] = [await measure(selector), await measure(".three .headline")];
+        return shown.type > 1 / 40 && shown.type > 1.3 * card.type && shown.bottom <= 1;
+      });
+    }
+  }
+  assert.deepEqual(problems, []);
+});
