@@ -144,3 +144,16 @@ test("on a projector, Page Down reveals the answer and then goes on", async (t) 
   await eventually("another kind follows", () => /#practice=2\.(?!winners)/.test(page.url()));
   assert.deepEqual(problems, []);
 });
+
+test("a stored link of version 2 keeps its question, and the feedback leaves the question visible", async (t) => {
+  const { link, logs } = sample("0.1.4/practice.json");
+  const { page, person, problems } = await meet(visit, t, link, { size: { width: 390, height: 664 } });
+  assert.equal(await summary(page), logs);
+
+  // Entry 3 of term 4 is safe with only three copies.
+  for (const name of ["S2 index 1", "S2 index 2", "S2 index 3"]) await choice(page, name).tap();
+  await person.button("Check").tap();
+  await says(page, "Your answer is right.");
+  await page.getByRole("heading", { name: "Which entries can no longer be lost?" }).waitFor();
+  assert.deepEqual([await hidden(page), problems], [[], []]);
+});

@@ -103,10 +103,10 @@ test("a teacher makes, changes and presents a lecture, and collects three result
   await page.getByText("Line 4 has a damaged or incomplete result.").waitFor();
   const [download] = await Promise.all([page.waitForEvent("download"), person.button("Save as CSV").click()]);
   assert.deepEqual((await readFile(await download.path(), "utf8")).split("\r\n"), [
-    `\ufeff"Name","Right","Answered","Points 1: ${QUESTION}","Points 3: ${QUESTION}","Answer 1","Answer 3"`,
-    `"'=1+1",1,2,0,1,"No","Yes"`,
-    `"李雷",2,2,1,1,"Yes","Yes"`,
-    `"'007",0,2,0,0,"No","No"`,
+    `\ufeff"Name","Right","Answered","Points 1: ${QUESTION}","Points 3: ${QUESTION}","Answer 1","Answer 3","Questions"`,
+    `"'=1+1",1,2,0,1,"No","Yes",2`,
+    `"李雷",2,2,1,1,"Yes","Yes",2`,
+    `"'007",0,2,0,0,"No","No",2`,
     "",
   ]);
   assert.deepEqual(problems, []);
@@ -120,13 +120,13 @@ test("Back, Forward and a reload keep the place in the included lecture", async 
   };
   await isAt(2);
   await page.keyboard.press("PageDown");
-  await isAt(2, "&beat=2");
+  await isAt(2, "&step=2");
   await person.button("Next part").click();
   await isAt(3);
   await page.goBack();
-  await isAt(2, "&beat=2");
+  await isAt(2, "&step=2");
   await page.reload();
-  await isAt(2, "&beat=2");
+  await isAt(2, "&step=2");
   await page.goForward();
   await isAt(3);
 
@@ -167,16 +167,16 @@ test("a stored lecture opens from its file, its link and the storage, and its re
 test("the result of the exam has the chosen answers, also after another visit", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#lesson=16", STILL);
   await person.button("Nobody can win").click();
-  await person.lesson.getByText("Not quite.").waitFor();
+  await person.lesson.getByText("is not right.").waitFor();
   await page.reload();
   await person.goTo("Learn");
   await person.button("Result of the exam").click();
   await person.button("6. A lost vote").waitFor();
   const stored = await sample("result-link.txt");
-  for (const link of [new URL(await send(person, "Student 1")).hash, stored]) {
+  for (const [link, questions] of [[new URL(await send(person, "Student 1")).hash, "12"], [stored, "1"]]) {
     const teacher = await meet(visit, t, link);
     await teacher.page.getByRole("row", { name: "6. A lost vote 1 of 1 Nobody can win" }).waitFor();
-    await teacher.page.getByRole("row", { name: "Student 1 0 of 1 wrong" }).waitFor();
+    await teacher.page.getByRole("row", { name: `Student 1 0 of ${questions} wrong` }).waitFor();
   }
   assert.deepEqual(problems, []);
 });
@@ -229,5 +229,57 @@ test("a presented whiteboard has large logs and step text, and small cards", asy
       });
     }
   }
+  assert.deepEqual(problems, []);
+});
+
+test("a question needs no logs, and a score includes the questions of skipped parts", async (t) => {
+  const { page, person, problems } = await meet(visit, t, "#teach", STILL);
+  const generated = [1, 2, 3, 4, 5, 6].map((seed) => ({ practice: `2.winners.${seed}` }));
+  const buffer = Buffer.from(JSON.stringify({ version: 1, parts: [...generated, { lesson: 16 }] }));
+  await page.getByLabel("File to open").setInputFiles({ name: "a.json", mimeType: "application/json", buffer });
+  await page.getByText("19 minutes 7 parts").waitFor();
+  await person.button("Tour").click();
+  await person.button("Own question").click();
+  await page.getByRole("textbox", { name: /^Logs/ }).fill("");
+  await ask(person);
+  const link = await copyLink(person);
+
+  await page.goto(`${visit.url}${link}&part=questions`);
+  const printed = page.locator(".handout section", { hasText: QUESTION });
+  await printed.waitFor();
+  assert.equal(await printed.locator(".log-table").count(), 0);
+
+  await page.goto(`${visit.url}${link}&part=8&screen=end`);
+  await page.locator(".tour").getByRole("button", { name: "Next: A question" }).click();
+  await person.button("Yes").click();
+  assert.equal(await page.locator(".ring, .log-table").count(), 0);
+  await person.button("To your result").click();
+  await page.getByText("You have answered 1 of 8 right at the first try. You skipped 7 questions.").waitFor();
+
+  for (const result of [new URL(await send(person, "Student 1")).hash, await sample("0.1.4/lecture-result-link.txt")]) {
+    const teacher = await meet(visit, t, result);
+    await teacher.page.getByRole("row", { name: "Student 1 1 of 8 right" }).waitFor();
+  }
+  assert.deepEqual(problems, []);
+});
+
+test("a stored lecture with the tour and a question without logs opens", async (t) => {
+  const { page, person, problems } = await meet(visit, t, `${await sample("0.1.4/lecture-link.txt")}&part=8`, STILL);
+  await person.button("Start the tour").waitFor();
+  await person.button("Next part").click();
+  await page.locator(".text-only").getByText(QUESTION).waitFor();
+  assert.deepEqual(problems, []);
+});
+
+test("an old link into a lecture opens the same passage, and its lessons print without mark-up", async (t) => {
+  const lecture = "#lecture=raft-in-50-minutes";
+  const { page, person, problems } = await meet(visit, t, `${lecture}&part=3&beat=7`, STILL);
+  await position(page).getByText("Part 3 of").waitFor();
+  await person.lesson.locator(".text", { hasText: "prevLogTerm" }).waitFor();
+
+  await page.goto(`${visit.url}${lecture}&part=key`);
+  await page.getByRole("checkbox", { name: "With the questions of lessons" }).check();
+  await page.getByRole("heading", { name: /^3(\.1)?$/ }).waitFor();
+  assert.doesNotMatch(await page.locator(".handout").innerText(), /\*\*|\[\[|@then|@deeper/);
   assert.deepEqual(problems, []);
 });

@@ -69,6 +69,7 @@ use crate::learn::lesson::task::{self, TaskBar, TaskPanel};
 use crate::learn::lesson::{BeatPanel, LessonBar};
 use crate::learn::tour;
 use crate::state::learn::attack::Attack;
+use crate::state::learn::lesson::Taught;
 use crate::state::{
     Dialog, Dispatch, News, PanelAction, PlaybackAction, Pointed, Settings, State, Table, Viewpoint, VisitorAction,
     Wanted, latest, set_latest, use_dispatch,
@@ -134,6 +135,9 @@ fn Page(PageProps { state }: &PageProps) -> Html {
                 { pages::page(state, page) }
             } else if state.place.tour().is_some() {
                 { tour::page(state) }
+            } else if state.place.lesson().is_some_and(Taught::is_text_only) {
+                { header(&dispatch, state) }
+                <main class="text-only">{ footer(state, &calm) }</main>
             } else if let Some(editor) = state.whiteboard() {
                 <WhiteboardView editor={Rc::clone(editor)} notice={state.notice.clone()} />
             } else {

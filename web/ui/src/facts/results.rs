@@ -37,6 +37,8 @@ pub(crate) struct Sent {
     /// The title of the lecture. Empty outside of lectures.
     pub(crate) lecture: String,
     pub(crate) answers: Vec<Answer>,
+    /// The number of all questions, including the skipped ones. Results from before 0.1.4 don't have it.
+    pub(crate) asked: Option<usize>,
 }
 
 impl Sent {
@@ -59,6 +61,11 @@ impl Sent {
         self.answers.iter().filter(|answer| answer.given.is_right).count()
     }
 
+    /// Returns the number of all questions. If the result doesn't have it, only the answered questions count.
+    pub(crate) fn total(&self) -> usize {
+        self.answers.len().max(self.asked.unwrap_or(0))
+    }
+
     pub(crate) fn to_link(&self) -> Result<String, ShareError> {
         Ok(format!("#{RESULT}={}", text::to_link(&self.to_json())?))
     }
@@ -77,6 +84,9 @@ impl Sent {
         if !self.lecture.is_empty() {
             result["lecture"] = json!(self.lecture);
         }
+        if let Some(asked) = self.asked {
+            result["of"] = json!(asked);
+        }
         result.to_string()
     }
 
@@ -94,6 +104,7 @@ impl Sent {
             name: text(&result, "name").unwrap_or_default(),
             lecture: text(&result, "lecture").unwrap_or_default(),
             answers: answered.map(given).collect::<Option<_>>()?,
+            asked: result["of"].as_u64().and_then(|asked| usize::try_from(asked).ok()),
         })
     }
 }

@@ -14,12 +14,15 @@ const CONTAINS: &str = "The link contains your name, and the first answers that 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub(crate) answers: Vec<Given>,
+    /// The number of all questions, including the skipped ones.
+    pub(crate) asked: usize,
 }
 
 /// The form for the answers in a lesson or in the exam.
 #[component]
 pub(crate) fn SendResult(props: &Props) -> Html {
-    html! { <SendForm result={Sent::of(&props.answers)} /> }
+    let result = Sent { asked: Some(props.asked), ..Sent::of(&props.answers) };
+    html! { <SendForm {result} /> }
 }
 
 #[derive(Properties, PartialEq)]

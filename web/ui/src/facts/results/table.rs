@@ -100,6 +100,8 @@ impl<'a> Table<'a> {
             None => format!("Answer {}", column.label),
         });
         let head = ["Name", "Right", "Answered"].map(str::to_owned).into_iter().chain(points).chain(answers);
+        // This column comes last, because teachers' spreadsheets refer to the other columns by position.
+        let head = head.chain(["Questions".to_owned()]);
 
         // Without the byte order mark, Excel doesn't read UTF-8.
         let mut csv = format!("\u{feff}{}\r\n", Vec::from_iter(head.map(|text| text_cell(&text))).join(","));
@@ -108,6 +110,7 @@ impl<'a> Table<'a> {
             let mut cells = vec![text_cell(&sent.name), sent.right().to_string(), sent.answers.len().to_string()];
             cells.extend(given().map(|it| it.map_or_else(String::new, |it| u8::from(it.is_right).to_string())));
             cells.extend(given().map(|it| text_cell(it.map_or("", |it| &it.answer))));
+            cells.push(sent.asked.map_or_else(String::new, |_| sent.total().to_string()));
             csv += &(cells.join(",") + "\r\n");
         }
         csv
@@ -153,23 +156,23 @@ mod tests {
             part,
             given: Given { question: question.into(), answer: answer.into(), is_right: answer == "Yes" },
         };
-        Sent { name: name.into(), lecture: lecture.into(), answers: answers.iter().map(answer).collect() }
+        Sent { name: name.into(), lecture: lecture.into(), answers: answers.iter().map(answer).collect(), asked: None }
     }
 
     #[test]
     fn equal_texts_in_other_parts_and_lectures_are_other_questions() {
         let rows = [
-            sent("Ann", "Raft", &[(Some(5), "Safe?", "No")]),
+            Sent { asked: Some(8), ..sent("Ann", "Raft", &[(Some(5), "Safe?", "No")]) },
             sent("李雷", "Raft", &[(Some(2), "Who?", "Yes"), (Some(2), "Safe?", "Yes"), (Some(5), "Safe?", "Yes")]),
             sent("Old", "", &[(None, "Safe?", "No")]),
         ];
         let lines = [
             "\u{feff}\"Name\",\"Right\",\"Answered\",\"Points Q1: Safe?\",\"Points 2.1: Raft: Who?\",\
              \"Points 2.2: Raft: Safe?\",\"Points 5: Raft: Safe?\",\
-             \"Answer Q1\",\"Answer 2.1: Raft\",\"Answer 2.2: Raft\",\"Answer 5: Raft\"",
-            r#""Ann",0,1,,,,0,"","","","No""#,
-            r#""李雷",3,3,,1,1,1,"","Yes","Yes","Yes""#,
-            r#""Old",0,1,0,,,,"No","","","""#,
+             \"Answer Q1\",\"Answer 2.1: Raft\",\"Answer 2.2: Raft\",\"Answer 5: Raft\",\"Questions\"",
+            r#""Ann",0,1,,,,0,"","","","No",8"#,
+            r#""李雷",3,3,,1,1,1,"","Yes","Yes","Yes","#,
+            r#""Old",0,1,0,,,,"No","","","","#,
         ];
         assert_eq!(Table::of(&rows).to_csv(), lines.join("\r\n") + "\r\n");
     }

@@ -115,3 +115,13 @@ fn each_source_without_a_result_is_named() {
     assert_eq!(Class::read(&text.join("\n")).unread, expected);
     assert_eq!(Class::read(" \n"), Class::default());
 }
+
+#[test]
+fn a_score_includes_the_skipped_questions_if_the_result_has_their_number() {
+    for (field, total) in [(r#""of":8,"#, 8), ("", 1), (r#""of":0,"#, 1), (r#""of":-8,"#, 1)] {
+        let sent =
+            Sent::read(&format!(r#"{{{field}"answers":[{{"title":"Safe?","right":true}}]}}"#)).expect("a result");
+        let class = Class::read(&sent.to_link().expect("a link"));
+        assert_eq!((class.results[0].right(), class.results[0].total()), (1, total), "{field}");
+    }
+}

@@ -2,16 +2,16 @@
 
 use std::rc::Rc;
 
-use raftarium_sim::gallery::{Beat, Choice, Lesson, Path, Question};
+use raftarium_sim::gallery::{Choice, Question, markup};
 use yew::prelude::*;
 
 use super::logs::{logs, view_of};
+use super::questions::{Loaded, Scored, load, scored};
 use crate::browser::window;
-use crate::common::library::dialog::fetch_file;
 use crate::facts::results::table::label;
 use crate::learn::practice::Printed;
 use crate::state::learn::lecture::{Content, LecturePosition, Part, Spot};
-use crate::state::{Shelf, on, use_dispatch};
+use crate::state::{on, use_dispatch};
 use crate::widgets::icon::{Picture, icon};
 
 /// The two sheets.
@@ -66,7 +66,7 @@ pub(super) fn Handout(Props { seat }: &Props) -> Html {
                     <p>{ "The key to the questions" }</p>
                 } else {
                     <p class="name">{ "Name:" }</p>
-                    <p class="muted">{ "Each box in a log is an entry, with its term on top." }</p>
+                    <p class="muted about-logs">{ "Each box in a log is an entry, with its term on top." }</p>
                 }
                 <div class="asked">{ for parts.map(part) }</div>
                 <p class="none">{ "These parts have no questions." }</p>
@@ -85,38 +85,34 @@ struct PartProps {
 /// The questions of one part.
 #[component]
 fn OfPart(PartProps { number, part, sheet }: &PartProps) -> Html {
-    let file = use_state_eq(|| None::<Result<String, String>>);
-    let setter = file.setter();
-    use_effect_with(part.clone(), move |part| match &part.content {
-        Content::Included(Shelf::Attacks, _) | Content::Whiteboard(_) | Content::Generated(_) => setter.set(None),
-        Content::Included(shelf, name) => fetch_file(*shelf, name.clone(), move |text| setter.set(Some(text))),
-        Content::Own(own) => setter.set(Some(own.to_lesson(&part.heading()))),
-    });
+    let loaded = use_state(|| -> Loaded { Ok(Vec::new()) });
+    let setter = loaded.setter();
+    use_effect_with(part.clone(), move |part| load(part, Callback::from(move |scenes| setter.set(scenes))));
 
     if let Content::Generated(name) = part.content {
         return numbered(number.to_string(), html! { <Printed {name} shows_key={*sheet == Sheet::Key} /> });
     }
 
-    let Some(file) = Option::clone(&file) else { return Html::default() };
-    match file.and_then(|text| Lesson::read(&text).map_err(|error| format!("The lesson is invalid: {error}."))) {
-        Ok(lesson) => lesson.path.iter().map(|path| of_lesson(*number, path, *sheet)).collect(),
+    // A teacher's text stays exactly as it was written. The page's own lessons mark their terms.
+    let plain: Plain = if matches!(part.content, Content::Own(_)) { str::to_owned } else { markup::plain };
+    match &*loaded {
+        Ok(scenes) => of_lesson(*number, &scored(scenes), *sheet, plain),
         Err(why) => html! { <p class="wrong" role="alert">{ format!("Part {number}: {why}") }</p> },
     }
 }
 
-fn of_lesson(number: usize, path: &Path, sheet: Sheet) -> Html {
-    let is_graded = |it: &&Question| it.choices.len() > 1 && it.choices.iter().any(|choice| choice.right);
-    let beats = path.beats.iter().enumerate();
-    let asked = Vec::from_iter(beats.filter_map(|(at, beat)| Some((at, beat.question.as_ref().filter(is_graded)?))));
+/// Turns a text of a lesson into the text on paper.
+type Plain = fn(&str) -> String;
 
-    let item = |(nth, &(at, question)): (usize, &(usize, &Question))| {
+fn of_lesson(number: usize, questions: &[Scored<'_>], sheet: Sheet, plain: Plain) -> Html {
+    let item = |(nth, question): (usize, &Scored<'_>)| {
         let content = match sheet {
-            Sheet::Questions => task(path, &path.beats[at], question),
-            Sheet::Key => solution(question, path.beats.get(at + 1)),
+            Sheet::Questions => task(question, plain),
+            Sheet::Key => solution(question, plain),
         };
-        numbered(label(Some(number), nth, asked.len()), content)
+        numbered(label(Some(number), nth, questions.len()), content)
     };
-    (1..).zip(&asked).map(item).collect()
+    (1..).zip(questions).map(item).collect()
 }
 
 fn numbered(label: String, content: Html) -> Html {
@@ -128,25 +124,25 @@ fn answers_of(question: &Question) -> impl Iterator<Item = (String, &Choice)> {
     (1..).zip(&question.choices).map(|(number, choice)| (format!("({number}) {}", choice.text), choice))
 }
 
-fn task(path: &Path, beat: &Beat, question: &Question) -> Html {
+fn task(&Scored { path, beat, question, .. }: &Scored<'_>, plain: Plain) -> Html {
     html! {
         <>
-            <p dir="auto">{ &beat.says }</p>
+            <p dir="auto">{ plain(&beat.says) }</p>
             { view_of(path, beat).as_ref().map(logs) }
-            <p class="question" dir="auto">{ &question.text }</p>
+            <p class="question" dir="auto">{ plain(&question.text) }</p>
             <ul class="boxes">{ for answers_of(question).map(|(text, _)| html! { <li>{ text }</li> }) }</ul>
         </>
     }
 }
 
 /// Returns the right answers, and the beat after the question, which explains them.
-fn solution(question: &Question, next: Option<&Beat>) -> Html {
+fn solution(&Scored { question, explanation, .. }: &Scored<'_>, plain: Plain) -> Html {
     let right = answers_of(question).filter(|(_, choice)| choice.right);
     html! {
         <>
-            <p dir="auto">{ &question.text }</p>
+            <p dir="auto">{ plain(&question.text) }</p>
             { for right.map(|(text, _)| html! { <p class="question">{ text }</p> }) }
-            { for next.map(|beat| html! { <p class="muted" dir="auto">{ &beat.says }</p> }) }
+            { for explanation.map(|beat| html! { <p class="muted" dir="auto">{ plain(&beat.says) }</p> }) }
         </>
     }
 }

@@ -11,12 +11,17 @@ use raftarium_sim::{Timeline, View};
 use yew::prelude::*;
 
 use crate::picture::logs::{LogTable, cluster, legend};
+use crate::state::learn::lecture::is_text_only;
 
 /// The most entries of a log that fit on paper. Earlier ones are left out.
 const COLUMNS_MAX: u64 = 14;
 
-/// Returns the cluster at the end of a beat.
+/// Returns the cluster at the end of a beat. `None` for a question without logs.
 pub(crate) fn view_of(path: &Path, beat: &Beat) -> Option<View> {
+    if is_text_only(path) {
+        return None;
+    }
+
     let mut timeline = Timeline::replay(path.run.clone()).ok()?;
     timeline.seek(beat.until);
     Some(timeline.view())

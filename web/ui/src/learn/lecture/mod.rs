@@ -6,6 +6,8 @@ pub(crate) mod code;
 pub(crate) mod editor;
 mod handout;
 pub(crate) mod logs;
+mod questions;
+mod result;
 mod slides;
 
 use std::rc::Rc;

@@ -5,11 +5,11 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::code::Code;
+use super::result::StudentResult;
 use crate::browser::focus;
 use crate::common::header::{Tab, places};
 use crate::common::share::{copy_start, present};
-use crate::facts::results::{Answer, Sent};
-use crate::learn::send::SendForm;
+use crate::facts::results::Sent;
 use crate::state::learn::lecture::{Edit, LecturePosition, Part, Spot};
 use crate::state::learn::teaching::Teaching;
 use crate::state::{Dispatch, LectureAction, Notice, PanelAction, on, use_dispatch};
@@ -33,7 +33,7 @@ pub(super) fn Slide(Props { seat, result, notice }: &Props) -> Html {
     use_effect_with(seat.spot, |_| focus(HEADING));
 
     let (heading, content) = match (seat.spot, seat.part()) {
-        (Spot::End, _) => ("That was the lecture".to_owned(), ending(&dispatch, result)),
+        (Spot::End, _) => ("That was the lecture".to_owned(), ending(&dispatch, seat, result)),
         (_, Some(part)) => (part.heading(), failure(&dispatch)),
         (_, None) => (seat.lecture().heading().to_owned(), opening(&dispatch, seat, result)),
     };
@@ -104,23 +104,8 @@ fn opening(dispatch: &Dispatch, seat: &LecturePosition, result: &Sent) -> Html {
     }
 }
 
-fn ending(dispatch: &Dispatch, result: &Sent) -> Html {
-    let line = |Answer { part, given }: &Answer| {
-        let verdict = match (given.is_right, given.answer.is_empty()) {
-            (true, _) => "✓ right",
-            (false, false) => "✗ wrong",
-            (false, true) => "✗ revealed",
-        };
-        html! {
-            <li>
-                <span class="number">{ *part }</span>
-                <span dir="auto">{ &given.question }</span>
-                <span class="muted">{ verdict }</span>
-            </li>
-        }
-    };
-    let score = format!("You have answered {} of {} right at the first try.", result.right(), result.answers.len());
-
+fn ending(dispatch: &Dispatch, seat: &LecturePosition, result: &Sent) -> Html {
+    let published = Rc::clone(&seat.published);
     html! {
         <>
             <p class="for-class">{ "On your last slide, type your name, and send the link to your teacher." }</p>
@@ -128,10 +113,9 @@ fn ending(dispatch: &Dispatch, result: &Sent) -> Html {
                 if result.answers.is_empty() {
                     <p>{ "You have answered no questions, so there is no result to send." }</p>
                 } else {
-                    <p>{ score }</p>
-                    <SendForm result={result.clone()} />
-                    <ol class="plan" aria-label="Your answers">{ for result.answers.iter().map(line) }</ol>
-                    { forget(dispatch, result) }
+                    <StudentResult key={seat.published.id} {published} result={result.clone()}>
+                        { forget(dispatch, result) }
+                    </StudentResult>
                 }
             </div>
         </>

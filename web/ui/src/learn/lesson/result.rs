@@ -112,7 +112,7 @@ pub(crate) fn ExamResult(props: &Props) -> Html {
             // The rows arrive later, and would push these buttons away from under the pointer.
             if exercises.is_some() {
                 <div onclick={leave}>{ super::onward(&dispatch) }</div>
-                <SendResult answers={given} />
+                <SendResult answers={given} asked={answers.len()} />
                 <div class="actions">
                     <button type="button" class="button" onclick={again}>{ "Start again" }</button>
                     <button type="button" class="button" onclick={save}>{ "Save as JSON" }</button>

@@ -84,7 +84,7 @@ fn add_ways_on(bar: &mut StepBar, dispatch: &Dispatch, taught: &Taught) {
     if (1..=LESSONS).contains(&taught.number()) {
         bar.next = bar.next.take().map(StepButton::plain);
         bar.exits.push(button("Try it yourself", Weight::Primary, turn(dispatch, Turn::Task)));
-    } else {
+    } else if !taught.is_text_only() {
         bar.extras.push(button("Try it in the lab", Weight::Plain, turn(dispatch, Turn::Lab)));
     }
 }

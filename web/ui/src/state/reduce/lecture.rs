@@ -41,6 +41,13 @@ impl State {
                     self.open_lesson_from_behind(Opened::clone(opened));
                     return self.take_seat(seat);
                 }
+                // Going back to the last screen of the tour doesn't finish the tour.
+                OpenAction::OpenTour(taught) if taught.ends() => {
+                    let progress = Rc::clone(&self.visitor.progress);
+                    self.apply(action);
+                    self.visitor.progress = progress;
+                    return self.take_seat(seat);
+                }
                 OpenAction::OpenLesson(_) | OpenAction::OpenTour(_) | OpenAction::OpenLevel(_) => {
                     self.apply(action);
                     return self.take_seat(seat);
@@ -71,10 +78,11 @@ impl State {
         }
     }
 
-    /// Keeps the answer that an action gives. A revealed answer counts as a wrong one without a text.
+    /// Keeps the answer that an action gives. A revealed answer counts as a wrong one without a text. The tour is not
+    /// scored.
     fn apply_and_keep_answer(&mut self, seat: &LecturePosition, action: Action) {
-        let may_answer =
-            matches!(action, Action::Place(PlaceAction::Learn(_)) | Action::Panel(_) | Action::Practice(_));
+        let may_answer = self.place.tour().is_none()
+            && matches!(action, Action::Place(PlaceAction::Learn(_)) | Action::Panel(_) | Action::Practice(_));
         let (Spot::Part(index), true) = (seat.spot, may_answer) else { return self.apply(action) };
         let known = self.place.given().len();
         self.apply(action);
@@ -124,6 +132,7 @@ impl State {
             Some(Content::Included(Shelf::Attacks, _) | Content::Generated(_)) | None => String::new(),
             Some(Content::Own(own)) if own.is_question() => String::new(),
             Some(Content::Included(..) | Content::Own(_)) => format!("&beat={LAST}"),
+            Some(Content::Tour) => "&screen=end".to_owned(),
             Some(Content::Whiteboard(_)) => format!("&step={LAST}"),
         };
         self.enter_lecture(Bookmark { seat, within });

@@ -24,11 +24,13 @@ pub(super) fn AddPart() -> Html {
         let fresh = move |_| Edit::Add(Part::new(Content::Generated(Generated::fresh(kind)))).into();
         item("add-generated", kind.title(), dispatch.reform(fresh))
     });
+    let tour = Edit::Add(Part::new(Content::Tour));
     let question = Edit::Add(Part::new(Content::Own(Own::about_logs())));
 
     html! {
         <div class="add" role="group" aria-labelledby="add-title">
             <h2 id="add-title">{ "Add a part" }</h2>
+            <button type="button" class="button" onclick={on(&dispatch, tour)}>{ "Tour" }</button>
             { shelf("add-lesson", "Lesson", Shelf::Lessons) }
             { shelf("add-attack", "Attack", Shelf::Attacks) }
             { shelf("add-scenario", "Scenario", Shelf::Scenarios) }

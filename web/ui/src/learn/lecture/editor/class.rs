@@ -85,7 +85,7 @@ fn students(table: &Table<'_>) -> Html {
                 } else {
                     <th scope="row" translate="no"><bdi>{ &sent.name }</bdi></th>
                 }
-                <td>{ format!("{} of {}", sent.right(), sent.answers.len()) }</td>
+                <td>{ format!("{} of {}", sent.right(), sent.total()) }</td>
                 { for table.columns.iter().map(|column| mark(column.of(sent))) }
             </tr>
         }

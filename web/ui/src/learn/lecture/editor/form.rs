@@ -29,7 +29,7 @@ pub(super) fn Form(&Props { index, ref content }: &Props) -> Html {
     use_effect_with((), |()| focus(FIRST));
 
     let fields = match content {
-        Content::Included(..) => Html::default(),
+        Content::Tour | Content::Included(..) => Html::default(),
         Content::Generated(question) => generated(&dispatch, index, *question),
         Content::Own(own) => question(&dispatch, index, own),
         Content::Whiteboard(text) => {
@@ -85,24 +85,26 @@ fn question(dispatch: &Dispatch, index: usize, own: &Own) -> Html {
         }
     };
 
+    let view = view(own);
     html! {
         <>
             <div class="subject">
                 if own.text(Text::Logs).is_some() {
                     <label>
-                        { "Logs: the term of each entry" }
+                        { "Logs (optional): the term of each entry" }
                         <textarea
                             class="logs"
                             rows="5"
+                            placeholder="Without logs, students see only your text."
                             spellcheck="false"
                             value={value(Text::Logs)}
                             oninput={oninput(Text::Logs)}
                         />
                     </label>
-                } else {
+                } else if view.is_some() {
                     <p class="muted">{ "Students see this moment. After the answer, your run plays on." }</p>
                 }
-                { view(own).as_ref().map(logs) }
+                { view.as_ref().map(logs) }
             </div>
             { field("The situation", Text::Situation) }
             { field("Question", Text::Question) }

@@ -11,6 +11,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::learn::lecture::code::CodeDialog;
+use crate::learn::lecture::questions;
 use crate::learn::send::SendResult;
 use crate::state::learn::teaching::Teaching;
 use crate::state::{PanelAction, State, latest, on, use_dispatch};
@@ -35,7 +36,9 @@ pub(crate) fn Teach(props: &Props) -> Html {
     match props.open {
         Teaching::Code => html! { <CodeDialog /> },
         Teaching::Send => {
-            html! { <Form title="Send your result"><SendResult answers={latest().place.given()} /></Form> }
+            let state = latest();
+            let asked = state.place.lesson().map_or(0, |taught| questions::count(taught.scenes()));
+            html! { <Form title="Send your result"><SendResult answers={state.place.given()} {asked} /></Form> }
         }
         Teaching::Class => {
             html! { <Form title="Results of a class">{ class::class(&dispatch, &props.results) }</Form> }

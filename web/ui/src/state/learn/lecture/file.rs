@@ -12,6 +12,7 @@ use crate::state::Shelf;
 use crate::state::address::{OWN, is_name, short};
 use crate::state::lab::whiteboard::Draft;
 use crate::state::learn::practice::Generated;
+use crate::state::learn::tour::TOUR;
 
 /// More parts don't fit beside each other in the bar of a phone.
 pub(crate) const PARTS_MAX: usize = 60;
@@ -40,6 +41,8 @@ pub(crate) struct Part {
 /// The subject of a part.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Content {
+    /// The whole tour. Its questions are guesses of a beginner, so they are not scored.
+    Tour,
     /// A file that comes with the page, with its name or its number.
     Included(Shelf, String),
     /// The text of a whiteboard.
@@ -134,6 +137,7 @@ impl Part {
     /// Returns a part with the usual length of its kind.
     pub(crate) fn new(content: Content) -> Self {
         let minutes = match &content {
+            Content::Tour => 10,
             Content::Included(Shelf::Lessons, _) => 7,
             Content::Included(..) | Content::Whiteboard(_) => 5,
             Content::Generated(_) | Content::Own(_) => 2,
@@ -164,6 +168,7 @@ impl Part {
 
     fn to_json(&self) -> String {
         let mut part = match &self.content {
+            Content::Tour => json!({ TOUR: true }),
             Content::Included(shelf, name) => json!({ shelf.one(): name }),
             Content::Whiteboard(text) => json!({ "whiteboard": example(text).map_or(&**text, |example| example.name) }),
             Content::Generated(question) => json!({ "practice": question.to_text() }),
@@ -183,6 +188,7 @@ impl Part {
     /// Returns the address that opens this part alone. An error is a sentence.
     pub(in crate::state) fn link(&self) -> Result<String, String> {
         let link = match &self.content {
+            Content::Tour => Ok(format!("#{TOUR}")),
             Content::Included(shelf, name) => Ok(format!("#{}={name}", shelf.one())),
             Content::Whiteboard(text) => Draft::of(text).to_link(),
             Content::Generated(question) => Ok(format!("#practice={}", question.to_text())),
@@ -207,6 +213,11 @@ impl Content {
                 return Err(invalid(shelf.one(), &given, "a number, or a file name without “.json”"));
             }
             Self::Included(shelf, name)
+        } else if let Some(given) = fields.remove(TOUR) {
+            if given != true {
+                return Err(invalid(TOUR, &given, "true"));
+            }
+            Self::Tour
         } else if let Some(given) = fields.remove("whiteboard") {
             let text = given.as_str().ok_or_else(|| invalid("whiteboard", &given, "a text"))?;
             let example = EXAMPLES.iter().find(|example| example.name == text);
@@ -215,7 +226,7 @@ impl Content {
             let form = "a version, a kind and a seed, such as \"2.safe.42\"";
             Self::Generated(given.as_str().and_then(Generated::read).ok_or_else(|| invalid("practice", &given, form))?)
         } else {
-            let kinds = "“lesson”, “attack”, “scenario”, “mistake”, “whiteboard”, “practice” or “steps”";
+            let kinds = "“lesson”, “attack”, “scenario”, “mistake”, “tour”, “whiteboard”, “practice” or “steps”";
             refuse_rest(&fields, &format!("A part needs {kinds}."))?;
             return Err(format!("The part is empty. It needs {kinds}."));
         };
@@ -226,7 +237,7 @@ impl Content {
     /// Checks that the page can show the content. An error is a sentence.
     pub(crate) fn check(&self) -> Result<(), String> {
         match self {
-            Self::Included(..) | Self::Generated(_) => Ok(()),
+            Self::Tour | Self::Included(..) | Self::Generated(_) => Ok(()),
             Self::Whiteboard(text) => Draft::of(text).read().map(drop).map_err(|error| error.to_string()),
             Self::Own(own) => own.check(),
         }
@@ -235,7 +246,7 @@ impl Content {
     /// Whether the editor has a form for it.
     pub(crate) fn is_editable(&self) -> bool {
         match self {
-            Self::Included(..) => false,
+            Self::Tour | Self::Included(..) => false,
             Self::Whiteboard(_) | Self::Generated(_) => true,
             Self::Own(own) => own.is_question(),
         }
@@ -244,6 +255,7 @@ impl Content {
     /// Returns the name of its kind.
     pub(crate) fn kind(&self) -> &'static str {
         match self {
+            Self::Tour => "Tour",
             Self::Included(Shelf::Lessons, _) => "Lesson",
             Self::Included(Shelf::Attacks, _) => "Attack",
             Self::Included(Shelf::Scenarios, _) => "Scenario",
@@ -258,6 +270,7 @@ impl Content {
     /// Returns the title of a part without an own one. `02-choosing-a-leader` is "Choosing a leader".
     pub(crate) fn title(&self) -> String {
         match self {
+            Self::Tour => "Raft in ten minutes".to_owned(),
             Self::Included(_, name) => {
                 let mut words = name.trim_start_matches(|it: char| it.is_ascii_digit() || it == '-').replace('-', " ");
                 match words.get_mut(..1) {

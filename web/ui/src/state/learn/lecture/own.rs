@@ -8,6 +8,7 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 use raftarium_sim::core::Instant;
+use raftarium_sim::gallery::Path;
 use raftarium_sim::scenario::{Scenario, VERSION};
 use raftarium_sim::whiteboard::{Outcome, Whiteboard, read};
 use raftarium_sim::{InitialContent, Op, Run};
@@ -29,7 +30,7 @@ pub(crate) struct Own(Value);
 /// A text of a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Text {
-    /// The logs in the picture, in the notation of the whiteboard.
+    /// The logs in the picture, in the notation of the whiteboard. Without logs, there is no picture.
     Logs,
     Situation,
     Question,
@@ -46,6 +47,11 @@ struct Stage {
 }
 
 impl Stage {
+    /// Returns the stage of a question without logs, which [`is_text_only`] recognizes.
+    fn empty() -> Self {
+        Self { world: json!({ "servers": 1 }), broken: Value::Null, steps: Vec::new() }
+    }
+
     fn of(scenario: &Scenario) -> Self {
         let file: Value = serde_json::from_str(&scenario.to_json()).unwrap_or_default();
         let acts = file["steps"].as_array().into_iter().flatten().filter(|step| step.get("do").is_some());
@@ -105,6 +111,20 @@ impl Stage {
             }
         }
     }
+}
+
+/// Whether a lesson has nothing to draw. Every lesson needs a world, so a question without logs has a single empty
+/// server to which nothing happens.
+pub(crate) fn is_text_only(path: &Path) -> bool {
+    let Run { setup, commands } = &path.run;
+    let is_still = path.beats.iter().all(|beat| beat.from == beat.until);
+    let mut answers = path.beats.iter().flat_map(|beat| &beat.question).flat_map(|question| &question.choices);
+
+    setup.servers == 1
+        && setup.initial.is_empty()
+        && commands.is_empty()
+        && is_still
+        && answers.all(|answer| answer.path.beats.is_empty() || is_text_only(&answer.path))
 }
 
 fn millis(at: Instant) -> Value {
@@ -228,7 +248,8 @@ impl Own {
         }
 
         if let Some(logs) = self.0.get("logs") {
-            let mut stage = Stage::of_logs(logs.as_str().ok_or("“logs” must be a text.")?)?;
+            let logs = logs.as_str().ok_or("“logs” must be a text.")?;
+            let mut stage = if logs.trim().is_empty() { Stage::empty() } else { Stage::of_logs(logs)? };
             stage.steps.extend(lesson["steps"].as_array().cloned().ok_or("“steps” must be a list.")?);
             stage.write_into(&mut lesson);
         }

@@ -9,7 +9,7 @@ use serde_json::json;
 use super::*;
 use crate::facts::results::Given;
 use crate::facts::route::Route;
-use crate::fixture::{after, at, start};
+use crate::fixture::{after, at, open_tour, start};
 use crate::state::learn::attack::{AttackAction, OpenedLevel};
 use crate::state::learn::lesson::Turn;
 use crate::state::learn::practice::PracticeAction;
@@ -22,6 +22,9 @@ fn file(name: &str) -> Option<String> {
 /// Applies an action, and fetches the wanted file as the page does.
 fn act(state: Rc<State>, action: impl Into<Action>) -> Rc<State> {
     let state = after(state, [action.into()]);
+    if let Some(wanted) = state.opening.wanted.clone().filter(|wanted| wanted.is_tour()) {
+        return after(state, [open_tour(&wanted)]);
+    }
     let Some(Wanted { shelf, name, beat, own, moves, .. }) = state.opening.wanted.as_deref().cloned() else {
         return state;
     };
@@ -97,6 +100,7 @@ fn an_invalid_file_names_the_value_and_the_cause() {
         (of_part(json!({ "lesson": "2", "minutes": -1 })), "“minutes” is -1, but must be a whole number from 0 to 240"),
         (of_part(json!({ "lesson": "2", "title": "x".repeat(121) })), "a text with at most 120 characters"),
         (of_part(json!({ "practice": "3.safe.1" })), "“practice” is \"3.safe.1\", but must be a version, a kind"),
+        (of_part(json!({ "tour": false })), "“tour” is false, but must be true."),
         (of_part(json!({ "whiteboard": 7 })), "“whiteboard” is 7, but must be a text."),
         (of_part(json!({ "whiteboard": "figure-77" })), "Part 2: "),
         (of_part(json!({ "steps": [{ "sai": "x" }] })), "Part 2: The lesson is invalid: unknown field `sai`"),
@@ -228,4 +232,53 @@ fn an_impossible_step_in_the_logs_of_a_question_is_named() {
 
     let flaw = Lecture::read(&file.to_string()).map(|lecture| lecture.parts[0].content.check());
     assert!(format!("{flaw:?}").contains("“S3 wins” is impossible"), "{flaw:?}");
+}
+
+#[test]
+fn a_question_without_logs_has_no_picture() {
+    for (logs, is_text_only) in [("", true), (" \n", true), ("S1: 1", false)] {
+        let mut part = question();
+        part["logs"] = logs.into();
+
+        let asked = act(opened(&json!([part])), LectureAction::Next);
+        let taught = asked.place.lesson().expect("the question is open");
+        assert!(taught.has_choice());
+        assert_eq!(taught.is_text_only(), is_text_only, "{logs:?}");
+    }
+}
+
+#[test]
+fn a_generated_question_keeps_its_version() {
+    for name in ["1.safe.7", "2.safe.7"] {
+        let state = act(opened(&json!([{ "practice": name }])), LectureAction::Next);
+        let Some(Page::Practice(practice)) = state.place.page() else { panic!("{name} is not open") };
+        assert_eq!(practice.name.to_text(), name);
+    }
+}
+
+#[test]
+fn a_presenter_leads_through_the_whole_tour_which_is_not_scored() {
+    let mut state = act(opened(&json!([{ "tour": true }])), LectureAction::Next);
+    let screens = state.place.tour().expect("the tour is open").taught.len();
+
+    let mut presses = 0;
+    while spot(&state) == Some(Spot::Part(0)) && presses < 3 * screens {
+        let press = turn(state.place.lesson().expect("the tour is open").presented());
+        state = act(state, press);
+        presses += 1;
+    }
+
+    assert!(presses >= screens && spot(&state) == Some(Spot::End), "{presses} presses");
+    assert_eq!(state.lectures.answers.result(&state.lectures.published().expect("a lecture")).answers, []);
+}
+
+#[test]
+fn back_opens_the_end_of_a_skipped_tour_without_finishing_it() {
+    let tour = act(opened(&json!([{ "tour": true }])), LectureAction::Next);
+    let skipped = act(tour, LectureAction::Next);
+
+    let back = act(Rc::clone(&skipped), LectureAction::Back);
+    assert!(back.place.tour().is_some() && back.is_part_finished());
+    assert!(back.link(None).is_ok_and(|link| link.ends_with("&part=1&screen=end")));
+    assert_eq!(back.visitor.progress, skipped.visitor.progress);
 }

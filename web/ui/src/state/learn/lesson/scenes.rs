@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use raftarium_sim::gallery::{Beat, Scene};
 
+use crate::state::learn::lecture::is_text_only;
 use crate::state::learn::lesson::{Taught, playing_time};
 
 /// The speed at which people read a technical text.
@@ -15,6 +16,11 @@ const WORDS_PER_MINUTE: u32 = 180;
 impl Taught {
     pub(crate) fn scenes(&self) -> &[Scene] {
         &self.scenes
+    }
+
+    /// Whether this is a teacher's question without a picture.
+    pub(crate) fn is_text_only(&self) -> bool {
+        self.own.is_some() && is_text_only(&self.scene().path)
     }
 
     /// Returns the scene of the current beat.
