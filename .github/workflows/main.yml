@@ -58,7 +58,7 @@ jobs:
         with:
           node-version: 20
       - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal --component clippy,rustfmt --no-self-update
-      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb libclang-dev
+      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends fonts-wqy-microhei webkit2gtk-driver xvfb libclang-dev
       - uses: Swatinem/rust-cache@v2
       - run: .ci/run
 
