@@ -99,7 +99,7 @@ test("an own exercise travels whole in its link, also to the presenter view", as
   await panel(page).getByText("Kann der Client noch schreiben?").waitFor();
   const other = await meet(visit, t, `?view=present${await hash(page)}`, STILL);
   await answers(other.page).getByText("Ja", { exact: true }).click();
-  await panel(other.page).getByText("Right. Zwei Server genügen.").waitFor();
+  await panel(other.page).getByText(/is right\.Zwei Server genügen\./).waitFor();
   const cut = await meet(visit, t, (await hash(page)).slice(0, 90));
   await cut.page.getByText("cannot be shown").waitFor();
   assert.deepEqual([...problems, ...other.problems], []);
@@ -232,7 +232,7 @@ test("the exam counts first answers, and its result can be saved", async (t) => 
   const { page, person, problems } = await meet(visit, t, "#lesson=22", STILL);
   await answers(page).first().waitFor();
   await answers(page).getByText("None").click();
-  await panel(page).getByText("Right.").waitFor();
+  await panel(page).getByText("” is right.").waitFor();
   await follow(page, WAYS.keyboard);
   await person.button("Your result").click();
   await page.getByRole("heading", { name: "Raft exam: 1 of 12 right" }).waitFor();
@@ -244,7 +244,7 @@ test("the exam counts first answers, and its result can be saved", async (t) => 
 test("the result of the exam leads back to the lessons", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#lesson=16", STILL);
   await answers(page).getByText("Nobody can win").click();
-  await panel(page).getByText("Not quite.").waitFor();
+  await panel(page).getByText("” is not right.").waitFor();
   await person.goTo("Learn");
   await person.button("Result of the exam").click();
   const rows = page.getByRole("dialog").getByRole("row");

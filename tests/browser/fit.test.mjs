@@ -45,7 +45,7 @@ test("a long text scrolls by keyboard, and the next one begins at its top", asyn
   assert.deepEqual(await hidden(page), []);
 
   await page.getByRole("button", { name: /^Nobody can win/ }).click();
-  await person.lesson.getByText("Not quite.").waitFor();
+  await person.lesson.getByText("” is not right.").waitFor();
   await eventually("the verdict is visible", async () => (await scrolled()) === 0);
 });
 

@@ -1,4 +1,5 @@
-// Walks through every beat of a lesson by its keys, also through the beats of each answer, and finds hidden parts.
+// Walks through every beat of a lesson by its keys, also through the beats of each answer and of "Go deeper",
+// and finds hidden parts.
 
 import { deflateRawSync } from "node:zlib";
 import { hidden } from "./fit.mjs";
@@ -77,6 +78,9 @@ function beatsOf(steps) {
   return [...steps.filter((step) => step.say), ...answers.flatMap((answer) => beatsOf(answer.steps ?? []))];
 }
 
+/** Returns a text without the mark-up of its terms. @param {string} text */
+const plain = (text) => text.replace(/(?:\*\*|\[\[)([^*\]|]+)[^*\]]*(?:\*\*|\]\])/g, "$1");
+
 /** Whether the page shows the first beat of the story with this title. Runs in the page. @param {string} title */
 function isOpen(title) {
   const place = document.querySelector(".bar .place");
@@ -98,6 +102,7 @@ function position() {
     text: document.querySelector("#beat-text")?.textContent ?? "",
     answers: slider?.value === "0" ? Number(slider.max) : marks ? 0 : choices.length,
     marks,
+    offersDeeper: document.querySelector(".beat .deeper") !== null,
     ends: part === parts && choices.length === 0 && !buttons.some((button) => button.textContent === "Next"),
   };
 }
@@ -124,7 +129,7 @@ export async function hiddenInStory(page, { name, file, address }) {
   }
 
   async function look() {
-    const focus = beats.filter(({ say }) => say && here.text.includes(say)).flatMap((beat) => beat.focus ?? []);
+    const focus = beats.filter(({ say }) => say && here.text.includes(plain(say))).flatMap((beat) => beat.focus ?? []);
     const entries = file.group === "exam" ? undefined : focus.filter((object) => /^S\d+\/\d+$/.test(object));
     for (const flaw of await hidden(page, { entries })) found.add(`${name}, part ${here.part}: ${flaw}`);
     count += 1;
@@ -141,7 +146,11 @@ export async function hiddenInStory(page, { name, file, address }) {
 
   for (;;) {
     await look();
-    const { part, answers, marks, ends } = here;
+    const { part, answers, marks, ends, offersDeeper } = here;
+    if (offersDeeper) {
+      await press("d");
+      continue;
+    }
     if (ends && answers === 0) break;
     if (answers === 0) await press(marks ? "." : "PageDown");
 

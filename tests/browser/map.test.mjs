@@ -12,7 +12,7 @@ after(() => visit.close());
 const here = (page) => page.locator('[aria-current="step"]');
 
 test("the map shows the path, the minutes and the place, and leads back to that moment", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#lesson=3&beat=4");
+  const { page, person, problems } = await meet(visit, t, "#lesson=3&step=4");
   const position = page.getByRole("img", { name: /^Step 4 of/ }).first();
   await position.waitFor();
 

@@ -1,5 +1,5 @@
 // @ts-check
-// The path through the page: an attack, its lesson, a task in the lab, and the rules of a message.
+// The path through the page: an attack, its lesson, its task, and the rules of a message.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -15,7 +15,7 @@ after(() => visit?.close());
 
 test("a lesson leads to a task on a running cluster, and from there to the next attack", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#lesson=2&beat=99");
-  await person.button("Try it in the lab").click();
+  await person.button("Try it yourself").click();
   const task = page.getByRole("region", { name: "Task" });
   await task.getByText("elect a leader for a later term").waitFor();
   await page.reload();
@@ -23,10 +23,9 @@ test("a lesson leads to a task on a running cluster, and from there to the next 
   assert.equal(await task.getByText("Crash the leader.").count(), 0, "the clicks are a hint");
   await person.button("Hint").click();
   await task.getByText("Crash the leader.").waitFor();
-  assert.ok(await person.isPlaying());
-  await person.select("S1");
-  await person.inspector.getByRole("button", { name: /^Crash/ }).first().click();
-  await person.play();
+  assert.deepEqual(await task.getByRole("button").allTextContents(), ["Hint", "Back", "Pause", "Next: attack 3"]);
+  assert.equal((await person.slider.count()) + (await person.button("Crash the leader").count()), 0, "the lab stays hidden");
+  await person.server("S1").click();
   await task.getByText("✓ Done.").waitFor();
   await page.reload();
   await task.getByText("✓ Done.").waitFor();

@@ -71,16 +71,16 @@ test("the state that the second release has saved is there, whole", async (t) =>
   const { page, person, problems } = await meet(visit, t, "");
   await page.evaluate((/** @type {typeof saved} */ all) => Object.entries(all).forEach(([key, value]) => localStorage.setItem(key, value)), saved);
   await page.goto(visit.url);
-  await eventually("the course continues", async () => (await hash(page)) === "#lesson=02-choosing-a-leader&beat=2");
+  await eventually("the course continues", async () => (await hash(page)) === "#lesson=02-choosing-a-leader&step=3");
   const { theme, large } = await page.evaluate(() => ({ ...document.documentElement.dataset }));
   assert.deepEqual([theme, large], ["dark", ""]);
 
   // The next beat makes the page write all of the progress again, with the results of attacks.
   await person.lesson.waitFor();
   await person.shortcut("PageDown");
-  const course = saved["raftarium-course"].replace("leader/1", "leader/2");
+  const course = saved["raftarium-course"].replace("leader/1", "leader/s3");
   const stored = () => page.evaluate(() => ({ ...localStorage }));
-  await eventually("the page has saved the next beat", async () => (await stored())["raftarium-course"].includes("leader/2"));
+  await eventually("the page has saved the next beat", async () => (await stored())["raftarium-course"].includes("leader/s3"));
   const now = await stored();
   assert.deepEqual(now, { ...now, ...saved, "raftarium-course": course });
   assert.deepEqual(problems, []);

@@ -66,7 +66,7 @@ test("the progress, the practice, the answers and the lectures of 0.1.3 are ther
   await person.button(/^Lesson 1: .* done$/).waitFor();
   await person.button(/^Exam 11 of 12 exercises are left/).waitFor();
   await person.button("Continue with lesson 3").click();
-  await page.waitForURL(/#lesson=03-copying-the-log&beat=4$/);
+  await page.waitForURL(/#lesson=03-copying-the-log&step=8$/);
 
   await page.goto(visit.url + links.practice);
   await person.button("Who can win? 1 of 1 right").waitFor();

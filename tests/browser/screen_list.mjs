@@ -55,9 +55,9 @@ export const SCREENS = {
   "exercise-form": [RUN, (person) => person.teach("Make an exercise from your run…")],
   class: [readFileSync(new URL("../released/result-link.txt", import.meta.url), "utf8").trim(), (person) => person.page.getByRole("table").last().waitFor()],
   task: ["#lesson=5&beat=99", async (person) => {
-    await person.button("Try it in the lab").click();
-    await person.slider.waitFor();
-    await person.pause();
+    await person.button("Try it yourself").click();
+    await person.page.getByRole("region", { name: "Task" }).waitFor();
+    if (await person.button("Pause").count()) await person.button("Pause").click();
   }],
   terms: [RUN, (person) => manyTerms(person, 5)],
   values: [RUN, async (person) => {

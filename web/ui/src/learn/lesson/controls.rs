@@ -43,3 +43,48 @@ pub(super) fn remove_follower(view: &View) -> Action {
 fn refuse(reason: &str) -> Action {
     NoticeAction::Complain(About::Command, reason.to_owned()).into()
 }
+
+#[cfg(test)]
+mod tests {
+    use std::rc::Rc;
+
+    use raftarium_sim::ClientId;
+    use raftarium_sim::core::NodeId;
+
+    use super::*;
+    use crate::facts::tasks::{Click, Task};
+    use crate::fixture::{after, at, request, start};
+    use crate::state::State;
+
+    type Press = fn(&View) -> Action;
+
+    fn write(_: &View) -> Action {
+        RunAction::Do(request(ClientId(1), Op::Put { key: "x".into(), value: "1".into() })).into()
+    }
+
+    fn crash_follower(view: &View) -> Action {
+        RunAction::Do(Click::CrashOrRestart.command(NodeId(5), view)).into()
+    }
+
+    /// Each button is also pressed once when it has nothing to do.
+    #[test]
+    fn the_buttons_solve_their_tasks() {
+        let solutions: [(u32, &[Press]); 3] = [
+            (4, &[restart_as_candidate, crash_follower, write, restart_as_candidate]),
+            (8, &[read, write, read]),
+            (9, &[remove_follower, remove_follower, write]),
+        ];
+        for (number, presses) in solutions {
+            let mut state = State::clone(&after(start(), [at(500)]));
+            state.place.set_task(Some(Task::new(number, &state.run.view)));
+            let (mut state, mut refusals) = (Rc::new(state), 0);
+
+            for (begins, press) in (500..).step_by(200).zip(presses) {
+                let action = press(&state.run.view);
+                refusals += usize::from(matches!(action, Action::Notice(_)));
+                state = after(after(state, [action]), (1..=20).map(|tick| at(begins + tick * 10)));
+            }
+            assert!(state.place.task().is_some_and(Task::is_done) && refusals == 1, "task {number}");
+        }
+    }
+}

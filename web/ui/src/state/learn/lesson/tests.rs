@@ -1,12 +1,15 @@
+use raftarium_sim::scenario::Scenario;
 use yew::Reducible;
 
 use super::*;
 use crate::facts::path::LESSON_MINUTES;
-use crate::state::address::Address;
-use crate::state::{OpenAction, Opened, PanelAction, PlaceAction, PlaybackAction, RunAction, State};
+use crate::state::address::{Address, Asked, parse};
+use crate::state::{OpenAction, Opened, PanelAction, PlaceAction, PlaybackAction, RunAction, State, Wanted};
 
 const CRASH: &str = include_str!("../../../../../../static/lessons/04-the-leader-crashes.json");
 const MAJORITIES: &str = include_str!("../../../../../../static/lessons/01-one-server-is-not-enough.json");
+/// The beat of that lesson in which the student marks two groups.
+const MARKING: usize = 12;
 
 fn opened(beat: usize) -> Rc<State> {
     open(CRASH, beat)
@@ -69,14 +72,14 @@ fn an_erased_entry_does_not_hide_its_successor_in_a_later_beat() {
         });
         frames.skip(1).take(30).any(|state| !state.overwritten().is_empty())
     };
-    assert_eq!([4, 6].map(shows_erased), [true, false]);
+    assert_eq!([8, 10].map(shows_erased), [true, false]);
 }
 
 #[test]
 fn two_majorities_share_a_server() {
     let names = |ids: &[u64]| ids.iter().map(|id| NodeId(*id)).collect::<Vec<_>>();
     let marks = |state: &State| taught(state).groups().map(|(groups, _)| groups.map(<[NodeId]>::to_vec));
-    let mut state = open(MAJORITIES, 6);
+    let mut state = open(MAJORITIES, MARKING);
     assert_eq!(marks(&state), Some([vec![], vec![]]));
     // The second click on S5 takes its mark back.
     for server in [1, 5, 5, 2, 3] {
@@ -84,12 +87,12 @@ fn two_majorities_share_a_server() {
     }
     state = after(state, [Turn::Answer(3), Turn::Answer(4)]);
     assert_eq!(marks(&state), Some([names(&[1, 2, 3]), names(&[4, 5])]));
-    assert_eq!(taught(&after(Rc::clone(&state), [Turn::Next])).beat, 6, "a mark is missing");
+    assert_eq!(taught(&after(Rc::clone(&state), [Turn::Next])).beat, MARKING, "a mark is missing");
     state = after(state, [Turn::Reveal]);
     assert_eq!(marks(&state), Some([names(&[1, 2, 3]), names(&[4, 5, 1])]));
     assert!(state.place.marked().contains("#server-1{--lit:var(--both)"), "{}", state.place.marked());
     assert_eq!(marks(&after(Rc::clone(&state), [Turn::Again])), Some([vec![], vec![]]));
-    assert_eq!(taught(&after(state, [Turn::Next])).beat, 7);
+    assert_eq!(taught(&after(state, [Turn::Next])).beat, MARKING + 1);
 }
 
 #[test]
@@ -179,20 +182,24 @@ fn a_clicker_reaches_every_end_and_opens_every_card_that_a_lesson_asks_for() {
     let mut cards = 0;
     for (name, text) in files() {
         let mut state = played(open_at(&text, Some((Shelf::Lessons, name.clone()))));
-        for _ in 0..60 {
-            if taught(&state).ends() {
+        for _ in 0..200 {
+            let lesson = taught(&state);
+            if lesson.ends() && !lesson.offers_deeper() {
                 break;
             }
-            let asks = taught(&state).question().is_some_and(|it| it.text.contains("message to"));
-            let (marked, turn) = (state.selection(), taught(&state).presented());
+            let asks = lesson.choice(|choice| choice.text.starts_with("Open ")).is_some();
+            let turn = if lesson.offers_deeper() { Turn::Reveal } else { lesson.presented() };
+            let marked = state.selection();
             state = played(after(state, [turn]));
 
             assert!(!asks || matches!(marked, Selection::Packet(_)) && taught(&state).card == marked, "{name}");
             cards += usize::from(asks);
         }
-        assert!(taught(&state).ends(), "{name}");
+        assert!(taught(&state).ends() && taught(&state).beat + 1 == taught(&state).len(), "{name}");
     }
-    assert_eq!(cards, 5);
+
+    let asked: usize = files().iter().map(|(_, text)| text.matches(r#""text": "Open "#).count()).sum();
+    assert!(cards == asked && cards > 0, "{cards} of {asked}");
 }
 
 #[test]
@@ -223,4 +230,117 @@ fn a_file_with_impossible_logs_opens_with_a_warning() {
     assert!(taught(&told).warning.as_ref().is_some_and(|words| words.starts_with("These logs can't arise. ")));
     assert!(open_at(&file("[1,1,1,2]", ""), None).place.note().starts_with("These logs can't arise. "));
     assert_eq!(open_at(&file("[1,1,1]", ""), None).place.note(), "");
+}
+
+/// A lesson in three worlds, of which the last is optional.
+const SCENES: &str = r#"{ "version": 1, "title": "Scenes", "group": "course", "steps": [
+    { "say": "Five.", "ask": { "question": "A [[leader]]?", "answers": [{ "text": "Yes" }, { "text": "No", "right": true }] } },
+    { "ask": { "question": "@then", "answers": [{ "text": "Fewer", "world": { "servers": 3 }, "steps": [{ "say": "Three." }] }] } },
+    { "ask": { "question": "@deeper", "answers": [{ "text": "More", "world": { "servers": 7 }, "steps": [
+        { "say": "Seven.", "ask": { "question": "Odd?", "answers": [{ "text": "Yes", "right": true }, { "text": "No" }] } },
+        { "say": "Seven is odd." }
+    ] }] } }
+] }"#;
+
+#[test]
+fn each_scene_has_its_own_world_in_both_directions() {
+    let mut state = open(SCENES, 0);
+    for (turn, beat, servers) in [(Turn::Answer(0), 1, 3), (Turn::Deeper, 2, 7), (Turn::Back, 1, 3), (Turn::Back, 0, 5)]
+    {
+        state = after(state, [turn]);
+        assert_eq!((taught(&state).beat, state.run.view.servers.len()), (beat, servers), "{turn:?}");
+    }
+}
+
+#[test]
+fn a_lesson_is_finished_without_going_deeper() {
+    let start = after(open(SCENES, 0), [Turn::Deeper]);
+    assert!(taught(&start).beat == 0 && !start.visitor.progress.has_lesson(4));
+
+    let end = after(start, [Turn::Answer(1)]);
+    assert!(end.visitor.progress.has_lesson(4) && end.is_part_finished() && taught(&end).offers_deeper());
+    assert_eq!(taught(&open(SCENES, 99)).beat, taught(&end).beat);
+    assert!(after(Rc::clone(&end), [Turn::Next]).opening.wanted.is_some());
+
+    let deeper = after(Rc::clone(&end), [Turn::Deeper]);
+    assert!(!deeper.is_part_finished());
+    assert_eq!([&end, &deeper].map(|state| taught(state).visible_len()), [2, 4]);
+
+    let last = after(deeper, [Turn::Answer(1)]);
+    assert!(last.is_part_finished() && !taught(&last).offers_deeper());
+    assert_eq!(last.place.given(), [Given { question: "A leader?".into(), answer: "No".into(), is_right: true }]);
+}
+
+/// Returns the beat that a request opens in this file.
+fn beat_for(wanted: &Wanted, file: &str) -> usize {
+    let current = wanted.in_current_edition(file);
+    assert_eq!(current.at, None);
+    current.beat
+}
+
+fn linked(link: &str) -> Wanted {
+    let Ok(Asked::Lesson(wanted)) = parse(link) else { panic!("{link}") };
+    wanted
+}
+
+fn saved(progress: &str) -> Wanted {
+    Wanted::saved_place(&Progress::read(progress)).expect("a place")
+}
+
+#[test]
+fn every_beat_of_the_first_edition_opens_its_passage_by_link_time_and_saved_place() {
+    for ((name, text), starts) in files().into_iter().zip(editions::FIRST_EDITION) {
+        let scenario = Scenario::from_json(&text).expect("a lesson");
+        let steps = scenario.steps_of_beats();
+        let state = open(&text, 0);
+
+        for (old, start) in starts.iter().enumerate() {
+            let marked = Vec::from_iter(steps.iter().filter(|step| editions::continues(step, old)));
+            let [marked] = marked[..] else { panic!("{name}: {} steps continue beat {}", marked.len(), old + 1) };
+            let passage = if old == 0 { steps[0] } else { *marked };
+
+            let beat = beat_for(&linked(&format!("#lesson={name}&beat={}", old + 1)), &text);
+            assert_eq!(taught(&state).at(beat).shown().map(|beat| &beat.says), passage.say.as_ref(), "{name}, {old}");
+            assert_eq!(beat_for(&saved(&format!("@{name}/{old}")), &text), beat, "{name}, {old}");
+
+            // Of several beats at the same moment, a time opens the last.
+            if starts.get(old + 1) != Some(start) {
+                let link = format!("#lesson={name}&at={}.{:03}", start / 1_000, start % 1_000);
+                assert_eq!(beat_for(&linked(&link), &text), beat, "{link}");
+            }
+        }
+
+        let beyond = linked(&format!("#lesson={name}&beat={}", starts.len() + 1));
+        assert_eq!(beat_for(&beyond, &text), taught(&state).len(), "{name}");
+    }
+}
+
+#[test]
+fn the_exam_keeps_the_beats_to_which_links_lead() {
+    let counts =
+        Vec::from_iter(files().iter().skip(LESSON_MINUTES.len()).map(|(_, text)| taught(&open(text, 0)).len()));
+    assert_eq!(counts, [3, 3, 3, 3, 4, 3, 3, 3, 4, 4, 3, 3]);
+}
+
+#[test]
+fn a_new_link_and_a_new_saved_place_open_their_own_beat() {
+    for beat in 0..taught(&opened(0)).len() {
+        let state = opened(beat);
+        assert_eq!(beat_for(&linked(&state.link(None).expect("a link")), CRASH), beat);
+        assert_eq!(beat_for(&saved(&state.visitor.progress.to_text()), CRASH), beat);
+    }
+}
+
+#[test]
+fn a_task_keeps_the_simple_picture_until_the_student_asks_for_the_lab() {
+    let task = after(opened(99), [Turn::Task]);
+    assert!(task.has_simple_picture());
+
+    let click = || PanelAction::Select(Selection::Server(NodeId(2))).into();
+    let crashed = task.reduce(click());
+    assert!(crashed.run.view.servers[1].role.is_none() && crashed.selection() == Selection::Nothing);
+    assert!(Rc::clone(&crashed).reduce(click()).run.view.servers[1].role.is_some());
+
+    let lab = crate::fixture::after(Rc::clone(&crashed), crashed.steps_to_lab());
+    assert!(!lab.has_simple_picture() && lab.run.view.hash == crashed.run.view.hash);
 }
