@@ -23,7 +23,7 @@ const ADDRESSES = {
   "#seed=9&servers=4&with=pre_vote:true": "#seed=9&servers=4&with=pre_vote:true",
   // The page adds a check to the run.
   [sample("page.json")["raftarium-last-run"]]: "#run=1.",
-  "#lesson=6&beat=5": "#lesson=06-when-is-an-entry-safe&beat=5",
+  "#lesson=6&beat=5": "#lesson=06-when-is-an-entry-safe&step=9",
   "#lesson=08-clients": "#lesson=08-clients",
   "#scenario=8": "#scenario=08-figure-8",
   "#scenario=07-fast-backup&at=12": "#scenario=07-fast-backup",

@@ -143,10 +143,10 @@ static TASKS: [Plan; 11] = [
         steps: &[
             step(Goal::LeaderAlone, "Click the leader to cut it off from the majority."),
             step(Goal::TwoLeaders, "Let the time run until the majority elects its own leader."),
-            step(Goal::Agreed, "Press Heal, and watch the old leader."),
+            step(Goal::Agreed, "Press Heal, and watch the old leader. If the logs still differ, press Write."),
         ],
         click: Some(Click::CutOff),
-        controls: &[],
+        controls: &[Control::Write],
         moral: "The old leader saw the higher term and stepped down.",
     },
     Plan {

@@ -20,7 +20,7 @@ pub(super) fn step_bar(dispatch: &Dispatch, taught: &Taught) -> StepBar {
         bar.extras.push(slider(dispatch, question, chosen));
     }
     if taught.moves() && !latest().visitor.ease.still {
-        bar.extras.push(again(dispatch));
+        bar.extras.push(again(dispatch, taught));
     }
 
     // Only an answer leads on from a question.
@@ -104,12 +104,14 @@ fn next_label(taught: &Taught) -> String {
     label.to_owned()
 }
 
-fn again(dispatch: &Dispatch) -> Html {
+fn again(dispatch: &Dispatch, taught: &Taught) -> Html {
+    // At the end, a phone needs the room for the ways on.
+    let class = classes!(taught.ends().then_some("wide-only"));
     let onclick = turn(dispatch, Turn::Again);
     html! {
         <button key="again" type="button" class="button again" aria-label="Again" title="Play again (r)" {onclick}>
             { icon(Picture::Play) }
-            <span class="wide-only">{ "Again" }</span>
+            <span {class}>{ "Again" }</span>
         </button>
     }
 }

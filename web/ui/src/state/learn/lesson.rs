@@ -23,6 +23,7 @@ pub(crate) use variables::Variable;
 
 use crate::facts::progress::{EXAM, Progress};
 use crate::facts::results::Given;
+use crate::facts::tasks::Control;
 use crate::state::learn::attack::Attack;
 use crate::state::learn::teaching::{keep_answers, kept_answers};
 use crate::state::learn::tour::{Guide, TOUR};
@@ -376,7 +377,7 @@ impl Place {
     /// Whether the page shows the logs.
     pub(crate) fn has_logs(&self) -> bool {
         match self.learning().map(Rc::as_ref) {
-            None => true,
+            None => self.task().is_none_or(|task| !task.ends_lesson() || task.controls().contains(&Control::Write)),
             Some(Learning::Loading | Learning::Attack(_)) => false,
             Some(Learning::Lesson(taught)) => taught.has_logs(),
         }

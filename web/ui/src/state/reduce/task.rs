@@ -16,6 +16,8 @@ use crate::state::{About, Action, Extras, Lab, PanelAction, Place, RunAction, Se
 const NEVER: Duration = Duration::from_secs(10);
 /// The default run has a leader at this time.
 const SETTLED: Instant = Instant::from_millis(500);
+/// This lesson introduces the no-op. The tasks of earlier lessons show none.
+const NO_OP_LESSON: u32 = 6;
 
 impl State {
     /// Continues the run in the lab, from this moment on.
@@ -90,7 +92,9 @@ impl State {
     /// Opens a healthy cluster with the task of a lesson.
     pub(in crate::state) fn begin_task(&mut self, taught: &Taught) {
         let told = self.told();
-        let run = Run { setup: Address::default().setup(), commands: Vec::new() };
+        let mut setup = Address::default().setup();
+        setup.raft.no_op_on_election = taught.number() >= NO_OP_LESSON;
+        let run = Run { setup, commands: Vec::new() };
         self.open_run(Shared { at: Some(SETTLED), ..run.into() }.into(), Extras::default(), false);
         self.playback.playing = !self.visitor.ease.still;
         let task = Some(Task::new(taught.number(), &self.run.view));
@@ -219,6 +223,7 @@ mod tests {
             let mut lab =
                 act(after(beats.pop().expect("a beat"), [PlaceAction::Learn(Turn::Task).into()]), vec![], 500);
             assert_eq!(lab.place.task().map(|task| (task.number, task.position().0)), Some((number, 1)));
+            assert_eq!(lab.run.view.servers[0].log.is_empty(), number < NO_OP_LESSON, "the no-op of task {number}");
             for actions in solution {
                 assert!(!is_done(&lab), "task {number}");
                 lab = act(after(lab, actions), vec![], 1_500);
