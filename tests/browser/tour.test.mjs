@@ -1,0 +1,151 @@
+// The tour, as a newcomer uses it. `web/ui/src/state/learn/tour/tests.rs` checks its files.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { STILL } from "./fit_walk.mjs";
+import { startVisit } from "./harness.mjs";
+import { eventually, meet } from "./person.mjs";
+import { painted } from "./picture.mjs";
+import { SCREENS, reach, tourFile, walk } from "./tour_walk.mjs";
+
+let visit;
+before(async () => {
+  visit = await startVisit({ locale: "zh-CN", hasTouch: true });
+});
+after(() => visit?.close());
+
+const english = tourFile("en");
+const chinese = tourFile("zh-Hans");
+
+/** Opens a screen in English. */
+async function open(t, screen, options = { media: STILL }) {
+  const met = await meet(visit, t, `#tour&screen=${screen}&lang=en`, options);
+  await reach(met.page, screen);
+  await painted(met.page);
+  return met;
+}
+
+async function centre(page, server) {
+  const { x, y, width, height } = await page.locator(`#server-${server} .rim`).boundingBox();
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+/** Draws a line that crosses the ring through the gaps between two pairs of neighbours. */
+async function drawBetween(page, ...gaps) {
+  const points = [];
+  for (const gap of gaps) {
+    const [one, other] = await Promise.all(gap.map((server) => centre(page, server)));
+    points.push([(one.x + other.x) / 2, (one.y + other.y) / 2]);
+  }
+  await page.mouse.move(...points[0]);
+  await page.mouse.down();
+  await page.mouse.move(...points[1], { steps: 5 });
+  await page.mouse.up();
+}
+
+test("a tap sends a write, Again replays it, and a click crashes the server", async (t) => {
+  const { page, person, problems } = await open(t, "one-server", {});
+  const saved = person.ring.getByText(english.picture.done);
+
+  await page.locator("#server-1").tap();
+  await saved.waitFor();
+
+  await page.evaluate(() => {
+    const tour = document.querySelector(".tour");
+    const note = () => (globalThis.hasReplayed ||= !tour.querySelector(".client.done"));
+    new MutationObserver(note).observe(tour, { subtree: true, attributes: true, childList: true });
+  });
+  await person.button("Again").click();
+  await page.waitForFunction(() => globalThis.hasReplayed);
+  await saved.waitFor();
+
+  await page.locator("#server-1").click();
+  await reach(page, "outage");
+  assert.deepEqual(problems, []);
+});
+
+test("the wrong vote loses the write, and then the tour goes back to the vote", async (t) => {
+  const { page, person, problems } = await open(t, "ballot");
+  const copies = page.locator(".primer-logs").getByText("x=2", { exact: true });
+
+  await person.button("Yes").click();
+  await page.getByText("Should S2 vote for S3? You chose “Yes”, but the answer is “No”.").waitFor();
+  for (const [screen, count] of Object.entries({ overwritten: 1, lost: 0, refusal: 2 })) {
+    await person.button("Next").click();
+    await reach(page, screen);
+    await eventually(`${count} logs have x=2`, async () => (await copies.count()) === count);
+  }
+  await page.getByText(english.page.rewound).waitFor();
+  assert.deepEqual(problems, []);
+});
+
+test("the right line makes the partition, and another line gets a hint", async (t) => {
+  const { page, person } = await open(t, "partitions");
+  await drawBetween(page, [2, 3], [4, 5]);
+  await person.alert.getByText(english.page.missed).waitFor();
+
+  await drawBetween(page, [5, 1], [2, 3]);
+  await reach(page, "partition");
+});
+
+test("a Chinese browser gets an offer, the link keeps the choice, and the map stays English", async (t) => {
+  const { page, person, problems } = await meet(visit, t, "#tour&screen=majority", { media: STILL });
+  await person.button(chinese.language.offer).click();
+  await page.waitForURL(/#tour&screen=majority&lang=zh-Hans$/);
+
+  await page.reload();
+  await page.locator('html[lang="zh-Hans"]').getByText(chinese.language.note).waitFor();
+  assert.equal(await page.title(), `${chinese.page.title} · Raftarium`);
+  await person.button(chinese.terms.majority.name).click();
+  await page.getByText(chinese.terms.majority.definition).waitFor();
+  await page.keyboard.press("Escape");
+
+  await person.button(chinese.chapters.crashes).click();
+  await page.waitForURL(/#tour&screen=crashes&lang=zh-Hans$/);
+  await person.button(chinese.page.leave).click();
+  await page.locator('html[lang="en"]').waitFor();
+  assert.equal(await page.title(), "Raftarium");
+  assert.deepEqual(problems, []);
+});
+
+test("no screen in Chinese has an English text or label that its file lacks", async (t) => {
+  const { page, problems } = await meet(visit, t, "#tour&lang=zh-Hans", { media: STILL });
+  const latinWords = (text) => text.match(/[a-z]{2,}/gi) ?? [];
+  const sentences = Object.values(chinese.texts).join(" ").replaceAll(/\|[a-z ]+/g, "");
+  const allowed = new Set(latinWords(`${sentences} ${chinese.language.note} ${english.language.name}`));
+
+  for await (const screen of walk(page)) {
+    const shown = await page.evaluate(() => {
+      const elements = [...document.querySelectorAll(".tour *")];
+      const parts = elements.flatMap((it) => [it.ariaLabel, it.title, ...[...it.childNodes].map((node) => node.nodeValue)]);
+      return parts.join(" ");
+    });
+    const untranslated = latinWords(shown).filter((word) => !allowed.has(word));
+    assert.deepEqual(untranslated, [], screen);
+  }
+  assert.deepEqual(problems, []);
+});
+
+test("on a projector, a clicker reveals an answer and goes back across chapters", async (t) => {
+  const { page } = await meet(visit, t, "?view=present#tour&screen=crashes", { media: STILL });
+  await reach(page, "crashes");
+  await page.keyboard.press("PageUp");
+  await reach(page, SCREENS[SCREENS.indexOf("crashes") - 1]);
+
+  for (const screen of ["crashes", "two-left", "still-majority"]) {
+    await page.keyboard.press("PageDown");
+    await reach(page, screen);
+  }
+  await page.getByText("The answer is “Yes”.").waitFor();
+});
+
+test("the end leads to the lessons, the attacks and the lab, and the browser's Back returns", async (t) => {
+  const { page, problems } = await open(t, "end");
+  for (const [way, address] of Object.entries({ lessons: /#lesson=01/, attacks: /#attack=0?1/, lab: /run=/ })) {
+    await page.getByRole("button", { name: english.page[way] }).click();
+    await page.waitForURL(address);
+    await page.goBack();
+    await reach(page, "end");
+  }
+  assert.deepEqual(problems, []);
+});
