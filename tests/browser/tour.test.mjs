@@ -66,14 +66,14 @@ test("a tap sends a write, Again replays it, and a click crashes the server", as
 
 test("the wrong vote loses the write, and then the tour goes back to the vote", async (t) => {
   const { page, person, problems } = await open(t, "ballot");
-  const copies = page.locator(".primer-logs").getByText("x=2", { exact: true });
+  const copies = page.locator(".primer-logs").getByText("x=7", { exact: true });
 
   await person.button("Yes").click();
   await page.getByText("Should S2 vote for S3? You chose “Yes”, but the answer is “No”.").waitFor();
   for (const [screen, count] of Object.entries({ overwritten: 1, lost: 0, refusal: 2 })) {
     await person.button("Next").click();
     await reach(page, screen);
-    await eventually(`${count} logs have x=2`, async () => (await copies.count()) === count);
+    await eventually(`${count} logs have x=7`, async () => (await copies.count()) === count);
   }
   await page.getByText(english.page.rewound).waitFor();
   assert.deepEqual(problems, []);

@@ -27,7 +27,7 @@ pub(super) fn picture(state: &State, tour: Tour<'_>, oninput: Callback<Input>) -
     let chosen: Vec<_> = focus.filter_map(|focus| Some((focus.server, focus.entry?))).collect();
 
     html! {
-        <div class="tour-picture" data-servers={state.run.view.servers.len().to_string()}>
+        <div class="tour-picture">
             <ClusterPicture
                 {scene}
                 cargo={state.run.cargo()}
