@@ -160,10 +160,21 @@ test("a click on a server answers a question, and a wrong answer shows its harm"
   assert.deepEqual(problems, []);
 });
 
+/** Returns the variables that are pinned to the log of the last server. */
+const pins = async (person) => (await person.logGrid.getByRole("row").last().locator(".pin").allTextContents()).join(", ");
+
+test("the pins follow the text, also while the time stands still", async (t) => {
+  const { person, problems } = await meet(visit, t, "#lesson=3&step=13", STILL);
+  for (const expected of ["nextIndex 5", "matchIndex 0"]) {
+    await person.button("Next").click();
+    await eventually(`the pin of S5 is “${expected}”`, async () => (await pins(person)) === expected);
+  }
+  assert.deepEqual(problems, []);
+});
+
 test("a lesson opens the card of a message by click, touch and key, and shows the variables that it names", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#lesson=3&step=16", STILL);
   const card = page.getByRole("complementary", { name: "Card" });
-  const pins = async () => (await person.logGrid.getByRole("row").last().locator(".pin").allTextContents()).join(", ");
   const marked = async () => {
     const { x, y, width, height } = await page.locator(".packet").first().boundingBox();
     return /** @type {const} */ ([x + width / 2, y + height / 2]);
@@ -171,7 +182,7 @@ test("a lesson opens the card of a message by click, touch and key, and shows th
   const ways = [async () => page.mouse.click(...(await marked())), async () => page.touchscreen.tap(...(await marked())), () => page.keyboard.press("n")];
 
   for (const open of ways) {
-    await eventually("S2 guesses", async () => (await pins()) === "nextIndex 5");
+    await eventually("S2 guesses", async () => (await pins(person)) === "nextIndex 5");
     await open();
     await panel(page).getByText("What should S5 do?").waitFor();
     assert.match(await card.innerText(), /prevLogIndex\s+4\s+prevLogTerm\s+1/);
@@ -183,7 +194,7 @@ test("a lesson opens the card of a message by click, touch and key, and shows th
   await card.getByText(/^prevLogIndex is 4\. S\d’s log ends at index 2, and has no entry 4: reject\.$/).waitFor();
   for (const expected of ["nextIndex 4", "nextIndex 3", "", "matchIndex 4, nextIndex 5"]) {
     await person.button("Next").click();
-    await eventually(`the pins of S5 are “${expected}”`, async () => (await pins()) === expected);
+    await eventually(`the pins of S5 are “${expected}”`, async () => (await pins(person)) === expected);
   }
   await person.server("S2").click();
   await card.getByRole("table", { name: "Followers" }).waitFor();
