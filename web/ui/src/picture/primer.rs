@@ -39,12 +39,10 @@ pub(crate) enum Concept {
     Votes,
     Heartbeats,
     Logs,
-    /// The messages that carry and acknowledge entries, and the count of the copies.
+    /// The messages that carry entries. With logs, also their acknowledgements and the count of the copies.
     Replication,
     /// Whether an entry is committed.
     Committed,
-    /// Until no-ops are introduced, the logs are numbered without them, and they travel as heartbeats.
-    NoOps,
 }
 
 impl Concept {

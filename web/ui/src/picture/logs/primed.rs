@@ -21,7 +21,7 @@ const COLUMNS_MIN: usize = 3;
 pub(crate) struct Props {
     pub(crate) view: Rc<View>,
     pub(crate) primer: Primer,
-    /// The entries that the text is about. Their indexes count the no-ops.
+    /// The entries that the text is about.
     #[prop_or_default]
     pub(crate) chosen: Vec<(NodeId, LogIndex)>,
 }
@@ -64,17 +64,13 @@ impl Props {
         Picture { columns: columns.collect(), rows }
     }
 
-    fn entries<'a>(&self, server: &'a ServerView) -> impl Iterator<Item = &'a EntryView> {
-        server.log.iter().filter(|entry| self.primer.shows(Concept::NoOps) || !names::is_no_op(entry))
-    }
-
     fn row(&self, server: &ServerView) -> Row {
         let mut row = Row { number: server.id.0 as usize, name: server.id.to_string(), ..Row::default() };
         if server.role.is_none_or(|role| role != Role::Follower && self.primer.shows(Concept::Roles)) {
             row.facts.push(self.primer.words.text(Word::of_role(server.role)).to_owned());
         }
-        for (entry, index) in self.entries(server).zip(1..) {
-            row.cells.push(Cell::new(LogIndex(index), Some(self.tile(server.id, entry))));
+        for entry in &server.log {
+            row.cells.push(Cell::new(entry.id.index, Some(self.tile(server.id, entry))));
         }
         row
     }
@@ -83,11 +79,7 @@ impl Props {
         let primer = &self.primer;
         Tile {
             term: if primer.shows(Concept::Terms) { entry.id.term } else { Term(0) },
-            command: if names::is_no_op(entry) {
-                primer.words.text(Word::NoOp).to_owned()
-            } else {
-                names::carried(entry)
-            },
+            command: names::carried(entry),
             commitment: if primer.shows(Concept::Committed) { entry.committed.into() } else { Commitment::Unstated },
             is_chosen: self.chosen.contains(&(server, entry.id.index)),
             ..Tile::default()
@@ -97,7 +89,7 @@ impl Props {
     /// Counts the copies of the newest leader's entry in a column, until that entry is committed.
     fn copies(&self, position: usize) -> Option<Vec<Copies>> {
         let leader = names::leader(&self.view)?;
-        let entry = self.entries(leader).nth(position)?;
+        let entry = leader.log.get(position)?;
         if entry.committed || !self.primer.shows(Concept::Replication) {
             return None;
         }

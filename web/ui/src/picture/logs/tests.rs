@@ -86,12 +86,11 @@ fn a_primer_shows_only_the_introduced_facts_of_an_entry() {
     let cases = [
         (Concept::Logs, bare.clone()),
         (Concept::Terms, Tile { term: Term(1), ..bare.clone() }),
-        (Concept::Committed, Tile { commitment: Commitment::Committed, ..bare.clone() }),
-        (Concept::NoOps, Tile { command: "no-op".into(), ..bare }),
+        (Concept::Committed, Tile { commitment: Commitment::Committed, ..bare }),
     ];
-    for (concept, first) in cases {
+    for (concept, write) in cases {
         let primer = Primer { introduced: [concept].into_iter().collect(), ..Primer::default() };
         let logs = primed::Props { view: Rc::new(timeline.view()), primer, chosen: Vec::new() };
-        assert_eq!(logs.picture().rows[0].cells[0], Cell::new(LogIndex(1), Some(first)), "{concept:?}");
+        assert_eq!(logs.picture().rows[0].cells[1], Cell::new(LogIndex(2), Some(write)), "{concept:?}");
     }
 }

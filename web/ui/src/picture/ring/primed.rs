@@ -6,8 +6,7 @@
 use raftarium_sim::core::{Role, Term, Timer};
 use raftarium_sim::{Address, PacketKind, PacketView, ServerView, View};
 
-use crate::facts::names;
-use crate::facts::traffic::{is_quiet, server_at};
+use crate::facts::traffic::is_quiet;
 use crate::picture::primer::{Concept, Invitation, Primer};
 use crate::picture::ring::Cargo;
 use crate::picture::ring::disc::{Badge, Disc};
@@ -33,8 +32,8 @@ pub(crate) struct Wording {
     pub(super) is_invited: bool,
 }
 
-/// Returns the view without the facts that haven't been introduced. `writes` names the messages that carry a write.
-pub(super) fn view(whole: &View, writes: &Cargo, primer: &Primer) -> View {
+/// Returns the view without the facts that haven't been introduced.
+pub(super) fn view(whole: &View, primer: &Primer) -> View {
     let mut view = whole.clone();
     for server in &mut view.servers {
         server.writes = 0;
@@ -48,33 +47,26 @@ pub(super) fn view(whole: &View, writes: &Cargo, primer: &Primer) -> View {
     }
 
     for packet in &mut view.packets {
-        let has_write = writes.iter().any(|(id, _)| *id == packet.id);
-        if matches!(packet.what.kind, PacketKind::Append { .. }) && !has_write && !primer.shows(Concept::NoOps) {
-            packet.what.kind = PacketKind::Heartbeat;
-        }
         if !primer.shows(Concept::Terms) && packet.what.term.is_some() {
             packet.what.term = Some(Term(0));
         }
     }
-    view.packets.retain(|packet| concept_of(packet, whole).is_some_and(|concept| primer.shows(concept)));
+    view.packets.retain(|packet| is_explained(packet, whole, primer));
     view
 }
 
-/// Returns the concept that explains a message. `None` for a message that a beginner doesn't need.
-fn concept_of(packet: &PacketView, view: &View) -> Option<Concept> {
+/// Whether the reader knows this kind of message. A beginner never needs the reply to a heartbeat.
+fn is_explained(packet: &PacketView, view: &View, primer: &Primer) -> bool {
     match packet.what.kind {
-        PacketKind::Request | PacketKind::Answer { .. } => Some(Concept::Clients),
-        PacketKind::VoteRequest | PacketKind::VoteReply { .. } => Some(Concept::Votes),
-        PacketKind::Heartbeat => Some(Concept::Heartbeats),
-        PacketKind::AppendReply { .. } if is_quiet(view, packet) => None,
-        PacketKind::AppendReply { accepted: true } if ends_with_no_op(view, packet.from) => Some(Concept::NoOps),
-        PacketKind::Append { .. } | PacketKind::AppendReply { .. } => Some(Concept::Replication),
-        _ => None,
+        PacketKind::Request | PacketKind::Answer { .. } => primer.shows(Concept::Clients),
+        PacketKind::VoteRequest | PacketKind::VoteReply { .. } => primer.shows(Concept::Votes),
+        PacketKind::Heartbeat => primer.shows(Concept::Heartbeats),
+        PacketKind::Append { .. } => primer.shows(Concept::Replication),
+        PacketKind::AppendReply { .. } => {
+            primer.shows(Concept::Replication) && primer.shows(Concept::Logs) && !is_quiet(view, packet)
+        }
+        _ => false,
     }
-}
-
-fn ends_with_no_op(view: &View, server: Address) -> bool {
-    server_at(view, server).and_then(|server| server.log.last()).is_some_and(names::is_no_op)
 }
 
 /// Returns the labels of the messages in a reduced view.
@@ -197,7 +189,7 @@ mod tests {
                 timeline.dispatch(fixture::request(ClientId(1), op)).expect("the client is free");
             }
 
-            let view = view(&timeline.view(), &Cargo::default(), &primer);
+            let view = view(&timeline.view(), &primer);
             let mut discs = discs(&view, &Besides { usual: &timeline.setup().disk, mistaken: &[], cut_off: &[] });
             word_discs(&mut discs, &view, &primer, &ring);
 
@@ -214,7 +206,7 @@ mod tests {
 
     #[test]
     fn each_concept_shows_only_its_own_parts_in_the_given_words() {
-        let cases: [(&[Concept], &str); 9] = [
+        let cases: [(&[Concept], &str); 10] = [
             (&[], ""),
             (&[Concept::Clients], "ANSWER message x=1"),
             (&[Concept::Values], "EMPTY x=1"),
@@ -223,7 +215,8 @@ mod tests {
             (&[Concept::Terms], "TERM colour"),
             (&[Concept::Roles, Concept::Votes], "ASK_VOTE CANDIDATE FOLLOWER GRANT LEADER VOTES message"),
             (&[Concept::Heartbeats], "HEARTBEAT message"),
-            (&[Concept::Replication], "ACKNOWLEDGE message"),
+            (&[Concept::Replication], "message"),
+            (&[Concept::Replication, Concept::Logs], "ACKNOWLEDGE message"),
         ];
         for (concepts, expected) in cases {
             assert_eq!(seen(concepts), expected, "{concepts:?}");
