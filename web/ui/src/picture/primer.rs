@@ -39,17 +39,10 @@ pub(crate) enum Concept {
     Votes,
     Heartbeats,
     Logs,
-    /// The messages that carry entries. With logs, also their acknowledgements and the count of the copies.
+    /// The messages that carry entries. With logs, also their acknowledgements.
     Replication,
     /// Whether an entry is committed.
     Committed,
-}
-
-impl Concept {
-    /// Returns the concept that has this name in a file.
-    pub(crate) fn named(name: &str) -> Option<Self> {
-        Self::deserialize(serde::de::value::StrDeserializer::<serde_json::Error>::new(name)).ok()
-    }
 }
 
 /// A set of concepts.

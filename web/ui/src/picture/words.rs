@@ -67,7 +67,6 @@ words! {
     NotCommitted, "not_committed", Mark::NotCommitted.words();
     Deleted, "deleted", Mark::Deleted.words();
     TermKey, "term_key", Mark::Term.words();
-    Copies, "copies", "on {count} of the {all} disks that it needs";
     Steps, "steps", "Steps";
     Back, "back", "Back";
     Next, "next", "Next";

@@ -13,7 +13,7 @@ const PIPS_MAX: usize = 4;
 pub(super) fn indexes(columns: &[Column], skipped: Option<u64>, words: &Words) -> Html {
     let indexes = columns.iter().enumerate().map(|(position, column)| {
         let follows_gap = position > 0 && columns[position - 1].index.next() != column.index;
-        html! { <Index key={column.index.0} column={column.clone()} words={words.clone()} {follows_gap} /> }
+        html! { <Index key={column.index.0} column={column.clone()} {follows_gap} /> }
     });
     let style = skipped.map(|skipped| format!("margin-right:calc({skipped} * var(--column))"));
 
@@ -31,12 +31,11 @@ pub(super) fn indexes(columns: &[Column], skipped: Option<u64>, words: &Words) -
 #[derive(Properties, PartialEq)]
 struct Props {
     column: Column,
-    words: Words,
     follows_gap: bool,
 }
 
 #[component]
-fn Index(Props { column, words, follows_gap }: &Props) -> Html {
+fn Index(Props { column, follows_gap }: &Props) -> Html {
     let class = follows_gap.then_some("after-gap");
     html! {
         <span {class} role="columnheader" aria-colindex={(column.index.0 + 1).to_string()}>
@@ -44,16 +43,16 @@ fn Index(Props { column, words, follows_gap }: &Props) -> Html {
             if column.waits {
                 <span class="waits">{ "waits" }</span>
             } else if !column.copies.is_empty() {
-                { count(&column.copies, words) }
+                { count(&column.copies) }
             }
         </span>
     }
 }
 
 /// Shows one pip for each copy that an entry needs, and fills those that it has.
-fn count(majorities: &[Copies], words: &Words) -> Html {
+fn count(majorities: &[Copies]) -> Html {
     let counts =
-        majorities.iter().map(|copies| words.fill(Word::Copies, &[("count", &copies.saved), ("all", &copies.needed)]));
+        majorities.iter().map(|copies| format!("on {} of the {} disks that it needs", copies.saved, copies.needed));
     let title = Vec::from_iter(counts).join(" and ");
 
     match majorities {

@@ -13,7 +13,6 @@ mod head;
 mod legend;
 mod primed;
 mod row;
-pub(crate) mod tally;
 #[cfg(test)]
 mod tests;
 

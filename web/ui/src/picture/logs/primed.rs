@@ -3,19 +3,18 @@
 use std::rc::Rc;
 
 use raftarium_sim::core::{LogIndex, NodeId, Role, Term};
-use raftarium_sim::notation::{Cell, Column, Commitment, Copies, Mark, Picture, Row, Tile};
+use raftarium_sim::notation::{Cell, Commitment, Mark, Picture, Row, Tile};
 use raftarium_sim::{EntryView, ServerView, View};
 use yew::prelude::*;
 
 use super::LogTable;
 use super::legend::Legend;
-use super::tally::Tally;
 use crate::facts::names;
 use crate::picture::primer::{Concept, Primer};
 use crate::picture::words::Word;
 
 /// Short logs have empty columns, so that the table doesn't move when they grow.
-const COLUMNS_MIN: usize = 3;
+const COLUMNS_MIN: usize = 2;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -56,12 +55,7 @@ impl Props {
         let rows = Vec::from_iter(self.view.servers.iter().map(|server| self.row(server)));
         let length = rows.iter().map(|row| row.cells.len()).fold(COLUMNS_MIN, usize::max);
 
-        let columns = (0..length).map(|position| Column {
-            index: LogIndex(position as u64 + 1),
-            copies: self.copies(position).unwrap_or_default(),
-            ..Column::default()
-        });
-        Picture { columns: columns.collect(), rows }
+        Picture::new(&Vec::from_iter((1..=length as u64).map(LogIndex)), rows)
     }
 
     fn row(&self, server: &ServerView) -> Row {
@@ -84,15 +78,5 @@ impl Props {
             is_chosen: self.chosen.contains(&(server, entry.id.index)),
             ..Tile::default()
         }
-    }
-
-    /// Counts the copies of the newest leader's entry in a column, until that entry is committed.
-    fn copies(&self, position: usize) -> Option<Vec<Copies>> {
-        let leader = names::leader(&self.view)?;
-        let entry = leader.log.get(position)?;
-        if entry.committed || !self.primer.shows(Concept::Replication) {
-            return None;
-        }
-        Some(Tally::of(&self.view, leader, entry)?.copies())
     }
 }

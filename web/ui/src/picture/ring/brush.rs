@@ -12,6 +12,8 @@ pub(crate) const CLEAR: &str = "transparent";
 
 /// The size of the brush's type, in pixels.
 pub(crate) const TYPE: f64 = 11.0;
+/// The font is this many times as large as the type.
+const FINER: f64 = 4.0;
 
 /// The place and the look of a figure.
 #[derive(Clone, Copy)]
@@ -109,14 +111,16 @@ impl<'a> Brush<'a> {
             return;
         }
         if !self.has_font.replace(true) {
-            self.context.set_font("700 11px Inter, system-ui, sans-serif");
+            self.context.set_font("700 44px Inter, system-ui, sans-serif");
             self.context.set_text_align("center");
             self.context.set_text_baseline("middle");
         }
 
         self.posed(pose, |context| {
             context.set_fill_style_str(colour);
-            let _ = context.fill_text(text, 0.0, y);
+            // Browsers round the widths of letters to whole pixels, which would show when a small type is enlarged.
+            let _ = context.scale(1.0 / FINER, 1.0 / FINER);
+            let _ = context.fill_text(text, 0.0, y * FINER);
         });
     }
 

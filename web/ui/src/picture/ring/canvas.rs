@@ -21,7 +21,7 @@ pub(crate) struct Props {
     pub(crate) ring: Rc<Ring>,
     pub(crate) view: Rc<View>,
     pub(crate) selection: Selection,
-    /// The longest possible lease.
+    /// The time of a full arc. See [`Picture::longest`].
     pub(crate) longest: Duration,
     pub(crate) cargo: Cargo,
 }

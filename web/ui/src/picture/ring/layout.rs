@@ -38,8 +38,8 @@ const CAPTION_WIDTH: f64 = 7.0;
 const PRIMER_LABEL_WIDTH: f64 = 6.2;
 const PRIMER_CLIENT: Size = Size { width: 7.4, height: 3.0 };
 
-/// The clients of a primer stay within this multiple of the height, so that they remain near the ring.
-const PRIMER_ASPECT: f64 = 2.1;
+/// In a primer, losing a pixel of the radius is as bad as this much overlap, because the discs hold the terms.
+const SHRINKING: f64 = 20.0;
 
 /// The ring gets narrower to make room for this number of clients. Further ones may overlap in a small picture.
 const USUAL_CLIENTS: usize = 4;
@@ -119,7 +119,7 @@ impl Plan {
     pub(crate) fn font(&self) -> f64 {
         let side = self.size.width.min(self.size.height);
         if self.is_primer {
-            return within((side / 20.0).min(self.size.width / 28.0), 12.0, 26.0);
+            return within((side / 23.0).min(self.size.width / 30.0), 12.0, 26.0);
         }
 
         let usual = within(side / 35.0, 11.5, if self.servers > FEW { 16.0 } else { 24.0 });
@@ -129,8 +129,8 @@ impl Plan {
     /// Returns the number of lines that a label can have.
     pub(crate) fn lines(&self) -> usize {
         let side = self.size.width.min(self.size.height);
-        if self.is_primer && self.servers <= 3 {
-            return 2;
+        if self.is_primer {
+            return if self.servers <= 3 { 2 } else { 1 };
         }
         if self.servers <= 5 && side >= LOW || self.servers <= 7 && side >= 1.3 * LOW { 2 } else { 1 }
     }
@@ -169,9 +169,12 @@ impl Ring {
             routes: vec![OnceCell::new(); (plan.servers + plan.clients) * plan.servers],
             overlap: 0.0,
         };
-        ring.place_labels();
-        ring.place_clients();
-        if !plan.is_primer {
+        if plan.is_primer {
+            ring.place_primer_clients();
+            ring.place_labels();
+        } else {
+            ring.place_labels();
+            ring.place_clients();
             ring.place_captions();
         }
         ring
@@ -216,16 +219,11 @@ impl Ring {
     /// bottom, where they take the room of captions.
     pub(crate) fn corners(&self, half: Point) -> impl Iterator<Item = Area> {
         let size = self.plan.size;
-        let inset = if self.plan.is_primer {
-            (size.width - PRIMER_ASPECT * size.height.max(STRIP)).max(0.0) / 2.0
-        } else {
-            0.0
-        };
         (0..80_u32).map(move |number| {
             let (corner, steps) = (number % 4, f64::from(number / 4));
             let (across, down) = if steps < 10.0 { (0.0, steps) } else { (steps - 9.0, 0.0) };
             let (x, y) = (half.x + 6.0 + across * (half.x + 3.0), half.y + 6.0 + down * (half.y + 3.0));
-            let x = if corner % 2 == 0 { inset + x } else { size.width - inset - x };
+            let x = if corner % 2 == 0 { x } else { size.width - x };
             Area::frame(Point::new(x, if corner < 2 { y } else { size.height - y }), half).inside(size)
         })
     }
@@ -255,36 +253,37 @@ impl Ring {
                 let disc = Area::disc(place, self.radius + AROUND - 2.0);
                 Area::frame(place, half).beside(&disc, Point::new(out * sin, up * cos)).inside(size)
             };
-            // A primer keeps no margin for labels, so it tries the outer side first.
-            let side = self.plan.is_primer.then_some(6);
-            let label = best(side.into_iter().chain(0..=12).map(turned), |label| self.overlap_of(label, &room));
+            // Large labels look best straight above, below or beside their server.
+            let straight: &[u32] = if self.plan.is_primer { &[0, 6] } else { &[] };
+            let label = best(straight.iter().copied().chain(0..=12).map(turned), |label| self.overlap_of(label, &room));
 
             self.overlap += label.map_or(0.0, |label| self.overlap_of(&label, &room));
             self.labels.extend(label);
         }
     }
 
-    /// Returns the possible boxes of clients, the best one first.
-    fn client_frames(&self) -> Vec<Area> {
+    /// Puts the clients into the corners, first on the left. A single server faces its client, if there is room.
+    fn place_primer_clients(&mut self) {
         let font = self.plan.font();
-        if !self.plan.is_primer {
-            let scale = (font / 14.0).max(1.0);
-            return self.corners(Point::new(27.0 * scale, 14.0 * scale)).collect();
-        }
-
         let half = Point::new(font * PRIMER_CLIENT.width / 2.0, font * PRIMER_CLIENT.height / 2.0);
-        let mut frames = Vec::from_iter(self.corners(half));
-        // A single server faces its client, if a message fits between them.
+        let mut frames = Vec::from_iter(self.corners(half).take(4));
+        frames.swap(1, 2);
         if let [server] = self.servers[..]
             && server.x - frames[0].centre.x > self.radius + 2.0 * half.x
         {
             frames[0].centre.y = server.y;
         }
-        frames
+
+        for frame in frames.into_iter().take(self.plan.clients) {
+            // A request must be visible on its way.
+            self.overlap += (font - self.room().gap(&frame)).max(0.0);
+            self.clients.push(Seat { frame, caption: None });
+        }
     }
 
     fn place_clients(&mut self) {
-        let frames = self.client_frames();
+        let scale = (self.plan.font() / 14.0).max(1.0);
+        let frames: Vec<Area> = self.corners(Point::new(27.0 * scale, 14.0 * scale)).collect();
 
         for at in 0..self.plan.clients {
             let room = self.room();
@@ -335,42 +334,54 @@ fn of_few(plan: Plan, part: f64) -> Ring {
     let radius = within(width.min(height) * share, 20.0, 72.0);
 
     let margin = if height < STRIP { 0.0 } else { 2.0 * plan.label().y + 5.0 };
-    in_one_ring(plan, part, radius, margin)
+    in_one_ring(plan, part, radius, Margins { top: margin, bottom: margin })
 }
 
 /// Arranges the servers of a primer. Even on a phone, their discs have room for a term or a value.
 fn of_primer(plan: Plan, part: f64) -> Ring {
     let Size { width, height } = plan.size;
     let (share, least) = match plan.servers {
-        ..=1 => (0.22, 36.0),
-        2 | 3 => (0.155, 32.0),
-        _ => (0.115, 22.0),
+        ..=1 => (0.18, 36.0),
+        2 | 3 => (0.14, 32.0),
+        _ => (0.105, 23.0),
     };
     let radius = within(height.min(0.8 * width) * share, least, 110.0);
 
-    // In a narrow picture, the labels need a margin above and below the ring.
-    let margins = [2.0, 2.0 * plan.label().y + 5.0];
-    let rings = margins
-        .into_iter()
-        .take(if height < STRIP { 1 } else { 2 })
-        .map(|margin| in_one_ring(plan, part, radius, margin));
-    best(rings, |ring| ring.overlap).expect("there is a margin")
+    // The narrower the picture is, the more labels and clients must stand above and below the ring.
+    let air = if height < LOW { 2.0 } else { 12.0 };
+    let label = 2.0 * plan.label().y + 5.0;
+    let client = plan.font() * PRIMER_CLIENT.height + 12.0;
+    let choices = [(air, air), (air, label), (air, label + client), (client, label), (client, label + client)];
+
+    let rings = choices.into_iter().map(|(top, bottom)| {
+        let mut ring = in_one_ring(plan, part, radius, Margins { top, bottom });
+        ring.overlap += SHRINKING * (radius - ring.radius);
+        ring
+    });
+    best(rings, |ring| ring.overlap).expect("there are choices")
 }
 
-/// Arranges discs of at most this `radius`, and keeps a `margin` above and below them.
-fn in_one_ring(plan: Plan, part: f64, radius: f64, margin: f64) -> Ring {
+/// The free space above and below a ring.
+#[derive(Clone, Copy)]
+struct Margins {
+    top: f64,
+    bottom: f64,
+}
+
+/// Arranges discs of at most this `radius`.
+fn in_one_ring(plan: Plan, part: f64, radius: f64, Margins { top, bottom }: Margins) -> Ring {
     let (Size { width, height }, count) = (plan.size, plan.servers);
 
     // An odd number of servers has a flat bottom.
     let step = 2.0 * PI / count.max(1) as f64;
     let lowest = if count % 2 == 1 { sin_cos(step / 2.0).1 } else { 1.0 };
     let widest = (0..count).map(|at| sin_cos(step * at as f64).0).fold(0.5, f64::max);
-    let above = radius + AROUND + margin;
+    let above = radius + AROUND + f64::midpoint(top, bottom);
     let ry = if count > 1 { ((height - 2.0 * above) / (1.0 + lowest)).max(radius) } else { 0.0 };
     let rx = ((width / 2.0 - radius - AROUND - 4.0) / widest).max(radius);
     let ry = ry.min(rx * 1.15);
     let rx = rx.min(ry * if height < LOW { 2.1 } else { 1.35 }) * part;
-    let centre = Point::new(width / 2.0, (height + ry * (1.0 - lowest)) / 2.0);
+    let centre = Point::new(width / 2.0, (height + (top - bottom) + ry * (1.0 - lowest)) / 2.0);
     let oval = Oval { centre, rx, ry, step, depth: 0.0 };
 
     // Neighbours must not touch each other, and the link between them must pass the server in their middle.

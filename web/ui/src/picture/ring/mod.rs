@@ -273,8 +273,8 @@ fn for_beginner(props: &Props, primer: &Primer, Stage { node, ring, cuts, drawin
     let view = Rc::new(primed::view(&scene.view, primer));
     let cargo = primed::cargo(&view, &props.cargo, primer, &ring);
     let mut discs = shown_discs(scene, &view, &cuts);
-    primed::word_discs(&mut discs, &view, primer, &ring);
-    let wires: Rc<[Wire]> = in_use(&ring, &view, &cuts.reach, &cuts.divide.bridges).into();
+    primed::word_discs(&mut discs, &view, &props.moments, primer, &ring);
+    let wires: Rc<[Wire]> = in_use(&ring, &view, &cuts.reach, &primed::plain_links(&view, primer)).into();
 
     // The names of the two sides would be English.
     if let Some(drawn) = &mut drawn {
@@ -314,7 +314,7 @@ fn for_beginner(props: &Props, primer: &Primer, Stage { node, ring, cuts, drawin
                     ring={Rc::clone(&ring)}
                     view={Rc::clone(&view)}
                     selection={Selection::Nothing}
-                    longest={scene.setup.raft.election_timeout_min}
+                    longest={scene.setup.raft.election_timeout_max}
                     {cargo}
                 />
             </div>

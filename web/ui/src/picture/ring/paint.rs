@@ -15,7 +15,7 @@ use crate::picture::ring::layout::Ring;
 use crate::picture::ring::mark::{Mark, marks};
 use crate::picture::ring::obstacles::Area;
 use crate::picture::ring::packet::{CROSS, Shape, glyph};
-use crate::picture::ring::wait::{WHOLE, Wait, lease, wait};
+use crate::picture::ring::wait::{WHOLE, Wait, lease, part, wait};
 use crate::picture::words::width_in_ems;
 use crate::widgets::geometry::Point;
 use crate::widgets::term;
@@ -96,7 +96,7 @@ pub(crate) struct Picture<'a> {
     pub(crate) view: &'a View,
     pub(crate) now: Instant,
     pub(crate) selection: Selection,
-    /// The longest possible lease.
+    /// The time of a full arc: the longest possible lease, or in a primer the longest election timeout.
     pub(crate) longest: Duration,
     /// The labels of messages.
     pub(crate) cargo: &'a [(PacketId, String)],
@@ -117,6 +117,9 @@ pub(crate) fn paint<'a>(brush: &Brush<'a>, palette: &'a Palette, picture: &Pictu
         if let Some((_, label)) = label {
             let half = Point::new(TYPE * width_in_ems(label) / 2.0 + 8.0, 9.0);
             pose = pose_of_label(ring, pose, half);
+            if ring.plan.is_primer {
+                arrowhead(brush, palette, &pose, &mark, half);
+            }
             brush.pill(&pose, half, palette.panel(), palette.term(packet.what.term));
             brush.text(&pose, label, palette.ink(), 0.5);
         } else if is_quiet(view, packet) {
@@ -153,11 +156,14 @@ struct Countdown<'a> {
 
 /// Returns the timer of a server. Among many servers, the timers that belong to every heartbeat aren't drawn.
 fn countdown<'a>(palette: &'a Palette, picture: &Picture<'_>, server: &ServerView) -> Option<Countdown<'a>> {
+    // All arcs of a primer have one scale, so a shorter timeout has a shorter arc from the start.
+    if picture.ring.plan.is_primer {
+        let ink = Ink { colour: palette.line(), width: 3.0 * size(picture.ring), opacity: 1.0 };
+        return Some(Countdown { ink, left: part(server.deadline?.at.since(picture.now), picture.longest) });
+    }
+
     let Wait { timer, left } = wait(server, picture.now)?;
     let (colour, width, opacity) = match timer {
-        Timer::Election if picture.ring.plan.is_primer => {
-            (palette.line(), 3.0, if left < RUNS_LOW { 1.0 } else { 0.6 })
-        }
         Timer::Election if left < RUNS_LOW => (palette.line(), 2.5, 1.0),
         Timer::Election if server.leader.is_none() => (palette.line(), 2.0, 0.55),
         Timer::Election | Timer::Heartbeat if picture.ring.many => return None,
@@ -219,11 +225,20 @@ fn pose_of_label(ring: &Ring, pose: Pose, half: Point) -> Pose {
     // A whole word would cover the text of its sender or its receiver, so it waits at their edges.
     let scale = (0.85 * ring.plan.font() / TYPE).max(1.0);
     let mut area = Area::frame(pose.place, Point::new(half.x * scale, half.y * scale));
-    let servers = ring.servers.iter().map(|place| Area::disc(*place, ring.radius - 4.0));
+    let servers = ring.servers.iter().map(|place| Area::disc(*place, ring.radius + 4.0 * scale));
     for end in servers.chain(ring.clients.iter().map(|seat| seat.frame)) {
         area = area.beside(&end, end.centre.direction(pose.place));
     }
     Pose { scale, place: area.centre, ..pose }
+}
+
+/// Draws a tip at the front of a label, so that a still picture tells who is speaking to whom.
+fn arrowhead(brush: &Brush<'_>, palette: &Palette, pose: &Pose, mark: &Mark<'_>, half: Point) {
+    let heading = mark.flight.heading;
+    let to_edge = (half.y / heading.y.abs()).min(half.y + (half.x - half.y) * heading.x.abs());
+    let tip =
+        Pose { place: pose.place.along(heading, to_edge * pose.scale), turn: angle(heading.x, heading.y), ..*pose };
+    brush.shape(&tip, "M1.5 -4.5L9 0L1.5 4.5Z", palette.term(mark.packet.what.term), CLEAR, 1.0);
 }
 
 /// Draws a message.

@@ -6,16 +6,18 @@
 use raftarium_sim::core::{Role, Term, Timer};
 use raftarium_sim::{Address, PacketKind, PacketView, ServerView, View};
 
-use crate::facts::traffic::is_quiet;
+use crate::facts::traffic::{is_quiet, server_at};
 use crate::picture::primer::{Concept, Invitation, Primer};
 use crate::picture::ring::Cargo;
 use crate::picture::ring::disc::{Badge, Disc};
 use crate::picture::ring::layout::Ring;
+use crate::picture::ring::moment::{Feat, Moment};
+use crate::picture::ring::tally::Tally;
 use crate::picture::words::Word;
 
 /// A smaller disc has room for only one line below its name.
 const THREE_LINES: f64 = 31.0;
-/// Smaller discs stand so close together that only the writes among the messages get labels.
+/// Smaller discs stand so close together that only writes and terms among the messages get labels.
 const WORDED_MESSAGES: f64 = 29.0;
 
 /// All texts of a server.
@@ -69,6 +71,14 @@ fn is_explained(packet: &PacketView, view: &View, primer: &Primer) -> bool {
     }
 }
 
+/// Returns the links that are drawn although no leader or candidate uses them: all links, until there are roles.
+pub(super) fn plain_links(view: &View, primer: &Primer) -> Vec<[usize; 2]> {
+    if primer.shows(Concept::Roles) {
+        return Vec::new();
+    }
+    (0..view.servers.len()).flat_map(|one| (0..one).map(move |other| [one, other])).collect()
+}
+
 /// Returns the labels of the messages in a reduced view.
 pub(super) fn cargo(view: &View, writes: &Cargo, primer: &Primer, ring: &Ring) -> Cargo {
     let mut labels = writes.to_vec();
@@ -76,11 +86,19 @@ pub(super) fn cargo(view: &View, writes: &Cargo, primer: &Primer, ring: &Ring) -
         if let Address::Client(client) = packet.from {
             let request = view.requests.iter().rfind(|request| request.client == client);
             labels.extend(request.map(|request| (packet.id, request.op.to_string())));
+        } else if let Some(term) = higher_term(packet, view) {
+            labels.push((packet.id, primer.words.fill(Word::Term, &[("term", &term)])));
         } else if ring.radius >= WORDED_MESSAGES {
             labels.extend(word_of(packet, primer).map(|word| (packet.id, primer.words.text(word).to_owned())));
         }
     }
     labels.into()
+}
+
+/// Returns the term of a message that will make a leader step down.
+fn higher_term(packet: &PacketView, view: &View) -> Option<Term> {
+    let receiver = server_at(view, packet.to)?;
+    packet.what.term.filter(|term| receiver.role == Some(Role::Leader) && *term > receiver.term)
 }
 
 fn word_of(packet: &PacketView, primer: &Primer) -> Option<Word> {
@@ -90,16 +108,19 @@ fn word_of(packet: &PacketView, primer: &Primer) -> Option<Word> {
         // Once there are entries to follow, heartbeats shrink to dots.
         PacketKind::Heartbeat if !primer.shows(Concept::Logs) => Some(Word::Heartbeat),
         PacketKind::AppendReply { accepted: true } => Some(Word::Acknowledge),
-        PacketKind::Answer { done: true } => Some(Word::Answer),
+        PacketKind::Answer { done } => Some(if done { Word::Answer } else { Word::Failed }),
         _ => None,
     }
 }
 
 /// Gives the discs of a reduced view their texts, and removes their unexplained marks.
-pub(super) fn word_discs(discs: &mut [Disc], view: &View, primer: &Primer, ring: &Ring) {
+pub(super) fn word_discs(discs: &mut [Disc], view: &View, moments: &[Moment], primer: &Primer, ring: &Ring) {
     let terms_differ = view.servers.windows(2).any(|pair| pair[0].term != pair[1].term);
 
     for (disc, server) in discs.iter_mut().zip(&view.servers) {
+        if ring.plan.lines() > 1 {
+            disc.tallies.extend(winning_tally(server, view, moments));
+        }
         if !primer.shows(Concept::Votes) {
             disc.tallies.clear();
         }
@@ -120,8 +141,16 @@ pub(super) fn word_discs(discs: &mut [Disc], view: &View, primer: &Primer, ring:
         // Both leaders of a partition look alike, because neither of them knows which one is outdated.
         disc.is_old = false;
         disc.badges.clear();
+        disc.tallies.clear();
         disc.wording = Some(wording);
     }
+}
+
+/// Returns the votes with which a leader has just won.
+fn winning_tally(server: &ServerView, view: &View, moments: &[Moment]) -> Option<Tally> {
+    let moment = moments.iter().find(|moment| moment.server == server.id && moment.is_shown(view.now))?;
+    let Feat::Won { votes, voters } = moment.feat else { return None };
+    Some(Tally { granted: votes? as usize, voters })
 }
 
 fn wording(disc: &Disc, server: &ServerView, primer: &Primer) -> Wording {
@@ -156,9 +185,8 @@ fn values(server: &ServerView, primer: &Primer) -> Option<String> {
         return Some(Vec::from_iter(server.state.iter().map(|pair| format!("{}={}", pair.key, pair.value))).join(" "));
     }
 
-    // A restarted server applies its log again. Calling it empty until then would suggest that it has lost its data.
-    let has_data = server.log.iter().any(|entry| entry.committed && entry.op.is_some());
-    (!has_data).then(|| primer.words.text(Word::Empty).to_owned())
+    // Beside the logs, "empty" would seem to deny the entries that the server stores but hasn't applied yet.
+    (!primer.shows(Concept::Logs)).then(|| primer.words.text(Word::Empty).to_owned())
 }
 
 #[cfg(test)]
@@ -191,7 +219,7 @@ mod tests {
 
             let view = view(&timeline.view(), &primer);
             let mut discs = discs(&view, &Besides { usual: &timeline.setup().disk, mistaken: &[], cut_off: &[] });
-            word_discs(&mut discs, &view, &primer, &ring);
+            word_discs(&mut discs, &view, &[], &primer, &ring);
 
             seen.extend(cargo(&view, &Cargo::default(), &primer, &ring).iter().map(|(_, label)| label.clone()));
             seen.extend(view.packets.first().map(|_| "message".to_owned()));

@@ -147,7 +147,7 @@ fn the_words_of_the_hand_cover_no_label() {
 
 #[test]
 fn a_primer_has_large_discs_and_room_for_all_its_words() {
-    let sizes = [(355.0, 190.0), (370.0, 230.0), (370.0, 280.0), (370.0, 420.0), (760.0, 400.0), (1880.0, 700.0)];
+    let sizes = [(250.0, 290.0), (265.0, 390.0), (363.0, 290.0), (378.0, 390.0), (780.0, 450.0), (1170.0, 700.0)];
     let mut rings = Vec::new();
     for (width, height) in sizes {
         for (servers, clients) in [(1, 1), (3, 1), (5, 2)] {

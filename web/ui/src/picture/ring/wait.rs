@@ -29,7 +29,8 @@ pub(crate) fn lease(server: &ServerView, now: Instant, longest: Duration) -> Opt
     Some(part(server.lease?.since(now), longest)).filter(|left| *left > 0)
 }
 
-fn part(left: Duration, whole: Duration) -> u64 {
+/// Returns the part of [`WHOLE`] that `left` is of `whole`.
+pub(super) fn part(left: Duration, whole: Duration) -> u64 {
     let whole = micros(whole).max(1);
     micros(left).min(whole).saturating_mul(WHOLE) / whole
 }

@@ -5,6 +5,7 @@
 mod fates;
 mod fresh;
 mod majority;
+mod tally;
 
 use std::ops::Range;
 
@@ -16,8 +17,8 @@ use raftarium_sim::{EntryView, ServerView, View};
 pub(crate) use self::fates::{Candidates, Fates};
 pub(crate) use self::fresh::just_committed;
 pub(crate) use self::majority::{EntryCopy, majority_maker, settled_entry};
+use self::tally::Tally;
 use crate::facts::names;
-use crate::picture::logs::tally::Tally;
 use crate::state::State;
 
 /// The marks that need more than a view.

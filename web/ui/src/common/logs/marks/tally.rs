@@ -36,7 +36,7 @@ impl Disks {
 
 impl Tally {
     /// Counts by the leader's membership. `None` if a recording does not tell the members.
-    pub(crate) fn of(view: &View, leader: &ServerView, entry: &EntryView) -> Option<Self> {
+    pub(super) fn of(view: &View, leader: &ServerView, entry: &EntryView) -> Option<Self> {
         let index = entry.id.index;
         let has_saved = |server: &&ServerView| {
             entry.committed && index <= server.base.index
