@@ -62,7 +62,7 @@ fn font(ring: &Ring) -> f64 {
     ring.plan.font().max(13.0)
 }
 
-/// Returns a free place for the words: beside the `end` of the line, or else inside the ring.
+/// Returns a free place for the words: beside the `end` of the line, inside the ring, or else near a corner.
 pub(super) fn room_for(words: &str, end: Point, ring: &Ring) -> Option<Area> {
     let half = Point::new(font(ring) * width_in_ems(words) / 2.0, font(ring) * LINE_HEIGHT / 2.0);
     let centre = ring.oval.centre;
@@ -70,5 +70,6 @@ pub(super) fn room_for(words: &str, end: Point, ring: &Ring) -> Option<Area> {
         [Point::new(end.x + half.x + 8.0, end.y - half.y - 4.0), Point::new(centre.x, centre.y + half.y), centre];
 
     let taken = ring.room();
-    places.into_iter().map(|place| Area::frame(place, half).inside(ring.plan.size)).find(|area| taken.gap(area) >= 0.0)
+    let near = places.map(|place| Area::frame(place, half).inside(ring.plan.size));
+    near.into_iter().chain(ring.corners(half)).find(|area| taken.gap(area) >= 0.0)
 }
