@@ -23,9 +23,9 @@ const choice = (page, name) => page.locator(".quiz").getByRole("button", { name 
 
 /** Opens a question without a reload. */
 async function go(page, question) {
-  const old = await page.locator(".quiz").textContent();
+  const old = await summary(page);
   await page.evaluate((hash) => (location.hash = hash), `#practice=2.${question}`);
-  await eventually(question, async () => (await page.locator(".quiz").textContent()) !== old);
+  await eventually(question, async () => (await summary(page)) !== old);
 }
 
 /** Returns the picture in the form of `version-2.txt`, which the native tests compare. */

@@ -49,7 +49,7 @@ struct Stage {
 impl Stage {
     /// Returns the stage of a question without logs, which [`is_text_only`] recognizes.
     fn empty() -> Self {
-        Self { world: json!({ "servers": 1 }), broken: Value::Null, steps: Vec::new() }
+        Self { world: json!({ "servers": 1, "initial": [] }), broken: Value::Null, steps: Vec::new() }
     }
 
     fn of(scenario: &Scenario) -> Self {
