@@ -130,7 +130,7 @@ for (const [width, height] of [[1280, 720], [390, 844]]) {
   test(`a second click on Next gives no answer, with ${width}×${height}`, async (t) => {
     const covers = (a, b) => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
     // The beats before each question, and the end of an exercise before the next one.
-    for (const suffix of ["#lesson=1&step=7", "#lesson=4&step=2", "#lesson=9&beat=1", "#lesson=17&beat=3"]) {
+    for (const suffix of ["#lesson=1&step=7", "#lesson=4&step=2", "#lesson=9&step=2", "#lesson=17&beat=3"]) {
       const { page, person, problems } = await meet(visit, t, suffix, { size: { width, height }, ...STILL });
       const next = person.page.getByRole("button", { name: /^Next/ });
       const place = await next.boundingBox();
