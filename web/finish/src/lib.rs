@@ -9,6 +9,7 @@ mod offline;
 mod place;
 mod readers;
 mod store;
+mod tour;
 
 use std::path::Path;
 use std::{fs, io};
@@ -19,7 +20,8 @@ pub use library::list;
 pub const TARGET: &str = "wasm32-unknown-unknown";
 
 /// The folders of `static` that the page loads on demand.
-const FOLDERS: [&str; 8] = ["attacks", "icons", "lectures", "lessons", "mistakes", "outages", "scenarios", "tour"];
+const FOLDERS: [&str; 9] =
+    ["attacks", "icons", "lectures", "lessons", "mistakes", "outages", "rules", "scenarios", "tour"];
 /// The crates of the wasm modules in the npm package.
 const PACKAGE_MODULES: [&str; 4] = ["raftarium-js", "raftarium-node-js", "raftarium-explain-js", "raftarium-check-js"];
 const OTHER_NOTICES: &str =
@@ -49,6 +51,7 @@ pub fn finish(folder: &Path, profile: Profile) -> io::Result<()> {
     readers::move_readers(folder)?;
     store::add_store(folder)?;
     library::add_lists(folder, &address)?;
+    tour::add_first_screens(folder)?;
     address::add_to_pages(folder, &address)?;
 
     // A published site also offers the modules of the npm package.
