@@ -1,4 +1,4 @@
-// The sheet of rules: it fills with the won attacks, prints on one page, and leads on.
+// The sheet of rules: it has all rules, marks the won attacks, prints on one page, and leads on.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -19,20 +19,18 @@ async function openSheet(won) {
   const progress = won.map((number) => `${number}-attack=2`).join(" ");
   await opened.page.evaluate((text) => localStorage.setItem("raftarium-course", text), progress);
   await opened.page.reload();
-  await pictures(opened.page).nth(won.length - 1).waitFor();
+  await pictures(opened.page).first().waitFor();
   return opened;
 }
 
-test("a won rule has its words and its picture, and another one leads to its attack", async () => {
+test("all rules are shown, a won attack is marked, and another rule leads to its attack", async () => {
   const { page, problems } = await openSheet([1, 4]);
   const rules = page.getByRole("main").getByRole("listitem");
   await page.getByText("You made Raft lie in 2 of 9 attacks, with 4 moves.").waitFor();
-  assert.match(await rules.nth(3).innerText(), /^4\s+Vote only for.*The election restriction\s+§5\.4\.1/s);
+  assert.equal(await pictures(page).count(), 14);
+  assert.match(await rules.filter({ hasText: "The election restriction" }).innerText(), /§5\.4\.1.*You won attack 4/s);
+  for (const name of ["One vote per term", "Saving the term and the vote"]) await page.getByRole("heading", { name }).waitFor();
   assert.equal(await page.getByRole("button", { name: /^Play attack/ }).count(), 7);
-
-  await button(page, "Show all rules").click();
-  await pictures(page).nth(8).waitFor();
-  await button(page, "Show only my rules").click();
 
   await button(page, "Play attack 2").click();
   await page.getByRole("region", { name: "Attack", exact: true }).waitFor();
@@ -41,14 +39,8 @@ test("a won rule has its words and its picture, and another one leads to its att
   await page.close();
 });
 
-test("the full sheet has nine true comparisons, fits a phone and one page of paper, and works offline", async () => {
+test("the sheet fits a phone and one page of paper, and works offline", async () => {
   const { page, problems } = await openSheet([1, 2, 3, 4, 5, 6, 7, 8, 9]);
-  const holds = { "<": (a, b) => a < b, ">": (a, b) => a > b, "=": (a, b) => a === b, "≠": (a, b) => a !== b };
-  for (const picture of await pictures(page).all()) {
-    const [left, sign, right] = await picture.locator(".weights b").allInnerTexts();
-    const [a, b] = [left, right].map((text) => Number(/\d+/.exec(text)[0]));
-    assert.ok(holds[sign](a, b), `${left} ${sign} ${right}`);
-  }
   assert.equal(await page.getByRole("link", { name: "Build your own Raft" }).getAttribute("href"), "build/");
 
   for (const format of ["A4", "Letter"]) {
@@ -56,12 +48,14 @@ test("the full sheet has nine true comparisons, fits a phone and one page of pap
     assert.equal(pdf.match(/\/Type \/Page\b/g).length, 1, format);
   }
 
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 360, height: 640 });
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+  const tooWide = (all) => all.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.textContent);
+  assert.deepEqual(await pictures(page).evaluateAll(tooWide), []);
 
   await page.waitForFunction(() => navigator.serviceWorker.controller);
   await visit.stopHost();
   await page.reload();
-  await pictures(page).nth(8).waitFor();
+  await pictures(page).nth(13).waitFor();
   assert.deepEqual(problems, []);
 });

@@ -1,26 +1,39 @@
-//! The sheet of rules. Each won attack adds its rule, and the full sheet is the ending of the attacks.
+//! The rule sheet: all safety rules of Figure 2, and the two further rules that attacks remove.
 //!
-//! The words of a rule come from the file of its level, and its picture from the decision of the level's solution.
+//! Students print this page, and a part of the rules would not be safe. So the sheet always shows every rule, and the
+//! progress only marks the attacks that are won. `file` has the words and the examples, and `rule` draws one card.
 
+mod file;
 mod rule;
+#[cfg(test)]
+mod tests;
 
 use std::rc::Rc;
 
+use raftarium_sim::notation::Picture;
 use yew::prelude::*;
 
-use self::rule::Rule;
-use crate::browser::{focus, location, window};
+use self::file::Topic;
+use crate::browser::{fetch, focus, location, window};
 use crate::common::header::{Tab, places, to_build};
-use crate::common::library::dialog::use_list;
-use crate::common::library::shelf::{Card, Cards};
 use crate::common::share::{copy_score, with_local_warning};
 use crate::facts::progress::{LESSONS, Progress};
-use crate::state::{About, Dispatch, Notice, Page, PlaceAction, Shelf, State, on, use_dispatch};
+use crate::picture::logs::legend;
+use crate::state::{About, Dispatch, Notice, Page, PlaceAction, State, on, use_dispatch};
 use crate::widgets::count;
 
 const TITLE: &str = "sheet-title";
-/// The number of rules. The last attack has all of them on.
-const RULES: u32 = LESSONS - 1;
+/// The number of attacks that can be won. The last attack has all rules on.
+const ATTACKS: u32 = LESSONS - 1;
+
+const PURPOSE: &str = "These are the safety rules from Figure 2 of the Raft paper. Together, they ensure that a \
+    committed entry is never lost or changed. To make progress, Raft also needs heartbeats, election timeouts and retries.";
+
+enum Content {
+    Loading,
+    Missing,
+    Loaded(Vec<Topic>),
+}
 
 #[derive(Properties, PartialEq)]
 struct Props {
@@ -36,21 +49,15 @@ pub(crate) fn page(state: &State) -> Html {
 #[component]
 fn Sheet(Props { progress, notice }: &Props) -> Html {
     let dispatch = &use_dispatch();
-    let attacks = use_list(Shelf::Attacks);
     use_effect_with((), |()| focus(TITLE));
 
-    let shows_all = use_state(|| false);
+    let content = use_state(|| Content::Loading);
+    let setter = content.setter();
+    use_effect_with((), move |()| load(setter));
+
     let score = Score::of(progress);
-    let toggle = {
-        let shows_all = shows_all.clone();
-        Callback::from(move |_| shows_all.set(!*shows_all))
-    };
-    let [build, go_on] = if score.won == RULES { ["button primary", "button"] } else { ["button", "button primary"] };
+    let [build, go_on] = if score.won == ATTACKS { ["button primary", "button"] } else { ["button", "button primary"] };
     let to_map = on(dispatch, PlaceAction::ShowPage(Some(Page::Map)));
-    let rule = |(number, card): (u32, &Card)| {
-        let is_shown = *shows_all || progress.has_attack(number);
-        html! { <Rule key={number} {number} card={card.clone()} {is_shown} /> }
-    };
 
     html! {
         <>
@@ -59,14 +66,10 @@ fn Sheet(Props { progress, notice }: &Props) -> Html {
                 <div class="sheet-head">
                     <div>
                         <h2 id={TITLE} tabindex="-1">{ "The rules of Raft" }</h2>
-                        <p>{ score.summary() }</p>
+                        <p>{ PURPOSE }</p>
+                        <p class="sheet-score">{ score.summary() }</p>
                     </div>
                     <div class="sheet-tools">
-                        if score.won < RULES {
-                            <button type="button" class="button" onclick={toggle}>
-                                { if *shows_all { "Show only my rules" } else { "Show all rules" } }
-                            </button>
-                        }
                         <button type="button" class="button" onclick={|_| _ = window().print()}>{ "Print" }</button>
                         if score.won > 0 {
                             { score.share_button(dispatch) }
@@ -78,14 +81,17 @@ fn Sheet(Props { progress, notice }: &Props) -> Html {
                         { &notice.text }
                     </p>
                 }
-                { match &*attacks {
-                    Ok(Cards { cards, .. }) => html! {
-                        <ol class="sheet-rules">{ for (1..=RULES).zip(cards).map(rule) }</ol>
+                { match &*content {
+                    Content::Loading => html! { <div aria-busy="true" /> },
+                    Content::Missing => html! {
+                        <p class="notice wrong" role="alert">
+                            { "The rules could not be loaded. Check your connection, and reload the page." }
+                        </p>
                     },
-                    Err(failure) => html! { <p class="notice wrong" role="alert">{ failure }</p> },
+                    Content::Loaded(topics) => all_rules(dispatch, topics, progress),
                 } }
                 <div class="sheet-foot">
-                    <p>{ "Can you keep all nine rules? Write your own Raft, and watch the simulator attack it." }</p>
+                    <p>{ "Can you keep all these rules? Write your own Raft, and watch the simulator attack it." }</p>
                     <p class="on-paper" translate="no">{ with_local_warning(&location::for_others("")) }</p>
                     <div class="sheet-tools">
                         { to_build(Some(build), "Build your own Raft") }
@@ -95,6 +101,26 @@ fn Sheet(Props { progress, notice }: &Props) -> Html {
             </main>
         </>
     }
+}
+
+fn load(content: UseStateSetter<Content>) {
+    fetch::text(file::PATH, move |text| {
+        let topics = text.as_deref().and_then(file::read);
+        content.set(topics.map_or(Content::Missing, Content::Loaded));
+    });
+}
+
+/// Returns the legend of the pictures, and a section for each topic.
+fn all_rules(dispatch: &Dispatch, topics: &[Topic], progress: &Progress) -> Html {
+    let rules = topics.iter().flat_map(|topic| &topic.rules);
+    let pictures = Vec::from_iter(rules.map(|rule| Picture::clone(&rule.picture)));
+
+    let mut parts = vec![legend(&Picture::legend_of_all(&pictures))];
+    for topic in topics {
+        let cards = topic.rules.iter().map(|rule| rule::card(dispatch, rule, progress));
+        parts.push(html! { <section><h3>{ &topic.title }</h3><ul class="sheet-rules">{ for cards }</ul></section> });
+    }
+    parts.into_iter().collect()
 }
 
 /// The won attacks, and the sum of their moves.
@@ -107,7 +133,7 @@ struct Score {
 
 impl Score {
     fn of(progress: &Progress) -> Self {
-        let moves = || (1..=RULES).filter_map(|number| progress.moves_in(number));
+        let moves = || (1..=ATTACKS).filter_map(|number| progress.moves_in(number));
         Self {
             won: moves().map(|_| 1).sum(),
             moves: moves().sum::<usize>() as u64,
@@ -117,13 +143,12 @@ impl Score {
 
     /// Returns a text such as `7 of 9 attacks, with 13 moves`.
     fn text(&self) -> String {
-        format!("{} of {RULES} attacks, with {}", self.won, count(self.moves, "move", "moves"))
+        format!("{} of {ATTACKS} attacks, with {}", self.won, count(self.moves, "move", "moves"))
     }
 
     fn summary(&self) -> String {
         let score = match self.won {
-            0 => "Each attack removes one rule. Without that rule, Raft breaks its promise.".to_owned(),
-            RULES => format!("You made Raft lie in {}. Together, these rules keep its promise.", self.text()),
+            0 => "Each attack removes one rule, and lets you see what goes wrong without it.".to_owned(),
             _ => format!("You made Raft lie in {}. Each attack needed a missing rule.", self.text()),
         };
         if self.has_held { format!("{score} With all rules on, it never lied.") } else { score }
