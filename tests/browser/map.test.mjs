@@ -33,9 +33,24 @@ test("the map shows the path, the minutes and the place, and leads back to that 
   assert.deepEqual(problems, []);
 });
 
+test("the tour comes first, and the map remembers its chapter", async (t) => {
+  const { page, person, problems } = await meet(visit, t, "#learn");
+  assert.match(await page.locator(".station").first().textContent(), /^Raft in ten minutes Start here/);
+
+  await person.button("Take the tour").click();
+  await person.button("Log replication").click();
+  await person.button("Leave the tour").click();
+  await here(page).getByText("chapter 3 of 5").waitFor();
+
+  await page.reload();
+  await person.button("Continue the tour").click();
+  await page.locator('.tour[data-screen="replication"]').waitFor();
+  assert.deepEqual(problems, []);
+});
+
 test("the map leads to an attack and to the library by keyboard", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#learn");
-  await here(page).getByText("Make it lie").waitFor();
+  await page.getByText("Make it lie").waitFor();
 
   await person.button("Scenarios").press("Enter");
   await page.getByRole("option", { name: /Figure 8/ }).first().waitFor();

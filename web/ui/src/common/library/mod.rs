@@ -2,4 +2,4 @@
 
 pub(crate) mod dialog;
 pub(crate) mod shelf;
-mod tour;
+pub(crate) mod tour;

@@ -22,7 +22,8 @@ pub(super) fn open_tour(wanted: Rc<Wanted>, current: Weak<()>, dispatch: Dispatc
     });
 }
 
-async fn load(wanted: &Wanted) -> Result<Taught, String> {
+/// Returns the tour at the wanted screen, or a sentence that names the missing file.
+pub(crate) async fn load(wanted: &Wanted) -> Result<Taught, String> {
     let lesson = request(LESSON);
     let plan = request(PLAN).await?;
 

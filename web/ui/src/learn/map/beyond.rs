@@ -15,13 +15,13 @@ impl Course<'_> {
     pub(super) fn beyond(&self) -> Html {
         // The last attack has no rule of its own.
         let won = (1..LESSONS).filter(|number| self.progress.has_attack(*number)).count();
-        let rules = format!("{won} of {} won. The sheet prints on one page.", LESSONS - 1);
+        let rules = format!("One page to print. {won} of {} attacks won.", LESSONS - 1);
 
         html! {
             <div class="beyond">
                 <section aria-labelledby="map-test">
                     <h3 id="map-test">{ "Along the way" }</h3>
-                    { self.goal("Your rules", rules, PlaceAction::ShowPage(Some(Page::Sheet)).into()) }
+                    { self.goal("The rules of Raft", rules, PlaceAction::ShowPage(Some(Page::Sheet)).into()) }
                     { self.goal("Practice", format!("Fresh logs, {QUESTION_MINUTES} min for each question."), PracticeAction::Start.into()) }
                     { self.exam() }
                     <p>

@@ -1,7 +1,8 @@
-//! The map of "Learn": the path through the course, the place of the learner, and the minutes of each part.
+//! The map of "Learn": the tour, the ten parts after it, the place of the learner, and the minutes of each part.
 
 mod beyond;
 mod path;
+mod tour;
 
 use std::rc::Rc;
 
@@ -11,7 +12,6 @@ use crate::browser::focus;
 use crate::common::header::{Tab, places};
 use crate::common::library::dialog::use_list;
 use crate::common::library::shelf::Card;
-use crate::facts::path::Station;
 use crate::facts::progress::Progress;
 use crate::state::{Dispatch, Notice, PlaceAction, Shelf, State, use_dispatch};
 
@@ -63,24 +63,12 @@ fn Map(Props { progress, notice }: &Props) -> Html {
                     <p class="notice wrong" role="alert">{ failure }</p>
                 }
                 <div class="welcome">
-                    <div><h2 id={TITLE} tabindex="-1">{ "Learn Raft" }</h2><p>{ summary(progress) }</p></div>
+                    <h2 id={TITLE} tabindex="-1">{ "Learn Raft" }</h2>
                     { course.go_on() }
                 </div>
-                { course.path() }
+                <div class="levels">{ course.tour() }{ course.path() }</div>
                 { course.beyond() }
             </main>
         </>
-    }
-}
-
-fn summary(progress: &Progress) -> String {
-    let all: u32 = Station::all().map(Station::minutes).sum();
-    let left: u32 = Station::all().filter(|station| !station.is_done(progress)).map(Station::minutes).sum();
-    match left {
-        0 => "You have finished all ten parts. Now test yourself.".to_owned(),
-        _ if left == all => {
-            format!("Ten parts, about {all} minutes. In each, you break a rule, and then learn why it exists.")
-        }
-        _ => format!("About {left} of {all} minutes are left. Take the parts in any order."),
     }
 }

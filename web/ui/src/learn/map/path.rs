@@ -4,15 +4,16 @@ use yew::prelude::*;
 
 use crate::common::library::shelf::Card;
 use crate::facts::path::Station;
-use crate::facts::progress::LESSONS;
-use crate::learn::map::Course;
+use crate::facts::progress::{LESSONS, Progress};
+use crate::learn::map::{Course, tour};
 use crate::state::{Action, OpenAction, PlaceAction, PracticeAction, Shelf, Wanted, latest, on};
 
 impl Course<'_> {
     /// Returns the button that continues the course.
     pub(super) fn go_on(&self) -> Html {
         let (words, action) = match Station::next(self.progress) {
-            Some(Station::Attack(1)) => ("Start with attack 1".to_owned(), self.open(Station::Attack(1))),
+            _ if tour::stopped_at(self.progress).is_some() => ("Continue the tour".to_owned(), self.open_tour()),
+            _ if tour::is_next(self.progress) => ("Take the tour".to_owned(), self.open_tour()),
             Some(next @ Station::Attack(number)) => (format!("Continue with attack {number}"), self.open(next)),
             Some(next @ Station::Lesson(number)) => (format!("Continue with lesson {number}"), self.open(next)),
             None => ("Practise".to_owned(), PracticeAction::Start.into()),
@@ -21,7 +22,7 @@ impl Course<'_> {
     }
 
     pub(super) fn path(&self) -> Html {
-        let next = Station::next(self.progress);
+        let next = if tour::is_next(self.progress) { None } else { Station::next(self.progress) };
         let part = |number: u32| {
             let stations = [Station::Attack(number), Station::Lesson(number)];
             let is_done = stations.iter().all(|station| station.is_done(self.progress));
@@ -36,7 +37,9 @@ impl Course<'_> {
 
         html! {
             <section class="path" aria-label="The path">
-                <p aria-hidden="true"><span /><span>{ "Attack" }</span><span>{ "Lesson and task" }</span></p>
+                <h3>{ "Then, Raft in depth" }</h3>
+                <p class="extent">{ summary(self.progress) }</p>
+                <p class="column-names" aria-hidden="true"><span /><span>{ "Attack" }</span><span>{ "Lesson and task" }</span></p>
                 <ol>{ for (1..=LESSONS).map(part) }</ol>
             </section>
         }
@@ -79,5 +82,19 @@ impl Course<'_> {
             }
         };
         wanted.map_or(PlaceAction::ShowPage(None).into(), |wanted| OpenAction::Want(wanted).into())
+    }
+}
+
+fn summary(progress: &Progress) -> String {
+    let all: u32 = Station::all().map(Station::minutes).sum();
+    let left: u32 = Station::all().filter(|station| !station.is_done(progress)).map(Station::minutes).sum();
+    match left {
+        0 => "You have finished all ten parts. Now test yourself.".to_owned(),
+        _ if left == all => {
+            format!(
+                "The ten parts take about {all} minutes. In each part, you attack a cluster, and then take a lesson."
+            )
+        }
+        _ => format!("About {left} of {all} minutes are left. Take the parts in any order."),
     }
 }
