@@ -187,7 +187,7 @@ test("the first moves of newcomers win or teach, and the next visit continues", 
   const { page, person, problems } = await meet(visit, t, "", { wishes: { first: true } });
   await person.server("S3").click();
   await panel(page).getByText("S1 leads 4 of 5 members. That is still a majority.").waitFor();
-  await person.button("I'd rather read").waitFor();
+  await page.getByRole("link", { name: "Take the tour" }).waitFor();
   const { x, y } = await person.place("S1");
   await page.mouse.move(x + 75, y);
   await page.mouse.down();
@@ -204,10 +204,10 @@ test("the first moves of newcomers win or teach, and the next visit continues", 
   assert.deepEqual(problems, []);
 });
 
-test("people can read first", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "", { wishes: { first: true } });
-  await person.button("I'd rather read").click();
-  await page.getByText("One server is not enough").waitFor();
+test("people can take the tour first", async (t) => {
+  const { page, problems } = await meet(visit, t, "", { wishes: { first: true } });
+  await page.getByRole("link", { name: "Take the tour" }).click();
+  await page.getByRole("heading", { name: "Raft in ten minutes" }).waitFor();
   assert.deepEqual(problems, []);
 });
 

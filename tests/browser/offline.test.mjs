@@ -68,7 +68,7 @@ test("an automated browser sees the start screen like anybody, and all files com
   });
   const response = await page.goto(visit.url, { waitUntil: "networkidle" });
   assert.equal(await page.evaluate(() => navigator.webdriver), true);
-  await page.getByRole("button", { name: "I'd rather read", exact: true }).waitFor();
+  await page.getByRole("button", { name: "Open the lab", exact: true }).waitFor();
   assert.equal(await page.title(), "Raftarium");
   assert.deepEqual([...problems, ...elsewhere], []);
   const html = await response.text();
@@ -120,10 +120,11 @@ test("visitors with a link or an earlier run never see another run first", async
 
 test("a click before the program has started takes effect afterwards", async () => {
   const { page, release } = await held();
-  await page.getByRole("button", { name: "I'd rather read", exact: true }).click();
-  assert.equal(await page.getByText("One server is not enough").count(), 0);
+  await page.getByRole("button", { name: "Open the lab", exact: true }).click();
+  const write = page.getByRole("button", { name: "Write", exact: true });
+  assert.equal(await write.count(), 0);
   release();
-  await page.getByText("One server is not enough").waitFor();
+  await write.waitFor();
   await page.close();
 });
 
@@ -145,6 +146,9 @@ test("after one visit, the whole page works offline", async () => {
     const known = new Set(await addresses(page));
     assert.deepEqual(missing.filter((file) => !known.has(visit.url + file)), [], "every file is stored");
     assert.ok(known.has(visit.url), "the page is stored");
+
+    await page.evaluate(() => (location.hash = "#tour&lang=zh-Hans"));
+    await page.locator('.tour[lang="zh-Hans"] [data-server]').first().waitFor();
     assert.deepEqual(problems, []);
   } finally {
     await visit.context.setOffline(false);

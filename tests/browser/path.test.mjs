@@ -37,7 +37,7 @@ test("a lesson leads to a task on a running cluster, and from there to the next 
 
 /** The address of each place, and a text that it shows. */
 const PLACES = {
-  "the first screen": ["", "I'd rather read"],
+  "the first screen": ["", "Open the lab"],
   "an attack": ["#attack=10", "Attack 10 of 10"],
   "a lesson": ["#lesson=4&step=3", "Which server can safely become the leader?"],
   "an exercise": ["#lesson=16", "Nobody can win"],

@@ -17,11 +17,11 @@ describe("in WebKit", { skip: !process.env.CI && lacksWebKit }, () => {
   });
   after(() => Promise.all([browser?.close(), host?.close()]));
 
-  test("Learn: the first attack runs, and leads to the first lesson", async () => {
+  test("Learn: the first attack runs, and leads to the tour", async () => {
     await browser.open(host.url);
     await eventually("the clock runs", () => browser.evaluate(() => Number(document.querySelector("main")?.dataset.now) > 100_000));
-    await browser.click("I'd rather read");
-    await browser.shows("One server is not enough");
+    await browser.click("Take the tour");
+    await browser.shows("Raft in ten minutes");
   });
 
   test("Lab: the cluster elects a leader, and commits a write", async () => {

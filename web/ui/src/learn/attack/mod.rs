@@ -9,6 +9,7 @@ pub(crate) mod keys;
 mod outcome;
 mod panel;
 mod picker;
+mod swap;
 mod tools;
 
 use std::rc::Rc;
@@ -22,6 +23,7 @@ use crate::facts::progress::LESSONS;
 use crate::learn::attack::decision::DecisionPicture;
 use crate::learn::attack::evidence::Evidence;
 use crate::learn::attack::panel::AttackPanel;
+use crate::learn::attack::swap::Swap;
 use crate::picture::ring::Line;
 use crate::state::learn::attack::{Attack, AttackAction, Stage, Topic};
 use crate::state::{Dispatch, PlaceAction, Pointed, Selection, Side, State, use_dispatch};
@@ -79,6 +81,9 @@ pub(crate) fn clusters(state: &State, attack: &Attack) -> Html {
                     has_hand={attack.is_first_look()}
                     {line}
                 />
+                if !attack.is_first_look() {
+                    <Swap />
+                }
             }
             <Evidence attack={attack.clone()} view={Rc::clone(&state.run.view)} />
         </>

@@ -4,26 +4,26 @@ use raftarium_sim::View;
 use raftarium_sim::levels::Move;
 use yew::prelude::*;
 
+use crate::common::header::to_lab;
 use crate::common::words::{coloured, with_names};
 use crate::learn::attack::panel::{Props, button, news_line, pause, ploy, skip};
 use crate::learn::attack::picker::Tool;
 use crate::picture::steps::Weight;
 use crate::state::learn::attack::news::News;
 use crate::state::learn::attack::{Attack, AttackAction, Prey};
-use crate::state::learn::lesson::Turn;
-use crate::state::{Dispatch, PlaceAction, on};
+use crate::state::{Dispatch, on};
 use crate::widgets::{count, keyed};
 
 pub(super) fn task(attack: &Attack, view: &View, news: Option<&News>) -> Html {
-    let is_down = view.servers.iter().any(|server| server.role.is_none());
+    let has_crashed_server = view.servers.iter().any(|server| server.role.is_none());
     let hints = attack.level.hints.iter().take(attack.hints);
-    let promise = "Raft keeps copies of data equal while machines crash. Its promise: a confirmed write is never lost.";
+    let promise = "Raft keeps the same data on several servers. It promises that a confirmed write is never lost.";
 
     html! {
         <>
             if attack.is_first_level() {
                 <h2>{ "Five servers, one promise." }<br />{ "Can you make them lie?" }</h2>
-                <p class="task">{ promise }</p>
+                <p class="task promise">{ promise }</p>
             } else {
                 <h2 class="title">{ &attack.level.title }</h2>
                 if let Some(off) = &attack.level.off {
@@ -32,7 +32,7 @@ pub(super) fn task(attack: &Attack, view: &View, news: Option<&News>) -> Html {
             }
             <p class="task">
                 { coloured(&attack.level.task, view) }
-                if is_down {
+                if has_crashed_server {
                     { " Click a crashed server to restart it." }
                 }
             </p>
@@ -52,10 +52,9 @@ pub(super) fn tools(
     news: Option<&News>,
 ) -> Html {
     let Props { attack, view, .. } = props;
-    let read = || button(dispatch, "I'd rather read", PlaceAction::Learn(Turn::Start).into(), Weight::Plain);
     // The first move needs no tool: a line, a click or the key Enter on a server cuts the network.
     if attack.welcomes {
-        return keyed([pause(dispatch, props), hint(dispatch, attack), read()]);
+        return keyed([pause(dispatch, props), hint(dispatch, attack), other_ways(dispatch)]);
     }
 
     let (all, left) = (attack.level.tools, attack.tools());
@@ -96,7 +95,7 @@ pub(super) fn tools(
             </button>
             { hint(dispatch, attack) }
             if attack.is_first_level() {
-                { read() }
+                { to_tour() }
             } else if let Some(fewest) = attack.fewest() {
                 <p key="best" class="best">{ format!("Shortest attack: {}", count(fewest as u64, "move", "moves")) }</p>
             } else {
@@ -104,6 +103,23 @@ pub(super) fn tools(
             }
         </>
     }
+}
+
+/// Offers the tour and the lab to a first visitor who doesn't want to start with an attack.
+fn other_ways(dispatch: &Dispatch) -> Html {
+    let dispatch = dispatch.clone();
+    html! {
+        <div key="other-ways" class="other-ways">
+            <p>{ "New to Raft? The tour explains it in ten minutes." }</p>
+            { to_tour() }
+            <button type="button" class="button" onclick={move |_| to_lab(&dispatch)}>{ "Open the lab" }</button>
+        </div>
+    }
+}
+
+/// Returns a link, which unlike a button also works before the program has arrived.
+fn to_tour() -> Html {
+    html! { <a key="tour" class="button to-tour" href="#tour">{ "Take the tour" }</a> }
 }
 
 fn label(name: &'static str, left: Option<u32>) -> Html {

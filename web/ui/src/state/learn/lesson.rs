@@ -97,8 +97,6 @@ pub(crate) struct Feedback {
 /// The decisions of a student.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Turn {
-    /// Starts with the first lesson.
-    Start,
     /// Goes on. A lesson of the course ends with its attack.
     Next,
     /// Goes to the next lesson, without the attack.

@@ -50,7 +50,7 @@ impl State {
             (Turn::Lab, _) => self.leave_course(taught.as_ref()),
             (Turn::Task, Some(taught)) => self.begin_task(taught),
             (_, Some(taught)) => self.carry_out(taught.turn(turn, &self.run.view, &self.visitor.progress)),
-            (Turn::Start | Turn::Next, None) => self.opening.wanted = Some(Rc::new(Wanted::new(Shelf::Lessons, "1"))),
+            (Turn::Next, None) => self.opening.wanted = Some(Rc::new(Wanted::new(Shelf::Lessons, "1"))),
             (Turn::Return, None) => self.return_to_lesson(),
             (_, None) => {}
         }

@@ -48,7 +48,7 @@ impl Taught {
             Turn::Again => Some(Effect::Replay(Self { marks: Vec::new(), ..self.clone() })),
             Turn::NextMessage => self.pick(Selection::Packet(self.next_message(view)?), view, progress),
             Turn::CloseCard => self.pick(Selection::Nothing, view, progress),
-            Turn::Deeper | Turn::Start | Turn::Task | Turn::Lab | Turn::Return => None,
+            Turn::Deeper | Turn::Task | Turn::Lab | Turn::Return => None,
         }
     }
 
