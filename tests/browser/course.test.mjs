@@ -43,7 +43,8 @@ async function follow(page, { next, answer }) {
 test("the course continues at its last beat", async (t) => {
   const { page, person, problems } = await meet(visit, t, "", { wishes: { first: true }, ...STILL });
   await person.button("Play").waitFor();
-  await person.button("I'd rather read").click();
+  await person.goTo("Learn");
+  await person.button(/^Lesson 1:/).click();
   await page.getByText("One server is not enough").waitFor();
   await person.button("Next").click();
   await eventually("the address names the beat", async () => (await hash(page)) === "#lesson=01-one-server-is-not-enough&step=2");
