@@ -95,7 +95,7 @@ test(`three tabs with reloads lose no work (RAFTARIUM_SEED=${SEED})`, async (t) 
   for (const tab of tabs) {
     await tab.showMap();
     await tab.sees("10 of 12 exercises are left");
-    await tab.sees("1 of 9 won");
+    await tab.sees("1 of 9 attacks won");
     assert.deepEqual(tab.problems, []);
   }
 });
