@@ -212,9 +212,7 @@ test("the picture gives no answer away, and calls two leaders of one term alike"
   await answers(page).first().click();
   await eventually("the clients are back", async () => (await person.ring.textContent()).includes("✓"));
 
-  await page.goto(`${visit.url}#lesson=9&beat=2`);
-  await person.button("Yes").click();
-  for (const key of ["PageDown", "PageDown"]) await page.keyboard.press(key);
+  await page.goto(`${visit.url}#lesson=9&step=8`);
   await panel(page).getByText("Two leaders of the same term").waitFor();
   assert.deepEqual(await person.logGrid.getByRole("rowheader").getByText(/leader/).allTextContents(), ["leader", "leader"]);
   assert.deepEqual(problems, []);
@@ -233,10 +231,14 @@ test("the course leads to the map and the practice, and the search finds its wor
   await page.goto(`${visit.url}#seed=42`);
   await person.button("Write").waitFor();
   await page.keyboard.press("/");
-  for (const word of ["liveness", "safety", "glossary"]) {
-    await page.getByRole("dialog").getByRole("combobox").fill(word);
+  const search = page.getByRole("dialog").getByRole("combobox");
+  for (const word of ["liveness", "safety", "leader election"]) {
+    await search.fill(word);
     await page.getByRole("option", { name: /Choosing a leader/ }).waitFor();
   }
+  await search.fill("glossary");
+  await page.getByRole("option", { name: /remote procedure call/ }).click();
+  await eventually("the definition leads to its lesson", async () => (await hash(page)).startsWith("#lesson=02-"));
   assert.deepEqual(problems, []);
 });
 
@@ -317,7 +319,7 @@ test("a clicker works in the lab, too", async (t) => {
 
 for (const [width, height] of [[640, 400], [800, 580], [960, 540]]) {
   test(`an embedded lesson and an embedded run fit into ${width}×${height}`, async (t) => {
-    for (const suffix of ["?view=embed#lesson=6&beat=5", "?view=embed#seed=42&at=1000"]) {
+    for (const suffix of ["?view=embed#lesson=6&step=9", "?view=embed#seed=42&at=1000"]) {
       const { page, person, problems } = await meet(visit, t, suffix, { size: { width, height }, ...STILL });
       for (const thing of [person.ring, person.logGrid]) {
         const box = await thing.boundingBox();

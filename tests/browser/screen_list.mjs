@@ -151,7 +151,7 @@ export const SCREENS = {
   attack: ATTACKS["attack-06"],
   torn: ATTACKS["torn-04"],
   held: ATTACKS["held-04"],
-  beat: ["#lesson=6&beat=9", (person) => person.button("Next").waitFor(), STILL],
+  beat: ["#lesson=6&step=15", (person) => person.button("Next").waitFor(), STILL],
   question: ["#lesson=4&beat=3", (person) => person.button("S4").waitFor()],
   exam: ["#lesson=12", (person) => person.button("Entry 2").waitFor()],
   again: ["", (person) => person.button("Continue last run").waitFor(), { last: "#seed=7&servers=3&at=600" }],

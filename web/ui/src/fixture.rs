@@ -8,6 +8,7 @@ use raftarium_sim::{ClientId, Command, Op, Setup, Timeline, View};
 use yew::LocalServerRenderer;
 use yew::prelude::*;
 
+use crate::facts::glossary::Glossary;
 use crate::learn::attack::{attack_panel, clusters};
 
 use crate::state::address::{self, Address, Asked};
@@ -22,6 +23,12 @@ pub(crate) fn timeline(servers: u32) -> Timeline {
 /// Returns the first view of such a run.
 pub(crate) fn view(servers: u32) -> View {
     timeline(servers).view()
+}
+
+/// Returns the English definitions, as the page fetches them.
+pub(crate) fn glossary() -> Glossary {
+    let files = [include_str!("../../../static/tour/en.json"), include_str!("../../../static/glossary.json")];
+    crate::common::glossary::merge(files.map(Some)).expect("both files have terms")
 }
 
 /// Returns such a run after one second. It has a leader by then.

@@ -59,7 +59,8 @@ fn fetch_english(listener: Listener) {
     });
 }
 
-fn merge(files: [Option<&str>; 2]) -> Option<Glossary> {
+/// Joins the terms of both files. `None` if a file is missing or unreadable.
+pub(crate) fn merge(files: [Option<&str>; 2]) -> Option<Glossary> {
     let mut all = Glossary::default();
     for file in files {
         all.terms.extend(serde_json::from_str::<Glossary>(file?).ok()?.terms);

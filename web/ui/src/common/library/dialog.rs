@@ -7,6 +7,7 @@ use raftarium_sim::levels::Level;
 use yew::prelude::*;
 
 use crate::browser::fetch;
+use crate::common::glossary::use_glossary;
 use crate::common::library::shelf::{Card, Cards};
 use crate::common::library::tour::open_tour;
 use crate::facts::route::Route;
@@ -40,8 +41,9 @@ pub(crate) fn Library(props: &Props) -> Html {
             list(shelf, move |found| cards.set(Some(found.map(Rc::new))));
         });
     }
+    let glossary = use_glossary().unwrap_or_default();
     let known = cards.as_ref().and_then(|cards| cards.as_ref().ok());
-    let found: Vec<&Card> = known.map_or_else(Vec::new, |cards| cards.found(finder.text()));
+    let found: Vec<&Card> = known.map_or_else(Vec::new, |cards| cards.found(finder.text(), &glossary));
     let count = found.len();
     let choose = {
         let (dispatch, modal, shelf) = (dispatch.clone(), modal.clone(), props.shelf);

@@ -8,6 +8,7 @@ use raftarium_sim::gallery::Gallery;
 use raftarium_sim::scenario::{Group, IndexScenario};
 use serde::Deserialize;
 
+use crate::facts::glossary::Glossary;
 use crate::facts::progress::EXAM;
 use crate::state::Shelf;
 use crate::widgets::count;
@@ -36,12 +37,19 @@ pub(crate) struct Card {
     pub(crate) more: Vec<String>,
     /// For an exercise: the number of the lesson that teaches its subject.
     pub(crate) lesson: u32,
+    /// For a lesson of the course: its own number.
+    number_in_course: Option<u32>,
 }
 
 impl Card {
     /// Returns the title without its number.
     pub(crate) fn short_title(&self) -> &str {
         &self.short_title
+    }
+
+    /// Returns the terms that this lesson introduces, as words for a search.
+    pub(crate) fn terms(&self, glossary: &Glossary) -> String {
+        self.number_in_course.map(|number| glossary.introduced_by(Some(number))).unwrap_or_default()
     }
 }
 
@@ -93,6 +101,7 @@ impl Cards {
                 look: scenario.look.clone(),
                 more: Vec::new(),
                 lesson: scenario.lesson,
+                number_in_course: (shelf == Shelf::Lessons && scenario.group == Group::Course).then_some(number),
             });
         }
         // If two scenarios have the same number, the one with the longer name is a variant, and comes second.
@@ -120,20 +129,22 @@ impl Cards {
                 look: mistake.look,
                 more: vec![format!("The rule: {}", mistake.rule), found],
                 lesson: 0,
+                number_in_course: None,
             });
         }
         cards.order_by_key(|card| card.group);
         Self { groups: vec!["Wrong or lost data".into(), "The cluster gets stuck".into()], cards }
     }
 
-    /// Returns the cards that contain every word of `text`.
-    pub(crate) fn found(&self, text: &str) -> Vec<&Card> {
+    /// Returns the cards that contain every word of `text`. A lesson also contains the terms that it introduces.
+    pub(crate) fn found(&self, text: &str, glossary: &Glossary) -> Vec<&Card> {
         let words: Vec<String> = text.split_whitespace().map(str::to_lowercase).collect();
         let fits = |card: &&Card| {
             let group = self.groups.get(card.group).map_or("", String::as_str);
             let all = [&card.title, &card.source, &card.look, &card.name].map(|part| part.to_lowercase());
             let more = card.more.iter().map(|part| part.to_lowercase());
-            let all: Vec<String> = all.into_iter().chain(more).chain([group.to_lowercase()]).collect();
+            let all: Vec<String> =
+                all.into_iter().chain(more).chain([group.to_lowercase(), card.terms(glossary)]).collect();
             words.iter().all(|word| all.iter().any(|part| part.contains(word.as_str())))
         };
         self.cards.iter().filter(fits).collect()
@@ -194,12 +205,14 @@ mod tests {
     #[test]
     fn words_find_cards() {
         let all = scenarios();
-        let names = |text| all.found(text).iter().map(|card| card.name.clone()).collect::<Vec<_>>();
+        let glossary = crate::fixture::glossary();
+        let names = |text| all.found(text, &glossary).iter().map(|card| card.name.clone()).collect::<Vec<_>>();
         assert_eq!(names("fast BACKUP"), ["07-fast-backup"]);
         assert_eq!(names("figure 8 copies"), ["08-figure-8-count-only"]);
         assert_eq!(names("").len(), all.cards.len());
         assert_eq!(names("zebra"), Vec::<String>::new());
-        assert_eq!(mistakes().found("exactly once")[0].name, "16-retry-without-session");
+        assert_eq!(mistakes().found("exactly once", &glossary)[0].name, "16-retry-without-session");
+        assert_eq!(cards(Shelf::Lessons).found("nextIndex", &glossary)[0].name, "03-copying-the-log");
     }
 
     #[test]

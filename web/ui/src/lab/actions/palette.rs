@@ -1,9 +1,10 @@
-//! The palette: one search for actions, settings, stories and views.
+//! The palette: one search for actions, settings, stories, views and definitions.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::common::glossary::use_glossary;
 use crate::common::library::dialog::list;
 use crate::common::library::shelf::Cards;
 use crate::facts::forms::Form;
@@ -32,7 +33,8 @@ pub(crate) fn Palette() -> Html {
     let lists = [use_cards(shelves[0]), use_cards(shelves[1]), use_cards(shelves[2]), use_cards(shelves[3])];
     let stories: Vec<(Shelf, &Cards)> =
         shelves.into_iter().zip(&lists).filter_map(|(shelf, cards)| Some((shelf, &**cards.as_ref()?))).collect();
-    let wish = Wish { text: finder.text(), of: of.as_deref(), stories: &stories };
+    let glossary = use_glossary().unwrap_or_default();
+    let wish = Wish { text: finder.text(), of: of.as_deref(), stories: &stories, glossary: &glossary };
     let found: Rc<[Hit]> = with_scene(&state, |scene| find(scene, wish, Subject::of(state.panels.selection))).into();
     let count = found.len();
     let at = finder.at(count);

@@ -1,4 +1,4 @@
-//! The search for actions, settings, stories and views.
+//! The search for actions, settings, stories, views and definitions.
 
 use raftarium_sim::Order;
 use raftarium_sim::core::NodeId;
@@ -6,10 +6,11 @@ use raftarium_sim::{ClientId, View};
 
 use crate::common::library::shelf::{Card, Cards};
 use crate::facts::forms::{Field, settings};
+use crate::facts::glossary::Glossary;
 use crate::lab::actions::verbs::places::{PLACES, Place};
 use crate::lab::actions::verbs::stories::other_words;
 use crate::lab::actions::verbs::verb::{Does, Group, On};
-use crate::lab::actions::verbs::{Scene, VERBS, Verb};
+use crate::lab::actions::verbs::{Scene, VERBS, Verb, terms};
 use crate::state::{Action, OpenAction, Shelf, Subject, Wanted};
 
 /// The maximum number of actions.
@@ -34,6 +35,7 @@ pub(crate) enum Kind {
     Settings,
     Views,
     Scenarios,
+    Glossary,
     Lessons,
     Mistakes,
 }
@@ -48,6 +50,7 @@ impl Kind {
             Self::Settings => "Settings",
             Self::Views => "Time and views",
             Self::Scenarios => "Scenarios",
+            Self::Glossary => "Glossary",
             Self::Lessons => "Lessons",
             Self::Mistakes => "Broken rules",
         }
@@ -96,12 +99,13 @@ pub(crate) enum Gives {
 }
 
 /// The text that a person types, and the lists that the page has fetched.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy)]
 pub(crate) struct Wish<'a> {
     pub(crate) text: &'a str,
     /// The general name of an action whose object is still open.
     pub(crate) of: Option<&'a str>,
     pub(crate) stories: &'a [(Shelf, &'a Cards)],
+    pub(crate) glossary: &'a Glossary,
 }
 
 /// Returns everything that matches every word of the text, best matches first within each group. Without any words,
@@ -113,7 +117,9 @@ pub(crate) fn find(scene: &Scene<'_>, wish: Wish<'_>, selected: Subject) -> Vec<
         found.extend(places(&words));
         if !words.is_empty() {
             found.extend(fields(scene, &words));
-            found.extend(wish.stories.iter().flat_map(|&(shelf, cards)| stories(shelf, cards, &words)));
+            found.extend(terms::definitions(wish.glossary, &words));
+            found.extend(terms::tour(wish.glossary, &words));
+            found.extend(wish.stories.iter().flat_map(|&(shelf, cards)| stories(shelf, cards, wish.glossary, &words)));
         }
     }
     let best = |kind: Kind| found.iter().filter(|(_, hit)| hit.kind == kind).map(|(score, _)| *score).min();
@@ -135,7 +141,7 @@ fn words(text: &str) -> Vec<String> {
 }
 
 /// Rates a match: 0 is best. `None` if one of the words does not match. `also` contains other words for the same thing.
-fn score(name: &str, also: &str, words: &[String]) -> Option<u32> {
+pub(super) fn score(name: &str, also: &str, words: &[String]) -> Option<u32> {
     let name = name.to_ascii_lowercase();
     let starts = |text: &str, word: &str| {
         text.split(|letter: char| !letter.is_alphanumeric()).any(|part| part.starts_with(word))
@@ -159,6 +165,11 @@ fn score(name: &str, also: &str, words: &[String]) -> Option<u32> {
 /// Makes a score comparable with others. The selected object comes first, then the cluster, then all others.
 const fn near(score: u32, distance: u32) -> u32 {
     4 * score + distance
+}
+
+/// Makes the score of a story or a definition comparable with the scores of actions.
+pub(super) fn after_actions(score: u32) -> u32 {
+    near(score, 3).max(AFTER_ACTIONS)
 }
 
 /// Returns the actions and questions. If the text names no object, an action that fits several ones appears once, and
@@ -285,16 +296,17 @@ fn fields(scene: &Scene<'_>, words: &[String]) -> Vec<(u32, Hit)> {
 }
 
 /// Returns the lessons, scenarios or broken rules.
-fn stories(shelf: Shelf, cards: &Cards, words: &[String]) -> Vec<(u32, Hit)> {
+fn stories(shelf: Shelf, cards: &Cards, glossary: &Glossary, words: &[String]) -> Vec<(u32, Hit)> {
     let hit = |card: &Card| {
         let group = cards.groups.get(card.group).map_or("", String::as_str);
         // Long texts contain many words by chance, so they count less. The titles of mistakes are whole sentences.
         let long = || score("", &format!("{} {group} {}", card.look, card.source).to_lowercase(), words);
-        let score = score(&card.title, other_words(&card.name), words).or_else(|| Some(long()? + 6))?;
+        let also = format!("{} {}", other_words(&card.name), card.terms(glossary));
+        let score = score(&card.title, &also, words).or_else(|| Some(long()? + 6))?;
         let score = if shelf == Shelf::Mistakes { score + 4 } else { score };
         let gives = Gives::Action(OpenAction::Want(Wanted::new(shelf, card.name.clone())).into());
         let (kind, name, says) = (Kind::of_shelf(shelf), card.title.clone(), card.look.clone());
-        Some((near(score, 3).max(AFTER_ACTIONS), Hit { kind, name, says, key: None, refused: false, gives }))
+        Some((after_actions(score), Hit { kind, name, says, key: None, refused: false, gives }))
     };
     let mut found: Vec<(u32, Hit)> = cards.cards.iter().filter_map(hit).collect();
     found.order_by_key(|(score, _)| *score);
@@ -320,7 +332,8 @@ mod tests {
         let view = timeline.view();
         let shelves = [Shelf::Lessons, Shelf::Scenarios, Shelf::Mistakes].map(|shelf| (shelf, cards(shelf)));
         let stories: Vec<(Shelf, &Cards)> = shelves.iter().map(|(shelf, cards)| (*shelf, cards)).collect();
-        let wish = Wish { text, of, stories: &stories };
+        let glossary = fixture::glossary();
+        let wish = Wish { text, of, stories: &stories, glossary: &glossary };
         find(&Scene::of(&view, timeline.world()), wish, selected)
     }
 
@@ -360,7 +373,10 @@ mod tests {
             ("sell tickets", "CRDT synchroniser"),
             ("security", "Security manager"),
             ("health check", "Quorum manager"),
-            ("consistency check", "Quorum manager"),
+            ("consistency check", "consistency check"),
+            ("tour", "Raft in ten minutes"),
+            ("What is Raft?", "Raft in ten minutes"),
+            ("What is a quorum?", "quorum"),
         ] {
             let found = names(text, Subject::Cluster);
             assert_eq!(found.first().map(String::as_str), Some(first), "{text}: {found:?}");
@@ -389,6 +405,7 @@ mod tests {
             ("heartbeat", "Heartbeat interval…"),
             ("dark", "Settings of this page…"),
             ("replace a dead server", "Quorum manager"),
+            ("consistency check", "Quorum manager"),
             ("whiteboard", "Whiteboard"),
             ("edit log", "Whiteboard"),
             ("manual", "Whiteboard"),
@@ -400,6 +417,58 @@ mod tests {
             let found = names(text, Subject::Cluster);
             let at = found.iter().position(|name| name == one);
             assert!(at.is_some_and(|at| at < 12), "{text} → {one}: {found:?}");
+        }
+    }
+
+    #[test]
+    fn the_usual_words_of_the_field_find_a_definition_and_a_lesson() {
+        for (text, term, lesson) in [
+            ("log replication", "log replication", "Copying the log"),
+            ("leader election", "leader election", "Choosing a leader"),
+            ("consensus", "consensus", "Raft in ten minutes"),
+            ("split brain", "split brain", "The network splits"),
+            ("node", "node", "One server is not enough"),
+            ("replicas", "replica", "One server is not enough"),
+            ("quorum", "quorum", "One server is not enough"),
+            ("RPC", "RPC", "Choosing a leader"),
+            ("failover", "failover", "Choosing a leader"),
+            ("linearizable", "linearizability", "Clients that ask twice"),
+            ("reconfiguration", "membership change", "Changing the members"),
+        ] {
+            let found = hits(text, None, Subject::Cluster);
+            assert!(found.iter().any(|hit| hit.kind == Kind::Glossary && hit.name == term), "{text}: {term}");
+            assert!(
+                found.iter().any(|hit| hit.kind == Kind::Lessons && hit.name.ends_with(lesson)),
+                "{text}: {lesson}"
+            );
+        }
+    }
+
+    #[test]
+    fn the_word_glossary_lists_every_definition() {
+        let glossary = fixture::glossary();
+        let found = hits("glossary", None, Subject::Cluster);
+
+        assert_eq!(found.len(), glossary.terms.len());
+        for (hit, term) in found.iter().zip(glossary.alphabetical()) {
+            assert!(hit.says.starts_with(&term.definition), "{}", term.name);
+        }
+    }
+
+    #[test]
+    fn a_definition_leads_to_the_lesson_that_introduces_its_term() {
+        let lessons = cards(Shelf::Lessons);
+        for (key, term) in fixture::glossary().terms {
+            let file = match term.lesson {
+                Some(number) => format!("lessons/{}", lessons.named(&number.to_string()).expect("a lesson")),
+                None => "tour/en".to_owned(),
+            };
+            let path = format!("{}/../../static/{file}.json", env!("CARGO_MANIFEST_DIR"));
+            let text = std::fs::read_to_string(path).expect("the file").to_lowercase();
+
+            let key = key.to_lowercase();
+            let is_bold = text.contains(&format!("**{key}**")) || text.contains(&format!("|{key}**"));
+            assert!(is_bold, "{file} doesn't introduce “{key}”: correct its `lesson` in glossary.json");
         }
     }
 

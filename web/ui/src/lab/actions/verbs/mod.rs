@@ -6,6 +6,7 @@ pub(crate) mod places;
 pub(crate) mod scene;
 pub(crate) mod stories;
 pub(crate) mod table;
+mod terms;
 pub(crate) mod verb;
 
 pub(crate) use crate::lab::actions::verbs::scene::Scene;

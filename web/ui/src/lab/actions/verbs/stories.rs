@@ -1,8 +1,10 @@
 //! Other words for lessons and scenarios, for the search.
 
 /// The beginning of each name, with the words. Titles and summaries need no words here.
-const WORDS: [(&str, &str); 24] = [
+const WORDS: [(&str, &str); 26] = [
+    ("02-choosing", "leader election"),
     ("02-leader-crash", "failover kill dead node down"),
+    ("03-copying", "log replication"),
     ("03-split-vote", "tie equal votes"),
     ("05-partition", "split brain two leaders netsplit minority"),
     ("05-the-network-splits", "split brain two leaders partition netsplit"),
