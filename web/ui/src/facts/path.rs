@@ -2,8 +2,8 @@
 
 use crate::facts::progress::{LESSONS, Progress};
 
-/// The minutes of each lesson. A test in `state/learning.rs` computes them from its words and its motion.
-pub(crate) const LESSON_MINUTES: [u32; LESSONS as usize] = [2, 3, 4, 3, 2, 3, 3, 3, 3, 2];
+/// The minutes of each lesson, without "Go deeper". A test in `state/learn/lesson/tests.rs` computes them.
+pub(crate) const LESSON_MINUTES: [u32; LESSONS as usize] = [4, 6, 4, 4, 3, 5, 3, 4, 4, 4];
 /// An estimate for a few tries, the damage and the decision.
 const ATTACK_MINUTES: u32 = 3;
 /// An estimate for the task after a lesson.

@@ -33,7 +33,7 @@ enum Goal {
     Stranded,
     /// A later leader has committed that write.
     Inherited,
-    /// All servers run, and have the same last entry.
+    /// All servers run, and have the same term and the same last entry.
     Agreed,
     /// A server has a higher term than the leader.
     Disturber,
@@ -317,7 +317,9 @@ impl Task {
             (Goal::Inherited, Some(leader)) => {
                 leader.term > self.term && self.stranded(view).any(|entry| entry.committed)
             }
-            (Goal::Agreed, Some(leader)) => down == 0 && view.servers.iter().all(|server| end(server) == end(leader)),
+            (Goal::Agreed, Some(leader)) => {
+                down == 0 && view.servers.iter().all(|server| server.term == leader.term && end(server) == end(leader))
+            }
             (Goal::Disturber, Some(leader)) => view.servers.iter().any(|server| server.term > leader.term),
             (Goal::Voters(count), Some(leader)) => leader.membership.voters().len() == count,
         }

@@ -14,6 +14,8 @@ use crate::state::{About, Action, Extras, Lab, PanelAction, Place, RunAction, Se
 
 /// Stories switch elections off with a timeout of at least this length.
 const NEVER: Duration = Duration::from_secs(10);
+/// In a narrower range of timeouts, other servers often time out before the first request for their vote arrives.
+const RANGE_MIN: Duration = Duration::from_millis(50);
 /// The default run has a leader at this time.
 const SETTLED: Instant = Instant::from_millis(500);
 /// This lesson introduces the no-op. The tasks of earlier lessons show none.
@@ -55,19 +57,25 @@ impl State {
         Some(Rc::new(Told { lesson: Heading { title, source }, stop: self.history.of_run(), link }))
     }
 
-    /// Ends the settings with which a story prevents elections. In the course, these include very slow links.
+    /// Ends the settings with which a story prevents elections. In the course, these include very slow links,
+    /// and timeouts that are too similar to end a split vote.
     fn allow_elections(&mut self, taught: Option<&Taught>) {
         let Settings { election_timeout_min, election_timeout_max, heartbeat_interval, .. } = Settings::default();
+        let is_course = taught.and_then(Taught::course).is_some();
         let usual = |id| {
-            let own = self.run.with_world(|world| world.settings(id).cloned());
-            let own = own.filter(|own| own.election_timeout_min >= NEVER)?;
+            let own = self.run.with_world(|world| world.settings(id).cloned())?;
+            let is_narrow = own.election_timeout_max < own.election_timeout_min + RANGE_MIN;
+            let prevents_elections = own.election_timeout_min >= NEVER || is_course && is_narrow;
+            if !prevents_elections {
+                return None;
+            }
             let settings = Box::new(Settings { election_timeout_min, election_timeout_max, heartbeat_interval, ..own });
             Some(Command::Configure { server: id, settings })
         };
         let mut commands: Vec<_> = self.run.view.servers.iter().filter_map(|server| usual(server.id)).collect();
         let links = || self.run.view.links.iter().map(|link| &link.settings).chain([&self.run.setup.link]);
         let is_too_slow = links().any(|link| link.latency_min >= election_timeout_min);
-        if is_too_slow && taught.and_then(Taught::course).is_some() {
+        if is_too_slow && is_course {
             commands.push(Command::SetAllLinks { settings: LinkSettings::default() });
         }
         for command in commands {
@@ -152,6 +160,7 @@ mod tests {
 
     #[test]
     fn a_cluster_from_any_beat_elects_and_commits() {
+        let mut stuck = Vec::new();
         for (lesson, beats) in (1..).zip(beats()) {
             for (beat, state) in beats.into_iter().enumerate() {
                 let lab = after(state, [PlaceAction::Learn(Turn::Lab).into()]);
@@ -172,9 +181,12 @@ mod tests {
                         lab = act(lab, vec![write()], 500);
                     }
                 }
-                assert!(lab.place.task().expect("a task").is_done(), "lesson {lesson}, beat {beat}");
+                if !is_done(&lab) {
+                    stuck.push(format!("lesson {lesson}, beat {beat}"));
+                }
             }
         }
+        assert!(stuck.is_empty(), "{stuck:?}");
     }
 
     /// Returns the actions for each task, in groups with time between them.

@@ -211,7 +211,7 @@ fn a_click_that_is_no_answer_opens_a_card_except_in_a_test() {
     assert_eq!(taught(&after(card, [Turn::Back])).card, Selection::Nothing);
 
     let (name, text) = files().into_iter().find(|(name, _)| name.starts_with("14-")).expect("an exercise");
-    let text = text.replace("With each entry,", "With nextIndex,").replace("It guesses", "Its nextIndex says");
+    let text = text.replace(r#""say": ""#, r#""say": "See nextIndex. "#);
     for place in [Some((Shelf::Lessons, name)), None] {
         let test = click(open_at(&text, place));
         assert!(taught(&test).card == Selection::Nothing && taught(&test).variables().is_empty());
