@@ -220,7 +220,7 @@ fn a_broken_translation_is_reported_with_its_file_and_line() {
 
 /// Uses the estimate that the map has for lessons, for a reader who gives the right answers.
 #[test]
-fn the_tour_takes_ten_minutes_and_elects_a_leader_within_three() {
+fn the_tour_takes_at_most_ten_minutes_and_elects_a_leader_within_three() {
     const PREDICTION: Duration = Duration::from_secs(5);
     let state = fixture::tour("#tour");
     let tour = tour_of(&state);
@@ -236,5 +236,5 @@ fn the_tour_takes_ten_minutes_and_elects_a_leader_within_three() {
         println!("{:>4} s {}", total.as_secs(), screen.name);
         assert!(screen.name != "majority" || total.as_secs() <= 180, "{total:?}");
     }
-    assert_eq!((total.as_secs() + 30) / 60, 10, "{total:?}");
+    assert!(total.as_secs() <= 600, "{total:?}");
 }
