@@ -293,7 +293,10 @@ fn random_winning_attacks_have_true_decisions() {
 
 #[test]
 fn a_leader_that_counts_its_own_memory_is_the_server_that_decides() {
-    let (level, moves) = (&levels()[6], "200-crash-1_400-cut-2-3_600-restart-1".parse().expect("moves"));
+    // In the first edition of this level, the leader's disk is slow, too.
+    let text = include_str!("../../static/attacks/07-on-disk.json");
+    let level = &Level::read_first_edition(text).expect("a level").expect("a first edition");
+    let moves = "200-crash-1_400-cut-2-3_600-restart-1".parse().expect("moves");
     assert_eq!(try_attack(level, &moves), Some(true));
 
     let decision = Decision::of_attack(level, &moves).expect("a decision");

@@ -115,13 +115,18 @@ async function solve(/** @type {Page} */ page, /** @type {Hands} */ hands, /** @
   await page.locator(".close-up .broken").waitFor();
 
   await hands.button("Switch the rule on");
-  await panel(page).getByText(`Rule ${level.number} on your sheet`).waitFor();
+  const steps = Number((await panel(page).getByText("Step 1 of").textContent())?.split(" ").at(-1));
   await hands.button("Back");
   await hands.button("Switch the rule on");
-  await hands.button("Next");
+  for (let step = 2; step <= steps; step++) {
+    await hands.button("Next");
+    await panel(page).getByText(`Step ${step} of`).waitFor({ state: "attached" });
+  }
+  await hands.button("Play with the rule");
   await panel(page).getByText("The promise holds.").waitFor();
-  assert.match(await page.getByRole("region", { name: "The promise" }).innerText(), /✓|no promise so far/, level.title);
+  assert.match(await page.getByRole("region", { name: "The promise" }).innerText(), /✓|nothing promised/, level.title);
 
+  await hands.button("Show the rule");
   await hands.button("Next attack");
   await page.waitForURL(new RegExp(`#attack=0?${level.number + 1}-`));
 }
@@ -186,19 +191,19 @@ test("a first visit begins with a running attack", async (t) => {
 test("the first moves of newcomers win or teach, and the next visit continues", async (t) => {
   const { page, person, problems } = await meet(visit, t, "", { wishes: { first: true } });
   await person.server("S3").click();
-  await panel(page).getByText("S1 leads 4 of 5 members. That is still a majority.").waitFor();
   await page.getByRole("link", { name: "Take the tour" }).waitFor();
+  await panel(page).getByText("The leader S1 still reaches 4 of 5 servers").waitFor();
   const { x, y } = await person.place("S1");
   await page.mouse.move(x + 75, y);
   await page.mouse.down();
   for (let turn = 0.2; turn < 6; turn += 0.2) await page.mouse.move(x + 75 * Math.cos(turn), y + 75 * Math.sin(turn));
   await page.mouse.up();
-  await panel(page).getByText("Good: S1 reaches only 1 of 5 members").waitFor();
+  await panel(page).getByText(/Good: S1 (is cut off|has confirmed)/).waitFor();
   await person.button("Start again").click();
   await person.server("S1").click();
-  await panel(page).getByText(/leads, and its log has no x=\d+/).waitFor();
+  await panel(page).getByText("is the leader now, but it is missing x=2.").waitFor();
   await person.button(TRIGGER).click();
-  await panel(page).getByText(/No log has x=\d+ any more/).waitFor();
+  await panel(page).getByText("no server has x=2 any more").waitFor();
   await page.goto(`${visit.url}?again`);
   await panel(page).getByRole("heading", { name: "Are two votes enough?" }).waitFor();
   assert.deepEqual(problems, []);
@@ -222,8 +227,10 @@ test("a link shows an attack, and asks for a better one", async (t) => {
 
 test("a presenter goes through an attack and back", async (t) => {
   const { page, problems } = await meet(visit, t, "?view=present#attack=7", STILL);
-  await panel(page).getByText("all disks are slow").waitFor();
-  const stages = ["Crash S3.", "Cut off S1 and S2.", "Restart S3.", "its log has no", "It lied", "on the disk", "promise holds"];
+  await panel(page).getByText("disk is slow").waitFor();
+  const solution = ["Crash S3.", "Cut off S1 and S2.", "Restart S3."];
+  const decision = ["receives x=2", "survive a crash", "anyway", "waits until"];
+  const stages = [...solution, "is missing x=2", "It lied", ...decision, "promise holds", "saved on disk"];
 
   for (const words of stages) {
     await page.keyboard.press("PageDown");
@@ -237,11 +244,12 @@ test("a presenter goes through an attack and back", async (t) => {
 });
 
 test("each stage after an attack fits each window", async (t) => {
-  const { page, problems } = await meet(visit, t, "#attack=9&moves=200-cut-1-2", STILL);
+  const { page, problems } = await meet(visit, t, "#attack=9&moves=200-cut-1-2&edition=2", STILL);
   await panel(page).getByText("Somebody made this cluster lie").waitFor();
 
   const found = [];
-  for (const words of ["its log has no", "It lied", "Use a new list", "promise holds"]) {
+  const decision = ["wants to become", "Whose votes", "wins anyway", "stays a candidate", "Every majority"];
+  for (const words of ["is missing x=2", "It lied", ...decision, "promise holds", "Use a new list"]) {
     await page.keyboard.press("ArrowRight");
     await panel(page).getByRole("heading", { name: words }).waitFor();
     for (const [name, size] of Object.entries(SIZES)) {
@@ -254,13 +262,13 @@ test("each stage after an attack fits each window", async (t) => {
 });
 
 test("the decision plays each side, and leads to other logs", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#attack=4&moves=100-cut-4-5_600-heal", STILL);
-  for (const name of ["Skip ahead", TRIGGER, "Switch the rule on", "Play without the rule"]) await person.button(name).click();
-  await page.locator(".slip.torn").waitFor();
-  for (const name of ["Back", "Try other logs"]) await person.button(name).click();
+  const { page, person, problems } = await meet(visit, t, "#attack=4&moves=100-cut-4-5_600-heal&edition=2", STILL);
+  for (const name of ["Skip ahead", TRIGGER, "Switch the rule on", "Next", "Try other logs"]) await person.button(name).click();
   await eventually("the whiteboard is open", () => page.url().includes("#whiteboard"));
   await page.goBack();
-  await page.getByText("Both runs are the same until this moment.").waitFor();
+  await page.getByText("What the rule checks").waitFor();
+  for (const name of ["Next", "Next", "Next", "Play with the rule", "Play without the rule"]) await person.button(name).click();
+  await page.locator(".slip.torn").waitFor();
   assert.deepEqual(problems, []);
 });
 

@@ -49,7 +49,7 @@ test("a short phone shows either the servers or their logs", async (t) => {
   const { page, person } = await meet(visit, t, "#attack=4", { size: SMALLEST });
   const [ring, logs] = [page.locator(".ring"), page.locator(".ledger")];
 
-  await person.button("Show logs").tap();
+  await person.button("Show writes").tap();
   await logs.waitFor();
   assert.ok(await ring.isHidden());
 
@@ -82,7 +82,7 @@ test("each task, hint and step of each attack can be read without scrolling", as
     for (let steps = 0; ; steps++) {
       assert.ok(steps < STEPS_MAX, `attack ${number} never ends`);
       found.push(...(await panel.evaluate(unreadable)));
-      if (await panel.getByText("The promise holds.").count()) break;
+      if (await panel.getByText("See all rules of Raft").count()) break;
       await page.keyboard.press("ArrowRight");
     }
   }

@@ -12,10 +12,16 @@ const folder = new URL("../../static/attacks/", import.meta.url);
 const upTo = (/** @type {string} */ words) => async (/** @type {Person} */ { page }) => {
   await page.getByText("Somebody made this cluster lie").waitFor();
   const goal = page.getByText(words).first();
-  for (let steps = 0; steps < 10 && (await goal.count()) === 0; steps++) await page.keyboard.press("ArrowRight");
+  for (let steps = 0; steps < 16 && (await goal.count()) === 0; steps++) await page.keyboard.press("ArrowRight");
   await goal.waitFor();
 };
-const STAGES = { torn: "It lied, after", decision: "Both runs are the same", held: "The promise holds." };
+const STAGES = { torn: "It lied, after", decision: "What the rule checks", held: "The promise holds." };
+
+/** Stops the clock, unless the level waits for a first move. @param {Person} person */
+async function pause(person) {
+  const button = person.page.locator(".attack .pause");
+  if ((await button.innerText()) === "Pause") await button.click();
+}
 
 /** @type {Record<string, Screen>} */
 const LEVELS = Object.fromEntries(
@@ -25,8 +31,8 @@ const LEVELS = Object.fromEntries(
     .flatMap((file) => {
       const { solution } = JSON.parse(readFileSync(new URL(file, folder), "utf8"));
       const [number, name] = [file.slice(0, 2), file.slice(0, -".json".length)];
-      const before = [`attack-${number}`, [`#attack=${name}`, (/** @type {Person} */ person) => person.button("Pause").click()]];
-      const link = `#attack=${name}&moves=${solution}`;
+      const before = [`attack-${number}`, [`#attack=${name}`, pause]];
+      const link = `#attack=${name}&moves=${solution}&edition=2`;
       const after = Object.entries(STAGES).map(([stage, words]) => [`${stage}-${number}`, [link, upTo(words)]]);
       return solution ? [before, ...after] : [before];
     }),

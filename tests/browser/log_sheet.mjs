@@ -132,7 +132,7 @@ async function attackAndDecision() {
   await (await chooser).setFiles({ name: "logs.json", mimeType: "application/json", buffer });
   await photograph("Attack", page.locator(".ledger"));
 
-  const decision = page.locator(".decision .comparison");
+  const decision = page.locator(".decision .ledger");
   for (let steps = 0; steps < 20 && (await decision.count()) === 0; steps++) await page.keyboard.press("ArrowRight");
   await photograph("Decision", decision);
 }

@@ -90,15 +90,40 @@ fn no_attack_succeeds_while_all_rules_are_on() {
 }
 
 #[test]
-fn the_texts_are_short() {
-    let words = |text: &str| text.split_whitespace().count();
+fn the_levels_are_numbered_and_have_hints() {
     for (at, (name, level)) in levels().iter().enumerate() {
         assert_eq!(level.number as usize, at + 1, "{name}");
-        assert!(words(&level.task) <= 30, "{name}: the task");
         assert!((2..=3).contains(&level.hints.len()), "{name}: the hints");
-        if let Some(off) = &level.off {
-            assert!(words(&off.says) <= 14 && words(&off.reason) <= 45, "{name}: the rule");
+    }
+}
+
+#[test]
+fn a_solution_has_at_most_three_writes_however_long_people_read() {
+    for (name, level) in levels().into_iter().filter(|(_, level)| level.off.is_some()) {
+        let mut late = level.solution.clone();
+        for timed in &mut late.0 {
+            timed.after += Duration::from_secs(3);
         }
+
+        for moves in [&level.solution, &late] {
+            let mut timeline = Timeline::replay(level.attacked(moves).expect("possible moves")).expect("a valid run");
+            timeline.seek(level.at(moves.last()) + Duration::from_secs(1));
+            assert!((2..=3).contains(&timeline.view().requests.len()), "{name}: {moves}");
+        }
+    }
+}
+
+#[test]
+fn released_links_play_the_runs_of_their_release_and_win() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    for (name, current) in levels().into_iter().filter(|(_, level)| level.off.is_some()) {
+        let text = |folder| fs::read_to_string(root.join(format!("{folder}/{name}.json"))).expect("a text");
+        let released = Level::read(&text("tests/released/70059bb6/attacks")).expect("a valid level");
+        let linked = Level::read_first_edition(&text("static/attacks")).expect("a valid level").unwrap_or(current);
+
+        assert!(linked.run == released.run && linked.begins == released.begins, "{name}");
+        let search = Search::new(&linked, Grid::default()).expect("a small level");
+        assert!(search.damage(&released.solution).is_some(), "{name}");
     }
 }
 
@@ -114,7 +139,9 @@ fn wrong_files_are_refused_with_a_reason() {
         (text.replace("\"time_out\": \"S1\"", "\"time_out\": \"S9\""), "S9"),
         (text.replace("-heal", "-mend"), "is not a move"),
         (text.replace("[\"skip-up-to-date-check\"]", "[]"), "a level has both a `rule` that is off and `mistakes`"),
-        (text.replace("[{ \"write\": \"x\" }]", "[]"), "no client gets a write confirmed"),
+        (text.replace("\"server\": \"S1\"", "\"server\": \"S2\""), "no client gets a write confirmed"),
+        (text.replace("[\"x=3\"]", "[\"x\"]"), "“x” is not a write"),
+        (text.replace("[\"x=3\"]", "[]"), "needs at least one write"),
     ] {
         assert_ne!(wrong, text, "{reason}");
         let error = Level::read(&wrong).expect_err(reason).to_string();

@@ -7,7 +7,7 @@ use core::time::Duration;
 use raftarium_core::{Instant, NodeId, random};
 
 use super::search::{advance, begin, carry_out, repairs};
-use super::{Level, LevelError, Move, Moves, TimedMove, torn};
+use super::{Level, LevelError, Move, Moves, Reserve, TimedMove, torn};
 use crate::world::World;
 use crate::world::view::View;
 
@@ -24,6 +24,7 @@ const RANDOM_MORE: u64 = 4;
 #[derive(Clone, Debug)]
 pub struct Defence {
     world: World,
+    reserve: Reserve,
     begins: Instant,
     /// The least number of moves in a random attack: one more than the solution has.
     least: u64,
@@ -47,7 +48,7 @@ impl Defence {
     pub fn new(level: &Level) -> Result<Self, LevelError> {
         let world = begin(level.run.without_mistakes(), level.begins)?;
         let least = u64::try_from(level.solution.0.len()).unwrap_or(u64::MAX).saturating_add(1);
-        Ok(Self { world, begins: level.begins, least })
+        Ok(Self { world, reserve: Reserve::of(level), begins: level.begins, least })
     }
 
     /// Carries out the given moves. Returns the damage, if there is any.
@@ -107,6 +108,7 @@ fn random_move(view: &View, draw: &mut impl FnMut(u64, u64) -> u64) -> Move {
 /// An attack on a correct cluster.
 struct Attack {
     world: World,
+    reserve: Reserve,
     begins: Instant,
     moves: Moves,
     torn: Option<String>,
@@ -114,7 +116,13 @@ struct Attack {
 
 impl Attack {
     fn new(defence: &Defence) -> Self {
-        Self { world: defence.world.clone(), begins: defence.begins, moves: Moves::default(), torn: None }
+        Self {
+            world: defence.world.clone(),
+            reserve: defence.reserve.clone(),
+            begins: defence.begins,
+            moves: Moves::default(),
+            torn: None,
+        }
     }
 
     /// Continues until `after` the beginning of the attack, and looks for damage in between.
@@ -128,7 +136,9 @@ impl Attack {
     }
 
     fn act(&mut self, after: Duration, what: Move) {
-        what.commands(&self.world.view()).into_iter().for_each(|command| carry_out(&mut self.world, command));
+        for command in self.reserve.commands(&what, &self.world.view()) {
+            carry_out(&mut self.world, command);
+        }
         self.moves.0.push(TimedMove { after, what });
     }
 

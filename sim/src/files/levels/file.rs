@@ -7,6 +7,7 @@ use core::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use super::reserve::hold;
 use super::torn::receipt;
 use super::{Level, Moves, RuleOff, Shows, Tools};
 use crate::files::scenario::{Group, Scenario, Step, World};
@@ -47,6 +48,19 @@ struct File {
     world: World,
     steps: Vec<Step>,
     #[serde(default)]
+    clients: Vec<Habit>,
+    #[serde(default)]
+    writes: Vec<Vec<String>>,
+    #[serde(default)]
+    first_edition: Option<FirstEdition>,
+}
+
+/// The cluster with which a level was first published. Links from that time need it, because they hold only moves.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct FirstEdition {
+    world: World,
+    steps: Vec<Step>,
     clients: Vec<Habit>,
 }
 
@@ -106,7 +120,22 @@ impl Level {
     ///
     /// If the text is not a level, or its steps do not lead to a confirmed write.
     pub fn read(text: &str) -> Result<Self, LevelError> {
-        let file: File = serde_json::from_str(text).map_err(wrong)?;
+        Self::of_file(serde_json::from_str(text).map_err(wrong)?)
+    }
+
+    /// Reads the level as it was first published. `None` if its run has never changed.
+    ///
+    /// # Errors
+    ///
+    /// As for [`Level::read`].
+    #[doc(hidden)]
+    pub fn read_first_edition(text: &str) -> Result<Option<Self>, LevelError> {
+        let mut file: File = serde_json::from_str(text).map_err(wrong)?;
+        let Some(FirstEdition { world, steps, clients }) = file.first_edition.take() else { return Ok(None) };
+        Self::of_file(File { world, steps, clients, writes: Vec::new(), ..file }).map(Some)
+    }
+
+    fn of_file(file: File) -> Result<Self, LevelError> {
         if file.version != VERSION {
             return Err(wrong(format!("version is {}, but must be {VERSION}", file.version)));
         }
@@ -134,6 +163,11 @@ impl Level {
             timeline.dispatch(command).map_err(wrong)?;
         }
         wait_for_receipt(&mut timeline)?;
+
+        for group in &file.writes {
+            let held = hold(group)?;
+            timeline.schedule(held.at, held.command).map_err(wrong)?;
+        }
         Ok(Self {
             number: file.number,
             title: scenario.title,

@@ -8,6 +8,7 @@ mod defence;
 mod file;
 mod moves;
 mod receipts;
+mod reserve;
 mod search;
 mod torn;
 
@@ -22,6 +23,8 @@ pub use defence::{Breach, Defence};
 pub use file::{Habit, LevelError};
 pub use moves::{Move, Moves, MovesError, Timed as TimedMove};
 pub use receipts::{Receipt, entry_at, fork, has_write, receipts, telling_indexes};
+#[doc(hidden)]
+pub use reserve::Reserve;
 pub use search::{Grid, Position, SEARCH_SERVERS_MAX, Search};
 pub use torn::{Torn, first_values, holds, is_confirmed, promise, torn, written_in};
 
@@ -46,7 +49,7 @@ pub struct Level {
     pub shows: Shows,
     /// The shortest solution. Empty if nobody has found one.
     pub solution: Moves,
-    /// The run until people take over. Clients keep writing afterwards.
+    /// The run until people take over. It also holds the writes that clients send afterwards.
     pub run: Run,
     /// The moment at which people take over.
     pub begins: Instant,

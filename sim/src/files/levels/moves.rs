@@ -10,11 +10,11 @@ use core::time::Duration;
 use raftarium_core::{Instant, NodeId};
 use serde::{Deserialize, Serialize};
 
-use super::Level;
+use super::{Level, Reserve};
 use crate::model::address::Address;
 use crate::model::command::{Command, PacketAct};
 use crate::model::packet::PacketKind;
-use crate::model::run::{Run, RunError};
+use crate::model::run::{RUN_END, Run, RunError};
 use crate::timeline::Timeline;
 use crate::world::view::View;
 
@@ -97,10 +97,14 @@ impl Level {
     ///
     /// If a move is impossible, for example because its server does not exist.
     pub fn attacked(&self, moves: &Moves) -> Result<Run, RunError> {
-        let mut timeline = Timeline::replay(self.run.clone())?;
+        let reserve = Reserve::of(self);
+        let mut run = self.run.clone();
+        run.commands.retain(|timed| timed.at < RUN_END);
+
+        let mut timeline = Timeline::replay(run)?;
         for Timed { after, what } in &moves.0 {
             timeline.seek((self.begins + *after).max(timeline.now()));
-            for command in what.commands(&timeline.view()) {
+            for command in reserve.commands(what, &timeline.view()) {
                 timeline.dispatch(command).map_err(|error| RunError::Command { position: 0, error })?;
             }
         }

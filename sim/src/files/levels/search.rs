@@ -7,7 +7,7 @@ use core::time::Duration;
 
 use raftarium_core::{Instant, NodeId};
 
-use super::{Level, LevelError, Move, Moves, TimedMove, Tools, Torn, torn};
+use super::{Level, LevelError, Move, Moves, Reserve, TimedMove, Tools, Torn, torn};
 use crate::model::command::{Command, Timed};
 use crate::model::order::Order;
 use crate::model::run::Run;
@@ -56,6 +56,7 @@ pub struct Position {
 pub struct Search {
     grid: Grid,
     tools: Tools,
+    reserve: Reserve,
     begins: Instant,
     start: Position,
 }
@@ -69,7 +70,7 @@ impl Search {
     pub fn new(level: &Level, grid: Grid) -> Result<Self, LevelError> {
         let world = begin(level.run.clone(), level.begins)?;
         let start = Position { world, moves: Moves::default(), now: Duration::ZERO };
-        Ok(Self { grid, tools: level.tools, begins: level.begins, start })
+        Ok(Self { grid, tools: level.tools, reserve: Reserve::of(level), begins: level.begins, start })
     }
 
     /// Returns the shortest attack with at most `max` moves.
@@ -109,7 +110,7 @@ impl Search {
         for TimedMove { after, what } in &moves.0 {
             position.now = *after;
             advance(&mut position.world, self.begins + *after);
-            let commands = what.commands(&position.world.view());
+            let commands = self.reserve.commands(what, &position.world.view());
             commands.into_iter().for_each(|command| carry_out(&mut position.world, command));
         }
         self.wait(position)
@@ -144,7 +145,7 @@ impl Search {
             let view = position.world.view();
             for what in self.choices(&position, &view) {
                 let mut next = position.clone();
-                what.commands(&view).into_iter().for_each(|command| carry_out(&mut next.world, command));
+                self.reserve.commands(&what, &view).into_iter().for_each(|command| carry_out(&mut next.world, command));
                 next.moves.0.push(TimedMove { after: position.now, what });
                 if let Some(found) = attempt(next) {
                     return Some(found);

@@ -6,7 +6,6 @@ use js_sys::Array;
 use raftarium_observe::check::Recording;
 use raftarium_sim::core::Instant;
 use raftarium_sim::gallery::LessonKind;
-use raftarium_sim::levels::Moves;
 use raftarium_sim::{World, chart};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, HtmlInputElement};
@@ -151,7 +150,7 @@ pub(crate) fn copy_attack(dispatch: &Dispatch) {
     let state = latest();
     let Some(attack) = state.place.attack() else { return };
     let Some(name) = &attack.name else { return };
-    let link = for_others(&format!("{}/{name}.html#moves={}", Shelf::Attacks.folder(), attack.moves));
+    let link = for_others(&format!("{}/{name}.html#{}", Shelf::Attacks.folder(), attack.moves_in_link()));
     copy(dispatch, &link, "Link copied. It shows your attack, and asks for a better one.", MISSED);
 }
 
@@ -274,7 +273,7 @@ fn take(dispatch: &Dispatch, file: &File) {
     let (dispatch, name) = (dispatch.clone(), file.name());
     files::read(file, move |text| match text.map(|text| parse_file(&text).map(|parsed| (parsed, text))) {
         Ok(Ok((Parsed::Level(level), _))) => {
-            let opened = OpenedLevel { level: *level, name: None, next: None, moves: Moves::default() };
+            let opened = OpenedLevel::new(*level);
             dispatch.emit(OpenAction::OpenLevel(Box::new(opened)).into());
             dispatch.emit(NoticeAction::Tell(format!("Opened the attack in {name}.")).into());
         }

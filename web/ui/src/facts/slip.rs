@@ -1,8 +1,11 @@
 //! The promise that an attack is about, and the sentences about a cluster that keeps it.
 
-use raftarium_sim::core::Mistake;
+use raftarium_sim::core::EntryId;
 use raftarium_sim::levels::{self, Receipt};
-use raftarium_sim::{Op, RequestStatus, ServerView, View};
+use raftarium_sim::{Answer, RequestStatus, ServerView, View};
+
+/// The title of a slip with a write.
+pub(crate) const RECEIPT: &str = "The client's receipt";
 
 /// A promise of Raft.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,12 +28,24 @@ pub(crate) struct Slip {
     pub(crate) is_torn: bool,
 }
 
+impl Slip {
+    /// Returns the slip for one write, whether or not it is confirmed yet.
+    pub(crate) fn of_write(write: &str, view: &View) -> Self {
+        let (title, verdict) = if levels::is_confirmed(view, write) {
+            (RECEIPT, "✓ confirmed")
+        } else {
+            ("No receipt for", "nothing promised")
+        };
+        Self { title, promise: write.to_owned(), verdict: verdict.to_owned(), is_torn: false }
+    }
+}
+
 impl Promise {
     /// Returns the slip while the promise holds.
     pub(crate) fn kept(self, view: &View) -> Slip {
         let (title, promise, verdict) = match (self, levels::promise(view)) {
-            (Self::Receipt | Self::Once, Some(write)) => ("The client's receipt", write, "✓ confirmed"),
-            (Self::Receipt | Self::Once, None) => ("The client's receipt", "–".to_owned(), "no promise so far"),
+            (Self::Receipt | Self::Once, Some(write)) => (RECEIPT, write, "✓ confirmed"),
+            (Self::Receipt | Self::Once, None) => (RECEIPT, "–".to_owned(), "no promise so far"),
             (Self::OneLog, _) => ("Raft's promise", "One log".to_owned(), "✓ all apply the same"),
             (Self::OneLeader, _) => ("Raft's promise", "One leader".to_owned(), "✓ in each term"),
             (Self::TrueAnswers, _) => ("Raft's promise", "No lies".to_owned(), "✓ all answers are true"),
@@ -43,7 +58,7 @@ impl Promise {
         match (self, levels::receipts(view).first()) {
             (Self::OneLog, _) => "No two servers have applied different writes.".to_owned(),
             (Self::OneLeader, _) => "No term had two leaders.".to_owned(),
-            (Self::Once, _) => "Each request was carried out at most once.".to_owned(),
+            (Self::Once, _) => "Each request was applied at most once.".to_owned(),
             (Self::Receipt | Self::TrueAnswers, None) => "No write was confirmed, so nobody was lied to.".to_owned(),
             (Self::Receipt | Self::TrueAnswers, Some(last)) => {
                 let Copies { count, all, of } = Copies::of(view, |server| has(server, last));
@@ -74,24 +89,22 @@ impl Copies {
     }
 }
 
-/// Says why the client has no receipt for `write`, although the rule of `mistake` is on. `None` if the client has one,
-/// or will get one.
-pub(crate) fn unconfirmed(write: &str, mistake: Option<Mistake>, view: &View) -> Option<String> {
-    let is_write = |op: &Op| matches!(op, Op::Put { .. }) && op.to_string() == write;
-    let request = view.requests.iter().rev().find(|request| is_write(&request.op))?;
-    let entry = |server: &ServerView| server.log.iter().rfind(|entry| entry.op.as_ref().is_some_and(is_write)).cloned();
-    let is_committed = view.servers.iter().filter_map(entry).any(|entry| entry.committed);
-    if is_committed || matches!(request.status, RequestStatus::Answered { .. }) {
-        return None;
-    }
+/// Tells what has become of a write in the run with the rule. Without the rule, the write was in the entry `first`.
+pub(crate) fn fate(write: &str, first: EntryId, view: &View) -> String {
+    let request = view.requests.iter().rev().find(|request| request.op.to_string() == write);
+    if let Some(request) = request
+        && let RequestStatus::Answered { answer: Answer::Committed { entry, .. }, .. } = request.status
+    {
+        let Copies { count, all, of } = Copies::of(view, |server| levels::has_write(server, entry, &write));
+        let kept = format!("The write {write} is confirmed, and {count} of {all} {of} have it.");
 
-    let Copies { count, all, of } = Copies::of(view, |server| entry(server).is_some());
-    let why = match mistake {
-        _ if count * 2 <= all => return Some(format!("{write} was never confirmed.")),
-        Some(Mistake::CommitEarlierTerms) => "copies from an older term don't confirm it",
-        _ => "the leader got too few replies to confirm it",
-    };
-    Some(format!("{count} of {all} {of} have {write}, but {why}."))
+        // A client also tries again when it looks for the leader, but that attempt leaves no entry behind.
+        let was_retried = request.retries > 0 || request.tries > 1 && entry != first;
+        return if was_retried { format!("The client had to send {write} again. {kept}") } else { kept };
+    }
+    format!(
+        "This time {write} was not confirmed, so nobody was lied to. Without a receipt, a client knows that it has to try again."
+    )
 }
 
 /// Whether a server has a confirmed write.

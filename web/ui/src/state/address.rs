@@ -16,6 +16,7 @@ use crate::facts::route::{self, Route};
 use crate::state::from_build::{FROM_BUILD, PROGRAM};
 use crate::state::lab::schedule;
 use crate::state::lab::whiteboard::{Draft, WHITEBOARD};
+use crate::state::learn::attack::LevelEdition;
 use crate::state::learn::lecture::{self, Bookmark, FetchPurpose, Lecture};
 use crate::state::learn::tour::{TOUR, TourLink};
 use crate::state::{About, Page, Scheduled, Shelf, Viewpoint, Wanted};
@@ -223,6 +224,9 @@ fn open_lesson(shelf: Shelf, route: &Route) -> Result<Asked, AddressError> {
     let mut wanted = Wanted::new(shelf, name);
     if let Some(moves) = route.get("moves") {
         wanted.moves = moves.parse().map_err(AddressError::Moves)?;
+        if route.get("edition").is_some() {
+            wanted.moves_edition = LevelEdition::Second;
+        }
     } else if let Some(step) = route.get(Edition::Second.parameter()) {
         (wanted.beat, wanted.edition) = (parse_beat(step)?, Edition::Second);
     } else if let Some(beat) = route.get(Edition::First.parameter()) {

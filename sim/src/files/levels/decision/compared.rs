@@ -1,6 +1,5 @@
 //! The values that each rule compares.
 
-use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -112,27 +111,23 @@ pub enum Compared {
 }
 
 impl Compared {
-    /// Returns the comparison of `server` as a sentence.
+    /// Returns the comparison of `server` as a sentence. `None` if it is about a [single entry](Self::entry), which the
+    /// page calls by its write.
     #[doc(hidden)]
     #[must_use]
-    pub fn sentence(&self, server: NodeId) -> String {
+    pub fn sentence(&self, server: NodeId) -> Option<String> {
         let reason = match *self {
-            Self::Copies { entry, ref copies } => Reason::Copies { entry, term: entry.term, copies: copies.share() },
-            Self::EntryTerm { entry, term, ref copies } => Reason::Copies { entry, term, copies: copies.share() },
-            Self::Votes { ref votes, .. } => Reason::Votes { votes: votes.share() },
+            Self::Votes { ref votes, .. } | Self::Members { new: ref votes, .. } => {
+                Reason::Votes { votes: votes.share() }
+            }
             Self::Previous { theirs, ours, .. } => {
                 Reason::EntryTerms { index: ours.index, leader: theirs.term, own: ours.term }
             }
             Self::Logs { candidate, theirs, ours, .. } => Reason::Logs { candidate, theirs, own: ours },
             Self::Terms { theirs, ours, .. } => Reason::StaleTerm { request: theirs, own: ours },
-            Self::Members { ref new, .. } => {
-                return format!("Among the new members, {}.", because(server, &Reason::Votes { votes: new.share() }));
-            }
-            // These two rules cause no event of the core, so they have no `Reason`.
-            Self::Disk { .. } => return format!("{server} checks whether the entry would survive a crash."),
-            Self::Request { .. } => return format!("{server} checks whether it knows the request."),
+            Self::Copies { .. } | Self::EntryTerm { .. } | Self::Disk { .. } | Self::Request { .. } => return None,
         };
-        because(server, &reason) + "."
+        Some(because(server, &reason) + ".")
     }
 
     /// Returns the entry that the decision is about, if it is about a single one.

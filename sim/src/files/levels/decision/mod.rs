@@ -89,6 +89,8 @@ impl Decision {
         drop_unasked(&mut run, &end.view);
 
         let concerning = lapses.iter().position(|lapse| lapse.at >= begins && end.follows_from(lapse));
+        // The steps of a level can prepare the loss, so a lapse about the lost write counts at any time.
+        let concerning = lapses.iter().position(|lapse| end.is_about_first_loss(lapse)).or(concerning);
         let tried = &lapses[..concerning.map_or(lapses.len(), |first| first + 1)];
         tried.iter().rev().take(TRIES_MAX).find_map(|lapse| Self::prevent(lapse, &run, &end))
     }
@@ -140,7 +142,7 @@ struct End {
     at: Instant,
     view: View,
     damage: Torn,
-    /// The confirmed writes that are lost.
+    /// The confirmed writes that are lost, newest first.
     lost: Vec<Receipt>,
 }
 
@@ -169,17 +171,21 @@ impl End {
         }
     }
 
+    /// Whether a lapse concerns the oldest lost write, which all stages of an attack follow.
+    fn is_about_first_loss(&self, lapse: &Lapse) -> bool {
+        self.lost.last().is_some_and(|lost| lapse.compared.entry() == Some(lost.entry)) && self.follows_from(lapse)
+    }
+
     /// Whether an entry is a lost write. Without any lost write, whether another entry has its index.
     fn is_damaged(&self, entry: EntryId) -> bool {
         let mut rivals = self.view.servers.iter().filter_map(|server| entry_at(server, entry.index));
         self.lost.iter().any(|lost| lost.entry == entry) || self.lost.is_empty() && rivals.any(|it| it.id != entry)
     }
 
-    /// Returns the lost write that a lapse is about, or else the newest lost write. `saved` is the run with the rule.
+    /// Returns the lost write that a lapse is about, or else the oldest lost write. `saved` is the run with the rule.
     fn stake(&self, lapse: &Lapse, saved: &View) -> Option<Stake> {
         let own = self.lost.iter().find(|lost| Some(lost.entry) == lapse.compared.entry());
-        let newest = || self.lost.iter().find(|lost| Some(&lost.write) == self.damage.lost.as_ref());
-        let Receipt { write, entry, .. } = own.or_else(newest)?.clone();
+        let Receipt { write, entry, .. } = own.or(self.lost.last())?.clone();
 
         let has = |server: &&ServerView| entry_at(server, entry.index).is_some_and(|own| own.id == entry);
         let holders = self.view.servers.iter().filter(has).map(|server| server.id).collect();

@@ -3,7 +3,6 @@
 use std::rc::{Rc, Weak};
 
 use raftarium_sim::gallery::Lesson;
-use raftarium_sim::levels::Level;
 use yew::prelude::*;
 
 use crate::browser::fetch;
@@ -292,11 +291,8 @@ fn open(wanted: &Rc<Wanted>, card: &Card, next: Option<String>, current: Weak<()
 }
 
 fn open_level(wanted: &Wanted, name: String, next: Option<String>, text: &str, dispatch: &Dispatch) {
-    dispatch.emit(match Level::read(text) {
-        Ok(level) => {
-            OpenAction::OpenLevel(Box::new(OpenedLevel { level, name: Some(name), next, moves: wanted.moves.clone() }))
-                .into()
-        }
+    dispatch.emit(match OpenedLevel::read(text, name.clone(), wanted) {
+        Ok(opened) => OpenAction::OpenLevel(Box::new(OpenedLevel { next, ..opened })).into(),
         Err(error) => OpenAction::CannotFetch(format!("The attack “{name}” cannot be shown: {error}.")).into(),
     });
 }

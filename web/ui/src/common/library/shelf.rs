@@ -4,7 +4,7 @@ use std::fmt;
 
 use raftarium_sim::Order;
 use raftarium_sim::Rule;
-use raftarium_sim::gallery::Gallery;
+use raftarium_sim::gallery::{Gallery, markup};
 use raftarium_sim::scenario::{Group, IndexScenario};
 use serde::Deserialize;
 
@@ -98,7 +98,7 @@ impl Cards {
                 title: if is_ordered { format!("{number}. {}", scenario.title) } else { scenario.title.clone() },
                 short_title: scenario.title.clone(),
                 source: scenario.chapter.clone(),
-                look: scenario.look.clone(),
+                look: markup::plain(&scenario.look),
                 more: Vec::new(),
                 lesson: scenario.lesson,
                 number_in_course: (shelf == Shelf::Lessons && scenario.group == Group::Course).then_some(number),

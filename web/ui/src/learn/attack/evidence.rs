@@ -5,6 +5,7 @@
 use std::rc::Rc;
 
 use raftarium_sim::View;
+use raftarium_sim::notation::Picture;
 use yew::prelude::*;
 
 use crate::common::words::with_names;
@@ -41,7 +42,7 @@ pub(crate) fn Evidence(Props { attack, view }: &Props) -> Html {
                     { for figures.iter().map(figure) }
                 </div>
                 if !attack.is_first_look() {
-                    { latest().run.with_world(|world| logs(&Ledger::new(attack, view, world))) }
+                    { latest().run.with_world(|world| logs(attack, &Ledger::new(attack, view, world))) }
                 }
             </div>
         </section>
@@ -66,16 +67,22 @@ fn figure(Figure { label, value }: &Figure) -> Html {
     }
 }
 
-/// Returns the table of the logs. Its first row has the writes that the clients know to be confirmed.
-fn logs(ledger: &Ledger<'_>) -> Html {
-    let picture = Rc::new(ledger.picture());
+/// Returns the logs. Their first row has the writes that the clients know to be confirmed.
+fn logs(attack: &Attack, ledger: &Ledger<'_>) -> Html {
     html! {
         <figure class="ledger">
-            <LogTable picture={Rc::clone(&picture)} label="The confirmed writes, and the log of each server" ids="" />
-            { legend(&picture.legend()) }
+            { table(attack, ledger.picture(), "The confirmed writes, and the log of each server") }
             if let Some(caption) = ledger.caption() {
                 <figcaption>{ with_names(&caption) }</figcaption>
             }
         </figure>
     }
+}
+
+/// Returns a table of logs with its legend. A plain table shows only the writes, so it needs no legend.
+pub(super) fn table(attack: &Attack, picture: Picture, label: &'static str) -> Html {
+    let key = (!attack.is_plain()).then(|| legend(&picture.legend()));
+    let class = attack.is_plain().then_some("only-writes");
+    let style = format!("--columns:{}", picture.columns.len());
+    html! { <><div {class} {style}><LogTable picture={Rc::new(picture)} {label} ids="" /></div>{ key }</> }
 }

@@ -3,7 +3,7 @@
 //! The page has a picture and a panel, and the [`Stage`] chooses the content of both. `tools` fills the panel of an
 //! open attack, and `outcome` that of all later stages. `evidence` draws the receipt and the logs.
 
-pub(crate) mod decision;
+mod decision;
 mod evidence;
 pub(crate) mod keys;
 mod outcome;
@@ -14,19 +14,20 @@ mod tools;
 
 use std::rc::Rc;
 
+use raftarium_sim::View;
+use raftarium_sim::core::Role;
 use yew::prelude::*;
 
 use crate::common::cluster::Cluster;
 use crate::common::header::{Tab, places};
 use crate::common::share::share;
 use crate::facts::progress::LESSONS;
-use crate::learn::attack::decision::DecisionPicture;
 use crate::learn::attack::evidence::Evidence;
 use crate::learn::attack::panel::AttackPanel;
 use crate::learn::attack::swap::Swap;
 use crate::picture::ring::Line;
-use crate::state::learn::attack::{Attack, AttackAction, Stage, Topic};
-use crate::state::{Dispatch, PlaceAction, Pointed, Selection, Side, State, use_dispatch};
+use crate::state::learn::attack::{Attack, Stage, Topic};
+use crate::state::{Dispatch, Pointed, Selection, State};
 use crate::widgets::drop::drop_down;
 
 /// Returns the text and the buttons of an attack.
@@ -59,19 +60,20 @@ pub(crate) fn attack_bar(dispatch: &Dispatch, attack: &Attack) -> Html {
 
 /// Returns the picture of an attack: the cluster beside its promise and its logs, or one thing in large.
 pub(crate) fn clusters(state: &State, attack: &Attack) -> Html {
-    if let (Stage::Decision, Some(decision)) = (attack.stage, &attack.decision) {
-        return html! { <Deciding decision={Rc::clone(decision)} /> };
+    if let Some(step) = attack.shown_step() {
+        return decision::picture(attack, step);
     }
 
     let line = match attack.topic() {
         Topic::Votes | Topic::Terms => Line::Term,
-        Topic::Copies | Topic::Disk | Topic::Requests | Topic::Members => Line::Write,
+        Topic::Copies => Line::Plain,
+        Topic::Disk | Topic::Requests | Topic::Members => Line::Write,
     };
     html! {
         <>
             if attack.stage != Stage::Loss {
                 <Cluster
-                    view={Rc::clone(&state.run.view)}
+                    view={without_pre_vote(&state.run.view)}
                     setup={Rc::clone(&state.run.setup)}
                     selection={Selection::Nothing}
                     pointed={Pointed::Nothing}
@@ -90,22 +92,13 @@ pub(crate) fn clusters(state: &State, attack: &Attack) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct DecidingProps {
-    decision: Rc<raftarium_sim::levels::Decision>,
-}
-
-#[component]
-fn Deciding(DecidingProps { decision }: &DecidingProps) -> Html {
-    let onplay = use_dispatch().reform(|side| {
-        let stage = if side == Side::B { Stage::WithoutRule } else { Stage::WithRule };
-        PlaceAction::Attack(AttackAction::Play(stage)).into()
-    });
-
-    html! {
-        <section class="panel parting" id="cluster" tabindex="-1" aria-labelledby="parting-title">
-            <h2 id="parting-title">{ "Both runs are the same until this moment." }</h2>
-            <DecisionPicture decision={Rc::clone(decision)} {onplay} />
-        </section>
+/// Shows a pre-candidate as a candidate, because only the last lesson explains the difference.
+fn without_pre_vote(view: &Rc<View>) -> Rc<View> {
+    let mut shown = Rc::clone(view);
+    for (position, server) in view.servers.iter().enumerate() {
+        if server.role == Some(Role::PreCandidate) {
+            Rc::make_mut(&mut shown).servers[position].role = Some(Role::Candidate);
+        }
     }
+    shown
 }

@@ -6,11 +6,12 @@ use yew::prelude::*;
 
 use crate::common::share::copy_attack;
 use crate::common::words::{coloured, with_names};
-use crate::facts::slip::unconfirmed;
+use crate::facts::slip::{Promise, fate};
 use crate::learn::attack::panel::{Props, button, news_line, pause, ploy, skip};
-use crate::picture::steps::{StepBar, StepButton, Weight};
+use crate::picture::steps::{Position, StepBar, StepButton, Weight};
 use crate::state::lab::whiteboard::Draft;
-use crate::state::learn::attack::damage::Damage;
+use crate::state::learn::attack::damage::{Damage, Followed};
+use crate::state::learn::attack::explanation::{Kind, Step};
 use crate::state::learn::attack::news::{News, situation};
 use crate::state::learn::attack::reasons::order;
 use crate::state::learn::attack::{Attack, AttackAction, By, Stage};
@@ -35,14 +36,10 @@ pub(super) fn text(dispatch: &Dispatch, Props { attack, view, .. }: &Props, news
         (Stage::Damage, Some(damage), _) if attack.by == By::Link => damaged(damage, &challenge(attack)),
         (Stage::Damage, Some(damage), _) => damaged(damage, "Stopped at the damage"),
         (Stage::Loss, Some(damage), _) => lost(attack, damage),
-        (Stage::Decision, _, Some(off)) => Text {
-            above: Some(place_on_sheet(dispatch, attack)),
-            title: off.says.clone(),
-            body: None,
-            below: Some(source(off)),
-        },
+        (Stage::Decision, ..) => attack.shown_step().map(deciding).unwrap_or_default(),
         (Stage::WithoutRule, Some(damage), _) if attack.is_over => damaged(damage, "Without the rule"),
-        (Stage::WithRule, _, Some(off)) if attack.is_over => held(attack, off, view),
+        (Stage::WithRule, ..) if attack.is_over => held(attack, view),
+        (Stage::Rule, _, Some(off)) => rule(dispatch, off),
         (stage, ..) => {
             let side = if stage == Stage::WithRule { "With the rule" } else { "Without the rule" };
             let title = "The same moves again.".to_owned();
@@ -121,42 +118,42 @@ fn lost(attack: &Attack, damage: &Damage) -> Text {
     Text { above: None, title, body: Some(damage.consequence()), below }
 }
 
+fn deciding(step: &Step) -> Text {
+    Text { title: step.title.clone(), body: Some(step.body.clone()), ..Text::default() }
+}
+
 /// Describes the end of the run with the rule.
-fn held(attack: &Attack, off: &RuleOff, view: &View) -> Text {
+fn held(attack: &Attack, view: &View) -> Text {
     let above = Some("With the rule".into());
     if let Some(still) = levels::torn(view) {
         let title = "This rule is not enough: the promise breaks here, too.".to_owned();
         return Text { above, title, body: Some(still.says), below: None };
     }
 
-    let open = attack.stake().and_then(|write| unconfirmed(write, attack.mistake(), view));
-    let body = [attack.promise().held(view)].into_iter().chain(open).collect::<Vec<_>>().join(" ");
-    let reason = html! {
-        <p class="reason"><strong>{ format!("{}. ", off.name) }</strong>{ with_names(&off.reason) }</p>
+    let body = match attack.damage.as_ref().and_then(|damage| damage.followed.as_ref()) {
+        Some(Followed { name, .. }) if attack.promise() == Promise::Once => {
+            format!("The client had to send {name} again, but the servers counted it only once.")
+        }
+        Some(Followed { name, entry }) => fate(name, *entry, view),
+        None => attack.promise().held(view),
     };
-    Text { above, title: "The promise holds.".to_owned(), body: Some(body), below: Some(reason) }
+    Text { above, title: "The promise holds.".to_owned(), body: Some(body), below: None }
 }
 
-/// Returns the number of the rule. A won rule leads to the sheet.
-fn place_on_sheet(dispatch: &Dispatch, attack: &Attack) -> Html {
-    let number = attack.level.number;
-    if attack.name.is_none() {
-        return "The rule".into();
-    }
-    if !latest().visitor.progress.has_attack(number) {
-        return format!("Rule {number}. Win this attack to put it on your sheet.").into();
-    }
-
+/// States the rule with its reason and its source, and leads to the sheet of all rules.
+fn rule(dispatch: &Dispatch, off: &RuleOff) -> Text {
     let onclick = on(dispatch, PlaceAction::ShowPage(Some(Page::Sheet)));
-    html! { <button type="button" {onclick}>{ format!("Rule {number} on your sheet") }</button> }
-}
-
-fn source(off: &RuleOff) -> Html {
-    html! {
+    let source = html! {
         <p class="source">
             { format!("{}, ", off.name) }
             <a href="https://raft.github.io/" target="_blank" rel="noopener">{ &off.chapter }</a>
         </p>
+    };
+    Text {
+        above: Some(html! { <button type="button" {onclick}>{ "See all rules of Raft" }</button> }),
+        title: off.says.clone(),
+        body: None,
+        below: Some(html! { <><p class="reason">{ with_names(&off.reason) }</p>{ source }</> }),
     }
 }
 
@@ -170,6 +167,7 @@ pub(super) fn step_bar(dispatch: &Dispatch, props: &Props) -> StepBar {
     };
 
     let mut bar = StepBar::new(back);
+    bar.position = attack.shown_step().map(|_| Position::new(attack.step + 1, attack.steps.len()));
     if attack.is_over {
         let next = StepButton::next(Some(on(dispatch, ploy(AttackAction::Next))));
         bar.next = next_label(attack).map(|label| next.labelled(&label));
@@ -190,8 +188,9 @@ fn next_label(attack: &Attack) -> Option<String> {
         (Stage::Before(at), _) => attack.moves.0.get(at).map(|timed| order(&timed.what)),
         (Stage::Damage, Some(damage)) => Some(damage.loss.trigger.clone()),
         (Stage::Loss, _) => attack.level.off.is_some().then(|| "Switch the rule on".to_owned()),
-        (Stage::Decision, _) => Some("Next".to_owned()),
-        (Stage::WithRule, _) => Some(latest().lectures.next_in_lecture().unwrap_or_else(|| next_on_path(attack))),
+        (Stage::Decision, _) if attack.has_next_step() => Some("Next".to_owned()),
+        (Stage::WithRule, _) => Some("Show the rule".to_owned()),
+        (Stage::Rule, _) => Some(latest().lectures.next_in_lecture().unwrap_or_else(|| next_on_path(attack))),
         _ => Some("Play with the rule".to_owned()),
     }
 }
@@ -207,18 +206,14 @@ fn extras(dispatch: &Dispatch, attack: &Attack) -> Vec<Html> {
             buttons.push(restart);
             buttons.extend(share(dispatch, attack));
         }
-        Stage::Decision => {
+        Stage::Decision if !attack.is_plain() && attack.shown_step().is_some_and(|step| step.kind == Kind::Check) => {
             if let Some(text) = attack.decision.as_ref().and_then(|decision| decision.whiteboard()) {
                 buttons.push(plain("Try other logs", BoardAction::Open(Draft::of(&text)).into()));
             }
         }
-        Stage::WithRule => {
-            // The picture of a decision has its own button to play without the rule.
-            if attack.decision.is_some() {
-                buttons.push(restart);
-            } else {
-                buttons.push(plain("Play without the rule", ploy(AttackAction::Play(Stage::WithoutRule))));
-            }
+        Stage::WithRule => buttons.push(plain("Play without the rule", ploy(AttackAction::Play(Stage::WithoutRule)))),
+        Stage::Rule => {
+            buttons.push(restart);
             buttons.extend(skip_lesson(dispatch, attack));
         }
         _ => {}
@@ -243,16 +238,19 @@ fn next_on_path(attack: &Attack) -> String {
     if attack.name.is_none() {
         return "Next".to_owned();
     }
+    if attack.is_first_level() {
+        return "Take the tour".to_owned();
+    }
 
     let next = attack.successor(&latest().visitor.progress);
     if next.shelf == Shelf::Lessons { format!("Why? Lesson {}", next.name) } else { "Next attack".to_owned() }
 }
 
-/// Returns a button for the next attack, if Next leads to a lesson.
+/// Returns a button for the next attack, if Next leads to the tour or a lesson.
 fn skip_lesson(dispatch: &Dispatch, attack: &Attack) -> Option<Html> {
     let name = attack.name.clone()?;
     if latest().lectures.next_in_lecture().is_some()
-        || attack.successor(&latest().visitor.progress).shelf != Shelf::Lessons
+        || attack.successor(&latest().visitor.progress).shelf == Shelf::Attacks
     {
         return None;
     }

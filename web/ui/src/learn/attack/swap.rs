@@ -7,7 +7,7 @@ use yew::prelude::*;
 #[component]
 pub(super) fn Swap() -> Html {
     let shows_logs = use_state(|| false);
-    let (shown, label) = if *shows_logs { ("shows-logs", "Show servers") } else { ("shows-servers", "Show logs") };
+    let (shown, label) = if *shows_logs { ("shows-logs", "Show servers") } else { ("shows-servers", "Show writes") };
 
     let onclick = move |_| shows_logs.set(!*shows_logs);
     html! { <button type="button" class={classes!("button", "swap", shown)} {onclick}>{ label }</button> }

@@ -7,6 +7,7 @@ use raftarium_sim::gallery::Lesson;
 use raftarium_sim::levels::Moves;
 
 use crate::facts::progress::Edition;
+use crate::state::learn::attack::LevelEdition;
 use crate::state::learn::lecture::FetchPurpose;
 use crate::state::learn::tour::TourLink;
 
@@ -70,6 +71,7 @@ pub(crate) struct Wanted {
     pub(crate) in_tour: TourLink,
     /// The moves of a shared attack.
     pub(crate) moves: Moves,
+    pub(crate) moves_edition: LevelEdition,
     /// The text of the lesson, if the link has brought it.
     pub(crate) own: Option<Rc<str>>,
     /// `None` unless a lecture needs the file.
@@ -87,6 +89,7 @@ impl Wanted {
             beside: 0,
             in_tour: TourLink::default(),
             moves: Moves::default(),
+            moves_edition: LevelEdition::First,
             own: None,
             errand: None,
         }

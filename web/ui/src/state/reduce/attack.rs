@@ -4,7 +4,7 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use raftarium_sim::core::Instant;
-use raftarium_sim::levels::{Decision, Move, TimedMove, Torn};
+use raftarium_sim::levels::{Move, Reserve, TimedMove, Torn};
 use raftarium_sim::{Command, Run, Shared, World};
 
 use crate::state::address::Address;
@@ -20,7 +20,8 @@ const GLANCE: Duration = Duration::from_millis(2);
 
 impl State {
     /// Opens a level. If it has moves, the page first shows this attack.
-    pub(crate) fn open_level(&mut self, OpenedLevel { level, name, next, moves }: OpenedLevel) {
+    pub(crate) fn open_level(&mut self, opened: OpenedLevel) {
+        let OpenedLevel { level, name, moves, .. } = &opened;
         self.opening.wanted = None;
         // A first visit already shows this level, and its clock goes on.
         if self
@@ -28,13 +29,13 @@ impl State {
             .attack()
             .is_some_and(|shown| shown.next_title.is_none() && shown.level.run == level.run && moves.0.is_empty())
         {
-            return self.place.edit_attack(|attack| attack.next_title = next);
+            return self.place.edit_attack(|attack| attack.next_title = opened.next);
         }
 
         if name.is_some() {
             Rc::make_mut(&mut self.visitor.progress).attacks(level.number);
         }
-        self.begin_attack(Attack::of_level(OpenedLevel { level, name, next, moves }));
+        self.begin_attack(Attack::of_level(opened));
     }
 
     /// Welcomes a first visitor with the first level.
@@ -59,7 +60,7 @@ impl State {
             Err(error) => return self.complain(About::Address, format!("The attack cannot be shown: {error}.")),
         };
         if self.show_run(run, attack.level.begins) {
-            self.playback.playing = !self.visitor.ease.still;
+            self.playback.playing = !self.visitor.ease.still && !attack.waits_for_choice();
             self.place = Place::learn(Learning::Attack(attack.started_at(&self.run.view)));
         }
     }
@@ -85,6 +86,10 @@ impl State {
         // The list of the levels has the title of the next one.
         if attack.welcomes && attack.next_title.is_none() {
             self.opening.wanted = Some(Rc::new(Wanted::new(Shelf::Attacks, FIRST_LEVEL)));
+        }
+
+        if attack.waits_for_choice() && matches!(action, AttackAction::Lose(_) | AttackAction::Strike(Move::Lose)) {
+            self.playback.playing = true;
         }
 
         match action {
@@ -122,7 +127,7 @@ impl State {
         }
 
         // Without an answer on its way, the next one gets lost.
-        let commands = what.commands(&self.run.view);
+        let commands = Reserve::of(&attack.level).commands(&what, &self.run.view);
         if commands.is_empty() {
             return self.place.edit_attack(|attack| attack.waits_for = Some(Prey::Answer));
         }
@@ -222,13 +227,18 @@ impl State {
             _ if attack.is_finished() => self.opening.wanted = Some(Rc::new(attack.successor(&self.visitor.progress))),
             Stage::Before(next) => self.play_stage(Stage::Before(next + 1)),
             Stage::Damage => self.play_stage(Stage::Loss),
-            Stage::Loss => self.switch_rule_on(attack),
-            Stage::Decision | Stage::WithoutRule | Stage::WithRule => self.play_stage(Stage::WithRule),
+            Stage::Loss => self.switch_rule_on(),
+            Stage::Decision if attack.has_next_step() => self.place.edit_attack(|attack| attack.step += 1),
+            Stage::Decision | Stage::WithoutRule => self.play_stage(Stage::WithRule),
+            Stage::WithRule | Stage::Rule => self.show_end_of(Stage::Rule),
         }
     }
 
     pub(in crate::state) fn step_back(&mut self, attack: &Attack) {
         match attack.previous_stage() {
+            _ if attack.stage == Stage::Decision && attack.step > 0 => {
+                self.place.edit_attack(|attack| attack.step -= 1)
+            }
             Some(stage) => self.show_end_of(stage),
             None if attack.stage == Stage::Open => {}
             None => self.begin_attack(attack.afresh()),
@@ -244,14 +254,10 @@ impl State {
     }
 
     /// Shows the decision. Without one, the whole attack plays with the rule on.
-    fn switch_rule_on(&mut self, attack: &Attack) {
-        let Some(damage) = &attack.damage else { return };
-        let find = || Decision::find(&damage.run, attack.level.begins, damage.at).map(Rc::new);
-        let decision = attack.decision.clone().or_else(find);
-
-        let stage = if decision.is_some() { Stage::Decision } else { Stage::WithRule };
-        self.place.edit_attack(|attack| attack.decision = decision);
-        self.play_stage(stage);
+    fn switch_rule_on(&mut self) {
+        self.place.edit_attack(Attack::find_decision);
+        let is_found = self.place.attack().is_some_and(|attack| attack.decision.is_some());
+        self.play_stage(if is_found { Stage::Decision } else { Stage::WithRule });
     }
 
     /// Plays a stage from its beginning. With reduced motion, goes to its end.

@@ -21,8 +21,8 @@ impl Attack {
         let Some(damage) = &self.damage else { return self.level.attacked(&self.moves).ok() };
         Some(match (self.stage, &self.decision) {
             (Stage::Loss, _) => damage.loss.run.clone(),
-            (Stage::WithRule, Some(decision)) => decision.with_rule.clone(),
-            (Stage::WithRule, None) => damage.run.without_mistakes(),
+            (Stage::WithRule | Stage::Rule, Some(decision)) => decision.with_rule.clone(),
+            (Stage::WithRule | Stage::Rule, None) => damage.run.without_mistakes(),
             _ => damage.run.clone(),
         })
     }
@@ -33,7 +33,7 @@ impl Attack {
             Stage::Before(next @ 1..) => self.just_before(next - 1),
             Stage::Loss => self.damage.as_ref().map(|damage| damage.at),
             Stage::WithoutRule | Stage::WithRule => Some(self.parts()),
-            Stage::Open | Stage::Before(0) | Stage::Damage | Stage::Decision => None,
+            Stage::Open | Stage::Before(0) | Stage::Damage | Stage::Decision | Stage::Rule => None,
         }
     }
 
@@ -44,6 +44,7 @@ impl Attack {
             Stage::Before(next) => next.checked_sub(1).map(Stage::Before),
             Stage::Damage => self.moves.0.len().checked_sub(1).map(Stage::Before),
             Stage::Loss => Some(Stage::Damage),
+            Stage::Rule => Some(Stage::WithRule),
             Stage::WithoutRule | Stage::WithRule if self.decision.is_some() => Some(Stage::Decision),
             Stage::Decision | Stage::WithoutRule | Stage::WithRule => Some(Stage::Loss),
         }

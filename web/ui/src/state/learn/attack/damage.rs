@@ -1,18 +1,19 @@
 //! The damage of an attack, and its consequence.
 //!
 //! [`Harm`] names the servers and entries once. The sentences, the receipt and the marks in the logs all come from it,
-//! so they can't contradict each other.
+//! so they can't contradict each other. If several writes are lost, all stages follow the oldest of them, because the
+//! missing rule has let that write through first.
 
 use std::time::Duration;
 
-use raftarium_sim::core::{Instant, LogIndex, NodeId, Role, Term};
+use raftarium_sim::core::{EntryId, Instant, LogIndex, NodeId, Role, Term};
 use raftarium_sim::levels::{self, Receipt, Shows, Torn, entry_at, receipts};
 use raftarium_sim::{
     ClientId, Command, EntryView, Op, PacketAct, PacketKind, Rule, Run, ServerView, Timed, Timeline, View, Violation,
     World,
 };
 
-use crate::facts::slip::{Promise, Slip, has};
+use crate::facts::slip::{Promise, RECEIPT, Slip, has};
 use crate::state::learn::attack::Stage;
 use crate::widgets::{capitalized, list};
 
@@ -26,12 +27,22 @@ const LOOKS: usize = 200;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Damage {
     pub(crate) harm: Harm,
+    /// `None` if the harm concerns no single write.
+    pub(crate) followed: Option<Followed>,
     pub(crate) at: Instant,
     /// The cluster at this moment.
     pub(crate) view: View,
     /// The attack. Its clients stop at this moment, so that the damage stays visible.
     pub(crate) run: Run,
     pub(crate) loss: Loss,
+}
+
+/// The write that all stages of an attack speak of.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Followed {
+    /// Such as `x=2`. Additions to a counter all look the same, so they have names such as `request #2`.
+    pub(crate) name: String,
+    pub(crate) entry: EntryId,
 }
 
 /// The ways to break a promise.
@@ -95,20 +106,20 @@ impl Harm {
         };
         let found = match &torn.lost {
             // Logs that differ also lose a write, a moment later.
-            Some(write) if shows == Shows::First => Self::differ(view).or_else(|| Self::lost(write, view)),
-            Some(write) => Self::lost(write, view),
+            Some(_) if shows == Shows::First => Self::differ(view).or_else(|| Self::lost(view)),
+            Some(_) => Self::lost(view),
             None => view.violations.iter().find_map(of_rule),
         };
         found.unwrap_or(Self::Other(torn.says))
     }
 
-    fn lost(write: &str, view: &View) -> Option<Self> {
-        let receipt = receipts(view).into_iter().find(|receipt| receipt.is_lost && receipt.write == write)?;
+    fn lost(view: &View) -> Option<Self> {
+        let receipt = receipts(view).into_iter().rfind(|receipt| receipt.is_lost)?;
         let leaders = view.servers.iter().filter(|server| server.role == Some(Role::Leader) && !has(server, &receipt));
         Some(Self::Lost { leader: leaders.max_by_key(|server| server.term)?.id, receipt })
     }
 
-    /// Prefers two writes, because people can compare them.
+    /// Prefers two writes, because people can compare them, and the leader as the other server.
     fn differ(view: &View) -> Option<Self> {
         let copies = |entry: &EntryView| {
             view.servers.iter().filter_map(|it| entry_at(it, entry.id.index)).filter(|it| it.id == entry.id).count()
@@ -120,7 +131,8 @@ impl Harm {
                 for other in &view.servers {
                     let rival = entry_at(other, own.id.index).filter(|rival| rival.applied && rival.id != own.id);
                     let Some(rival) = rival else { continue };
-                    let rank = (own.op.is_none() || rival.op.is_none(), own.op == rival.op, copies(own));
+                    let is_follower = other.role != Some(Role::Leader);
+                    let rank = (own.op.is_none() || rival.op.is_none(), own.op == rival.op, copies(own), is_follower);
                     if best.as_ref().is_none_or(|(least, _)| rank < *least) {
                         best = Some((rank, Self::Differ { index: own.id.index, odd: odd.id, other: other.id }));
                     }
@@ -146,6 +158,21 @@ impl Harm {
             let servers: Vec<NodeId> = leaders().filter(|other| other.term == term).map(|other| other.id).collect();
             (servers.len() > 1).then_some(Self::TwoLeaders { servers, term })
         })
+    }
+
+    fn followed(&self, view: &View, world: &World) -> Option<Followed> {
+        match *self {
+            Self::Lost { ref receipt, .. } => Some(Followed { name: receipt.write.clone(), entry: receipt.entry }),
+            Self::Differ { index, odd, other } => [other, odd].into_iter().find_map(|id| {
+                let entry = entry_at(server(view, id)?, index)?;
+                Some(Followed { name: entry.op.as_ref()?.to_string(), entry: entry.id })
+            }),
+            Self::Twice { server: id, second, .. } => {
+                let entry = entry_at(server(view, id)?, second)?.id;
+                Some(Followed { name: format!("request #{}", world.request_in(entry)?.sequence?.0), entry })
+            }
+            Self::TwoLeaders { .. } | Self::Other(_) => None,
+        }
     }
 
     pub(crate) const fn promise(&self) -> Promise {
@@ -183,6 +210,7 @@ impl Damage {
     pub(in crate::state) fn new(torn: Torn, shows: Shows, timeline: &Timeline) -> Self {
         let (at, view) = (timeline.now(), timeline.view());
         let harm = Harm::of(torn, shows, &view, timeline.world());
+        let followed = harm.followed(&view, timeline.world());
 
         let mut run = timeline.run();
         run.commands.retain(|timed| timed.at <= at);
@@ -192,7 +220,7 @@ impl Damage {
         let run = followed_by(&run, at, stops.chain(drops));
 
         let loss = Loss { run: run.clone(), until: at, trigger: "Look closer".to_owned() };
-        let mut damage = Self { harm, at, view, run, loss };
+        let mut damage = Self { harm, followed, at, view, run, loss };
         if let Some(loss) = damage.find_loss() {
             damage.loss = loss;
         }
@@ -219,14 +247,15 @@ impl Damage {
         };
         match &self.harm {
             Harm::Twice { .. } => attempt(&commands, "let all servers count".to_owned()),
-            Harm::Lost { leader, receipt } => attempt(&commands, format!("let {leader} copy its log")).or_else(|| {
-                // A follower keeps its entries until the leader sends another one in their place.
-                let key = if receipt.write.starts_with('y') { "z" } else { "y" };
-                let op = Op::Put { key: key.to_owned(), value: "1".to_owned() };
-                let deed = format!("write {op} to {leader}");
-                commands.push(Command::Request { client: ClientId(1), server: Some(*leader), op });
-                attempt(&commands, deed)
-            }),
+            Harm::Lost { leader, receipt } => {
+                attempt(&commands, format!("let {leader} update the others")).or_else(|| {
+                    // A follower keeps its entries until the leader sends another one in their place.
+                    let op = unrelated_write(&receipt.write);
+                    let deed = format!("write {op} to {leader}");
+                    commands.push(Command::Request { client: ClientId(1), server: Some(*leader), op });
+                    attempt(&commands, deed)
+                })
+            }
             Harm::Differ { .. } | Harm::TwoLeaders { .. } | Harm::Other(_) => None,
         }
     }
@@ -241,6 +270,26 @@ impl Damage {
             self.harm.is_complete(&timeline.view())
         });
         is_complete.then(|| Loss { run, until: timeline.now(), trigger: trigger.to_owned() })
+    }
+
+    pub(super) fn follows(&self, entry: EntryId) -> bool {
+        self.followed.as_ref().is_some_and(|followed| followed.entry == entry)
+    }
+
+    /// Whether an entry is the followed write that gets lost or repeated, or the wrong entry in its place.
+    pub(super) fn harms(&self, entry: EntryId) -> bool {
+        let Harm::Differ { index, odd, .. } = self.harm else { return self.follows(entry) };
+        server(&self.view, odd).and_then(|odd| entry_at(odd, index)).is_some_and(|wrong| wrong.id == entry)
+    }
+
+    /// Returns the followed write, if the client had a receipt for it when the promise broke.
+    pub(super) fn receipt(&self) -> Option<&str> {
+        let write = &self.followed.as_ref()?.name;
+        levels::is_confirmed(&self.view, write).then_some(write.as_str())
+    }
+
+    fn subject(&self) -> &str {
+        self.followed.as_ref().map_or("one request", |followed| &followed.name)
     }
 
     /// Whether the damage spreads after its first moment.
@@ -273,13 +322,15 @@ impl Damage {
             Harm::Lost { leader, receipt }
                 if self.view.servers.iter().any(|it| it.id == *leader && self.view.is_old_leader(it)) =>
             {
-                format!("The old leader {leader} has no {}.", receipt.write)
+                format!("{leader} still acts as leader, but it is missing {}.", receipt.write)
             }
-            Harm::Lost { leader, receipt } => format!("{leader} leads, and its log has no {}.", receipt.write),
+            Harm::Lost { leader, receipt } => {
+                format!("{leader} is the leader now, but it is missing {}.", receipt.write)
+            }
             &Harm::Differ { index, odd, other } => {
                 format!("{odd} has {} where {other} has {}.", self.write_at(odd, index), self.write_at(other, index))
             }
-            Harm::Twice { server, .. } => format!("{server} has counted one request twice."),
+            Harm::Twice { server, .. } => format!("{server} has counted {} twice.", self.subject()),
             Harm::TwoLeaders { servers, term } => format!("{} lead the same term {term}.", list(servers)),
             Harm::Other(_) => "The cluster has broken its promise.".to_owned(),
         }
@@ -289,9 +340,9 @@ impl Damage {
     pub(crate) fn meaning(&self) -> String {
         match &self.harm {
             Harm::Lost { receipt, .. } => format!("The client was told that {} is safe.", receipt.write),
-            Harm::Differ { .. } => "Each of them has applied its own entry, as if it were confirmed.".to_owned(),
+            Harm::Differ { .. } => "Both servers treat their own write as final, so their data differs.".to_owned(),
             Harm::Twice { .. } => "The client got no answer, and sent its request again.".to_owned(),
-            Harm::TwoLeaders { .. } => "Each of them can confirm other writes.".to_owned(),
+            Harm::TwoLeaders { .. } => "Each of them can commit different writes.".to_owned(),
             Harm::Other(says) => says.clone(),
         }
     }
@@ -300,12 +351,15 @@ impl Damage {
     pub(crate) fn consequence(&self) -> String {
         match &self.harm {
             Harm::Lost { receipt, .. } if self.spreads() => {
-                format!("No log has {} any more. {}", receipt.write, self.meaning())
+                format!("All servers copy the leader, so no server has {} any more. {}", receipt.write, self.meaning())
             }
             Harm::Twice { asked, counted, .. } if self.spreads() => {
-                format!("The requests add up to {asked}, but all servers count {counted}.")
+                format!(
+                    "The requests add up to {asked}, but all servers count {counted}. They have all counted {} twice.",
+                    self.subject()
+                )
             }
-            Harm::Differ { .. } => format!("{} Their data differs, and they don't notice it.", self.headline()),
+            Harm::Differ { .. } => format!("{} Neither server notices, so nobody repairs it.", self.headline()),
             _ => format!("{} {}", self.headline(), self.meaning()),
         }
     }
@@ -318,7 +372,7 @@ impl Damage {
                 let slip = if self.harm.is_complete(view) {
                     torn("confirmed, and lost")
                 } else if stage == Stage::WithoutRule || !self.spreads() {
-                    torn(&format!("{leader} leads without it"))
+                    torn(&format!("missing on {leader}"))
                 } else {
                     kept
                 };
@@ -327,7 +381,10 @@ impl Damage {
             Harm::Twice { asked, .. } => {
                 Slip { title: "The requests add up to", promise: asked.clone(), ..torn("one counts twice") }
             }
-            Harm::Differ { .. } => torn("servers disagree"),
+            Harm::Differ { .. } => match self.receipt() {
+                Some(write) => Slip { title: RECEIPT, promise: write.to_owned(), ..torn("servers disagree") },
+                None => torn("servers disagree"),
+            },
             Harm::TwoLeaders { .. } => torn("two in one term"),
             Harm::Other(_) => torn("broken"),
         }
@@ -354,7 +411,10 @@ impl Damage {
             Harm::Twice { server, counted, .. } => vec![figure(format!("{server} counts"), counted)],
             &Harm::Differ { index, odd, other } => {
                 let applied = |id| figure(format!("{id} has applied"), &self.write_at(id, index));
-                vec![applied(odd), applied(other)]
+                let mut both = vec![applied(odd), applied(other)];
+                // The receipt stands for the server that has its write.
+                both.retain(|figure| Some(figure.value.as_str()) != self.receipt());
+                both
             }
             Harm::TwoLeaders { servers, term } => {
                 servers.iter().map(|id| figure(format!("Leader of term {term}"), &id.to_string())).collect()
@@ -364,8 +424,14 @@ impl Damage {
     }
 }
 
+/// Returns a write that leaves the key of `write` alone.
+pub(super) fn unrelated_write(write: &str) -> Op {
+    let key = if write.starts_with('y') { "z" } else { "y" };
+    Op::Put { key: key.to_owned(), value: "1".to_owned() }
+}
+
 /// Returns `run` with more commands, just after the moment `at`.
-fn followed_by(run: &Run, at: Instant, commands: impl Iterator<Item = Command>) -> Run {
+pub(super) fn followed_by(run: &Run, at: Instant, commands: impl Iterator<Item = Command>) -> Run {
     let (mut run, at) = (run.clone(), at + Duration::from_micros(1));
     run.commands.extend(commands.map(|command| Timed { at, command }));
     run

@@ -8,7 +8,7 @@ use raftarium_sim::levels::{self, Receipt, entry_at, receipts, telling_indexes};
 use raftarium_sim::notation::{Cell, Commitment, Deleted, Picture, Row, Tile};
 use raftarium_sim::{EntryView, Op, ServerView, View, World};
 
-use crate::facts::names::{is_no_op, leader};
+use crate::facts::names::{is_candidate, leader};
 use crate::facts::slip::has;
 use crate::picture::logs::cluster;
 use crate::state::learn::attack::damage::{Damage, Harm, first_copy, server};
@@ -49,7 +49,7 @@ impl<'a> Ledger<'a> {
         let mut rows = vec![Row { name: "Receipts".to_owned(), cells: receipts, ..Row::default() }];
 
         for server in &self.view.servers {
-            let mut row = cluster::row(self.view, server, &indexes);
+            let mut row = log_row(self.view, server, &indexes);
             row.facts.extend(self.note(server));
             for cell in &mut row.cells {
                 cell.deleted = self.erased(server, cell.index);
@@ -68,36 +68,25 @@ impl<'a> Ledger<'a> {
         let view = self.damage.map_or(self.view, |damage| &damage.view);
         let mut wanted = self.indexes_of_damage();
         wanted.extend(self.indexes_of_topic(view));
-        // An entry without a write tells nothing.
-        let entries = |index: LogIndex| view.servers.iter().filter_map(move |server| entry_at(server, index));
-        let telling = (COLUMNS - 1..=COLUMNS + 1).flat_map(|most| telling_indexes(view, most));
-        wanted.extend(telling.filter(|index| entries(*index).any(|entry| !is_no_op(entry))));
-
-        let mut chosen = Vec::new();
-        for index in wanted {
-            if chosen.len() < COLUMNS && !chosen.contains(&index) {
-                chosen.insert(chosen.partition_point(|other| *other < index), index);
-            }
-        }
-        chosen
+        columns(wanted, view)
     }
 
     /// Returns the places of the damage. With the rule, people look for the same places.
     fn indexes_of_damage(&self) -> Vec<LogIndex> {
-        let is_compared = matches!(self.attack.stage, Stage::WithoutRule | Stage::WithRule);
+        let is_compared = matches!(self.attack.stage, Stage::WithoutRule | Stage::WithRule | Stage::Rule);
         let Some(damage) = self.damage.or(self.attack.damage.as_deref().filter(|_| is_compared)) else {
             return Vec::new();
         };
 
         match &damage.harm {
             Harm::Lost { receipt, .. } if self.damage.is_some() => {
-                let first = self.receipts.iter().rev().find(|other| other.is_lost).map(|other| other.entry.index);
                 let fallback = damage.fallback(&damage.view).map(|entry| entry.id.index);
-                [Some(receipt.entry.index), first, fallback].into_iter().flatten().collect()
+                [receipt.entry.index].into_iter().chain(fallback).collect()
             }
-            Harm::Lost { .. } => {
-                let own = self.receipts.iter().find(|receipt| self.attack.stake() == Some(&receipt.write));
-                own.into_iter().chain(self.receipts.first()).map(|receipt| receipt.entry.index).collect()
+            Harm::Lost { receipt, .. } => {
+                // A retry puts the write at another index.
+                let retried = self.receipts.iter().find(|other| other.write == receipt.write);
+                vec![retried.unwrap_or(receipt).entry.index]
             }
             &Harm::Differ { index, .. } => vec![index],
             &Harm::Twice { first, second, .. } => vec![first, second],
@@ -168,13 +157,7 @@ impl<'a> Ledger<'a> {
     }
 
     fn is_harmed(&self, entry: &EntryView) -> bool {
-        match self.damage.map(|damage| (&damage.harm, &damage.view)) {
-            Some((&Harm::Differ { index, odd, .. }, view)) => {
-                server(view, odd).and_then(|odd| entry_at(odd, index)).is_some_and(|odd| odd.id == entry.id)
-            }
-            Some((&Harm::Twice { second, .. }, _)) => entry.id.index == second,
-            _ => self.is_lost(entry),
-        }
+        self.is_lost(entry) || self.damage.is_some_and(|damage| damage.harms(entry.id))
     }
 
     /// Tells which harm the red entries show, or else what the topic adds to the table.
@@ -194,9 +177,9 @@ impl<'a> Ledger<'a> {
                 "Red: confirmed, and erased.".to_owned()
             }
             Harm::Lost { leader, .. } if damage.spreads() && is_unrivalled(*leader) => {
-                "Red: a leader lacks it, and will erase it.".to_owned()
+                "Red: the leader is missing it, and will erase it.".to_owned()
             }
-            Harm::Lost { leader, .. } => format!("Red: confirmed, but {leader} lacks it."),
+            Harm::Lost { leader, .. } => format!("Red: confirmed, but {leader} is missing it."),
             Harm::Differ { odd, .. } => format!("Red: {odd} keeps a wrong entry."),
             Harm::Twice { .. } => "Red: the same request again.".to_owned(),
             Harm::TwoLeaders { .. } | Harm::Other(_) => return None,
@@ -205,13 +188,42 @@ impl<'a> Ledger<'a> {
 
     fn caption_of_topic(&self) -> Option<&'static str> {
         match self.attack.topic() {
+            Topic::Copies => Some("Each row shows the writes that one server has stored."),
             Topic::Disk => Some("A crash erases the memory, but not the disk."),
             Topic::Requests => Some("The client gives each request a number."),
             Topic::Members => Some("A list of members is an entry, too."),
             _ if self.view.servers.iter().any(has_retry) => Some("Dashed: not committed yet, so the client retries."),
-            Topic::Copies | Topic::Votes | Topic::Terms => None,
+            Topic::Votes | Topic::Terms => None,
         }
     }
+}
+
+/// Returns the indexes of a table, in order: the `wanted` ones, and as many telling ones as fit.
+pub(super) fn columns(mut wanted: Vec<LogIndex>, view: &View) -> Vec<LogIndex> {
+    for index in (COLUMNS - 1..=COLUMNS + 1).flat_map(|most| telling_indexes(view, most)) {
+        // A no-op, or the start of a client's session, tells nothing.
+        let mut entries = view.servers.iter().filter_map(|server| entry_at(server, index));
+        if entries.any(|entry| entry.op.is_some() || entry.membership.is_some()) {
+            wanted.push(index);
+        }
+    }
+
+    let mut chosen = Vec::new();
+    for index in wanted {
+        if chosen.len() < COLUMNS && index > LogIndex::ZERO && !chosen.contains(&index) {
+            chosen.insert(chosen.partition_point(|other| *other < index), index);
+        }
+    }
+    chosen
+}
+
+/// Returns the log of a server. Only a leader or a crashed server has its role beside it: the ring shows elections.
+pub(super) fn log_row(view: &View, server: &ServerView, indexes: &[LogIndex]) -> Row {
+    let mut row = cluster::row(view, server, indexes);
+    if is_candidate(server) {
+        row.facts.clear();
+    }
+    row
 }
 
 /// Whether a leader lacks a confirmed write. It has those in its snapshot, and those that it confirms itself later.

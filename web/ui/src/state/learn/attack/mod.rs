@@ -2,10 +2,13 @@
 //!
 //! An attack is a row of [stages](Stage). Time stops at the end of each one, and people go on or back. `strike` has the
 //! moves of an open attack, and [`aftermath`](crate::state::learn::attack::aftermath) the steps between the stages. The other files
-//! only read: they describe the damage, the logs, the progress of an attack, and the reason for a move.
+//! only read: they describe the damage, the decision, the logs, the progress of an attack, and the reason for a move.
 
 pub(crate) mod aftermath;
 pub(crate) mod damage;
+pub(crate) mod explanation;
+#[cfg(test)]
+mod following;
 pub(crate) mod ledger;
 pub(crate) mod news;
 pub(crate) mod reasons;
@@ -21,10 +24,11 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use raftarium_sim::core::{Instant, Mistake, NodeId, Term};
-use raftarium_sim::levels::{Decision, Level, Move, Moves, Shows, TimedMove, Tools};
+use raftarium_sim::levels::{Decision, Level, LevelError, Move, Moves, TimedMove, Tools};
 use raftarium_sim::{View, levels};
 
-use self::damage::{Damage, Harm};
+use self::damage::Damage;
+use self::explanation::Step;
 pub(crate) use self::strike::Prey;
 use crate::facts::names::leader;
 use crate::facts::progress::{EXAM, LESSONS, Progress};
@@ -39,7 +43,7 @@ const FIRST_LEVEL_FILE: &str = include_str!("../../first-level.json");
 
 /// The simulated time per second. A message then takes a quarter of a second, and an election several seconds.
 const PER_SECOND: Duration = Duration::from_millis(40);
-/// Without a move for this simulated time, the clock is [`CALM`] times slower. So numbers stay small while people read.
+/// Without a move for this simulated time, the clock is [`CALM`] times slower. So terms stay small while people read.
 const READING: Duration = Duration::from_millis(320);
 const CALM: u32 = 8;
 /// People who only watch need no time to aim, so their clock is this many times faster.
@@ -53,6 +57,8 @@ const LOSS: u32 = 3;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Attack {
     pub(crate) level: Rc<Level>,
+    /// The level for the next attempt, while a link plays the first edition.
+    current: Option<Rc<Level>>,
     /// The file name without `.json`, if the level comes with the page.
     pub(crate) name: Option<String>,
     /// The title of the next level.
@@ -75,6 +81,9 @@ pub(crate) struct Attack {
     pub(crate) damage: Option<Rc<Damage>>,
     /// `None` until people ask for it, or if the damage has none.
     pub(crate) decision: Option<Rc<Decision>>,
+    /// The steps that explain the decision, and the position of the displayed step.
+    pub(crate) steps: Rc<[Step]>,
+    pub(crate) step: usize,
     /// Whether this is the beginning of a first visit.
     pub(crate) welcomes: bool,
 }
@@ -115,12 +124,14 @@ pub(crate) enum Stage {
     Damage,
     /// The consequence of the damage, in large.
     Loss,
-    /// The moment at which the rule would have prevented the damage.
+    /// The moment at which the rule would have prevented the damage, in several steps.
     Decision,
     /// The run from the decision up to the damage.
     WithoutRule,
     /// The same run, in which the rule decides.
     WithRule,
+    /// The end of that run, with the rule and its reason.
+    Rule,
 }
 
 /// The part of Raft that a level is about. The picture draws it.
@@ -142,6 +153,32 @@ pub(crate) struct OpenedLevel {
     pub(crate) next: Option<String>,
     /// The moves of a shared attack.
     pub(crate) moves: Moves,
+    /// The level on which these moves were made, if it differs from `level`.
+    pub(crate) first_edition: Option<Level>,
+}
+
+/// The version of a level that the moves of a link belong to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum LevelEdition {
+    /// Links without an `edition`, in whose runs the client writes all the time.
+    First,
+    Second,
+}
+
+impl OpenedLevel {
+    /// Returns a level that doesn't come with the page.
+    pub(crate) fn new(level: Level) -> Self {
+        Self { level, name: None, next: None, moves: Moves::default(), first_edition: None }
+    }
+
+    /// Reads the file of a level that comes with the page, for the moves of `wanted`.
+    pub(crate) fn read(text: &str, name: String, wanted: &Wanted) -> Result<Self, LevelError> {
+        let mut opened = Self { name: Some(name), moves: wanted.moves.clone(), ..Self::new(Level::read(text)?) };
+        if wanted.moves_edition == LevelEdition::First && !wanted.moves.0.is_empty() {
+            opened.first_edition = Level::read_first_edition(text)?;
+        }
+        Ok(opened)
+    }
 }
 
 /// The decisions of an attacker.
@@ -168,6 +205,7 @@ impl Attack {
     fn new(level: Rc<Level>) -> Self {
         Self {
             level,
+            current: None,
             name: None,
             next_title: None,
             moves: Moves::default(),
@@ -181,13 +219,19 @@ impl Attack {
             led: Term(0),
             damage: None,
             decision: None,
+            steps: Rc::default(),
+            step: 0,
             welcomes: false,
         }
     }
 
     /// Returns the attack on a level. If the level has come with moves, they play first.
-    pub(in crate::state) fn of_level(OpenedLevel { level, name, next, moves }: OpenedLevel) -> Self {
-        let open = Self { name, next_title: next, ..Self::new(Rc::new(level)) };
+    pub(in crate::state) fn of_level(OpenedLevel { level, name, next, moves, first_edition }: OpenedLevel) -> Self {
+        let mut open = Self { name, next_title: next, ..Self::new(Rc::new(level)) };
+        if let Some(first) = first_edition {
+            open.current = Some(std::mem::replace(&mut open.level, Rc::new(first)));
+        }
+
         match moves.0.len() {
             0 => open,
             count => Self { by: By::Link, stage: Stage::Before(count), moves, ..open },
@@ -208,8 +252,8 @@ impl Attack {
 
     /// Returns the same level before any move.
     pub(in crate::state) fn afresh(&self) -> Self {
-        let Self { level, name, next_title, hints, .. } = self.clone();
-        Self { name, next_title, hints, ..Self::new(level) }
+        let Self { level, current, name, next_title, hints, .. } = self.clone();
+        Self { name, next_title, hints, ..Self::new(current.unwrap_or(level)) }
     }
 
     /// Returns the classes of the page.
@@ -217,7 +261,9 @@ impl Attack {
         match self.stage {
             Stage::Open => "attacking open",
             Stage::Decision => "attacking deciding",
-            Stage::Before(_) | Stage::Damage | Stage::Loss | Stage::WithoutRule | Stage::WithRule => "attacking",
+            Stage::Before(_) | Stage::Damage | Stage::Loss | Stage::WithoutRule | Stage::WithRule | Stage::Rule => {
+                "attacking"
+            }
         }
     }
 
@@ -226,8 +272,8 @@ impl Attack {
         match self.stage {
             Stage::Open => self.fewest().is_none(),
             Stage::Loss => self.is_over && self.level.off.is_none(),
-            Stage::WithRule => self.is_over,
-            Stage::Before(_) | Stage::Damage | Stage::Decision | Stage::WithoutRule => false,
+            Stage::Rule => true,
+            Stage::Before(_) | Stage::Damage | Stage::Decision | Stage::WithoutRule | Stage::WithRule => false,
         }
     }
 
@@ -288,11 +334,35 @@ impl Attack {
         self.start.has_cuts
     }
 
-    /// Returns the write that gets lost without the rule.
-    pub(crate) fn stake(&self) -> Option<&str> {
-        let Harm::Lost { receipt, .. } = &self.damage.as_ref()?.harm else { return None };
-        let decided = self.decision.as_ref().and_then(|decision| decision.stake.as_ref());
-        Some(decided.map_or(&receipt.write, |stake| &stake.write))
+    /// Whether the pictures leave out all terms of Raft except "leader", for people who have never heard of it.
+    pub(crate) fn is_plain(&self) -> bool {
+        self.topic() == Topic::Copies
+    }
+
+    /// Whether the clock waits until people choose a message to lose. The client has only a few requests.
+    pub(in crate::state) fn waits_for_choice(&self) -> bool {
+        let is_untouched = self.moves.0.is_empty() && self.waits_for.is_none() && self.missed.is_none();
+        self.stage == Stage::Open && self.offers_prey() && is_untouched
+    }
+
+    /// Returns the displayed step of the decision.
+    pub(crate) fn shown_step(&self) -> Option<&Step> {
+        if self.stage == Stage::Decision { self.steps.get(self.step) } else { None }
+    }
+
+    pub(crate) fn has_next_step(&self) -> bool {
+        self.step + 1 < self.steps.len()
+    }
+
+    /// Searches for the decision, and goes to its first step.
+    pub(in crate::state) fn find_decision(&mut self) {
+        self.step = 0;
+        if let (Some(damage), None) = (&self.damage, &self.decision)
+            && let Some(decision) = Decision::find(&damage.run, self.level.begins, damage.at)
+        {
+            self.steps = explanation::explain(&decision, damage).into();
+            self.decision = Some(Rc::new(decision));
+        }
     }
 
     /// Returns the damage, if the displayed moment has it.
@@ -302,10 +372,9 @@ impl Attack {
         self.damage.as_deref().filter(|_| is_shown)
     }
 
-    /// Returns the promise that the attack has broken, or else the one that the level is about.
+    /// Returns the promise that the attack has broken, or else the promise of a receipt.
     pub(crate) fn promise(&self) -> Promise {
-        let own = if self.level.shows == Shows::First { Promise::OneLog } else { Promise::Receipt };
-        self.damage.as_ref().map_or(own, |damage| damage.harm.promise())
+        self.damage.as_ref().map_or(Promise::Receipt, |damage| damage.harm.promise())
     }
 
     /// Returns the slip of the displayed moment.
@@ -314,10 +383,13 @@ impl Attack {
         match self.shown_damage() {
             Some(damage) => damage.slip(kept, view, self.stage),
             // In a level from elsewhere, the rule may not be enough.
-            None if self.stage == Stage::WithRule && levels::torn(view).is_some() => {
+            None if matches!(self.stage, Stage::WithRule | Stage::Rule) && levels::torn(view).is_some() => {
                 Slip { verdict: "✗ broken".to_owned(), is_torn: true, ..kept }
             }
-            None => kept,
+            None => match self.damage.as_deref().and_then(Damage::receipt) {
+                Some(write) if !matches!(self.stage, Stage::Before(_)) => Slip::of_write(write, view),
+                _ => kept,
+            },
         }
     }
 
@@ -334,7 +406,9 @@ impl Attack {
             Stage::Open => None,
             Stage::Before(_) | Stage::Damage | Stage::Decision | Stage::WithoutRule => Some(damage.at),
             Stage::Loss => Some(damage.loss.until),
-            Stage::WithRule => Some(self.decision.as_ref().map_or(damage.settles(), |decision| decision.until)),
+            Stage::WithRule | Stage::Rule => {
+                Some(self.decision.as_ref().map_or(damage.settles(), |decision| decision.until))
+            }
         }
     }
 
@@ -352,19 +426,27 @@ impl Attack {
         self.decision.as_ref().map_or(self.level.begins, |decision| before(decision.at))
     }
 
-    /// Returns the next station of the path: the lesson of an attack, and otherwise the next attack.
+    /// Returns the next station of the path: the tour after the opening attack, the lesson of another attack, and
+    /// otherwise the next attack.
     pub(crate) fn successor(&self, progress: &Progress) -> Wanted {
         match self.level.number {
+            _ if self.is_first_level() => Wanted::tour(),
             number @ 1.. if !progress.has_lesson(number) => Wanted::new(Shelf::Lessons, number.to_string()),
             LESSONS => Wanted::new(Shelf::Lessons, EXAM.to_string()),
             _ => Wanted { beside: 1, ..Wanted::new(Shelf::Attacks, self.name.clone().unwrap_or_default()) },
         }
     }
 
+    /// Returns the part of a link that repeats the moves.
+    pub(crate) fn moves_in_link(&self) -> String {
+        let edition = if self.current.is_some() { "" } else { "&edition=2" };
+        format!("moves={}{edition}", self.moves)
+    }
+
     /// Returns the link to the attack. `None` if its level doesn't come with the page.
     pub(crate) fn link(&self) -> Option<String> {
         let name = self.name.as_ref()?;
-        let moves = if self.stage == Stage::Open { String::new() } else { format!("&moves={}", self.moves) };
+        let moves = if self.stage == Stage::Open { String::new() } else { format!("&{}", self.moves_in_link()) };
         Some(format!("#{}={name}{moves}", Shelf::Attacks.one()))
     }
 

@@ -7,8 +7,8 @@
 use std::time::Duration;
 
 use raftarium_sim::core::{Mistake, NodeId, Role};
-use raftarium_sim::levels::{Move, Receipt, Shows, entry_at, fork, receipts};
-use raftarium_sim::{ServerView, View};
+use raftarium_sim::levels::{Move, Receipt, Reserve, Shows, entry_at, fork, receipts};
+use raftarium_sim::{RequestStatus, ServerView, View};
 
 use crate::facts::names::leader;
 use crate::facts::reach::is_cut;
@@ -35,6 +35,9 @@ impl Attack {
         if let Some(prey) = self.missed {
             return Some(News::Setback(harmless(prey).to_owned()));
         }
+        if self.is_too_late_to_lose(view) {
+            return Some(News::Setback("The client has all its answers, so it is too late to lose one.".to_owned()));
+        }
         if self.moves_until(view.now).is_empty() || !matches!(self.stage, Stage::Open | Stage::Before(_)) {
             return None;
         }
@@ -47,7 +50,13 @@ impl Attack {
     /// Whether another move can still help: a tool, a repair or a restart.
     pub(crate) fn can_go_on(&self, view: &View) -> bool {
         let can_repair = !view.cuts.is_empty() || view.servers.iter().any(|server| server.role.is_none());
-        (can_repair || !self.tools().are_used_up()) && !self.is_spoilt(view)
+        (can_repair || !self.tools().are_used_up()) && !self.is_spoilt(view) && !self.is_too_late_to_lose(view)
+    }
+
+    fn is_too_late_to_lose(&self, view: &View) -> bool {
+        self.offers_prey()
+            && self.moves.0.is_empty()
+            && view.requests.iter().all(|request| request.status != RequestStatus::Waiting)
     }
 
     /// Whether a level that needs different logs has none left.
@@ -63,13 +72,21 @@ impl Attack {
     fn progress(&self, view: &View) -> Option<String> {
         match self.mistake()? {
             Mistake::CommitWithoutMajority => {
-                let Reached { id, reached, all } = lonely_leader(view)?;
-                Some(format!("{id} reaches only {reached} of {all} members, but it can still confirm writes."))
+                let id = lonely_leader(view)?.id;
+                let mut apart = running(view).filter(|other| is_cut(&view.cuts, id, other.id));
+                Some(match apart.find_map(|other| oldest_lack(other, view)) {
+                    Some(write) => {
+                        format!("{id} has confirmed {write}, which can't cross the cut. Wait for a new leader.")
+                    }
+                    None => format!("{id} is cut off, but it can still confirm writes."),
+                })
             }
             Mistake::WinWithoutMajority => {
                 let leader = leader(view).filter(|leader| Reached::by(leader, view).is_majority())?;
                 let apart: Vec<NodeId> = running(view).map(|it| it.id).filter(|id| !hears(view, leader, *id)).collect();
-                (apart.len() > 1).then(|| format!("{} miss the new writes of {}.", list(&apart), leader.id))
+                (apart.len() > 1).then(|| {
+                    format!("{} get no more writes from {}. Wait for their election.", list(&apart), leader.id)
+                })
             }
             Mistake::SkipPreviousEntry => self.without_corrector(view),
             Mistake::SkipUpToDateCheck => outdated_rival(view),
@@ -92,7 +109,7 @@ impl Attack {
                 let leader = leader(view).filter(|leader| Reached::by(leader, view).is_majority())?;
                 let mut apart = running(view).filter(|it| !hears(view, leader, it.id) && it.membership.is_voter(it.id));
                 let rival = apart.find(|rival| Reached::by(rival, view).is_majority())?;
-                Some(format!("{} reaches a majority of its list, and so does {}.", leader.id, rival.id))
+                Some(format!("{} and {} each reach a majority of the members that they count.", leader.id, rival.id))
             }
             _ => None,
         }
@@ -126,14 +143,19 @@ impl Attack {
         // In one level, fewer servers are enough.
         let is_late = self.is_late(view);
         if is_late && self.mistake() != Some(Mistake::WinWithoutMajority) && !can_elect(view) {
-            return Some("Too few servers are left to elect a leader or to confirm a write.".to_owned());
+            return Some("Too few servers are left to elect a leader or to commit a write.".to_owned());
         }
 
         let leader = leader(view).filter(|leader| oldest_lack(leader, view).is_none())?;
         let id = leader.id;
         match stray(view).filter(|_| self.level.shows == Shows::First) {
             Some(Stray { write, .. }) => is_late.then(|| format!("{id} still leads, and it would replace {write}.")),
-            None if leader.term > self.led => Some(format!("{id} won, but it has every confirmed write.")),
+            None if is_late && Reserve::of(&self.level).is_used_up(view) => {
+                Some(format!("The leader {id} has every confirmed write, and the client has no more writes to send."))
+            }
+            None if leader.term > self.led => {
+                Some(format!("{id} is the new leader, but it has every confirmed write."))
+            }
             None => is_late.then(|| format!("{id} still leads, and it has every confirmed write.")),
         }
     }
@@ -147,7 +169,7 @@ impl Attack {
             return Some(format!("{id} has heard of term {term}, and stepped down. Keep the two leaders apart."));
         }
         let is_early = leads(old) && old.id != new.id && self.is_late(view) && oldest_lack(old, view).is_none();
-        is_early.then(|| format!("{} has confirmed no write that {} lacks.", new.id, old.id))
+        is_early.then(|| format!("{} has confirmed no write that {} is missing.", new.id, old.id))
     }
 }
 
@@ -225,7 +247,7 @@ fn outdated_rival(view: &View) -> Option<String> {
     };
     let mut unserved = view.servers.iter().filter(|server| !is_served(server));
     unserved.find_map(|server| {
-        Some(format!("{} lacks {}. Now it must win an election.", server.id, oldest_lack(server, view)?))
+        Some(format!("{} is missing {}. Now get it elected.", server.id, oldest_lack(server, view)?))
     })
 }
 
@@ -240,9 +262,9 @@ fn old_leader(view: &View) -> Option<String> {
     let (old_id, new_id) = (old.id, new.id);
     match oldest_lack(old, view) {
         Some(write) if Reached::by(old, view).is_majority() => {
-            Some(format!("{old_id} lacks {write}, and reaches a majority again."))
+            Some(format!("{old_id} is missing {write}, and reaches a majority again."))
         }
-        Some(write) => Some(format!("{old_id} lacks {write}. The others must hear {old_id}, but not {new_id}.")),
+        Some(write) => Some(format!("{old_id} is missing {write}. The others must hear {old_id}, but not {new_id}.")),
         None if Reached::by(new, view).is_majority() => {
             Some(format!("{old_id} and {new_id} both lead. Wait until {new_id} has confirmed a write."))
         }
@@ -254,15 +276,15 @@ fn old_leader(view: &View) -> Option<String> {
 pub(crate) fn situation(view: &View) -> String {
     let Some(leader) = leader(view) else {
         let asks = view.servers.iter().any(|server| server.role == Some(Role::Candidate));
-        let more = if asks { "An election is under way." } else { "Watch the timers around the servers." };
-        return format!("Nobody leads. {more}");
+        let more = if asks { "The servers are choosing a new leader." } else { "Watch the timers around the servers." };
+        return format!("There is no leader. {more}");
     };
 
     match Reached::by(leader, view) {
-        Reached { id, reached, all } if reached == all => format!("{id} leads, and reaches all members."),
+        Reached { id, reached, all } if reached == all => format!("The leader {id} reaches all {all} servers."),
         Reached { id, reached, all } if reached * 2 > all => {
-            format!("{id} leads {reached} of {all} members. That is still a majority.")
+            format!("The leader {id} still reaches {reached} of {all} servers, which is enough.")
         }
-        Reached { id, reached, all } => format!("{id} leads only {reached} of {all} members. Watch the others."),
+        Reached { id, reached, all } => format!("The leader {id} reaches only {reached} of {all} servers."),
     }
 }

@@ -56,49 +56,49 @@ const fn purpose(mistake: Mistake, what: &Move, target: Target) -> Option<&'stat
     use Target::{NewerLeader, OnlyLeader, Others};
     Some(match (mistake, what, target) {
         (CommitWithoutMajority, Move::Cut(_), OnlyLeader) => {
-            "The leader keeps confirming writes that the others never get. They elect a leader without these writes."
+            "The leader will confirm the next write, although the others never get it. They no longer hear the leader, so they will choose a new leader."
         }
         (WinWithoutMajority, Move::Cut(_), Others) => {
-            "They miss the next writes, which the leader confirms without them. Their own votes are enough to win."
+            "These servers will miss the next write. They no longer hear the leader, so they start an election, and their own votes are enough to win it."
         }
         (SkipPreviousEntry, Move::Crash(_), OnlyLeader | NewerLeader) => {
-            "This leader would send its log from the wrong entry on, and replace it. The next leader starts at the end."
+            "This leader remembers which [[entries|entry]] it still has to send. The next leader will assume that every [[log]] matches its own."
         }
         (SkipPreviousEntry, Move::Heal, _) => {
-            "The new leader sends only later entries. The returning server adds them, and never checks the ones before."
+            "The new leader will ask whether the logs match. Without the rule, the returning server says yes."
         }
         (SkipUpToDateCheck, Move::Cut(_), Others) => {
-            "They miss the next writes. They hear no leader either, so they start one election after the other."
+            "These servers will miss the next write. They no longer hear the leader, so they keep starting elections, each in a higher [[term]]."
         }
         (SkipUpToDateCheck, Move::Heal, _) => {
-            "Their newer term ends that of the leader. Then they ask for votes, and no voter looks at their old logs."
+            "Their higher term forces the leader to [[step down]]. Then they ask for votes, and no voter checks whether their [[logs|log]] are up to date."
         }
         (ObeyEarlierTerms, Move::Cut(_), OnlyLeader) => {
-            "The others elect a new leader, and confirm new writes. The old leader doesn't notice, and keeps leading."
+            "The others will elect a new leader, which commits a new write. The old leader doesn't notice that it has been replaced."
         }
         (ObeyEarlierTerms, Move::Cut(_), NewerLeader) => {
-            "The old leader reaches the others again, and they obey it. The new leader can't make it step down."
+            "The old leader reaches the others again, and they obey it. The new leader is cut off, so it can't make the old leader [[step down]]."
         }
         (CommitEarlierTerms, Move::Crash(_), OnlyLeader) => {
-            "While it leads, it would give its own log to each server that returns. The rival entry must survive."
+            "This leader would repair the [[log]] of any server that returns. The attack needs the [[entry]] that differs."
         }
         (CommitEarlierTerms, Move::Restart(_), _) => {
-            "Its last entry has a newer term than the confirmed write. So its log counts as newer, and it can win."
+            "This server's last entry has a higher [[term]] than the confirmed write. Its log therefore counts as more [[up to date]], and it can win the election."
         }
         (AcknowledgeBeforeFsync, Move::Crash(_), Others) => {
-            "It has told the leader that it has the newest write, but only its memory has it. A crash erases that."
+            "This server has [[acknowledged|acknowledge]] the write, but has it only in memory. A crash erases that copy."
         }
         (AcknowledgeBeforeFsync, Move::Cut(_), OnlyLeader) => {
-            "Only they still have the write, and they would send it again. The others must not hear of it."
+            "Only these servers still have the write. The cut keeps the leader from sending it again."
         }
         (AcknowledgeBeforeFsync, Move::Restart(_), _) => {
-            "It returns with only its disk. Then a majority lacks the write, and can elect a leader without it."
+            "The server returns with only what is on its disk. Now a [[majority]] is missing the write, and can elect a leader without it."
         }
         (RetryWithoutSession, Move::Lose, _) => {
             "The servers have counted this request. The client can't know that, so it sends the request again."
         }
         (ConfigurationOnApply, Move::Cut(_), OnlyLeader) => {
-            "They are a majority of the new list, and keep confirming writes. The rest are a majority of the old list."
+            "These servers are a [[majority]] of the new members, so they can commit the next write. The other servers are a majority of the old members."
         }
         _ => return None,
     })

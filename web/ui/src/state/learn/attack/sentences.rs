@@ -8,6 +8,7 @@ use raftarium_sim::Rule::{ElectionSafety, EqualStates, ExactlyOnce, StateMachine
 use raftarium_sim::core::{Role, random};
 use raftarium_sim::{Answer, ClientId, Command, Op, RequestStatus, Rule, ServerView};
 
+use super::following::check_one_write;
 use super::news::News;
 use super::screen::{Cell, Screen};
 use super::tests::{attack, levels, open, ploy};
@@ -70,6 +71,12 @@ impl Facts<'_> {
 
     fn was_told(&self, write: &str) -> bool {
         self.confirmed().iter().any(|told| told == write)
+    }
+
+    /// `number` is like `#2`.
+    fn was_retried(&self, number: &str) -> bool {
+        let retried = self.view.requests.iter().filter(|request| request.retries > 0);
+        retried.filter_map(|request| request.sequence).any(|own| format!("#{}", own.0) == number)
     }
 
     fn has_all(&self, name: &str) -> bool {
@@ -147,17 +154,23 @@ impl Facts<'_> {
         verdict(
             sentence,
             &[
-                ("Nobody leads.", &|_| self.leaders().next().is_none()),
-                ("An election is under way.", &|_| self.running().any(|it| it.role == Some(Role::Candidate))),
-                ("_ leads, and reaches all members.", &|it| {
-                    self.reached(it[0]) == self.server(it[0]).membership.voters().len()
+                ("There is no leader.", &|_| self.leaders().next().is_none()),
+                ("The servers are choosing a new leader.", &|_| {
+                    self.running().any(|it| it.role == Some(Role::Candidate))
                 }),
-                ("_ leads _ of _ members.", &|it| self.reaches(it[0], it[1], it[2]) && self.has_majority(it[0])),
-                ("_ leads only _ of _ members.", &|it| self.reaches(it[0], it[1], it[2]) && !self.has_majority(it[0])),
-                ("_ won, but it has every confirmed write.", &|it| self.leads(it[0]) && self.has_all(it[0])),
+                ("The leader _ reaches all _ servers.", &|it| self.reaches(it[0], it[1], it[1])),
+                ("The leader _ still reaches _ of _ servers, which is enough.", &|it| {
+                    self.reaches(it[0], it[1], it[2]) && self.has_majority(it[0])
+                }),
+                ("The leader _ reaches only _ of _ servers.", &|it| {
+                    self.reaches(it[0], it[1], it[2]) && !self.has_majority(it[0])
+                }),
+                ("_ is the new leader, but it has every confirmed write.", &|it| {
+                    self.leads(it[0]) && self.has_all(it[0])
+                }),
                 ("_ still leads, and it has every confirmed write.", &|it| self.leads(it[0]) && self.has_all(it[0])),
                 ("_ still leads, and it would replace _.", &|it| self.leads(it[0]) && !self.has(it[0], it[1])),
-                ("Too few servers are left to elect a leader or to confirm a write.", &|_| {
+                ("Too few servers are left to elect a leader or to commit a write.", &|_| {
                     self.running().all(|server| !self.has_majority(&server.id.to_string()))
                 }),
                 ("The leader has replaced the entry that differed, so all logs agree.", &|_| {
@@ -167,17 +180,23 @@ impl Facts<'_> {
                 ("_ has heard of term _, and stepped down.", &|it| {
                     !self.leads(it[0]) && self.server(it[0]).term.to_string() == it[1]
                 }),
-                ("_ has confirmed no write that _ lacks.", &|it| self.has_all(it[1])),
-                ("Good: _ reaches only _ of _ members, but it can still confirm writes.", &|it| {
-                    self.leads(it[0]) && self.reaches(it[0], it[1], it[2])
+                ("_ has confirmed no write that _ is missing.", &|it| self.has_all(it[1])),
+                ("Good: _ is cut off, but it can still confirm writes.", &|it| {
+                    self.leads(it[0]) && !self.has_majority(it[0])
                 }),
-                ("Good: _ and _ miss the new writes of _.", &misses),
+                ("Good: _ has confirmed _, which can't cross the cut.", &|it| {
+                    self.was_told(it[1]) && self.has(it[0], it[1]) && !self.has_majority(it[0])
+                }),
+                ("The leader _ has every confirmed write, and the client has no more writes to send.", &|it| {
+                    self.leads(it[0]) && self.has_all(it[0])
+                }),
+                ("Good: _ and _ get no more writes from _.", &misses),
                 ("Good: _ leads now, and doesn't know that _ has _.", &|it| {
                     self.leads(it[0]) && self.has(it[1], it[2]) && !self.has(it[0], it[2])
                 }),
                 ("Good: _ can't replace _ any more.", &|it| !self.leads(it[0]) && is_rare(it[1])),
-                ("Good: _ lacks _.", &lacks),
-                ("Good: _ lacks _, and reaches a majority again.", &|it| lacks(it) && self.has_majority(it[0])),
+                ("Good: _ is missing _.", &lacks),
+                ("Good: _ is missing _, and reaches a majority again.", &|it| lacks(it) && self.has_majority(it[0])),
                 ("The others must hear _, but not _.", &|it| self.server(it[0]).term < self.server(it[1]).term),
                 ("Good: _ is cut off, but still leads.", &|it| self.leads(it[0]) && !self.has_majority(it[0])),
                 ("Good: _ and _ both lead.", &|it| self.leads(it[0]) && self.leads(it[1])),
@@ -188,7 +207,7 @@ impl Facts<'_> {
                 ("Good: _ is confirmed, but only _ of _ servers still have it.", &|it| {
                     self.was_told(it[0]) && self.counts(it[0], it[1], it[2]) && !self.is_on_most(it[0])
                 }),
-                ("Good: _ reaches a majority of its list, and so does _.", &|it| {
+                ("Good: _ and _ each reach a majority of the members that they count.", &|it| {
                     self.has_majority(it[0]) && self.has_majority(it[1]) && self.is_apart(it[0], it[1])
                 }),
             ],
@@ -211,29 +230,32 @@ impl Facts<'_> {
         verdict(
             sentence,
             &[
-                ("The old leader _ has no _.", &|it| {
+                ("_ still acts as leader, but it is missing _.", &|it| {
                     let is_newer = |other: &ServerView| other.term > self.server(it[0]).term;
                     self.leads(it[0]) && !self.has(it[0], it[1]) && self.view.servers.iter().any(is_newer)
                 }),
-                ("_ leads, and its log has no _.", &|it| {
+                ("_ is the leader now, but it is missing _.", &|it| {
                     self.leads(it[0]) && !self.has(it[0], it[1]) && red.iter().any(|cell| cell.write == it[1])
                 }),
                 ("The client was told that _ is safe.", &|it| self.was_told(it[0])),
-                ("No log has _ any more.", &|it| self.view.servers.iter().all(|server| !stores(server, it[0]))),
+                ("All servers copy the leader, so no server has _ any more.", &|it| {
+                    self.view.servers.iter().all(|server| !stores(server, it[0]))
+                }),
                 ("_ has _ where _ has _.", &|it| {
                     all_red(&|cell| shows(it[0], cell.column, it[1]) && shows(it[2], cell.column, it[3]))
                 }),
-                ("_ has counted one request twice.", &|_| self.broke(&[ExactlyOnce])),
+                ("_ has counted request _ twice.", &|it| self.was_retried(it[1]) && self.broke(&[ExactlyOnce])),
+                ("They have all counted request _ twice.", &|it| self.was_retried(it[0]) && self.broke(&[ExactlyOnce])),
                 ("_ and _ lead the same term _.", &|it| {
                     it[..2].iter().all(|name| self.leads(name) && self.server(name).term.to_string() == it[2])
                 }),
                 ("The requests add up to _, but all servers count _.", &|it| self.is_sold(it[0]) && all_hold(it[1])),
-                ("✗ _ leads without it", &|it| screen.torn.as_ref().is_some_and(|write| !self.has(it[0], write))),
-                ("Red: a leader lacks it, and will erase it.", &|_| self.will_erase(&red)),
+                ("✗ missing on _", &|it| screen.torn.as_ref().is_some_and(|write| !self.has(it[0], write))),
+                ("Red: the leader is missing it, and will erase it.", &|_| self.will_erase(&red)),
                 ("Red: confirmed, and erased.", &|_| {
                     all_red(&|it| self.was_told(&it.write) && self.copies(&it.write) == 0)
                 }),
-                ("Red: confirmed, but _ lacks it.", &|it| {
+                ("Red: confirmed, but _ is missing it.", &|it| {
                     all_red(&|cell| self.was_told(&cell.write) && !self.has(it[0], &cell.write))
                 }),
                 ("Red: _ keeps a wrong entry.", &|it| all_red(&|cell| shows(it[0], cell.column, &cell.write))),
@@ -251,24 +273,26 @@ impl Facts<'_> {
 
     fn of_rule(&self, sentence: &str) -> Option<bool> {
         let moves = attack(self.state).moves.0.len().to_string();
-        let is_open = |it: &[&str]| !self.was_told(it[3]) && self.counts(it[3], it[0], it[1]);
         verdict(
             sentence,
             &[
                 ("It lied! You needed _ _", &|it| it[0] == moves),
                 ("It can be done in _.", &|it| *it[0] < *moves),
-                ("Rule _ on your sheet", &|it| {
-                    it[0].parse().is_ok_and(|it| self.state.visitor.progress.has_attack(it))
-                }),
                 ("The promise holds.", &|_| levels::torn(self.view).is_none()),
                 ("No two servers have applied different writes.", &|_| !self.broke(&[StateMachineSafety, EqualStates])),
                 ("No term had two leaders.", &|_| !self.broke(&[ElectionSafety])),
-                ("Each request was carried out at most once.", &|_| !self.broke(&[ExactlyOnce])),
+                ("Each request was applied at most once.", &|_| !self.broke(&[ExactlyOnce])),
                 ("No write was confirmed, so nobody was lied to.", &|_| self.confirmed().is_empty()),
-                // With most copies, the sentence would seem to contradict the rule.
-                ("_ was never confirmed.", &|it| !self.was_told(it[0]) && !self.is_on_most(it[0])),
-                ("_ of _ _ have _, but the leader got too few replies to confirm it.", &is_open),
-                ("_ of _ _ have _, but copies from an older term don't confirm it.", &is_open),
+                ("This time _ was not confirmed, so nobody was lied to.", &|it| !self.was_told(it[0])),
+                ("The write _ is confirmed, and _ of _ _ have it.", &|it| {
+                    self.was_told(it[0]) && self.counts(it[0], it[1], it[2])
+                }),
+                ("The client had to send _ again.", &|it| {
+                    self.view.requests.iter().any(|request| request.op.to_string() == it[0] && request.tries > 1)
+                }),
+                ("The client had to send request _ again, but the servers counted it only once.", &|it| {
+                    self.was_retried(it[0]) && !self.broke(&[ExactlyOnce])
+                }),
                 ("The last receipt is _, and _ of _ _ have it.", &|it| {
                     self.was_told(it[0]) && self.counts(it[0], it[1], it[2])
                 }),
@@ -318,7 +342,9 @@ fn random_moves(level: &Level, seed: u64) -> Vec<(u64, Move)> {
     if seed.is_multiple_of(2) && !level.solution.0.is_empty() {
         return (0..)
             .zip(&level.solution.0)
-            .map(|(nth, timed)| (draw(nth, 24) + nth.min(1) * 12, timed.what.clone()))
+            .map(|(nth, timed)| {
+                (draw(nth, if timed.what == Move::Lose { 7 } else { 24 }) + nth.min(1) * 12, timed.what.clone())
+            })
             .collect();
     }
     let one = |nth: u64| {
@@ -351,12 +377,14 @@ fn strike(mut state: Rc<State>, moves: Vec<(u64, Move)>) -> (Rc<State>, Vec<News
 }
 
 /// Checks the screen at the end of each stage after the damage.
-fn check_stages(mut state: Rc<State>) {
+pub(super) fn check_stages(mut state: Rc<State>) {
     assert!(state.news.told.iter().all(|told| !told.text.contains("is broken")), "{:?}", state.news.told);
+    check_one_write(&state);
     check_screen(&state);
     while !attack(&state).is_finished() {
         state = after(state, [ploy(AttackAction::Next)]);
-        if attack(&state).is_over {
+        // A decision shows other moments than the run behind it, so `following` checks its steps.
+        if attack(&state).is_over && attack(&state).stage != Stage::Decision {
             check_screen(&state);
         }
     }

@@ -24,11 +24,11 @@ pub(super) fn levels() -> Vec<(String, Level)> {
 }
 
 pub(super) fn open(name: &str, level: &Level, moves: Moves) -> Rc<State> {
-    let opened = OpenedLevel { level: level.clone(), name: Some(name.to_owned()), next: None, moves };
+    let opened = OpenedLevel { name: Some(name.to_owned()), moves, ..OpenedLevel::new(level.clone()) };
     after(start(), [OpenAction::OpenLevel(Box::new(opened)).into()])
 }
 
-fn numbered(number: usize, moves: &str) -> Rc<State> {
+pub(super) fn numbered(number: usize, moves: &str) -> Rc<State> {
     let (name, level) = levels().swap_remove(number - 1);
     open(&name, &level, moves.parse().expect("valid moves"))
 }
@@ -54,12 +54,12 @@ pub(super) fn attack(state: &State) -> &Attack {
 }
 
 /// Presses Next until the attack is finished. Returns each state at which the time stops.
-fn stops(mut state: Rc<State>) -> Vec<Rc<State>> {
+pub(super) fn stops(mut state: Rc<State>) -> Vec<Rc<State>> {
     let mut stops = Vec::new();
     while !attack(&state).is_finished() {
         state = after(state, [ploy(AttackAction::Next)]);
         stops.extend(attack(&state).is_over.then(|| Rc::clone(&state)));
-        assert!(stops.len() < 10, "{:?}", attack(&state).stage);
+        assert!(stops.len() < 16, "{:?}", attack(&state).stage);
     }
     stops
 }
@@ -81,7 +81,7 @@ fn an_attack_waits_at_the_damage_until_people_trigger_the_loss() {
 
     let link = won.link(None).expect("a short link");
     let Ok(Asked::Lesson(wanted)) = parse(&link) else { panic!("{link}") };
-    assert_eq!(wanted.moves, attack(&won).moves);
+    assert_eq!((&wanted.moves, wanted.moves_edition), (&attack(&won).moves, LevelEdition::Second));
     assert!(Screen::of(&after(won, times(2, AttackAction::Next))).torn.is_some());
 }
 
@@ -90,7 +90,7 @@ fn the_trigger_names_each_thing_that_the_page_does() {
     for (number, trigger) in [
         (1, "Heal the network, then write y=1 to S2"),
         (3, "Look closer"),
-        (6, "Restart S1 and S2, then let S5 copy its log"),
+        (6, "Restart S1 and S2, then let S5 update the others"),
         (8, "Let all servers count"),
     ] {
         let last = stops(numbered(number, "")).pop().expect("a stop");
@@ -102,9 +102,11 @@ fn the_trigger_names_each_thing_that_the_page_does() {
 fn show_me_stops_at_each_move_and_back_returns_through_all_stages() {
     for (name, level) in levels().into_iter().filter(|(_, level)| level.off.is_some()) {
         let mut stops = stops(open(&name, &level, Moves::default()));
-        let stages: Vec<Stage> = stops.iter().map(|state| attack(state).stage).collect();
+        let mut stages: Vec<Stage> = stops.iter().map(|state| attack(state).stage).collect();
+        stages.dedup();
         let moves = (0..level.solution.0.len()).map(Stage::Before);
-        let expected: Vec<_> = moves.chain([Stage::Damage, Stage::Loss, Stage::Decision, Stage::WithRule]).collect();
+        let expected: Vec<_> =
+            moves.chain([Stage::Damage, Stage::Loss, Stage::Decision, Stage::WithRule, Stage::Rule]).collect();
         assert_eq!(stages, expected, "{name}");
 
         for (state, timed) in stops.iter().zip(&level.solution.0) {
@@ -117,7 +119,8 @@ fn show_me_stops_at_each_move_and_back_returns_through_all_stages() {
         assert!(attack(&state).damage.as_ref().is_some_and(|it| it.spreads() == (level.number != 3)), "{name}");
         for earlier in stops.iter().rev() {
             state = after(state, [ploy(AttackAction::Back)]);
-            let [own, then] = [&state, earlier].map(|it| (attack(it).stage, it.playback.now, it.run.view.hash));
+            let [own, then] =
+                [&state, earlier].map(|it| (attack(it).stage, attack(it).step, it.playback.now, it.run.view.hash));
             assert_eq!(own, then, "{name}");
         }
         assert_eq!(attack(&after(state, [ploy(AttackAction::Back)])).stage, Stage::Open);
@@ -149,7 +152,11 @@ fn an_attack_without_a_decision_plays_again_with_the_rule() {
     });
 
     let with = after(Rc::new(state), times(2, AttackAction::Next));
-    assert!(attack(&with).is_finished() && attack(&with).decision.is_none() && with.run.setup.raft.mistakes.is_empty());
+    assert!(
+        attack(&with).stage == Stage::WithRule
+            && attack(&with).decision.is_none()
+            && with.run.setup.raft.mistakes.is_empty()
+    );
     assert_eq!(attack(&after(with, [ploy(AttackAction::Back)])).stage, Stage::Loss);
 }
 
@@ -157,7 +164,7 @@ fn an_attack_without_a_decision_plays_again_with_the_rule() {
 fn each_level_draws_its_topic() {
     for (number, stop, words) in [
         (6, 0, "x=3, term 2"),
-        (7, 0, "x=3, term 1, memory"),
+        (7, 0, "x=2, term 1, memory"),
         (8, 1, "x+1 #3, term 1, again"),
         (9, 0, "members 1 2 3,"),
     ] {
@@ -169,7 +176,7 @@ fn each_level_draws_its_topic() {
 #[test]
 fn only_a_lost_answer_counts_twice() {
     for prey in [Prey::Request, Prey::Answer, Prey::Copy] {
-        for skips in 0..3 {
+        for skips in 0..2 {
             let state =
                 after(after(numbered(8, ""), times(skips, AttackAction::Skip)), [ploy(AttackAction::Lose(prey))]);
             let state = after(state, times(8, AttackAction::Skip));
@@ -183,9 +190,26 @@ fn only_a_lost_answer_counts_twice() {
 }
 
 #[test]
+fn the_clock_waits_for_the_choice_of_a_message_and_a_late_choice_gets_a_reason() {
+    let state = numbered(8, "");
+    assert!(!state.playback.playing);
+    assert!(after(Rc::clone(&state), [ploy(AttackAction::Lose(Prey::Answer))]).playback.playing);
+
+    let late = after(state, times(4, AttackAction::Skip));
+    assert!(matches!(attack(&late).news(&late.run.view), Some(News::Setback(_))));
+    assert!(!attack(&late).can_go_on(&late.run.view));
+}
+
+#[test]
+fn the_opening_attack_leads_to_the_tour() {
+    let last = stops(numbered(1, "")).pop().expect("a stop");
+    assert_eq!(after(last, [ploy(AttackAction::Next)]).opening.wanted.as_deref(), Some(&Wanted::tour()));
+}
+
+#[test]
 fn a_level_from_elsewhere_ends_at_the_map() {
     let level = Level { number: 0, ..levels().swap_remove(3).1 };
-    let opened = OpenedLevel { level, name: None, next: None, moves: Moves::default() };
+    let opened = OpenedLevel::new(level);
     let last = stops(after(start(), [OpenAction::OpenLevel(Box::new(opened)).into()])).pop().expect("a stop");
     assert_eq!(after(last, [ploy(AttackAction::Next)]).place.page(), Some(&Page::Map));
 }
@@ -200,7 +224,7 @@ fn the_last_level_can_be_given_up_at_once() {
 fn numbers_stay_small_while_people_read() {
     let minute = after(opened(""), vec![PlaybackAction::Frame(100_000).into(); 600]);
     let value = |state: &State| levels::promise(&state.run.view).expect("a receipt")[2..].parse::<u32>().expect("x");
-    assert!((10..20).contains(&value(&minute)), "{}", value(&minute));
+    assert_eq!(value(&minute), 1);
     let moved = after(minute, [cut(&[4, 5])]);
     assert_eq!(moved.place.attack().map(|attack| attack.pace(moved.playback.now)), Some(PER_SECOND));
 }

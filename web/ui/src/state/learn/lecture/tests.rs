@@ -34,7 +34,7 @@ fn act(state: Rc<State>, action: impl Into<Action>) -> Rc<State> {
         None => OpenAction::CannotFetch(format!("There is no {name}.")),
         Some(text) if shelf == Shelf::Attacks => {
             let level = Level::read(&text).expect("a valid level");
-            OpenAction::OpenLevel(Box::new(OpenedLevel { level, name: Some(name), next: None, moves }))
+            OpenAction::OpenLevel(Box::new(OpenedLevel { name: Some(name), moves, ..OpenedLevel::new(level) }))
         }
         Some(text) => {
             let (lesson, place) =
