@@ -73,7 +73,7 @@ test("the progress, the practice, the answers and the lectures of 0.1.3 are ther
   await person.button("What is safe? 0 of 1 right, returns soon").waitFor();
 
   await page.goto(`${visit.url}${links.lecture}&part=end`);
-  await page.getByText("You have answered 1 of 1 right").waitFor();
+  await page.getByText("You have answered 1 of 4 right").waitFor();
   await page.getByText("https://example.org/failures", { exact: true }).waitFor();
 
   await page.goto(`${visit.url}#teach`);

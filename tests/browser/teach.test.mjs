@@ -149,7 +149,7 @@ test("a stored lecture opens from its file, its link and the storage, and its re
   await page.getByLabel("File to open").setInputFiles({ name: "a.json", mimeType: "application/json", buffer: Buffer.from(await sample("f4445c08/lecture.json")) });
   await page.getByText("28 minutes 7 parts").waitFor();
   await page.goto(`${visit.url}${link}&part=end`);
-  await page.getByText("You have answered 1 of 3 right").waitFor();
+  await page.getByText("You have answered 1 of 4 right").waitFor();
   await page.getByText("https://example.org/raft", { exact: true }).waitFor();
 
   await page.goto(`${visit.url}${link}&part=questions`);
