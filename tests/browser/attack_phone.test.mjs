@@ -38,6 +38,9 @@ test("the first screen shows its whole task, and offers the tour and the lab", a
     await page.setViewportSize(size);
     assert.deepEqual(await panelOf(page).evaluate(unreadable), [], `${size.width}×${size.height}`);
     assert.ok(await page.getByRole("link", { name: "Take the tour" }).isVisible());
+
+    const [verdict, ring] = [await page.locator(".verdict").boundingBox(), await page.locator(".stage").boundingBox()];
+    assert.ok(verdict.y + verdict.height <= ring.y, "the receipt stays above the servers");
   }
 
   await person.button("Open the lab").tap();
@@ -56,6 +59,17 @@ test("a short phone shows either the servers or their logs", async (t) => {
   await person.button("Show servers").tap();
   await ring.waitFor();
   assert.ok(await logs.isHidden());
+});
+
+test("the choice of servers closes in an attack that lacks its tool", async (t) => {
+  const { page, person } = await meet(visit, t, "#attack=4", { size: SMALLEST });
+  const choice = page.getByRole("group", { name: "Servers to cut off" });
+  await person.button(/^Cut/).tap();
+  await choice.waitFor();
+
+  await page.evaluate(() => (location.hash = "#attack=6"));
+  await page.getByText("Attack 6 of 10").waitFor({ state: "attached" });
+  await choice.waitFor({ state: "detached" });
 });
 
 test("each task, hint and step of each attack can be read without scrolling", async (t) => {

@@ -35,6 +35,13 @@ pub(crate) fn AttackPanel(props: &Props) -> Html {
     let Props { attack, notice, view, .. } = props;
     let (is_open, news) = (attack.stage == Stage::Open, attack.news(view));
 
+    // After a move in the picture or in another attack, the tool's button may be unavailable, and could not close it.
+    let (set_tool, set_side) = (tool.setter(), side.setter());
+    use_effect_with((attack.level.number, attack.moves.0.len()), move |_| {
+        set_tool.set(None);
+        set_side.set(Vec::new());
+    });
+
     // Each stage has other buttons. The keyboard then continues at the text.
     use_effect_with((attack.stage, attack.is_over, attack.welcomes), |&(.., welcomes)| {
         if !welcomes {
