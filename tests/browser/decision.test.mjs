@@ -6,7 +6,9 @@ import { startVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
 import { painted } from "./picture.mjs";
 
-const SIZES = [[640, 360], [375, 553], [390, 844], [844, 390], [1280, 720], [1920, 1080]];
+/** Only these windows are so small that the picture cannot simply scale. */
+const SMALLEST = [[640, 360], [375, 553]];
+const SIZES = [...SMALLEST, [390, 844], [844, 390], [1280, 720], [1920, 1080]];
 
 let visit;
 before(async () => {
@@ -38,14 +40,14 @@ function strays(picture) {
   return leaves.filter(outside).map((leaf) => leaf.textContent || leaf.tagName);
 }
 
-test("each step of each decision fits at six sizes", async (t) => {
+test("each step of each decision fits the smallest windows, and its comparison fits all", async (t) => {
   const { page, problems } = await meet(visit, t, "#attack=1");
   const picture = page.getByRole("region", { name: "The decision" });
 
   const found = [];
   for (let number = 1; number <= 9; number++) {
     await page.evaluate((hash) => (location.hash = hash), `#attack=${number}`);
-    await page.getByText(`Attack ${number} of`).waitFor();
+    await page.getByText(`Attack ${number} of`).waitFor({ state: "attached" });
     while (await button(page, "Hint").count()) await press(page, button(page, "Hint"));
     await press(page, button(page, "Show me"));
     while (!(await picture.count())) await next(page);
@@ -53,7 +55,7 @@ test("each step of each decision fits at six sizes", async (t) => {
     let steps = 0;
     for (; await picture.count(); await next(page)) {
       steps++;
-      for (const [width, height] of SIZES) {
+      for (const [width, height] of steps === 2 ? SIZES : SMALLEST) {
         await page.setViewportSize({ width, height });
         await painted(page);
         const place = `attack ${number}, step ${steps}, ${width}×${height}`;

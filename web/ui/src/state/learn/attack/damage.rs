@@ -404,7 +404,7 @@ impl Damage {
                 vec![match (holder, fallback) {
                     (Some(holder), _) => figure(format!("{} still has", holder.id), &receipt.write),
                     (None, Some(write)) => figure(owner, &write.to_string()),
-                    (None, None) => figure(owner, "nothing"),
+                    (None, None) => figure(owner, &format!("no {}", receipt.write)),
                 }]
             }
             Harm::Twice { counted, .. } if is_complete => vec![figure("All servers count".to_owned(), counted)],

@@ -224,8 +224,9 @@ impl Facts<'_> {
         };
         let all_hold = |value: &str| self.view.servers.iter().all(|server| Self::holds(server, value));
         let is_newest = |name: &str, write: &str| {
-            let writes = self.server(name).log.iter().rev().filter_map(|entry| Some(entry.op.as_ref()?.to_string()));
-            writes.chain(["nothing".to_owned()]).find(|own| !own.starts_with("y=")).is_some_and(|own| own == write)
+            let mut writes =
+                self.server(name).log.iter().rev().filter_map(|entry| Some(entry.op.as_ref()?.to_string()));
+            writes.find(|own| !own.starts_with("y=")).is_some_and(|own| own == write)
         };
         verdict(
             sentence,
@@ -261,6 +262,8 @@ impl Facts<'_> {
                 ("Red: _ keeps a wrong entry.", &|it| all_red(&|cell| shows(it[0], cell.column, &cell.write))),
                 ("Red: the same request again.", &|_| all_red(&|cell| cell.words.contains("again"))),
                 ("_ still has _", &|it| self.has(it[0], it[1])),
+                ("The leader _ has no _", &|it| self.leads(it[0]) && !self.has(it[0], it[1])),
+                ("_ now has no _", &|it| !self.leads(it[0]) && !self.has(it[0], it[1])),
                 ("The leader _ has _", &|it| self.leads(it[0]) && is_newest(it[0], it[1])),
                 ("_ now has _", &|it| !self.leads(it[0]) && is_newest(it[0], it[1])),
                 ("All servers count _", &|it| all_hold(it[0])),
@@ -277,6 +280,8 @@ impl Facts<'_> {
             sentence,
             &[
                 ("It lied! You needed _ _", &|it| it[0] == moves),
+                ("Somebody made this cluster lie, in _ _", &|it| it[0] == moves),
+                ("It lied, after _ _", &|it| it[0] == moves),
                 ("It can be done in _.", &|it| *it[0] < *moves),
                 ("The promise holds.", &|_| levels::torn(self.view).is_none()),
                 ("No two servers have applied different writes.", &|_| !self.broke(&[StateMachineSafety, EqualStates])),
