@@ -5,6 +5,7 @@ import { after, before, test } from "node:test";
 import { FRAME, SIZES, hidden } from "./fit.mjs";
 import { STILL, hiddenInStory, ownExercise, stories } from "./fit_walk.mjs";
 import { startVisit } from "./harness.mjs";
+import { WINDOWS, faults, viewport } from "./layout.mjs";
 import { meet } from "./person.mjs";
 
 let visit;
@@ -14,12 +15,12 @@ before(async () => {
 after(() => visit?.close());
 
 /** Walks through the stories in one page. */
-async function assertFit(t, all, { view = "", ...options }) {
+async function assertFit(t, all, { view = "", withLayout, ...options }) {
   const { page, problems } = await meet(visit, t, `${view}#seed=42&at=1`, { media: STILL, ...options });
   const found = [];
   let beats = 0;
   for (const story of all) {
-    const walked = await hiddenInStory(page, story);
+    const walked = await hiddenInStory(page, story, { withLayout });
     found.push(...walked.found);
     beats += walked.count;
   }
@@ -29,18 +30,23 @@ async function assertFit(t, all, { view = "", ...options }) {
   assert.deepEqual(problems, []);
 }
 
-// A lesson has three layouts: low, upright and wide. These are the smallest windows with each layout.
-for (const name of ["200 % zoom", "an upright phone", "a laptop"]) {
-  test(`every beat of the course and the exam fits ${name}`, async (t) => {
-    await assertFit(t, [...(await stories(visit, "lessons")), ownExercise()], { size: SIZES[name] });
+const course = async () => [...(await stories(visit, "lessons")), ownExercise()];
+
+for (const size of WINDOWS) {
+  test(`every beat of the course and the exam is legible at ${size}`, async (t) => {
+    await assertFit(t, await course(), { size: viewport(size), withLayout: true });
   });
 }
+
+test("every beat of the course and the exam fits 200 % zoom", async (t) => {
+  await assertFit(t, await course(), { size: SIZES["200 % zoom"] });
+});
 
 /** Lesson 1 has marks and a slider, and lesson 3 has cards and variables. */
 const CROWDED_LESSONS = [1, 3];
 
-// These windows give the low and the wide layout more room.
-for (const name of ["a phone on its side", "a large screen"]) {
+// These windows give the low and the upright layout more room.
+for (const name of ["a phone on its side", "an upright phone"]) {
   test(`crowded lessons and a long question fit ${name}`, async (t) => {
     const crowded = (await stories(visit, "lessons")).filter(({ file }) => CROWDED_LESSONS.includes(file.number));
     assert.equal(crowded.length, CROWDED_LESSONS.length);

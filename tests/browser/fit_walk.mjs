@@ -3,6 +3,7 @@
 
 import { deflateRawSync } from "node:zlib";
 import { hidden } from "./fit.mjs";
+import { faults } from "./layout.mjs";
 
 /** @typedef {{ say?: string, focus?: string[], ask?: { answers?: { steps?: Step[] }[] } }} Step */
 /** @typedef {{ name: string, address: string, file: { title: string, group?: string, steps: Step[] } }} Story */
@@ -87,8 +88,18 @@ function isOpen(title) {
   return place?.textContent?.includes(title) && place.querySelector(".dots")?.ariaLabel?.startsWith("Step 1 of");
 }
 
-/** Returns the position in the lesson, and the ways to go on. Runs in the page. */
-function position() {
+/**
+ * Presses a key, if there is one, and returns the position in the lesson and the ways to go on. Runs in the page, because
+ * a walk has thousands of steps, and a real key would take three more calls into the browser.
+ *
+ * @param {string | null} key
+ */
+async function position(key) {
+  if (key) {
+    document.activeElement?.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, cancelable: true }));
+    await Reflect.get(globalThis, "rendered")();
+  }
+
   const numbers = document.querySelector(".beat .position > span")?.textContent?.match(/\d+/g);
   if (!numbers) throw new Error("the page shows no lesson");
   const [part, parts] = numbers.map(Number);
@@ -109,29 +120,30 @@ function position() {
 
 /**
  * Opens a story in `page`, and returns the hidden parts of all its beats, and the number of beats. An exercise must
- * show its whole logs, and every other story the entries in question.
+ * show its whole logs, and every other story the entries in question. `withLayout` adds the faults of the layout test.
  *
  * @param {import("playwright-core").Page} page @param {Story} story
  */
-export async function hiddenInStory(page, { name, file, address }) {
+export async function hiddenInStory(page, { name, file, address }, { withLayout = false } = {}) {
   await page.evaluate((hash) => (location.hash = hash), `${address}&beat=1`);
   await page.waitForFunction(isOpen, file.title);
 
   const beats = beatsOf(file.steps);
   const found = new Set();
-  let here = await page.evaluate(position);
+  let here = await page.evaluate(position, null);
   let count = 0;
 
   /** @param {string} key */
   async function press(key) {
-    await page.keyboard.press(key);
-    here = await page.evaluate(position);
+    here = await page.evaluate(position, key);
   }
 
   async function look() {
     const focus = beats.filter(({ say }) => say && here.text.includes(plain(say))).flatMap((beat) => beat.focus ?? []);
     const entries = file.group === "exam" ? undefined : focus.filter((object) => /^S\d+\/\d+$/.test(object));
-    for (const flaw of await hidden(page, { entries })) found.add(`${name}, part ${here.part}: ${flaw}`);
+    const flaws = await hidden(page, { entries });
+    if (withLayout) flaws.push(...(await faults(page)));
+    for (const flaw of flaws) found.add(`${name}, part ${here.part}: ${flaw}`);
     count += 1;
   }
 
