@@ -126,6 +126,7 @@ fn Page(PageProps { state }: &PageProps) -> Html {
             {gone}
             low={low && is_lab}
             roomy={!is_lab}
+            learning={state.place.learning().cloned()}
         />
     };
 

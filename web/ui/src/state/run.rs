@@ -18,6 +18,7 @@ use crate::facts::diagram::first_wrong;
 use crate::facts::digest::Digest;
 use crate::facts::forms::{Fault, Field};
 use crate::facts::names::LinkState;
+use crate::facts::traffic::server_at;
 use crate::picture::ring::Cargo;
 use crate::state::foreign::script::tested::plain_sentence;
 use crate::state::lab::tools::Order;
@@ -261,7 +262,9 @@ impl LiveRun {
         let label = |packet: &PacketView| {
             let Body::AppendRequest(request) = &timeline.world().message(packet.id)?.body else { return None };
             let last = request.entries.last()?.id;
-            let mut stored = self.view.servers.iter().filter_map(|server| entry_at(server, last.index));
+            // With a broken rule, two logs can hold different writes under one ID, so the sender comes first.
+            let servers = server_at(&self.view, packet.from).into_iter().chain(&self.view.servers);
+            let mut stored = servers.filter_map(|server| entry_at(server, last.index));
             let write = stored.find(|entry| entry.id == last)?.op.as_ref()?.to_string();
             let more = if request.entries.len() > 1 { "… " } else { "" };
             (write.len() <= 6).then(|| (packet.id, format!("{more}{write}")))

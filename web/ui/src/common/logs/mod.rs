@@ -25,6 +25,7 @@ use self::scene::Detail;
 use crate::facts::overwritten::Overwritten;
 use crate::facts::progress::EXAM;
 use crate::picture::use_side;
+use crate::state::learn::lesson::Learning;
 use crate::state::{Selection, Side, State, latest};
 
 /// The frames between two questions to the outlook while time runs. A change of the candidates asks at once.
@@ -41,6 +42,9 @@ pub(crate) struct Props {
     /// Whether cells are large, because the page shows little else.
     #[prop_or_default]
     pub(crate) roomy: bool,
+    /// Two beats of a lesson can show the same view with different pins, so a new beat must draw the logs again.
+    #[prop_or_default]
+    pub(crate) learning: Option<Rc<Learning>>,
 }
 
 /// The panel with the logs of all servers.
