@@ -150,7 +150,9 @@ async function measure({ entries, also, least }) {
     if (log.scrollLeft > 1 && !hasMark) report("the beginning of the logs", "is cut off");
   }
 
-  for (const selector of [".ledger .cell", ".tickets tbody th", ".data dd"]) {
+  // A short phone shows the ledger only in the place of the ring, when the reader asks for it.
+  const isSwappedOut = rings.length > 0 && document.querySelector(".swap")?.checkVisibility();
+  for (const selector of [...(isSwappedOut ? [] : [".ledger .cell"]), ".tickets tbody th", ".data dd"]) {
     for (const element of all(selector)) report(`${selector} “${element.textContent}”`, flaw(element, least.type));
   }
   for (const selector of also) {
@@ -166,7 +168,9 @@ async function measure({ entries, also, least }) {
     if (scroller && /auto|scroll/.test(getComputedStyle(scroller).overflowY)) {
       scroller.scrollTop += button.getBoundingClientRect().top - scroller.getBoundingClientRect().top;
     }
-    report(`the button “${button.ariaLabel ?? button.textContent}”`, flaw(button, 24));
+    // A term in a sentence is as high as its line, which WCAG 2.5.8 allows.
+    const size = button.matches(".defined > button") ? least.box : 24;
+    report(`the button “${button.ariaLabel ?? button.textContent}”`, flaw(button, size));
     if (scroller) scroller.scrollTop = before;
   }
   return found;

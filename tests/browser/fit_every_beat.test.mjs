@@ -1,11 +1,12 @@
-// On every beat and in every layout, all servers and the entries in question are visible without scrolling.
+// On every beat and in every layout, all servers and the entries in question are visible without scrolling. The
+// lessons and the attacks also pass the layout test on every screen. Each walk stays in one page, without motion.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { FRAME, SIZES, hidden } from "./fit.mjs";
 import { STILL, hiddenInStory, ownExercise, stories } from "./fit_walk.mjs";
 import { startVisit } from "./harness.mjs";
-import { WINDOWS, faults, viewport } from "./layout.mjs";
+import { WINDOWS, faults, skipPainting, viewport } from "./layout.mjs";
 import { meet } from "./person.mjs";
 
 let visit;
@@ -17,6 +18,7 @@ after(() => visit?.close());
 /** Walks through the stories in one page. */
 async function assertFit(t, all, { view = "", withLayout, ...options }) {
   const { page, problems } = await meet(visit, t, `${view}#seed=42&at=1`, { media: STILL, ...options });
+  await skipPainting(page);
   const found = [];
   let beats = 0;
   for (const story of all) {
@@ -54,9 +56,64 @@ for (const name of ["a phone on its side", "an upright phone"]) {
   });
 }
 
-for (const [name, size] of Object.entries(SIZES)) {
+/** More steps than the solution of any attack has. */
+const STEPS_MAX = 40;
+
+/** Yields at each screen of an attack: its task, each hint, and each step from its solution to its ending. */
+async function* screensOfAttack({ page, person }, { number, title, file }) {
+  await page.evaluate((hash) => (location.hash = hash), `#attack=${number}`);
+  await page.getByText(title, { exact: true }).first().waitFor({ state: "attached" });
+  yield;
+
+  const hint = person.button("Hint", { disabled: false });
+  while ((await hint.count()) > 0) yield hint.press("Enter");
+
+  const { solution } = await (await fetch(`${visit.url}attacks/${file}`)).json();
+  if (!solution) return;
+  yield person.button("Show me").press("Enter");
+
+  for (let steps = 0; (await page.locator(".attack").getByText("The promise holds.").count()) === 0; steps++) {
+    assert.ok(steps < STEPS_MAX, `attack ${number} never ends`);
+    yield page.keyboard.press("ArrowRight");
+  }
+}
+
+/** Returns the flaws of an attack's screen. On a short phone, it looks at both the servers and the logs. */
+async function flawsOfAttack(page) {
+  const look = async () => [...(await hidden(page)), ...(await faults(page))];
+  const flaws = await look();
+
+  const swap = page.locator(".swap");
+  if (await swap.isVisible()) {
+    await swap.dispatchEvent("click");
+    flaws.push(...(await look()));
+    await swap.dispatchEvent("click");
+  }
+  return flaws;
+}
+
+for (const size of WINDOWS) {
+  test(`every screen of the attacks is legible at ${size}`, async (t) => {
+    const met = await meet(visit, t, "#seed=42&at=1", { size: viewport(size), media: STILL });
+    await skipPainting(met.page);
+    const { scenarios } = await (await fetch(`${visit.url}attacks/index.json`)).json();
+
+    const found = [];
+    for (const attack of scenarios) {
+      let step = 0;
+      for await (const _ of screensOfAttack(met, attack)) {
+        step += 1;
+        found.push(...(await flawsOfAttack(met.page)).map((flaw) => `attack ${attack.number}, step ${step}: ${flaw}`));
+      }
+    }
+    assert.ok(found.length === 0, found.join("\n"));
+    assert.deepEqual(met.problems, []);
+  });
+}
+
+for (const name of ["200 % zoom", "an upright phone", "a phone on its side"]) {
   test(`every attack fits ${name}, at its start and with all hints`, async (t) => {
-    const { page, person, problems } = await meet(visit, t, "#seed=42&at=1", { size, media: STILL });
+    const { page, person, problems } = await meet(visit, t, "#seed=42&at=1", { size: SIZES[name], media: STILL });
     const { scenarios } = await (await fetch(`${visit.url}attacks/index.json`)).json();
     const found = [];
     for (const { number, title } of scenarios) {

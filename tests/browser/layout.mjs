@@ -33,3 +33,10 @@ export async function faults(page) {
   await painted(page);
   return [...new Set(await measure())];
 }
+
+/**
+ * Speeds up a long walk. Chromium lays out a nearly transparent page and finds its elements as usual, but needn't paint it.
+ *
+ * @param {import("playwright-core").Page} page
+ */
+export const skipPainting = (page) => page.addStyleTag({ content: "html { opacity: 0.0001 }" });

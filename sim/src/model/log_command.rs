@@ -51,6 +51,10 @@ impl LogCommand {
         })
     }
 
+    pub(crate) const fn opens_session(&self) -> bool {
+        matches!(self, Self::Session(Envelope { request: Request::Open, .. }))
+    }
+
     /// Returns the operation, if there is one.
     pub(crate) fn op(&self) -> Option<Op> {
         match self {

@@ -162,7 +162,7 @@ pub struct EntryView {
     pub op: Option<Op>,
     /// The cluster's membership from this entry on, if the entry changes it.
     pub membership: Option<Membership>,
-    /// A command of a real cluster, as text. Only recordings have such entries.
+    /// A command that is no [`Op`], as text: a command of a real cluster, or `session` if the entry opens a session.
     pub command: Option<String>,
     /// Whether this server has the entry on its disk.
     pub durable: bool,
@@ -436,7 +436,10 @@ fn entry_view(
     let (op, membership, command) = match &entry.payload {
         Payload::NoOp => (None, None, None),
         Payload::Command(bytes) if is_recorded => (None, None, Some(text::command(bytes))),
-        Payload::Command(bytes) => (LogCommand::decode(bytes).and_then(|order| order.op()), None, None),
+        Payload::Command(bytes) => match LogCommand::decode(bytes) {
+            Some(order) if order.opens_session() => (None, None, Some("session".into())),
+            order => (order.and_then(|order| order.op()), None, None),
+        },
         Payload::Membership(membership) => (None, Some(Membership::clone(membership)), None),
     };
     EntryView { id: entry.id, op, membership, command, durable, committed, applied }

@@ -58,7 +58,6 @@ words! {
     Heartbeat, "heartbeat", "heartbeat";
     Acknowledge, "acknowledge", "got it";
     Answer, "answer", "OK";
-    Draw, "draw", "Draw a line to cut";
     Logs, "logs", "Logs";
     Server, "server", "Server";
     Index, "index", "index";

@@ -120,8 +120,9 @@ fn command(tile: &Tile) -> Html {
 
     // Shrinking and cutting a text costs time in every frame, so only long commands get this class.
     let style = format!("--length:{}", shown.chars().count());
+    let learners = tile.voters.as_ref().and_then(|members| Some(members.split_once(' ')?.1.to_owned()));
     html! {
-        <span class="cut" {style} translate="no" dir="auto" data-voters={tile.voters.clone()}>
+        <span class="cut" {style} translate="no" dir="auto" data-voters={tile.voters.clone()} data-learners={learners}>
             if tile.voters.is_none() {
                 { shown }
             }

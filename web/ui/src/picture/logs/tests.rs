@@ -4,7 +4,7 @@ use std::time::Duration;
 use raftarium_sim::core::{Change, LogIndex, Membership, NodeId, Term, Transition};
 use raftarium_sim::notation::{Cell, Commitment, Mark, Picture, Row, Tile};
 use raftarium_sim::outlook::Fate;
-use raftarium_sim::{ClientId, Op};
+use raftarium_sim::{ClientId, Op, Retries, Setup, Timeline};
 
 use super::legend::class_of;
 use super::{Spot, cluster, primed};
@@ -93,4 +93,17 @@ fn a_primer_shows_only_the_introduced_facts_of_an_entry() {
         let logs = primed::Props { view: Rc::new(timeline.view()), primer, chosen: Vec::new() };
         assert_eq!(logs.picture().rows[0].cells[1], Cell::new(LogIndex(2), Some(write)), "{concept:?}");
     }
+}
+
+#[test]
+fn the_entry_that_opens_a_session_is_no_no_op() {
+    let mut timeline =
+        Timeline::new(Setup { retries: Retries::Session, ..Setup::default() }).expect("the setup is valid");
+    timeline.advance(Duration::from_secs(1));
+    let op = Op::Put { key: "x".into(), value: "1".into() };
+    timeline.dispatch(fixture::request(ClientId(1), op)).expect("the client is free");
+    timeline.advance(Duration::from_millis(500));
+
+    let commands = Vec::from_iter(timeline.view().servers[0].log.iter().map(|entry| cluster::tile(entry).command));
+    assert_eq!(commands, ["no-op", "session", "x=1"]);
 }

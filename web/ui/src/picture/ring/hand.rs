@@ -18,7 +18,7 @@ const HAND: &str = "M-3.5 19V2.5a3.5 3.5 0 0 1 7 0V13a3.3 3.3 0 0 1 6.5 1a3.3 3.
 const SWEEP: f64 = 1.45;
 
 /// Draws the line that cuts the neighbours in `group` off from the other servers, with `words` if they have room.
-pub(super) fn hand(ring: &Ring, group: &[NodeId], words: &str) -> Option<Html> {
+pub(super) fn hand(ring: &Ring, group: &[NodeId], words: Option<&str>) -> Option<Html> {
     let (inside, outside): (Vec<usize>, Vec<usize>) =
         (0..ring.servers.len()).partition(|at| group.contains(&ring.plan.numbering.id(*at)));
     let Stroke { path, end } = match inside[..] {
@@ -26,12 +26,13 @@ pub(super) fn hand(ring: &Ring, group: &[NodeId], words: &str) -> Option<Html> {
         _ => along(&Divide::new(ring, &[inside, outside]))?,
     };
 
+    let placed = words.and_then(|words| Some((words, room_for(words, end, ring)?)));
     let style = format!("font-size:{}px", px(font(ring)));
     Some(html! {
         <g class="hand" aria-hidden="true">
             <path class="way" d={path.clone()} pathLength="1" />
             <path class="finger" d={HAND} style={format!("offset-path:path('{path}')")} />
-            if let Some(Area { centre, half, .. }) = room_for(words, end, ring) {
+            if let Some((words, Area { centre, half, .. })) = placed {
                 <text {style} x={px(centre.x + half.x)} y={px(centre.y)} dy=".35em">{ words }</text>
             }
         </g>
@@ -46,7 +47,7 @@ struct Stroke {
 
 fn around_server(ring: &Ring, place: Point) -> Stroke {
     let inward = place.direction(ring.oval.centre);
-    let radius = (ring.radius * 2.2).min(place.distance(ring.oval.centre) * 0.62);
+    let radius = (ring.radius * 2.2).min(place.distance(ring.oval.centre) * 0.62).max(ring.radius + 10.0);
     let [start, end] = [SWEEP, -SWEEP].map(|turn| place.on_ellipse(radius, radius, angle(inward.x, inward.y) + turn));
     Stroke { path: format!("M{}A{r} {r} 0 0 0 {}", xy(start), xy(end), r = px(radius)), end }
 }

@@ -239,7 +239,7 @@ pub(crate) fn ClusterPicture(props: &Props) -> Html {
                     if let Some(drawn) = &*drawn {
                         { draw::line(drawn) }
                     } else if scene.has_hand {
-                        { hand::hand(&ring, &[NodeId(1)], Word::Draw.english()) }
+                        { hand::hand(&ring, &[NodeId(1)], Some("Draw a line to cut")) }
                     }
                 </svg>
                 <Canvas ring={Rc::clone(&ring)} view={Rc::clone(view)} {selection} {longest} {cargo} />
@@ -307,7 +307,7 @@ fn for_beginner(props: &Props, primer: &Primer, Stage { node, ring, cuts, drawin
                     if let Some(drawn) = &drawn {
                         { draw::line(drawn) }
                     } else if let Invitation::Cut(group) = &primer.invitation {
-                        { hand::hand(&ring, group, words.text(Word::Draw)) }
+                        { hand::hand(&ring, group, None) }
                     }
                 </svg>
                 <Canvas

@@ -57,7 +57,7 @@ pub(super) fn view(whole: &View, primer: &Primer) -> View {
     view
 }
 
-/// Whether the reader knows this kind of message. A beginner never needs the reply to a heartbeat.
+/// Whether the reader knows this kind of message. A beginner needs only the replies that are news to a leader.
 fn is_explained(packet: &PacketView, view: &View, primer: &Primer) -> bool {
     match packet.what.kind {
         PacketKind::Request | PacketKind::Answer { .. } => primer.shows(Concept::Clients),
@@ -65,7 +65,8 @@ fn is_explained(packet: &PacketView, view: &View, primer: &Primer) -> bool {
         PacketKind::Heartbeat => primer.shows(Concept::Heartbeats),
         PacketKind::Append { .. } => primer.shows(Concept::Replication),
         PacketKind::AppendReply { .. } => {
-            primer.shows(Concept::Replication) && primer.shows(Concept::Logs) && !is_quiet(view, packet)
+            let is_news = leader_at(view, packet.to).is_some() && !is_quiet(view, packet);
+            is_news && primer.shows(Concept::Replication) && primer.shows(Concept::Logs)
         }
         _ => false,
     }
@@ -97,8 +98,12 @@ pub(super) fn cargo(view: &View, writes: &Cargo, primer: &Primer, ring: &Ring) -
 
 /// Returns the term of a message that will make a leader step down.
 fn higher_term(packet: &PacketView, view: &View) -> Option<Term> {
-    let receiver = server_at(view, packet.to)?;
-    packet.what.term.filter(|term| receiver.role == Some(Role::Leader) && *term > receiver.term)
+    let receiver = leader_at(view, packet.to)?;
+    packet.what.term.filter(|term| *term > receiver.term)
+}
+
+fn leader_at(view: &View, end: Address) -> Option<&ServerView> {
+    server_at(view, end).filter(|server| server.role == Some(Role::Leader))
 }
 
 fn word_of(packet: &PacketView, primer: &Primer) -> Option<Word> {
@@ -107,7 +112,7 @@ fn word_of(packet: &PacketView, primer: &Primer) -> Option<Word> {
         PacketKind::VoteReply { granted } => Some(if granted { Word::Grant } else { Word::Refuse }),
         // Once there are entries to follow, heartbeats shrink to dots.
         PacketKind::Heartbeat if !primer.shows(Concept::Logs) => Some(Word::Heartbeat),
-        PacketKind::AppendReply { accepted: true } => Some(Word::Acknowledge),
+        PacketKind::AppendReply { accepted } => Some(if accepted { Word::Acknowledge } else { Word::Refuse }),
         PacketKind::Answer { done } => Some(if done { Word::Answer } else { Word::Failed }),
         _ => None,
     }

@@ -141,7 +141,8 @@ fn the_words_of_the_hand_cover_no_label() {
     let rings = [170.0, 200.0, 240.0, 400.0].map(|height| Ring::sample(Size { width: 355.0, height }, 5));
     check(rings.into_iter(), |ring| match hand::room_for("Draw a line to cut", ring.servers[0], ring) {
         Some(words) => boxes(ring).iter().find(|area| overlap(area, &words)).map(|area| format!("they cover {area:?}")),
-        None => Some("they have no room".to_owned()),
+        // The lowest ring shows the hand alone.
+        None => (ring.plan.size.height >= 200.0).then(|| "they have no room".to_owned()),
     });
 }
 
@@ -159,6 +160,15 @@ fn a_primer_has_large_discs_and_room_for_all_its_words() {
     check(rings.into_iter(), |ring| {
         let least = if ring.servers.len() > 3 { 22.0 } else { 32.0 };
         misplaced(ring).or_else(|| (ring.radius < least).then(|| format!("the radius is {}", ring.radius)))
+    });
+}
+
+#[test]
+fn the_line_of_a_client_does_not_overshoot_the_nearest_server() {
+    let sizes = (0..8).map(|step| Size { width: 570.0, height: 440.0 + 10.0 * f64::from(step) });
+    check(sizes.map(|size| Ring::sample(size, 3)), |ring| {
+        let detour = ring.way(0, 0).length / ring.clients[0].frame.centre.distance(ring.servers[0]);
+        (detour > 1.2).then(|| format!("the line is {detour} times as long as the distance"))
     });
 }
 

@@ -112,6 +112,11 @@ impl Ring {
                 routes.push(entered.curve(self.bend(inside, gate), gate).line(self.rim(server, gate)));
                 continue;
             }
+
+            // The way to a door can pass the server, and then the line turns off early.
+            let [turn, control] = [0.3, 0.5].map(|part| start(inside).toward(inside, part));
+            routes.push(Route::new(start(inside)).line(turn).curve(control, self.rim(server, control)));
+
             let ahead = inside.along(frame.centre.direction(inside), inside.distance(goal) * 0.4);
             let controls = [0.0, 0.3, 0.6, 1.0].map(|part| ahead.toward(self.oval.centre, part));
             routes.extend(controls.map(|control| entered.clone().curve(control, self.rim(server, control))));
