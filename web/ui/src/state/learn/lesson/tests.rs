@@ -344,3 +344,18 @@ fn a_task_keeps_the_simple_picture_until_the_student_asks_for_the_lab() {
     let lab = crate::fixture::after(Rc::clone(&crashed), crashed.steps_to_lab());
     assert!(!lab.has_simple_picture() && lab.run.view.hash == crashed.run.view.hash);
 }
+
+#[test]
+fn in_a_split_brain_each_message_shows_the_write_of_its_sender() {
+    const MEMBERS: &str = include_str!("../../../../../../static/lessons/09-changing-the-members.json");
+    /// Two leaders of one term send different writes for the same index.
+    const SPLIT_BRAIN: usize = 7;
+
+    let mut state = open(MEMBERS, SPLIT_BRAIN);
+    let mut labels = std::collections::BTreeSet::new();
+    while state.playback.playing {
+        state = state.reduce(PlaybackAction::Frame(16_000).into());
+        labels.extend(state.run.cargo().iter().map(|(_, label)| label.clone()));
+    }
+    assert_eq!(Vec::from_iter(labels), ["x=1", "x=2"]);
+}
