@@ -80,7 +80,7 @@ function beatsOf(steps) {
 }
 
 /** Returns a text without the mark-up of its terms. @param {string} text */
-const plain = (text) => text.replace(/(?:\*\*|\[\[)([^*\]|]+)[^*\]]*(?:\*\*|\]\])/g, "$1");
+export const plain = (text) => text.replace(/(?:\*\*|\[\[)([^*\]|]+)[^*\]]*(?:\*\*|\]\])/g, "$1");
 
 /** Whether the page shows the first beat of the story with this title. Runs in the page. @param {string} title */
 function isOpen(title) {

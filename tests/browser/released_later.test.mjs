@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { after, before, test } from "node:test";
 
+import { plain } from "./fit_walk.mjs";
 import { serveDist, startVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
 
@@ -30,7 +31,7 @@ test("the new addresses open", async (t) => {
 
   /** Each address, and a part of the page that it opens. @type {[string, import("playwright-core").Locator][]} */
   const addresses = [
-    ["#attack=2", page.getByText(sample("../../static/attacks/02-two-votes.json").task)],
+    ["#attack=2", page.getByText(plain(sample("../../static/attacks/02-two-votes.json").task))],
     ["#attack=08-lost-answer&moves=200-lose", page.getByText("Somebody made this cluster lie, in 1 move.")],
     ["#attack=6&moves=200-crash-1_600-restart-5", page.getByText("Somebody made this cluster lie, in 2 moves.")],
     ["#scenario=08-figure-8&beat=2", person.lesson],

@@ -5,6 +5,7 @@ import { cp, mkdir, mkdtemp, readFile, readdir, rename, rm, writeFile } from "no
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { test } from "node:test";
+import { plain } from "./fit_walk.mjs";
 import { dist, startVisit } from "./harness.mjs";
 import { detachFromServiceWorkers, takenOver } from "./service_worker.mjs";
 
@@ -19,7 +20,7 @@ const server = (page) => page.locator("[data-server]").first();
 /** Each place and each kind of link, with a part of the page that shows that it has opened. */
 const ADDRESSES = [
   ["#lesson=2", lesson],
-  ["#attack=2", text(JSON.parse(await read("../../static/attacks/02-two-votes.json")).task)],
+  ["#attack=2", text(plain(JSON.parse(await read("../../static/attacks/02-two-votes.json")).task))],
   ["attacks/04-who-may-win.html#moves=100-cut-4-5_600-heal", text("Somebody made this cluster lie, in 2 moves.")],
   ["#scenario=08-figure-8&beat=2", lesson],
   ["?view=present#scenario=8&beat=3", lesson],
