@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { STILL } from "./fit_walk.mjs";
 import { startVisit } from "./harness.mjs";
+import { violations } from "./looks.mjs";
 import { eventually, meet } from "./person.mjs";
 import { painted } from "./picture.mjs";
 import { SCREENS, reach, tourFile, walk } from "./tour_walk.mjs";
@@ -148,4 +149,11 @@ test("the end leads to the lessons, the attacks and the lab, and the browser's B
     await reach(page, "end");
   }
   assert.deepEqual(problems, []);
+});
+
+test("axe finds no fault in a move, a prediction or the ending", async (t) => {
+  for (const [screen, colorScheme] of Object.entries({ crashes: "light", "two-leaders": "dark", end: "light" })) {
+    const { page } = await open(t, screen, { media: { ...STILL, colorScheme } });
+    assert.deepEqual(await violations(page), [], screen);
+  }
 });
