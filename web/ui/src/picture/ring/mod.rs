@@ -270,7 +270,10 @@ fn for_beginner(props: &Props, primer: &Primer, Stage { node, ring, cuts, drawin
     let Props { scene, oninput, .. } = props;
     let (words, size) = (&primer.words, ring.plan.size);
 
-    let view = Rc::new(primed::view(&scene.view, primer));
+    let mut view = primed::view(&scene.view, primer);
+    primed::stop_at_partition(&mut view, &ring, &cuts.divide);
+    let view = Rc::new(view);
+
     let cargo = primed::cargo(&view, &props.cargo, primer, &ring);
     let mut discs = shown_discs(scene, &view, &cuts);
     primed::word_discs(&mut discs, &view, &props.moments, primer, &ring);

@@ -10,8 +10,10 @@ use crate::facts::traffic::{is_quiet, server_at};
 use crate::picture::primer::{Concept, Invitation, Primer};
 use crate::picture::ring::Cargo;
 use crate::picture::ring::disc::{Badge, Disc};
+use crate::picture::ring::divide::Divide;
 use crate::picture::ring::layout::Ring;
 use crate::picture::ring::moment::{Feat, Moment};
+use crate::picture::ring::partition::is_between;
 use crate::picture::ring::tally::Tally;
 use crate::picture::words::Word;
 
@@ -69,6 +71,30 @@ fn is_explained(packet: &PacketView, view: &View, primer: &Primer) -> bool {
             is_news && primer.shows(Concept::Replication) && primer.shows(Concept::Logs)
         }
         _ => false,
+    }
+}
+
+/// Ends each lost message at the line of a partition. The simulation loses it half way, which can be beyond the line.
+pub(super) fn stop_at_partition(view: &mut View, ring: &Ring, divide: &Divide) {
+    const STEPS: u32 = 24;
+
+    for packet in &mut view.packets {
+        let (Some(lost), Address::Server(from), Address::Server(to)) = (packet.lost, packet.from, packet.to) else {
+            continue;
+        };
+        let [sender, receiver] = [from, to].map(|id| ring.plan.numbering.place(id));
+        if !divide.separates(sender, receiver) {
+            continue;
+        }
+
+        for step in 0..STEPS {
+            let part = f64::from(step + 1) / f64::from(STEPS);
+            let next = ring.link(sender, receiver).at(if sender < receiver { part } else { 1.0 - part }).place;
+            if divide.lines.iter().any(|line| is_between(&line.points, ring.servers[sender], next)) {
+                packet.lost = Some(lost.min(packet.sent + packet.arrives.since(packet.sent) * step / STEPS));
+                break;
+            }
+        }
     }
 }
 
@@ -198,8 +224,8 @@ fn values(server: &ServerView, primer: &Primer) -> Option<String> {
 mod tests {
     use std::collections::BTreeSet;
 
-    use raftarium_sim::core::Instant;
-    use raftarium_sim::{ClientId, Op};
+    use raftarium_sim::core::{Instant, NodeId};
+    use raftarium_sim::{ClientId, Command, Op};
 
     use super::*;
     use crate::fixture;
@@ -235,6 +261,26 @@ mod tests {
             }
         }
         Vec::from_iter(seen).join(" ")
+    }
+
+    #[test]
+    fn a_lost_message_stops_before_the_middle_if_the_line_does() {
+        let mut timeline = fixture::settled(5);
+        let leader = timeline.world().leader().expect("a leader after a second");
+        timeline.dispatch(Command::Partition { groups: vec![vec![leader]] }).expect("the server exists");
+        timeline.advance(std::time::Duration::from_millis(20));
+
+        let opposite = Address::Server(NodeId((leader.0 + 1) % 5 + 1));
+        let loss = |view: &View| view.packets.iter().find(|packet| packet.to == opposite)?.lost;
+        while loss(&timeline.view()).is_none() {
+            assert!(timeline.step_forward());
+        }
+
+        let ring = Ring::sample(Size { width: 700.0, height: 400.0 }, 5);
+        let (alone, others) = (0..5).partition(|at| ring.plan.numbering.id(*at) == leader);
+        let mut view = timeline.view();
+        stop_at_partition(&mut view, &ring, &Divide::new(&ring, &[alone, others]));
+        assert!(loss(&view).is_some() && loss(&view) < loss(&timeline.view()));
     }
 
     #[test]
