@@ -82,7 +82,7 @@ test("a slider plays a cluster of each size, and a click on a server makes the n
     assert.equal((await person.servers()).length, count);
   }
   await page.keyboard.press("Home");
-  await person.lesson.getByText("A larger cluster needs a larger majority.").waitFor();
+  await person.lesson.getByText("The majority depends on the cluster's size.").waitFor();
   await page.keyboard.press("End");
   await person.button("Next").click();
   await person.lesson.getByText("keep agreeing on one order").waitFor();
