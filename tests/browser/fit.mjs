@@ -168,9 +168,7 @@ async function measure({ entries, also, least }) {
     if (scroller && /auto|scroll/.test(getComputedStyle(scroller).overflowY)) {
       scroller.scrollTop += button.getBoundingClientRect().top - scroller.getBoundingClientRect().top;
     }
-    // A term in a sentence is as high as its line, which WCAG 2.5.8 allows.
-    const size = button.matches(".defined > button") ? least.box : 24;
-    report(`the button “${button.ariaLabel ?? button.textContent}”`, flaw(button, size));
+    report(`the button “${button.ariaLabel ?? button.textContent}”`, flaw(button, 24));
     if (scroller) scroller.scrollTop = before;
   }
   return found;

@@ -77,7 +77,7 @@ impl Course<'_> {
             Station::Attack(number) => Some(Wanted::new(Shelf::Attacks, number.to_string())),
             Station::Lesson(number) => {
                 let is_it = |name: &str| self.lessons.get(number as usize - 1).is_some_and(|card| card.name == name);
-                let place = Wanted::saved_place(&self.progress).filter(|place| is_begun && is_it(&place.name));
+                let place = Wanted::saved_place(self.progress).filter(|place| is_begun && is_it(&place.name));
                 place.or_else(|| Some(Wanted::new(Shelf::Lessons, number.to_string())))
             }
         };
