@@ -85,7 +85,7 @@ test("a slider plays a cluster of each size, and a click on a server makes the n
   await person.lesson.getByText("The majority depends on the cluster's size.").waitFor();
   await page.keyboard.press("End");
   await person.button("Next").click();
-  await person.lesson.getByText("keep agreeing on one order").waitFor();
+  await person.lesson.getByText("agree on one order").waitFor();
   assert.equal((await person.servers()).length, 5);
   await page.goto(`${visit.url}#lesson=3&step=11`);
   await person.lesson.getByText("Click S5 to crash it.").waitFor();
