@@ -24,7 +24,7 @@ const STILL = { media: { reducedMotion: /** @type {const} */ ("reduce") } };
 const panel = (/** @type {Page} */ page) => page.getByRole("region", { name: "Attack", exact: true });
 
 /** The names of the button that triggers the loss. */
-const TRIGGER = /^(Heal the network, |Restart S\d.*, then |Write y=1 |Let |Look closer)/;
+const TRIGGER = /^(Heal the network, |Restart S\d.*, then |Send S\d any |Let |Look closer)/;
 
 /** Returns the moves of a solution, such as `250-cut-4-5_600-heal`. */
 function moves(/** @type {string} */ text) {
@@ -85,7 +85,7 @@ async function attack(/** @type {Page} */ page, /** @type {Hands} */ hands, /** 
     // The first move starts the time.
     if (after === solution[0].after) await page.getByRole("button", { name: "Pause", exact: true }).click();
   }
-  const stop = panel(page).getByText("Stopped at the damage");
+  const stop = panel(page).getByText("Paused: the attack has worked");
   // The button disappears with the last skip.
   for (let waits = 0; waits < 40 && (await stop.count()) === 0; waits++) await hands.button("Skip ahead").catch(() => {});
   assert.equal(await stop.count(), 1, `${page.url()}: ${await panel(page).innerText()}`);
@@ -192,7 +192,7 @@ test("the first moves of newcomers win or teach, and the next visit continues", 
   const { page, person, problems } = await meet(visit, t, "", { wishes: { first: true } });
   await person.server("S3").click();
   await page.getByRole("link", { name: "Take the tour" }).waitFor();
-  await panel(page).getByText("The leader S1 still reaches 4 of 5 servers").waitFor();
+  await panel(page).getByText("The leader S1 is in a group of 4 of 5 servers").waitFor();
   const { x, y } = await person.place("S1");
   await page.mouse.move(x + 75, y);
   await page.mouse.down();
@@ -229,7 +229,7 @@ test("a presenter goes through an attack and back", async (t) => {
   const { page, problems } = await meet(visit, t, "?view=present#attack=7", STILL);
   await panel(page).getByText("disk is slow").waitFor();
   const solution = ["Crash S3.", "Cut off S1 and S2.", "Restart S3."];
-  const decision = ["receives x=2", "survive a crash", "anyway", "waits until"];
+  const decision = ["receives x=2", "survive a crash", "Without the rule", "waits until"];
   const stages = [...solution, "is missing x=2", "It lied", ...decision, "promise holds", "saved on disk"];
 
   for (const words of stages) {
@@ -248,7 +248,7 @@ test("each stage after an attack fits each window", async (t) => {
   await panel(page).getByText("Somebody made this cluster lie").waitFor();
 
   const found = [];
-  const decision = ["wants to become", "Whose votes", "wins anyway", "stays a candidate", "Every majority"];
+  const decision = ["wants to become", "Whose votes", "Without the rule", "stays a candidate", "Every majority"];
   for (const words of ["is missing x=2", "It lied", ...decision, "promise holds", "Use a new list"]) {
     await page.keyboard.press("ArrowRight");
     await panel(page).getByRole("heading", { name: words }).waitFor();

@@ -74,7 +74,7 @@ export class Learner extends Person {
     const picker = this.page.getByRole("group", { name: "Servers to cut off" });
     await picker.getByRole("button", { name: "S1" }).click();
     await picker.getByRole("button", { name: "Cut", exact: true }).click();
-    await this.sees("Stopped at the damage");
+    await this.sees("Paused: the attack has worked");
   }
 
   /** Gives some answer to a generated question. @param {string} address */

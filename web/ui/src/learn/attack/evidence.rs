@@ -71,6 +71,9 @@ fn figure(Figure { label, value }: &Figure) -> Html {
 fn logs(attack: &Attack, ledger: &Ledger<'_>) -> Html {
     html! {
         <figure class="ledger">
+            if attack.is_plain() {
+                <p class="ledger-title">{ "Each server's writes, in order" }</p>
+            }
             { table(attack, ledger.picture(), "The confirmed writes, and the log of each server") }
             if let Some(caption) = ledger.caption() {
                 <figcaption>{ with_names(&caption) }</figcaption>

@@ -34,8 +34,8 @@ pub(super) fn text(dispatch: &Dispatch, Props { attack, view, .. }: &Props, news
             Text { below: news.map(|news| news_line(news, view)), ..moving(attack, next, view) }
         }
         (Stage::Damage, Some(damage), _) if attack.by == By::Link => damaged(damage, &challenge(attack)),
-        (Stage::Damage, Some(damage), _) => damaged(damage, "Stopped at the damage"),
-        (Stage::Loss, Some(damage), _) => lost(attack, damage),
+        (Stage::Damage, Some(damage), _) => damaged(damage, "Paused: the attack has worked"),
+        (Stage::Loss, Some(damage), _) => lost(attack, damage, view),
         (Stage::Decision, ..) => attack.shown_step().map(deciding).unwrap_or_default(),
         (Stage::WithoutRule, Some(damage), _) if attack.is_over => damaged(damage, "Without the rule"),
         (Stage::WithRule, ..) if attack.is_over => held(attack, view),
@@ -96,9 +96,10 @@ fn damaged(damage: &Damage, above: &str) -> Text {
     Text { above: Some(above.into()), title: damage.headline(), body: Some(damage.meaning()), below: None }
 }
 
-fn lost(attack: &Attack, damage: &Damage) -> Text {
+fn lost(attack: &Attack, damage: &Damage, view: &View) -> Text {
     if !attack.is_over {
-        return Text { title: format!("{}.", damage.loss.trigger), body: Some(damage.meaning()), ..Text::default() };
+        let title = "Watch what happens to the writes.".to_owned();
+        return Text { title, body: Some(damage.meaning()), ..Text::default() };
     }
 
     let title = match attack.by {
@@ -115,7 +116,7 @@ fn lost(attack: &Attack, damage: &Damage) -> Text {
         (By::You | By::Page, _) => shorter.map(|fewest| format!("It can be done in {fewest}.")),
     };
     let below = more.map(|more| html! { <p class="source">{ more }</p> });
-    Text { above: None, title, body: Some(damage.consequence()), below }
+    Text { above: None, title, body: Some(damage.consequence(view)), below }
 }
 
 fn deciding(step: &Step) -> Text {

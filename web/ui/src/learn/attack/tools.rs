@@ -17,7 +17,7 @@ use crate::widgets::{count, keyed};
 pub(super) fn task(attack: &Attack, view: &View, news: Option<&News>) -> Html {
     let has_crashed_server = view.servers.iter().any(|server| server.role.is_none());
     let hints = attack.level.hints.iter().take(attack.hints);
-    let promise = "Raft keeps the same data on several servers. It promises that a confirmed write is never lost.";
+    let promise = "Raft keeps the same data on several servers. A receipt confirms that a write is saved for good.";
 
     html! {
         <>

@@ -33,7 +33,9 @@ pub(crate) fn Clients(Props { ring, requests, setting }: &Props) -> Html {
         let at = client.0 as usize - 1;
         let Seat { frame, caption } = ring.clients[at];
         let (Point { x, y }, half) = (frame.centre, frame.half);
+        let keeps_name = ring.plan.is_plain && ring.clients.len() == 1;
         let name = match caption {
+            None if keeps_name => "Client".to_owned(),
             None => client.to_string(),
             Some(_) if ring.clients.len() == 1 => "Client".to_owned(),
             Some(_) => format!("Client {}", client.0),
@@ -42,6 +44,7 @@ pub(crate) fn Clients(Props { ring, requests, setting }: &Props) -> Html {
         // Without room for a caption, the outcome stands beside the name.
         let (name_x, words) = match caption {
             Some(_) => (x, words(request, *setting)),
+            None if keeps_name => (x, String::new()),
             None => (x - half.x * 0.3, standing.mark().to_owned()),
         };
         let is_right = x > ring.oval.centre.x;

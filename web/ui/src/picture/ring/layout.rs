@@ -54,6 +54,8 @@ pub(crate) struct Plan {
     pub(crate) ease: Ease,
     /// Whether the picture is for a beginner. It has fewer objects, so each of them is larger.
     pub(crate) is_primer: bool,
+    /// Whether the picture has no countdowns, and keeps its first client in one corner at every size.
+    pub(crate) is_plain: bool,
 }
 
 /// The layout of the picture.
@@ -287,13 +289,14 @@ impl Ring {
 
         for at in 0..self.plan.clients {
             let room = self.room();
+            let choices = if self.plan.is_plain && at == 0 { &frames[..1] } else { &frames[..] };
             self.clients.push(Seat { frame: frames[0], caption: None });
             let mut cost = |frame: &Area| {
                 self.clients[at].frame = *frame;
                 let overlap = self.overlap_of(frame, &room);
                 if overlap > 0.0 { 1.0 + overlap } else { f64::from(u8::from(!self.lets_clients_in())) }
             };
-            let frame = best(frames.iter().copied(), &mut cost).unwrap_or(frames[0]);
+            let frame = best(choices.iter().copied(), &mut cost).unwrap_or(frames[0]);
 
             let overlap = cost(&frame);
             self.overlap += if at < USUAL_CLIENTS { overlap } else { 0.0 };
@@ -437,6 +440,7 @@ impl Ring {
             numbering: Numbering::default(),
             ease: Ease::default(),
             is_primer: false,
+            is_plain: false,
         })
     }
 }

@@ -40,7 +40,7 @@ pub(crate) mod wires;
 use std::rc::Rc;
 
 use raftarium_sim::core::{NodeId, Role};
-use raftarium_sim::{PacketId, Protection, Setup, View, levels};
+use raftarium_sim::{PacketId, Protection, ServerView, Setup, View, levels};
 use yew::prelude::*;
 
 use crate::browser::size::use_size;
@@ -141,7 +141,7 @@ pub(crate) enum Line {
     Term,
     /// The newest write in the server's log.
     Write,
-    /// The newest write, for readers who don't know elections yet. Only leaders and crashed servers have labels.
+    /// The newest saved write, for readers who don't know elections yet. Only leaders and crashed servers have labels.
     Plain,
 }
 
@@ -161,6 +161,7 @@ pub(crate) fn ClusterPicture(props: &Props) -> Html {
         numbering: Numbering::of(view),
         ease: scene.ease,
         is_primer: scene.primer.is_some(),
+        is_plain: scene.line == Line::Plain,
     };
     let ring = use_memo(plan, |plan| Ring::new(*plan));
 
@@ -331,14 +332,27 @@ fn shown_discs(scene: &Scene, view: &View, cuts: &Cuts) -> Vec<Disc> {
     let mut shown = discs(view, &besides);
 
     for (disc, server) in shown.iter_mut().zip(&view.servers) {
-        if scene.line != Line::Term {
-            disc.holds = Some(levels::holds(server));
-        }
+        disc.holds = match scene.line {
+            Line::Term => None,
+            Line::Write => Some(levels::holds(server)),
+            Line::Plain => Some(newest_saved(server, view)),
+        };
         if scene.is_attacked {
             disc.conceal_pre_vote(server);
         }
     }
     shown
+}
+
+/// Returns the newest write of a server that is committed or confirmed. A beginner would take any other for saved, too.
+fn newest_saved(server: &ServerView, view: &View) -> String {
+    for entry in server.log.iter().rev() {
+        let Some(write) = entry.op.as_ref().map(ToString::to_string) else { continue };
+        if entry.committed || levels::is_confirmed(view, &write) {
+            return write;
+        }
+    }
+    String::new()
 }
 
 /// The cut links and their shape. Computed only when a link is cut or healed.

@@ -156,6 +156,10 @@ struct Countdown<'a> {
 
 /// Returns the timer of a server. Among many servers, the timers that belong to every heartbeat aren't drawn.
 fn countdown<'a>(palette: &'a Palette, picture: &Picture<'_>, server: &ServerView) -> Option<Countdown<'a>> {
+    if picture.ring.plan.is_plain {
+        return None;
+    }
+
     // All arcs of a primer have one scale, so a shorter timeout has a shorter arc from the start.
     if picture.ring.plan.is_primer {
         let ink = Ink { colour: palette.line(), width: 3.0 * size(picture.ring), opacity: 1.0 };

@@ -24,6 +24,7 @@ pub(super) fn picture(attack: &Attack, step: &Step) -> Html {
     };
     let moment = match step.kind {
         Kind::Without => "The result",
+        _ if attack.is_plain() => "Each server's writes. Dashed: not final yet.",
         _ => "What is stored",
     };
 

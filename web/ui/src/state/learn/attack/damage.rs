@@ -251,7 +251,7 @@ impl Damage {
                 attempt(&commands, format!("let {leader} update the others")).or_else(|| {
                     // A follower keeps its entries until the leader sends another one in their place.
                     let op = unrelated_write(&receipt.write);
-                    let deed = format!("write {op} to {leader}");
+                    let deed = format!("send {leader} any new write");
                     commands.push(Command::Request { client: ClientId(1), server: Some(*leader), op });
                     attempt(&commands, deed)
                 })
@@ -339,7 +339,7 @@ impl Damage {
     /// Says why the damage matters.
     pub(crate) fn meaning(&self) -> String {
         match &self.harm {
-            Harm::Lost { receipt, .. } => format!("The client was told that {} is safe.", receipt.write),
+            Harm::Lost { receipt, .. } => format!("The receipt says that {} is saved.", receipt.write),
             Harm::Differ { .. } => "Both servers treat their own write as final, so their data differs.".to_owned(),
             Harm::Twice { .. } => "The client got no answer, and sent its request again.".to_owned(),
             Harm::TwoLeaders { .. } => "Each of them can commit different writes.".to_owned(),
@@ -348,10 +348,16 @@ impl Damage {
     }
 
     /// Describes the cluster at the end of the loss.
-    pub(crate) fn consequence(&self) -> String {
+    pub(crate) fn consequence(&self, view: &View) -> String {
         match &self.harm {
-            Harm::Lost { receipt, .. } if self.spreads() => {
-                format!("All servers copy the leader, so no server has {} any more. {}", receipt.write, self.meaning())
+            Harm::Lost { leader, receipt } if self.spreads() => {
+                let successor =
+                    server(view, *leader).and_then(|leader| entry_at(leader, receipt.entry.index)?.op.as_ref());
+                let result = match successor {
+                    Some(op) => format!("{op} has taken the place of {}", receipt.write),
+                    None => format!("no server has {} any more", receipt.write),
+                };
+                format!("All servers copy the leader's list of writes, so {result}. {}", self.meaning())
             }
             Harm::Twice { asked, counted, .. } if self.spreads() => {
                 format!(

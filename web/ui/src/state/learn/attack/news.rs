@@ -76,7 +76,9 @@ impl Attack {
                 let mut apart = running(view).filter(|other| is_cut(&view.cuts, id, other.id));
                 Some(match apart.find_map(|other| oldest_lack(other, view)) {
                     Some(write) => {
-                        format!("{id} has confirmed {write}, which can't cross the cut. Wait for a new leader.")
+                        format!(
+                            "{id} has confirmed {write}, which can't cross the cut. Wait: the others will try to choose a new leader."
+                        )
                     }
                     None => format!("{id} is cut off, but it can still confirm writes."),
                 })
@@ -276,15 +278,22 @@ fn old_leader(view: &View) -> Option<String> {
 pub(crate) fn situation(view: &View) -> String {
     let Some(leader) = leader(view) else {
         let asks = view.servers.iter().any(|server| server.role == Some(Role::Candidate));
-        let more = if asks { "The servers are choosing a new leader." } else { "Watch the timers around the servers." };
+        let more = if asks {
+            "The servers are choosing a new leader."
+        } else {
+            "Servers wait a moment before they try to choose one."
+        };
         return format!("There is no leader. {more}");
     };
 
     match Reached::by(leader, view) {
         Reached { id, reached, all } if reached == all => format!("The leader {id} reaches all {all} servers."),
         Reached { id, reached, all } if reached * 2 > all => {
-            format!("The leader {id} still reaches {reached} of {all} servers, which is enough.")
+            format!("The leader {id} is in a group of {reached} of {all} servers, enough to save writes.")
         }
-        Reached { id, reached, all } => format!("The leader {id} reaches only {reached} of {all} servers."),
+        Reached { id, .. } if running(view).all(|other| other.id == id || is_cut(&view.cuts, id, other.id)) => {
+            format!("The leader {id} reaches no other server.")
+        }
+        Reached { id, reached, all } => format!("The leader {id} is in a group of only {reached} of {all} servers."),
     }
 }

@@ -159,10 +159,11 @@ impl Facts<'_> {
                     self.running().any(|it| it.role == Some(Role::Candidate))
                 }),
                 ("The leader _ reaches all _ servers.", &|it| self.reaches(it[0], it[1], it[1])),
-                ("The leader _ still reaches _ of _ servers, which is enough.", &|it| {
+                ("The leader _ is in a group of _ of _ servers, enough to save writes.", &|it| {
                     self.reaches(it[0], it[1], it[2]) && self.has_majority(it[0])
                 }),
-                ("The leader _ reaches only _ of _ servers.", &|it| {
+                ("The leader _ reaches no other server.", &|it| self.leads(it[0]) && self.reached(it[0]) <= 1),
+                ("The leader _ is in a group of only _ of _ servers.", &|it| {
                     self.reaches(it[0], it[1], it[2]) && !self.has_majority(it[0])
                 }),
                 ("_ is the new leader, but it has every confirmed write.", &|it| {
@@ -238,8 +239,15 @@ impl Facts<'_> {
                 ("_ is the leader now, but it is missing _.", &|it| {
                     self.leads(it[0]) && !self.has(it[0], it[1]) && red.iter().any(|cell| cell.write == it[1])
                 }),
-                ("The client was told that _ is safe.", &|it| self.was_told(it[0])),
-                ("All servers copy the leader, so no server has _ any more.", &|it| {
+                ("The receipt says that _ is saved.", &|it| self.was_told(it[0])),
+                ("All servers copy the leader's list of writes, so _ has taken the place of _.", &|it| {
+                    let is_replaced = |lost: &&Cell| {
+                        lost.write == it[1]
+                            && self.leaders().any(|leader| shows(&leader.id.to_string(), lost.column, it[0]))
+                    };
+                    red.iter().any(is_replaced) && self.view.servers.iter().all(|server| !stores(server, it[1]))
+                }),
+                ("All servers copy the leader's list of writes, so no server has _ any more.", &|it| {
                     self.view.servers.iter().all(|server| !stores(server, it[0]))
                 }),
                 ("_ has _ where _ has _.", &|it| {

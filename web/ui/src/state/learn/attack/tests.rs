@@ -88,7 +88,7 @@ fn an_attack_waits_at_the_damage_until_people_trigger_the_loss() {
 #[test]
 fn the_trigger_names_each_thing_that_the_page_does() {
     for (number, trigger) in [
-        (1, "Heal the network, then write y=1 to S2"),
+        (1, "Heal the network, then send S2 any new write"),
         (3, "Look closer"),
         (6, "Restart S1 and S2, then let S5 update the others"),
         (8, "Let all servers count"),

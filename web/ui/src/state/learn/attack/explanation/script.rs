@@ -50,15 +50,15 @@ impl Explainer<'_> {
                 too_few(&format!("copies of {write}"), copies),
             ),
             self.without(
-                format!("{id} commits {write} anyway."),
+                &format!("{id} commits {write}."),
                 "The servers without the write can still choose a new leader. ",
                 self.confirms(&write),
             ),
             self.step(
                 With,
-                format!("{id} waits for more copies of {write}."),
+                format!("With the rule, {id} waits for more copies of {write}."),
                 "Until then, the client gets no receipt. The write may still get lost, but nobody has promised that \
-                 it is safe.",
+                 it is saved.",
                 self.withholds_receipt(),
             ),
         ]
@@ -98,7 +98,7 @@ impl Explainer<'_> {
                 exchange(self.actor(voter), Arrow::Vote, "You have my vote", candidate),
             ),
             check,
-            self.without(format!("{id} wins anyway."), excuse, exchange(candidate, Arrow::Change, "wins", leader)),
+            self.without(&format!("{id} wins."), excuse, exchange(candidate, Arrow::Change, "wins", leader)),
             self.step(
                 With,
                 format!("{id} stays a candidate."),
@@ -157,7 +157,7 @@ impl Explainer<'_> {
                 compare(value(id, ours), "≠", value(leader, theirs)),
             ),
             self.without(
-                format!("{id} says yes without comparing."),
+                &format!("{id} says yes without comparing."),
                 "The leader believes that the logs match, so it never repairs them. ",
                 self.replies(Arrow::Accepted, "Yes, it is", leader),
             ),
@@ -216,7 +216,7 @@ impl Explainer<'_> {
                 compare(value(candidate, theirs), "<", value(id, ours)),
             ),
             self.without(
-                format!("{id} votes for {candidate} anyway."),
+                &format!("{id} votes for {candidate}."),
                 "",
                 self.replies(Arrow::Vote, "You have my vote", candidate),
             ),
@@ -251,7 +251,7 @@ impl Explainer<'_> {
                 ),
             ),
             self.without(
-                format!("{id} obeys {leader} anyway."),
+                &format!("{id} obeys {leader}."),
                 "It lets the old leader overwrite newer [[entries|entry]]. ",
                 self.replies(Arrow::Accepted, "Done", leader),
             ),
@@ -292,7 +292,7 @@ impl Explainer<'_> {
         ];
         steps.extend(self.newer_rival(&write));
         steps.push(self.without(
-            format!("{id} commits {write} anyway."),
+            &format!("{id} commits {write}."),
             "It counts only the copies, and the client gets its receipt. ",
             self.confirms(&write),
         ));
@@ -371,7 +371,7 @@ impl Explainer<'_> {
                 compare(Value::plain("entries on disk", &disk), "<", Value::plain("entries in memory", &memory.index)),
             ),
             self.without(
-                format!("{id} {deed} {write} anyway."),
+                &format!("{id} {deed} {write}."),
                 "The leader counts a copy that a crash can erase. ",
                 exchange(own, Arrow::Accepted, &format!("{write} is stored"), sender),
             ),
@@ -408,7 +408,7 @@ impl Explainer<'_> {
             ),
             self.step(
                 Without,
-                format!("{id} applies request {number} again."),
+                format!("Without the rule, {id} applies request {number} again."),
                 "One request counts twice, so the count is wrong.",
                 result(twice, "≠"),
             ),
@@ -422,7 +422,8 @@ impl Explainer<'_> {
     }
 
     /// Returns the step without the rule. Its text leads from `cause` to the damage.
-    fn without(&self, title: String, cause: &str, card: Card) -> Step {
+    fn without(&self, deed: &str, cause: &str, card: Card) -> Step {
+        let title = format!("Without the rule, {deed}");
         self.step(Without, title, &format!("{cause}The result: {}", self.damage.headline()), card)
     }
 
@@ -451,7 +452,7 @@ impl Explainer<'_> {
     }
 
     fn confirms(&self, write: &str) -> Card {
-        exchange(self.actor(self.id), Arrow::Accepted, &format!("{write} is safe"), Actor::Client)
+        exchange(self.actor(self.id), Arrow::Accepted, &format!("{write} is saved"), Actor::Client)
     }
 
     fn withholds_receipt(&self) -> Card {
