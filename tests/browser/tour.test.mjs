@@ -75,9 +75,19 @@ test("the wrong vote loses the write, and then the tour goes back to the vote", 
     await person.button("Next").click();
     await reach(page, screen);
     await eventually(`${count} logs have x=7`, async () => (await copies.count()) === count);
+    await person.ring.getByText(count === 0 ? "x=7 lost" : "x=7 saved").waitFor();
+    assert.equal(await page.getByText(english.page.not_raft).count(), screen === "refusal" ? 0 : 1);
   }
   await page.getByText(english.page.rewound).waitFor();
   assert.deepEqual(problems, []);
+});
+
+test("working links are drawn without a leader, and the winner keeps its tally", async (t) => {
+  const { page } = await open(t, "no-leader");
+  assert.equal(await page.locator(".wire").count(), 3);
+
+  const { person } = await open(t, "majority");
+  await person.ring.getByText("2 of 3 votes", { exact: true }).waitFor();
 });
 
 test("the right line makes the partition, and another line gets a hint", async (t) => {

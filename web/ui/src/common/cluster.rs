@@ -3,9 +3,9 @@
 use raftarium_sim::{Command, World};
 use yew::prelude::*;
 
-use crate::picture::ring::moment::moments;
+use crate::picture::ring::moment::{Moment, moments};
 use crate::picture::ring::{ClusterPicture, Input, Scene, Setting};
-use crate::state::{About, Action, NoticeAction, PanelAction, RunAction, Side, latest, use_dispatch, use_side};
+use crate::state::{About, Action, NoticeAction, PanelAction, RunAction, Side, State, latest, use_dispatch, use_side};
 
 /// The ring of the displayed run. The added facts change only together with the view.
 #[component]
@@ -19,16 +19,21 @@ pub(crate) fn Cluster(scene: &Scene) -> Html {
         _ => &page,
     };
 
-    let records = state.run.all_records();
-    let count = state.run.record_count() as u64;
-    let past = &records[..records.partition_point(|record| record.id.0 < count)];
     // A label such as "commits x=1" would answer a question of the exam.
-    let moments = if state.place.is_examining() { Vec::new() } else { moments(&state.run.view, past) };
+    let moments = if state.place.is_examining() { Vec::new() } else { recent_moments(state) };
 
     let cargo = state.run.cargo();
     let protection = state.run.with_world(World::protection);
     let setting = if page.has_simple_picture() { Setting::Course } else { Setting::Lab };
     html! { <ClusterPicture scene={scene.clone()} {cargo} {moments} {protection} {setting} {oninput} /> }
+}
+
+/// Returns what each leader has just achieved.
+pub(crate) fn recent_moments(state: &State) -> Vec<Moment> {
+    let records = state.run.all_records();
+    let count = state.run.record_count() as u64;
+    let past = &records[..records.partition_point(|record| record.id.0 < count)];
+    moments(&state.run.view, past)
 }
 
 fn action(input: Input) -> Action {

@@ -26,8 +26,10 @@ impl Primer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Concept {
-    /// The clients, with their requests and answers.
+    /// The clients, with their requests.
     Clients,
+    /// The messages that answer a client.
+    Answers,
     /// The data that each server has applied.
     Values,
     Roles,
@@ -39,6 +41,8 @@ pub(crate) enum Concept {
     Votes,
     Heartbeats,
     Logs,
+    /// The term in each entry.
+    EntryTerms,
     /// The messages that carry entries. With logs, also their acknowledgements.
     Replication,
     /// Whether an entry is committed.

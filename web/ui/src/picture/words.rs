@@ -50,6 +50,7 @@ words! {
     Client, "client", "Client";
     Waiting, "waiting", "waiting";
     Done, "done", "saved";
+    Lost, "lost", "lost";
     Failed, "failed", "failed";
     Unanswered, "unanswered", "no answer";
     AskVote, "ask_vote", "vote?";

@@ -23,7 +23,9 @@ pub(super) fn panel(dispatch: &Dispatch, state: &State, tour: Tour<'_>) -> Html 
                 if let Some(feedback) = &taught.feedback {
                     { verdict(feedback, language) }
                 } else if taught.is_rewound {
-                    <p class="tour-remark">{ language.page("rewound") }</p>
+                    <p class="tour-remark rewound">{ language.page("rewound") }</p>
+                } else if tour.breaks_a_rule() {
+                    <p class="tour-remark not-raft">{ language.page("not_raft") }</p>
                 }
                 <p>{ coloured(language.text(&tour.screen().name), &state.run.view) }</p>
                 if let Some(question) = taught.question() {

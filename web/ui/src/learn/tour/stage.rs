@@ -5,6 +5,7 @@ use std::rc::Rc;
 use raftarium_sim::World;
 use yew::prelude::*;
 
+use crate::common::cluster::recent_moments;
 use crate::picture::logs::PrimerLogs;
 use crate::picture::primer::Concept;
 use crate::picture::ring::{ClusterPicture, Input, Scene, Setting};
@@ -27,11 +28,11 @@ pub(super) fn picture(state: &State, tour: Tour<'_>, oninput: Callback<Input>) -
     let chosen: Vec<_> = focus.filter_map(|focus| Some((focus.server, focus.entry?))).collect();
 
     html! {
-        <div class="tour-picture">
+        <div class={classes!("tour-picture", tour.breaks_a_rule().then_some("not-raft"))}>
             <ClusterPicture
                 {scene}
                 cargo={state.run.cargo()}
-                moments={Vec::new()}
+                moments={recent_moments(state)}
                 protection={state.run.with_world(World::protection)}
                 setting={Setting::Course}
                 {oninput}

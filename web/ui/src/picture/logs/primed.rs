@@ -34,7 +34,7 @@ pub(crate) fn PrimerLogs(props: &Props) -> Html {
     }
 
     let mut marks = Vec::new();
-    if primer.shows(Concept::Terms) {
+    if primer.shows(Concept::EntryTerms) {
         marks.push(Mark::Term);
     }
     if primer.shows(Concept::Committed) {
@@ -72,7 +72,7 @@ impl Props {
     fn tile(&self, server: NodeId, entry: &EntryView) -> Tile {
         let primer = &self.primer;
         Tile {
-            term: if primer.shows(Concept::Terms) { entry.id.term } else { Term(0) },
+            term: if primer.shows(Concept::EntryTerms) { entry.id.term } else { Term(0) },
             command: names::carried(entry),
             commitment: if primer.shows(Concept::Committed) { entry.committed.into() } else { Commitment::Unstated },
             is_chosen: self.chosen.contains(&(server, entry.id.index)),

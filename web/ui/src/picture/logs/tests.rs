@@ -85,7 +85,8 @@ fn a_primer_shows_only_the_introduced_facts_of_an_entry() {
     let bare = Tile { command: "x=1".into(), ..Tile::default() };
     let cases = [
         (Concept::Logs, bare.clone()),
-        (Concept::Terms, Tile { term: Term(1), ..bare.clone() }),
+        (Concept::Terms, bare.clone()),
+        (Concept::EntryTerms, Tile { term: Term(1), ..bare.clone() }),
         (Concept::Committed, Tile { commitment: Commitment::Committed, ..bare }),
     ];
     for (concept, write) in cases {

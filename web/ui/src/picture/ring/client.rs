@@ -67,7 +67,8 @@ pub(crate) fn Clients(Props { ring, requests, setting }: &Props) -> Html {
 
 /// Draws the clients for a beginner. Each box tells in words what has become of the last request. The first client is
 /// there from the start, and the others appear with their first requests.
-pub(super) fn primed(ring: &Ring, requests: &[Request], words: &Words) -> Html {
+pub(super) fn primed(ring: &Ring, view: &View, words: &Words) -> Html {
+    let requests = last_requests(ring, view);
     let mut clients = Vec::new();
     for (at, seat) in ring.clients.iter().enumerate() {
         let request = requests.iter().find(|request| request.client.0 as usize == at + 1);
@@ -76,14 +77,15 @@ pub(super) fn primed(ring: &Ring, requests: &[Request], words: &Words) -> Html {
         }
 
         let Point { x, y } = seat.frame.centre;
-        let class = classes!("client", request.map(|request| standing(request).class()));
+        let lost = request.is_some_and(|request| is_lost(request, view)).then_some("lost");
+        let class = classes!("client", request.map(|request| standing(request).class()), lost);
         let shift = if request.is_some() { "-.25em" } else { ".35em" };
         clients.push(html! {
             <g key={at} {class}>
                 { outline(ring, at, request) }
                 <text class="name" x={px(x)} y={px(y)} dy={shift}>{ words.text(Word::Client) }</text>
                 if let Some(request) = request {
-                    <text class="fate" x={px(x)} y={px(y)} dy="1.05em">{ fate(request, words) }</text>
+                    <text class="fate" x={px(x)} y={px(y)} dy="1.05em">{ fate(request, view, words) }</text>
                 }
             </g>
         });
@@ -91,10 +93,18 @@ pub(super) fn primed(ring: &Ring, requests: &[Request], words: &Words) -> Html {
     html! { <g class="clients">{ for clients }</g> }
 }
 
+/// Whether a saved write is in no log any more. A primer has no snapshots that could hold it instead.
+fn is_lost(request: &Request, view: &View) -> bool {
+    let is_saved = matches!(request.op, Op::Put { .. }) && standing(request) == Standing::Done;
+    let mut entries = view.servers.iter().flat_map(|server| &server.log);
+    is_saved && !entries.any(|entry| entry.op.as_ref() == Some(&request.op))
+}
+
 /// Returns a line such as `x=1 saved`.
-fn fate(request: &Request, words: &Words) -> String {
+fn fate(request: &Request, view: &View, words: &Words) -> String {
     let word = match standing(request) {
         Standing::Waiting => Word::Waiting,
+        Standing::Done if is_lost(request, view) => Word::Lost,
         Standing::Done => Word::Done,
         Standing::Refused => Word::Failed,
         Standing::Unknown => Word::Unanswered,

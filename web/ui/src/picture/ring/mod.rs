@@ -278,7 +278,7 @@ fn for_beginner(props: &Props, primer: &Primer, Stage { node, ring, cuts, drawin
     let cargo = primed::cargo(&view, &props.cargo, primer, &ring);
     let mut discs = shown_discs(scene, &view, &cuts);
     primed::word_discs(&mut discs, &view, &props.moments, primer, &ring);
-    let wires: Rc<[Wire]> = in_use(&ring, &view, &cuts.reach, &primed::plain_links(&view, primer)).into();
+    let wires: Rc<[Wire]> = in_use(&ring, &view, &cuts.reach, &primed::plain_links(&view)).into();
 
     // The names of the two sides would be English.
     if let Some(drawn) = &mut drawn {
@@ -305,7 +305,7 @@ fn for_beginner(props: &Props, primer: &Primer, Stage { node, ring, cuts, drawin
                     <Wires ring={Rc::clone(&ring)} {wires} />
                     <Labels ring={Rc::clone(&ring)} discs={discs.clone()} setting={props.setting} moments={Vec::<Moment>::new()} />
                     if primer.shows(Concept::Clients) {
-                        { client::primed(&ring, &last_requests(&ring, &view), words) }
+                        { client::primed(&ring, &view, words) }
                     }
                     <Servers ring={Rc::clone(&ring)} {discs} selected={None::<NodeId>} protection={Protection::None} {oninput} />
                     if let Some(drawn) = &drawn {

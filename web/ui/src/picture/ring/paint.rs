@@ -116,7 +116,7 @@ pub(crate) fn paint<'a>(brush: &Brush<'a>, palette: &'a Palette, picture: &Pictu
         let label = picture.cargo.iter().find(|(id, _)| *id == packet.id && !flight.lost);
         if let Some((_, label)) = label {
             let half = Point::new(TYPE * width_in_ems(label) / 2.0 + 8.0, 9.0);
-            pose = pose_of_label(ring, pose, half);
+            pose = pose_of_label(ring, pose, half, packet.what.kind);
             if ring.plan.is_primer {
                 arrowhead(brush, palette, &pose, &mark, half);
             }
@@ -221,7 +221,7 @@ fn quiet<'a>(brush: &Brush<'a>, palette: &'a Palette, pose: &Pose, Mark { packet
 }
 
 /// Returns the size and the place of a message with a label. `half` is half its usual size.
-fn pose_of_label(ring: &Ring, pose: Pose, half: Point) -> Pose {
+fn pose_of_label(ring: &Ring, pose: Pose, half: Point, kind: PacketKind) -> Pose {
     if !ring.plan.is_primer {
         return Pose { scale: within(ring.radius / 30.0, 1.0, 2.0), ..pose };
     }
@@ -232,6 +232,13 @@ fn pose_of_label(ring: &Ring, pose: Pose, half: Point) -> Pose {
     let servers = ring.servers.iter().map(|place| Area::disc(*place, ring.radius + 4.0 * scale));
     for end in servers.chain(ring.clients.iter().map(|seat| seat.frame)) {
         area = area.beside(&end, end.centre.direction(pose.place));
+    }
+
+    // On a phone, the tally of a candidate stands right beside its links, so votes pass it on the inside of the ring.
+    if matches!(kind, PacketKind::VoteRequest | PacketKind::VoteReply { .. }) {
+        for label in &ring.labels {
+            area = area.beside(label, label.centre.direction(ring.oval.centre));
+        }
     }
     Pose { scale, place: area.centre, ..pose }
 }

@@ -62,7 +62,8 @@ pub(super) fn view(whole: &View, primer: &Primer) -> View {
 /// Whether the reader knows this kind of message. A beginner needs only the replies that are news to a leader.
 fn is_explained(packet: &PacketView, view: &View, primer: &Primer) -> bool {
     match packet.what.kind {
-        PacketKind::Request | PacketKind::Answer { .. } => primer.shows(Concept::Clients),
+        PacketKind::Request => primer.shows(Concept::Clients),
+        PacketKind::Answer { .. } => primer.shows(Concept::Answers),
         PacketKind::VoteRequest | PacketKind::VoteReply { .. } => primer.shows(Concept::Votes),
         PacketKind::Heartbeat => primer.shows(Concept::Heartbeats),
         PacketKind::Append { .. } => primer.shows(Concept::Replication),
@@ -98,12 +99,10 @@ pub(super) fn stop_at_partition(view: &mut View, ring: &Ring, divide: &Divide) {
     }
 }
 
-/// Returns the links that are drawn although no leader or candidate uses them: all links, until there are roles.
-pub(super) fn plain_links(view: &View, primer: &Primer) -> Vec<[usize; 2]> {
-    if primer.shows(Concept::Roles) {
-        return Vec::new();
-    }
-    (0..view.servers.len()).flat_map(|one| (0..one).map(move |other| [one, other])).collect()
+/// Returns the links between all running servers, used or not, because a beginner reads a missing line as a failure.
+pub(super) fn plain_links(view: &View) -> Vec<[usize; 2]> {
+    let pairs = (0..view.servers.len()).flat_map(|one| (0..one).map(move |other| [one, other]));
+    pairs.filter(|ends| ends.iter().all(|at| view.servers[*at].role.is_some())).collect()
 }
 
 /// Returns the labels of the messages in a reduced view.
@@ -285,9 +284,10 @@ mod tests {
 
     #[test]
     fn each_concept_shows_only_its_own_parts_in_the_given_words() {
-        let cases: [(&[Concept], &str); 10] = [
+        let cases: [(&[Concept], &str); 11] = [
             (&[], ""),
-            (&[Concept::Clients], "ANSWER message x=1"),
+            (&[Concept::Clients], "message x=1"),
+            (&[Concept::Answers], "ANSWER message"),
             (&[Concept::Values], "EMPTY x=1"),
             (&[Concept::Roles], "CANDIDATE FOLLOWER LEADER"),
             (&[Concept::Timeouts], "arc"),

@@ -87,6 +87,11 @@ impl<'a> Tour<'a> {
         shown.expect("each beat of the tour is a screen")
     }
 
+    /// Whether the screen shows the consequences of an answer that Raft forbids.
+    pub(crate) fn breaks_a_rule(self) -> bool {
+        self.screen().branch.is_some()
+    }
+
     fn screen_named(self, name: &str) -> Option<&'a Screen> {
         self.guide.contents.screens.iter().find(|screen| screen.name == name)
     }
