@@ -1,6 +1,7 @@
 //! The answers of students, in links and files.
 
 pub(crate) mod class;
+mod reworded;
 mod search;
 pub(crate) mod table;
 #[cfg(test)]
@@ -8,6 +9,7 @@ mod tests;
 
 use raftarium_sim::ShareError;
 use raftarium_sim::share::text;
+use reworded::is_same_question;
 use serde_json::{Value, json};
 
 /// The name of the route of a result.
@@ -50,7 +52,9 @@ impl Sent {
 
     /// Adds an answer in the order of the parts, unless its question has one.
     pub(crate) fn add(&mut self, answer: Answer) {
-        let is_same = |other: &Answer| other.part == answer.part && other.given.question == answer.given.question;
+        let is_same = |other: &Answer| {
+            other.part == answer.part && is_same_question(&other.given.question, &answer.given.question)
+        };
         if !self.answers.iter().any(is_same) {
             self.answers.insert(self.answers.partition_point(|other| other.part <= answer.part), answer);
         }

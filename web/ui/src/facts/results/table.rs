@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::reworded::is_same_question;
 use super::{Given, Sent};
 
 /// Spreadsheets take a cell with one of these first characters for a formula.
@@ -40,7 +41,8 @@ impl Column<'_> {
     /// Returns the answer of a student to this question.
     pub(crate) fn of<'a>(&self, sent: &'a Sent) -> Option<&'a Given> {
         let mut own = sent.answers.iter().filter(|_| sent.lecture == self.lecture);
-        own.find(|answer| answer.part == self.part && answer.given.question == self.question).map(|it| &it.given)
+        own.find(|answer| answer.part == self.part && is_same_question(&answer.given.question, self.question))
+            .map(|it| &it.given)
     }
 
     /// Returns the question, after its lecture if that is needed.
@@ -59,7 +61,10 @@ impl<'a> Table<'a> {
                 let (part, question) = (answer.part, &*answer.given.question);
                 let source = source.filter(|_| has_several_sources);
                 let column = Column { label: String::new(), source, question, lecture, part };
-                if !columns.contains(&column) {
+                let is_same = |it: &Column<'_>| {
+                    (it.lecture, it.part) == (lecture, part) && is_same_question(it.question, question)
+                };
+                if !columns.iter().any(is_same) {
                     columns.insert(columns.partition_point(|it| (it.lecture, it.part) <= (lecture, part)), column);
                 }
             }
