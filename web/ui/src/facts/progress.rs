@@ -93,6 +93,19 @@ impl Progress {
         }
     }
 
+    /// Records a beat of the tour. Only one place is saved, and the place in an unfinished lesson has priority.
+    pub(crate) fn toured(&mut self, tour: &str, beat: usize, ends: bool) {
+        let in_lesson = self.place.clone().filter(|(name, _)| name != tour && !self.has(name));
+        let edition = self.edition;
+
+        self.reached(tour, beat, ends);
+        if in_lesson.is_some() {
+            (self.place, self.edition) = (in_lesson, edition);
+        } else if ends {
+            self.left();
+        }
+    }
+
     /// Records an answer. In the exam, only the first answer to each question counts.
     pub(crate) fn answered(&mut self, name: &str, right: bool, text: &str) {
         if is_exercise(name) && self.answer(name).is_none() {

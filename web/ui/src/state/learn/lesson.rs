@@ -342,11 +342,7 @@ impl Taught {
     /// Records that the student has reached this beat, if it belongs to the tour or the course.
     pub(in crate::state) fn note_in(&self, progress: &mut Rc<Progress>) {
         if self.guide.is_some() {
-            let progress = Rc::make_mut(progress);
-            progress.reached(TOUR, self.beat, self.ends());
-            if self.ends() {
-                progress.left();
-            }
+            Rc::make_mut(progress).toured(TOUR, self.beat, self.ends());
         }
         if let Some(name) = self.course() {
             Rc::make_mut(progress).reached(name, self.beat, self.ends());

@@ -8,6 +8,7 @@ use raftarium_sim::gallery::markup::{Piece, pieces, plain};
 use serde_json::Value;
 
 use super::*;
+use crate::facts::progress::Progress;
 use crate::fixture::{self, after, tour_file};
 use crate::picture::primer::Concept;
 use crate::picture::words::Word;
@@ -195,6 +196,19 @@ fn the_next_visit_continues_at_the_same_screen() {
     let wanted = Wanted::saved_place(&state.visitor.progress).expect("a saved place");
     assert!(wanted.is_tour());
     assert_eq!(tour_of(&after(fixture::start(), [fixture::open_tour(&wanted)])).screen().name, "heartbeats");
+}
+
+#[test]
+fn the_tour_keeps_the_place_in_an_unfinished_lesson() {
+    let mut before = Progress::default();
+    before.reached("08-clients", 5, false);
+
+    let mut progress = Rc::new(before.clone());
+    for link in ["#tour", "#tour&screen=end"] {
+        tour_of(&fixture::tour(link)).taught.note_in(&mut progress);
+        assert_eq!((&progress.place, progress.edition), (&before.place, before.edition));
+    }
+    assert!(progress.has(TOUR));
 }
 
 #[test]
