@@ -183,6 +183,17 @@ fn the_answers_within_a_scene_are_played_in_its_world() {
     assert_eq!(played, [("Three", true), ("S3", true), ("S5", false)]);
 }
 
+#[test]
+fn the_reader_acts_at_least_on_every_ninth_screen() {
+    for (name, text, _) in lessons().into_iter().filter(|(_, _, lesson)| lesson.group == Group::Course) {
+        let required = scenes(&text).into_iter().filter(|scene| !scene.is_deeper);
+        let beats: Vec<Beat> = required.flat_map(|scene| scene.path.beats).collect();
+
+        let idle = beats.windows(9).position(|nine| nine.iter().all(|beat| beat.question.is_none()));
+        assert_eq!(idle, None, "{name}: nine screens without an action begin at the beat with this index");
+    }
+}
+
 /// The result of the exam leads from each exercise to this lesson.
 #[test]
 fn every_exercise_names_a_lesson_of_the_course() {
