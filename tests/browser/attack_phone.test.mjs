@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 
 import { startVisit } from "./harness.mjs";
+import { resize } from "./layout.mjs";
 import { meet } from "./person.mjs";
 
 const visit = await startVisit({ reducedMotion: "reduce", hasTouch: true });
@@ -35,7 +36,7 @@ const panelOf = (page) => page.getByRole("region", { name: "Attack", exact: true
 test("the first screen shows its whole task, and offers the tour and the lab", async (t) => {
   const { page, person, problems } = await meet(visit, t, "", { wishes: { first: true } });
   for (const size of PHONES) {
-    await page.setViewportSize(size);
+    await resize(page, `${size.width}×${size.height}`);
     assert.deepEqual(await panelOf(page).evaluate(unreadable), [], `${size.width}×${size.height}`);
     assert.ok(await page.getByRole("link", { name: "Take the tour" }).isVisible());
 

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { startVisit } from "./harness.mjs";
+import { resize } from "./layout.mjs";
 import { eventually, meet } from "./person.mjs";
 import { painted } from "./picture.mjs";
 
@@ -56,8 +57,7 @@ test("each step of each decision fits the smallest windows, and its comparison f
     for (; await picture.count(); await next(page)) {
       steps++;
       for (const [width, height] of steps === 2 ? SIZES : SMALLEST) {
-        await page.setViewportSize({ width, height });
-        await painted(page);
+        await resize(page, `${width}×${height}`);
         const place = `attack ${number}, step ${steps}, ${width}×${height}`;
         found.push(...(await picture.evaluate(strays)).map((stray) => `${place}: ${stray}`));
       }

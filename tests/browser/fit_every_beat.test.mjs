@@ -72,7 +72,7 @@ async function* screensOfAttack({ page, person }, { number, title, file }) {
   if (!solution) return;
   yield person.button("Show me").press("Enter");
 
-  for (let steps = 0; (await page.locator(".attack").getByText("The promise holds.").count()) === 0; steps++) {
+  for (let steps = 0; (await page.locator(".attack").getByText("See all rules of Raft").count()) === 0; steps++) {
     assert.ok(steps < STEPS_MAX, `attack ${number} never ends`);
     yield page.keyboard.press("ArrowRight");
   }

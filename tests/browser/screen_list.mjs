@@ -54,7 +54,7 @@ export const SCREENS = {
   lecture: ["#lecture=raft-in-50-minutes", ({ page }) => page.locator("main.slide").waitFor()],
   "exercise-form": [RUN, (person) => person.teach("Make an exercise from your run…")],
   class: [readFileSync(new URL("../released/result-link.txt", import.meta.url), "utf8").trim(), (person) => person.page.getByRole("table").last().waitFor()],
-  task: ["#lesson=5&beat=99", async (person) => {
+  task: ["#lesson=5&step=99", async (person) => {
     await person.button("Try it yourself").click();
     await person.page.getByRole("region", { name: "Task" }).waitFor();
     if (await person.button("Pause").count()) await person.button("Pause").click();
@@ -152,7 +152,7 @@ export const SCREENS = {
   torn: ATTACKS["torn-04"],
   held: ATTACKS["held-04"],
   beat: ["#lesson=6&step=15", (person) => person.button("Next").waitFor(), STILL],
-  question: ["#lesson=4&beat=3", (person) => person.button("S4").waitFor()],
+  question: ["#lesson=4&step=3", (person) => person.button("S4").waitFor()],
   exam: ["#lesson=12", (person) => person.button("Entry 2").waitFor()],
   again: ["", (person) => person.button("Continue last run").waitFor(), { last: "#seed=7&servers=3&at=600" }],
   large: [RUN, partition, { large: true }],

@@ -33,7 +33,7 @@ const PLACES = {
     },
   },
   "an attack": {
-    address: `#attack=1&moves=${solution}`,
+    address: `#attack=1&moves=${solution}&edition=2`,
     first: "Switch the rule on",
     second: "Next",
     async prepare(page) {

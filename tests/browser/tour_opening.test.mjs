@@ -5,6 +5,8 @@ import { readFile } from "node:fs/promises";
 import { after, test } from "node:test";
 
 import { startVisit, watchProblems } from "./harness.mjs";
+import { painted } from "./picture.mjs";
+import { awaitRendering } from "./rendering.mjs";
 
 const visit = await startVisit();
 after(() => visit.close());
@@ -22,6 +24,7 @@ async function hold(page, pattern) {
 /** Returns a tab for a first visit. In every frame, it notes whether an attack or a lesson is visible. */
 async function newTab(t) {
   const page = await visit.context.newPage();
+  await awaitRendering(page);
   t.after(() => page.close());
   await page.addInitScript(() => {
     localStorage.clear();
@@ -68,6 +71,7 @@ for (const { link, tag, size, reducedMotion } of CASES) {
 
     sendTour();
     await page.locator(".tour [data-server]").first().waitFor();
+    await painted(page);
     assert.deepEqual(await page.locator(".tour").evaluate(layout), before);
     assert.ok(!(await page.evaluate(() => globalThis.sawOtherScreen)));
     assert.deepEqual(problems, []);

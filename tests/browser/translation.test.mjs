@@ -14,9 +14,11 @@ const times = (count, ...keys) => Array(count).fill(keys).flat();
 
 /** Each visit has an address, a way of translating, and keys. With reduced motion, time moves only with a key. */
 const VISITS = [
-  ["#attack=1&moves=100-cut-1", "fonts", [...times(4, "ArrowRight"), ...times(3, "ArrowLeft")]],
+  ["#attack=1&moves=100-cut-1&edition=2", "fonts", [...times(4, "ArrowRight"), ...times(3, "ArrowLeft")]],
   ["#practice=1.safe.1", "moves", times(2, "PageDown", "PageUp")],
-  ["#lecture=raft-in-50-minutes", "fonts", times(8, "PageDown")],
+  ["#lecture=raft-in-50-minutes", "fonts", ["PageDown"]],
+  ["?view=present#lecture=raft-in-50-minutes&part=1", "fonts", times(8, "PageDown")],
+  ["#tour", "moves", times(8, "ArrowRight")],
   ["#lesson=3", "moves", times(8, ".", "ArrowRight")],
   ["#lesson=2", "rewrites", times(6, "1", "ArrowRight")],
   ["#seed=42&at=150", "moves", [...times(5, "."), "1", "w", "c", ...times(4, "."), "n", "d", "m", "z", "Home", "?"]],
