@@ -20,6 +20,8 @@ pub(crate) const FEW: usize = 9;
 
 /// A lower picture has a flat ring, and labels of one line.
 const LOW: f64 = 340.0;
+/// In a picture narrower than this, a client in a fixed corner would make the servers too small.
+const NARROW: f64 = 300.0;
 /// A lower picture keeps no margin above and below its ring. The labels stand beside their servers.
 const STRIP: f64 = 215.0;
 
@@ -54,7 +56,7 @@ pub(crate) struct Plan {
     pub(crate) ease: Ease,
     /// Whether the picture is for a beginner. It has fewer objects, so each of them is larger.
     pub(crate) is_primer: bool,
-    /// Whether the picture has no countdowns, and keeps its first client in one corner at every size.
+    /// Whether the picture has no countdowns, and keeps its first client in one corner when its size changes.
     pub(crate) is_plain: bool,
 }
 
@@ -289,7 +291,8 @@ impl Ring {
 
         for at in 0..self.plan.clients {
             let room = self.room();
-            let choices = if self.plan.is_plain && at == 0 { &frames[..1] } else { &frames[..] };
+            let is_pinned = self.plan.is_plain && at == 0 && self.plan.size.width >= NARROW;
+            let choices = if is_pinned { &frames[..1] } else { &frames[..] };
             self.clients.push(Seat { frame: frames[0], caption: None });
             let mut cost = |frame: &Area| {
                 self.clients[at].frame = *frame;
