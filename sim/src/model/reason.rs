@@ -42,8 +42,10 @@ macro_rules! statement {
 }
 
 // A practice question needs all rules of one decision, with their limits and their sections.
+#[cfg(feature = "lessons")]
 pub(crate) const LOG_COMPARISON_RULES: &str =
     concat!(statement!(older_log), ". The last terms decide, and the lengths only break a tie (§5.4.1).");
+#[cfg(feature = "lessons")]
 pub(crate) const VOTING_RULES: &str = concat!(
     statement!(stale_term),
     ". ",
@@ -52,12 +54,15 @@ pub(crate) const VOTING_RULES: &str = concat!(
     statement!(older_log),
     " (§5.2, §5.4.1)."
 );
+#[cfg(feature = "lessons")]
 pub(crate) const ACCEPTANCE_RULES: &str =
     concat!(statement!(stale_term), ". ", statement!(previous_entry), " (§5.1, §5.3).");
+#[cfg(feature = "lessons")]
 pub(crate) const DELETION_RULES: &str = concat!(
     statement!(conflict),
     ". Only a conflict with an accepted entry deletes anything: the old entry, and all after it (§5.3)."
 );
+#[cfg(feature = "lessons")]
 pub(crate) const FOLLOWER_COMMIT_RULES: &str = concat!(
     statement!(told_commit),
     ": up to leaderCommit, but not beyond the last entry that an accepted message confirms (§5.3)."

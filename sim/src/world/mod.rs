@@ -319,6 +319,7 @@ impl World {
     }
 
     /// Returns the checks that servers have skipped in the last event or command.
+    #[cfg_attr(not(feature = "lessons"), expect(dead_code, reason = "only attacks read them"))]
     pub(crate) fn skips(&self) -> &[Skip] {
         &self.environment.recorder.skips
     }
