@@ -203,7 +203,7 @@ test("the first moves of newcomers win or teach, and the next visit continues", 
   await person.server("S1").click();
   await panel(page).getByText("is the leader now, but it is missing x=2.").waitFor();
   await person.button(TRIGGER).click();
-  await panel(page).getByText("no server has x=2 any more").waitFor();
+  await panel(page).getByText("has taken the place of x=2").waitFor();
   await page.goto(`${visit.url}?again`);
   await panel(page).getByRole("heading", { name: "Are two votes enough?" }).waitFor();
   assert.deepEqual(problems, []);

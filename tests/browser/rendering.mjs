@@ -3,6 +3,8 @@
 // Yew pauses a render after 16 ms, and continues it in a timer without delay. On a busy machine, a test that acts and then
 // reads could therefore see a half-rendered page. The page is complete when no such timer is pending.
 
+/** @typedef {import("playwright-core").Page} Page */
+
 /** The methods that send input. Locators call the methods of their frame. */
 const INPUTS = {
   frame: ["check", "click", "dblclick", "fill", "press", "selectOption", "tap", "uncheck"],
@@ -21,7 +23,8 @@ function watchTimers() {
   // A test with a fake clock fires the timers itself.
   if (!String(set).includes("[native code]")) return;
 
-  globalThis.setTimeout = (callback, delay, ...values) => {
+  /** @param {Function} callback @param {number} [delay] @param {unknown[]} values */
+  const setWatched = (callback, delay, ...values) => {
     if (delay !== 0) return set(callback, delay, ...values);
     const id = set(() => {
       pending.delete(id);
@@ -30,36 +33,42 @@ function watchTimers() {
     pending.add(id);
     return id;
   };
-  globalThis.clearTimeout = (id) => {
+  /** @param {number} id */
+  const clearWatched = (id) => {
     pending.delete(id);
     clear(id);
   };
-  globalThis.rendered = async () => {
+  const awaitTimers = async () => {
     for (let pause = 0; pause < MOST_PAUSES; pause += 1) {
       await new Promise((resolve) => set(resolve));
       if (pending.size === 0) return;
     }
   };
+  Object.assign(globalThis, { setTimeout: setWatched, clearTimeout: clearWatched, rendered: awaitTimers });
 }
 
-/** Waits until the page has rendered all changes, or has been left. */
+/** Waits until the page has rendered all changes, or has been left. @param {Page} page */
 async function rendered(page) {
   try {
-    await page.evaluate(() => globalThis.rendered?.());
+    await page.evaluate(() => Reflect.get(globalThis, "rendered")?.());
   } catch (error) {
-    if (!/context was destroyed|has been closed/.test(error.message)) throw error;
+    if (!/context was destroyed|has been closed/.test(String(error))) throw error;
   }
 }
 
-/** Lets each click, key and tap on `page` return only after the page has rendered it. Call it before the page loads. */
+/**
+ * Lets each click, key and tap return only after the page has rendered it. Call it before the page loads.
+ *
+ * @param {Page} page
+ */
 export async function awaitRendering(page) {
   await page.addInitScript(watchTimers);
 
   for (const [name, methods] of Object.entries(INPUTS)) {
-    const device = name === "frame" ? page.mainFrame() : page[name];
+    const device = name === "frame" ? page.mainFrame() : Reflect.get(page, name);
     for (const method of methods) {
       const send = device[method].bind(device);
-      device[method] = async (...values) => {
+      device[method] = async (/** @type {unknown[]} */ ...values) => {
         const result = await send(...values);
         await rendered(page);
         return result;
@@ -68,7 +77,7 @@ export async function awaitRendering(page) {
   }
 }
 
-/** Makes Yew pause wherever it can, as on the slowest machine: each look at the clock takes 17 ms. */
+/** Makes Yew pause wherever it can, as on the slowest machine: each look at the clock takes 17 ms. @param {Page} page */
 export function pauseEveryRender(page) {
   return page.evaluate(() => {
     const { now } = Date;

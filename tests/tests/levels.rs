@@ -8,6 +8,8 @@ use std::time::Duration;
 use raftarium_sim::Timeline;
 use raftarium_sim::levels::{Defence, Grid, Level, Search, torn};
 
+use crate::released::sample;
+
 /// The number of random attacks on each level. `raftarium attack` tries more.
 const ATTACKS: u64 = 200;
 
@@ -117,9 +119,10 @@ fn a_solution_has_at_most_three_writes_however_long_people_read() {
 fn released_links_play_the_runs_of_their_release_and_win() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     for (name, current) in levels().into_iter().filter(|(_, level)| level.off.is_some()) {
-        let text = |folder| fs::read_to_string(root.join(format!("{folder}/{name}.json"))).expect("a text");
-        let released = Level::read(&text("tests/released/70059bb6/attacks")).expect("a valid level");
-        let linked = Level::read_first_edition(&text("static/attacks")).expect("a valid level").unwrap_or(current);
+        let text = |folder: &Path| fs::read_to_string(folder.join(format!("{name}.json"))).expect("a text");
+        let released = Level::read(&text(&sample("70059bb6/attacks"))).expect("a valid level");
+        let linked =
+            Level::read_first_edition(&text(&root.join("static/attacks"))).expect("a valid level").unwrap_or(current);
 
         assert!(linked.run == released.run && linked.begins == released.begins, "{name}");
         let search = Search::new(&linked, Grid::default()).expect("a small level");

@@ -14,7 +14,7 @@ use raftarium_kit::copy;
 use serde_json::Value;
 
 /// Returns the path of a sample.
-fn sample(name: &str) -> PathBuf {
+pub(crate) fn sample(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("released").join(name)
 }
 
