@@ -116,6 +116,20 @@ fn the_write_of_a_minority_waits_and_is_then_lost() {
     assert!(watched.running().is_empty());
 }
 
+#[test]
+fn the_new_leader_replaces_a_write_that_the_old_leader_accepts_after_the_election() {
+    let mut watched = Watched::new(Setup::default());
+    watched.act(Command::Partition { groups: vec![vec![NodeId(1), NodeId(2)]] }, 1_000);
+    watched.write(1, 1, "y");
+
+    watched.act(Command::HealAll, 300);
+
+    let new = watched.timeline.world().leader().expect("the majority has elected one");
+    let expected = format!("y=1 went to the old leader S1, and never committed. {new} has gone on without it.");
+    let finished = watched.finished();
+    assert!(finished.iter().any(|text| text.starts_with(&expected)), "{finished:#?}");
+}
+
 fn lonely_defeat(term: u64) -> String {
     format!("S4 gets only 1 of 5 votes in term {term}, because no vote arrives from S1, S2, S3 and S5.")
 }

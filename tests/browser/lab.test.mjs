@@ -25,7 +25,7 @@ test("four buttons lead through a commit, a split and a lost write", async (t) =
   await person.playUntilTold(/^x=2 is on (only )?2 of 5 disks/);
 
   await person.button("Heal").click();
-  await person.playUntilTold(/^x=2 went to the old leader S1, and never committed\. .* S1 and S2 delete it/);
+  await person.playUntilTold(/^x=2 went to the old leader S1, and never committed\. S[345] has gone on without it\. S1 and S2 delete it/);
 
   const { id } = await person.leader();
   await person.button("Crash the leader").click();

@@ -37,6 +37,14 @@ pub(super) struct Reader {
     pub(super) ended: Ended,
     /// Whether a safety rule is broken. Then equal indexes no longer prove equal entries.
     is_broken: bool,
+    furthest: Option<FurthestCommit>,
+}
+
+/// The last committed entry, and the server that was the first to commit it.
+#[derive(Clone, Copy, Debug)]
+struct FurthestCommit {
+    by: NodeId,
+    through: EntryId,
 }
 
 impl Reader {
@@ -180,9 +188,12 @@ impl Reader {
     }
 
     fn commit(&mut self, by: NodeId, through: EntryId, record: &Record, timeline: &Timeline) {
+        let earlier = self.furthest.filter(|furthest| furthest.through.index >= through.index);
+        self.furthest = earlier.or(Some(FurthestCommit { by, through }));
+
         for mut write in core::mem::take(&mut self.writes) {
-            let fate = fate(write.entry, through, timeline);
-            if fate == Fate::Safe {
+            let outcome = fate(write.entry, through, timeline);
+            if outcome == Fate::Safe {
                 if is_read(&write.op) {
                     self.untold.insert(write.request);
                 } else {
@@ -194,7 +205,10 @@ impl Reader {
                 continue;
             }
 
-            if fate == Fate::Doomed && write.replaced_by.is_none() {
+            if outcome == Fate::Doomed && write.replaced_by.is_none() {
+                // An old leader can accept a write after its successor's commit. The next server to commit then only follows.
+                let decisive = earlier.filter(|earlier| fate(write.entry, earlier.through, timeline) == Fate::Doomed);
+                let by = decisive.map_or(by, |earlier| earlier.by);
                 (write.replaced_by, write.news, write.at) = (Some(by), record.id, record.at);
             }
             self.writes.push(write);
