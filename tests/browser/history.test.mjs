@@ -164,6 +164,7 @@ test("the stored sample of a tab opens whole, and a later version falls back to 
 
   const { page, person, problems } = await open((value) => value);
   await page.getByRole("region", { name: "Task" }).waitFor();
+  await person.enterLab();
   await person.button("Back to the lesson").waitFor();
   assert.equal((await person.see("S3")).role, "crashed");
   assert.match(await otherBranches(page).innerText(), /S2 loses power/);

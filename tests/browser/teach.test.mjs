@@ -215,7 +215,7 @@ test("a presented whiteboard has large logs and step text, and small cards", asy
 
   /** Returns the size of the type and the lower edge of the last match, as shares of the screen's height. */
   const measure = (/** @type {string} */ selector) =>
-    page.locator(`.whiteboard ${selector}`).last().evaluate((element) => ({
+    page.locator(`.whiteboard ${selector}`).last().evaluate((/** @type {Element} */ element) => ({
       type: parseFloat(getComputedStyle(element).fontSize) / innerHeight,
       bottom: element.getBoundingClientRect().bottom / innerHeight,
     }));

@@ -6,13 +6,13 @@ import { shot, startVisit } from "./harness.mjs";
 import { painted } from "./picture.mjs";
 import { SCREENS, walk } from "./tour_walk.mjs";
 
-const [language = "en", size = "1280x720", colorScheme = "light"] = process.argv.slice(2);
+const [language = "en", size = "1280x720", theme] = process.argv.slice(2);
 const [width, height] = size.split("x").map(Number);
 
-const visit = await startVisit({ viewport: { width, height } });
+// Without motion, each screen shows the end of its event at once.
+const visit = await startVisit({ viewport: { width, height }, reducedMotion: "reduce", colorScheme: theme === "dark" ? "dark" : "light" });
 try {
-  // Without motion, each screen shows the end of its event at once.
-  const { page } = await visit.open(`#tour&lang=${language}`, { media: { reducedMotion: "reduce", colorScheme } });
+  const { page } = await visit.open(`#tour&lang=${language}`);
   for await (const name of walk(page)) {
     const number = String(SCREENS.indexOf(name) + 1).padStart(2, "0");
     await painted(page);
