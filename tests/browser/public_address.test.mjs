@@ -105,13 +105,11 @@ test("a link can be copied in the frame of another site", async (t) => {
 });
 
 test("the included lecture with five more questions has a QR code that decodes", async (t) => {
-  const read = async (name) => JSON.parse(await readFile(`${dist}/${name}`, "utf8"));
-  const lecture = await read("lectures/raft-in-50-minutes.json");
-  const { scenarios } = await read("lessons/index.json");
-  for (const { file } of scenarios.slice(1, 6)) {
-    // The sentences of the lessons compress as badly as a teacher's own.
-    const { title, steps } = await read(`lessons/${file}`);
-    const [say, question, wrong, right, explanation] = steps.flatMap((step) => step.say?.slice(0, 90) ?? []);
+  const read = async (file) => JSON.parse(await readFile(file, "utf8"));
+  const lecture = await read(`${dist}/lectures/raft-in-50-minutes.json`);
+  // These sentences compress as badly as a teacher's own.
+  for (const { title, texts } of await read(new URL("own_questions.json", import.meta.url))) {
+    const [say, question, wrong, right, explanation] = texts;
     const ask = { question, answers: [{ text: wrong }, { text: right, right: true }] };
     lecture.parts.push({ title, minutes: 2, logs: "S1: 1 2\nS2: 1\nS3: 1", steps: [{ say, ask }, { say: explanation }] });
   }
