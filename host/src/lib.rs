@@ -82,5 +82,5 @@ pub use raftarium_core::sessions::{SessionError, SessionLimits};
 pub use raftarium_ops::Agreement;
 pub use raftarium_secure::PublicKey;
 pub use server::notices::Notice;
-pub use status::{Member, Status};
+pub use status::{Member, Problem, Status};
 pub use watch::Watch;

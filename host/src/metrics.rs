@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use raftarium_core::{Instant, LogIndex, Role};
 
-use crate::status::{Member, Status};
+use crate::status::{Member, ProblemKind, Status};
 
 /// The upper ends of the buckets, in microseconds.
 const BUCKETS: [u64; 16] = [
@@ -74,6 +74,7 @@ impl Timings {
     /// Returns all metrics.
     pub(crate) fn text(&self, status: &Status) -> String {
         let mut text = Text::of(status, "gauge");
+        text.problems(status);
         let silent = |member: &Member| member.silent_ms.map(|millis| millis as f64 / 1e3);
         text.of_members(status, "member_silent_seconds", "The time since a member's last answer.", silent);
         let differs = |member: &Member| Some(u8::from(status.differing_members.contains(&member.id)));
@@ -127,6 +128,15 @@ impl Text {
         }
         text.of_members(status, "member_behind", "The entries that a member lacks.", |member| member.behind);
         text
+    }
+
+    /// Writes a line for each kind, also without a problem, so that the series of an alert always exist.
+    fn problems(&mut self, status: &Status) {
+        let lines = ProblemKind::ALL.iter().map(|kind| {
+            let count = status.problems.iter().filter(|problem| problem.is(*kind)).count();
+            (format!("{{kind=\"{}\"}}", kind.name()), count)
+        });
+        self.metric("problems", "gauge", "The problems that this server knows. `status` describes them.", lines);
     }
 
     fn of_members<T: Display>(

@@ -13,6 +13,7 @@ pub(crate) mod flight;
 mod held;
 mod members;
 pub(crate) mod notices;
+mod problems;
 mod proposals;
 pub(crate) mod rebuild;
 mod replies;
@@ -21,6 +22,7 @@ pub(crate) mod roster;
 pub(crate) mod shared;
 mod skips;
 mod snapshots;
+mod stall;
 mod stop;
 mod upkeep;
 
@@ -41,11 +43,11 @@ use self::awaiting_apply::{AwaitingApply, Waiting};
 use self::batcher::Batcher;
 use self::calls::{NewCall, PendingCalls, Read};
 use self::condition::{Condition, Halt};
-use self::fitness::Stall;
 use self::flight::{Flight, RecordedNode};
 use self::held::Held;
 use self::members::Joins;
 use self::notices::{Notice, Notices};
+use self::problems::Symptoms;
 use self::proposals::Switch;
 use self::rebuild::{RebuildCall, Rebuilds};
 use self::replies::{Asker, Replies};
@@ -53,6 +55,7 @@ use self::roster::Roster;
 use self::shared::Shared;
 use self::skips::Skips;
 use self::snapshots::Snapshots;
+use self::stall::Stall;
 use self::stop::Stop;
 use self::upkeep::Upkeep;
 use crate::call::Answer;
@@ -178,7 +181,8 @@ pub(crate) struct Server<M: StateMachine> {
     /// The time of the next sync of the progress.
     progress_at: Instant,
     rebuilds: Rebuilds,
-    stall: Option<Stall>,
+    stall: Stall,
+    symptoms: Symptoms,
     switch: Switch,
     /// Whether this leader has proposed nothing so far.
     may_be_new: bool,
@@ -289,7 +293,8 @@ impl<M: StateMachine> Server<M> {
             progress,
             progress_at: Instant::ZERO,
             rebuilds: Rebuilds::default(),
-            stall: None,
+            stall: Stall::default(),
+            symptoms: Symptoms::default(),
             switch: Switch::default(),
             may_be_new: true,
             maintenance_at: Instant::ZERO,
@@ -359,6 +364,7 @@ impl<M: StateMachine> Server<M> {
 
         self.review_condition();
         self.review_fitness(now);
+        self.review_symptoms(now);
         self.raise_version();
         self.advance_upkeep();
         self.advance_rebuild(now);
@@ -430,7 +436,10 @@ impl<M: StateMachine> Server<M> {
                         }
                     }
                 }
-                Output::Event(event) => has_new_members |= events::log(self.node.id(), &event),
+                Output::Event(event) => {
+                    has_new_members |= events::log(self.node.id(), &event);
+                    self.note_symptoms(&event);
+                }
                 // This server forwards requests itself, so that the leader can add its time.
                 Output::Forwarded { .. } => {}
             }
@@ -467,6 +476,7 @@ impl<M: StateMachine> Server<M> {
         match report {
             Report::Written(id, time) => {
                 self.timings.syncs.add(time);
+                self.symptoms.synced(time);
                 self.written(now, id)?;
             }
             Report::Installed(id, state) => {

@@ -228,8 +228,7 @@ fn follow<T>(
     connection.send(&encode(request)?)?;
     let mut last = String::new();
     loop {
-        // The status of an earlier release lacks the last six fields.
-        match connection.receive_with(|frame| decode(&[frame, &[0; 6]].concat()))? {
+        match connection.receive_with(read_answer)? {
             Answer::Working(step) => {
                 if step != last && !step.is_empty() {
                     tell(&step);
@@ -247,12 +246,40 @@ fn follow<T>(
     }
 }
 
+/// Decodes an answer. The status of an earlier release lacks up to seven fields at its end, and a zero is the default of each.
+fn read_answer(frame: &[u8]) -> io::Result<Answer> {
+    decode(&[frame, &[0; 7]].concat())
+}
+
 #[cfg(test)]
 mod tests {
     use raftarium_kit::{Folder, free_address};
 
     use super::*;
     use crate::machine::tests::Pairs;
+    use crate::status::Problem;
+
+    #[test]
+    fn the_status_of_an_earlier_or_a_later_release_is_read() {
+        let first_fields = r#"{"id": 1, "cluster": 2, "role": "leader", "is_removed": false, "leader": 1, "term": 3, "last": 4,
+            "durable": 4, "committed": 4, "applied": 4, "snapshot": 0, "time_ms": 5, "waiting": 0, "members": []}"#;
+        let mut status: Status = serde_json::from_str(first_fields).expect("later fields have defaults");
+        let frame = |status: &Status| encode(&Answer::Status(status.clone())).expect("it is short");
+        let read = |frame: &[u8]| match read_answer(frame) {
+            Ok(Answer::Status(status)) => status,
+            other => panic!("{other:?}"),
+        };
+
+        let whole = frame(&status);
+        for missing in 0..=7 {
+            assert_eq!(read(&whole[..whole.len() - missing]), status, "without {missing} fields");
+        }
+
+        // A later release has another kind of problem, and another field.
+        status.problems.push(Problem { kind: "unknown".into(), server: 1, text: "Act.".into() });
+        assert_eq!(read(&[frame(&status), vec![9]].concat()), status);
+        assert!(status.to_string().contains("(unknown): Act."), "{status}");
+    }
 
     #[test]
     fn a_replacement_says_if_it_has_removed_nobody() {

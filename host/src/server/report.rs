@@ -23,8 +23,7 @@ impl<M: StateMachine> Server<M> {
                 is_voter: membership.is_voter(id),
                 behind: follower.map(|follower| behind(follower.matched())).or_else(|| is_own.then_some(0)),
                 silent_ms: follower
-                    .and_then(|follower| follower.last_contact())
-                    .map(|at| u64::try_from(now.since(at).as_millis()).unwrap_or(u64::MAX)),
+                    .map(|follower| u64::try_from(self.silence(follower, now).as_millis()).unwrap_or(u64::MAX)),
             }
         };
         let those =
@@ -50,6 +49,7 @@ impl<M: StateMachine> Server<M> {
             halted_members: those(&|id| self.has_halted(id)),
             older_members: those(&|id| self.version_of(id).is_some_and(|version| version < M::VERSION)),
             differing_members: those(&|id| self.audit.differs(id)),
+            problems: self.problems(now),
         }
     }
 }

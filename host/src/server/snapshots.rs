@@ -30,8 +30,8 @@ pub(super) struct Snapshots {
     pub(super) is_damaged: bool,
     encoding: Encoding,
     not_before: Instant,
-    /// The reason for the pause.
-    failure: String,
+    /// The reason for which the last attempt has failed, until a snapshot is written.
+    pub(super) failure: Option<String>,
     /// The time at which the newest one began.
     pub(super) began: Instant,
 }
@@ -39,12 +39,13 @@ pub(super) struct Snapshots {
 impl Snapshots {
     /// Returns the reason if snapshots pause after a failure.
     pub(super) fn failure(&self, now: Instant) -> Option<&str> {
-        (now < self.not_before).then_some(&self.failure)
+        if now < self.not_before { self.failure.as_deref() } else { None }
     }
 
     /// Notes that a new snapshot is on the disk.
-    pub(super) const fn written(&mut self) {
+    pub(super) fn written(&mut self) {
         (self.is_writing, self.is_wanted, self.is_damaged) = (false, false, false);
+        (self.failure, self.not_before) = (None, Instant::ZERO);
     }
 }
 
@@ -106,12 +107,8 @@ impl<M: StateMachine> Server<M> {
                     return self.begin_snapshot();
                 }
                 self.snapshots.not_before = self.clock.now() + PAUSE;
-                self.snapshots.failure = unreadable(&why);
-                return tracing::error!(
-                    "{}: the log keeps growing, because {}",
-                    self.node.id(),
-                    self.snapshots.failure
-                );
+                let failure = self.snapshots.failure.insert(unreadable(&why));
+                return tracing::error!("{}: the log keeps growing, because {failure}", self.node.id());
             }
         };
         // In the meantime, a leader's snapshot may have replaced the log up to a later entry.
