@@ -24,7 +24,10 @@
 //! A plain state machine gets the same commands, without an encoding and without Raft. A test fails if a server differs from it or
 //! from another server, and names the first field that differs. It also fails if a client sees a result that no order of the
 //! commands explains, if a call outlasts its timeout, or if a running majority doesn't serve soon after the faults have ended.
+//! Finally, each lasting fault must appear among the [problems](crate::Status::problems) of a running server, and a healed cluster
+//! must have none.
 
+mod alerts;
 mod clients;
 mod cluster;
 mod faults;
@@ -34,11 +37,15 @@ mod plain;
 mod program;
 mod repairs;
 mod story;
+#[cfg(test)]
+mod tests;
 mod upkeep;
 
 use std::fmt;
 use std::ops::Range;
 use std::sync::Arc;
+
+use xxhash_rust::xxh3::xxh3_64_with_seed;
 
 use self::cluster::Cluster;
 pub use self::faults::Fault;
@@ -122,15 +129,25 @@ impl<M: StateMachine> Test<M> {
 
     fn run_seed(&self, seed: u64) -> (Option<Failure>, Vec<String>) {
         let programs: Vec<_> = self.previous.iter().cloned().chain([Arc::new(self.version.clone()) as _]).collect();
-        let mut dice = Dice::new(!seed);
-        let rarity = 2 + dice.below(8);
-        let faults: Vec<Fault> = self.faults.iter().copied().filter(|_| dice.below(rarity) == 0).collect();
-        let faults = if faults.is_empty() { self.faults.clone() } else { faults };
+        let (dice, faults) = (Dice::new(!seed), allowed_faults(seed, &self.faults));
         let (story, allowed) = (Story::default(), faults.clone());
         let result = story.listen(|| simulated::run(seed, move || Cluster::live(dice, programs, &allowed)));
         let failure = result.flatten().err().map(|what| Failure { seed, what, faults, story: story.lines() });
         (failure, story.lines())
     }
+}
+
+/// Returns the kinds of faults that a seed allows, out of those that the test allows.
+///
+/// Each kind has its own dice. A new kind therefore changes only the seeds that allow it, and even these keep their cluster and
+/// their other kinds.
+fn allowed_faults(seed: u64, kinds: &[Fault]) -> Vec<Fault> {
+    let dice = |purpose: &str| Dice::new(xxh3_64_with_seed(purpose.as_bytes(), seed));
+    let rarity = 2 + dice("rarity").below(8);
+    let drawn = Vec::from_iter(kinds.iter().copied().filter(|fault| dice(&format!("{fault:?}")).one_in(rarity)));
+
+    // Most seeds draw nothing from a short list. With the whole list, less than one seed in a hundred runs without faults.
+    if drawn.is_empty() && kinds != Fault::ALL { kinds.to_vec() } else { drawn }
 }
 
 impl<M: StateMachine> fmt::Debug for Test<M> {

@@ -34,6 +34,16 @@ pub(super) struct Machine {
     pub(super) failure: Option<String>,
 }
 
+/// The properties of a cluster that no fault decides.
+#[derive(Clone, Copy)]
+pub(super) struct Shape {
+    /// The number of voters at the start.
+    pub(super) size: usize,
+    pub(super) latency: Duration,
+    /// The number of entries between two snapshots.
+    pub(super) snapshot_after: u64,
+}
+
 pub(super) struct Cluster {
     pub(super) dice: Dice,
     /// The versions of the service, the newest one last.
@@ -67,15 +77,17 @@ pub(super) fn run_in<T: Send + 'static>(
 }
 
 impl Cluster {
-    pub(super) fn live(mut dice: Dice, programs: Vec<Arc<dyn Program>>, faults: &[Fault]) -> Checked {
+    /// Starts the first cluster of a world, without clients.
+    pub(super) fn begin(dice: Dice, programs: Vec<Arc<dyn Program>>, shape: Shape) -> Checked<Self> {
+        let Shape { size, latency, snapshot_after } = shape;
         ledger(|ledger| {
             *ledger = Ledger::default();
             ledger.begin();
         });
         programs.iter().for_each(|program| program.watch());
         plain::begin(&programs);
-        simulated::with(|world| world.network.latency = Duration::from_micros(dice.choose(&[100, 2_000, 10_000])));
-        let (size, snapshot_after) = (dice.choose(&[1, 3, 3, 3, 3, 5]), dice.choose(&[5, 30, 10_000]));
+        simulated::with(|world| world.network.latency = latency);
+
         let (machines, running, voters, change, sick, version, upgraded, may_have_switched) = Default::default();
         let mut cluster = Self {
             dice,
@@ -91,6 +103,18 @@ impl Cluster {
             may_have_switched,
         };
         cluster.found(size, |_| None)?;
+        Ok(cluster)
+    }
+
+    /// Runs a random cluster with clients and faults, and checks it at the end.
+    pub(super) fn live(mut dice: Dice, programs: Vec<Arc<dyn Program>>, faults: &[Fault]) -> Checked {
+        let shape = Shape {
+            size: dice.choose(&[1, 3, 3, 3, 3, 5]),
+            latency: Duration::from_micros(dice.choose(&[100, 2_000, 10_000])),
+            snapshot_after: dice.choose(&[5, 30, 10_000]),
+        };
+        let mut cluster = Self::begin(dice, programs, shape)?;
+
         let clients = Process::new(0);
         for _ in 0..3 {
             let (running, dice) = (Arc::clone(&cluster.running), Dice::new(cluster.dice.bits()));
@@ -308,6 +332,8 @@ impl Cluster {
                 return Err(format!("S{id} keeps {waiting} calls, and the entries from {snapshot} to {last}"));
             }
         }
+        self.expect_no_problem()?;
+
         // Each server must be able to read its own files.
         let id = self.victim();
         self.stop(id)?;

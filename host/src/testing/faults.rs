@@ -90,6 +90,10 @@ faults! {
     BadUpgrade,
     /// A follower passes many commands on, over a connection with little bandwidth.
     SlowLink,
+    /// A fault of a process, the network or a disk lasts until it raises the alert.
+    Lasting,
+    /// A follower starts from an older copy of its folder. The operator replaces it.
+    OldCopy,
 }
 
 pub(super) fn disk<T>(id: MachineId, act: impl FnOnce(&mut Disk) -> T) -> T {
@@ -107,10 +111,7 @@ impl Cluster {
                 all.into_iter().for_each(|id| self.kill(id, |world| world.cut_power(id)));
             }
             Fault::Restart => self.stop(id)?,
-            Fault::Pause => self.server(id).into_iter().for_each(|server| {
-                server.paused.fetch_add(1, Ordering::Relaxed);
-                server.process.pause(true);
-            }),
+            Fault::Pause => self.pause(id),
             Fault::Cut => self.cut(id),
             Fault::Silence => simulated::with(|world| world.network.silence(id)),
             Fault::Reset => simulated::with(|world| world.reset(id)),
@@ -144,6 +145,8 @@ impl Cluster {
             Fault::Dispute => return self.dispute(),
             Fault::Rebuild => return self.rebuild_several(),
             Fault::BadUpgrade => return self.upgrade_badly(),
+            Fault::Lasting => return self.inject_lasting(),
+            Fault::OldCopy => return self.start_from_old_copy(),
         }
         // Some faults last into the next one.
         if !self.dice.one_in(3) {
@@ -165,6 +168,13 @@ impl Cluster {
         self.start_all()?;
         let until = simulated::now() + SOON;
         self.voters.clone().into_iter().try_for_each(|id| self.serves(id, until))
+    }
+
+    pub(super) fn pause(&self, id: MachineId) {
+        if let Some(server) = self.server(id) {
+            server.paused.fetch_add(1, Ordering::Relaxed);
+            server.process.pause(true);
+        }
     }
 
     pub(super) fn cut(&mut self, id: MachineId) {
@@ -220,6 +230,7 @@ impl Cluster {
                     "S{id} starts after a clean stop, although the last 512 of {before} bytes are lost"
                 ));
             }
+            self.expect_alert_if_down(id)?;
         }
         self.begin_change(Some(id), true)?;
         self.finish_change()
@@ -246,6 +257,11 @@ impl Cluster {
         // Earlier faults can still cause an election.
         self.pass(Duration::from_secs(5))?;
         let id = self.victim();
+        self.send_large_to(id)
+    }
+
+    /// Sends a command that fills the links for a second. It must cause no election.
+    pub(super) fn send_large_to(&mut self, id: MachineId) -> Checked {
         let (Some(server), (term, _)) = (self.server(id), self.position(id)) else { return Ok(()) };
         simulated::with(|world| world.network.bandwidth = Some(400_000));
         let result = server.apply(Label { ballast: vec![7; 400_000].into(), ..label(&mut self.dice) });

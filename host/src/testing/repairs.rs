@@ -11,6 +11,7 @@ use super::cluster::{Checked, Cluster, SOON};
 use super::ledger::{Bug, ledger};
 use super::operator::{get, put};
 use super::program::{CALL_TIMEOUT, COMPARE_EVERY};
+use crate::status::ProblemKind;
 use crate::sys::simulated::{self, MachineId};
 
 /// The operator gives up after this many rounds of advice.
@@ -39,6 +40,7 @@ impl Cluster {
         let id = self.victim();
         if id != old {
             self.run_version(id, self.programs.len() - 1)?;
+            self.expect_problem(ProblemKind::Upgrade, id)?;
         }
         self.all_serve()
     }
@@ -85,6 +87,7 @@ impl Cluster {
                 return Ok(());
             }
 
+            self.expect_repair_alerts()?;
             let corrects_anyway = self.dice.one_in(6);
             for (id, message) in &messages {
                 info!("the operator reads on S{id}: {message}");
@@ -197,6 +200,7 @@ impl Cluster {
         if let Some(why) = self.messages().get(&good) {
             return Err(format!("S{good} has the last good copy, but says: {why}"));
         }
+        self.expect_alert_if_flipped()?;
         self.follow_advice()?;
         if self.command(good, "compare FOLDER", SOON)?.is_err() {
             info!("no majority knows the right data, so the operator restores the backup of S{good}");

@@ -27,7 +27,13 @@ impl Cluster {
     }
 
     /// Lets time pass until the status of a server fulfils a condition.
-    fn until(&mut self, id: MachineId, longest: Duration, what: &str, holds: impl Fn(&Status) -> bool) -> Checked {
+    pub(super) fn until(
+        &mut self,
+        id: MachineId,
+        longest: Duration,
+        what: &str,
+        holds: impl Fn(&Status) -> bool,
+    ) -> Checked {
         let until = simulated::now() + longest;
         while !self.status(id).is_some_and(|status| holds(&status)) {
             if simulated::now() > until {
@@ -46,6 +52,7 @@ impl Cluster {
         server.served.flip(self.dice.bits() | 1)(SOON);
         let differs = |status: &Status| status.halted.as_ref().is_some_and(|why| why.contains("`rebuild FOLDER`"));
         self.until(id, 3 * COMPARE_EVERY, "notice its flipped value", differs)?;
+        self.expect_halt_alert(id)?;
         if server.read().is_ok()
             || server.served.ready()(SOON) == Some(Ok(()))
             || server.served.alive()(SOON) != Some(Ok(()))
@@ -115,6 +122,8 @@ impl Cluster {
             self.pass_up_to(500)?;
             self.end_faults()?;
             self.start_all()?;
+        } else {
+            self.expect_alert_if_down(dead)?;
         }
         self.voters.insert(spare);
         let wanted = Vec::from_iter(self.voters.iter().copied());

@@ -2,6 +2,7 @@
 
 mod halted;
 mod operating;
+mod problems;
 mod repairs;
 mod start;
 mod values;

@@ -3,7 +3,7 @@
 use raftarium::testing::{Fault, Test};
 
 use crate::check;
-use crate::machines::{Second, Sum, add, later};
+use crate::machines::{Sum, add};
 
 #[test]
 #[ignore = "slow"]
@@ -40,31 +40,17 @@ fn a_slow_link_carries_each_command_once() {
     Test::<Sum>::new(add).faults(&[Fault::SlowLink]).seeds(0..4).run();
 }
 
-/// In this seed, a server postpones its first snapshot for an upgrade, and the node waits long before it asks again.
-#[test]
-#[ignore = "slow"]
-fn a_postponed_snapshot_follows_soon() {
-    Test::<Second<true>>::new(later).previous::<Sum>(add).seeds(5_038_929..5_038_930).run();
-}
-
-/// In this seed, an idle link falls silent between two large commands.
-#[test]
-#[ignore = "slow"]
-fn an_idle_link_that_falls_silent_is_replaced() {
-    Test::<Sum>::new(add).faults(&[Fault::LargeCommand]).seeds(8..9).run();
-}
-
-/// In this seed, a server dies while a client waits for a condition there.
-#[test]
-#[ignore = "slow"]
-fn a_condition_ends_with_its_server() {
-    Test::<Sum>::new(add).seeds(1_024..1_025).run();
+/// Floods, crowds and large commands take most of the time of a seed.
+fn without_overload() -> Vec<Fault> {
+    let is_quick =
+        |fault: &Fault| !matches!(fault, Fault::Crowd | Fault::Flood | Fault::LargeCommand | Fault::SlowLink);
+    Fault::ALL.iter().copied().filter(is_quick).collect()
 }
 
 #[test]
 #[ignore = "slow"]
 fn services_keep_their_promises_without_overload() {
-    check(108..300, &super::without_overload());
+    check(108..300, &without_overload());
 }
 
 #[test]
@@ -74,6 +60,13 @@ fn a_cluster_looks_after_itself() {
         raftarium_kit::seeds("RAFTARIUM_WORLDS", 0..40),
         &[Fault::Flip, Fault::Loss, Fault::Upkeep, Fault::Damage, Fault::Cut],
     );
+}
+
+#[test]
+#[ignore = "slow"]
+fn lasting_faults_raise_the_alert() {
+    let faults = [Fault::Lasting, Fault::OldCopy, Fault::Cut, Fault::Silence, Fault::Members];
+    check(raftarium_kit::seeds("RAFTARIUM_WORLDS", 0..40), &faults);
 }
 
 #[test]

@@ -29,28 +29,9 @@ fn check(seeds: Range<u64>, faults: &[Fault]) {
     Test::<Shop>::new(order).seeds(quarter(1)).faults(faults).run();
 }
 
-/// Floods, crowds and large commands take most of the time of a seed.
-fn without_overload() -> Vec<Fault> {
-    let is_quick =
-        |fault: &Fault| !matches!(fault, Fault::Crowd | Fault::Flood | Fault::LargeCommand | Fault::SlowLink);
-    Fault::ALL.iter().copied().filter(is_quick).collect()
-}
-
 #[test]
 fn services_keep_their_promises() {
     check(0..4, Fault::ALL);
-}
-
-/// In this seed, the reply of a dead server arrives seconds late, while the operator gives another server a wrong address.
-#[test]
-fn a_late_reply_does_not_count_a_dead_server_for_a_change() {
-    Test::<Shop>::new(order).seeds(406_718..406_719).faults(&without_overload()).run();
-}
-
-/// In this seed, a restarting server looks like an earlier release, and the link without receipts falls silent.
-#[test]
-fn a_link_to_a_restarting_server_is_replaced_soon() {
-    Test::<Sum>::new(add).seeds(6_039_027..6_039_028).run();
 }
 
 #[test]

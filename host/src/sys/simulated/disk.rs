@@ -34,7 +34,7 @@ pub(crate) enum Failure {
     Sync,
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Disk {
     /// The files and folders that ever had a name.
     contents: Vec<Content>,
@@ -53,7 +53,7 @@ pub(crate) struct Disk {
     pub(crate) lacks_handles: bool,
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct Content {
     disk: Vec<u8>,
     /// The content that programs read.

@@ -85,12 +85,18 @@ impl Network {
 
 impl World {
     /// Connections without a packet in either direction for this time fall silent, as behind a firewall that forgets them.
-    pub(crate) fn silence_idle(&mut self, time: Duration) {
-        // The two directions of a connection have successive numbers.
+    /// Returns the machines that have opened them.
+    pub(crate) fn silence_idle(&mut self, time: Duration) -> Vec<MachineId> {
+        // The two directions of a connection have successive numbers, and the direction of the opener comes first.
         let mut pipes = Vec::from_iter(self.network.pipes.values_mut());
-        for both in pipes.chunks_mut(2).filter(|both| both.iter().all(|pipe| pipe.free + time < self.now)) {
-            both.iter_mut().for_each(|pipe| pipe.is_silent = true);
+        let mut openers = vec![];
+        for both in pipes.chunks_mut(2) {
+            if both.iter().any(|pipe| !pipe.is_silent) && both.iter().all(|pipe| pipe.free + time < self.now) {
+                openers.push(both[0].ends.0);
+                both.iter_mut().for_each(|pipe| pipe.is_silent = true);
+            }
         }
+        openers
     }
 
     /// Resets the open connections of a machine.
