@@ -36,6 +36,7 @@ use raftarium_core::{
     Body, Entry, Instant, LogIndex, Message, Node, NodeId, Outcome, Output, PersistId, Resolution, Settings, Term,
 };
 use raftarium_ops::Autopilot;
+use xxhash_rust::xxh3::xxh3_64;
 
 use self::applier::{Applier, Batch, Job, Saver, Waiter};
 use self::audit::{Audit, Hashed};
@@ -265,7 +266,7 @@ impl<M: StateMachine> Server<M> {
         })?;
         node.observe();
         let mut server = Self {
-            calls: PendingCalls::new(node.boot()),
+            calls: PendingCalls::new(node.boot(), xxh3_64(&system().random()?)),
             node: RecordedNode::new(node, parts.flight, clock.now())?,
             disk,
             applier,

@@ -173,14 +173,17 @@ pub(crate) struct PendingCalls<M: StateMachine> {
     leader: Option<NodeId>,
 }
 
-/// The number of requests that a server can make between two starts.
+/// The range of request numbers for each start of a server. The first number is in its lower half.
 const PER_BOOT: u64 = 1 << 40;
 
 impl<M: StateMachine> PendingCalls<M> {
     /// Returns no calls. The numbers of their requests must differ from those before a restart. Otherwise, a late reply could
     /// be taken for the reply to another request.
-    pub(super) fn new(boot: Boot) -> Self {
-        Self::after(boot.0.wrapping_mul(PER_BOOT))
+    ///
+    /// An older copy of a folder repeats a `boot`, and the leader would answer new commands with the replies that it has kept for
+    /// old ones. The first number is therefore also `random`.
+    pub(super) fn new(boot: Boot, random: u64) -> Self {
+        Self::after(boot.0.wrapping_mul(PER_BOOT) + random % (PER_BOOT / 2))
     }
 
     const fn after(last: u64) -> Self {
@@ -533,7 +536,7 @@ mod tests {
 
     #[test]
     fn requests_after_a_restart_have_new_numbers() {
-        let [before, after] = [1, 2].map(|boot| PendingCalls::<Pairs>::new(Boot(boot)).last);
-        assert!(before + PER_BOOT <= after);
+        let first = |boot, random| PendingCalls::<Pairs>::new(Boot(boot), random).last;
+        assert!(first(1, u64::MAX) + PER_BOOT / 2 <= first(2, 0));
     }
 }
