@@ -37,7 +37,8 @@ fn each_lasting_fault_of_a_leader_or_a_follower_raises_the_alert_until_it_ends()
 #[test]
 fn a_follower_with_an_older_folder_has_lost_data_until_it_is_replaced() {
     run::<Sum>(THREE, |cluster, roles| {
-        assert!(cluster.roll_back(roles.followers[0])?, "the leader reports the loss");
+        assert!(cluster.roll_back(roles.followers[0])?, "the leader stays");
+        assert!(status(cluster, roles.leader).reports(ProblemKind::LostData, roles.followers[0]));
 
         cluster.begin_change(Some(roles.followers[0]), true)?;
         cluster.finish_change()?;

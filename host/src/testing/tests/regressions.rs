@@ -15,6 +15,7 @@ use crate::status::{Member, ProblemKind, Status};
 use crate::storage::SERVERS;
 use crate::sys::simulated::{self, MachineId, Process};
 use crate::sys::{channel, system};
+use crate::testing::clients::label;
 use crate::testing::cluster::{Checked, Cluster, SOON, Shape};
 use crate::testing::operator::put;
 use crate::testing::program::FOLDER;
@@ -141,6 +142,17 @@ fn a_postponed_snapshot_follows_soon() {
         cluster.until(leader, SOON, "win the dispute", |status| !status.reports(ProblemKind::Differs, leader))?;
 
         cluster.until(leader, Duration::from_millis(500), "take its snapshot", |status| status.snapshot > 0)
+    });
+}
+
+#[test]
+fn a_follower_from_an_older_copy_gets_no_replies_to_earlier_requests() {
+    run::<Sum>(THREE, |cluster, roles| {
+        assert!(cluster.roll_back(roles.followers[0])?, "the follower runs with the older copy");
+
+        // The leader has kept the replies of the follower's previous start. The client checks that the answer is its own.
+        let server = cluster.server(roles.followers[0]).expect("it runs");
+        server.apply(label(&mut cluster.dice)).map_err(|why| why.to_string())
     });
 }
 
