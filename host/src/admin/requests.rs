@@ -39,7 +39,7 @@ pub(crate) enum AdminRequest {
 pub(crate) enum Answer {
     /// The server still works on it. This is the current step, or the reason to wait.
     Working(String),
-    Status(Status),
+    Status(Box<Status>),
     Text(String),
     /// A part of a backup. An empty part ends it.
     Part(Vec<u8>),
@@ -60,7 +60,7 @@ pub(crate) fn carry_out<M: StateMachine>(
         _ if is_removed => {
             Err(Error::Refused(format!("the cluster has removed {}, so its key opens nothing", operator.other).into()))
         }
-        AdminRequest::Status => raft.status().wait().map(Answer::Status),
+        AdminRequest::Status => raft.status().wait().map(Box::new).map(Answer::Status),
         AdminRequest::Servers => raft.servers().wait().map(Answer::Text),
         AdminRequest::Change(old, new) => {
             change(raft, old, new.as_ref(), |step| answer(Answer::Working(step)))?.map(Answer::Text)
@@ -161,7 +161,7 @@ impl Access {
     /// Returns the status of a server, or else of the folder's own.
     pub(crate) fn status(&self, server: Option<NodeId>) -> Result<Status> {
         self.give_to(&[server.unwrap_or(self.identity.id())], &AdminRequest::Status, &|_| (), |answer| match answer {
-            Answer::Status(status) => Ok(Some(status)),
+            Answer::Status(status) => Ok(Some(*status)),
             _ => Err("the server has sent no status".into()),
         })
     }
@@ -264,9 +264,9 @@ mod tests {
         let first_fields = r#"{"id": 1, "cluster": 2, "role": "leader", "is_removed": false, "leader": 1, "term": 3, "last": 4,
             "durable": 4, "committed": 4, "applied": 4, "snapshot": 0, "time_ms": 5, "waiting": 0, "members": []}"#;
         let mut status: Status = serde_json::from_str(first_fields).expect("later fields have defaults");
-        let frame = |status: &Status| encode(&Answer::Status(status.clone())).expect("it is short");
+        let frame = |status: &Status| encode(&Answer::Status(status.clone().into())).expect("it is short");
         let read = |frame: &[u8]| match read_answer(frame) {
-            Ok(Answer::Status(status)) => status,
+            Ok(Answer::Status(status)) => *status,
             other => panic!("{other:?}"),
         };
 
