@@ -11,7 +11,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
 use std::thread::{self, Scope};
 use std::time::Duration;
 
-use raftarium_kit::{LIMIT, Random, wait_for};
+use raftarium_kit::{LIMIT, Random, until_ok, wait_for};
 
 use crate::check::check;
 use crate::clock;
@@ -75,6 +75,15 @@ impl Clients {
             wait_for("the clients have their answers", || self.answered() >= goal || !self.reports().is_empty());
         });
         self.list();
+    }
+
+    /// Waits until the working clients get answers. `after` names the last event, for the message of a failure.
+    pub(crate) fn wait_for_answers(&self, after: &str) {
+        let goal = self.answered() + 20;
+        until_ok(&format!("clients get answers after: {after}"), || {
+            let answers = self.answered();
+            if answers >= goal { Ok(()) } else { Err(format!("{answers} answers instead of {goal}")) }
+        });
     }
 
     /// Tells the clients the current servers.

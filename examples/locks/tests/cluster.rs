@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 use std::time::Duration;
 
+use raftarium::Status;
 use raftarium_kit::{Folder, LIMIT, Process, free_address, until_ok};
 
 use crate::relay::Links;
@@ -24,6 +25,8 @@ struct Server {
     service: SocketAddr,
     /// The line that other servers need.
     line: String,
+    /// The program that runs the server, and all commands for its folder.
+    program: PathBuf,
     process: Option<Process>,
     is_spare: bool,
 }
@@ -44,6 +47,7 @@ impl Running {
 }
 
 pub(crate) struct Cluster {
+    /// The program of new servers.
     program: PathBuf,
     pub(crate) links: Links,
     servers: BTreeMap<u64, Server>,
@@ -90,7 +94,8 @@ impl Cluster {
         let relay = self.links.relay(id, listen).to_string();
         let output = self.run("key", id, &[&id.to_string(), &relay, &service.to_string()]);
         let line = String::from_utf8(output.stdout).expect("text").trim().to_owned();
-        self.servers.insert(id, Server { listen, service, line, process: None, is_spare: false });
+        let program = self.program.clone();
+        self.servers.insert(id, Server { listen, service, line, program, process: None, is_spare: false });
         id
     }
 
@@ -111,14 +116,21 @@ impl Cluster {
     }
 
     fn command(&self, word: &str, id: u64, words: &[&str]) -> Command {
-        let mut command = Command::new(&self.program);
+        let program = self.servers.get(&id).map_or(&self.program, |server| &server.program);
+        let mut command = Command::new(program);
         command.arg(word).arg(self.folder(id)).args(words);
         command
     }
 
     /// Runs a command that may fail.
-    fn try_run(&self, word: &str, id: u64, words: &[&str]) -> Result<Output, String> {
+    pub(crate) fn try_run(&self, word: &str, id: u64, words: &[&str]) -> Result<Output, String> {
         self.begin(word, id, words).end(COMMAND_MAX)
+    }
+
+    /// Asks a server for its status.
+    pub(crate) fn status(&self, id: u64) -> Result<Status, String> {
+        let output = self.try_run("status", id, &["--json"])?;
+        Ok(serde_json::from_slice(&output.stdout).expect("a status"))
     }
 
     /// Starts a command.
@@ -148,6 +160,12 @@ impl Cluster {
         let server = self.servers.get_mut(&id).expect("it exists");
         assert!(server.process.is_none(), "S{id} runs");
         server.process = Some(Process::spawn(&mut command));
+    }
+
+    /// Starts a server with another program, which it keeps for later starts.
+    pub(crate) fn start_with(&mut self, id: u64, program: &Path) {
+        self.servers.get_mut(&id).expect("it exists").program = program.into();
+        self.start(id);
     }
 
     /// Sends a signal to a server, for example `STOP`.
@@ -214,8 +232,7 @@ impl Cluster {
         fs::remove_dir_all(self.folder(dead)).expect("it exists");
         until_ok(&format!("the autopilot replaces S{dead} by S{spare}"), || {
             meanwhile(self);
-            let status = self.try_run("status", spare, &["--json"])?.stdout;
-            let members = serde_json::from_slice::<raftarium::Status>(&status).expect("a status").members;
+            let members = self.status(spare)?.members;
             assert!(members.iter().filter(|member| member.is_voter).count() >= 3, "{members:?}");
             let ids = Vec::from_iter(members.iter().map(|member| member.id));
             if ids == self.ids() { Ok(()) } else { Err(format!("the members are {ids:?}")) }

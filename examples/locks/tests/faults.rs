@@ -5,7 +5,7 @@ use std::fmt;
 use std::thread;
 use std::time::Duration;
 
-use raftarium_kit::{Random, until_ok};
+use raftarium_kit::Random;
 
 use crate::clients::Clients;
 use crate::cluster::Cluster;
@@ -81,7 +81,7 @@ impl Faults<'_> {
         self.count(kind);
         self.cluster.links.heal();
         self.cluster.check();
-        self.wait_for_answers(kind);
+        self.clients.wait_for_answers(kind);
         self.pause(700);
     }
 
@@ -162,15 +162,6 @@ impl Faults<'_> {
             Fault::Cut => "links cut",
             Fault::Block => "links blocked",
             Fault::Slow(_) => "links slowed",
-        });
-    }
-
-    /// Waits until the clients get answers.
-    pub(crate) fn wait_for_answers(&mut self, after: &str) {
-        let goal = self.clients.answered() + 20;
-        until_ok(&format!("clients get answers after: {after}"), || {
-            let answers = self.clients.answered();
-            if answers >= goal { Ok(()) } else { Err(format!("{answers} answers instead of {goal}")) }
         });
     }
 

@@ -20,6 +20,7 @@ mod http;
 mod mock;
 mod protocol;
 mod relay;
+mod upgrade;
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -31,8 +32,11 @@ use std::time::Duration;
 use clients::Clients;
 use cluster::Cluster;
 use faults::{Faults, Summary};
+use protocol::Lock;
 use raftarium_kit::{Random, until};
 
+/// The program of this checkout.
+const PROGRAM: &str = env!("CARGO_BIN_EXE_locks");
 /// The longest time between two checks of all answers.
 const ROUND: Duration = Duration::from_secs(300);
 
@@ -57,9 +61,34 @@ impl Drop for Judge<'_> {
     }
 }
 
-/// Returns a running cluster, which may begin with the data of a backup.
-fn cluster(name: &str, backup: Option<&str>) -> Cluster {
-    Cluster::new(Path::new(env!("CARGO_BIN_EXE_locks")), name, backup)
+/// Returns a running cluster.
+fn cluster(name: &str) -> Cluster {
+    Cluster::new(Path::new(PROGRAM), name, None)
+}
+
+/// Returns the locks of a cluster that never end during a test.
+fn lasting_locks(cluster: &Cluster) -> BTreeMap<String, Lock> {
+    let clients = Clients::default();
+    clients.meet(cluster);
+
+    let mut locks = clients.list().expect("the servers run");
+    locks.retain(|name, _| !name.starts_with("short"));
+    locks
+}
+
+/// Restores a backup of the server `id` with `program`, and returns the new cluster, which must have the same locks. No client
+/// may be working.
+fn restored(original: &Cluster, id: u64, program: &Path) -> Cluster {
+    // The last command of a client that has disappeared can still arrive.
+    let (backup, locks) = until("no lock changes during a backup", || {
+        let (before, backup) = (lasting_locks(original), original.back_up(id));
+        (lasting_locks(original) == before).then_some((backup, before))
+    });
+    assert!(!locks.is_empty());
+
+    let new = Cluster::new(program, "restored", Some(&backup));
+    assert_eq!(lasting_locks(&new), locks);
+    new
 }
 
 #[test]
@@ -72,7 +101,7 @@ fn no_lock_is_lost() {
     let (seconds, seed) = (setting("RAFTARIUM_SECONDS", 20), setting("RAFTARIUM_SEED", 1));
     let command = "cargo test -p raftarium-locks no_lock -- --ignored";
     println!("to repeat this: RAFTARIUM_SEED={seed} RAFTARIUM_SECONDS={seconds} {command}");
-    let mut cluster = cluster("chaos", None);
+    let mut cluster = cluster("chaos");
     let (clients, mut counts) = (Clients::default(), BTreeMap::new());
     let _judge = Judge(&clients);
     clients.meet(&cluster);
@@ -83,7 +112,7 @@ fn no_lock_is_lost() {
             let stop = clients.start(seed + round, scope);
             let random = random(&[seed, round]);
             let mut faults = Faults { random, cluster: &mut cluster, clients: &clients, counts: &mut counts };
-            faults.wait_for_answers("the start");
+            clients.wait_for_answers("the start");
             while clock::now() < pause {
                 faults.inject();
             }
@@ -109,7 +138,7 @@ fn no_lock_is_lost() {
 
 #[test]
 fn the_check_notices_servers_that_forget_their_last_commands() {
-    let mut cluster = cluster("old-files", None);
+    let mut cluster = cluster("old-files");
     let clients = Clients::default();
     clients.meet(&cluster);
     clients.work(1, 100);
@@ -127,26 +156,14 @@ fn the_check_notices_servers_that_forget_their_last_commands() {
 
 #[test]
 fn a_backup_has_all_locks() {
-    let old = cluster("old", None);
+    let old = cluster("old");
     let clients = Clients::default();
     clients.meet(&old);
     clients.work(1, 200);
-    let list = || clients.list().expect("the servers run");
-    // The last command of a client that has disappeared can still arrive.
-    let (backup, locks) = until("no lock changes during a backup", || {
-        let (before, backup) = (list(), old.back_up(1));
-        (list() == before).then_some((backup, before))
-    });
-    let lasting = |mut locks: BTreeMap<String, _>| {
-        locks.retain(|name, _| !name.starts_with("short"));
-        locks
-    };
-    let locks = lasting(locks);
-    assert!(!locks.is_empty());
 
-    let new = cluster("new", Some(&backup));
+    let new = restored(&old, 1, Path::new(PROGRAM));
+
     clients.meet(&new);
-    assert_eq!(lasting(list()), locks);
     clients.work(2, 200);
     assert_eq!(clients.violations(), [""; 0]);
 }
@@ -161,7 +178,7 @@ fn a_server_keeps_ignoring_sighup_and_sigint() {
         return skip("a server under nohup", "only Linux shows ignored signals in /proc");
     }
 
-    let (program, folder) = (env!("CARGO_BIN_EXE_locks"), Folder::new("nohup"));
+    let (program, folder) = (PROGRAM, Folder::new("nohup"));
     let run = |words: &[&str]| output(Command::new(program).args(words).current_dir(&folder));
     let line = run(&["key", "data", "1", &free_address().to_string(), &free_address().to_string()]).stdout;
     fs::write(folder.join("servers"), line).expect("our folder");
