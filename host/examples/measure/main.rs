@@ -1,9 +1,11 @@
-//! Measures calls at a follower, a snapshot over a long link, and the memory for a large state. `docs/benchmarks.md` has the
-//! results.
+//! Measures calls at a follower, a snapshot over a long link, the memory for a large state, and the cost of encoding a state
+//! of structs. `docs/benchmarks.md` has the results.
 //!
-//! `cargo run --release -p raftarium --example measure -- follower|snapshot|memory`
+//! `cargo run --release -p raftarium --example measure -- follower|snapshot|memory|invoices MEGABYTES`
 
 #![expect(clippy::disallowed_types, reason = "it measures real time")]
+
+mod invoices;
 
 use std::io::{Read, Write};
 use std::net::{Shutdown, SocketAddr, TcpListener, TcpStream};
@@ -114,15 +116,19 @@ fn snapshot(folder: &Folder) -> Result<()> {
     Ok(())
 }
 
-/// Compares the peaks of this process with a state of 500 MB. It needs Linux.
+/// Returns the most memory that this process has used since the last call, in MB. It needs Linux.
+fn peak() -> Result<f64> {
+    let status = std::fs::read_to_string("/proc/self/status")?;
+    let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")?.trim().strip_suffix(" kB"));
+    let kibibytes: f64 = peak.ok_or("no VmHWM")?.parse()?;
+
+    // This begins a new measurement.
+    std::fs::write("/proc/self/clear_refs", "5")?;
+    Ok(kibibytes * 1_024.0 / 1e6)
+}
+
+/// Compares the peaks of this process with a state of 500 MB.
 fn memory(folder: &Folder) -> Result<()> {
-    let peak = || -> Result<f64> {
-        let status = std::fs::read_to_string("/proc/self/status")?;
-        let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")?.trim().strip_suffix(" kB"));
-        // This begins a new measurement.
-        std::fs::write("/proc/self/clear_refs", "5")?;
-        Ok(peak.ok_or("no VmHWM")?.parse()?)
-    };
     let server = cluster(folder, 1)?.remove(0);
     server.apply(5_000).wait()?;
     let state = peak()?;
@@ -135,10 +141,15 @@ fn memory(folder: &Folder) -> Result<()> {
 
 fn main() -> Result<()> {
     let folder = Folder::new("measure");
-    match std::env::args().nth(1).as_deref() {
-        Some("follower") => follower(&folder),
-        Some("snapshot") => snapshot(&folder),
-        Some("memory") => memory(&folder),
-        _ => Err("choose follower, snapshot or memory".into()),
+    let arguments: Vec<String> = std::env::args().skip(1).collect();
+    let words: Vec<&str> = arguments.iter().map(String::as_str).collect();
+
+    match words[..] {
+        ["follower"] => follower(&folder),
+        ["snapshot"] => snapshot(&folder),
+        ["memory"] => memory(&folder),
+        ["invoices", megabytes] => invoices::measure(&folder, megabytes.parse()?),
+        [invoices::START, path] => invoices::measure_start(path.as_ref()),
+        _ => Err("choose follower, snapshot, memory or invoices MEGABYTES".into()),
     }
 }
