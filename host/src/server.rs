@@ -445,6 +445,8 @@ impl<M: StateMachine> Server<M> {
                 Output::Forwarded { .. } => {}
             }
         }
+        self.run_confirmed_reads();
+
         if has_new_members || self.roster.is_unsettled && self.node.hard_state().commit != self.roster.reviewed {
             self.review_members();
         }

@@ -56,7 +56,8 @@ pub(crate) struct Batch {
 
 pub(crate) enum Job<M: StateMachine> {
     Apply(Batch),
-    Read(Ticket),
+    /// Reads that were confirmed together.
+    Read(Vec<Ticket>),
     Save(Encoding, Saver),
     /// Continue from a leader's snapshot, which ends with this entry.
     Replace(LogIndex, Result<Box<State<M>>, String>),
@@ -101,7 +102,7 @@ impl<M: StateMachine> Applier<M> {
             Job::RefuseSkip(index) => self.succeed(index)?,
             Job::Halt(halt) => self.halt(halt),
             Job::Hash => self.hash(Occasion::Period),
-            Job::Read(ticket) => self.read(ticket),
+            Job::Read(tickets) => tickets.into_iter().for_each(|ticket| self.read(ticket)),
             Job::Save(encoding, save) => self.save(encoding, save),
         }
         Ok(())

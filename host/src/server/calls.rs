@@ -10,7 +10,7 @@ use raftarium_core::sessions::{Envelope, Request as SessionRequest, Sequence, Se
 use raftarium_core::{Boot, Instant, NodeId, ReadId, ReadMode};
 
 use super::applier::Job;
-use super::awaiting_apply::Waiting;
+use super::awaiting_apply::{Ticket, Waiting};
 use super::{Input, Origin, Server};
 use crate::error::Error;
 use crate::machine::{At, StateMachine};
@@ -164,6 +164,8 @@ pub(crate) struct PendingCalls<M: StateMachine> {
     /// The calls that wait for a version.
     early: Vec<(NewCall<M>, u32)>,
     reading: BTreeMap<ReadId, Read<M>>,
+    /// The confirmed reads that go to the state machine together, before the server waits.
+    confirmed: Vec<Ticket>,
     /// The reads that wait for a leader.
     unread: Vec<Read<M>>,
     /// The reads that wait for the time.
@@ -195,6 +197,7 @@ impl<M: StateMachine> PendingCalls<M> {
             queue: VecDeque::new(),
             early: vec![],
             reading: BTreeMap::new(),
+            confirmed: vec![],
             unread: vec![],
             untimed: vec![],
             ticked_at: None,
@@ -399,14 +402,22 @@ impl<M: StateMachine> Server<M> {
     /// Handles the result of a read: the state machine is up to date, or the leader is gone.
     pub(super) fn may_read(&mut self, id: ReadId, is_confirmed: bool) {
         match self.calls.reading.remove(&id) {
-            Some(read) if is_confirmed => self.read_here(read),
+            Some(read) if is_confirmed => self.calls.confirmed.push(self.awaiting_apply.put(Waiting::Read(read))),
             Some(read) => self.calls.unread.push(read),
             None => {}
         }
     }
 
+    /// Passes the confirmed reads to the state machine. A single job wakes its thread only once.
+    pub(super) fn run_confirmed_reads(&mut self) {
+        let tickets = std::mem::take(&mut self.calls.confirmed);
+        if !tickets.is_empty() {
+            self.apply(Job::Read(tickets));
+        }
+    }
+
     pub(super) fn read_here(&self, read: Read<M>) {
-        self.apply(Job::Read(self.awaiting_apply.put(Waiting::Read(read))));
+        self.apply(Job::Read(vec![self.awaiting_apply.put(Waiting::Read(read))]));
     }
 
     /// Returns the next retry deadline.
