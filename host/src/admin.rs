@@ -2,4 +2,5 @@
 
 pub(crate) mod own;
 pub(crate) mod requests;
+mod restore;
 pub(crate) mod setup;

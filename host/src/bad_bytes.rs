@@ -11,17 +11,19 @@ use raftarium_core::{
 };
 use raftarium_kit::{Part, Random, test_in_two_parts};
 
-use crate::encoding::{self, Encoding};
+use crate::encoding::{self, Encoding, Readers};
 use crate::machine::tests::Pairs;
 use crate::net::connection::{decode, encode};
 use crate::net::link::{About, Load, Parts};
 use crate::net::request::{self, Parcel, Reply};
 use crate::net::sealed::SealedMembership;
 use crate::state::control::Control;
-use crate::state::{Applied, State};
+use crate::state::spool::{Spool, join};
+use crate::state::{Applied, Skip, State};
 use crate::storage::background::Background;
+use crate::storage::backup::{Backup, Tail};
 use crate::storage::log_file::LogFile;
-use crate::storage::{Storage, Update, backup, snapshot_file, snapshot_path};
+use crate::storage::{Storage, Update, snapshot_file, snapshot_path};
 use crate::sys::files;
 use crate::sys::simulated;
 
@@ -63,7 +65,8 @@ fn members() -> Membership {
 fn entries(base: u64) -> Vec<Entry> {
     let session = SessionId(LogIndex(1));
     let command = |number: u64| {
-        let command = encoding::encode(&("key".to_owned(), number.to_string())).expect("two texts").into();
+        let command =
+            encoding::encode(&("key".to_owned(), number.to_string()), Readers::Current).expect("two texts").into();
         Request::Command { session, sequence: Sequence(number), answered_below: Sequence(1), command }
     };
     let requests = [Request::Open, command(base + 1), command(base + 2), Request::KeepAlive { session }];
@@ -85,7 +88,11 @@ fn applied(mut state: State<Pairs>, entries: &[Entry], encoding: Encoding) -> Ve
 }
 
 fn snapshot(dice: &mut Random) -> Vec<u8> {
-    applied(State::default(), &entries(0), dice.choose(&[Encoding::Postcard, Encoding::Cbor, Encoding::Exact]))
+    applied(
+        State::default(),
+        &entries(0),
+        dice.choose(&[Encoding::Postcard, Encoding::Cbor, Encoding::Exact, Encoding::Named]),
+    )
 }
 
 /// Returns the content of a log after the entries of [`snapshot`].
@@ -173,7 +180,14 @@ test_in_two_parts!(changed_snapshots);
 
 fn changed_backups(part: Part) {
     check("changed_backups", part, |dice| {
-        let whole = crate::state::spool::join(backup::parts(LogIndex(8), &snapshot(dice).into())).expect("in memory");
+        let payloads = entries(8).into_iter().map(|entry| entry.payload).collect();
+        let tail = dice.one_in(2).then(|| Tail {
+            program: 0,
+            entries: payloads,
+            skipped: [(LogIndex(10), Skip::Agreed)].into(),
+        });
+        let backup = Backup { base: LogIndex(8), state: Spool::from(snapshot(dice)), tail };
+        let whole = join(backup.parts()).expect("in memory");
         let has_checksum = !dice.one_in(4);
         let file = if has_checksum {
             snapshot_file::with_checksum(change(dice, whole[..whole.len() - 4].to_vec()))
@@ -242,6 +256,6 @@ fn receive(load: Load) {
             Parcel::Request(..) => {}
             Parcel::Reply(_, bytes) => drop(encoding::decode::<Reply<Option<String>>>(&bytes)),
         }),
-        Load::Sealed(_) | Load::Skips(_) | Load::Hashes(_) | Load::Digests(_) => {}
+        Load::Sealed(_) | Load::Skips(_) | Load::Hashes(_) | Load::EarlierDigests(_) | Load::Digests(_) => {}
     }
 }

@@ -1,10 +1,12 @@
 //! The state machine of a service.
 
+mod migration;
+
 use raftarium_core::sessions::SessionLimits;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::encoding::{Encoding, Readable};
+pub use self::migration::Migration;
 use crate::error::Result;
 
 /// The state that all servers share, and the commands that change it.
@@ -35,13 +37,17 @@ pub trait StateMachine: Default + Serialize + DeserializeOwned + Send + 'static 
     /// The result of a command.
     type Answer: Clone + Serialize + DeserializeOwned + Send + 'static;
 
-    /// The version of the service. Raise it with each new command, each change of behaviour, and each change of the state.
+    /// The version of the service. Raise it with each change of behaviour, and with each change of the types of the commands, the
+    /// answers or the state.
     ///
     /// Servers are upgraded one at a time. When all voters have applied the log with a version, the cluster switches to it, at
-    /// the same index on all servers. Until then, [`At::version`] is the old one, and `apply` must behave like the old program. After the switch,
-    /// there is no way back.
+    /// the same index on all servers. Until then, [`At::version`] is the old one, and `apply` must behave like the old program.
+    /// After the switch, there is no way back, and each server takes a snapshot. So the next version can drop the old behaviour.
     ///
-    /// Logs and sessions keep old commands and answers. So these types can only gain variants, at the end of an `enum`.
+    /// Values are stored with the names of their fields and variants. You can add fields with defaults, add and reorder variants
+    /// and fields, and widen numbers. After any other change, the new program either keeps each stored value, or refuses it with the
+    /// name of the field before the cluster switches. Data of release 0.1.3 and earlier has no names, so upgrade Raftarium first,
+    /// without changing a type.
     const VERSION: u32 = 0;
 
     /// The most bytes of an encoded state that wait in memory, for a snapshot or a backup. For a large state, choose
@@ -49,22 +55,26 @@ pub trait StateMachine: Default + Serialize + DeserializeOwned + Send + 'static 
     ///
     /// A server reads each encoded state back. With a limit, it still decodes all elements of long lists and maps, but drops most
     /// of them at once. So `Deserialize` can meet a state with missing elements, and must not panic. This check notices
-    /// omitted fields and shifted variants, but no `Deserialize` that changes a value. After an error, and for types that
-    /// `postcard` can't read, the server compares the whole state, which takes three times its memory.
+    /// missing and unknown fields, but no `Deserialize` that changes a value. After an error, the server compares the whole state,
+    /// which takes three times its memory.
     const SNAPSHOT_MEMORY: Option<usize> = None;
 
-    /// Returns the first version that knows this command. The command waits until the cluster has switched to it, and is
+    /// Returns the first version that can read this command. The command waits until the cluster has switched to it, and is
     /// refused after the timeout of calls.
+    ///
+    /// Return the new version for a new variant, for a new field that doesn't have its default, and for a number that the old type
+    /// can't hold. Otherwise, such a command is refused at once while a voter with the old version runs, and halts a server that
+    /// starts the old version later.
     fn needs(_command: &Self::Command) -> u32 {
         0
     }
 
     /// Reads the state that an earlier version of the program has stored. The result must equal the state that this program
-    /// gets from the same commands.
+    /// gets from the same commands. By default, the stored fields are read by their names.
     ///
     /// # Errors
     ///
-    /// If the stored state has another type. The server then doesn't start.
+    /// If the stored state has another type, or has a field that would be lost. The server then doesn't start.
     fn migrate(old: &mut Migration<'_>) -> Result<Self> {
         old.read()
     }
@@ -73,7 +83,7 @@ pub trait StateMachine: Default + Serialize + DeserializeOwned + Send + 'static 
     fn apply(&mut self, command: Self::Command, at: At) -> Self::Answer;
 
     /// Returns a copy of the state for a snapshot, if copies are cheap. Commands then go on while the copy is written. Without
-    /// a copy, they wait until the state is encoded in memory, which takes about 0.2 s for 100 MB.
+    /// a copy, they wait until the state is encoded in memory, which takes up to a second for 100 MB.
     fn copy(&self) -> Option<Self> {
         None
     }
@@ -130,58 +140,6 @@ impl At {
     #[must_use]
     pub const fn with_version(self, version: u32) -> Self {
         Self { version, ..self }
-    }
-}
-
-/// A state that an earlier version of the program has stored, for [`StateMachine::migrate`].
-#[derive(Debug)]
-pub struct Migration<'a> {
-    version: u32,
-    encoding: Encoding,
-    rest: &'a [u8],
-    /// The simulated world stores these numbers before the state machine, as a pair. `None` outside of it.
-    first: Option<[u64; 2]>,
-}
-
-impl<'a> Migration<'a> {
-    pub(crate) const fn new(version: u32, encoding: Encoding, rest: &'a [u8]) -> Self {
-        Self { version, encoding, rest, first: None }
-    }
-
-    /// Returns the [version](StateMachine::VERSION) of the program that has stored the state.
-    #[must_use]
-    pub const fn version(&self) -> u32 {
-        self.version
-    }
-
-    /// Reads the state, as the type that it had in that version. Call this once.
-    ///
-    /// # Errors
-    ///
-    /// If the state has another type.
-    pub fn read<T: DeserializeOwned>(&mut self) -> Result<T> {
-        if self.first.is_none() {
-            return Ok(self.take::<Readable<T>>()?.0);
-        }
-        let Readable((first, second)) = self.take()?;
-        self.first = Some(first);
-        Ok(second)
-    }
-
-    pub(crate) fn take<T: DeserializeOwned>(&mut self) -> Result<T, String> {
-        self.encoding.take(&mut self.rest)
-    }
-
-    /// Takes a pair, of which `migrate` sees only the second value.
-    #[cfg(feature = "testing")]
-    pub(crate) fn read_second<M>(&mut self, migrate: fn(&mut Migration<'_>) -> Result<M>) -> Result<([u64; 2], M)> {
-        self.first = Some([0; 2]);
-        let second = migrate(self)?;
-        Ok((self.first.take().unwrap_or_default(), second))
-    }
-
-    pub(crate) const fn rest(&self) -> &'a [u8] {
-        self.rest
     }
 }
 

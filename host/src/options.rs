@@ -275,6 +275,7 @@ impl<M: StateMachine> Options<M> {
         let about = Arc::new(About {
             id,
             me,
+            folder: folder.into(),
             clock,
             call_timeout,
             shared: Arc::clone(&shared),

@@ -1,10 +1,11 @@
 //! A running server, as the service sees it.
 
+mod backups;
 mod operating;
 mod watching;
 
 use std::collections::BTreeMap;
-use std::io::Write;
+use std::path::PathBuf;
 use std::sync::{Arc, Mutex, Weak};
 use std::time::Duration;
 
@@ -14,7 +15,7 @@ use raftarium_ops::{Agreement, StateHash};
 
 use crate::call::{Answer, Call};
 use crate::clock::Clock;
-use crate::encoding::{self, Encoding};
+use crate::encoding::{self, Readers};
 use crate::error::Error;
 use crate::limiter::{Limiter, Permit};
 use crate::machine::{At, StateMachine};
@@ -22,15 +23,12 @@ use crate::net::connection::COMMAND_MAX;
 use crate::net::request::{Reply, Request};
 use crate::peer::Peer;
 use crate::server::calls::{Command, NewCall, Read, applied, propose};
-use crate::server::condition::{Condition, Halt};
+use crate::server::condition::Halt;
 use crate::server::shared::Shared;
 use crate::server::{Input, Inputs};
 use crate::state::Applied;
 use crate::state::control::{self, Control};
-use crate::state::spool::Spool;
-use crate::state::stored::unreadable;
 use crate::status::Status;
-use crate::storage::backup;
 use crate::sys::channel::{self, Sender};
 use crate::sys::{self, Locked, system};
 use crate::watch::Watchers;
@@ -39,8 +37,6 @@ use crate::watch::Watchers;
 const ENVELOPE: usize = 41;
 /// The time in which all servers must report the hash of their data.
 const COMPARE_MAX: Duration = Duration::from_secs(10);
-/// The time for which a backup waits for a switch of the version.
-const SWITCH_MAX: Duration = Duration::from_secs(3);
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// A running server of a cluster, with its copy of the state machine.
@@ -69,6 +65,7 @@ impl<M: StateMachine> Clone for Raft<M> {
 pub(crate) struct About {
     pub(crate) id: NodeId,
     pub(crate) me: Peer,
+    pub(crate) folder: PathBuf,
     pub(crate) clock: Clock,
     pub(crate) call_timeout: Duration,
     pub(crate) shared: Arc<Shared>,
@@ -171,7 +168,8 @@ impl<M: StateMachine> Raft<M> {
     fn prepare(&self, command: &M::Command) -> Result<(bytes::Bytes, u32, Permit), Error> {
         let refused = |why: String| Err(Error::Refused(why.into()));
         let (needs, own) = (M::needs(command), M::VERSION);
-        match encoding::encode(command) {
+        let readers = if self.server.shared.version() < own { Readers::AlsoEarlier } else { Readers::Current };
+        match encoding::encode(command, readers) {
             Err(why) => refused(format!("the command can't be stored and read back: {why}")),
             Ok(bytes) if bytes.len() > COMMAND_MAX - ENVELOPE => {
                 refused(format!("the command has {} bytes, but the limit is {}", bytes.len(), COMMAND_MAX - ENVELOPE))
@@ -376,57 +374,6 @@ impl<M: StateMachine> Raft<M> {
             }
             system().sleep(POLL_INTERVAL);
         }
-    }
-
-    /// Returns a backup of the state, including all commands that were answered before this call. [`restore`](crate::restore)
-    /// creates a new cluster from it. The call succeeds only after the backup was read back. During an upgrade, a
-    /// server with the new program refuses it, because the earlier program must be able to restore each backup.
-    pub fn backup(&self) -> Call<Vec<u8>> {
-        self.backup_to(vec![])
-    }
-
-    /// Writes a [backup](Self::backup) in parts, and returns the writer. A file still needs a sync. After an error, the written
-    /// parts are no backup.
-    pub fn backup_to<W: Write + Send + 'static>(&self, mut writer: W) -> Call<W> {
-        self.in_background(|raft| {
-            let (last, state) = raft.saved().wait()?;
-            let written = backup::parts(last, &state).try_for_each(|part| writer.write_all(&part?));
-            written.and_then(|()| writer.flush()).map(|()| writer).map_err(backup::unwritten)
-        })
-    }
-
-    /// Returns the content of a backup: the index of the last entry, and the encoded state.
-    pub(crate) fn saved(&self) -> Call<(LogIndex, Spool)> {
-        self.in_background(|raft| {
-            // The read makes sure that this server is up to date.
-            raft.read(|_, _| ()).wait()?;
-            raft.await_switch()?;
-
-            let mut encoding = Encoding::default();
-            loop {
-                let saved =
-                    raft.call(|answer| Input::Save(encoding, Box::new(|saved| _ = answer.send(Ok(saved))))).wait()?;
-                match (saved, encoding.next()) {
-                    (Ok(saved), _) => return Ok(saved),
-                    (Err(_), Some(next)) => encoding = next,
-                    (Err(why), None) => {
-                        return Err(Error::Refused(unreadable(&why).into()));
-                    }
-                }
-            }
-        })
-    }
-
-    /// Fails unless the version of this program is in force. In a new or restored cluster, that takes a moment.
-    fn await_switch(&self) -> Result<(), Error> {
-        let since = Clock::start();
-        while self.server.shared.condition() == Condition::Upgrading {
-            if since.elapsed() > SWITCH_MAX {
-                return Err(Error::Refused(Condition::Upgrading.to_string().into()));
-            }
-            system().sleep(POLL_INTERVAL);
-        }
-        Ok(())
     }
 
     /// Changes the priority of this server in elections. A server with a higher priority wins against others that have the same

@@ -40,10 +40,11 @@ impl<M: StateMachine> Receiver for Reception<M> {
             }
             Load::Parcels(_) | Load::Skips(_) | Load::Digests(_) if self.identity.is_removed(from) => Ok(()),
             Load::Skips(fates) => pass(Input::Skips(fates)),
-            Load::Hashes(_) => Ok(()),
+            Load::Hashes(_) | Load::EarlierDigests(_) => Ok(()),
             Load::Digests(digests) => pass(Input::Digests(from, digests)),
             Load::Parcels(parcels) => {
-                let unreadable = |why| Reply::Again(format!("this program can't read the answer of {from}: {why}"));
+                let unreadable =
+                    |why| Reply::Unreadable(format!("this program can't read the answer of {from}: {why}"));
                 let (mut requests, mut replies) = (vec![], vec![]);
                 for parcel in parcels {
                     match parcel {

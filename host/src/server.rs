@@ -24,7 +24,9 @@ mod skips;
 mod snapshots;
 mod stall;
 mod stop;
+mod switch;
 mod upkeep;
+mod vetting;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -49,19 +51,19 @@ use self::held::Held;
 use self::members::Joins;
 use self::notices::{Notice, Notices};
 use self::problems::Symptoms;
-use self::proposals::Switch;
 use self::rebuild::{RebuildCall, Rebuilds};
 use self::replies::{Asker, Replies};
 use self::roster::Roster;
 use self::shared::Shared;
 use self::skips::Skips;
-use self::snapshots::Snapshots;
+use self::snapshots::{ExportedLog, Snapshots};
 use self::stall::Stall;
 use self::stop::Stop;
+use self::switch::Switch;
 use self::upkeep::Upkeep;
+use self::vetting::Vetting;
 use crate::call::Answer;
 use crate::clock::{Clock, LeaderClock};
-use crate::encoding::Encoding;
 use crate::error::{Error, Result};
 use crate::machine::StateMachine;
 use crate::metrics::Timings;
@@ -129,7 +131,8 @@ pub(crate) enum Input<M: StateMachine> {
     /// Take a snapshot, until this time.
     Snapshot(Answer<u64>, Instant),
     Rebuild(RebuildCall),
-    Save(Encoding, Saver),
+    Save(Saver),
+    ExportLog(Answer<Option<ExportedLog>>),
     Status(Answer<Status>),
     /// List the members with their keys.
     Servers(Answer<String>),
@@ -185,8 +188,7 @@ pub(crate) struct Server<M: StateMachine> {
     stall: Stall,
     symptoms: Symptoms,
     switch: Switch,
-    /// Whether this leader has proposed nothing so far.
-    may_be_new: bool,
+    vetting: Vetting,
     maintenance_at: Instant,
     /// The longest time that a call waits.
     call_timeout: Duration,
@@ -227,7 +229,8 @@ impl<M: StateMachine> Server<M> {
         }
         let state = parts.state.unwrap_or_default();
         let ((sender, queue), (applier, jobs)) = (channel::bounded(INPUTS_MAX), channel::unbounded());
-        let (awaiting_apply, replies) = (Arc::new(AwaitingApply::new()), Arc::new(Replies::new(Arc::clone(&links))));
+        let awaiting_apply = Arc::new(AwaitingApply::new());
+        let replies = Arc::new(Replies::new(Arc::clone(&links), Arc::clone(&shared)));
         shared.note(&state, node.applied_index());
         let (folder, progress) = (storage.folder(), storage.progress());
         let skips = Skips::new(skipped(folder)?, entry_in(&folder.join(SKIP_REQUEST))?, progress.succeeded());
@@ -297,7 +300,7 @@ impl<M: StateMachine> Server<M> {
             stall: Stall::default(),
             symptoms: Symptoms::default(),
             switch: Switch::default(),
-            may_be_new: true,
+            vetting: Vetting::new(),
             maintenance_at: Instant::ZERO,
             call_timeout: parts.call_timeout,
             stop_timeout: parts.stop_timeout,
@@ -354,9 +357,6 @@ impl<M: StateMachine> Server<M> {
         self.maintenance_at = now + MAINTENANCE_INTERVAL;
         // The clock must see whether a jump lasts.
         self.shared.wall.locked().now();
-        if !self.node.is_leader() {
-            (self.switch, self.may_be_new) = (Switch::default(), true);
-        }
         if now >= self.progress_at {
             self.progress_at = now + PROGRESS_SYNC_INTERVAL;
             let progress = Arc::clone(&self.progress);
@@ -366,7 +366,8 @@ impl<M: StateMachine> Server<M> {
         self.review_condition();
         self.review_fitness(now);
         self.review_symptoms(now);
-        self.raise_version();
+        self.review_switch_term();
+        self.advance_switch();
         self.advance_upkeep();
         self.advance_rebuild(now);
         self.replace_damaged_snapshot();
@@ -453,16 +454,21 @@ impl<M: StateMachine> Server<M> {
     }
 
     fn apply_entries(&mut self, entries: Vec<Entry>, skips: Vec<(LogIndex, Skip)>) {
-        let mut waiter = |entry: &Entry| match self.proposed.remove(&(entry.id.index, entry.id.term))? {
+        let waiters = entries.iter().filter_map(|entry| Some((entry.id.index, self.waiter(entry)?))).collect();
+        let newest =
+            self.node.log().entries().iter().rev().find_map(control::envelope).map_or(Instant::ZERO, |last| last.at);
+        self.apply(Job::Apply(Batch { entries, waiters, skips, newest }));
+    }
+
+    /// Returns the receiver of the result of a committed entry.
+    fn waiter(&mut self, entry: &Entry) -> Option<Waiter> {
+        let origin = self.proposed.remove(&(entry.id.index, entry.id.term));
+        match origin.or_else(|| self.calls.answered_by(entry).map(Origin::Here))? {
             Origin::Here(id) => {
                 self.calls.take(id).map(|call| Waiter::Here(self.awaiting_apply.put(Waiting::Call(call))))
             }
             Origin::There(asker) => Some(Waiter::There(asker)),
-        };
-        let waiters = entries.iter().filter_map(|entry| Some((entry.id.index, waiter(entry)?))).collect();
-        let newest =
-            self.node.log().entries().iter().rev().find_map(control::envelope).map_or(Instant::ZERO, |last| last.at);
-        self.apply(Job::Apply(Batch { entries, waiters, skips, newest }));
+        }
     }
 
     fn send_to_disk(&self, task: Task) {
@@ -498,7 +504,7 @@ impl<M: StateMachine> Server<M> {
                 self.snapshots.written();
                 // In the meantime, a leader's snapshot may have replaced the log up to a later entry.
                 if index > self.node.log().snapshot().index {
-                    self.node.compact(now, index)?;
+                    self.drop_entries(now, index)?;
                 }
                 self.timings.snapshots.add(now.since(self.snapshots.began));
                 self.advance_upkeep();
@@ -540,13 +546,14 @@ impl<M: StateMachine> Server<M> {
     fn serve(&mut self, now: Instant, request: Request, from: Origin) -> Option<Reply<M::Answer>> {
         match request {
             Request::Propose(bytes) if self.node.is_leader() => {
-                self.batcher.add(bytes, from, now);
+                self.admit(now, bytes, from);
                 None
             }
             Request::Propose(_) => Some(Reply::Again("this server does not lead".into())),
             Request::ChangeMembers { old, new } => Some(self.change_members(now, old, new, Joins::Voter)),
             Request::AddLearner(id, peer) => Some(self.change_members(now, None, Some((id, peer)), Joins::Learner)),
             Request::HandOver { from, to } => Some(self.hand_over_on_demand(now, from, to)),
+            Request::Vet(command) => Some(self.vet(&command)),
             Request::Hash => {
                 Some(self.shared.marked.locked().map_or(Reply::Hash(None), |(index, hash)| Reply::Digest(index, hash)))
             }
@@ -618,7 +625,8 @@ impl<M: StateMachine> Server<M> {
             Input::Metrics(answer) => _ = answer.send(Ok(self.timings.text(&self.status()))),
             Input::Snapshot(answer, until) => self.want_snapshot(answer, until),
             Input::Rebuild(call) => self.want_rebuild(call),
-            Input::Save(encoding, save) => self.apply(Job::Save(encoding, save)),
+            Input::Save(save) => self.apply(Job::Save(self.oldest_possible_release(), save)),
+            Input::ExportLog(answer) => self.export_log(answer),
             Input::Status(answer) => _ = answer.send(Ok(self.status())),
             Input::Servers(answer) => _ = answer.send(Ok(self.servers().to_string())),
             Input::Configure(change, answer) => _ = answer.send(self.configure(now, change)),
@@ -630,6 +638,7 @@ impl<M: StateMachine> Server<M> {
     /// Carries out all that follows from inputs and timers. Returns the time of the next timer, or `None` at the end.
     fn act(&mut self) -> Result<Option<Instant>> {
         self.send_queued();
+        self.end_late_vetting();
         self.propose_batch();
         self.maintain()?;
         self.notice_removal();

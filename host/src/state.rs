@@ -1,7 +1,7 @@
 //! The replicated state: the state machine of the service, the sessions of its clients, and the time of the cluster.
 
 pub(crate) mod control;
-mod skim;
+pub(crate) mod frozen;
 pub(crate) mod spool;
 pub(crate) mod stored;
 
@@ -20,11 +20,17 @@ const GAP: u64 = 1 << 32;
 
 /// All that a snapshot contains.
 pub(crate) struct State<M: StateMachine> {
-    sessions: Sessions<Readable<M::Answer>>,
+    sessions: KeptAnswers<M>,
     machine: M,
     time: Instant,
     era: Era,
+    /// Whether the cluster has switched to the named encoding. A snapshot shows it by its own encoding.
+    uses_names: bool,
+    /// Whether the state comes from a snapshot, or has had a command.
+    has_history: bool,
 }
+
+type KeptAnswers<M> = Sessions<Readable<<M as StateMachine>::Answer>>;
 
 /// The part of the state that only the library changes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -55,12 +61,18 @@ pub(crate) enum Step<A> {
     Unreadable(String),
     /// The cluster has switched to this version. The program is older.
     TooNew(u32),
+    /// The cluster has switched to another version or encoding. A snapshot must replace the entries before this one.
+    Switched,
+    /// The cluster has switched to this version, and the program is newer still. It may have dropped the code for the commands
+    /// and the state before the switch, so its result for them counts for nothing.
+    MissedSwitch(u32),
 }
 
 impl<M: StateMachine> Default for State<M> {
     fn default() -> Self {
         let sessions = Sessions::new(M::session_limits());
-        Self { sessions, machine: M::default(), time: Instant::ZERO, era: Era::default() }
+        let (machine, era) = (M::default(), Era::default());
+        Self { sessions, machine, time: Instant::ZERO, era, uses_names: false, has_history: false }
     }
 }
 
@@ -94,6 +106,10 @@ impl<M: StateMachine> State<M> {
         self.era.version
     }
 
+    pub(crate) const fn uses_names(&self) -> bool {
+        self.uses_names
+    }
+
     pub(crate) const fn limits(&self) -> &SessionLimits {
         self.sessions.limits()
     }
@@ -125,6 +141,7 @@ impl<M: StateMachine> State<M> {
         let applied = match self.sessions.apply(LogIndex(at.index), &envelope) {
             Ok(Verdict::Fresh(unanswered)) => match encoding::decode(unanswered.command()) {
                 Ok(command) => {
+                    self.has_history = true;
                     M::limit_sessions(&command, &mut limits);
                     Applied::Answered(unanswered.answer(Readable(self.machine.apply(command, at))).0.clone())
                 }
@@ -147,13 +164,27 @@ impl<M: StateMachine> State<M> {
     fn obey(&mut self, control: Result<Control, String>) -> Step<M::Answer> {
         match control {
             Ok(Control::Mark) => return Step::Mark,
-            Ok(Control::Version(version)) if version > M::VERSION => return Step::TooNew(version),
-            Ok(Control::Version(version)) => self.era.version = self.era.version.max(version),
+            Ok(Control::Version(version) | Control::Switch(version)) if version > M::VERSION => {
+                return Step::TooNew(version);
+            }
+            Ok(Control::Version(version)) if version > self.era.version => return self.switch_to(version),
+            Ok(Control::Switch(version)) if version > self.era.version || !self.uses_names => {
+                if version < M::VERSION && self.has_history {
+                    return Step::MissedSwitch(version);
+                }
+                self.uses_names = true;
+                return self.switch_to(version);
+            }
             Ok(Control::NewHistory) => self.era.is_over = true,
-            Ok(Control::Nothing | Control::Skip(_)) => {}
+            Ok(Control::Nothing | Control::Skip(_) | Control::Version(_) | Control::Switch(_)) => {}
             Err(why) => return Step::Unreadable(why),
         }
         Step::Applied(Ok(Applied::Done))
+    }
+
+    fn switch_to(&mut self, version: u32) -> Step<M::Answer> {
+        self.era.version = self.era.version.max(version);
+        if self.has_history { Step::Switched } else { Step::Applied(Ok(Applied::Done)) }
     }
 
     fn skip(&mut self, skip: Skip, mut envelope: Envelope, index: LogIndex) {
@@ -178,12 +209,13 @@ mod tests {
     use raftarium_core::{EntryId, Term};
 
     use super::*;
+    use crate::encoding::Readers;
     use crate::machine::tests::Pairs;
 
     /// During an upgrade, only some programs can read a command.
     #[test]
     fn a_skip_has_the_same_effect_whether_the_program_can_read_the_command_or_not() {
-        let readable = encoding::encode(&("x".to_owned(), "1".to_owned())).expect("a command");
+        let readable = encoding::encode(&("x".to_owned(), "1".to_owned()), Readers::Current).expect("a command");
         for (skip, goes_on) in [(Skip::Panicked, false), (Skip::Unreadable, true), (Skip::Agreed, true)] {
             for command in [readable.clone(), vec![9]] {
                 let (mut state, session) = (State::<Pairs>::default(), SessionId(LogIndex(1)));
@@ -204,7 +236,8 @@ mod tests {
     fn an_agreed_skip_concerns_one_command_and_its_copies() {
         let (mut state, session) = (State::<Pairs>::default(), SessionId(LogIndex(1)));
         let command = |number: u64| {
-            let command = encoding::encode(&(number.to_string(), String::new())).expect("two texts").into();
+            let command =
+                encoding::encode(&(number.to_string(), String::new()), Readers::Current).expect("two texts").into();
             Request::Command { session, sequence: Sequence(number), answered_below: Sequence(1), command }
         };
 

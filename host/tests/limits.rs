@@ -226,8 +226,8 @@ fn the_sample_of_a_restored_server_with_a_skipped_command_opens_whole() {
 #[test]
 fn a_state_with_other_fields_and_no_new_version_is_refused() {
     #[derive(Default, Serialize, Deserialize)]
-    struct Wider<T>(u64, T);
-    impl<T: Default + Serialize + serde::de::DeserializeOwned + Send + 'static> StateMachine for Wider<T> {
+    struct Wider(u64, u64);
+    impl StateMachine for Wider {
         type Command = Command;
         type Answer = String;
 
@@ -243,10 +243,7 @@ fn a_state_with_other_fields_and_no_new_version_is_refused() {
         server.status().wait().expect("it runs").snapshot > 3
     });
     server.stop().wait().expect("it stops");
-    // These fields would take all bytes of the cluster's time, or one of them.
-    for error in [options::<Wider<u64>>().open(&own).err(), options::<Wider<u8>>().open(&own).err()] {
-        let said = error.expect("it doesn't start").to_string();
-        assert!(said.contains("needs a new version, and a migration"), "{said}");
-    }
-    options::<Wider<()>>().open(&own).expect("this state has the same bytes");
+
+    let said = options::<Wider>().open(&own).err().expect("it doesn't start").to_string();
+    assert!(said.contains("needs a new version, and a migration"), "{said}");
 }

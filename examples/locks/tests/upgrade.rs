@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::thread;
 
 use raftarium::Status;
-use raftarium_kit::{until, until_ok};
+use raftarium_kit::{until, until_ok, wait_for};
 
 use crate::clients::Clients;
 use crate::cluster::Cluster;
@@ -56,6 +56,7 @@ fn by_hand_an_upgrade_with_crashes_and_downgrades_loses_and_doubles_nothing() {
         operator.kill_and_start(2, new);
         operator.stop_and_start(3, new);
         operator.exchange_snapshots(3, 1);
+        assert!(operator.is_upgrading(3), "the cluster keeps its encoding while S1 is old");
     });
 
     println!("the old program restores a backup of the mixed cluster");
@@ -74,6 +75,7 @@ fn by_hand_an_upgrade_with_crashes_and_downgrades_loses_and_doubles_nothing() {
             operator.lead(id);
             operator.kill_and_start(id, new);
         }
+        operator.wait_for_conversion();
         operator.compare(1);
         operator.exchange_snapshots(1, 2);
 
@@ -118,6 +120,16 @@ impl Operator<'_> {
         self.cluster.kill(id);
         self.cluster.start_with(id, program);
         self.catch_up(id);
+    }
+
+    /// Whether a server still has data in an earlier encoding.
+    fn is_upgrading(&self, id: u64) -> bool {
+        let status = until_ok(&format!("S{id} answers"), || self.cluster.status(id));
+        status.problems.iter().any(|problem| problem.kind == "upgrade")
+    }
+
+    fn wait_for_conversion(&self) {
+        wait_for("all servers convert their data", || !self.cluster.ids().into_iter().any(|id| self.is_upgrading(id)));
     }
 
     /// Lets two servers send each other a snapshot. Each server is killed once as a follower and once as the leader.

@@ -89,8 +89,9 @@ pub(crate) fn carry_out<M: StateMachine>(
         AdminRequest::Rebuild => insist(|| raft.rebuild(), tell("waiting for a snapshot of the leader"))?
             .map(|()| line(format!("S{} has the data of the leader.", raft.id()))),
         AdminRequest::Metrics => raft.metrics().wait().map(Answer::Text),
-        AdminRequest::Backup => wait(raft.saved(), tell("waiting for the current state"))?.and_then(|(last, state)| {
-            let sent = backup::parts(last, &state).try_for_each(|part| answer(Answer::Part(part?)));
+        AdminRequest::Backup => wait(raft.saved(), tell("waiting for the current state"))?.and_then(|saved| {
+            let sent = answer(Answer::Working(saved.note.unwrap_or_default()))
+                .and_then(|()| saved.backup.parts().try_for_each(|part| answer(Answer::Part(part?))));
             sent.map(|()| Answer::Part(vec![])).map_err(backup::unwritten)
         }),
     };

@@ -4,11 +4,12 @@ use std::path::{Path, PathBuf};
 
 use raftarium_core::sessions::Envelope;
 use raftarium_core::{
-    ClusterId, DurableState, Entry, EntryId, HardState, LogIndex, Membership, NodeId, Payload, Recovered, Term,
+    ClusterId, DurableState, Entry, EntryId, HardState, LogIndex, Membership, NodeId, Payload, Recovered,
 };
 use raftarium_secure::PublicKey;
 
 use super::requests::Access;
+use super::restore::{self, Restored};
 use crate::address::Address;
 use crate::error::Result;
 use crate::machine::StateMachine;
@@ -16,11 +17,10 @@ use crate::net::keys::{CLIENT, Identity};
 use crate::peer::{Peer, Servers};
 use crate::server::roster::Roster;
 use crate::state::control::Control;
-use crate::state::{State, stored};
 use crate::status::Status;
 use crate::storage::background::Background;
 use crate::storage::progress::Record;
-use crate::storage::{self, FAILED, LETTERS, SERVERS, SKIP_REQUEST, Storage, skips, snapshot_file};
+use crate::storage::{self, FAILED, LETTERS, SERVERS, SKIP_REQUEST, SKIPPED, Storage, skips, snapshot_file};
 use crate::sys::files;
 use crate::sys::{self, system};
 
@@ -109,20 +109,21 @@ pub fn join(folder: impl AsRef<Path>, servers: &str) -> Result<()> {
 /// As for [`create`], and if the backup is damaged or belongs to another service.
 pub fn restore<M: StateMachine>(folder: impl AsRef<Path>, servers: &str, backup: &[u8]) -> Result<()> {
     let folder = folder.as_ref();
-    let (last, state) = storage::backup::read(backup)?;
-    State::<M>::decode(state).map_err(|why| format!("it belongs to another service, or to another version: {why}"))?;
-    let state = stored::with_new_history(state)?;
-    State::<M>::decode(&state).map_err(|why| format!("a server could not start from it: {why}"))?;
+    let Restored { base, snapshot, entries, skipped } = Restored::from_backup::<M>(backup)?;
     let (id, mut servers) = prepare(folder, servers)?;
     // Servers with another backup, or with none, belong to another cluster.
     servers.cluster = Some(xxhash_rust::xxh3::xxh3_64_with_seed(backup, servers.cluster()));
-    let term = Term(1);
-    let hard_state = HardState { term, vote: None, commit: last };
-    // A backup of an empty cluster has no entry.
-    let base = EntryId::new(last.max(LogIndex(1)), term);
-    let start = DurableState { hard_state, base, applied: base.index, ..DurableState::new(members(id, &servers)?) };
-    let snapshot = snapshot_file::with_checksum(state);
-    files::replace(&storage::snapshot_path(folder, base), files::OWNER, &snapshot)?;
+
+    let commit = entries.last().map_or(base.index, |last| last.id.index);
+    let hard_state = HardState { term: restore::TERM, vote: None, commit };
+    let start = DurableState { hard_state, base, entries, applied: base.index, membership: members(id, &servers)? };
+
+    if let Some(state) = snapshot {
+        files::replace(&storage::snapshot_path(folder, base), files::OWNER, &snapshot_file::with_checksum(state))?;
+    }
+    if !skipped.is_empty() {
+        files::replace(&folder.join(SKIPPED), files::ALL, skips::file(&skipped).as_bytes())?;
+    }
     begin(folder, id, &servers, &start)
 }
 

@@ -1,22 +1,22 @@
-//! The one meaning of "equal": two values are equal if `serde` writes the same structure for them.
+//! The hash by which servers compare their states, and by which the simulated world compares values.
 //!
-//! The read-back of each encoded value, the comparisons between servers and the simulated world all use this digest. It needs no
-//! copy of the value. The order of elements counts in declared lists, such as a field of the type `Vec`. It doesn't count in maps
-//! and other sequences, because hash maps and hash sets have another order in each process.
+//! It covers the values and the names of their fields and variants. It doesn't cover the order of fields and variants or the width
+//! of integers, so programs that differ only in these agree. The order of elements counts in declared lists, such as a field of
+//! the type `Vec`. It doesn't count in maps and other sequences, because hash maps and hash sets have another order in each process.
 //!
 //! Another order alone is no proof of a fault, because a correct type can collect a hash map into a list. So `compare` and the
-//! simulated world report it, but it refuses no value, and halts no server.
+//! simulated world report it, but it halts no server.
+//!
+//! Commands wait while a state is hashed, so the hash needs one pass and no copy of the value.
 
 use std::any::type_name;
-use std::cell::Cell;
 use std::collections::{LinkedList, VecDeque};
 use std::fmt::{Debug, Display};
+use std::sync::LazyLock;
 
 use serde::de::value::Error;
 use serde::ser::{self, Serialize, Serializer};
 use xxhash_rust::xxh3::xxh3_64;
-
-use super::outline::Outline;
 
 type Done = Result<(), Error>;
 
@@ -26,10 +26,6 @@ pub(crate) struct Digest {
     pub(crate) content: u64,
     /// The sum of a hash of the order in each list.
     order: u64,
-    /// The sum of the hashed names of types. Servers don't exchange it, because another program can rename a type.
-    types: u64,
-    /// The sum of the hashed names of variants and of omitted fields. `postcard` stores neither.
-    pub(crate) variants: u64,
     /// The number of values, as a measure of the work. A text counts once for every 64 bytes.
     pub(crate) values: u64,
 }
@@ -37,7 +33,7 @@ pub(crate) struct Digest {
 impl Digest {
     /// Fails if the value refuses to be written.
     pub(crate) fn of(value: &impl Serialize) -> Result<Self, String> {
-        Self::outlined(value, None)
+        Self::observed(value, &mut ())
     }
 
     /// Returns the hash of the content and its order.
@@ -45,56 +41,43 @@ impl Digest {
         self.content ^ self.order
     }
 
-    /// Whether a value has kept its content. No encoding changes the order of a list.
-    pub(crate) fn is_kept_in(self, read: Self) -> bool {
-        self == Self { order: self.order, ..read }
-    }
-
-    /// Returns the digest of two values.
-    pub(crate) const fn and(self, second: Self) -> Self {
-        Self {
-            content: self.content.rotate_left(1) ^ second.content,
-            order: self.order.wrapping_add(second.order),
-            types: self.types.wrapping_add(second.types),
-            variants: self.variants.wrapping_add(second.variants),
-            values: self.values + second.values,
-        }
-    }
-
-    /// Also writes each field into `outline`.
-    pub(super) fn outlined(value: &impl Serialize, outline: Option<&mut Outline>) -> Result<Self, String> {
-        let mut walk = Walk { outline, ..Walk::default() };
+    pub(super) fn observed(value: &impl Serialize, observer: &mut impl Observer) -> Result<Self, String> {
+        let mut walk = Walk { digest: Self::default(), declared: "", observer };
         walk.visit(value).map_err(|error| error.to_string())?;
-
-        // Some types have a compact form and a readable one, and either can omit a part, such as the scope of an IPv6 address.
-        if walk.has_two_forms.get() {
-            let compact = walk.digest;
-            walk.is_readable = true;
-            walk.outline.iter_mut().for_each(|outline| outline.clear());
-            let readable = walk.visit(value).map(|()| Self { variants: compact.variants, ..walk.digest });
-            return Ok(readable.unwrap_or(compact));
-        }
         Ok(walk.digest)
     }
 }
 
-/// Adds a name to a sum of names.
-pub(crate) fn add_name(sum: &mut u64, name: &str) {
-    *sum = sum.wrapping_add(xxh3_64(name.as_bytes()));
+/// Sees each value with the path to it. `()` sees nothing, and costs nothing.
+pub(super) trait Observer {
+    /// Whether types such as addresses show their readable form. It takes longer, and can have more details.
+    const IS_READABLE: bool = false;
+
+    /// Extends the path.
+    fn enter(&mut self, _step: impl Display) {}
+    /// Extends the path by the values since the last `enter`, which are the key of a map.
+    fn enter_key(&mut self) {}
+    fn leave(&mut self) {}
+    fn add(&mut self, _value: impl Debug) {}
 }
 
+impl Observer for () {}
+
 /// The folded multiplication of wyhash.
-fn fold(bits: u64) -> u64 {
+#[inline]
+pub(super) fn fold(bits: u64) -> u64 {
     let product = u128::from(bits) * 0xe703_7ed1_a0b4_28db;
     product as u64 ^ (product >> 64) as u64
 }
 
 /// Whether the type with this name keeps its elements in order. Names can differ between compilers, so none is written here.
 fn is_list(name: &str) -> bool {
-    let outer = |name: &'static str| name.split_inclusive('<').next().unwrap_or(name);
-    let lists = [type_name::<Vec<()>>(), type_name::<VecDeque<()>>(), type_name::<LinkedList<()>>()];
+    static LISTS: LazyLock<[&str; 3]> = LazyLock::new(|| {
+        let lists = [type_name::<Vec<()>>(), type_name::<VecDeque<()>>(), type_name::<LinkedList<()>>()];
+        lists.map(|name| name.split_inclusive('<').next().unwrap_or(name))
+    });
     let name = name.trim_start_matches('&');
-    lists.iter().any(|list| name.starts_with(outer(list))) || name == type_name::<serde_json::Value>()
+    LISTS.iter().any(|list| name.starts_with(list)) || name == type_name::<serde_json::Value>()
 }
 
 /// The kinds of values. Equal bits of two kinds have different hashes.
@@ -102,258 +85,250 @@ fn is_list(name: &str) -> bool {
 enum Kind {
     Unit,
     Flag,
-    Signed,
-    Unsigned,
+    Integer,
+    Negative,
     Float,
     Text,
     Bytes,
     Optional,
-    Variant,
-    Omitted,
+    Name,
     End,
 }
 
-#[derive(Default)]
-struct Walk<'a> {
+struct Walk<'a, O> {
     digest: Digest,
     /// The name of the type of the current field or element.
     declared: &'static str,
-    is_readable: bool,
-    has_two_forms: Cell<bool>,
-    outline: Option<&'a mut Outline>,
+    observer: &'a mut O,
 }
 
-impl<'a> Walk<'a> {
+impl<'a, O: Observer> Walk<'a, O> {
+    #[inline]
     fn visit<T: Serialize + ?Sized>(&mut self, value: &T) -> Done {
         self.declared = type_name::<T>();
         value.serialize(self)
     }
 
-    /// Visits a part of a value. `step` leads to it.
-    fn visit_part<T: Serialize + ?Sized>(&mut self, step: &dyn Display, part: &T) -> Done {
-        let Some(before) = self.outline.as_mut().map(|outline| outline.enter(step)) else { return self.visit(part) };
-        self.visit(part)?;
-        self.outline.iter_mut().for_each(|outline| outline.leave(before));
-        Ok(())
-    }
-
+    #[inline]
     fn mix(&mut self, kind: Kind, bits: u64) {
         let tagged = self.digest.content.wrapping_add((kind as u64 + 1).wrapping_mul(0xa076_1d64_78bd_642f));
         self.digest.content = fold(tagged ^ bits);
     }
 
-    fn leaf(&mut self, kind: Kind, bits: u64, shown: &dyn Debug) -> Done {
+    #[inline]
+    fn leaf(&mut self, kind: Kind, bits: u64, shown: impl Debug) -> Done {
         self.mix(kind, bits);
         self.digest.values += 1;
-        self.outline.iter_mut().for_each(|outline| outline.add(shown));
+        self.observer.add(shown);
         Ok(())
     }
 
-    fn variant(&mut self, index: u32, name: &str) -> &mut Self {
-        self.mix(Kind::Variant, index.into());
-        add_name(&mut self.digest.variants, name);
-        self.outline.iter_mut().for_each(|outline| outline.add(&format_args!("{name}")));
+    #[inline]
+    fn integer(&mut self, kind: Kind, size: u128, shown: impl Debug) -> Done {
+        if size > u64::MAX.into() {
+            self.mix(kind, (size >> 64) as u64);
+        }
+        self.leaf(kind, size as u64, shown)
+    }
+
+    #[inline]
+    fn variant(&mut self, name: &str) -> &mut Self {
+        self.mix(Kind::Name, xxh3_64(name.as_bytes()));
+        self.observer.add(format_args!("{name}"));
         self
     }
 
-    fn named(&mut self, name: &str) -> &mut Self {
-        add_name(&mut self.digest.types, name);
-        self
-    }
-
-    fn parts(&mut self, shape: Shape) -> Result<Parts<'_, 'a>, Error> {
+    #[inline]
+    fn parts(&mut self, shape: Shape) -> Result<Parts<'_, 'a, O>, Error> {
         let before = self.digest.content;
-        Ok(Parts { walk: self, shape, count: 0, before, sum: 0, order: 0, key: String::new() })
+        Ok(Parts { walk: self, shape, count: 0, before, sum: 0, order: 0 })
     }
 }
 
 macro_rules! integers {
-    ($kind:ident: $($method:ident($number:ty)),*) => {
-        $(fn $method(self, number: $number) -> Done {
-            // The width counts, because an untagged enum can read a number as another variant.
-            self.mix(Kind::$kind, <$number>::BITS.into());
-            if <$number>::BITS > 64 {
-                self.mix(Kind::$kind, (number as u128 >> 64) as u64);
-            }
-            self.leaf(Kind::$kind, number as u64, &number)
+    ($($unsigned:ident($natural:ty), $signed:ident($whole:ty);)*) => {
+        $(#[inline]
+        fn $unsigned(self, number: $natural) -> Done {
+            self.integer(Kind::Integer, number.into(), number)
+        }
+
+        #[inline]
+        fn $signed(self, number: $whole) -> Done {
+            self.integer(if number < 0 { Kind::Negative } else { Kind::Integer }, number.unsigned_abs().into(), number)
         })*
     };
 }
 
-impl<'w, 'a> Serializer for &'w mut Walk<'a> {
+impl<'w, 'a, O: Observer> Serializer for &'w mut Walk<'a, O> {
     type Ok = ();
     type Error = Error;
-    type SerializeSeq = Parts<'w, 'a>;
-    type SerializeMap = Parts<'w, 'a>;
-    type SerializeTuple = Parts<'w, 'a>;
-    type SerializeTupleStruct = Parts<'w, 'a>;
-    type SerializeTupleVariant = Parts<'w, 'a>;
-    type SerializeStruct = Parts<'w, 'a>;
-    type SerializeStructVariant = Parts<'w, 'a>;
+    type SerializeSeq = Parts<'w, 'a, O>;
+    type SerializeMap = Parts<'w, 'a, O>;
+    type SerializeTuple = Parts<'w, 'a, O>;
+    type SerializeTupleStruct = Parts<'w, 'a, O>;
+    type SerializeTupleVariant = Parts<'w, 'a, O>;
+    type SerializeStruct = Parts<'w, 'a, O>;
+    type SerializeStructVariant = Parts<'w, 'a, O>;
 
-    integers!(Signed: serialize_i8(i8), serialize_i16(i16), serialize_i32(i32), serialize_i64(i64), serialize_i128(i128));
-    integers!(Unsigned: serialize_u8(u8), serialize_u16(u16), serialize_u32(u32), serialize_u64(u64), serialize_u128(u128));
+    integers! {
+        serialize_u8(u8), serialize_i8(i8);
+        serialize_u16(u16), serialize_i16(i16);
+        serialize_u32(u32), serialize_i32(i32);
+        serialize_u64(u64), serialize_i64(i64);
+        serialize_u128(u128), serialize_i128(i128);
+    }
 
     fn is_human_readable(&self) -> bool {
-        self.has_two_forms.set(true);
-        self.is_readable
+        O::IS_READABLE
     }
 
     fn serialize_f32(self, number: f32) -> Done {
-        self.mix(Kind::Float, 32);
         self.serialize_f64(number.into())
     }
 
     fn serialize_f64(self, number: f64) -> Done {
         // Processors differ in the bits of a NaN.
-        self.leaf(Kind::Float, if number.is_nan() { u64::MAX } else { number.to_bits() }, &number)
+        self.leaf(Kind::Float, if number.is_nan() { u64::MAX } else { number.to_bits() }, number)
     }
 
     fn serialize_bool(self, flag: bool) -> Done {
-        self.leaf(Kind::Flag, flag.into(), &flag)
+        self.leaf(Kind::Flag, flag.into(), flag)
     }
 
     fn serialize_char(self, letter: char) -> Done {
-        self.leaf(Kind::Text, letter.into(), &letter)
+        self.serialize_str(letter.encode_utf8(&mut [0; 4]))
     }
 
     fn serialize_str(self, text: &str) -> Done {
         self.digest.values += text.len() as u64 / 64;
-        self.leaf(Kind::Text, xxh3_64(text.as_bytes()), &text)
+        self.leaf(Kind::Text, xxh3_64(text.as_bytes()), text)
     }
 
     fn serialize_bytes(self, bytes: &[u8]) -> Done {
         self.digest.values += bytes.len() as u64 / 64;
-        self.leaf(Kind::Bytes, xxh3_64(bytes), &bytes)
+        self.leaf(Kind::Bytes, xxh3_64(bytes), bytes)
     }
 
     fn serialize_none(self) -> Done {
-        self.leaf(Kind::Optional, 0, &None::<()>)
+        self.leaf(Kind::Optional, 0, None::<()>)
     }
 
     fn serialize_some<T: Serialize + ?Sized>(self, value: &T) -> Done {
-        self.leaf(Kind::Optional, 1, &format_args!("Some"))?;
+        self.leaf(Kind::Optional, 1, format_args!("Some"))?;
         self.visit(value)
     }
 
     fn serialize_unit(self) -> Done {
-        self.leaf(Kind::Unit, 0, &())
+        self.leaf(Kind::Unit, 0, ())
     }
 
-    fn serialize_unit_struct(self, name: &'static str) -> Done {
-        self.named(name).serialize_unit()
+    fn serialize_unit_struct(self, _: &'static str) -> Done {
+        self.serialize_unit()
     }
 
-    fn serialize_unit_variant(self, _: &'static str, index: u32, variant: &'static str) -> Done {
-        self.variant(index, variant).digest.values += 1;
+    fn serialize_unit_variant(self, _: &'static str, _: u32, variant: &'static str) -> Done {
+        self.variant(variant).digest.values += 1;
         Ok(())
     }
 
-    fn serialize_newtype_struct<T: Serialize + ?Sized>(self, name: &'static str, value: &T) -> Done {
-        self.named(name).visit(value)
+    fn serialize_newtype_struct<T: Serialize + ?Sized>(self, _: &'static str, value: &T) -> Done {
+        self.visit(value)
     }
 
     fn serialize_newtype_variant<T: Serialize + ?Sized>(
         self,
         _: &'static str,
-        index: u32,
+        _: u32,
         variant: &'static str,
         value: &T,
     ) -> Done {
-        self.variant(index, variant).visit(value)
+        self.variant(variant).visit(value)
     }
 
-    fn serialize_seq(self, _: Option<usize>) -> Result<Parts<'w, 'a>, Error> {
+    fn serialize_seq(self, _: Option<usize>) -> Result<Self::SerializeSeq, Error> {
         let shape = if is_list(self.declared) { Shape::List } else { Shape::Set };
         self.parts(shape)
     }
 
-    fn serialize_map(self, _: Option<usize>) -> Result<Parts<'w, 'a>, Error> {
+    fn serialize_map(self, _: Option<usize>) -> Result<Self::SerializeMap, Error> {
         self.parts(Shape::Set)
     }
 
-    fn serialize_tuple(self, _: usize) -> Result<Parts<'w, 'a>, Error> {
-        self.parts(Shape::Fields)
+    fn serialize_tuple(self, _: usize) -> Result<Self::SerializeTuple, Error> {
+        self.parts(Shape::Tuple)
     }
 
-    fn serialize_tuple_struct(self, name: &'static str, _: usize) -> Result<Parts<'w, 'a>, Error> {
-        self.named(name).parts(Shape::Fields)
+    fn serialize_tuple_struct(self, _: &'static str, _: usize) -> Result<Self::SerializeTuple, Error> {
+        self.parts(Shape::Tuple)
     }
 
     fn serialize_tuple_variant(
         self,
         _: &'static str,
-        index: u32,
+        _: u32,
         variant: &'static str,
         _: usize,
-    ) -> Result<Parts<'w, 'a>, Error> {
-        self.variant(index, variant).parts(Shape::Fields)
+    ) -> Result<Self::SerializeTuple, Error> {
+        self.variant(variant).parts(Shape::Tuple)
     }
 
-    fn serialize_struct(self, name: &'static str, _: usize) -> Result<Parts<'w, 'a>, Error> {
-        self.named(name).parts(Shape::Fields)
+    fn serialize_struct(self, _: &'static str, _: usize) -> Result<Self::SerializeStruct, Error> {
+        self.parts(Shape::Set)
     }
 
     fn serialize_struct_variant(
         self,
         _: &'static str,
-        index: u32,
+        _: u32,
         variant: &'static str,
         _: usize,
-    ) -> Result<Parts<'w, 'a>, Error> {
-        self.variant(index, variant).parts(Shape::Fields)
+    ) -> Result<Self::SerializeStruct, Error> {
+        self.variant(variant).parts(Shape::Set)
     }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Shape {
-    /// A struct or a tuple.
-    Fields,
+    Tuple,
     List,
-    /// A map, or a sequence that may be a hash set.
+    /// A struct, a map, or a sequence that may be a hash set.
     Set,
 }
 
 /// The fields or elements of a value.
-struct Parts<'w, 'a> {
-    walk: &'w mut Walk<'a>,
+struct Parts<'w, 'a, O> {
+    walk: &'w mut Walk<'a, O>,
     shape: Shape,
     count: u64,
-    /// The hash before the first part. Each element of a list or a set begins with it, and their hashes are added up.
+    /// The hash before the first part. Each part of a list or a set begins with it, and their hashes are added up.
     before: u64,
     sum: u64,
     /// The hash of the order of the elements.
     order: u64,
-    /// The last key of a map, for the outline.
-    key: String,
 }
 
-impl Parts<'_, '_> {
-    fn part<T: Serialize + ?Sized>(&mut self, step: &dyn Display, part: &T) -> Done {
+impl<O: Observer> Parts<'_, '_, O> {
+    /// Visits a part that the observer has entered.
+    #[inline]
+    fn part<T: Serialize + ?Sized>(&mut self, part: &T) -> Done {
         let order_before = self.walk.digest.order;
-        self.walk.visit_part(step, part)?;
+        self.walk.visit(part)?;
+        self.walk.observer.leave();
         self.count += 1;
 
-        if self.shape != Shape::Fields {
+        if self.shape != Shape::Tuple {
             let element = std::mem::replace(&mut self.walk.digest.content, self.before);
             self.sum = self.sum.wrapping_add(element);
-            self.order = fold(self.order ^ element ^ self.walk.digest.order.wrapping_sub(order_before));
+            if self.shape == Shape::List {
+                self.order = fold(self.order ^ element ^ self.walk.digest.order.wrapping_sub(order_before));
+            }
         }
         Ok(())
     }
 
-    fn element<T: Serialize + ?Sized>(&mut self, element: &T) -> Done {
-        let place = self.count;
-        match self.shape {
-            Shape::Fields | Shape::List => self.part(&format_args!("[{place}]"), element),
-            Shape::Set => self.part(&"[…]", element),
-        }
-    }
-
+    #[inline]
     fn finish(self) -> Done {
-        if self.shape == Shape::List {
-            self.walk.digest.order = self.walk.digest.order.wrapping_add(self.order);
-        }
+        self.walk.digest.order = self.walk.digest.order.wrapping_add(self.order);
         self.walk.mix(Kind::End, self.sum);
         self.walk.mix(Kind::End, self.count);
         Ok(())
@@ -362,14 +337,20 @@ impl Parts<'_, '_> {
 
 macro_rules! elements {
     ($($name:ident::$method:ident),*) => {
-        $(impl ser::$name for Parts<'_, '_> {
+        $(impl<O: Observer> ser::$name for Parts<'_, '_, O> {
             type Ok = ();
             type Error = Error;
 
+            #[inline]
             fn $method<T: Serialize + ?Sized>(&mut self, element: &T) -> Done {
-                self.element(element)
+                match self.shape {
+                    Shape::Tuple | Shape::List => self.walk.observer.enter(format_args!("[{}]", self.count)),
+                    Shape::Set => self.walk.observer.enter("[…]"),
+                }
+                self.part(element)
             }
 
+            #[inline]
             fn end(self) -> Done {
                 self.finish()
             }
@@ -386,20 +367,18 @@ elements!(
 
 macro_rules! fields {
     ($($name:ident),*) => {
-        $(impl ser::$name for Parts<'_, '_> {
+        $(impl<O: Observer> ser::$name for Parts<'_, '_, O> {
             type Ok = ();
             type Error = Error;
 
+            #[inline]
             fn serialize_field<T: Serialize + ?Sized>(&mut self, name: &'static str, field: &T) -> Done {
-                self.part(&format_args!(".{name}"), field)
+                self.walk.mix(Kind::Name, xxh3_64(name.as_bytes()));
+                self.walk.observer.enter(format_args!(".{name}"));
+                self.part(field)
             }
 
-            fn skip_field(&mut self, name: &'static str) -> Done {
-                self.walk.mix(Kind::Omitted, 0);
-                add_name(&mut self.walk.digest.variants, name);
-                Ok(())
-            }
-
+            #[inline]
             fn end(self) -> Done {
                 self.finish()
             }
@@ -409,24 +388,24 @@ macro_rules! fields {
 
 fields!(SerializeStruct, SerializeStructVariant);
 
-impl ser::SerializeMap for Parts<'_, '_> {
+impl<O: Observer> ser::SerializeMap for Parts<'_, '_, O> {
     type Ok = ();
     type Error = Error;
 
+    #[inline]
     fn serialize_key<T: Serialize + ?Sized>(&mut self, key: &T) -> Done {
-        let start = self.walk.outline.as_ref().map_or(0, |outline| outline.len());
+        self.walk.observer.enter("");
         self.walk.visit(key)?;
-        if let Some(outline) = &mut self.walk.outline {
-            self.key = outline.take_key(start);
-        }
+        self.walk.observer.enter_key();
         Ok(())
     }
 
+    #[inline]
     fn serialize_value<T: Serialize + ?Sized>(&mut self, value: &T) -> Done {
-        let step = std::mem::take(&mut self.key);
-        self.part(&step, value)
+        self.part(value)
     }
 
+    #[inline]
     fn end(self) -> Done {
         self.finish()
     }
@@ -476,6 +455,25 @@ mod tests {
         assert_ne!(Digest::of(&Some(())), Digest::of(&None::<()>));
         assert_ne!(Digest::of(&(true, 1_u8)), Digest::of(&(1_u8, true)));
         assert_ne!(Digest::of(&1_u128), Digest::of(&(1_u128 << 64 | 1)));
+    }
+
+    #[test]
+    fn the_order_of_fields_and_variants_and_the_width_of_numbers_do_not_count() {
+        #[derive(serde::Serialize)]
+        enum Before {
+            Paid { sum: u32, tip: u8 },
+        }
+        #[derive(serde::Serialize)]
+        enum After {
+            Open,
+            Paid { tip: i128, sum: i64 },
+        }
+
+        let before = Digest::of(&Before::Paid { sum: 100, tip: 5 });
+        assert_eq!(before, Digest::of(&After::Paid { tip: 5, sum: 100 }));
+        for other in [After::Open, After::Paid { tip: 100, sum: 5 }, After::Paid { tip: -5, sum: 100 }] {
+            assert_ne!(before, Digest::of(&other));
+        }
     }
 
     #[test]

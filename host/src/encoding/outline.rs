@@ -1,11 +1,11 @@
 //! Names the first field in which two values differ. The [digest](super::digest) decides whether they do.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{Debug, Display, Write};
 
 use serde::Serialize;
 
-use super::digest::Digest;
+use super::digest::{Digest, Observer};
 
 /// The most characters of a value in a message.
 const SHOWN_MAX: usize = 120;
@@ -15,10 +15,20 @@ const SHOWN_MAX: usize = 120;
 pub(crate) struct Outline {
     /// `None` if the value refuses to be written. It then equals no other value.
     hash: Option<u64>,
+    /// The name of the value's type.
+    type_name: &'static str,
     /// Each line has a path, a tab and a value. A path has several lines for variants and options, and in sets.
     lines: String,
     /// The path of the current field.
     path: String,
+    steps: Vec<Step>,
+}
+
+/// The lengths of the path and of the lines before a step of the path.
+#[derive(Clone, Copy, Debug)]
+struct Step {
+    path: usize,
+    lines: usize,
 }
 
 impl PartialEq for Outline {
@@ -29,13 +39,32 @@ impl PartialEq for Outline {
 
 impl Outline {
     /// If the value refuses to be written, the outline has the reason.
-    pub(crate) fn of(value: &impl Serialize) -> Self {
-        let mut outline = Self::default();
-        match Digest::outlined(value, Some(&mut outline)) {
+    pub(crate) fn of<T: Serialize>(value: &T) -> Self {
+        let mut outline = Self { type_name: std::any::type_name::<T>(), ..Self::default() };
+        match Digest::observed(value, &mut outline) {
             Ok(digest) => outline.hash = Some(digest.hash()),
-            Err(why) => outline.add(&why),
+            Err(why) => outline.add(why),
         }
         outline
+    }
+
+    /// Whether two versions of a program give the same answer. If their types differ, only the fields that both have count.
+    pub(crate) fn agrees_with(&self, other: &Self) -> bool {
+        if self.type_name == other.type_name || self.hash.is_none() || other.hash.is_none() {
+            return self == other;
+        }
+        self.without_own_fields(other) == other.without_own_fields(self)
+    }
+
+    /// Returns the values at each path, without options and without the fields that `other` lacks.
+    fn without_own_fields(&self, other: &Self) -> BTreeMap<&str, Vec<&str>> {
+        let others = BTreeSet::from_iter(other.pairs().flat_map(|(path, _)| fields_on(path)));
+        let mut fields = self.fields();
+        fields.retain(|path, values| {
+            values.retain(|value| *value != "Some");
+            !values.is_empty() && fields_on(path).all(|field| others.contains(field))
+        });
+        fields
     }
 
     /// Describes the first difference, such as "`.orders[0]` is `Open` instead of `Paid`".
@@ -68,35 +97,35 @@ impl Outline {
         fields.iter_mut().filter(|(path, _)| path.contains("[…]")).for_each(|(_, values)| values.sort_unstable());
         fields
     }
+}
 
-    /// Extends the path. Returns the argument for [`leave`](Self::leave).
-    pub(super) fn enter(&mut self, step: &dyn Display) -> usize {
-        let before = self.path.len();
+impl Observer for Outline {
+    const IS_READABLE: bool = true;
+
+    fn enter(&mut self, step: impl Display) {
+        self.steps.push(Step { path: self.path.len(), lines: self.lines.len() });
         _ = write!(self.path, "{step}");
-        before
     }
 
-    pub(super) fn leave(&mut self, before: usize) {
-        self.path.truncate(before);
+    fn enter_key(&mut self) {
+        let start = self.steps.last().map_or(0, |step| step.lines);
+        let key = Self { lines: self.lines.split_off(start), ..Self::default() };
+        _ = write!(self.path, "[{}]", Vec::from_iter(key.pairs().map(|(_, value)| value)).join(" "));
     }
 
-    pub(super) fn add(&mut self, value: &dyn Debug) {
+    fn leave(&mut self) {
+        self.path.truncate(self.steps.pop().map_or(0, |step| step.path));
+    }
+
+    fn add(&mut self, value: impl Debug) {
         _ = writeln!(self.lines, "{}\t{value:?}", self.path);
     }
+}
 
-    pub(super) fn clear(&mut self) {
-        self.lines.clear();
-    }
-
-    pub(super) const fn len(&self) -> usize {
-        self.lines.len()
-    }
-
-    /// Removes the lines from `start` on, which describe the key of a map. Returns the step to its value.
-    pub(super) fn take_key(&mut self, start: usize) -> String {
-        let key = Self { lines: self.lines.split_off(start), ..Self::default() };
-        format!("[{}]", Vec::from_iter(key.pairs().map(|(_, value)| value)).join(" "))
-    }
+/// Returns the paths of all fields on the way to a value: `.user` and `.user.tags` for `.user.tags[0]`.
+fn fields_on(path: &str) -> impl Iterator<Item = &str> {
+    let ends = path.match_indices(['.', '[']).map(|(end, _)| end).chain([path.len()]);
+    ends.map(|end| &path[..end]).filter(|start| !start.is_empty() && !start.ends_with(']'))
 }
 
 fn quoted(text: &str) -> String {
@@ -106,8 +135,6 @@ fn quoted(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeSet;
-
     use serde_json::json;
 
     use super::*;
@@ -126,6 +153,24 @@ mod tests {
 
         assert_ne!(Outline::of(&Secret::Hidden), Outline::of(&Secret::Hidden));
         assert!(difference(Secret::Hidden, Secret::Hidden).contains("refuses to be serialized"));
+    }
+
+    #[test]
+    fn answers_of_two_versions_agree_in_their_common_fields() {
+        #[derive(Serialize)]
+        struct Before {
+            ids: Vec<u8>,
+        }
+        #[derive(Serialize)]
+        struct After {
+            phone: Option<u8>,
+            ids: Option<Vec<i64>>,
+        }
+
+        let before = Outline::of(&Before { ids: vec![1, 2] });
+        let agrees = |ids| Outline::of(&After { phone: None, ids }).agrees_with(&before);
+        assert!(agrees(Some(vec![1, 2])));
+        assert!(!agrees(Some(vec![1, 3])) && !agrees(Some(vec![1])) && !agrees(None));
     }
 
     #[test]

@@ -50,6 +50,8 @@ pub(crate) enum Load {
     Skips(Vec<(LogIndex, Fate)>),
     /// The hashes of release 0.1.2. They have another meaning of "equal", so they are ignored.
     Hashes(Vec<(LogIndex, u64)>),
+    /// The hashes of release 0.1.3, which are ignored for the same reason.
+    EarlierDigests(Digests),
     Digests(Digests),
 }
 
@@ -79,7 +81,7 @@ pub(crate) struct About {
     /// Whether the autopilot may give it a vote.
     pub(crate) is_spare: bool,
     /// False for release 0.1.2, which also lacks all further fields.
-    pub(crate) is_current_release: bool,
+    pub(crate) is_at_least_0_1_3: bool,
     /// Whether others may rebuild their state from it.
     pub(crate) is_healthy: bool,
     /// The last entry that the running program has applied.
@@ -92,11 +94,13 @@ pub(crate) struct About {
     pub(crate) skip_request: LogIndex,
     /// Whether it applies nothing before it gets a snapshot.
     pub(crate) needs_snapshot: bool,
+    /// Whether its release knows the named encoding.
+    pub(crate) is_at_least_0_1_4: bool,
 }
 
-/// Reads a receipt. That of an earlier program lacks up to eight fields.
+/// Reads a receipt. That of an earlier program lacks up to nine fields.
 fn receipt(frame: &[u8]) -> io::Result<(u64, About)> {
-    decode(&[frame, &[0; 8]].concat())
+    decode(&[frame, &[0; 9]].concat())
 }
 
 /// The sender's end.
@@ -133,7 +137,7 @@ impl Link {
             connection,
             is_old: about.is_none(),
             was_old: false,
-            knows_digests: about.is_some_and(|about| about.is_current_release),
+            knows_digests: about.is_some_and(|about| about.is_at_least_0_1_4),
             sent: 0,
             received: 0,
             opened: now,
@@ -157,7 +161,7 @@ impl Link {
             let frame = match load {
                 Load::Message(message) => encode(message),
                 Load::Parcels(parcels) => encode(parcels),
-                Load::Sealed(_) | Load::Skips(_) | Load::Hashes(_) | Load::Digests(_) => return Ok(()),
+                _ => return Ok(()),
             };
             // The other side can't read a longer frame.
             return frame.map_or(Ok(()), |frame| self.connection.send(&frame));

@@ -1,6 +1,7 @@
 //! Requests between servers. The leader answers most of them.
 //!
-//! Servers of different versions work together, so new variants come last.
+//! Servers of different versions work together, so new variants come last. Replies travel in the named encoding, so
+//! their variants also keep their names.
 
 use bytes::Bytes;
 use raftarium_core::{LogIndex, NodeId};
@@ -22,13 +23,15 @@ pub(crate) enum Request {
     AddLearner(NodeId, Peer),
     /// Take the next step until `to` leads, or else any server but `from`. The reply names the leader as its only voter.
     HandOver { from: Option<NodeId>, to: Option<NodeId> },
+    /// Reply with a refusal if your program can't read this command.
+    Vet(Bytes),
 }
 
 impl Request {
     /// Returns the approximate number of its bytes.
     pub(crate) const fn len(&self) -> usize {
         match self {
-            Self::Propose(bytes) => bytes.len(),
+            Self::Propose(bytes) | Self::Vet(bytes) => bytes.len(),
             Self::ChangeMembers { .. } | Self::Hash | Self::AddLearner(..) | Self::HandOver { .. } => 64,
         }
     }
@@ -64,6 +67,11 @@ pub(crate) enum Reply<A> {
     Again(String),
     /// The request has failed, and will never take effect.
     Refused(String),
+    /// The hash of release 0.1.3, which has another meaning of "equal".
+    EarlierDigest(LogIndex, u64),
     /// The last mark, and the hash of the state there.
     Digest(LogIndex, u64),
+    /// The reply can't travel to this program, for this reason. If it has the answer to a command, then the asker's own state
+    /// machine has that answer, too.
+    Unreadable(String),
 }

@@ -15,7 +15,7 @@ use super::replies::{Asker, Replies};
 use super::shared::Shared;
 use super::{Input, Inputs};
 use crate::clock::Clock;
-use crate::encoding::Encoding;
+use crate::encoding::earlier::Oldest;
 use crate::error::{Error, catch_panic};
 use crate::machine::StateMachine;
 use crate::net::request::Reply;
@@ -58,7 +58,7 @@ pub(crate) enum Job<M: StateMachine> {
     Apply(Batch),
     /// Reads that were confirmed together.
     Read(Vec<Ticket>),
-    Save(Encoding, Saver),
+    Save(Oldest, Saver),
     /// Continue from a leader's snapshot, which ends with this entry.
     Replace(LogIndex, Result<Box<State<M>>, String>),
     /// Another server has applied this entry, so it can't be skipped any more.
@@ -103,7 +103,7 @@ impl<M: StateMachine> Applier<M> {
             Job::Halt(halt) => self.halt(halt),
             Job::Hash => self.hash(Occasion::Period),
             Job::Read(tickets) => tickets.into_iter().for_each(|ticket| self.read(ticket)),
-            Job::Save(encoding, save) => self.save(encoding, save),
+            Job::Save(oldest, save) => self.save(oldest, save),
         }
         Ok(())
     }
@@ -147,11 +147,20 @@ impl<M: StateMachine> Applier<M> {
         if self.halted.is_some() || self.state.version() != M::VERSION {
             return;
         }
+        // `compare` waits for a mark, unless the mark was in the log before this server started.
+        let is_awaited = occasion == Occasion::Mark && self.last > self.last_at_start;
+        if !self.shared.hash_budget.locked().try_begin() && !is_awaited {
+            return;
+        }
 
         let (index, replaced, shared, inputs) =
             (self.last, self.replaced, Arc::clone(&self.shared), self.inputs.clone());
         let hash = move |state: &State<M>| {
-            let Ok(Ok(digest)) = catch_panic(|| state.digest()) else { return };
+            let began = Clock::start();
+            let digest = catch_panic(|| state.digest());
+            shared.hash_budget.locked().end(began.elapsed());
+
+            let Ok(Ok(digest)) = digest else { return };
             shared.values.store(digest.values, Ordering::Relaxed);
             _ = inputs.send(Input::Hashed(Hashed { index, hash: digest.content, replaced }));
             if occasion == Occasion::Mark {
@@ -180,6 +189,11 @@ impl<M: StateMachine> Applier<M> {
                     Err(end) => return self.answer_all(&mut outcomes).and(Err(end)),
                 },
             };
+
+            // The encoding of the following answers depends on it.
+            if self.state.uses_names() != self.shared.uses_names() {
+                self.shared.note(&self.state, self.last);
+            }
 
             let is_mark = matches!(step, Some(Step::Mark));
             let outcome = step.and_then(|step| self.finish(index, step));
@@ -243,6 +257,18 @@ impl<M: StateMachine> Applier<M> {
                 self.last = index;
                 return Some(Ok(Applied::Done));
             }
+            Step::Switched => {
+                self.last = index;
+                self.shared.note_switch(index);
+                return Some(Ok(Applied::Done));
+            }
+            Step::MissedSwitch(version) => {
+                format!(
+                    "this server has no snapshot since the switch to version {version} at entry {index}, and version {own} may \
+                     apply the earlier commands differently. Run `rebuild FOLDER`, or start version {version} until `status` \
+                     shows no problem of this server"
+                )
+            }
             Step::TooNew(version) => {
                 format!(
                     "entry {index} needs version {version} of the service, and this program has version {own}. Start a newer one"
@@ -301,10 +327,10 @@ impl<M: StateMachine> Applier<M> {
     }
 
     /// Encodes the state, and reads it back on another thread.
-    fn save(&self, encoding: Encoding, save: Saver) {
-        let freeze = || catch_panic(|| self.state.freeze(encoding, &self.folder)).flatten();
+    fn save(&self, oldest: Oldest, save: Saver) {
+        let freeze = || catch_panic(|| self.state.freeze(&self.folder)).flatten();
         let (last, frozen) = (self.last, self.halted.clone().map_or_else(freeze, Err));
-        self.background.run(move || save(catch_panic(|| frozen?.checked()).flatten().map(|state| (last, state))));
+        self.background.run(move || save(catch_panic(|| frozen?.checked(oldest)).flatten().map(|state| (last, state))));
     }
 
     fn report(&self, input: Input<M>) {

@@ -16,6 +16,7 @@ use super::applier::Job;
 use super::condition::{Event, Halt};
 use super::shared::Shared;
 use super::{Server, Task};
+use crate::clock::Clock;
 use crate::error::Result;
 use crate::machine::StateMachine;
 use crate::net::link::Digests;
@@ -26,6 +27,42 @@ use crate::sys::files;
 pub(super) const KEPT: usize = 4;
 /// A state with more values is hashed less often, so that hashing takes about the same share of the time.
 const VALUES: u64 = 2 << 20;
+/// After a hash, no regular one begins for this many times its duration. A server that is catching up meets one period after
+/// another, and would otherwise spend most of its time on hashes.
+const REST: u32 = 9;
+
+/// Limits the share of the time that regular hashes take.
+#[derive(Debug, Default)]
+pub(super) enum HashBudget {
+    #[default]
+    Unused,
+    /// A hash is under way, or waits for the background thread.
+    InUse,
+    Resting {
+        since: Clock,
+        rest: Duration,
+    },
+}
+
+impl HashBudget {
+    /// Returns whether a hash may begin, and reserves the budget for it.
+    pub(super) fn try_begin(&mut self) -> bool {
+        let may_begin = match self {
+            Self::Unused => true,
+            Self::InUse => false,
+            Self::Resting { since, rest } => since.elapsed() >= *rest,
+        };
+        if may_begin {
+            *self = Self::InUse;
+        }
+        may_begin
+    }
+
+    /// Notes the end of a hash that has taken this time.
+    pub(super) fn end(&mut self, duration: Duration) {
+        *self = Self::Resting { since: Clock::start(), rest: duration * REST };
+    }
+}
 
 /// A hash of this server's state.
 pub(crate) struct Hashed {
@@ -131,7 +168,7 @@ impl Audit {
 impl<M: StateMachine> Server<M> {
     pub(super) fn hash_while_idle(&mut self, now: Instant) {
         let (Some(period), applied) = (self.shared.period(), self.node.applied_index()) else { return };
-        if self.audit.idle.0 != applied {
+        if self.audit.idle.0 != applied || applied < self.node.hard_state().commit {
             self.audit.idle = (applied, now + period / 2);
         } else if now >= self.audit.idle.1 && applied > LogIndex::ZERO {
             self.audit.idle.1 = now + period;
@@ -263,6 +300,21 @@ mod tests {
 
         assert!(audit(3, true, &[(5, 1, false)]).0.own.is_copy);
         assert!(!audit(3, true, &[(5, 1, false), (5, 1, true)]).0.own.is_copy);
+    }
+
+    #[test]
+    fn hashes_take_a_tenth_of_the_time_at_most() {
+        let in_the_world = || {
+            let mut budget = HashBudget::default();
+            assert!(budget.try_begin() && !budget.try_begin(), "only one is under way");
+
+            budget.end(Duration::from_secs(1));
+            crate::sys::system().sleep(Duration::from_secs(8));
+            assert!(!budget.try_begin());
+            crate::sys::system().sleep(Duration::from_secs(1));
+            assert!(budget.try_begin());
+        };
+        crate::sys::simulated::run(0, in_the_world).expect("no panic");
     }
 
     #[test]

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use raftarium_core::sessions::{Envelope, Request as SessionRequest, Sequence, SessionError, SessionId};
-use raftarium_core::{Boot, Instant, NodeId, ReadId, ReadMode};
+use raftarium_core::{Boot, Entry, Instant, NodeId, ReadId, ReadMode};
 
 use super::applier::Job;
 use super::awaiting_apply::{Ticket, Waiting};
@@ -15,7 +15,7 @@ use super::{Input, Origin, Server};
 use crate::error::Error;
 use crate::machine::{At, StateMachine};
 use crate::net::request::{Parcel, Reply, Request};
-use crate::state::Applied;
+use crate::state::{Applied, control};
 use crate::sys::Locked;
 
 /// The times after which a request is sent again to the same server. The last one repeats.
@@ -131,9 +131,12 @@ pub(crate) fn applied<A>(reply: Reply<A>) -> Result<Applied<A>, Error> {
     match reply {
         Reply::Applied(applied) => applied,
         Reply::Refused(why) => Err(Error::Refused(why.into())),
-        Reply::Voters(_) | Reply::Hash(_) | Reply::Digest(..) | Reply::Again(_) => {
-            Err(Error::Unknown("the reply is invalid".into()))
-        }
+        Reply::Voters(_)
+        | Reply::Hash(_)
+        | Reply::EarlierDigest(..)
+        | Reply::Digest(..)
+        | Reply::Again(_)
+        | Reply::Unreadable(_) => Err(Error::Unknown("the reply is invalid".into())),
     }
 }
 
@@ -161,6 +164,8 @@ pub(crate) struct PendingCalls<M: StateMachine> {
     own: Own,
     /// The commands that wait for the session, or for space in it.
     queue: VecDeque<Command<M>>,
+    /// The commands whose answers must come from this server's own state machine, with the numbers of their requests.
+    answered_here: BTreeSet<(SessionId, Sequence, u64)>,
     /// The calls that wait for a version.
     early: Vec<(NewCall<M>, u32)>,
     reading: BTreeMap<ReadId, Read<M>>,
@@ -195,6 +200,7 @@ impl<M: StateMachine> PendingCalls<M> {
             outgoing: vec![],
             own: Own::new(),
             queue: VecDeque::new(),
+            answered_here: BTreeSet::new(),
             early: vec![],
             reading: BTreeMap::new(),
             confirmed: vec![],
@@ -204,6 +210,22 @@ impl<M: StateMachine> PendingCalls<M> {
             retried_at: Instant::ZERO,
             leader: None,
         }
+    }
+
+    /// Returns the number for a new request.
+    pub(super) const fn next_number(&mut self) -> u64 {
+        self.last += 1;
+        self.last
+    }
+
+    /// Returns the request that takes its answer from this entry, because the leader's answer was unreadable.
+    pub(super) fn answered_by(&mut self, entry: &Entry) -> Option<u64> {
+        if self.answered_here.is_empty() {
+            return None;
+        }
+        let (session, sequence) = numbers(control::envelope(entry)?)?;
+        let waiting = *self.answered_here.range((session, sequence, 0)..=(session, sequence, u64::MAX)).next()?;
+        self.answered_here.take(&waiting).map(|(.., id)| id)
     }
 
     /// Removes a request that has a result.
@@ -236,8 +258,7 @@ impl<M: StateMachine> Server<M> {
 
     /// Begins a request. `server` must answer it, or else the leader.
     fn begin_request(&mut self, request: Request, server: Option<NodeId>, until: Instant, on_reply: OnReply<M>) {
-        self.calls.last += 1;
-        let id = self.calls.last;
+        let id = self.calls.next_number();
         let failure = "no leader is known".into();
         self.calls.all.insert(
             id,
@@ -262,7 +283,10 @@ impl<M: StateMachine> Server<M> {
         let request = call.request.clone();
         if server != own {
             call.failure = "".into();
-            return self.calls.outgoing.push((server, Parcel::Request(id, request)));
+            return match self.for_release_of(server, request) {
+                Ok(request) => self.calls.outgoing.push((server, Parcel::Request(id, request))),
+                Err(why) => self.replied(id, Reply::Refused(why)),
+            };
         }
         call.failure = "this server has taken the request, but a majority or its state machine is not done".into();
         if let Some(reply) = self.serve(now, request, Origin::Here(id)) {
@@ -272,15 +296,42 @@ impl<M: StateMachine> Server<M> {
 
     /// Handles the reply to a request of this program.
     pub(super) fn replied(&mut self, id: u64, reply: Reply<M::Answer>) {
+        if let Some(vetted) = self.vetting.remove(&id) {
+            return self.vetted(vetted, reply);
+        }
+
         // Another leader may have taken the command that this one refuses.
         let is_repeated = |call: &PendingCall<M>| call.attempts > 1 && matches!(call.request, Request::Propose(_));
         match reply {
             Reply::Again(why) => self.retry(id, why),
+            Reply::Unreadable(why) => self.answer_here(id, why),
             Reply::Refused(why) if self.calls.all.get(&id).is_some_and(|call| is_repeated(call)) => self.retry(id, why),
             reply => {
                 let next = self.calls.take(id).and_then(|call| call.end(Ok(reply)));
                 self.go_on(next);
             }
+        }
+    }
+
+    /// Takes the answer to a command from this server's own state machine. That may have passed the entry already, so the command
+    /// enters the log a second time, and its session repeats the answer.
+    fn answer_here(&mut self, id: u64, why: String) {
+        let Some(Request::Propose(envelope)) = self.calls.all.get(&id).map(|call| &call.request) else {
+            return self.retry(id, why);
+        };
+        let Some((session, sequence)) = Envelope::decode(envelope.clone()).ok().and_then(numbers) else {
+            return self.retry(id, why);
+        };
+        if self.calls.answered_here.contains(&(session, sequence, id)) {
+            return;
+        }
+
+        // Under the old number, the leader would only repeat its reply.
+        let new = self.calls.next_number();
+        if let Some(call) = self.calls.all.remove(&id) {
+            self.calls.all.insert(new, call);
+            self.calls.answered_here.insert((session, sequence, new));
+            self.attempt(new);
         }
     }
 
@@ -468,6 +519,7 @@ impl<M: StateMachine> Server<M> {
             let next = call.end(Err(why));
             self.go_on(next);
         }
+        self.calls.answered_here.retain(|(.., id)| self.calls.all.contains_key(id));
         self.end_awaiting_apply(Some(now), &Error::Unknown("the state machine is busy".into()));
         let (PendingCalls { queue, early, reading, unread, untimed, .. }, version) =
             (&mut self.calls, self.shared.version());
@@ -532,6 +584,14 @@ impl Own {
         let next = Sequence(self.last.0 + 1);
         let first = self.unanswered.first().copied().unwrap_or(next);
         (next.0 - first.0 < WINDOW.min(answers_max)).then_some(next)
+    }
+}
+
+/// Returns the session and the number of a command.
+fn numbers(envelope: Envelope) -> Option<(SessionId, Sequence)> {
+    match envelope.request {
+        SessionRequest::Command { session, sequence, .. } => Some((session, sequence)),
+        _ => None,
     }
 }
 

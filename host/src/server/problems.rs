@@ -172,16 +172,28 @@ impl<M: StateMachine> Server<M> {
     }
 
     fn upgrade_problem(&self) -> Option<Problem> {
-        if self.shared.condition() != Condition::Upgrading {
-            return None;
-        }
+        // Only an entry gives the cluster a time, so a cluster without a time has no data to convert.
+        let has_earlier_encoding = !self.shared.uses_names() && self.shared.time() > Instant::ZERO;
 
-        let text = format!(
-            "this program has version {}, but version {} is still in force. Upgrade all voters, and repair those that are \
-             halted. Or go back to the earlier program",
-            M::VERSION,
-            self.shared.version()
-        );
+        let text = if self.shared.condition() == Condition::Upgrading {
+            format!(
+                "this program has version {}, but version {} is still in force. Upgrade all voters, and repair those that are \
+                 halted. Or go back to the earlier program",
+                M::VERSION,
+                self.shared.version()
+            )
+        } else if has_earlier_encoding {
+            "the data still has the encoding of Raftarium 0.1.3 or earlier, which doesn't protect it from changed types. Run \
+             this release on all members, and change no type before this problem has ended"
+                .into()
+        } else if self.lacks_switch_snapshot() {
+            let entry = self.shared.switched_at();
+            format!(
+                "the snapshot for the switch at entry {entry} is not written yet. Wait for it before the next upgrade"
+            )
+        } else {
+            return None;
+        };
         Some(self.own_problem(ProblemKind::Upgrade, text))
     }
 

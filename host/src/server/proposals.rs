@@ -1,31 +1,24 @@
-//! The leader's entries: the commands of clients with the time of the cluster, and the switch to a new version.
+//! The leader's entries: the commands of clients, with the time of the cluster and in the encoding that is in force.
 
 use std::time::Duration;
 
 use bytes::Bytes;
 use raftarium_core::sessions::{Envelope, Request};
-use raftarium_core::{Instant, LogIndex, NodeId, Payload, ProposeError};
+use raftarium_core::{Instant, NodeId, ProposeError};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 
 use super::{Origin, Server};
 use crate::clock::TOLERANCE;
+use crate::encoding::earlier::{self, Oldest};
 use crate::encoding::{self, Encoding};
 use crate::machine::StateMachine;
-use crate::net::link::About;
-use crate::net::request::Reply;
+use crate::net::request::{Reply, Request as ServerRequest};
 use crate::state::control::{self, Control};
 use crate::sys::Locked;
 
 /// The facts about another server count for this long. Its program may have changed since then.
 pub(super) const FRESH: Duration = Duration::from_secs(1);
-
-/// The progress of this leader's switch to a new version.
-#[derive(Default)]
-pub(super) struct Switch {
-    /// The last entry at the time when all voters had the version.
-    after: Option<LogIndex>,
-    /// The entry of the last switch.
-    entry: LogIndex,
-}
 
 impl<M: StateMachine> Server<M> {
     /// Returns the time for new entries. One wrong clock can't push it ahead, because most clocks must have reached it.
@@ -45,34 +38,30 @@ impl<M: StateMachine> Server<M> {
         envelope: Bytes,
         from: Origin,
     ) -> Option<Reply<M::Answer>> {
-        let request = match Envelope::decode(envelope) {
+        let mut request = match Envelope::decode(envelope) {
             Ok(envelope) => envelope.request,
             Err(error) => return Some(Reply::Refused(error.to_string())),
         };
-        if let (Origin::There(_), Request::Command { session, command, .. }) = (from, &request)
-            && *session != control::SESSION
-            && let Err(why) = encoding::decode::<M::Command>(command)
-        {
-            return Some(Reply::Refused(format!(
-                "the leader {} can't read this command: {why}. A new command needs a new `VERSION`, and `needs`",
-                self.node.id()
-            )));
-        }
-        if let Request::Command { command, .. } = &request
-            && Encoding::of(command) == Encoding::Exact
-            && let Some(id) = self.earlier_release()
-        {
-            return Some(Reply::Refused(format!(
-                "{id} runs an earlier release of Raftarium, which would change this command. Upgrade it first"
-            )));
-        }
         if let Some(index) = self.skips.awaited() {
             return Some(Reply::Again(format!("the leader waits until all members agree to skip entry {index}")));
         }
-
-        if std::mem::take(&mut self.may_be_new) && self.is_new_cluster() {
-            self.propose_control(Control::Version(M::VERSION));
+        if !self.node.is_leader() {
+            return Some(Reply::Again("this server does not lead".into()));
         }
+
+        self.review_switch_term();
+        if !self.appends_names() {
+            self.begin_new_cluster();
+        }
+        if let Request::Command { session, command, .. } = &mut request
+            && *session != control::SESSION
+        {
+            match self.for_log(command.clone(), from) {
+                Ok(bytes) => *command = bytes,
+                Err(reply) => return Some(reply),
+            }
+        }
+
         match self.node.propose(now, Envelope { at, request }.encode().into()) {
             Ok(id) => {
                 self.proposed.insert((id.index, id.term), from);
@@ -83,23 +72,46 @@ impl<M: StateMachine> Server<M> {
         }
     }
 
-    /// Returns a member that was last seen with release 0.1.2.
-    fn earlier_release(&self) -> Option<NodeId> {
-        let is_earlier =
-            |id: &NodeId| self.links.about(*id, Duration::MAX).is_some_and(|about| !about.is_current_release);
-        self.node.membership().all().into_iter().find(is_earlier)
+    /// Returns a command in the encoding that is in force, if this leader can read it.
+    fn for_log(&mut self, command: Bytes, from: Origin) -> Result<Bytes, Reply<M::Answer>> {
+        let (encoding, appends_names) = (Encoding::of(&command), self.appends_names());
+        if appends_names && encoding != Encoding::Named {
+            // Another version would read other values from it.
+            return Err(Reply::Again(
+                "the cluster has switched to an encoding that this server doesn't use yet".into(),
+            ));
+        }
+        if appends_names && matches!(from, Origin::Here(_)) {
+            return Ok(command);
+        }
+
+        let value: M::Command = encoding::decode(&command).map_err(|why| Reply::Refused(self.cannot_read(&why)))?;
+        if appends_names {
+            return Ok(command);
+        }
+        let oldest = self.oldest_release();
+        if oldest.encodings().contains(&encoding) {
+            Ok(command)
+        } else {
+            for_earlier(&value, oldest).map_err(Reply::Refused)
+        }
     }
 
-    /// Whether the cluster has had no command so far. Then it begins with the version of its first leader, unless a voter is known
-    /// to have an earlier one.
-    fn is_new_cluster(&self) -> bool {
-        let log = self.node.log();
-        let has_commands = || log.entries().iter().any(|entry| matches!(entry.payload, Payload::Command(_)));
-        let is_older = |id: &NodeId| self.version_of(*id).is_some_and(|version| version < M::VERSION);
-        M::VERSION > 0
-            && log.base().index.0 == 0
-            && !has_commands()
-            && !self.node.membership().voters().iter().any(is_older)
+    /// Returns a request in a form that the release of this server can read.
+    pub(super) fn for_release_of(&self, server: NodeId, request: ServerRequest) -> Result<ServerRequest, String> {
+        let knows_names = || self.links.about(server, FRESH).is_some_and(|about| about.is_at_least_0_1_4);
+        let ServerRequest::Propose(envelope) = &request else { return Ok(request) };
+        if self.shared.uses_names() || knows_names() {
+            return Ok(request);
+        }
+
+        let mut envelope = Envelope::decode(envelope.clone()).map_err(|error| error.to_string())?;
+        if let Request::Command { session, command, .. } = &mut envelope.request
+            && *session != control::SESSION
+        {
+            *command = for_earlier(&encoding::decode::<M::Command>(command)?, self.oldest_release())?;
+        }
+        Ok(ServerRequest::Propose(envelope.encode()))
     }
 
     /// Appends an entry of the library, if this server leads.
@@ -124,29 +136,9 @@ impl<M: StateMachine> Server<M> {
     pub(super) fn has_halted(&self, id: NodeId) -> bool {
         self.links.about(id, self.silence_max()).is_some_and(|about| about.is_halted)
     }
+}
 
-    /// Switches to the newest version that all voters have. There is no way back, so each of them must first have applied the
-    /// log with its new program.
-    pub(super) fn raise_version(&mut self) {
-        let (membership, version, own) = (self.node.membership(), self.shared.version(), self.node.id());
-        if !self.node.is_leader() || version >= M::VERSION || self.switch.entry > self.node.applied_index() {
-            return;
-        }
-
-        let voters = Vec::from_iter(membership.all().into_iter().filter(|id| membership.is_voter(*id)));
-        let common = voters.iter().map(|id| self.version_of(*id).unwrap_or(0)).min().unwrap_or(0).min(M::VERSION);
-        if common <= version {
-            return self.switch.after = None;
-        }
-
-        let last = self.node.log().last().index;
-        let needed = *self.switch.after.get_or_insert(last);
-        let is_fit = |about: About| !about.is_halted && (about.applied >= needed || !about.is_current_release);
-        let about = |id: NodeId| if id == own { Some(self.shared.about(false)) } else { self.links.about(id, FRESH) };
-        if voters.into_iter().all(|id| about(id).is_some_and(is_fit)) {
-            tracing::info!("all voters have version {common}, so {own} switches the cluster to it");
-            self.propose_control(Control::Version(common));
-            self.switch = Switch { after: None, entry: self.node.log().last().index };
-        }
-    }
+fn for_earlier<C: Serialize + DeserializeOwned>(command: &C, oldest: Oldest) -> Result<Bytes, String> {
+    let refusal = |why| format!("the command can't be stored yet: {why}. Upgrade that member first");
+    earlier::encode(command, oldest).map(Bytes::from).map_err(refusal)
 }

@@ -58,7 +58,7 @@ impl<M: StateMachine> Server<M> {
 
     /// Whether another server can give its state to this one. Release 0.1.2 doesn't tell of disputes.
     pub(super) fn is_source(&self, about: About) -> bool {
-        about.is_healthy || !about.is_current_release && !about.is_halted && about.version <= self.shared.version()
+        about.is_healthy || !about.is_at_least_0_1_3 && !about.is_halted && about.version <= self.shared.version()
     }
 
     fn is_outvoted(&self) -> bool {

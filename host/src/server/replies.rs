@@ -2,13 +2,16 @@
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::{Arc, Mutex};
+use std::time::Duration;
 
 use bytes::Bytes;
 use raftarium_core::NodeId;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::encoding;
+use super::shared::Shared;
+use crate::encoding::earlier::{self, Oldest};
+use crate::encoding::{self, Encoding, Readers};
 use crate::error::Error;
 use crate::net::links::Links;
 use crate::net::request::{Parcel, Reply};
@@ -22,6 +25,7 @@ pub(super) type Asker = (NodeId, u64);
 
 pub(super) struct Replies {
     links: Arc<Links>,
+    shared: Arc<Shared>,
     known: Mutex<Known>,
 }
 
@@ -35,8 +39,8 @@ struct Known {
 }
 
 impl Replies {
-    pub(super) fn new(links: Arc<Links>) -> Self {
-        Self { links, known: Mutex::default() }
+    pub(super) fn new(links: Arc<Links>, shared: Arc<Shared>) -> Self {
+        Self { links, shared, known: Mutex::default() }
     }
 
     /// Returns whether a proposal is new. A repetition gets the old reply, if there is one.
@@ -55,14 +59,39 @@ impl Replies {
     }
 
     fn pack<A: Serialize + DeserializeOwned>(&self, asker: Asker, reply: &Reply<A>) -> Parcel {
-        let lost = |why| {
-            let why = format!("the command was applied, but no encoding can carry its answer: {why}");
-            encoding::encode(&Reply::<A>::Applied(Err(Error::Unknown(why.into()))))
-        };
-        let bytes = Bytes::from(encoding::encode(reply).or_else(lost).unwrap_or_default());
+        let bytes = if self.shared.uses_names() { encode(reply) } else { self.encode_for_earlier(asker.0, reply) };
+        let bytes = Bytes::from(bytes.unwrap_or_default());
         self.known.locked().keep(asker, matches!(reply, Reply::Applied(_)).then(|| bytes.clone()));
         Parcel::Reply(asker.1, bytes)
     }
+
+    /// Encodes a reply in a cluster that still has servers of an earlier release.
+    fn encode_for_earlier<A: Serialize + DeserializeOwned>(
+        &self,
+        to: NodeId,
+        reply: &Reply<A>,
+    ) -> Result<Vec<u8>, String> {
+        let about = self.links.about(to, Duration::MAX);
+        if about.is_some_and(|about| about.is_at_least_0_1_4) {
+            return encode(reply);
+        }
+        if about.is_some_and(|about| about.is_at_least_0_1_3) {
+            return earlier::encode(reply, Oldest::WithExact).or_else(|_| {
+                let why = "the command was applied, but no encoding can carry its answer";
+                earlier::encode_as(&Reply::<A>::Applied(Err(Error::Unknown(why.into()))), Encoding::Postcard)
+            });
+        }
+
+        // The caller gets what a leader of its own release would send, even if CBOR turns `Some(None)` into `None`.
+        earlier::encode(reply, Oldest::WithoutExact).or_else(|_| earlier::encode_as(reply, Encoding::Cbor))
+    }
+}
+
+fn encode<A: Serialize + DeserializeOwned>(reply: &Reply<A>) -> Result<Vec<u8>, String> {
+    encoding::encode(reply, Readers::Current).or_else(|why| {
+        let why = format!("the command was applied, but its answer can't be stored and read back: {why}");
+        encoding::encode(&Reply::<A>::Unreadable(why), Readers::Current)
+    })
 }
 
 impl Known {

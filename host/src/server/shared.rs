@@ -1,11 +1,12 @@
 //! The data of a server that its threads share.
 
-use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU32, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use raftarium_core::{Instant, LogIndex};
 
+use super::audit::HashBudget;
 use super::condition::{Condition, Event};
 use crate::clock::SteadyClock;
 use crate::delay::Delays;
@@ -24,6 +25,9 @@ pub(crate) struct Shared {
     /// The time after which a read needs a new entry, in milliseconds.
     expiry: AtomicU64,
     version: AtomicU32,
+    uses_names: AtomicBool,
+    /// The last switch that this process has applied, or zero.
+    switched_at: AtomicU64,
     answers_max: AtomicU32,
     applied: AtomicU64,
     /// [`About`] explains these three.
@@ -40,6 +44,7 @@ pub(crate) struct Shared {
     pub(super) compare_every: Option<Duration>,
     /// The number of values in the state at its last hash.
     pub(super) values: AtomicU64,
+    pub(super) hash_budget: Mutex<HashBudget>,
 }
 
 impl Shared {
@@ -54,6 +59,7 @@ impl Shared {
         self.time.store(state.time().as_micros(), Ordering::Relaxed);
         self.answers_max.store(state.limits().answers_max.get(), Ordering::Relaxed);
         self.applied.store(last.0, Ordering::Relaxed);
+        self.uses_names.store(state.uses_names(), Ordering::SeqCst);
         if self.version.swap(state.version(), Ordering::SeqCst) != state.version() {
             self.notify(Event::VersionSwitched);
         }
@@ -77,7 +83,7 @@ impl Shared {
             is_halted: !condition.applies(),
             wall: self.wall.locked().now(),
             is_spare,
-            is_current_release: true,
+            is_at_least_0_1_3: true,
             is_healthy: condition == Condition::Serving,
             applied: index(&self.applied),
             // A skip is published before its entry is passed. In this order, a skipped entry never looks like a success.
@@ -85,6 +91,7 @@ impl Shared {
             last_skip: index(&self.last_skip),
             skip_request: index(&self.skip_request),
             needs_snapshot: condition.needs_snapshot(),
+            is_at_least_0_1_4: true,
         }
     }
 
@@ -98,8 +105,22 @@ impl Shared {
     }
 
     /// Returns the version that is in force.
-    pub(super) fn version(&self) -> u32 {
+    pub(crate) fn version(&self) -> u32 {
         self.version.load(Ordering::SeqCst)
+    }
+
+    /// Whether the state machine has passed the switch to the named encoding.
+    pub(super) fn uses_names(&self) -> bool {
+        self.uses_names.load(Ordering::SeqCst)
+    }
+
+    pub(super) fn note_switch(&self, entry: LogIndex) {
+        self.switched_at.store(entry.0, Ordering::SeqCst);
+    }
+
+    /// Returns the last switch that this process has applied, or zero.
+    pub(super) fn switched_at(&self) -> LogIndex {
+        LogIndex(self.switched_at.load(Ordering::SeqCst))
     }
 
     /// Returns the number of answers that a session keeps.

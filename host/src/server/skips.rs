@@ -45,6 +45,10 @@ impl Skips {
         Self { fates, durable, request, ..Self::default() }
     }
 
+    pub(super) const fn durable(&self) -> &BTreeMap<LogIndex, Skip> {
+        &self.durable
+    }
+
     pub(super) const fn has_request(&self) -> bool {
         self.request.is_some()
     }

@@ -2,22 +2,28 @@
 
 use std::time::Duration;
 
-use raftarium_core::{DurableState, EntryId, Instant, LogIndex, Membership};
+use raftarium_core::{DurableState, EntryId, Instant, LogIndex, Membership, Payload};
 
 use super::applier::Job;
 use super::condition::Condition;
 use super::{Input, Server};
-use crate::encoding::Encoding;
+use crate::call::Answer;
+use crate::error::{Error, Result};
 use crate::machine::StateMachine;
 use crate::state::control::Control;
+use crate::state::frozen::unreadable;
 use crate::state::spool::Spool;
-use crate::state::stored::unreadable;
+use crate::storage::backup::{Backup, Tail};
 use crate::storage::disk::Task;
+use crate::sys::File;
 
 /// During a dispute, the log may grow to this many times its usual length.
 const POSTPONED: u64 = 10;
-/// The pause after a state that no encoding can carry.
+/// The pause after a state that can't be read back.
 const PAUSE: Duration = Duration::from_secs(60);
+
+/// The open file of the last snapshot, if there is one, with the entries after it.
+pub(crate) type ExportedLog = Backup<Option<Box<dyn File>>>;
 
 #[derive(Default)]
 pub(super) struct Snapshots {
@@ -28,18 +34,23 @@ pub(super) struct Snapshots {
     pub(super) is_wanted: bool,
     /// Whether the newest one is damaged, so that followers need another one.
     pub(super) is_damaged: bool,
-    encoding: Encoding,
     not_before: Instant,
     /// The reason for which the last attempt has failed, until a snapshot is written.
     pub(super) failure: Option<String>,
     /// The time at which the newest one began.
     pub(super) began: Instant,
+    /// The last switch before that time.
+    began_after: LogIndex,
 }
 
 impl Snapshots {
     /// Returns the reason if snapshots pause after a failure.
     pub(super) fn failure(&self, now: Instant) -> Option<&str> {
         if now < self.not_before { self.failure.as_deref() } else { None }
+    }
+
+    pub(super) const fn end_pause(&mut self) {
+        self.not_before = Instant::ZERO;
     }
 
     /// Notes that a new snapshot is on the disk.
@@ -52,7 +63,7 @@ impl Snapshots {
 impl<M: StateMachine> Server<M> {
     /// Begins the snapshot that the node waits for, unless an upgrade or a dispute postpones it.
     pub(super) fn offer_snapshot(&mut self) {
-        if !self.snapshots.is_wanted {
+        if !self.snapshots.is_wanted && !self.lacks_switch_snapshot() {
             return;
         }
         let (log, settings) = (self.node.log(), self.node.config().settings());
@@ -65,6 +76,64 @@ impl<M: StateMachine> Server<M> {
         if self.shared.condition() == Condition::Serving || is_long {
             self.begin_snapshot();
         }
+    }
+
+    /// Whether a restart would still apply entries from before the last switch.
+    pub(super) fn lacks_switch_snapshot(&self) -> bool {
+        self.shared.switched_at() > self.node.log().snapshot().index
+    }
+
+    /// Whether the snapshot for the last switch will be there soon.
+    pub(super) fn is_saving_switch(&self) -> bool {
+        self.lacks_switch_snapshot() && self.shared.condition() == Condition::Serving && !self.snapshots_pause()
+    }
+
+    /// Whether snapshots pause after a failure. A switch ends the pause, because it can remove the cause.
+    fn snapshots_pause(&self) -> bool {
+        self.clock.now() < self.snapshots.not_before && self.snapshots.began_after == self.shared.switched_at()
+    }
+
+    /// Lets the node drop the entries that a new snapshot covers.
+    ///
+    /// The node keeps some of them for slow followers, but none from before a switch. A follower that needs those may run a program
+    /// without the old code, so it gets the snapshot instead.
+    pub(super) fn drop_entries(&mut self, now: Instant, through: LogIndex) -> Result<()> {
+        let (switch, usual) = (self.shared.switched_at(), self.node.config().settings().keep_compacted_entries);
+        if switch <= self.node.log().base().index || through < switch {
+            return Ok(self.node.compact(now, through)?);
+        }
+
+        let since_switch = u32::try_from(through.0 - switch.0).unwrap_or(usual).min(usual);
+        self.configure(now, Box::new(move |settings| settings.keep_compacted_entries = since_switch))?;
+        self.node.compact(now, through)?;
+        Ok(self.configure(now, Box::new(move |settings| settings.keep_compacted_entries = usual))?)
+    }
+
+    /// Answers with the last snapshot and the applied entries after it, or with `None` while another snapshot replaces it.
+    pub(super) fn export_log(&mut self, answer: Answer<Option<ExportedLog>>) {
+        // The state could not be saved for a backup. A snapshot will then fail, too, which puts the cause among the problems.
+        self.snapshots.is_wanted |= self.shared.condition() == Condition::Serving;
+
+        let (log, snapshot) = (self.node.log(), self.node.log().snapshot());
+        // The node hears of applied entries only after their answers have gone out.
+        let last = self.progress.succeeded().min(self.node.hard_state().commit).max(snapshot.index);
+        let applied = log.between(snapshot.index, last);
+        let entries = applied.iter().map(|entry| match &entry.payload {
+            Payload::Command(_) => entry.payload.clone(),
+            Payload::NoOp | Payload::Membership(_) => Payload::NoOp,
+        });
+        let tail =
+            Some(Tail { program: M::VERSION, entries: entries.collect(), skipped: self.skips.durable().clone() });
+
+        let base = snapshot.index;
+        if base == LogIndex::ZERO {
+            return drop(answer.send(Ok(Some(Backup { base, state: None, tail }))));
+        }
+        let opened = move |file: Option<std::io::Result<_>>| {
+            let file = file.transpose().map_err(|error| Error::Refused(format!("the last snapshot: {error}").into()));
+            _ = answer.send(file.map(|file| Some(Backup { base, state: Some(file?), tail })));
+        };
+        self.send_to_disk(Task::OpenSnapshot(snapshot, Box::new(opened)));
     }
 
     /// Replaces a damaged snapshot by the state in memory.
@@ -83,15 +152,19 @@ impl<M: StateMachine> Server<M> {
     fn begin_snapshot(&mut self) {
         let is_under_way = self.snapshots.is_saving || self.snapshots.is_writing;
         let may_save = matches!(self.shared.condition(), Condition::Serving | Condition::Disputed(_));
-        if is_under_way || !may_save || self.clock.now() < self.snapshots.not_before {
+        if is_under_way || !may_save || self.snapshots_pause() {
             return;
         }
         assert_eq!(self.shared.version(), M::VERSION, "the program of the version in force can read each snapshot");
 
         (self.snapshots.is_saving, self.snapshots.began) = (true, self.clock.now());
+        self.snapshots.began_after = self.shared.switched_at();
         let inputs = self.own_inputs.clone();
         // An error means that the server has ended.
-        self.apply(Job::Save(self.snapshots.encoding, Box::new(move |saved| _ = inputs.send(Input::Saved(saved)))));
+        self.apply(Job::Save(
+            self.oldest_possible_release(),
+            Box::new(move |saved| _ = inputs.send(Input::Saved(saved))),
+        ));
     }
 
     /// Starts a new log after the entry for which this state is the snapshot.
@@ -101,13 +174,11 @@ impl<M: StateMachine> Server<M> {
             Ok(saved) => saved,
             Err(_) if self.shared.failure().is_some() => return,
             Err(why) => {
-                let next = self.snapshots.encoding.next();
-                self.snapshots.encoding = next.unwrap_or_default();
-                if next.is_some() {
-                    return self.begin_snapshot();
-                }
                 self.snapshots.not_before = self.clock.now() + PAUSE;
-                let failure = self.snapshots.failure.insert(unreadable(&why));
+                let failure = self.snapshots.failure.insert(format!(
+                    "{}. The log and each backup still have all commands. Remove this value with a command, or correct its type",
+                    unreadable(&why)
+                ));
                 return tracing::error!("{}: the log keeps growing, because {failure}", self.node.id());
             }
         };

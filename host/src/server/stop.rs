@@ -17,7 +17,7 @@ const HANDOVER_MAX: Duration = Duration::from_secs(10);
 /// A stop that has begun.
 #[derive(Clone, Copy)]
 pub(super) enum Stop {
-    /// The program can finish its own work until this time.
+    /// The program can finish its own work until this time, and the server its snapshot after a switch.
     Delayed(Instant),
     /// The server ends at this time, even if nobody has taken over.
     Ending(Instant),
@@ -37,7 +37,9 @@ impl<M: StateMachine> Server<M> {
     pub(super) fn has_stopped(&mut self) -> bool {
         let (now, Some(stop)) = (self.clock.now(), self.stop) else { return false };
         match stop {
-            Stop::Delayed(until) if now < until && self.shared.delays.exist() => return false,
+            Stop::Delayed(until) if now < until && (self.shared.delays.exist() || self.is_saving_switch()) => {
+                return false;
+            }
             Stop::Delayed(_) => {
                 let elections = self.node.config().settings().election_timeout_max * 2;
                 self.stop = Some(Stop::Ending(now + elections.min(HANDOVER_MAX)));

@@ -21,6 +21,8 @@ impl<M: StateMachine> Server<M> {
         // This includes each command whose answer the caller has seen here.
         let last = self.node.hard_state().commit;
         self.upkeep.snapshots.push((answer, until, last));
+        // The operator may just have removed the cause of a failure.
+        self.snapshots.end_pause();
         self.advance_upkeep();
     }
 

@@ -16,12 +16,15 @@ pub(crate) enum Control {
     Nothing,
     /// All servers hash their state.
     Mark,
-    /// This version of the state machine is in force from here on.
+    /// This version of the state machine is in force from here on. A cluster with servers of an earlier release uses it.
     Version(u32),
     /// The next entry begins a new history.
     NewHistory,
     /// No member has applied this earlier entry, and all of them skip it.
     Skip(LogIndex),
+    /// This version of the state machine and the named encoding are in force from here on. A later version may not apply the
+    /// entries before it.
+    Switch(u32),
 }
 
 /// Returns the request in an entry, with its time. `None` for the entries of Raft itself.

@@ -25,7 +25,6 @@ pub(crate) struct Spool {
     rest: Vec<u8>,
 }
 
-#[cfg(test)]
 impl From<Vec<u8>> for Spool {
     fn from(rest: Vec<u8>) -> Self {
         Self { rest, ..Self::default() }
@@ -59,11 +58,22 @@ impl Spool {
 
     /// Returns the parts of a file: `start`, these bytes, and a checksum of both.
     pub(crate) fn sealed(&self, start: Vec<u8>) -> impl Iterator<Item = io::Result<Vec<u8>>> {
-        let (mut parts, mut start, mut checksum) = (self.parts().peekable(), Some(start), Hasher::new());
-        std::iter::from_fn(move || {
-            let part = parts.next().or_else(|| start.is_some().then(|| Ok(vec![])))?;
+        // A long start gets parts of its own. The end of it shares a part with the first bytes, so a short file needs one sync.
+        let whole_parts = start.len().saturating_sub(1) / PART;
+        let mut start_end = Some(start[whole_parts * PART..].to_vec());
+        let early = (0..whole_parts).map(move |nth| Ok(start[nth * PART..][..PART].to_vec()));
+        let mut own = self.parts();
+        let later = std::iter::from_fn(move || {
+            let part = own.next().or_else(|| start_end.is_some().then(|| Ok(vec![])))?;
             Some(part.map(|mut part| {
-                part.splice(..0, start.take().unwrap_or_default());
+                part.splice(..0, start_end.take().unwrap_or_default());
+                part
+            }))
+        });
+
+        let (mut parts, mut checksum) = (early.chain(later).peekable(), Hasher::new());
+        std::iter::from_fn(move || {
+            Some(parts.next()?.map(|mut part| {
                 checksum.update(&part);
                 if parts.peek().is_none() {
                     part.extend(checksum.clone().finalize().to_le_bytes());
@@ -140,6 +150,16 @@ mod tests {
             }
         };
         simulated::run(0, fill).expect("no panic");
+    }
+
+    #[test]
+    fn a_long_start_travels_in_short_parts() {
+        for length in [0, PART, PART + 1, 3 * PART] {
+            let start = Vec::from_iter((0..length).map(|place| (place % 251) as u8));
+            let spool = Spool::from(vec![7]);
+            assert!(spool.sealed(start.clone()).all(|part| part.is_ok_and(|part| part.len() < 2 * PART)));
+            assert!(join(spool.sealed(start.clone())).expect("in memory") == with_checksum([start, vec![7]].concat()));
+        }
     }
 
     #[test]

@@ -8,14 +8,14 @@ use raftarium_core::{ChunkRequest, DurableState, EntryId, LogIndex, NodeId, Pers
 
 use super::background::Background;
 use super::snapshot_file::{self, Snapshot};
-use super::{SKIPPED, Storage, Update, skips};
+use super::{SKIPPED, Storage, Update, skips, snapshot_path};
 use crate::clock::Clock;
 use crate::error::{Result, catch_panic};
 use crate::machine::StateMachine;
 use crate::state::spool::Spool;
 use crate::state::{Skip, State};
 use crate::sys::channel::{self, Receiver, Sender};
-use crate::sys::{self, Thread};
+use crate::sys::{self, File, Thread, files};
 
 /// A task for the disk thread. Tasks take effect in the order in which they were sent.
 pub(crate) enum Task {
@@ -27,6 +27,8 @@ pub(crate) enum Task {
     Compact(DurableState, Spool),
     SnapshotWritten(EntryId, Result<Snapshot>),
     Read(ChunkRequest),
+    /// Opens the snapshot that ends with this entry. The result is `None` if another one has replaced it.
+    OpenSnapshot(EntryId, Box<dyn FnOnce(Option<io::Result<Box<dyn File>>>) + Send>),
     /// Replaces the small file with this name.
     File(&'static str, Vec<u8>),
     /// Replaces the file `skipped`, and reports that.
@@ -115,6 +117,10 @@ impl<M: StateMachine> Disk<M> {
                             chunk.map_or(Report::Damaged, |data| Report::Chunk(request, data, snapshot.len())),
                         );
                     }
+                }
+                Task::OpenSnapshot(last, opened) => {
+                    let path = snapshot_path(self.storage.folder(), last);
+                    opened(self.storage.snapshot(last).map(|_| files::open(&path)));
                 }
                 Task::File(name, content) => self.storage.keep_file(name, &content)?,
                 Task::Skipped(skipped) => {

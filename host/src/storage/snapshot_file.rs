@@ -1,6 +1,6 @@
 //! The format of a snapshot file: the state, then a checksum.
 
-use std::io;
+use std::io::{self, Write};
 use std::path::Path;
 use std::time::Duration;
 
@@ -20,6 +20,8 @@ const REST_MAX: Duration = Duration::from_secs(1);
 const BLOCK: usize = 64 << 10;
 /// The most blocks in a chunk for a follower. Earlier releases read no longer frames.
 const BLOCKS_MAX: u64 = 128;
+/// The checksum of any bytes that end with their own.
+const RESIDUE: u32 = 0x2144_df1c;
 
 /// A complete snapshot. It notices if the disk changes it later.
 pub(crate) struct Snapshot {
@@ -51,11 +53,25 @@ pub(crate) fn write(path: &Path, state: &Spool, background: &Background) -> Resu
     Ok(Snapshot::scan(path).map_err(|why| format!("{}: {why}", path.display()))?)
 }
 
+/// Copies the state in a snapshot file. Fails if the disk has changed it.
+pub(crate) fn copy_state(file: &dyn File, state: &mut Spool) -> io::Result<()> {
+    let (mut offset, mut all, mut unwritten) = (0, crc32fast::Hasher::new(), vec![]);
+    while let block @ [_, ..] = &file.read_at(offset, BLOCK as u64)?[..] {
+        offset += block.len() as u64;
+        all.update(block);
+
+        // The last four bytes are the checksum.
+        unwritten.extend_from_slice(block);
+        let content = unwritten.len().saturating_sub(size_of::<u32>());
+        state.write_all(&unwritten[..content])?;
+        unwritten.drain(..content);
+    }
+    if all.finalize() == RESIDUE { Ok(()) } else { Err(io::Error::other("the disk has damaged the last snapshot")) }
+}
+
 impl Snapshot {
     /// Checks a file that ends with its checksum, in little memory.
     fn scan(path: &Path) -> io::Result<Self> {
-        /// The checksum of any bytes that end with their own.
-        const RESIDUE: u32 = 0x2144_df1c;
         let (mut snapshot, mut all) =
             (Self { file: files::open(path)?, length: 0, checksums: vec![] }, crc32fast::Hasher::new());
         while snapshot.length % BLOCK as u64 == 0

@@ -181,7 +181,7 @@ impl Ledger {
             Some(format!("a command is applied at index {first}, and again at {index}"))
         } else if known.ticket != ticket {
             Some(format!("S{other} and S{server} have different commands at index {index}"))
-        } else if known.answer != answer {
+        } else if !known.answer.agrees_with(&answer) {
             let field = answer.instead_of(&known.answer);
             Some(format!("S{server} and S{other} give different answers to the command at index {index}: {field}"))
         } else {
@@ -195,8 +195,8 @@ impl Ledger {
         let history = &mut self.histories[history];
         history.floor = history.floor.max(index);
         match history.applied.get(&index) {
-            Some(known) if known.ticket == ticket && known.answer == answer && index > floor => {}
-            Some(known) if known.ticket == ticket && known.answer == answer => {
+            Some(known) if known.ticket == ticket && known.answer.agrees_with(&answer) && index > floor => {}
+            Some(known) if known.ticket == ticket && known.answer.agrees_with(&answer) => {
                 self.fail(format!("a command has the index {index}, but began after the answer for {floor}"));
             }
             Some(known) if known.ticket == ticket => {

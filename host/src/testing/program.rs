@@ -13,7 +13,7 @@ use super::ledger::{Bug, Seen, Step, Ticket, ledger};
 use super::{Dice, plain};
 use crate::call::Call;
 use crate::commands;
-use crate::encoding::{self, outline::Outline};
+use crate::encoding::{self, Readers, outline::Outline};
 use crate::error::{Error, Result};
 use crate::machine::{At, Migration, StateMachine};
 use crate::options::Options;
@@ -110,7 +110,7 @@ impl<M: StateMachine> StateMachine for Watched<M> {
     }
 
     fn migrate(old: &mut Migration<'_>) -> Result<Self> {
-        let (past, machine) = old.read_second(M::migrate)?;
+        let (past, machine) = old.read_second()?;
         Ok(Self(past.into(), machine))
     }
 
@@ -234,7 +234,7 @@ impl<M: StateMachine> Program for Version<M> {
     }
 
     fn encoded_command(&self, seed: u64) -> Option<Vec<u8>> {
-        encoding::encode(&(self.command)(&mut Dice::new(seed))).ok()
+        encoding::encode(&(self.command)(&mut Dice::new(seed)), Readers::AlsoEarlier).ok()
     }
 
     fn serve(&self, snapshot_after: u64, listen: &str, role: Spare) -> Result<Arc<dyn Served>> {

@@ -247,12 +247,10 @@ impl Cluster {
         if self.dice.one_in(2) { self.try_backup(old) } else { self.install_faulty_program(old) }
     }
 
-    /// The old program must be able to restore each backup before the switch.
+    /// Each server must make a backup before the switch, and the old program must be able to restore it.
     fn try_backup(&mut self, old: MachineId) -> Checked {
         let id = self.victim();
-        if self.command(id, "backup FOLDER /trial.backup", SOON)?.is_err() {
-            return Ok(());
-        }
+        self.must(id, "backup FOLDER /trial.backup")?;
 
         let folder = format!("/trial-{}", self.dice.bits());
         put(old, "/trial.list", self.must(old, &format!("key {folder} 1 10.0.3.1:7000"))?);

@@ -1,11 +1,14 @@
 //! Clusters in one process, used as a service uses them.
 
+mod backups;
 mod halted;
 mod operating;
 mod problems;
 mod repairs;
 mod start;
+mod types;
 mod values;
+mod versions;
 
 use std::collections::BTreeMap;
 use std::future::Future;

@@ -109,9 +109,9 @@ fn readers_of_a_state_without_times_append_nothing() {
     assert_eq!(raft.status().wait().expect("a status").last, 1, "only the entry of the election");
 
     raft.apply(7).wait().expect("an answer");
-    assert_eq!(raft.snapshot().wait(), Ok(3));
+    assert_eq!(raft.snapshot().wait(), Ok(4), "an election, the first version, a session and the command");
     let metrics = raft.metrics().wait().expect("metrics");
-    for line in ["snapshot_index 3", "snapshot_duration_seconds_count 1", "commit_duration_seconds_count 2"] {
+    for line in ["snapshot_index 4", "snapshot_duration_seconds_count 1", "commit_duration_seconds_count 2"] {
         assert!(metrics.contains(&format!("\nraftarium_{line}\n")), "{line}: {metrics}");
     }
     assert!(matches!(raft.rebuild().wait(), Err(Error::Refused(_))), "it is the only voter");

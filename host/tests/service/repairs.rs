@@ -121,8 +121,8 @@ fn a_panic_that_aborts_can_be_skipped() {
         assert_eq!(output(&mut child).status.code(), Some(134));
     }
 
-    // An election and a session come before the command.
-    raftarium::skip(folder.join("1"), 3).expect("it has ended there");
+    // An election, the first version and a session come before the command.
+    raftarium::skip(folder.join("1"), 4).expect("it has ended there");
     assert_eq!(open::<Faulty>(folder.join("1")).apply(1).wait(), Ok(1));
 }
 

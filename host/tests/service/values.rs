@@ -193,7 +193,7 @@ fn any(dice: &mut Random, depth: u64) -> Any {
         0 => Any::Outcome(maybe(dice, inner).map(Box::new).ok_or_else(String::new)),
         1 => Any::List(some(dice, inner), some(dice, |dice| number(dice) as u8)),
         2 => Any::Pairs(some(dice, |dice| ((number(dice) as u8, text(dice)), inner(dice)))),
-        // With `Some(None)`, this patch needs CBOR, and so fits beside no value that needs the exact encoding.
+        // With `Some(None)`, this patch fits beside no other nested option. `encoding/tests.rs` has that case.
         8 => Any::Internal(Box::new(Internal::Patch { name: maybe(dice, |dice| Some(text(dice))) })),
         3 | 4 => {
             let limit = maybe(dice, |dice| maybe(dice, number));
@@ -239,7 +239,6 @@ fn state(server: &Raft<Echo>) -> String {
     server.read(|echo, _| format!("{:?}", echo.0)).wait().expect("it serves")
 }
 
-/// Few values can keep the state in the first two encodings, and many cover the types.
 fn values(dice: &mut Random) -> Vec<Any> {
     let value = |dice: &mut Random| {
         let depth = dice.below(4);
@@ -256,8 +255,9 @@ fn values_come_back_equal(part: Part) {
         ["S1", "S2"].iter().for_each(|name| raftarium::create(folder.join(name), &lines).expect("a new server"));
 
         // The answers of the leader travel to the follower as bytes.
-        let (usual, never) = (Duration::from_millis(300), 10 * LIMIT);
-        let [leader, follower] = [open::<Echo>(&folder, "S1", usual), open(&folder, "S2", never)];
+        let usual = Duration::from_millis(300);
+        let [leader, follower] = ["S1", "S2"].map(|name| open::<Echo>(&folder, name, usual));
+        leader.hand_over(Some(1)).wait().expect("both run");
         for value in &values {
             assert_eq!(format!("{:?}", follower.apply(value.clone()).wait()), format!("Ok({value:?})"), "{replay}");
         }
@@ -265,7 +265,7 @@ fn values_come_back_equal(part: Part) {
 
         follower.snapshot().wait().expect(&replay);
         follower.stop().wait().expect("it stops");
-        let follower = open::<Echo>(&folder, "S2", never);
+        let follower = open::<Echo>(&folder, "S2", usual);
         assert_eq!(state(&follower), expected, "{replay}");
         assert_eq!(leader.compare().wait().map(|changed| changed.agreement), Ok(Agreement::Same), "{replay}");
 
@@ -288,32 +288,5 @@ fn a_value_that_cannot_come_back_is_refused_with_the_cause() {
     let refusal = server.apply(wide).wait();
     assert!(matches!(&refusal, Err(Error::Refused(why)) if why.contains("i128")), "{refusal:?}");
     assert_eq!(state(&server), "[]");
-    server.stop().wait().expect("it stops");
-}
-
-#[test]
-fn a_state_that_cannot_come_back_refuses_its_snapshot_with_the_cause() {
-    #[derive(Default, Serialize, Deserialize)]
-    struct Forgetful {
-        #[serde(skip_deserializing)]
-        sum: u64,
-    }
-    impl StateMachine for Forgetful {
-        type Command = u64;
-        type Answer = ();
-
-        fn apply(&mut self, number: u64, _: At) {
-            self.sum += number;
-        }
-    }
-
-    let folder = Folder::new("forgetful");
-    raftarium::create(folder.join("S1"), &create(&folder, "S", 1)).expect("a new server");
-    let server = open::<Forgetful>(&folder, "S1", Duration::from_millis(20));
-    server.apply(1).wait().expect("an answer");
-
-    for refusal in [server.snapshot().wait().map(drop), server.backup().wait().map(drop)] {
-        assert!(matches!(&refusal, Err(Error::Refused(why)) if why.contains("another value")), "{refusal:?}");
-    }
     server.stop().wait().expect("it stops");
 }

@@ -127,21 +127,100 @@ impl StateMachine for Recent {
     }
 }
 
-/// `postcard` can write this state, but not read it.
-#[derive(Default, Serialize, Deserialize)]
-#[serde(tag = "kind")]
-pub(crate) enum Tagged {
-    #[default]
-    Empty,
-    Last {
-        number: u64,
-    },
+/// A service with one struct in its commands, its answers and its state.
+pub(crate) mod accounts {
+    use super::*;
+
+    #[derive(Default, Serialize, Deserialize)]
+    #[serde(tag = "kind")]
+    pub(crate) enum Accounts {
+        #[default]
+        Empty,
+        Last {
+            user: User,
+        },
+    }
+
+    #[derive(Clone, Serialize, Deserialize)]
+    pub(crate) struct User {
+        credit: u32,
+        phase: Phase,
+    }
+
+    #[derive(Clone, Serialize, Deserialize)]
+    enum Phase {
+        Open,
+        Paid,
+    }
+
+    pub(crate) fn user(dice: &mut Dice) -> User {
+        User { credit: dice.below(900) as u32, phase: dice.choose(&[Phase::Open, Phase::Paid]) }
+    }
+
+    impl StateMachine for Accounts {
+        type Command = User;
+        type Answer = Option<User>;
+
+        fn apply(&mut self, user: User, _: At) -> Option<User> {
+            if let Self::Last { user } = std::mem::replace(self, Self::Last { user }) { Some(user) } else { None }
+        }
+    }
 }
 
-machine!(Tagged, |state, number| match std::mem::replace(state, Tagged::Last { number }) {
-    Tagged::Last { number } => number,
-    Tagged::Empty => 0,
-});
+/// The successor of [`accounts`], with all changes of types that need no `migrate`.
+pub(crate) mod later_accounts {
+    use super::*;
+
+    #[derive(Default, Serialize, Deserialize)]
+    #[serde(tag = "kind")]
+    pub(crate) enum Accounts {
+        Last {
+            user: User,
+        },
+        #[default]
+        Empty,
+    }
+
+    #[derive(Clone, Serialize, Deserialize)]
+    pub(crate) struct User {
+        phase: Phase,
+        #[serde(default)]
+        logins: u8,
+        credit: i64,
+    }
+
+    #[derive(Clone, PartialEq, Serialize, Deserialize)]
+    enum Phase {
+        Paid,
+        Cancelled,
+        Open,
+    }
+
+    pub(crate) fn user(dice: &mut Dice) -> User {
+        let usual = User { phase: dice.choose(&[Phase::Open, Phase::Paid]), logins: 0, credit: dice.below(900) as i64 };
+        match dice.below(27) {
+            0 => User { phase: Phase::Cancelled, ..usual },
+            1 => User { logins: 1, ..usual },
+            2 => User { credit: -1, ..usual },
+            _ => usual,
+        }
+    }
+
+    impl StateMachine for Accounts {
+        type Command = User;
+        type Answer = Option<User>;
+
+        const VERSION: u32 = 1;
+
+        fn needs(user: &User) -> u32 {
+            u32::from(user.phase == Phase::Cancelled || user.logins > 0 || user.credit < 0)
+        }
+
+        fn apply(&mut self, user: User, _: At) -> Option<User> {
+            if let Self::Last { user } = std::mem::replace(self, Self::Last { user }) { Some(user) } else { None }
+        }
+    }
+}
 
 #[derive(Default, Serialize, Deserialize)]
 pub(crate) struct Hashed(HashMap<u64, ()>);

@@ -9,8 +9,8 @@ use std::any::type_name;
 use std::ops::Range;
 
 use machines::{
-    Clocked, Deaf, Forgetful, Hashed, Recent, Second, Shop, Shuffled, Sum, Tagged, Undeclared, Unsent, add, later,
-    order,
+    Clocked, Deaf, Forgetful, Hashed, Recent, Second, Shop, Shuffled, Sum, Undeclared, Unsent, accounts, add, later,
+    later_accounts, order,
 };
 use raftarium::StateMachine;
 use raftarium::testing::{Fault, Test};
@@ -22,7 +22,8 @@ fn check(seeds: Range<u64>, faults: &[Fault]) {
         at(nth)..at(nth + 1)
     };
     Test::<Sum>::new(add).seeds(quarter(0)).faults(faults).run();
-    Test::<Tagged>::new(|dice| dice.below(9)).seeds(quarter(1)).faults(faults).run();
+    let changed_types = Test::<later_accounts::Accounts>::new(later_accounts::user);
+    changed_types.previous::<accounts::Accounts>(accounts::user).seeds(quarter(1)).faults(faults).run();
     Test::<Second<true>>::new(later).previous::<Sum>(add).seeds(quarter(2)).faults(faults).run();
     Test::<Undeclared>::new(later).previous::<Sum>(add).seeds(quarter(3)).faults(faults).run();
     Test::<Recent>::new(|dice| dice.below(900)).seeds(quarter(0)).faults(faults).run();

@@ -1,0 +1,589 @@
+//! Reads a value from [tokens](super::tokens).
+//!
+//! The reader refuses only what the type can't take at all. It notes each stored name that the type may have ignored as a
+//! [doubt](super::doubts), because only the value that results can tell whether something is lost.
+
+use std::any::type_name;
+use std::marker::PhantomData;
+
+use serde::de::value::{Error, MapDeserializer, StrDeserializer, U64Deserializer};
+use serde::de::{self, Deserialize, DeserializeSeed, Deserializer, Error as _, Visitor};
+
+use super::READABLE;
+use super::comparison::Exemptions;
+use super::doubts::{Doubts, Reason};
+use super::input::Input;
+use super::tokens::Token;
+
+/// The deepest nesting in a value whose type doesn't say what it expects, such as JSON. Deeper bytes could overflow the stack.
+const DEPTH_MAX: usize = 256;
+
+/// The way in which the reader matches stored values with the parts of a type.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Matching {
+    ByName,
+    /// Like `ByName`, but `Some(None)` is read as `None`. The usual reader of a patch expects that, and adds the `Some` itself.
+    ByNameWithFlatOptions,
+    /// A name that the type doesn't know goes to the part at the same position. A struct can be read as a tuple, and a struct with
+    /// one field as the value of that field. This suits types that were written for `postcard`, which stores no names.
+    ByPosition,
+}
+
+pub(super) struct Reader<'de> {
+    pub(super) input: Input<'de>,
+    pub(super) doubts: Doubts,
+    pub(super) exemptions: Exemptions,
+    /// A list or a map keeps only the elements in this many bytes. It decodes the others, and drops them at once.
+    pub(super) kept_bytes: usize,
+    matching: Matching,
+    /// The number of tokens before the value of the last field that its type has declared.
+    declared_value: Option<u64>,
+    /// The number of tokens up to the last key of a flattened struct.
+    flat_key: Option<u64>,
+    /// The name of the innermost Rust type of the service that is being read.
+    owner: &'static str,
+    depth: usize,
+    is_readable: bool,
+}
+
+impl<'de> Reader<'de> {
+    pub(super) fn new(input: Input<'de>, matching: Matching) -> Self {
+        Self {
+            input,
+            doubts: Doubts::default(),
+            exemptions: Exemptions::default(),
+            kept_bytes: usize::MAX,
+            matching,
+            declared_value: None,
+            flat_key: None,
+            owner: "",
+            depth: 0,
+            is_readable: false,
+        }
+    }
+
+    pub(super) fn read<T: Deserialize<'de>>(&mut self) -> Result<T, Error> {
+        // The buffers of `serde` are no owners, because a state never has them.
+        let outer = self.owner;
+        if !type_name::<T>().starts_with("serde") {
+            self.owner = type_name::<T>();
+        }
+        let value = T::deserialize(&mut *self);
+        self.owner = outer;
+        value
+    }
+
+    /// Notes a doubt about the last token, which is a name.
+    fn doubt(&mut self, reason: Reason, owner: &'static str, token: Token) {
+        self.doubts.add(reason, owner, self.input.text(token).unwrap_or_default(), self.input.taken);
+    }
+
+    /// Passes on a name whose fate the reader can't see.
+    fn buffered_name<V: Visitor<'de>>(&mut self, token: Token, visitor: V) -> Result<V::Value, Error> {
+        if !self.input.is_before_none() {
+            self.doubt(Reason::Buffered, self.owner, token);
+        }
+        self.scalar(token, visitor)
+    }
+
+    fn nested<T>(&mut self, read: impl FnOnce(&mut Self) -> Result<T, Error>) -> Result<T, Error> {
+        if self.depth == DEPTH_MAX {
+            return Err(Error::custom(format_args!("it is nested more than {DEPTH_MAX} levels deep")));
+        }
+        self.depth += 1;
+        let value = read(self);
+        self.depth -= 1;
+        value
+    }
+
+    /// Takes the end of a list, a map or a struct, from which `value` was read.
+    fn close<T>(&mut self, value: T) -> Result<T, Error> {
+        if self.input.take()? == Token::End { Ok(value) } else { Err(Error::custom("the type has no place for it")) }
+    }
+
+    /// Reads the elements of a list whose start was taken.
+    fn list<V: Visitor<'de>>(&mut self, kept_bytes: usize, visitor: V) -> Result<V::Value, Error> {
+        let value = visitor.visit_seq(Elements::new(self, kept_bytes))?;
+        self.close(value)
+    }
+
+    /// Reads the entries of a map whose `start` was taken.
+    fn map<V: Visitor<'de>>(&mut self, start: Token, kept_bytes: usize, visitor: V) -> Result<V::Value, Error> {
+        let value =
+            visitor.visit_map(Elements { has_fields: start == Token::Flat, ..Elements::new(self, kept_bytes) })?;
+        self.close(value)
+    }
+
+    /// Takes the start of a struct and the name of its first field, if a struct may stand for its only field here.
+    fn enters_wrapper(&mut self) -> Result<bool, Error> {
+        let is_wrapper = self.matching == Matching::ByPosition && self.input.take_if(Token::Struct)?;
+        if is_wrapper {
+            self.input.take()?;
+        }
+        Ok(is_wrapper)
+    }
+
+    /// Reads a value that is no struct.
+    fn unwrapped<T>(&mut self, read: impl FnOnce(&mut Self) -> Result<T, Error>) -> Result<T, Error> {
+        let is_wrapped = self.enters_wrapper()?;
+        let value = read(self)?;
+        if is_wrapped { self.close(value) } else { Ok(value) }
+    }
+
+    /// Reads a value without parts. This needs less code for each type than [`deserialize_any`](Deserializer::deserialize_any).
+    fn scalar<V: Visitor<'de>>(&mut self, token: Token, visitor: V) -> Result<V::Value, Error> {
+        match token {
+            Token::Unit => visitor.visit_unit(),
+            Token::None => visitor.visit_none(),
+            Token::Bool(value) => visitor.visit_bool(value),
+            Token::I8(value) => visitor.visit_i8(value),
+            Token::I16(value) => visitor.visit_i16(value),
+            Token::I32(value) => visitor.visit_i32(value),
+            Token::I64(value) => visitor.visit_i64(value),
+            Token::U8(value) => visitor.visit_u8(value),
+            Token::U16(value) => visitor.visit_u16(value),
+            Token::U32(value) => visitor.visit_u32(value),
+            Token::U64(value) => visitor.visit_u64(value),
+            Token::I128(value) => visitor.visit_i128(value),
+            Token::U128(value) => visitor.visit_u128(value),
+            Token::F32(value) => visitor.visit_f32(value),
+            Token::F64(value) => visitor.visit_f64(value),
+            Token::Char(value) => visitor.visit_char(value),
+            Token::Text(span) => self.input.visit_text(span, visitor),
+            Token::Bytes(span) => self.input.visit_bytes(span, visitor),
+            Token::Name(number) => visitor.visit_str(self.input.lexer.name(number)),
+            Token::Some => Err(de::Error::invalid_type(de::Unexpected::Option, &visitor)),
+            Token::List => Err(de::Error::invalid_type(de::Unexpected::Seq, &visitor)),
+            Token::Map | Token::Struct | Token::Flat => Err(de::Error::invalid_type(de::Unexpected::Map, &visitor)),
+            Token::End | Token::Default => Err(Error::custom("a value is missing")),
+        }
+    }
+
+    /// Reads a number for a float. `serde` would round it without a word. `round` converts a number to the float's precision.
+    fn float<V: Visitor<'de>>(&mut self, round: fn(f64) -> f64, visitor: V) -> Result<V::Value, Error> {
+        let token = self.input.take()?;
+        let is_exact = match token {
+            Token::F64(number) => number.is_nan() || round(number) == number,
+            _ => token.integer().is_none_or(|number| round(number as f64) as i128 == number),
+        };
+        if is_exact { self.scalar(token, visitor) } else { Err(Error::custom("the float is too short for the number")) }
+    }
+
+    /// Skips the fields of a struct whose start was taken, as long as they have their defaults.
+    fn skip_defaults(&mut self) -> Result<(), Error> {
+        while self.input.take_if(Token::Default)? {
+            self.input.take()?;
+            self.input.skip_value()?;
+        }
+        self.close(())
+    }
+}
+
+macro_rules! scalars {
+    ($($method:ident)*) => {
+        $(fn $method<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
+            self.unwrapped(|reader| {
+                let token = reader.input.take()?;
+                reader.scalar(token, visitor)
+            })
+        })*
+    };
+}
+
+impl<'de> Deserializer<'de> for &mut Reader<'de> {
+    type Error = Error;
+
+    scalars!(deserialize_i8 deserialize_i16 deserialize_i32 deserialize_i64 deserialize_i128 deserialize_bool);
+    scalars!(deserialize_u8 deserialize_u16 deserialize_u32 deserialize_u64 deserialize_u128 deserialize_char);
+    scalars!(deserialize_str deserialize_string);
+
+    fn is_human_readable(&self) -> bool {
+        self.is_readable
+    }
+
+    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
+        match self.input.take()? {
+            Token::Some if self.matching == Matching::ByNameWithFlatOptions => {
+                self.nested(|reader| reader.deserialize_any(visitor))
+            }
+            Token::Some => self.nested(|reader| visitor.visit_some(reader)),
+            Token::List => self.nested(|reader| reader.list(usize::MAX, visitor)),
+            start @ (Token::Map | Token::Struct | Token::Flat) => {
+                self.nested(|reader| reader.map(start, usize::MAX, visitor))
+            }
+            token @ Token::Name(number) => {
+                self.exemptions.buffered_names.insert(number);
+                self.buffered_name(token, visitor)
+            }
+            token @ Token::Text(_) if self.flat_key == Some(self.input.taken) => self.buffered_name(token, visitor),
+            token => self.scalar(token, visitor),
+        }
+    }
+
+    fn deserialize_identifier<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
+        let token = self.input.take()?;
+        self.buffered_name(token, visitor)
+    }
+
+    fn deserialize_ignored_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
+        let before = self.input.taken;
+        self.input.skip_value()?;
+        if self.declared_value == Some(before) {
+            self.exemptions.dropped.push(before..self.input.taken);
+        }
+        visitor.visit_unit()
+    }
+
+    fn deserialize_f32<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
+        self.unwrapped(|reader| reader.float(|number| f64::from(number as f32), visitor))
+    }
+
+    fn deserialize_f64<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
+        self.unwrapped(|reader| reader.float(|number| number, visitor))
+    }
+
+    fn deserialize_bytes<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
+        self.unwrapped(|reader| reader.deserialize_any(visitor))
+    }
+
+    fn deserialize_byte_buf<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
+        self.deserialize_bytes(visitor)
+    }
+
+    fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
+        while self.matching == Matching::ByNameWithFlatOptions && self.input.take_if(Token::Some)? {}
+        if self.input.take_if(Token::None)? {
+            return visitor.visit_none();
+        }
+        self.input.take_if(Token::Some)?;
+        visitor.visit_some(self)
+    }
+
+    fn deserialize_unit<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
+        match self.input.take()? {
+            // A later version has added fields.
+            Token::Struct => self.skip_defaults().and_then(|()| visitor.visit_unit()),
+            token => self.scalar(token, visitor),
+        }
+    }
+
+    fn deserialize_unit_struct<V: Visitor<'de>>(self, _: &str, visitor: V) -> Result<V::Value, Error> {
+        self.deserialize_unit(visitor)
+    }
+
+    fn deserialize_newtype_struct<V: Visitor<'de>>(self, name: &str, visitor: V) -> Result<V::Value, Error> {
+        let was_readable = self.is_readable;
+        self.is_readable |= name == READABLE;
+        let value = visitor.visit_newtype_struct(&mut *self);
+        self.is_readable = was_readable;
+        value
+    }
+
+    fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
+        self.unwrapped(|reader| match reader.input.take()? {
+            Token::List => reader.list(reader.kept_bytes, visitor),
+            token => reader.scalar(token, visitor),
+        })
+    }
+
+    fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
+        self.unwrapped(|reader| match reader.input.take()? {
+            start @ (Token::Map | Token::Struct | Token::Flat) => reader.map(start, reader.kept_bytes, visitor),
+            token => reader.scalar(token, visitor),
+        })
+    }
+
+    fn deserialize_tuple<V: Visitor<'de>>(self, _: usize, visitor: V) -> Result<V::Value, Error> {
+        match self.input.take()? {
+            Token::List => self.list(usize::MAX, visitor),
+            Token::Struct if self.matching == Matching::ByPosition => {
+                let value = visitor.visit_seq(Fields::new(self, type_name::<V::Value>(), &[]))?;
+                self.close(value)
+            }
+            token => self.scalar(token, visitor),
+        }
+    }
+
+    fn deserialize_tuple_struct<V: Visitor<'de>>(self, _: &str, count: usize, visitor: V) -> Result<V::Value, Error> {
+        self.deserialize_tuple(count, visitor)
+    }
+
+    fn deserialize_struct<V: Visitor<'de>>(
+        self,
+        _: &str,
+        fields: &'static [&'static str],
+        visitor: V,
+    ) -> Result<V::Value, Error> {
+        if self.matching == Matching::ByPosition && fields.len() == 1 && self.input.peek()? != Token::Struct {
+            return visitor.visit_seq(OnlyField(Some(self)));
+        }
+        match self.input.take()? {
+            Token::Map | Token::Struct | Token::Flat => {
+                let value = visitor.visit_map(Fields::new(self, type_name::<V::Value>(), fields))?;
+                self.close(value)
+            }
+            Token::List => self.list(usize::MAX, visitor),
+            Token::Unit => visitor.visit_map(no_fields()),
+            token => self.scalar(token, visitor),
+        }
+    }
+
+    fn deserialize_enum<V: Visitor<'de>>(
+        self,
+        _: &str,
+        variants: &'static [&'static str],
+        visitor: V,
+    ) -> Result<V::Value, Error> {
+        self.unwrapped(|reader| {
+            let has_content = reader.input.take_if(Token::Map)?;
+            let owner = type_name::<V::Value>();
+            let value = visitor.visit_enum(Variant { reader, owner, variants, has_content })?;
+            if has_content { reader.close(value) } else { Ok(value) }
+        })
+    }
+}
+
+/// Returns the fields of a unit. A struct whose fields all have defaults can be read from them.
+fn no_fields<'de>() -> MapDeserializer<'de, std::iter::Empty<((), ())>, Error> {
+    MapDeserializer::new(std::iter::empty())
+}
+
+/// The elements of a list, or the entries of a map.
+struct Elements<'r, 'de> {
+    reader: &'r mut Reader<'de>,
+    /// The position in the input from which on they are dropped.
+    kept_until: usize,
+    /// Whether the keys may be the fields of a flattened struct.
+    has_fields: bool,
+}
+
+impl<'r, 'de> Elements<'r, 'de> {
+    const fn new(reader: &'r mut Reader<'de>, kept_bytes: usize) -> Self {
+        Self { kept_until: reader.input.position().saturating_add(kept_bytes), reader, has_fields: false }
+    }
+
+    fn has_next(&mut self) -> Result<bool, Error> {
+        self.reader.input.take_if(Token::Default)?;
+        Ok(self.reader.input.peek()? != Token::End)
+    }
+
+    /// Returns the next element that is kept.
+    fn next_kept<T>(&mut self, read: impl Fn(&mut Reader<'de>) -> Result<T, Error>) -> Result<Option<T>, Error> {
+        let is_kept = self.reader.input.position() <= self.kept_until;
+        while self.has_next()? {
+            let element = read(self.reader)?;
+            if is_kept {
+                return Ok(Some(element));
+            }
+        }
+        Ok(None)
+    }
+}
+
+impl<'de> de::SeqAccess<'de> for Elements<'_, 'de> {
+    type Error = Error;
+
+    fn next_element_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, Error> {
+        if self.has_next()? { seed.deserialize(&mut *self.reader).map(Some) } else { Ok(None) }
+    }
+
+    fn next_element<T: Deserialize<'de>>(&mut self) -> Result<Option<T>, Error> {
+        self.next_kept(Reader::read)
+    }
+}
+
+impl<'de> de::MapAccess<'de> for Elements<'_, 'de> {
+    type Error = Error;
+
+    fn next_key_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, Error> {
+        if self.has_fields {
+            self.reader.flat_key = Some(self.reader.input.taken + 1);
+        }
+        de::SeqAccess::next_element_seed(self, seed)
+    }
+
+    fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value, Error> {
+        seed.deserialize(&mut *self.reader)
+    }
+
+    fn next_value<V: Deserialize<'de>>(&mut self) -> Result<V, Error> {
+        self.reader.read()
+    }
+
+    fn next_entry<K: Deserialize<'de>, V: Deserialize<'de>>(&mut self) -> Result<Option<(K, V)>, Error> {
+        self.next_kept(|reader| Ok((reader.read()?, reader.read()?)))
+    }
+}
+
+/// The fields of a stored struct.
+struct Fields<'r, 'de> {
+    reader: &'r mut Reader<'de>,
+    /// The Rust type that reads them, and the names that it declares.
+    owner: &'static str,
+    declared: &'static [&'static str],
+    /// The number of fields so far.
+    count: usize,
+}
+
+/// The way in which a type learns which field or variant follows.
+enum Identifier {
+    Name(Token),
+    Position(u64),
+}
+
+impl Identifier {
+    fn pass_to<'de, S: DeserializeSeed<'de>>(self, seed: S, input: &Input<'_>) -> Result<S::Value, Error> {
+        match self {
+            Self::Name(token) => {
+                let name = input.text(token).ok_or_else(|| Error::custom("it is no field and no variant"))?;
+                seed.deserialize(StrDeserializer::new(name))
+            }
+            Self::Position(position) => seed.deserialize(U64Deserializer::new(position)),
+        }
+    }
+}
+
+impl<'r, 'de> Fields<'r, 'de> {
+    const fn new(reader: &'r mut Reader<'de>, owner: &'static str, declared: &'static [&'static str]) -> Self {
+        Self { reader, owner, declared, count: 0 }
+    }
+
+    /// Takes the name of the next field that the type gets.
+    fn next_name(&mut self) -> Result<Option<Identifier>, Error> {
+        let reader = &mut *self.reader;
+        while reader.input.peek()? != Token::End {
+            let has_default = reader.input.take_if(Token::Default)?;
+            let token = reader.input.take()?;
+            let position = self.count;
+            self.count += 1;
+
+            let name = reader.input.text(token).unwrap_or_default();
+            if self.declared.get(position) == Some(&name) || self.declared.contains(&name) {
+                reader.declared_value = Some(reader.input.taken);
+                return Ok(Some(Identifier::Name(token)));
+            }
+            if reader.matching == Matching::ByPosition && position < self.declared.len() {
+                reader.doubt(Reason::ReadByPosition, self.owner, token);
+                return Ok(Some(Identifier::Position(position as u64)));
+            }
+            // Nothing is lost with a field that has no value.
+            if !has_default && !reader.input.is_before_none() {
+                reader.doubt(Reason::Unknown, self.owner, token);
+                return Ok(Some(Identifier::Name(token)));
+            }
+
+            // The version that has marked a default will give the field the same value again.
+            reader.input.skip_value()?;
+        }
+        Ok(None)
+    }
+}
+
+impl<'de> de::MapAccess<'de> for Fields<'_, 'de> {
+    type Error = Error;
+
+    fn next_key_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, Error> {
+        self.next_name()?.map(|name| name.pass_to(seed, &self.reader.input)).transpose()
+    }
+
+    fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value, Error> {
+        seed.deserialize(&mut *self.reader)
+    }
+
+    fn next_value<V: Deserialize<'de>>(&mut self) -> Result<V, Error> {
+        self.reader.read()
+    }
+}
+
+impl<'de> de::SeqAccess<'de> for Fields<'_, 'de> {
+    type Error = Error;
+
+    fn next_element_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, Error> {
+        if self.reader.input.peek()? == Token::End {
+            return Ok(None);
+        }
+        self.reader.input.take_if(Token::Default)?;
+        let name = self.reader.input.take()?;
+        self.reader.doubt(Reason::ReadByPosition, self.owner, name);
+        seed.deserialize(&mut *self.reader).map(Some)
+    }
+}
+
+/// A stored value as the only field of a struct.
+struct OnlyField<'r, 'de>(Option<&'r mut Reader<'de>>);
+
+impl<'de> de::SeqAccess<'de> for OnlyField<'_, 'de> {
+    type Error = Error;
+
+    fn next_element_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, Error> {
+        // This takes no token, so a recursive type would never end.
+        self.0.take().map(|reader| reader.nested(|reader| seed.deserialize(reader))).transpose()
+    }
+}
+
+/// A stored variant.
+struct Variant<'r, 'de> {
+    reader: &'r mut Reader<'de>,
+    /// The Rust type that reads it, and the names that it declares.
+    owner: &'static str,
+    variants: &'static [&'static str],
+    has_content: bool,
+}
+
+impl<'r, 'de> Variant<'r, 'de> {
+    fn take_name(&mut self) -> Result<Identifier, Error> {
+        let reader = &mut *self.reader;
+        let token = reader.input.take()?;
+        if reader.input.text(token).is_some_and(|name| self.variants.contains(&name)) {
+            return Ok(Identifier::Name(token));
+        }
+
+        if let (Token::Name(number), Matching::ByPosition) = (token, reader.matching) {
+            reader.doubt(Reason::ReadByPosition, self.owner, token);
+            return Ok(Identifier::Position(reader.input.lexer.position(number).into()));
+        }
+        reader.doubt(Reason::Unknown, self.owner, token);
+        Ok(Identifier::Name(token))
+    }
+
+    fn content(self) -> Result<&'r mut Reader<'de>, Error> {
+        if self.has_content { Ok(self.reader) } else { Err(Error::custom("the stored variant has no content")) }
+    }
+}
+
+impl<'de> de::EnumAccess<'de> for Variant<'_, 'de> {
+    type Error = Error;
+    type Variant = Self;
+
+    fn variant_seed<S: DeserializeSeed<'de>>(mut self, seed: S) -> Result<(S::Value, Self), Error> {
+        Ok((self.take_name()?.pass_to(seed, &self.reader.input)?, self))
+    }
+}
+
+impl<'de> de::VariantAccess<'de> for Variant<'_, 'de> {
+    type Error = Error;
+
+    fn unit_variant(self) -> Result<(), Error> {
+        if self.has_content { PhantomData::<()>.deserialize(self.reader) } else { Ok(()) }
+    }
+
+    fn newtype_variant_seed<S: DeserializeSeed<'de>>(self, seed: S) -> Result<S::Value, Error> {
+        seed.deserialize(self.content()?)
+    }
+
+    fn newtype_variant<T: Deserialize<'de>>(self) -> Result<T, Error> {
+        self.content()?.read()
+    }
+
+    fn tuple_variant<V: Visitor<'de>>(self, count: usize, visitor: V) -> Result<V::Value, Error> {
+        self.content()?.deserialize_tuple(count, visitor)
+    }
+
+    fn struct_variant<V: Visitor<'de>>(self, fields: &'static [&'static str], visitor: V) -> Result<V::Value, Error> {
+        if self.has_content {
+            self.reader.deserialize_struct("", fields, visitor)
+        } else {
+            visitor.visit_map(no_fields())
+        }
+    }
+}

@@ -1,0 +1,269 @@
+//! Single values in the encodings, with their own types. `tests/service/types` has the changes of types.
+
+#![expect(clippy::disallowed_types, reason = "services have hash maps")]
+
+use std::collections::{BTreeMap, HashMap, HashSet};
+use std::fmt::Debug;
+
+use serde_json::{Value, json};
+
+use super::earlier::Oldest;
+use super::*;
+
+fn encoded<T: Serialize + DeserializeOwned>(value: &T) -> Result<Vec<u8>, String> {
+    encode(value, Readers::Current)
+}
+
+#[track_caller]
+fn assert_comes_back<T: Serialize + DeserializeOwned + PartialEq + Debug>(value: T) {
+    for readers in [Readers::Current, Readers::AlsoEarlier] {
+        let bytes = encode(&value, readers).expect("it can be stored");
+        assert_eq!(Encoding::of(&bytes), Encoding::Named);
+        assert_eq!(decode::<T>(&bytes).as_ref(), Ok(&value));
+    }
+}
+
+#[test]
+fn numbers_come_back_at_their_limits() {
+    assert_comes_back((u8::MAX, u16::MAX, u32::MAX, u64::MAX, u128::MAX, 1_u128 << 64));
+    assert_comes_back((i8::MIN, i16::MIN, i32::MIN, i64::MIN, i128::MIN, i128::MAX, -1_i64));
+}
+
+#[test]
+fn types_that_write_more_or_other_names_than_they_read_come_back() {
+    #[derive(Debug, PartialEq, Serialize, Deserialize)]
+    #[serde(tag = "type")]
+    struct WithTag {
+        sum: u8,
+    }
+    #[derive(Debug, PartialEq, Serialize, Deserialize)]
+    #[serde(rename_all(serialize = "camelCase"))]
+    struct ForBrowsers {
+        first_name: String,
+        last_name: Option<String>,
+        phase: Phase,
+    }
+    #[derive(Debug, PartialEq, Serialize, Deserialize)]
+    #[serde(rename_all(serialize = "lowercase"))]
+    enum Phase {
+        Open,
+        Paid,
+    }
+
+    assert_comes_back(WithTag { sum: 1 });
+    assert_comes_back(ForBrowsers { first_name: "a".into(), last_name: Some("b".into()), phase: Phase::Paid });
+}
+
+#[test]
+fn both_readers_of_a_patch_get_their_inner_none() {
+    #[derive(Debug, PartialEq, Serialize, Deserialize)]
+    struct Patch {
+        #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "present")]
+        name: Option<Option<String>>,
+    }
+    fn present<'de, D: serde::Deserializer<'de>>(field: D) -> Result<Option<Option<String>>, D::Error> {
+        Option::deserialize(field).map(Some)
+    }
+
+    for name in [None, Some(None), Some(Some("a".to_owned()))] {
+        assert_comes_back(name.clone());
+        assert_comes_back(Patch { name });
+    }
+}
+
+#[test]
+fn hash_maps_come_back_in_any_order() {
+    #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+    #[serde(from = "Vec<u8>", into = "Vec<u8>")]
+    struct Set(HashSet<u8>);
+    impl From<Set> for Vec<u8> {
+        fn from(set: Set) -> Self {
+            set.0.into_iter().collect()
+        }
+    }
+    impl From<Vec<u8>> for Set {
+        fn from(list: Vec<u8>) -> Self {
+            Self(list.into_iter().collect())
+        }
+    }
+
+    assert_comes_back(Set((0..50).collect()));
+    assert_comes_back(HashMap::<u64, Result<u8, String>>::from_iter(
+        (0..30_000).map(|key| (key, if key % 2 == 0 { Ok(1) } else { Err(key.to_string()) })),
+    ));
+}
+
+#[test]
+fn a_recursive_type_may_be_deeper_than_json() {
+    #[derive(Debug, PartialEq, Serialize, Deserialize)]
+    struct Link(Option<(u8, Box<Link>)>);
+
+    assert_comes_back((0..300).fold(Link(None), |rest, _| Link(Some((1, rest.into())))));
+    let deep = (0..300).fold(Value::Null, |inner, _| Value::Array(vec![inner]));
+    assert!(encoded(&deep).is_err_and(|why| why.contains("more than 256 levels")));
+}
+
+#[test]
+fn a_value_may_have_more_names_than_there_are_tags() {
+    struct Wide(Vec<&'static str>);
+    impl Serialize for Wide {
+        fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+            use serde::ser::SerializeStruct as _;
+            let mut fields = serializer.serialize_struct("Wide", self.0.len())?;
+            self.0.iter().try_for_each(|name| fields.serialize_field(name, name))?;
+            fields.end()
+        }
+    }
+
+    let wide = Wide((0..600).map(|number| &*number.to_string().leak()).collect());
+    let mut bytes = vec![];
+    named::write(&[&wide, &wide], &mut bytes).expect("memory takes any length");
+    let (read, _) = Encoding::Named.take_stand_in::<Vec<BTreeMap<String, String>>>(&mut &bytes[..]).expect("two maps");
+    assert!(read.iter().all(|map| map.len() == 600 && map.iter().all(|(name, value)| name == value)));
+}
+
+#[test]
+fn bytes_and_repeated_names_cost_little() {
+    #[derive(Clone, Serialize, Deserialize)]
+    struct Line {
+        a_rather_long_name: u32,
+    }
+
+    assert!(encoded(&vec![200_u8; 1 << 20]).expect("a list").len() < (1 << 20) + 100);
+    assert!(encoded(&vec![Line { a_rather_long_name: 1 }; 1_000]).expect("a list").len() < 5 * 1_000 + 100);
+}
+
+#[test]
+fn a_value_that_does_not_come_back_is_refused_with_its_field() {
+    #[derive(Serialize, Deserialize)]
+    struct OneWay {
+        #[serde(skip_serializing)]
+        #[expect(dead_code, reason = "it is never read back")]
+        needed: u8,
+    }
+    #[derive(Serialize, Deserialize)]
+    struct Reset {
+        #[serde(skip_deserializing)]
+        count: u8,
+    }
+    #[derive(Serialize, Deserialize)]
+    struct Refilled {
+        #[serde(default = "some", skip_serializing_if = "Option::is_none")]
+        limit: Option<u8>,
+    }
+    const fn some() -> Option<u8> {
+        Some(5)
+    }
+    #[derive(Serialize, Deserialize)]
+    #[serde(untagged)]
+    enum Id {
+        User(UserId),
+        Group(GroupId),
+    }
+    #[derive(Serialize, Deserialize)]
+    struct UserId(u64);
+    #[derive(Serialize, Deserialize)]
+    struct GroupId(u64);
+    #[derive(Serialize, Deserialize)]
+    struct Owned {
+        owner: Id,
+    }
+
+    for (result, why) in [
+        (encoded(&[OneWay { needed: 1 }]), "in `[0]`, missing field `needed`"),
+        (encoded(&BTreeMap::from([("a\n".to_owned(), Reset { count: 1 })])), "`[\"a\\n\"].count` loses its value `1`"),
+        (encoded(&Refilled { limit: None }), "`.limit` comes back with another value"),
+        (encoded(&Owned { owner: Id::Group(GroupId(1)) }), "the field `owner` comes back as another type or variant"),
+    ] {
+        assert_eq!(result, Err(why.into()));
+    }
+}
+
+#[test]
+fn an_earlier_program_skips_only_the_new_fields_that_have_their_defaults() {
+    #[derive(Debug, PartialEq, Serialize, Deserialize)]
+    #[serde(deny_unknown_fields)]
+    enum Before {
+        Sell,
+        Register { name: String },
+    }
+    #[derive(Serialize, Deserialize)]
+    enum After {
+        Sell {
+            #[serde(default = "one")]
+            count: u8,
+        },
+        Register {
+            phone: Option<String>,
+            #[serde(default)]
+            name: String,
+        },
+    }
+    const fn one() -> u8 {
+        1
+    }
+
+    let read = |command| decode::<Before>(&encode(&command, Readers::AlsoEarlier).expect("it can be stored"));
+    assert_eq!(read(After::Sell { count: 1 }), Ok(Before::Sell));
+    assert_eq!(read(After::Register { phone: None, name: "".into() }), Ok(Before::Register { name: "".into() }));
+    assert!(read(After::Sell { count: 0 }).is_err_and(|why| why.contains("count")));
+    assert!(read(After::Register { phone: Some("1".into()), name: "".into() }).is_err_and(|why| why.contains("phone")));
+}
+
+#[test]
+fn earlier_releases_get_the_first_of_their_encodings_that_keeps_the_value() {
+    fn chosen<T: Serialize + DeserializeOwned + PartialEq + Debug>(value: T, oldest: Oldest) -> Option<Encoding> {
+        let bytes = earlier::encode(&value, oldest).ok()?;
+        assert_eq!(decode::<T>(&bytes), Ok(value));
+        Some(Encoding::of(&bytes))
+    }
+
+    assert_eq!(chosen((7_u64, "text".to_owned()), Oldest::WithoutExact), Some(Encoding::Postcard));
+    assert_eq!(chosen(json!({"a": [1, null]}), Oldest::WithoutExact), Some(Encoding::Cbor));
+    assert_eq!(chosen(*b"\xff\xff\xffCBOR\0", Oldest::WithoutExact), Some(Encoding::Cbor), "it looks like a prefix");
+    assert_eq!(chosen(Some(Value::Null), Oldest::WithExact), Some(Encoding::Exact));
+    assert_eq!(chosen(Some(Value::Null), Oldest::WithoutExact), None);
+    assert_eq!(decode::<u8>(&[1, 2]), Err("1 bytes are left after it".into()));
+}
+
+#[test]
+fn earlier_releases_read_no_value_from_a_later_encoding() {
+    for encoding in [Encoding::Exact, Encoding::Named] {
+        let bytes = earlier::encode_as(&1_u8, encoding).expect("a number");
+        let after_prefix = bytes.strip_prefix(Encoding::Cbor.prefix()).expect("they take it for CBOR");
+        assert!(ciborium::from_reader::<ciborium::Value, _>(after_prefix).is_err());
+    }
+}
+
+#[derive(Serialize, Deserialize)]
+struct Mail {
+    mail: Option<String>,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+struct Email {
+    email: Option<String>,
+}
+
+#[test]
+fn only_a_field_without_a_value_may_disappear() {
+    let read = |mail| decode::<Email>(&encoded(&Mail { mail }).expect("a struct")).map(drop);
+    assert_eq!(read(None), Ok(()));
+    assert_eq!(read(Some("".into())), Err("in `.mail`, the type has no field or variant `mail`".into()));
+}
+
+#[test]
+fn old_data_with_names_opens_as_before_but_warns_of_a_lost_field() {
+    for encoding in [Encoding::Cbor, Encoding::Exact] {
+        let bytes = earlier::encode_as(&Mail { mail: Some("a".into()) }, encoding).expect("a struct");
+        let folder = raftarium_kit::Folder::new("warning");
+        let log = std::fs::File::create(folder.join("log")).expect("our folder");
+
+        let subscriber = tracing_subscriber::fmt().with_writer(log).finish();
+        tracing::subscriber::with_default(subscriber, || {
+            assert!(decode::<Mail>(&bytes).is_ok() && decode::<Email>(&bytes).is_ok());
+        });
+        let log = std::fs::read_to_string(folder.join("log")).expect("text");
+        assert!(log.lines().count() == 1 && log.contains("`mail`"), "{encoding:?}: {log}");
+    }
+}

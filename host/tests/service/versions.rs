@@ -1,0 +1,116 @@
+//! After a switch, the next version may drop the old behaviour. No server applies the old commands with that version unnoticed.
+
+use std::path::Path;
+
+use raftarium::{At, Raft, StateMachine};
+use raftarium_kit::{Folder, LIMIT, wait_for};
+use serde::{Deserialize, Serialize};
+
+use crate::line;
+
+/// Version 1 raises the price from 10 to 12. Version 2 no longer knows the old price.
+#[derive(Default, Serialize, Deserialize)]
+struct Till<const VERSION: u32> {
+    sum: u64,
+    /// A snapshot fails while this is true.
+    #[serde(skip_deserializing)]
+    is_jammed: bool,
+}
+
+#[derive(Serialize, Deserialize)]
+enum Command {
+    Sell,
+    Jam,
+}
+
+impl<const VERSION: u32> StateMachine for Till<VERSION> {
+    type Command = Command;
+    type Answer = ();
+
+    const VERSION: u32 = VERSION;
+
+    fn apply(&mut self, command: Command, at: At) {
+        match command {
+            Command::Sell if VERSION < 2 && at.version < 1 => self.sum += 10,
+            Command::Sell => self.sum += 12,
+            Command::Jam => self.is_jammed = true,
+        }
+    }
+}
+
+fn open<const VERSION: u32>(folder: &Path) -> Raft<Till<VERSION>> {
+    Raft::options().call_timeout(LIMIT).open(folder).expect("it starts")
+}
+
+fn sum<const VERSION: u32>(server: &Raft<Till<VERSION>>) -> u64 {
+    server.read(|till, _| till.sum).wait().expect("it serves")
+}
+
+/// Sells three times with version 0, applies `last`, and upgrades the only server to version 1.
+fn switched(folder: &Folder, last: Option<Command>) -> Raft<Till<1>> {
+    raftarium::create(folder.join("1"), &line(folder, 1)).expect("a new server");
+    let old = open::<0>(&folder.join("1"));
+    for command in [Command::Sell, Command::Sell, Command::Sell].into_iter().chain(last) {
+        old.apply(command).wait().expect("an answer");
+    }
+    old.stop().wait().expect("it stops");
+
+    let new = open::<1>(&folder.join("1"));
+    wait_for("the cluster switches", || new.status().wait().expect("it runs").version == 1);
+    new
+}
+
+#[test]
+fn a_stop_right_after_the_switch_leaves_a_snapshot_for_the_next_version() {
+    let folder = Folder::new("switch");
+    switched(&folder, None).stop().wait().expect("it stops");
+    assert_eq!(sum(&open::<2>(&folder.join("1"))), 30);
+}
+
+#[test]
+fn a_server_that_joins_after_the_switch_gets_the_snapshot_instead_of_the_old_commands() {
+    let folder = Folder::new("switch");
+    let leader = switched(&folder, None);
+    wait_for("the leader has its snapshot", || leader.status().wait().expect("it runs").snapshot > 0);
+
+    line(&folder, 2);
+    raftarium::join(folder.join("2"), &leader.servers().wait().expect("it runs")).expect("a new server");
+    let learner = open::<2>(&folder.join("2"));
+    leader.add_learner(2, learner.me().clone()).wait().expect("it runs");
+    assert_eq!(sum(&learner), 30);
+}
+
+#[test]
+fn a_server_without_a_snapshot_since_the_switch_halts_with_the_next_version() {
+    let folder = Folder::new("switch");
+    let server = switched(&folder, Some(Command::Jam));
+    let backup = server.backup().wait().expect("the log has all commands");
+    server.stop().wait().expect("it stops");
+
+    let late = open::<2>(&folder.join("1"));
+    let refusal = late.read(|till, _| till.sum).wait().expect_err("it would have 36").to_string();
+    assert!(refusal.contains("no snapshot since the switch to version 1"), "{refusal}");
+    late.stop().wait().expect("it stops");
+    assert_eq!(sum(&open::<1>(&folder.join("1"))), 30);
+
+    let refusal =
+        raftarium::restore::<Till<2>>(folder.join("3"), &line(&folder, 3), &backup).expect_err("it would have 36");
+    assert!(refusal.to_string().contains("Restore it with version 1"), "{refusal}");
+}
+
+#[test]
+fn both_versions_restore_a_backup_from_before_the_switch() {
+    let folder = Folder::new("switch");
+    let lines = [1, 2].map(|id| line(&folder, id)).join("\n");
+    ["1", "2"].iter().for_each(|name| raftarium::create(folder.join(name), &lines).expect("a new server"));
+    let (old, new) = (open::<0>(&folder.join("1")), open::<1>(&folder.join("2")));
+    old.hand_over(Some(1)).wait().expect("both run");
+    old.apply(Command::Sell).wait().expect("an answer");
+    old.apply(Command::Sell).wait().expect("an answer");
+    let backup = new.backup().wait().expect("an upgraded server makes backups");
+
+    raftarium::restore::<Till<0>>(folder.join("3"), &line(&folder, 3), &backup).expect("the earlier program reads it");
+    raftarium::restore::<Till<1>>(folder.join("4"), &line(&folder, 4), &backup).expect("the new program reads it");
+    assert_eq!((sum(&open::<0>(&folder.join("3"))), sum(&open::<1>(&folder.join("4")))), (20, 20));
+    assert!(raftarium::restore::<Till<2>>(folder.join("5"), &line(&folder, 5), &backup).is_err(), "it would have 24");
+}
