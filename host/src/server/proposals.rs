@@ -81,6 +81,10 @@ impl<M: StateMachine> Server<M> {
                 "the cluster has switched to an encoding that this server doesn't use yet".into(),
             ));
         }
+        if !appends_names && (self.shared.failure().is_some() || self.audit.is_replacing()) {
+            // The switch may be in a snapshot that the state machine hasn't read.
+            return Err(Reply::Again("the leader doesn't know yet which encoding is in force".into()));
+        }
         if appends_names && matches!(from, Origin::Here(_)) {
             return Ok(command);
         }
