@@ -368,6 +368,7 @@ impl<M: StateMachine> Server<M> {
         self.review_symptoms(now);
         self.review_switch_term();
         self.advance_switch();
+        self.shared.snapshots_fail.store(self.snapshots.failure.is_some(), Ordering::Relaxed);
         self.advance_upkeep();
         self.advance_rebuild(now);
         self.replace_damaged_snapshot();

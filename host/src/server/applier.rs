@@ -265,8 +265,8 @@ impl<M: StateMachine> Applier<M> {
             Step::MissedSwitch(version) => {
                 format!(
                     "this server has no snapshot since the switch to version {version} at entry {index}, and version {own} may \
-                     apply the earlier commands differently. Run `rebuild FOLDER`, or start version {version} until `status` \
-                     shows no problem of this server"
+                     apply the earlier commands differently. Start version {version} again, and wait until `status` shows no \
+                     problem of this server. If the leader has no problem, you can run `rebuild FOLDER` instead"
                 )
             }
             Step::TooNew(version) => {
@@ -277,8 +277,8 @@ impl<M: StateMachine> Applier<M> {
             Step::Unreadable(why) => {
                 self.report(Input::Unreadable(index));
                 format!(
-                    "entry {index} needs another version of the service than {own}, because this program can't read its \
-                     command: {why}. {}",
+                    "this program has version {own}, and can't read the command in entry {index}: {why}. If a newer version has \
+                     sent this command, start that version here. {}",
                     self.remedy(index)
                 )
             }

@@ -175,12 +175,19 @@ impl<M: StateMachine> Server<M> {
         // Only an entry gives the cluster a time, so a cluster without a time has no data to convert.
         let has_earlier_encoding = !self.shared.uses_names() && self.shared.time() > Instant::ZERO;
 
-        let text = if self.shared.condition() == Condition::Upgrading {
+        let (in_force, is_upgrading) = (self.shared.version(), self.shared.condition() == Condition::Upgrading);
+        let text = if is_upgrading && M::VERSION > in_force.saturating_add(1) {
             format!(
-                "this program has version {}, but version {} is still in force. Upgrade all voters, and repair those that are \
+                "this program has version {}, but version {in_force} is still in force. If you have skipped a version, and this \
+                 program lacks the behaviour of version {in_force}, it computes wrong results: go back, and install the versions \
+                 in their order. Otherwise, upgrade all voters",
+                M::VERSION
+            )
+        } else if is_upgrading {
+            format!(
+                "this program has version {}, but version {in_force} is still in force. Upgrade all voters, and repair those that are \
                  halted. Or go back to the earlier program",
-                M::VERSION,
-                self.shared.version()
+                M::VERSION
             )
         } else if has_earlier_encoding {
             "the data still has the encoding of Raftarium 0.1.3 or earlier, which doesn't protect it from changed types. Run \

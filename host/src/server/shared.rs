@@ -44,6 +44,8 @@ pub(crate) struct Shared {
     pub(super) compare_every: Option<Duration>,
     /// The number of values in the state at its last hash.
     pub(super) values: AtomicU64,
+    /// Whether the last snapshot has failed, so that this server can't give its state to another one.
+    pub(super) snapshots_fail: AtomicBool,
     pub(super) hash_budget: Mutex<HashBudget>,
 }
 
@@ -84,7 +86,7 @@ impl Shared {
             wall: self.wall.locked().now(),
             is_spare,
             is_at_least_0_1_3: true,
-            is_healthy: condition == Condition::Serving,
+            is_healthy: condition == Condition::Serving && !self.snapshots_fail.load(Ordering::Relaxed),
             applied: index(&self.applied),
             // A skip is published before its entry is passed. In this order, a skipped entry never looks like a success.
             succeeded: index(&self.succeeded),

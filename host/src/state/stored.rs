@@ -86,7 +86,13 @@ impl<M: StateMachine> State<M> {
             return Err(format!("it needs version {needed} of the service, and this program has version {own}"));
         }
 
-        let sessions = head.encoding.take(&mut rest).map_err(|why| format!("a session keeps an answer: {why}"))?;
+        let sessions = head.encoding.take(&mut rest).map_err(|why| {
+            format!(
+                "a session keeps an answer of version {0}: {why}. Use version {0}, or a program whose type of answers can still \
+                 read it",
+                head.program
+            )
+        })?;
         let machine = Self::take_machine(head, &mut rest)?;
 
         let time = if rest.is_empty() { None } else { take_postcard(&mut rest).ok() };
@@ -98,7 +104,12 @@ impl<M: StateMachine> State<M> {
 
     fn take_machine(head: Head, bytes: &mut &[u8]) -> Result<M, String> {
         if head.program < M::VERSION {
-            let failed = |why| format!("its migration from version {} fails: {why}", head.program);
+            let failed = |why| {
+                format!(
+                    "its migration from version {0} fails: {why}. Use version {0}, or a program whose `migrate` can read that state",
+                    head.program
+                )
+            };
             return Migration::run(head.program, head.encoding, bytes).map_err(failed);
         }
 

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use raftarium::{At, Raft, StateMachine};
+use raftarium::{At, Error, Raft, StateMachine};
 use raftarium_kit::{Folder, LIMIT, wait_for};
 use serde::{Deserialize, Serialize};
 
@@ -96,6 +96,33 @@ fn a_server_without_a_snapshot_since_the_switch_halts_with_the_next_version() {
     let refusal =
         raftarium::restore::<Till<2>>(folder.join("3"), &line(&folder, 3), &backup).expect_err("it would have 36");
     assert!(refusal.to_string().contains("Restore it with version 1"), "{refusal}");
+}
+
+#[test]
+fn a_rebuild_is_refused_while_the_leader_can_take_no_snapshot() {
+    let folder = Folder::new("switch");
+    let leader = switched(&folder, Some(Command::Jam));
+    line(&folder, 2);
+    raftarium::join(folder.join("2"), &leader.servers().wait().expect("it runs")).expect("a new server");
+    let learner = open::<2>(&folder.join("2"));
+    leader.add_learner(2, learner.me().clone()).wait().expect("it runs");
+    wait_for("the learner halts at the switch", || learner.status().wait().expect("it runs").halted.is_some());
+
+    let refusal = learner.rebuild().wait();
+    assert!(matches!(&refusal, Err(Error::Refused(why)) if why.contains("the leader is not healthy")), "{refusal:?}");
+}
+
+#[test]
+fn a_program_that_skips_a_version_says_so() {
+    let folder = Folder::new("switch");
+    let lines = [1, 2].map(|id| line(&folder, id)).join("\n");
+    ["1", "2"].iter().for_each(|name| raftarium::create(folder.join(name), &lines).expect("a new server"));
+    let (old, new) = (open::<0>(&folder.join("1")), open::<2>(&folder.join("2")));
+    old.hand_over(Some(1)).wait().expect("both run");
+    old.apply(Command::Sell).wait().expect("an answer");
+
+    let problems = new.status().wait().expect("it runs").problems;
+    assert!(problems.iter().any(|problem| problem.text.contains("skipped a version")), "{problems:?}");
 }
 
 #[test]
