@@ -97,7 +97,7 @@ impl Encoding {
         match self {
             Self::Postcard => Ok((earlier::take_postcard(bytes)?, Doubts::default())),
             Self::Cbor => earlier::take_cbor(bytes),
-            Self::Exact => named::take_with_doubts(bytes, Matching::ByName),
+            Self::Exact => named::take_with_doubts(bytes, Matching::Names),
             Self::Named => named::take_stand_in(bytes),
         }
     }

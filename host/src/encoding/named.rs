@@ -15,7 +15,7 @@ use super::reader::{Matching, Reader};
 use super::writer::{Dialect, Field, Part, Treatment, Types, Writer};
 
 /// The first matching that keeps the whole value counts. The others serve only unusual `serde` attributes.
-const MATCHINGS: [Matching; 3] = [Matching::ByName, Matching::ByNameWithFlatOptions, Matching::ByPosition];
+const MATCHINGS: [Matching; 3] = [Matching::Names, Matching::NamesWithFlatOptions, Matching::Positions];
 
 /// Appends a value. Returns its types, for [`read_back`].
 pub(crate) fn write(value: &impl Serialize, sink: &mut dyn Write) -> Result<Types, String> {
@@ -41,7 +41,7 @@ pub(super) fn write_with_defaults<T: Serialize + DeserializeOwned>(
         let mut shorter = vec![];
         let mut omit = |other| if other == *field { Treatment::Omit } else { Treatment::Write };
         let read = write_fields(value, &mut shorter, &mut omit)
-            .and_then(|_| read::<Readable<T>>(&mut Reader::new(Input::whole(&shorter), Matching::ByName), &shorter));
+            .and_then(|_| read::<Readable<T>>(&mut Reader::new(Input::whole(&shorter), Matching::Names), &shorter));
         read.and_then(|read| comparison::Summary::of(&read)).is_ok_and(|read| read.is_same(&whole))
     });
 
@@ -108,7 +108,7 @@ fn take_compared<T: Serialize + DeserializeOwned>(bytes: &mut &[u8]) -> Result<(
 
 /// Like [`take`], but it compares the values only if the type has ignored a name.
 pub(crate) fn take_by_names<T: Serialize + DeserializeOwned>(bytes: &mut &[u8]) -> Result<T, String> {
-    let mut reader = Reader::new(Input::whole(bytes), Matching::ByName);
+    let mut reader = Reader::new(Input::whole(bytes), Matching::Names);
     if let Ok(value) = reader.read()
         && reader.doubts.is_empty()
     {
@@ -129,7 +129,7 @@ pub(super) fn take_stand_in<T: DeserializeOwned>(bytes: &mut &[u8]) -> Result<(T
             return Ok((value, doubts));
         }
     }
-    take_with_doubts(bytes, Matching::ByName)
+    take_with_doubts(bytes, Matching::Names)
 }
 
 pub(super) fn take_with_doubts<T: DeserializeOwned>(
@@ -150,7 +150,7 @@ fn read<T: DeserializeOwned>(reader: &mut Reader<'_>, bytes: &[u8]) -> Result<T,
 /// Returns whether a stream begins with a value of this type, with names that the type knows. Of each list and each map, only
 /// the elements in the first `kept_bytes` are in memory at the same time.
 pub(crate) fn skim<T: DeserializeOwned>(stream: Stream<'_>, kept_bytes: usize) -> bool {
-    let mut reader = Reader::new(Input::parts(stream), Matching::ByName);
+    let mut reader = Reader::new(Input::parts(stream), Matching::Names);
     reader.kept_bytes = kept_bytes;
     reader.read::<T>().is_ok() && reader.doubts.is_empty()
 }

@@ -21,12 +21,12 @@ const DEPTH_MAX: usize = 256;
 /// The way in which the reader matches stored values with the parts of a type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Matching {
-    ByName,
-    /// Like `ByName`, but `Some(None)` is read as `None`. The usual reader of a patch expects that, and adds the `Some` itself.
-    ByNameWithFlatOptions,
+    Names,
+    /// Like `Names`, but `Some(None)` is read as `None`. The usual reader of a patch expects that, and adds the `Some` itself.
+    NamesWithFlatOptions,
     /// A name that the type doesn't know goes to the part at the same position. A struct can be read as a tuple, and a struct with
     /// one field as the value of that field. This suits types that were written for `postcard`, which stores no names.
-    ByPosition,
+    Positions,
 }
 
 pub(super) struct Reader<'de> {
@@ -116,7 +116,7 @@ impl<'de> Reader<'de> {
 
     /// Takes the start of a struct and the name of its first field, if a struct may stand for its only field here.
     fn enters_wrapper(&mut self) -> Result<bool, Error> {
-        let is_wrapper = self.matching == Matching::ByPosition && self.input.take_if(Token::Struct)?;
+        let is_wrapper = self.matching == Matching::Positions && self.input.take_if(Token::Struct)?;
         if is_wrapper {
             self.input.take()?;
         }
@@ -203,7 +203,7 @@ impl<'de> Deserializer<'de> for &mut Reader<'de> {
 
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         match self.input.take()? {
-            Token::Some if self.matching == Matching::ByNameWithFlatOptions => {
+            Token::Some if self.matching == Matching::NamesWithFlatOptions => {
                 self.nested(|reader| reader.deserialize_any(visitor))
             }
             Token::Some => self.nested(|reader| visitor.visit_some(reader)),
@@ -251,7 +251,7 @@ impl<'de> Deserializer<'de> for &mut Reader<'de> {
     }
 
     fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
-        while self.matching == Matching::ByNameWithFlatOptions && self.input.take_if(Token::Some)? {}
+        while self.matching == Matching::NamesWithFlatOptions && self.input.take_if(Token::Some)? {}
         if self.input.take_if(Token::None)? {
             return visitor.visit_none();
         }
@@ -296,7 +296,7 @@ impl<'de> Deserializer<'de> for &mut Reader<'de> {
     fn deserialize_tuple<V: Visitor<'de>>(self, _: usize, visitor: V) -> Result<V::Value, Error> {
         match self.input.take()? {
             Token::List => self.list(usize::MAX, visitor),
-            Token::Struct if self.matching == Matching::ByPosition => {
+            Token::Struct if self.matching == Matching::Positions => {
                 let value = visitor.visit_seq(Fields::new(self, type_name::<V::Value>(), &[]))?;
                 self.close(value)
             }
@@ -314,7 +314,7 @@ impl<'de> Deserializer<'de> for &mut Reader<'de> {
         fields: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, Error> {
-        if self.matching == Matching::ByPosition && fields.len() == 1 && self.input.peek()? != Token::Struct {
+        if self.matching == Matching::Positions && fields.len() == 1 && self.input.peek()? != Token::Struct {
             return visitor.visit_seq(OnlyField(Some(self)));
         }
         match self.input.take()? {
@@ -462,7 +462,7 @@ impl<'r, 'de> Fields<'r, 'de> {
                 reader.declared_value = Some(reader.input.taken);
                 return Ok(Some(Identifier::Name(token)));
             }
-            if reader.matching == Matching::ByPosition && position < self.declared.len() {
+            if reader.matching == Matching::Positions && position < self.declared.len() {
                 reader.doubt(Reason::ReadByPosition, self.owner, token);
                 return Ok(Some(Identifier::Position(position as u64)));
             }
@@ -538,7 +538,7 @@ impl<'r, 'de> Variant<'r, 'de> {
             return Ok(Identifier::Name(token));
         }
 
-        if let (Token::Name(number), Matching::ByPosition) = (token, reader.matching) {
+        if let (Token::Name(number), Matching::Positions) = (token, reader.matching) {
             reader.doubt(Reason::ReadByPosition, self.owner, token);
             return Ok(Identifier::Position(reader.input.lexer.position(number).into()));
         }

@@ -17,6 +17,9 @@ use crate::state::{Skip, State};
 use crate::sys::channel::{self, Receiver, Sender};
 use crate::sys::{self, File, Thread, files};
 
+/// Gets the file of a snapshot, or `None` if another snapshot has replaced it.
+type Opened = Box<dyn FnOnce(Option<io::Result<Box<dyn File>>>) + Send>;
+
 /// A task for the disk thread. Tasks take effect in the order in which they were sent.
 pub(crate) enum Task {
     Write(PersistId, Update),
@@ -27,8 +30,8 @@ pub(crate) enum Task {
     Compact(DurableState, Spool),
     SnapshotWritten(EntryId, Result<Snapshot>),
     Read(ChunkRequest),
-    /// Opens the snapshot that ends with this entry. The result is `None` if another one has replaced it.
-    OpenSnapshot(EntryId, Box<dyn FnOnce(Option<io::Result<Box<dyn File>>>) + Send>),
+    /// Opens the snapshot that ends with this entry.
+    OpenSnapshot(EntryId, Opened),
     /// Replaces the small file with this name.
     File(&'static str, Vec<u8>),
     /// Replaces the file `skipped`, and reports that.
