@@ -40,6 +40,8 @@ pub(super) struct Reader<'de> {
     declared_value: Option<u64>,
     /// The number of tokens up to the last key of a flattened struct.
     flat_key: Option<u64>,
+    /// The number of tokens before the content of the last option.
+    option_at: u64,
     /// The name of the innermost Rust type of the service that is being read.
     owner: &'static str,
     depth: usize,
@@ -56,6 +58,7 @@ impl<'de> Reader<'de> {
             matching,
             declared_value: None,
             flat_key: None,
+            option_at: 0,
             owner: "",
             depth: 0,
             is_readable: false,
@@ -256,6 +259,11 @@ impl<'de> Deserializer<'de> for &mut Reader<'de> {
             return visitor.visit_none();
         }
         self.input.take_if(Token::Some)?;
+
+        // An option around a value has no token, so a type that only wraps itself in options would never end.
+        if std::mem::replace(&mut self.option_at, self.input.taken) == self.input.taken {
+            return self.nested(|reader| visitor.visit_some(reader));
+        }
         visitor.visit_some(self)
     }
 

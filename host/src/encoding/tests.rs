@@ -104,6 +104,15 @@ fn a_recursive_type_may_be_deeper_than_json() {
 }
 
 #[test]
+fn a_type_that_only_wraps_itself_refuses_another_value() {
+    #[derive(Debug, Serialize, Deserialize)]
+    struct Chain(Option<Box<Chain>>);
+
+    let number = encoded(&7_u8).expect("a number");
+    assert!(decode::<Chain>(&number).is_err_and(|why| why.contains("more than 256 levels")));
+}
+
+#[test]
 fn a_value_may_have_more_names_than_there_are_tags() {
     struct Wide(Vec<&'static str>);
     impl Serialize for Wide {
