@@ -13,6 +13,7 @@ use super::shared::Shared;
 use crate::encoding::earlier::{self, Oldest};
 use crate::encoding::{self, Encoding, Readers};
 use crate::error::Error;
+use crate::net::link::About;
 use crate::net::links::Links;
 use crate::net::request::{Parcel, Reply};
 use crate::sys::Locked;
@@ -59,32 +60,34 @@ impl Replies {
     }
 
     fn pack<A: Serialize + DeserializeOwned>(&self, asker: Asker, reply: &Reply<A>) -> Parcel {
-        let bytes = if self.shared.uses_names() { encode(reply) } else { self.encode_for_earlier(asker.0, reply) };
+        let bytes = if self.shared.uses_names() {
+            encode(reply)
+        } else {
+            encode_for_release(self.links.about(asker.0, Duration::MAX), reply)
+        };
         let bytes = Bytes::from(bytes.unwrap_or_default());
         self.known.locked().keep(asker, matches!(reply, Reply::Applied(_)).then(|| bytes.clone()));
         Parcel::Reply(asker.1, bytes)
     }
+}
 
-    /// Encodes a reply in a cluster that still has servers of an earlier release.
-    fn encode_for_earlier<A: Serialize + DeserializeOwned>(
-        &self,
-        to: NodeId,
-        reply: &Reply<A>,
-    ) -> Result<Vec<u8>, String> {
-        let about = self.links.about(to, Duration::MAX);
-        if about.is_some_and(|about| about.is_at_least_0_1_4) {
-            return encode(reply);
-        }
-        if about.is_some_and(|about| about.is_at_least_0_1_3) {
-            return earlier::encode(reply, Oldest::WithExact).or_else(|_| {
-                let why = "the command was applied, but no encoding can carry its answer";
-                earlier::encode_as(&Reply::<A>::Applied(Err(Error::Unknown(why.into()))), Encoding::Postcard)
-            });
-        }
-
-        // The caller gets what a leader of its own release would send, even if CBOR turns `Some(None)` into `None`.
-        earlier::encode(reply, Oldest::WithoutExact).or_else(|_| earlier::encode_as(reply, Encoding::Cbor))
+/// Encodes a reply for the server with these facts, in a cluster that still has servers of an earlier release.
+fn encode_for_release<A: Serialize + DeserializeOwned>(
+    about: Option<About>,
+    reply: &Reply<A>,
+) -> Result<Vec<u8>, String> {
+    if about.is_some_and(|about| about.is_at_least_0_1_4) {
+        return encode(reply);
     }
+    if about.is_some_and(|about| about.is_at_least_0_1_3) {
+        return earlier::encode(reply, Oldest::WithExact).or_else(|_| {
+            let why = "the command was applied, but no encoding can carry its answer";
+            earlier::encode_as(&Reply::<A>::Applied(Err(Error::Unknown(why.into()))), Encoding::Postcard)
+        });
+    }
+
+    // The caller gets what a leader of its own release would send, even if CBOR turns `Some(None)` into `None`.
+    earlier::encode(reply, Oldest::WithoutExact).or_else(|_| earlier::encode_as(reply, Encoding::Cbor))
 }
 
 fn encode<A: Serialize + DeserializeOwned>(reply: &Reply<A>) -> Result<Vec<u8>, String> {
@@ -105,5 +108,26 @@ impl Known {
         self.bytes += reply.len();
         self.answered.push_back(asker);
         self.proposals.insert(asker, Some(reply));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state::Applied;
+
+    #[test]
+    fn each_release_gets_an_answer_in_an_encoding_that_it_knows() {
+        let today = Shared::default().about(false);
+        let release_0_1_3 = About { is_at_least_0_1_4: false, ..today };
+        let release_0_1_2 = About { is_at_least_0_1_3: false, ..release_0_1_3 };
+
+        // Only the exact and the named encoding tell this answer from `None`.
+        let reply = Reply::Applied(Ok(Applied::Answered(Some(serde_json::Value::Null))));
+        for (about, encoding) in
+            [(today, Encoding::Named), (release_0_1_3, Encoding::Exact), (release_0_1_2, Encoding::Cbor)]
+        {
+            assert_eq!(Encoding::of(&encode_for_release(Some(about), &reply).expect("an answer")), encoding);
+        }
     }
 }
