@@ -12,6 +12,7 @@ pub(crate) mod names;
 pub(crate) mod phrases;
 pub(crate) mod quote;
 pub(crate) mod record;
+pub(crate) mod release;
 pub(crate) mod server;
 pub(crate) mod step;
 pub(crate) mod system;

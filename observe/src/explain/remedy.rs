@@ -3,7 +3,7 @@
 //! `advice` chooses the steps. Faults of the `machine`, the `network` and the `timeouts` need no change of the members.
 //! Bad data does: `recovery` chooses the procedure, and `etcd`, `hashicorp` and `k3s` know its commands, which `shell`
 //! quotes. `plan` collects the steps, puts a `check` and a copy before each loss, and asks `tried` whether we have ever
-//! carried them out.
+//! carried them out. If the input shows too little for a plan, `manual` names the maker's instead.
 //!
 //! The first step makes sense without the others, because a short answer shows only this one. Stopping and starting a
 //! server depends on the installation, so these steps have no command. Their first sentence has a fixed form:
@@ -16,6 +16,7 @@ mod etcd;
 mod hashicorp;
 mod k3s;
 mod machine;
+mod manual;
 mod network;
 mod plan;
 mod recovery;

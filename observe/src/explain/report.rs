@@ -1,6 +1,6 @@
 //! The report for people and programs. [`explain`] runs all lower layers, and fills its fields.
 //!
-//! `screen` prints its gravest part, and `text` prints all of it, with `steps`, `warnings` and `chart`. `hide` removes
+//! `screen` prints its most urgent part, and `text` prints all of it, with `steps`, `warnings` and `chart`. `hide` removes
 //! its names and `hosts`, and `labels` shortens them. They read only the finished report, and decide nothing.
 
 mod chart;
@@ -17,11 +17,11 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 
 use crate::explain::diagnose::findings;
-use crate::explain::diagnose::outcome::{self, Summary};
+use crate::explain::diagnose::summary::Summary;
 use crate::explain::diagnose::warnings::{Warning, mark_quoted};
 use crate::explain::model::answer::{Certainty, Code, Outcome};
 use crate::explain::model::fact::Fact;
-use crate::explain::model::incident::{Incident, Settings};
+use crate::explain::model::incident::{Effect, Incident, Settings};
 use crate::explain::model::quote::Quote;
 use crate::explain::model::server::ServerId;
 use crate::explain::model::system::System;
@@ -43,12 +43,15 @@ use crate::moment::Moment;
 pub struct Report {
     /// The program that wrote the logs: `etcd 3.4.23`.
     pub system: String,
-    /// The gravest thing that was seen: `No leader for 2.1 s`.
+    /// The first sentence of the answer, without its full stop: `At the end of the logs, the cluster has no leader`.
+    /// It always agrees with [`outcome`](Self::outcome).
+    pub state: String,
+    /// The harm of the main incident if it is an outage: `No leader for 2.1 s`. Otherwise, it equals `state`.
     pub headline: String,
     outcome: Outcome,
     /// The times without a leader, in their order.
     pub gaps: Vec<Outage>,
-    /// The cause of the gravest incident.
+    /// The cause of the main incident.
     pub cause: Why,
     /// The lines that prove the cause: `a.log:5`.
     pub evidence: Vec<String>,
@@ -66,7 +69,7 @@ pub struct Report {
     pub has_year: bool,
     /// Each outage with its own cause, and other trouble, in order of time.
     pub incidents: Vec<Incident>,
-    /// The place of the gravest incident.
+    /// The place of the incident that still lasts, or else of the gravest one.
     #[serde(rename = "main_incident")]
     main: Option<usize>,
     /// The cluster's size and timeouts, as far as the logs show them.
@@ -75,7 +78,7 @@ pub struct Report {
     pub warnings: Vec<Warning>,
     /// How well each file was understood.
     pub files: Vec<Reading>,
-    /// The lines that say something about a server, in order of time. If there are very many, those near the gravest incident.
+    /// The lines that say something about a server, in order of time. If there are very many, those near the main incident.
     #[serde(skip)]
     pub events: Vec<Event>,
     /// The hosts, containers and folders that the lines came from. They are kept only to hide them.
@@ -207,15 +210,15 @@ pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
     let sources = logs.iter().flat_map(|log| &log.writers).filter_map(|writer| writer.source.as_deref());
     let sources = sources.flat_map(str::split_whitespace).map(str::to_owned).collect();
     let cluster = Cluster::new(Servers::new(logs), system);
-    let findings::Findings { incidents, mut warnings, answer, main } =
+    let findings::Findings { summary: Summary { state, outcome }, incidents, mut warnings, answer, main } =
         findings::find(&cluster, &names, &doubts, remedy::steps);
     let gaps = troubles::gaps(&cluster).map(|gap| Outage { from: gap.start.map(|start| start.best), to: gap.to });
-    let Summary { headline, outcome } =
-        outcome::summary(&cluster, &incidents, main.map(|main| &incidents[main]), &answer);
+    let outage = main.map(|main| &incidents[main]).filter(|main| main.effect != Effect::SomeServers);
     mark_quoted(&mut warnings, main.map(|main| &incidents[main]), &answer, &names);
     Ok(Report {
         system: cluster.version().map_or_else(|| system.to_string(), |version| format!("{system} {version}")),
-        headline,
+        headline: outage.map_or(&state, |outage| &outage.headline).clone(),
+        state,
         outcome,
         gaps: gaps.collect(),
         cause: Why { code: answer.code, text: answer.text, certainty: answer.certainty },
@@ -242,7 +245,7 @@ impl Report {
         self.outcome
     }
 
-    /// Returns the gravest incident. [`cause`](Self::cause) and [`remedy`](Self::remedy) are about it.
+    /// Returns the incident that still lasts, or else the gravest one. [`cause`](Self::cause) and [`remedy`](Self::remedy) are about it.
     pub fn main_incident(&self) -> Option<&Incident> {
         self.incidents.get(self.main?)
     }

@@ -226,14 +226,18 @@ fn a_leader_that_misses_a_majority_at_once_is_not_harmless() {
     for seed in [9005, 9008, 9009] {
         let report = cases::with_seed(seed).report();
         assert_eq!(report.cause.code, Code::NotInLog, "{}", report.text());
-        assert!(report.cause.text.contains("Writes may have failed"), "{}", report.text());
+        assert!(report.cause.text.to_lowercase().contains("writes may have failed"), "{}", report.text());
     }
 }
 
 #[test]
 fn a_restart_of_the_majority_is_never_called_all_right() {
     let cause = &cases::with_seed(9018).report().cause;
-    assert!(cause.certainty != Certainty::Proved && cause.text.contains("Writes may have failed"), "{}", cause.text);
+    assert!(
+        cause.certainty != Certainty::Proved && cause.text.to_lowercase().contains("writes may have failed"),
+        "{}",
+        cause.text
+    );
 }
 
 #[test]

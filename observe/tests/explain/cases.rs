@@ -37,6 +37,26 @@ pub(crate) fn report(files: &[File]) -> Report {
     explain(logs(files).expect("readable files")).expect("known logs")
 }
 
+/// Returns the files with only the lines that are wanted.
+pub(crate) fn with_lines(files: &[File], is_wanted: impl Fn(&str) -> bool) -> Vec<File> {
+    let shorten = |(name, bytes): &File| {
+        let text = String::from_utf8_lossy(bytes);
+        (name.clone(), String::from_iter(text.split_inclusive('\n').filter(|line| is_wanted(line))).into_bytes())
+    };
+    files.iter().map(shorten).collect()
+}
+
+/// Returns the files with a text replaced.
+pub(crate) fn replaced(files: &[File], old: &str, new: &str) -> Vec<File> {
+    let replace = |(name, bytes): &File| (name.clone(), String::from_utf8_lossy(bytes).replace(old, new).into_bytes());
+    files.iter().map(replace).collect()
+}
+
+/// Returns a text without its line breaks and indents.
+pub(crate) fn flat(text: &str) -> String {
+    Vec::from_iter(text.split_whitespace()).join(" ")
+}
+
 /// Groups files by their case.
 fn group(files: impl Iterator<Item = (String, File)>) -> Vec<Case> {
     let mut cases: BTreeMap<String, Case> = BTreeMap::new();

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::env;
+use std::ops::Range;
 
 use raftarium_kit::{Part, Random, test_in_two_parts};
 use raftarium_observe::{Certainty, Code, Effect, Incident, Moment, Report, explain};
@@ -35,7 +36,7 @@ fn clock(line: &[u8]) -> Option<u64> {
 }
 
 /// Returns some of the logs, or a shorter time of all of them, with words for this choice.
-fn less_of(case: &Case, random: &mut Random) -> (String, Vec<File>) {
+pub(crate) fn less_of(case: &Case, random: &mut Random) -> (String, Vec<File>) {
     if case.files.len() > 1 && random.index(2) == 0 {
         let mut files = case.files.clone();
         for _ in 0..=random.index(files.len() - 1) {
@@ -47,6 +48,11 @@ fn less_of(case: &Case, random: &mut Random) -> (String, Vec<File>) {
     let (first, last) = (*times.iter().min().expect("a time"), *times.iter().max().expect("a time"));
     let cut = first + random.index((last - first + 1) as usize) as u64;
     let window = if random.index(2) == 0 { 0..cut } else { cut..u64::MAX };
+    (format!("only {window:?} ms"), within(&case.files, &window))
+}
+
+/// Returns the lines in a time of the day, in milliseconds.
+pub(crate) fn within(files: &[File], window: &Range<u64>) -> Vec<File> {
     let shorten = |(name, bytes): &File| {
         let mut now = 0;
         let inside = |line: &&[u8]| {
@@ -55,7 +61,7 @@ fn less_of(case: &Case, random: &mut Random) -> (String, Vec<File>) {
         };
         (name.clone(), lines(bytes).filter(inside).collect::<Vec<_>>().concat())
     };
-    (format!("only {window:?} ms"), case.files.iter().map(shorten).collect())
+    files.iter().map(shorten).collect()
 }
 
 /// Returns the proved cause that the recording doesn't have, if there is one.
@@ -69,14 +75,6 @@ pub(crate) fn wrongly_proved(case: &Case, report: &Report) -> Option<Code> {
     let is_all_clear = (report.cause.code, report.cause.certainty) == (Code::NoFault, Certainty::Proved);
     proved.find(|code| !is_true(code)).or((is_all_clear && case.shows_outage(report)).then_some(Code::NoFault))
 }
-
-fn the_headline_denies_no_outage(part: Part) {
-    for case in cases::sweep(part) {
-        let has_outage = case.report().incidents.iter().any(|incident| incident.effect != Effect::SomeServers);
-        assert!(!has_outage || !case.report().headline.contains("no time without a leader"), "{}", case.name);
-    }
-}
-test_in_two_parts!(the_headline_denies_no_outage);
 
 fn nothing_wrong_is_called_proved(part: Part) {
     let wrong = |case: &Case| Some(format!("{}: {:?}", case.name, wrongly_proved(case, case.report())?));
@@ -126,7 +124,7 @@ fn each_log_keeps_its_own_server(part: Part) {
 }
 test_in_two_parts!(each_log_keeps_its_own_server);
 
-fn check_parts(seeds: std::ops::Range<u64>) {
+fn check_parts(seeds: Range<u64>) {
     check(cases::recorded().iter().flat_map(|case| seeds.clone().map(move |seed| (case, seed))));
 }
 

@@ -68,7 +68,8 @@ fn stacks_prompts_scripts_and_notices_of_other_tools_are_no_faults() {
         "Stopping etcd.service - etcd - highly-available key value store...",
         "etcd.service: Deactivated successfully.",
     ] {
-        assert!(with(line).cause.text.starts_with("Nothing is wrong"), "{line}");
+        let cause = with(line).cause;
+        assert_eq!((cause.code, cause.certainty), (Code::NoFault, Certainty::Proved), "{line}");
     }
 }
 

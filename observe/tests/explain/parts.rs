@@ -1,6 +1,6 @@
 //! People often have only one log, or the last lines of each.
 
-use raftarium_observe::{Certainty, Code, Report};
+use raftarium_observe::{Certainty, Code, Outcome, Report};
 
 use crate::cases::{File, recorded, report, seconds, with_seed};
 
@@ -32,7 +32,7 @@ fn the_last_lines_of_a_server_that_cannot_start_deny_no_outage() {
     let (name, bytes) = with_seed(2058).files.iter().find(|(name, _)| name == "cedar.log").expect("the log");
     let lines = Vec::from_iter(bytes.split_inclusive(|byte| *byte == b'\n'));
     let report = report(&[(name.clone(), lines[lines.len() - 2..].concat())]);
-    assert_eq!(report.headline, "cedar saw no leader in all of this time");
+    assert_eq!(report.headline, "This server saw no leader in all of this time");
 }
 
 #[test]
@@ -44,7 +44,7 @@ fn a_loss_soon_after_the_first_start_is_named() {
 #[test]
 fn a_server_that_joins_stops_no_writes() {
     let text = only(18015, "a.log").cause.text;
-    assert!(!text.contains("Writes may have failed"), "{text}");
+    assert!(!text.contains("may have failed"), "{text}");
 }
 
 #[test]
@@ -85,8 +85,8 @@ fn one_log_that_ends_with_requests_without_a_leader_denies_no_outage() {
                 && String::from_utf8_lossy(&file.1).lines().rev().take(5).any(|line| line.contains("No cluster leader"))
         };
         for file in case.files.iter().filter(fails) {
-            let headline = report(std::slice::from_ref(file)).headline;
-            assert!(!headline.contains("no time without a leader"), "{}: {}", case.name, file.0);
+            let report = report(std::slice::from_ref(file));
+            assert_eq!(report.outcome(), Outcome::Failed, "{}: {}", case.name, report.text());
             checked += 1;
         }
     }

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::slice;
 
 use raftarium_kit::{Part, test_in_two_parts};
-use raftarium_observe::{Code, Report, Step};
+use raftarium_observe::{Code, Outcome, Report, Step};
 
-use crate::cases::{Case, recorded, report, sweep, with_seed};
+use crate::cases::{Case, recorded, report, sweep, with_lines, with_seed};
 
 fn of_kind(kind: &str) -> impl Iterator<Item = &'static Case> {
     let cases: Vec<_> = recorded().iter().filter(|case| case.kind() == kind).collect();
@@ -66,8 +66,7 @@ fn a_wrong_gossip_key_costs_no_data() {
 
 #[test]
 fn the_server_that_logs_the_alarm_corrupt_is_not_taken_for_the_damaged_one() {
-    let line = r#"{"level":"warn","ts":"2026-12-26T02:23:08.199978Z","caller":"etcdserver/apply.go:753","msg":"alarm raised","alarm":"CORRUPT","from":"0"}"#;
-    let report = report(&[("b.log".to_owned(), line.into())]);
+    let report = report(&with_seed(45119).files[..1]);
     let text = text(&report);
     assert!(text.contains("endpoint hashkv --cluster") && text.contains("alarm disarm"), "{text}");
     assert!(steps(&report).filter(|step| step.loses.is_some()).all(|step| step.text.contains("ODD_SERVER")), "{text}");
@@ -114,18 +113,34 @@ fn a_fault_that_is_still_open_comes_first_in_the_remedy() {
             let kept: String = String::from_utf8_lossy(bytes).split_inclusive('\n').filter(is_kept).collect();
             (name.clone(), kept.into_bytes())
         };
-        let remedy = report(&Vec::from_iter(with_seed(seed).files.iter().map(cut))).remedy;
-        assert!(remedy.starts_with("Another fault lasts to the end") && remedy.contains("clientAuth"), "{remedy}");
+        let report = report(&Vec::from_iter(with_seed(seed).files.iter().map(cut)));
+        assert!(report.remedy.starts_with("Check the certificate"), "{}", report.text());
     }
 }
 
-fn no_healed_fault_is_called_open(part: Part) {
-    for case in sweep(part).filter(|case| case.report().remedy.starts_with("Another fault")) {
-        let faults = case.expected["faults"].as_array().expect("a list");
-        assert!(faults.iter().any(|fault| fault["to"].is_null()), "{}: {}", case.name, case.report().remedy);
+#[test]
+fn a_log_without_the_voters_or_the_program_gets_no_step_that_changes_anything() {
+    let files = &with_seed(45119).files;
+    assert!(steps(&report(files)).any(|step| step.loses.is_some()));
+
+    let has_voters = |line: &str| ["voters", "quorum", "peers:"].iter().any(|word| line.contains(word));
+    for files in [with_lines(files, |line| !has_voters(line)), with_lines(files, |line| !line.contains("data"))] {
+        let report = report(&files);
+        let [check, manual] = &Vec::from_iter(steps(&report))[..] else { panic!("{}", report.full_text()) };
+        assert!(check.commands[0].contains("hashkv") && manual.text.contains("manual of etcd"), "{}", report.text());
     }
 }
-test_in_two_parts!(no_healed_fault_is_called_open);
+
+/// No recording is of k3s. The line fills in the pattern of its `pkg/etcd/etcd.go`.
+#[test]
+fn k3s_gets_no_options_of_etcd() {
+    let line = "time=\"2027-01-01T14:39:05Z\" level=info msg=\"Failed to test data store connection: this server is a not a \
+                member of the etcd cluster. Found [zeus-0c1d2e3f=https://10.1.0.4:2380], expect: zeus-0c1d2e3f=10.1.0.9\"";
+    let report = report(&[("k3s.log".to_owned(), line.into())]);
+
+    assert!(report.remedy.contains("manual of k3s") && !report.remedy.contains("peer-urls"), "{}", report.remedy);
+    assert!(steps(&report).all(|step| step.untried) && !report.without_names().full_text().contains("zeus"));
+}
 
 #[test]
 fn a_forced_server_is_stopped_only_after_the_question_whether_it_should_stay() {
@@ -240,7 +255,7 @@ fn a_remedy_names_the_limit_or_file_of_its_fault() {
 #[test]
 fn a_cluster_that_stays_stopped_gets_no_all_clear() {
     let report = with_seed(26085).report();
-    assert!(!report.text().contains("Nothing is wrong") && report.remedy.starts_with("Start "), "{}", report.text());
+    assert!(report.outcome() == Outcome::Failed && report.remedy.starts_with("Start "), "{}", report.text());
 }
 
 #[test]

@@ -1,22 +1,16 @@
-//! The printed answer: its length, its first sentence, its outcome, and its hidden names.
+//! The printed answer: its length, its parts, and its outcome.
 
-use std::collections::BTreeSet;
-use std::net::Ipv4Addr;
 use std::sync::LazyLock;
 
 use raftarium_kit::{Part, test_in_two_parts};
 use raftarium_observe::{Code, Outcome, Report, Step};
 
-use crate::cases::{self, Case, File, report};
+use crate::cases::{self, Case, File, flat, report};
 
 static EVERYDAY: LazyLock<Vec<Case>> = LazyLock::new(cases::everyday);
 
-fn recordings(part: Part) -> impl Iterator<Item = &'static Case> {
+pub(crate) fn recordings(part: Part) -> impl Iterator<Item = &'static Case> {
     cases::sweep(part).chain(&*EVERYDAY)
-}
-
-fn flat(text: &str) -> String {
-    Vec::from_iter(text.split_whitespace()).join(" ")
 }
 
 /// Explains only the lines of a file that have one of these phrases.
@@ -36,6 +30,9 @@ fn each_answer_fits_one_screen(part: Part) {
         let height = if report.cause.code == Code::NoFault { 20 } else { 30 };
         assert!(text.lines().count() <= height && text.lines().all(fits), "{}:\n{text}", case.name);
     }
+
+    let too_high = recordings(part).filter(|case| case.report().text().lines().count() > 23).count();
+    assert!(too_high * 10 < recordings(part).count(), "{too_high} answers need more than 24 rows with the prompt");
 }
 test_in_two_parts!(each_answer_fits_one_screen);
 
@@ -93,7 +90,7 @@ fn servers_that_cannot_start_have_failed() {
 fn a_failed_election_or_request_rules_out_a_reassuring_start() {
     for name in ["vault-2.0.1-peers-gone-excerpt", "consul-1.7.3-returning-server-excerpt"] {
         let report = cases::everyday_case(name).report();
-        assert!(!report.headline.contains("no time without"), "{}", report.text());
+        assert!(!report.state.contains("has a leader"), "{}", report.text());
         assert_eq!(report.outcome(), Outcome::Failed, "{}", report.text());
     }
 }
@@ -105,57 +102,7 @@ fn only_a_line_that_shows_a_leader_gives_a_good_outcome() {
 
     let silent = excerpt(&healthy.files[0], &["etcd Version", "starting server", "starting member"]);
     assert_eq!(silent.outcome(), Outcome::Unknown, "{}", silent.text());
-    assert!(!silent.headline.contains("no time without"), "{}", silent.text());
-}
-
-/// Returns all that a hidden report can show: its text, its JSON, and the lines for the page.
-fn hidden(report: &Report) -> String {
-    let hidden = report.clone().without_names();
-    let json = serde_json::to_string(&(&hidden, &hidden.events)).expect("JSON");
-    hidden.text() + &hidden.full_text() + &json
-}
-
-fn no_recording_keeps_a_name_or_an_address_when_they_are_hidden(part: Part) {
-    for case in recordings(part) {
-        let all = hidden(case.report());
-        let words = BTreeSet::from_iter(all.split(|c: char| !c.is_alphanumeric() && c != '-'));
-
-        let named = case.expected["files"].as_object().into_iter().flat_map(|files| files.keys());
-        let labels = case.report().servers.iter().map(|lane| &lane.name);
-        for name in named.chain(labels).filter(|name| name.len() > 1 && *name != "etcd") {
-            assert!(!words.contains(name.as_str()), "{}: {name} in {all}", case.name);
-        }
-        for (file, _) in &case.files {
-            assert!(!all.contains(&format!("\"{file}")), "{}: {file}", case.name);
-        }
-
-        for url in all.split("://").skip(1) {
-            let is_hidden = ["server-", "host-", "x.x.x.x", "localhost"].iter().any(|alias| url.starts_with(alias));
-            let is_name = url.starts_with(|c: char| c.is_lowercase() || c.is_numeric());
-            let is_cut = url.chars().take(12).any(|c| c == '…');
-            assert!(is_hidden || !is_name || is_cut, "{}: {url:.80}", case.name);
-        }
-        let address = all.split(|c: char| !c.is_numeric() && c != '.').find(|word| word.parse::<Ipv4Addr>().is_ok());
-        assert_eq!(address, None, "{}", case.name);
-    }
-}
-test_in_two_parts!(no_recording_keeps_a_name_or_an_address_when_they_are_hidden);
-
-#[test]
-fn hosts_in_a_journal_and_in_urls_are_hidden() {
-    let in_journal = |((name, bytes), number): (&File, u32)| {
-        let text = String::from_utf8_lossy(bytes).replace("http://", "http://gate.shop.example:80/");
-        let text = text.replace("connection refused", &format!("connection refused on zeus{number}"));
-        let line = |line: &str| format!("Jan 01 14:38:30 zeus{number} etcd[800]: {line}\n");
-        (name.clone(), String::from_iter(text.lines().map(line)).into_bytes())
-    };
-    let files = &cases::everyday_case("etcd-3.4.16-first-start-of-five").files;
-    let report = report(&Vec::from_iter(files.iter().zip(1..).map(in_journal)));
-
-    let (open, all) = (format!("{report:?}"), hidden(&report));
-    for secret in ["zeus", "shop.example"] {
-        assert!(open.contains(secret) && !all.contains(secret), "{secret}: {all}");
-    }
+    assert!(silent.state.contains("don't show whether"), "{}", silent.text());
 }
 
 #[test]
@@ -163,10 +110,4 @@ fn other_files_are_counted_in_one_sentence() {
     let report = cases::everyday_case("etcd-3.4.23-support-bundle").report();
     assert!(report.text().contains("left out: 6 files") && !report.text().contains("kube-"), "{}", report.text());
     assert!(report.full_text().contains("kube-scheduler.log"), "{}", report.full_text());
-}
-
-#[test]
-fn the_names_in_a_refused_certificate_are_hidden() {
-    let report = cases::with_seed(3036).report();
-    assert!(report.full_text().contains("old-host") && !hidden(report).contains("old-host"));
 }

@@ -1,6 +1,6 @@
 //! Beyond its code, an answer tells the right story.
 
-use raftarium_observe::{Certainty, Code, Effect, Level};
+use raftarium_observe::{Certainty, Code, Effect, Level, Outcome};
 
 use crate::cases::{Case, File, recorded, report, with_seed};
 
@@ -15,7 +15,6 @@ fn the_first_sentences_leave_out_no_part_of_the_fault() {
         (30129, "consul01", "3 of 5 servers don't run"),
         (30129, "consul02", "can have more voters"),
         (28044, "", "soon ended again"),
-        (28076, "", "another took 5.0 s"),
         (28052, "", "has removed alder"),
         (28050, "", "No stable leader"),
         (72105, "", "s. A defragmentation blocked"),
@@ -45,10 +44,8 @@ fn a_log_that_ends_with_a_lost_leader_says_so() {
         let log = String::from_utf8_lossy(bytes);
         let Some(end) = log.find("lost leader").and_then(|at| Some(at + log[at..].find('\n')?)) else { continue };
         let report = report(&[(name.clone(), log[..=end].into())]);
-        if report.headline.contains("no time without a leader") && report.cause.code == Code::NotInLog {
-            assert!(report.cause.text.contains("had no leader at the end"), "{}", report.text());
-            checked += 1;
-        }
+        assert!(report.outcome() == Outcome::Failed && !report.state.contains("has a leader"), "{}", report.text());
+        checked += 1;
     }
     assert!(checked > 0);
 }

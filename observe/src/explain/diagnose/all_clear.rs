@@ -13,8 +13,8 @@ use crate::explain::model::fault::Fault;
 use crate::explain::model::incident::LASTING;
 use crate::explain::model::meaning::Meaning;
 use crate::explain::model::record::Record;
-use crate::explain::model::system::System;
-use crate::explain::model::words::{count, list};
+use crate::explain::model::release::Occasion;
+use crate::explain::model::words::list;
 use crate::explain::read::line::Level;
 use crate::explain::timeline::cluster::Cluster;
 use crate::explain::timeline::servers::Server;
@@ -40,17 +40,16 @@ pub(super) fn answer<'a>(
 
     let unseen_leader = missing_leader(cluster).filter(|_| harmless.is_none());
     if let Some(objection) = objection(cluster, leads, warnings).or(unseen_leader) {
-        answer.text = format!("{} {objection}", answer.text).trim_start().to_owned();
+        answer.text = format!("{objection} {}", answer.text).trim_end().to_owned();
         answer.checks.insert(0, "whether the cluster takes a write now".to_owned());
         return Candidate { fault: Fault::Unknown, ..answer };
     }
 
     if harmless.is_none() {
-        let unseen = if cluster.system == System::Etcd { "clients that couldn't connect" } else { "slow writes" };
         answer.text = format!(
-            "The cluster had a leader, and the logs show no fault up to their last line, at {}. But {unseen} would \
-             leave no line.",
-            cluster.span.end.clock()
+            "The logs show no fault up to their last line, at {}. But {} would leave no line.",
+            cluster.span.end.clock(),
+            unseen(cluster)
         );
     }
     if !missing.is_empty() || cluster.voters(cluster.span.end).is_none() {
@@ -59,12 +58,24 @@ pub(super) fn answer<'a>(
     answer
 }
 
+/// Returns the trouble that this release wouldn't have logged.
+fn unseen(cluster: &Cluster) -> &'static str {
+    match (cluster.logs(Occasion::SlowWrite), cluster.logs(Occasion::Alarm)) {
+        (false, _) => "slow writes",
+        (true, true) => "clients that couldn't connect",
+        (true, false) => "clients that couldn't connect, and since etcd 3.6 an alarm (see etcdctl alarm list),",
+    }
+}
+
+/// Returns the gravest warning that rules out "no fault".
+pub(super) fn alarming(warnings: &[Warning]) -> Option<&Warning> {
+    warnings.iter().find(|warning| is_alarming(warning))
+}
+
 /// Returns the sentence that rules out "no fault".
 fn objection(cluster: &Cluster, leads: Option<&Record>, warnings: &[Warning]) -> Option<String> {
-    let alarms: u64 = warnings.iter().filter(|warning| is_alarming(warning)).map(|warning| warning.count).sum();
-    if alarms > 0 {
-        let alarms = count(alarms, "error or warning", "errors or warnings");
-        return Some(format!("The logs have {alarms} that no cause explains."));
+    if let Some(warning) = alarming(warnings) {
+        return Some(format!("{} reported “{}”, and no cause explains it.", list(&warning.servers), warning.title()));
     }
     let Some(leads) = leads else { return Some("No line shows that the cluster had a leader.".to_owned()) };
 

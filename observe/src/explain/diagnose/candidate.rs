@@ -35,6 +35,8 @@ pub(crate) struct Candidate<'a> {
     pub(crate) servers: BTreeSet<ServerId>,
     /// Whether it harms the cluster, however few servers it hits.
     pub(crate) hits_all: bool,
+    /// Whether it can have stopped the writes, although the timeline shows no outage.
+    pub(crate) risks_writes: bool,
     pub(crate) lines: Vec<&'a Record>,
     pub(crate) against: Vec<&'a Record>,
     /// The time that its lines cover, also those that it doesn't quote.
@@ -69,6 +71,7 @@ impl<'a> Candidate<'a> {
             proof,
             text,
             servers: BTreeSet::new(),
+            risks_writes: false,
             lines: quoted,
             against: Vec::new(),
             lasts,

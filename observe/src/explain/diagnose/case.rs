@@ -179,6 +179,11 @@ impl<'a> Case<'a> {
         run.find(|line| matches!(line.fact, Fact::NoQuorum | Fact::NewerTerm { .. } | Fact::HandsOver | Fact::Stops))
     }
 
+    /// Whether the logs end during this trouble, or soon after it.
+    pub(super) fn is_last(&self) -> bool {
+        self.cluster.span.end <= self.trouble.window.end
+    }
+
     /// Whether the logs begin too late to show how the outage began.
     pub(super) fn lacks_start(&self) -> bool {
         self.is_outage() && self.trouble.start.is_none_or(|start| start.earliest - self.cluster.span.start < ROUNDING)

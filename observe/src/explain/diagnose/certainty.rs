@@ -33,7 +33,7 @@ impl Doubt<'_> {
         match self {
             Self::Clocks => Some("whether the clocks of the servers agree (date -u)".to_owned()),
             Self::Message(warning) => {
-                Some(format!("the reason for this message of {}: “{}”", list(&warning.servers), warning.text))
+                Some(format!("the reason why {} wrote “{}”", list(&warning.servers), warning.text))
             }
             Self::Input | Self::TooSmall | Self::Rival | Self::MissingLog => None,
         }

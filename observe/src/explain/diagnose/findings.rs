@@ -3,47 +3,37 @@
 use std::collections::BTreeSet;
 
 use super::candidate::Candidate;
-use super::case::Case;
 use super::certainty::{self, Doubt, certainty};
 use super::headline::headline;
-use super::verdict::Verdict;
-use super::warnings::{self, Explained, Warning};
-use super::{all_clear, gravity, harm, situation, unknowns};
+use super::judged::Judged;
+use super::summary::{self, Summary};
+use super::warnings::{self, Warning};
+use super::{all_clear, gravity, situation, unknowns};
 use crate::explain::model::answer::{Certainty, Code};
-use crate::explain::model::fact::Fact;
-use crate::explain::model::fault::{Depth, Fault, Manner, Situation};
-use crate::explain::model::incident::{Diagnosis, Incident, LASTING, Rival};
+use crate::explain::model::fault::{Fault, Manner, Situation};
+use crate::explain::model::incident::{Diagnosis, Incident, Rival};
 use crate::explain::model::quote::Quote;
 use crate::explain::model::record::Record;
 use crate::explain::model::server::ServerId;
 use crate::explain::model::step::Step;
+use crate::explain::model::words::with_capitals;
 use crate::explain::timeline::cluster::Cluster;
-use crate::explain::timeline::troubles::{self, Trouble};
-use crate::moment::{Duration, Span};
-
-/// Lesser trouble within this time after an incident continues it, if the fault is the same.
-const SAME_FAULT: Duration = Duration::seconds(60);
+use crate::explain::timeline::troubles;
+use crate::moment::Duration;
 
 /// The incidents and the warnings of a cluster.
 pub(crate) struct Findings {
+    pub(crate) summary: Summary,
     pub(crate) incidents: Vec<Incident>,
     pub(crate) warnings: Vec<Warning>,
-    /// The cause of the gravest incident, or the statement that there is none.
+    /// The cause of the main incident, or the statement that there is none.
     pub(crate) answer: Diagnosis,
-    /// The place of the gravest incident.
+    /// The place of the incident that still lasts, or else of the gravest one.
     pub(crate) main: Option<usize>,
 }
 
 /// Returns the steps against a fault. The caller passes it in, because remedies are a higher layer.
 pub(crate) type Advise = fn(&Fault, &Situation) -> Vec<Step>;
-
-/// A trouble with its causes.
-struct Judged<'a> {
-    case: Case<'a>,
-    verdict: Verdict<'a>,
-    /// The trouble as clients saw it.
-    harm: Trouble,
-}
 
 /// Explains a cluster. With `doubts` about the input, nothing is proved.
 pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String], advise: Advise) -> Findings {
@@ -54,133 +44,34 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String], advis
     let mut news = Vec::from_iter(all.iter().filter(|judged| judged.is_news(&all)));
     news.sort_by_key(|judged| judged.harm.start.map(|start| start.best));
 
-    let is_open = all.iter().any(|judged| judged.harm.is_outage() && judged.harm.to.is_none());
+    let is_open = all.iter().any(|judged| judged.harm.to.is_none());
     let serves = !is_open && cluster.history.leaders.last().is_some_and(|last| !last.ended);
     let mut writer = Writer { cluster, files, doubts, warnings: &warnings, advise, serves, remedies: Vec::new() };
     let mut incidents = Vec::from_iter(news.iter().map(|judged| writer.incident(judged)));
 
-    let stops = Vec::from_iter(news.iter().map(|judged| judged.verdict.cause.is_stop()));
-    let main = gravity::gravest(cluster, &incidents, &stops);
+    let main = gravity::main_incident(cluster, &incidents, &news);
     let answer = match main {
-        Some(main) if incidents[main].causes[0].code != Code::NoFault => {
-            complete(main, &mut incidents, &news, &warnings)
-        }
-        Some(main) => {
+        Some(main) if news[main].code() == Code::NoFault => {
             let answer = writer.all_clear(Some(news[main]));
             // "There is nothing to do" would contradict an answer that can't tell.
             incidents[main].causes[0].steps.clone_from(&answer.steps);
             answer
         }
+        Some(main) => first_cause(&mut incidents[main], news[main], &warnings),
         None => writer.all_clear(None),
     };
-    Findings { incidents, warnings, answer, main }
+
+    let summary = summary::of(cluster, &news, main.map(|main| news[main]), answer.code);
+    Findings { summary, incidents, warnings, answer, main }
 }
 
-/// Checks the main incident against the rest of the logs, and returns its first cause.
-fn complete(main: usize, incidents: &mut [Incident], news: &[&Judged<'_>], warnings: &[Warning]) -> Diagnosis {
-    let is_other = |judged: &Judged<'_>| incidents[main].causes.iter().all(|cause| cause.code != judged.code());
-    if let Some(open) = news.iter().rposition(|judged| judged.lasts_to_the_end() && is_other(judged)) {
-        let open = incidents[open].causes[0].clone();
-        put_first(&mut incidents[main], open);
+/// Returns the first cause of the main incident. An unknown message of the blamed server comes before a mere symptom.
+fn first_cause(main: &mut Incident, judged: &Judged<'_>, warnings: &[Warning]) -> Diagnosis {
+    if let Some(unknown) = unknowns::instead_of(&judged.case, &judged.verdict.cause, warnings) {
+        main.causes.truncate(1);
+        main.causes.insert(0, unknown);
     }
-
-    let causes = &mut incidents[main].causes;
-    if let Some(unknown) = unknowns::instead_of(&news[main].case, &news[main].verdict.cause, warnings) {
-        causes.truncate(1);
-        causes.insert(0, unknown);
-    }
-    causes[0].clone()
-}
-
-/// Begins the remedy of the main incident with another fault that is still open.
-fn put_first(main: &mut Incident, open: Diagnosis) {
-    let sure = if open.certainty == Certainty::Proved { "Another fault lasts" } else { "Another fault probably lasts" };
-    let notice = format!("{sure} to the end of these logs. {}", open.text);
-
-    // Its steps can need a leader, so they come first only if the outage is over.
-    let first = if main.to.is_some() { open.steps } else { Vec::new() };
-    Step::prepend(&mut main.causes[0].steps, &notice, first);
-}
-
-impl<'a> Judged<'a> {
-    fn new(cluster: &'a Cluster, trouble: Trouble) -> Self {
-        let case = Case::new(cluster, trouble);
-        let verdict = Verdict::of(&case);
-        Self { harm: harm::corrected(&case, &verdict), case, verdict }
-    }
-
-    fn code(&self) -> Code {
-        self.verdict.cause.fault.code()
-    }
-
-    /// Whether this deserves an incident. A quiet start doesn't, and neither does the rest of an earlier incident.
-    fn is_news(&self, all: &[Self]) -> bool {
-        let cause = &self.verdict.cause;
-        let continues = |earlier: &Self| {
-            let is_same = |other: &Candidate<'_>| {
-                let is_same_fault = other.fault.code() == self.code() || cause.depth() == Depth::None;
-                is_same_fault && cause.fault != Fault::Planned && !other.servers.is_disjoint(&cause.servers)
-            };
-            let pause = self.case.span.start - earlier.case.span.end;
-            (Duration::ZERO..SAME_FAULT).contains(&pause)
-                && !std::ptr::eq(earlier, self)
-                && earlier.verdict.causes().any(is_same)
-        };
-
-        let repeats = |outage: &Self| {
-            let is_same = outage.case.is_outage() && outage.code() == self.code();
-            is_same && outage.case.span.overlaps(self.harm.span(self.case.cluster))
-        };
-        if self.harm.is_outage() {
-            return self.case.is_outage() || !all.iter().any(repeats);
-        }
-
-        let has_news = !cause.marks.is_empty() || (cause.fault != Fault::Passed && !cause.lines.is_empty());
-        has_news && !all.iter().any(continues)
-    }
-
-    /// Whether a named fault is still at work when the logs end.
-    fn lasts_to_the_end(&self) -> bool {
-        let (case, cause) = (&self.case, &self.verdict.cause);
-        let stays_down =
-            |server: &ServerId| case.absence(*server).is_some_and(|absence| absence.is_down() && absence.to.is_none());
-        let repeats =
-            cause.lasts.is_some_and(|lasts| lasts.length() >= LASTING && case.cluster.span.end - lasts.end < LASTING);
-
-        let goes_on = cause.servers.iter().any(stays_down) || (repeats && cause.depth() > Depth::Symptom);
-        cause.depth() >= Depth::Symptom && (self.harm.to.is_none() || goes_on)
-    }
-
-    /// Returns the times in which warnings can follow from the causes.
-    fn explained(&self) -> Vec<Explained> {
-        let Case { cluster, timing, .. } = self.case;
-        let span = self.case.core.union(self.harm.span(cluster));
-        let mut times = Vec::new();
-
-        for cause in self.verdict.causes() {
-            let marks = cause.marks.iter().map(|mark| Span { start: mark.from, end: mark.to });
-            let Span { start, end } = marks.chain(cause.lasts).fold(span, Span::union);
-
-            // A symptom that quotes a crash doesn't explain it.
-            let lines = cause.lines.iter().filter(|line| cause.depth() > Depth::Symptom || line.fact != Fact::Crashes);
-            times.push(Explained {
-                span: Span { start: start - LASTING, end: end + timing.notice_late + timing.request },
-                code: cause.fault.code(),
-                lines: lines.map(|line| line.place).collect(),
-                is_election: false,
-            });
-        }
-
-        // Requests fail for a moment around each start or planned change of the leader.
-        let elections = cluster.history.leaders.iter().filter(|led| times[0].span.contains(led.from));
-        let elections = Vec::from_iter(elections.filter(|_| self.code() == Code::NoFault).map(|led| Explained {
-            span: Span { start: span.start.min(led.from - timing.notice_late) - LASTING, end: led.from + LASTING },
-            code: Code::NoFault,
-            lines: Vec::new(),
-            is_election: true,
-        }));
-        [times, elections].concat()
-    }
+    main.causes[0].clone()
 }
 
 /// Turns verdicts into the parts of a report.
@@ -204,7 +95,7 @@ struct Remedy {
 }
 
 impl Writer<'_> {
-    fn incident(&mut self, Judged { case, verdict, harm }: &Judged<'_>) -> Incident {
+    fn incident(&mut self, judged @ Judged { case, verdict, harm, course }: &Judged<'_>) -> Incident {
         let warnings = self.warnings;
         let causes =
             verdict.causes().map(|cause| self.diagnosis(cause, certainty::doubts(case, verdict, cause, warnings)));
@@ -213,12 +104,13 @@ impl Writer<'_> {
         let rival = verdict.rival.as_ref().map(|rival| {
             let decides = rival.checks.iter().chain(&verdict.cause.checks).next();
             let decides = decides.map_or("the logs of all servers from the same minutes", String::as_str).to_owned();
-            Rival { code: rival.fault.code(), text: rival.text.clone(), decides }
+            Rival { code: rival.fault.code(), text: with_capitals(&rival.text), decides }
         });
 
         Incident {
             effect: harm.effect,
-            headline: headline(self.cluster, harm),
+            headline: with_capitals(&headline(judged)),
+            lasts: course.lasts(),
             from: harm.start.map(|start| start.best),
             to: harm.to,
             earliest: harm.start.map(|start| start.earliest),
@@ -240,9 +132,7 @@ impl Writer<'_> {
         );
 
         let mut answer = self.diagnosis(&cause, doubts);
-        if answer.certainty == Certainty::Proved {
-            answer.text.insert_str(0, "Nothing is wrong. ");
-        }
+        answer.lines.splice(..0, all_clear::alarming(warnings).map(|warning| warning.example.clone()));
         answer
     }
 
@@ -255,20 +145,27 @@ impl Writer<'_> {
 
         Diagnosis {
             code: cause.fault.code(),
-            text: cause.text.clone(),
+            text: with_capitals(&cause.text),
             certainty,
             servers: cause.servers.iter().map(|server| server.index()).collect(),
             measured: cause.measured.map(Duration::as_micros),
-            lines: self.quotes(&cause.lines),
-            against: self.quotes(&cause.against),
+            lines: cause.lines.iter().map(|line| self.quote(line, certainty)).collect(),
+            against: cause.against.iter().map(|line| Quote::of(line, self.files)).collect(),
             steps: self.steps(cause),
             marks: cause.marks.clone(),
             collect_next: if certainty == Certainty::Proved { Vec::new() } else { checks.collect() },
         }
     }
 
-    fn quotes(&self, lines: &[&Record]) -> Vec<Quote> {
-        lines.iter().map(|line| Quote::of(line, self.files)).collect()
+    /// Quotes a line. Without a cause, any part of it can matter, so the longer copy of a warning is preferred.
+    fn quote(&self, line: &Record, certainty: Certainty) -> Quote {
+        let quote = Quote::of(line, self.files);
+        let mut examples = self.warnings.iter().map(|warning| &warning.example);
+
+        match examples.find(|example| (example.line, &example.file) == (quote.line, &quote.file)) {
+            Some(example) if certainty == Certainty::Unknown => Quote { text: example.text.clone(), ..quote },
+            _ => quote,
+        }
     }
 
     fn steps(&mut self, cause: &Candidate<'_>) -> Vec<Step> {

@@ -1,5 +1,7 @@
-//! Picks the incident that the answer begins with.
+//! Picks the incident that the answer explains: one that still lasts, or else the gravest one.
 
+use super::course::Course;
+use super::judged::Judged;
 use crate::explain::model::answer::{Certainty, Code};
 use crate::explain::model::incident::{Diagnosis, Effect, Incident};
 use crate::explain::timeline::cluster::Cluster;
@@ -7,51 +9,53 @@ use crate::moment::Duration;
 
 /// A restart is over within this time.
 const RESTART: Duration = Duration::seconds(10);
+/// Trouble can follow from a fault that ended this long ago.
+const AFTERMATH: Duration = Duration::seconds(60);
 
-/// Returns the place of the gravest incident. `stops` tells for each one whether somebody stopped its servers on purpose.
-pub(crate) fn gravest(cluster: &Cluster, incidents: &[Incident], stops: &[bool]) -> Option<usize> {
+/// The claim of an incident to be explained, the weightiest part first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Gravity {
+    course: Course,
+    /// A fault comes before a planned stop.
+    is_fault: bool,
+    /// Differing data comes before an outage, and an outage before trouble on some servers.
+    harm: u8,
+    /// The length, which counts less if the cause is unknown or only follows from another fault.
+    weight: Duration,
+}
+
+/// Returns the place of the main incident. `judged` has the trouble of each incident.
+pub(super) fn main_incident(cluster: &Cluster, incidents: &[Incident], judged: &[&Judged<'_>]) -> Option<usize> {
+    // A server that returns from a fault can force a short election. It is the fault that needs the operator.
     let is_side_effect = |place: &usize| {
         let incident = &incidents[*place];
-        let mut faults = incidents.iter().filter(|other| is_proved_fault(other));
-
-        // A server that returns from a fault can force an election, and one that is restarted can show a fault.
-        // Either fault needs the operator.
-        length(cluster, incident) < RESTART
-            && if incident.causes[0].code == Code::NoMajority {
-                stops[*place] && faults.any(|later| follows(incident, later, RESTART))
-            } else {
-                is_needless_election(incident) && faults.any(|first| follows(first, incident, RESTART))
-            }
+        let follows_fault = incidents.iter().any(|first| is_proved_fault(first) && follows(first, incident, RESTART));
+        !incident.lasts && length(cluster, incident) < RESTART && is_needless_election(incident) && follows_fault
     };
 
     let own = (0..incidents.len()).rev().filter(|place| !is_side_effect(place));
-    own.max_by_key(|&place| gravity(cluster, &incidents[place], &incidents[..place], stops[place]))
+    own.max_by_key(|&place| gravity(cluster, &incidents[place], &incidents[..place], judged[place]))
 }
 
-/// A fault comes before a planned stop, an outage before trouble on some servers, and a known cause before an unknown one
-/// of a similar length. A needless election often only follows from another fault.
-fn gravity(cluster: &Cluster, incident: &Incident, earlier: &[Incident], is_stop: bool) -> (bool, u8, Duration) {
-    let code = incident.causes[0].code;
+fn gravity(cluster: &Cluster, incident: &Incident, earlier: &[Incident], judged: &Judged<'_>) -> Gravity {
+    let (code, length) = (incident.causes[0].code, length(cluster, incident));
     let is_root = |other: Code| is_fault(other) || (other, code) == (Code::NotInLog, Code::DisruptiveMember);
-    let has_root =
-        earlier.iter().any(|other| is_root(other.causes[0].code) && follows(other, incident, Duration::seconds(60)));
-    let length = if incident.to.is_none() { 4 * length(cluster, incident) } else { length(cluster, incident) };
-    let rank = match (incident.effect, code) {
-        (Effect::Split, _) => 4,
+    let has_root = earlier.iter().any(|other| is_root(other.causes[0].code) && follows(other, incident, AFTERMATH));
+
+    let harm = match (incident.effect, code) {
         (Effect::SomeServers, Code::NotInLog) => 0,
         (Effect::SomeServers, _) => 1,
-        // Only an operator ends this outage, however soon the logs end.
-        _ if incident.to.is_none() && is_fault(code) && code != Code::NoMajority => 3,
+        (Effect::Split, _) => 3,
         _ => 2,
     };
     let weight = match code {
         _ if has_root && is_needless_election(incident) => Duration::ZERO,
         // Most remedies restart the servers with the fault.
-        Code::NoMajority if is_stop && incident.to.is_some() && has_root => length / 8,
+        Code::NoMajority if judged.verdict.cause.is_stop() && has_root => length / 8,
         Code::NotInLog | Code::DisruptiveMember => length / 8,
         _ => length,
     };
-    (code != Code::NoFault, rank, weight)
+    Gravity { course: judged.course, is_fault: code != Code::NoFault, harm, weight }
 }
 
 /// Whether a newer term began this outage, perhaps after a bad link.

@@ -3,13 +3,14 @@
 
 use std::collections::BTreeSet;
 
-use super::candidate::Proof;
+use super::candidate::{Candidate, Proof, span_of};
 use super::case::Case;
 use super::verdict::Verdict;
 use crate::explain::model::fact::Fact;
 use crate::explain::model::fault::{Depth, Fault, Hits, Manner};
 use crate::explain::model::incident::{Effect, LASTING};
 use crate::explain::model::meaning::Meaning;
+use crate::explain::model::record::Record;
 use crate::explain::model::server::ServerId;
 use crate::explain::model::timing::ROUNDING;
 use crate::explain::timeline::troubles::{QUIET, Start, Trouble};
@@ -36,15 +37,26 @@ pub(super) fn corrected(case: &Case<'_>, verdict: &Verdict<'_>) -> Trouble {
 
     match cause.fault {
         // Without a line of the others, a forced start can be the recovery after their loss.
-        Fault::Forced | Fault::EmptyMajority if cause.proof == Proof::Shown => {
+        Fault::Forced | Fault::EmptyMajority if cause.proof == Proof::Shown || !trouble.is_outage() => {
             Trouble { effect: Effect::Split, to: None, ..trouble }
         }
-        Fault::Quota => Trouble { effect: Effect::NoWrites, to: end_of_alarm(case), ..trouble },
+        Fault::Damaged if shows_differing_data(cause) => {
+            Trouble { effect: Effect::Split, to: end_of_alarm(case, Meaning::Diverged), ..trouble }
+        }
+        Fault::Quota => Trouble { effect: Effect::NoWrites, to: end_of_alarm(case, Meaning::Quota), ..trouble },
         Fault::AuditFull => Trouble { effect: Effect::NoWrites, to: unless_open(case.span.end), ..trouble },
         _ if trouble.is_outage() && is_over => {
             Trouble { to: trouble.to.or(cause.lasts.map(|lasts| lasts.end)), ..trouble }
         }
-        _ if trouble.is_outage() || cause.depth() == Depth::None || cause.hits() == Hits::Links => trouble,
+        _ if trouble.is_outage() => trouble,
+        Fault::Planned if cause.risks_writes => shutdown(case, trouble),
+        _ if cause.depth() == Depth::None => trouble,
+        _ if delays_first_leader(case) => Trouble {
+            effect: Effect::NoLeader,
+            to: case.cluster.history.leaders.first().map(|first| first.from),
+            ..trouble
+        },
+        _ if cause.hits() == Hits::Links => trouble,
         _ => without_majority(case, verdict).map_or(trouble, |lost| Trouble {
             effect: Effect::NoWrites,
             start: Some(Start::exactly(lost.start)),
@@ -54,11 +66,37 @@ pub(super) fn corrected(case: &Case<'_>, verdict: &Verdict<'_>) -> Trouble {
     }
 }
 
-/// Returns when the alarm NOSPACE was cleared for good. If the database is still too large, the next write raises it
-/// again.
-fn end_of_alarm(case: &Case<'_>) -> Option<Moment> {
+fn shows_differing_data(cause: &Candidate<'_>) -> bool {
+    cause.lines.iter().any(|line| line.fact == Fact::Says(Meaning::Diverged))
+}
+
+/// Whether requests failed for long before the first leader. Without a fault, the wait for the first election is normal.
+fn delays_first_leader(case: &Case<'_>) -> bool {
+    let is_early = |line: &&Record| line.fact == Fact::NoLeader && case.cluster.history.before(line.until).is_none();
+    let failures = case.cluster.servers.records().filter(is_early).map(span_of).reduce(Span::union);
+
+    let is_before_leader = case.cluster.history.leaders.first().is_some_and(|first| case.span.start < first.from);
+    is_before_leader && failures.is_some_and(|failures| failures.length() > QUIET)
+}
+
+/// Returns the outage after the planned stop of a majority. No server may be left to report the missing leader.
+fn shutdown(case: &Case<'_>, trouble: Trouble) -> Trouble {
+    let mut stopped = case.out_together();
+    stopped.sort_by_key(|absence| absence.from);
+
+    let deciding = stopped.get(case.too_many().saturating_sub(1));
+    Trouble {
+        effect: Effect::NoLeader,
+        start: deciding.map(|absence| Start::exactly(absence.from)).or(trouble.start),
+        to: stopped.iter().filter_map(|absence| absence.to).min(),
+        ..trouble
+    }
+}
+
+/// Returns when a line shows that an alarm was cleared for good. If its reason remains, etcd soon raises it again.
+fn end_of_alarm(case: &Case<'_>, alarm: Meaning) -> Option<Moment> {
     let lines = || case.cluster.servers.records().filter(|line| line.until >= case.core.start);
-    let alarms = Vec::from_iter(lines().filter(|line| line.fact == Fact::Says(Meaning::Quota)));
+    let alarms = Vec::from_iter(lines().filter(|line| line.fact == Fact::Says(alarm)));
     let returns = |at: Moment| alarms.iter().any(|alarm| alarm.until > at && alarm.at < at + QUIET);
 
     lines().filter(|line| line.fact == Fact::Disarmed && !returns(line.at)).map(|line| line.at).min()

@@ -1,5 +1,7 @@
 //! The headline of an incident: its harm and its length.
 
+use super::course::Course;
+use super::judged::Judged;
 use crate::explain::model::incident::Effect;
 use crate::explain::model::timing::ROUNDING;
 use crate::explain::model::words::{ROUGH, length};
@@ -9,11 +11,12 @@ use crate::explain::timeline::troubles::{Start, Trouble};
 use crate::moment::{Duration, Moment};
 
 /// Returns the harm of a trouble with its length.
-pub(crate) fn headline(cluster: &Cluster, trouble: &Trouble) -> String {
+pub(super) fn headline(judged: &Judged<'_>) -> String {
+    let (cluster, trouble) = (judged.case.cluster, &judged.harm);
     let leader = if had_brief_leaders(cluster, trouble) { "stable leader" } else { "leader" };
     let harm = match (trouble.effect, only_witness(cluster, trouble)) {
         (Effect::SomeServers, _) => return "No outage of the whole cluster is in these logs".to_owned(),
-        (Effect::Split, _) => "The servers have different data".to_owned(),
+        (Effect::Split, _) => "The servers had different data".to_owned(),
         (Effect::NoWrites, _) => "Writes failed or waited".to_owned(),
         (Effect::NoLeader, Some(server)) => format!("{} saw no {leader}", server.label),
         (Effect::NoLeader, None) => format!("No {leader}"),
@@ -21,6 +24,7 @@ pub(crate) fn headline(cluster: &Cluster, trouble: &Trouble) -> String {
 
     match (trouble.start, trouble.to) {
         (Some(start), Some(to)) => format!("{harm} for {}", length_or_range(start, to)),
+        (Some(start), None) if judged.course == Course::EndUnseen => format!("{harm} at {}", start.best.clock()),
         (Some(start), None) => format!("{harm} since {}", start.best.clock()),
         (None, Some(to)) => format!("{harm} until {}", to.clock()),
         (None, None) => format!("{harm} in all of this time"),
@@ -28,7 +32,7 @@ pub(crate) fn headline(cluster: &Cluster, trouble: &Trouble) -> String {
 }
 
 /// Returns the server that alone shows the trouble. The others may have had a leader.
-fn only_witness<'c>(cluster: &'c Cluster, trouble: &Trouble) -> Option<&'c Server> {
+pub(super) fn only_witness<'c>(cluster: &'c Cluster, trouble: &Trouble) -> Option<&'c Server> {
     let logs = Vec::from_iter(cluster.servers.all.iter().filter(|server| server.has_log));
     if logs.len() == 1 && cluster.voters(cluster.span.end) != Some(1) {
         return Some(logs[0]);

@@ -10,6 +10,7 @@ use crate::explain::model::names::is_id;
 use crate::explain::model::phrases::Phrase;
 use crate::explain::model::record::Record;
 use crate::explain::model::server::ServerId;
+use crate::explain::model::system::System;
 use crate::explain::model::timing::ROUNDING;
 use crate::explain::timeline::cluster::Cluster;
 use crate::explain::timeline::states::State;
@@ -47,7 +48,10 @@ pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situ
 
     let is_alarm = |record: &&Record| record.fact == Fact::Says(Meaning::Diverged) && record.has(Phrase::Alarm);
     let is_twin = |record: &&Record| matches!(record.fact, Fact::Twin(_)) || record.has(Phrase::SameName);
+    // Only its data folder tells an etcd of its own from one inside k3s, which has other commands.
+    let has_folder = members.iter().any(|member| member.settings.contains_key("data-dir"));
     Situation {
+        shows_setup: settings.voters.is_some() && (has_folder || cluster.system != System::Etcd),
         version: cluster.version(),
         settings,
         serves,
@@ -132,7 +136,7 @@ fn health(cluster: &Cluster, server: ServerId) -> Health {
         return if is_forced { Health::Down } else { Health::BadData };
     }
 
-    match (cluster.history.phases[server].last().map(|phase| phase.state), last_failure(cluster, server)) {
+    match (cluster.last_state(server), last_failure(cluster, server)) {
         (Some(State::Down), _) | (_, Some(Failure::Refused)) => Health::Down,
         (Some(State::Leads | State::Follows(_) | State::Without), None) => Health::Runs,
         _ => Health::Unknown,

@@ -12,7 +12,7 @@ use crate::explain::model::fact::Failure;
 use crate::explain::model::fault::Depth;
 use crate::explain::model::incident::Diagnosis;
 use crate::explain::model::server::ServerId;
-use crate::explain::model::words::list;
+use crate::explain::model::words::{list, with_capitals};
 use crate::explain::read::line::Level;
 use crate::moment::{Duration, Span};
 
@@ -56,10 +56,10 @@ pub(super) fn instead_of(case: &Case<'_>, symptom: &Candidate<'_>, warnings: &[W
     let span = Span { start: warning.example.at, end: warning.last.unwrap_or(warning.example.at) };
     Some(Diagnosis {
         code: Code::NotInLog,
-        text: format!(
+        text: with_capitals(&format!(
             "{names} wrote a message that Raftarium doesn't know, and that can be the cause: “{}”",
             warning.text
-        ),
+        )),
         certainty: certainty(Code::NotInLog, Proof::Hinted, &[]),
         servers: servers.iter().map(|server| server.index()).collect(),
         measured: None,

@@ -64,6 +64,11 @@ impl Warning {
             && (self.level, self.count, &self.servers) == (other.level, other.count, &other.servers)
     }
 
+    /// Returns the message without its error.
+    pub(crate) fn title(&self) -> &str {
+        self.text.split(": ").next().unwrap_or_default()
+    }
+
     pub(crate) fn is_rest(&self) -> bool {
         self.text == REST
     }

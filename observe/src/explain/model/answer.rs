@@ -69,8 +69,8 @@ pub enum Certainty {
 pub enum Outcome {
     /// A line shows a working leader, and none shows an outage. Single servers can still have a fault.
     Worked,
-    /// The logs show an outage or an alarm, or they show a fault and no working leader.
+    /// The logs show an outage, an alarm, differing data or a stopped cluster, or a fault and no working leader.
     Failed,
-    /// The logs show neither a leader nor a fault, or they show failed writes beside a leader, and no cause.
+    /// The logs show neither a leader nor a fault, or writes may have failed although the cluster had a leader.
     Unknown,
 }

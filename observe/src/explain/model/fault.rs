@@ -257,6 +257,9 @@ pub(crate) struct Situation {
     pub(crate) settings: Settings,
     /// The servers that the logs name. There can be more.
     pub(crate) members: Vec<Member>,
+    /// Whether the input shows the voters, and the way in which the program is run. Otherwise, a step that changes
+    /// data or members would rest on a guess.
+    pub(crate) shows_setup: bool,
     /// Whether lines show a leader at the end of the logs, and no open outage.
     pub(crate) serves: bool,
     /// Whether the cause is etcd's alarm CORRUPT. All servers log it, whichever has the bad data.
@@ -276,6 +279,7 @@ impl Situation {
             version: None,
             settings: Settings::default(),
             members,
+            shows_setup: true,
             serves: false,
             is_corrupt: false,
             has_twin: false,

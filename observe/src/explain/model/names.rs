@@ -1,5 +1,8 @@
 //! Tells the kinds of names and addresses apart.
 
+/// The name of the only server with a log, if no line gives it a name. That of its file may be `stdin`, for example.
+pub(crate) const THIS_SERVER: &str = "this server";
+
 /// Whether this address stands for all addresses of a host. Nobody else can use it.
 pub(crate) fn is_any(address: &str) -> bool {
     address.starts_with("0.0.0.0") || address.starts_with("[::]")

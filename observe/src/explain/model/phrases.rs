@@ -5,7 +5,7 @@ use crate::explain::model::record::Record;
 /// A detail in the line of a fact.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Phrase {
-    /// etcd raises an alarm.
+    /// An alarm of etcd is on.
     Alarm,
     /// The error of Vault is about its audit log.
     Audit,
@@ -29,6 +29,8 @@ pub(crate) enum Phrase {
     OutOfBounds,
     /// Go's runtime, or a logger at its highest level, ends the program.
     Panic,
+    /// etcd reports the start of an alarm. The same releases report its end.
+    RaisesAlarm,
     /// The other end has refused the handshake of TLS.
     RefusedByPeer,
     /// Two servers of Consul or Nomad have the same name.
@@ -49,7 +51,7 @@ pub(crate) const GIVES_UP: [&str; 3] = ["Error starting agent", "failed to verif
 impl Phrase {
     fn words(self) -> &'static [&'static str] {
         match self {
-            Self::Alarm => &["alarm"],
+            Self::Alarm => &["alarm", "corrupt cluster"],
             Self::Audit => &["failed to audit "],
             Self::ChangesMembers => &["updating configuration"],
             Self::FailedRecovery => &["recovery failed"],
@@ -61,6 +63,7 @@ impl Phrase {
             Self::OpensDatabase => &["failed to open database", "cannot open database"],
             Self::OutOfBounds => &["fatal error: fault", "out of range"],
             Self::Panic => &["panic", "fatal error"],
+            Self::RaisesAlarm => &["alarm raised", " raised by peer"],
             Self::RefusedByPeer => &["remote error: tls"],
             Self::SameName => &["name conflicts"],
             Self::Seal => &["sealed"],

@@ -15,7 +15,7 @@ pub struct Quote {
     pub line: u32,
     /// The time on the clock of the first server.
     pub at: Moment,
-    /// The line, up to 400 characters.
+    /// The line, up to 400 characters. An answer without a cause quotes up to 1,000 bytes.
     pub text: String,
 }
 

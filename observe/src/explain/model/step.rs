@@ -30,22 +30,6 @@ impl Step {
         Self { text: text.to_owned(), server: None, commands: Vec::new(), loses: None, untried: false }
     }
 
-    /// Puts a notice and the steps of another remedy before a remedy.
-    ///
-    /// A remedy with a loss begins with its check. So no step comes before it, and the notice joins the check's text.
-    pub(crate) fn prepend(steps: &mut Vec<Self>, notice: &str, first: Vec<Self>) {
-        let has_loss = |steps: &[Self]| steps.iter().any(|step| step.loses.is_some());
-        if !has_loss(steps) {
-            steps.splice(..0, first);
-        }
-
-        if has_loss(steps) {
-            steps[0].text = format!("{notice} {}", steps[0].text);
-        } else {
-            steps.insert(0, Self::new(notice));
-        }
-    }
-
     /// Changes each text that can contain a name.
     pub(crate) fn hide(&mut self, hide: &dyn Fn(&mut String)) {
         let commands = self.commands.clone();

@@ -1,5 +1,6 @@
 //! The small parts of sentences: lists, counts and lengths of time.
 
+use crate::explain::model::names::THIS_SERVER;
 use crate::moment::Duration;
 
 /// A start that is less certain than this gets a range, however long the outage is.
@@ -11,6 +12,11 @@ pub(crate) fn list(names: impl IntoIterator<Item = impl AsRef<str>>) -> String {
         [one] => one.clone(),
         [first @ .., last] => format!("{} and {last}", first.join(", ")),
     }
+}
+
+/// Gives [`THIS_SERVER`] a capital where it begins a sentence. Other names keep their spelling there.
+pub(crate) fn with_capitals(text: &str) -> String {
+    format!(". {text}").replace(&format!(". {THIS_SERVER}"), ". This server").split_off(2)
 }
 
 /// Returns `1 line` or `2 lines`.

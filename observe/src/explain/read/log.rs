@@ -299,7 +299,6 @@ impl Log {
         let Facts { mut facts, warning, .. } = facts;
         let writer = &mut self.writers[writer];
         writer.span = entry.at.map(|at| widened(writer.span, at)).or(writer.span);
-        let warns = warning.is_some();
         if writer.is_unknown {
             self.reading.without_server += u64::from(is_ours);
             self.reading.hides_writers |= warning.as_ref().is_some_and(|key| !key.is_aside) || !facts.is_empty();
@@ -316,17 +315,16 @@ impl Log {
         if is_ours && !entry.opens {
             writer.last = entry.at;
         }
-        if warns || !facts.is_empty() {
-            let (place, text) = (Place { file: 0, line: entry.number }, quote(&entry.line));
-            if let Some(key) = warning {
-                writer.warnings.note(&entry.line, key, entry.at, place, &text);
-            }
-            if !facts.is_empty() {
-                let now = entry.at.unwrap_or(Moment::new(NO_YEAR, 1, 1, 0, 0));
-                writer.records.note(facts, now, before, place, &Arc::from(&*text));
-                if entry.line.stamp.or(entry.line.outer).is_none() {
-                    writer.records.lacks_time(place);
-                }
+
+        let place = Place { file: 0, line: entry.number };
+        if let Some(key) = warning {
+            writer.warnings.note(&entry.line, key, entry.at, place);
+        }
+        if !facts.is_empty() {
+            let now = entry.at.unwrap_or(Moment::new(NO_YEAR, 1, 1, 0, 0));
+            writer.records.note(facts, now, before, place, &Arc::from(&*quote(&entry.line, SHOWN)));
+            if entry.line.stamp.or(entry.line.outer).is_none() {
+                writer.records.lacks_time(place);
             }
         }
     }

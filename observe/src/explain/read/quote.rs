@@ -5,13 +5,15 @@ use std::ops::Range;
 
 use super::line::Line;
 
-/// The longest quotation, in characters.
+/// The longest quotation of an event, in characters. A server can have tens of thousands of them.
 pub(super) const SHOWN: usize = 400;
 
-/// Returns the line as the program wrote it. A long one keeps its message and its error, and has `…` at each cut.
-pub(super) fn quote<'l>(line: &'l Line<'_>) -> Cow<'l, str> {
+/// Returns the line as the program wrote it, up to `most` characters. That must be at least [`SHOWN`].
+///
+/// A longer line keeps its message and its error, and has `…` at each cut.
+pub(super) fn quote<'l>(line: &'l Line<'_>, most: usize) -> Cow<'l, str> {
     let text = &*line.written;
-    if text.len() <= SHOWN || text.chars().nth(SHOWN).is_none() {
+    if text.len() <= most || text.chars().nth(most).is_none() {
         return text.into();
     }
     let message = value(text, &["\"msg\":", "\"@message\":", "\"message\":"]).unwrap_or_default();
@@ -19,7 +21,7 @@ pub(super) fn quote<'l>(line: &'l Line<'_>) -> Cow<'l, str> {
     // In a line of text, the result comes last. An error of Go ends with its first cause.
     let error = error.or_else(|| line.fields.is_empty().then(|| text.len() - 120..text.len())).unwrap_or_default();
     let message = message.start..message.end.min(message.start + if error.is_empty() { 280 } else { 130 });
-    let room = (SHOWN - 5 - message.len()).saturating_sub(if message.is_empty() { 160 } else { 50 });
+    let room = (most - 5 - message.len()).saturating_sub(if message.is_empty() { 160 } else { 50 });
     let mut parts = vec![message];
     if error.len() <= room {
         parts.push(error);
@@ -29,7 +31,7 @@ pub(super) fn quote<'l>(line: &'l Line<'_>) -> Cow<'l, str> {
     parts.retain(|part| !part.is_empty());
     parts.sort_by_key(|part| part.start);
     // The start of the line gets the remaining room. Parts that it reaches need none of their own.
-    let mut head = SHOWN - 5 - parts.iter().map(Range::len).sum::<usize>();
+    let mut head = most - 5 - parts.iter().map(Range::len).sum::<usize>();
     for part in &parts {
         head += if part.start <= head { part.len() } else { 0 };
     }
@@ -79,7 +81,7 @@ mod tests {
             format!("2025-03-11 19:18:06.113000 W | etcdserver: failed to save {filler} (disk full)"),
         ] {
             let line = Line::read(&text);
-            let short = quote(&line);
+            let short = quote(&line, SHOWN);
             assert!(
                 short.chars().count() <= SHOWN && short.contains("failed to save") && short.contains("disk full"),
                 "{short}"

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::explain::model::record::Place;
 use crate::explain::read::catalogue::{self, Entry};
 use crate::explain::read::line::{Level, Line};
+use crate::explain::read::quote::quote;
 use crate::moment::{Duration, Moment, Span};
 
 /// The number of texts of each level. So no flood of warnings leaves a fatal line without a group.
@@ -69,7 +70,7 @@ pub(crate) struct Warnings {
 
 impl Warnings {
     /// Adds a line to the group `key`. `text` is the whole line.
-    pub(crate) fn note(&mut self, line: &Line<'_>, mut key: Key, at: Option<Moment>, place: Place, text: &str) {
+    pub(crate) fn note(&mut self, line: &Line<'_>, mut key: Key, at: Option<Moment>, place: Place) {
         if !self.groups.contains_key(&key) {
             let texts = self.texts.entry((key.level, key.is_aside)).or_default();
             if *texts < TEXTS {
@@ -81,7 +82,7 @@ impl Warnings {
         let group = self.groups.entry(key).or_default();
         let span = at.map(Span::at);
         let burst = || {
-            let text = catalogue::cut(text.trim(), SHOWN).to_owned();
+            let text = catalogue::cut(quote(line, SHOWN).trim(), SHOWN).to_owned();
             Burst { span, count: 1, log: self.log, place, line: text, message: words::message(line) }
         };
         if let (Some(width), Some(last)) = (group.width, group.bursts.last_mut())

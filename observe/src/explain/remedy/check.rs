@@ -38,10 +38,15 @@ pub(super) fn before(procedure: Procedure, cluster: &Cluster<'_>, who: &str) -> 
             "Check that the cluster is still down",
             "If a majority of the voters has a leader and your data, stop here",
         ),
-        Procedure::Compact => Check {
-            text: "Check that the alarm NOSPACE is still on. If the list lacks it, stop here.".to_owned(),
-            commands: vec![etcdctl(cluster, cluster.members.first()).and(" alarm list", &[])],
-        },
+        Procedure::Compact => alarm(cluster),
+    }
+}
+
+/// Returns the check whether the alarm NOSPACE is on. Newer releases don't log its end.
+pub(super) fn alarm(cluster: &Cluster<'_>) -> Check {
+    Check {
+        text: "Check that the alarm NOSPACE is still on. If the list lacks it, stop here.".to_owned(),
+        commands: vec![etcdctl(cluster, cluster.members.first()).and(" alarm list", &[])],
     }
 }
 

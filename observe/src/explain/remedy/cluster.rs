@@ -6,6 +6,8 @@ use std::net::SocketAddr;
 use super::shell::Word;
 use crate::explain::model::fault::{Fault, Health, Manner, Member, Situation};
 use crate::explain::model::incident::Settings;
+use crate::explain::model::names::THIS_SERVER;
+use crate::explain::model::release::Release;
 use crate::explain::model::system::System;
 use crate::explain::model::words::list;
 
@@ -35,7 +37,8 @@ pub(super) struct Cluster<'a> {
     pub(super) has_twin: bool,
     pub(super) refused: &'a BTreeSet<String>,
     pub(super) manner: Option<Manner>,
-    version: Option<[u32; 3]>,
+    pub(super) shows_setup: bool,
+    release: Release,
 }
 
 impl<'a> Cluster<'a> {
@@ -56,13 +59,14 @@ impl<'a> Cluster<'a> {
             has_twin: situation.has_twin,
             refused: &situation.refused,
             manner: situation.manner,
-            version: situation.version.as_deref().and_then(version),
+            shows_setup: situation.shows_setup,
+            release: Release::new(situation.system, situation.version.as_deref()),
         }
     }
 
     /// Whether the release is at least this one. `None` if the logs don't show it.
     pub(super) fn is_at_least(&self, release: [u32; 3]) -> Option<bool> {
-        self.version.map(|version| version >= release)
+        self.release.is_at_least(release)
     }
 
     pub(super) fn those(&self, wanted: impl Fn(&Member) -> bool) -> Vec<&'a Member> {
@@ -111,16 +115,15 @@ impl<'a> Cluster<'a> {
     }
 }
 
-fn version(text: &str) -> Option<[u32; 3]> {
-    let mut numbers = text.trim_start_matches('v').split(['.', '-', '+']).map(|number| number.parse().ok());
-    Some([numbers.next()??, numbers.next()??, numbers.next().flatten().unwrap_or(0)])
-}
-
 fn host(members: &[Member]) -> Host {
     let k3s = members.iter().find_map(|member| {
         let folder = Word::new(setting(member, "data-dir")?.split_once("/server/db/etcd")?.0)?.plus("/server");
         Some(Host::K3s { program: Word::own(if folder.raw().contains("rke2") { "rke2" } else { "k3s" }), folder })
     });
+
+    // A line of k3s itself shows the program, but not its folder.
+    let is_k3s = members.iter().any(|member| member.settings.contains_key("k3s"));
+    let k3s = k3s.or(is_k3s.then(|| Host::K3s { program: Word::own("k3s"), folder: Word::own("DATA_DIR/server") }));
 
     let mut values = members.iter().flat_map(|member| member.settings.values());
     let is_kubeadm = values.any(|value| value.contains("/etc/kubernetes/pki/etcd/"));
@@ -160,7 +163,7 @@ pub(super) fn has(members: &[&Member], member: &Member) -> bool {
 }
 
 pub(super) fn name(member: &Member) -> String {
-    Word::label(&member.name).to_string()
+    if member.name == THIS_SERVER { member.name.clone() } else { Word::label(&member.name).to_string() }
 }
 
 /// Returns `a, b and c`.

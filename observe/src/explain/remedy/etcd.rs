@@ -7,6 +7,7 @@ pub(super) use self::quota::quota;
 use self::values::{client, entry, id, listener, own_name, peer_url, registered};
 pub(super) use self::values::{etcdctl, flags};
 use super::cluster::{Cluster, Host, host_name, name, names, placeholder, wal};
+use super::manual;
 use super::plan::{Plan, Procedure};
 use super::recovery::{self, Program, SINCE_SNAPSHOT};
 use super::shell::{Command, Word, sh};
@@ -146,7 +147,10 @@ pub(super) fn address(plan: &mut Plan<'_>) {
     let cluster = plan.cluster;
     let moved = cluster.affected();
     if matches!(cluster.host, Host::K3s { .. }) {
-        return plan.say(format!("Give {} the registered address again, and fix it with --node-ip.", names(&moved)));
+        let action = "check whether the host still has its registered address. If it can get that address back, pin \
+                      it with --node-ip.";
+        plan.on(&moved, action, &["ip address"]);
+        return plan.say(format!("Otherwise, copy the data folder, and follow {}.", manual::name(cluster)));
     }
 
     let hosts = Vec::from_iter(moved.iter().filter_map(|member| host_name(member)));
@@ -197,6 +201,7 @@ fn register(plan: &mut Plan<'_>, member: &Member, via: Option<&Member>) {
     let url = peer_url(cluster, member);
     let update = etcdctl(cluster, via).and(" member update {} --peer-urls={}", &[&id(cluster, member), &url]);
     let text = format!("Register {name} at an address that the others reach. Stop here if a second server has its ID.");
+    plan.require_setup();
     plan.run(&[member], text, [update]);
 
     let with = flags(cluster, &[("initial-advertise-peer-urls", url)]);

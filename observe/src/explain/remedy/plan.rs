@@ -2,13 +2,15 @@
 //!
 //! Only [`Plan::risk`] adds a step that removes or forces something. It copies the servers' data first, and makes
 //! [`Plan::finish`] put a check before all other steps. So no remedy can forget either.
+//!
+//! A plan that changes data or members is printed only if the input shows the voters and the program. Otherwise,
+//! [`Plan::finish`] replaces it with one check and the name of the maker's manual.
 
 use std::collections::BTreeSet;
 
 use super::cluster::{Cluster, Host, folder, name, names, wal};
-use super::recovery::NOT_YET;
 use super::shell::{Command, Word, sh};
-use super::{check, tried};
+use super::{check, manual, tried};
 use crate::explain::model::fault::{Health, Member};
 use crate::explain::model::step::Step;
 use crate::explain::model::system::System;
@@ -37,22 +39,22 @@ pub(super) struct Plan<'a> {
     procedures: Vec<Procedure>,
     /// The servers on which these steps are taken.
     at_risk: BTreeSet<String>,
+    /// Whether the input shows too little for the change of data or members that this fault needs.
+    is_withheld: bool,
 }
 
 impl<'a> Plan<'a> {
     pub(super) fn new(cluster: &'a Cluster<'a>) -> Self {
         let [stopped, copied, at_risk] = Default::default();
-        Self { cluster, steps: Vec::new(), stopped, copied, procedures: Vec::new(), at_risk }
+        Self { cluster, steps: Vec::new(), stopped, copied, procedures: Vec::new(), at_risk, is_withheld: false }
     }
 
     pub(super) fn finish(mut self) -> Vec<Step> {
-        if let Some(&first) = self.procedures.first() {
-            // Nobody can follow steps that use one name for two servers.
-            let named: BTreeSet<&String> = self.cluster.members.iter().map(|member| &member.name).collect();
-            if named.len() < self.cluster.members.len() {
-                return vec![Step::new(NOT_YET)];
-            }
+        if self.is_withheld {
+            return manual::steps(self.cluster);
+        }
 
+        if let Some(&first) = self.procedures.first() {
             let check = check::before(first, self.cluster, &list(&self.at_risk));
             self.run(&[], check.text, check.commands);
             self.steps.rotate_right(1);
@@ -60,6 +62,18 @@ impl<'a> Plan<'a> {
 
         let untried = !tried::was_carried_out(self.cluster, &self.procedures);
         self.steps.into_iter().map(|step| Step { untried, ..step }).collect()
+    }
+
+    /// Gives up the plan, because the input shows too little for it.
+    pub(super) fn withhold(&mut self) {
+        self.is_withheld = true;
+    }
+
+    /// Announces a step that changes data or members.
+    pub(super) fn require_setup(&mut self) {
+        // Nobody can follow steps that use one name for two servers.
+        let names = BTreeSet::from_iter(self.cluster.members.iter().map(|member| &member.name));
+        self.is_withheld |= !self.cluster.shows_setup || names.len() < self.cluster.members.len();
     }
 
     /// Adds a harmless step for no particular server.
@@ -95,6 +109,7 @@ impl<'a> Plan<'a> {
         commands: impl IntoIterator<Item = Command>,
         loses: impl Into<String>,
     ) {
+        self.require_setup();
         self.procedures.push(procedure);
         self.at_risk.extend(on.iter().map(|member| name(member)));
         self.copy(on);

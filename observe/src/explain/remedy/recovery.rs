@@ -31,8 +31,6 @@ pub(super) trait Program {
 }
 
 pub(super) const SINCE_SNAPSHOT: &str = "all writes since the snapshot";
-/// The logs show too little for a step that removes or forces anything.
-pub(super) const NOT_YET: &str = "Change no data folder yet. Run raftarium explain with the whole logs of all servers.";
 pub(super) const KEEP_OFF: &str = "Keep all other servers off. With their old data, they can form a second cluster.";
 pub(super) const ADD_MORE: &str = "Add each further server as a new member, with an empty data folder.";
 
@@ -64,8 +62,8 @@ pub(super) fn recover(plan: &mut Plan<'_>) {
 
     // A split needs a second server, so one server alone isn't the whole cluster.
     let is_partial = matches!(cluster.fault, Fault::OtherCluster | Fault::Forced) && cluster.size() == 1;
-    if bad.is_empty() || is_partial || program(cluster).is_none() {
-        return plan.say(NOT_YET);
+    if bad.is_empty() || is_partial {
+        return plan.withhold();
     }
     if *cluster.fault == Fault::Removed && !has_majority {
         return plan
@@ -125,13 +123,10 @@ pub(super) fn require_majority(plan: &mut Plan<'_>, others: &[&Member]) {
         plan.say(RESUME);
     }
 
-    let needed = match cluster.settings.voters {
-        Some(voters) if voters == cluster.size() => format!("{} of {voters} voters", voters / 2 + 1),
-        _ => "more than half of the listed voters".to_owned(),
-    };
+    let (voters, needed) = (cluster.size(), cluster.size() / 2 + 1);
     let text = format!(
-        "Check that the cluster has a leader, which needs {needed}. If it has none, stop here, and run raftarium \
-         explain with the whole logs of all servers."
+        "Check that the cluster has a leader, which needs {needed} of {voters} voters. If it has none, stop here, and \
+         run raftarium explain with the whole logs of all servers."
     );
     show_members(plan, others.first().copied(), text);
 }
@@ -144,7 +139,7 @@ pub(super) fn show_members(plan: &mut Plan<'_>, via: Option<&Member>, text: impl
 /// Replaces members of a cluster that has a majority without them.
 pub(super) fn replace(plan: &mut Plan<'_>, bad: &[&Member]) {
     let cluster = plan.cluster;
-    let Some(program) = program(cluster) else { return plan.say(NOT_YET) };
+    let Some(program) = program(cluster) else { return plan.withhold() };
     let intact = cluster.intact(bad);
 
     plan.stop(bad, "");
@@ -163,7 +158,7 @@ pub(super) fn replace(plan: &mut Plan<'_>, bad: &[&Member]) {
     }
 
     let mut present: Vec<Option<&Member>> = intact.iter().copied().map(Some).collect();
-    if cluster.settings.voters.is_none() || cluster.left(bad) != intact.len() {
+    if cluster.left(bad) != intact.len() {
         present.push(None);
     }
     join(plan, &*program, bad, present);
@@ -206,28 +201,16 @@ pub(super) fn undo_addition(plan: &mut Plan<'_>) {
         && !cluster.serves
     {
         plan.say(format!("If {new} can run at its registered address, start it there, and skip the other steps."));
-        count_voters(plan);
         plan.stop(&[old], &format!("Keep {new} stopped."));
         program.force(plan, old, &format!("the writes that {} doesn't know to be committed", name(old)));
     }
     plan.say("Next time, add a server without a vote first: as a learner, or as a non-voter. Promote it when it runs.");
 }
 
-/// Force is only right if there is no majority, and the logs may name too few servers to tell.
-fn count_voters(plan: &mut Plan<'_>) {
-    if plan.cluster.settings.voters.is_none() {
-        plan.say(format!(
-            "Count the voters in your settings. Go on only if the cluster has no voter except {}. Otherwise, run \
-             raftarium explain with the whole logs of all servers.",
-            names(&plan.cluster.those(|_| true))
-        ));
-    }
-}
-
 /// Builds a new cluster from one server, because no majority can return.
 pub(super) fn rebuild(plan: &mut Plan<'_>, bad: &[&Member]) {
     let cluster = plan.cluster;
-    let Some(program) = program(cluster) else { return plan.say(NOT_YET) };
+    let Some(program) = program(cluster) else { return plan.withhold() };
     let all = cluster.those(|_| true);
     let has_survivor = cluster.left(bad) > 0;
     let has_unnamed = cluster.size() > all.len();
@@ -235,10 +218,9 @@ pub(super) fn rebuild(plan: &mut Plan<'_>, bad: &[&Member]) {
     // Only the last leader surely has all committed entries. An earlier one is no better than a follower.
     let candidates = if has_survivor { cluster.intact(bad) } else { bad.to_vec() };
     let Some(&kept) = candidates.iter().find(|member| member.led_last).or(candidates.first()) else {
-        return plan.say(NOT_YET);
+        return plan.withhold();
     };
 
-    count_voters(plan);
     if cluster.left(bad) > 1 {
         let reason = if kept.led_last { "the last leader" } else { "which is a guess" };
         plan.say(format!(

@@ -165,7 +165,6 @@ fn broken_law(fault: &Fault, situation: &Situation, steps: &[Step]) -> Option<&'
     }
 
     let mut has_majority = *serves || voters - lost > voters / 2;
-    let mut is_counted = settings.voters.is_some();
     let (mut stopped, mut copied) = (BTreeSet::new(), BTreeSet::new());
     for step in steps {
         let all = format!("{} {}", step.text, step.commands.join(" "));
@@ -182,9 +181,7 @@ fn broken_law(fault: &Fault, situation: &Situation, steps: &[Step]) -> Option<&'
             stopped.retain(|name| !named.contains(name));
         }
 
-        let asks_for_majority = has(&["more than half of the listed voters", "If no majority agrees"]);
-        is_counted |= asks_for_majority || has(&["Count the voters"]);
-        has_majority |= asks_for_majority;
+        has_majority |= has(&["If no majority agrees"]);
 
         let (forces, moves) = (has(&FORCES), all.split(' ').any(|word| matches!(word, "mv" | "rm")));
         let is_risky = forces || moves || has(&REMOVES) || has(&["compaction "]);
@@ -194,7 +191,7 @@ fn broken_law(fault: &Fault, situation: &Situation, steps: &[Step]) -> Option<&'
             (is_risky && step.loses.is_none(), "a risky step names its loss"),
             (step.loses.is_some() && (named.is_empty() || !named.is_subset(&copied)), "a loss comes after the copy"),
             ((moves || has(&["cp -a"])) && !named.is_subset(&stopped), "only a stopped server's data is touched"),
-            ((forces || moves || has(&REMOVES)) && !is_counted, "the voters are counted before the members change"),
+            ((is_risky || has(&CHANGES[..2])) && !situation.shows_setup, "only a known setup is changed"),
             ((has(&REMOVES) || has(&CHANGES) || moves) && !has_majority, "a change of members needs a majority"),
             (moves && settings.voters == Some(1) && members.len() == 1, "the only server keeps its folder"),
             (has(&["--force-new-cluster="]), "etcd's members can differ after --force-new-cluster"),
@@ -248,6 +245,7 @@ fn check_laws(states: &[String], every: usize) {
             [(size, false), (size, true), (None, false), (None, true), (Some(states.len() + 2), false)]
         {
             (situation.settings.voters, situation.serves) = (voters, serves);
+            situation.shows_setup = voters.is_some();
             for fault in &FAULTS {
                 for detail in details(fault) {
                     let mut situation = situation.clone();
@@ -287,20 +285,6 @@ fn remedies_for_a_list_of_members_are_safe() {
                 assert_laws(&Fault::Damaged, &situation, &repair(DataFault::Differs, &servers));
             }
         }
-    }
-}
-
-#[test]
-fn another_open_fault_puts_no_step_before_a_check() {
-    let situation = situation(ETCD, "Brr");
-    let (risky, harmless) = (steps(&Fault::Damaged, &situation), steps(&Fault::NoMemory, &situation));
-
-    for (own, other) in [(&risky, &harmless), (&harmless, &risky), (&risky, &risky), (&risky, &Vec::new())] {
-        let mut steps = own.clone();
-        Step::prepend(&mut steps, "Another fault lasts.", other.clone());
-
-        assert!(steps[0].text.starts_with("Another fault lasts."));
-        assert_laws(&Fault::Damaged, &situation, &steps);
     }
 }
 
@@ -393,7 +377,7 @@ fn remedies_follow_the_version_and_the_settings() {
         (Fault::Damaged, situation(INSTALLS[5], "BBr"), "k3s server --cluster-reset`", "snapshot restore"),
         (Fault::Damaged, situation(INSTALLS[7], "BBr"), "> /data/raft/peers.json", "remove-peer"),
         (Fault::Removed, Situation { serves: true, ..etcd("3.5.16", "rD") }, "member add b", "member remove"),
-        (Fault::OtherCluster, etcd("3.5.16", "B"), "Change no data folder yet", "restore"),
+        (Fault::OtherCluster, etcd("3.5.16", "B"), "show too little", "restore"),
         (Fault::OtherCluster, etcd("3.5.16", "Brr"), "Check that your real data is on b and c", "restore"),
         (Fault::Removed, etcd("3.5.16", "Brr"), "no server ran with --force-new-cluster", "restore"),
         (Fault::LocalAddress, Situation { serves: true, ..etcd("3.5.16", "RRR") }, "member update a1", "CLIENT_URL"),
@@ -435,7 +419,7 @@ fn remedies_have_the_files_and_commands_of_their_program() {
         (Fault::Damaged, situation(nomad, "BBB"), "cp -a DATA_DIR/server/keystore NEW_DATA_DIR/server", "unseal"),
         (Fault::Damaged, situation(vault, "BBB"), "SNAPSHOT_FILE`. Restart a.", "bootstrap"),
         (Fault::Damaged, situation(k3s, "Brr"), "--token=TOKEN", "member add"),
-        (Fault::Damaged, situation(INSTALLS[10], "Brr"), "Change no data folder yet", "You lose"),
+        (Fault::Damaged, situation(INSTALLS[10], "Brr"), "the manual of the program", "You lose"),
         (Fault::Certificate(Failure::OtherName), refused, "On 192.0.2.9, where", "On a,"),
         (Fault::BadSetting, Situation { serves: true, ..situation(vault, "R") }, "Start a. Skip", "You lose"),
         (Fault::Misnamed, situation(consul, "RRR"), "the old ID again", "name server"),
@@ -448,14 +432,13 @@ fn remedies_have_the_files_and_commands_of_their_program() {
 }
 
 #[test]
-fn no_remedy_lists_the_members_before_there_can_be_a_majority() {
-    for install in INSTALLS {
-        let mut situation = situation(install, "BBr");
-        situation.settings.voters = None;
+fn an_unknown_setup_gets_one_check_and_the_manual() {
+    for (install, states) in INSTALLS.iter().flat_map(|install| ["B", "Brr", "BBr"].map(|states| (*install, states))) {
+        let steps = steps(&Fault::Damaged, &Situation { shows_setup: false, ..situation(install, states) });
 
-        let steps = steps(&Fault::Damaged, &situation);
-        let early = steps.iter().take_while(|step| step.loses.is_none()).flat_map(|step| &step.commands);
-        assert_eq!(early.filter(|line| line.contains("list")).count(), 0, "{}", text(&steps));
+        let [check, manual] = &steps[..] else { panic!("{}", text(&steps)) };
+        assert!(check.commands.iter().all(|line| LOOKS.iter().any(|look| line.contains(look))), "{check}");
+        assert!(manual.commands.is_empty() && manual.text.contains("the manual of"), "{manual}");
     }
 }
 
@@ -463,7 +446,7 @@ fn no_remedy_lists_the_members_before_there_can_be_a_majority() {
 fn servers_with_the_same_name_lose_nothing() {
     let mut situation = situation(ETCD, "Brr");
     situation.members[1].name = "a".to_owned();
-    assert!(remedy(Fault::Damaged, &situation).starts_with("Change no data folder yet"));
+    assert!(remedy(Fault::Damaged, &situation).contains("show too little"));
 }
 
 #[test]

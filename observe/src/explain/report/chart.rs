@@ -42,7 +42,7 @@ pub(super) fn text(report: &Report) -> String {
     text + &legend(report, &drawn)
 }
 
-/// Returns the time to draw: around the gravest incident, or all.
+/// Returns the time to draw: around the main incident, or all.
 fn shown(report: &Report) -> Option<Span> {
     let stretches = report.servers.iter().flat_map(|lane| &lane.stretches);
     let all = stretches.map(|stretch| Span { start: stretch.from, end: stretch.to }).reduce(Span::union)?;

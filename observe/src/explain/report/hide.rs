@@ -6,11 +6,13 @@
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::explain::model::names::THIS_SERVER;
 use crate::explain::model::quote::Quote;
 use crate::explain::report::{Report, hosts};
 
 /// Files, folders and containers often have these names. They tell nothing, and sentences and commands need them.
-const ORDINARY: [&str; 9] = ["etcd", "consul", "vault", "nomad", "rqlite", "localhost", "server", "log", "logs"];
+const ORDINARY: &[&str] =
+    &["etcd", "consul", "vault", "nomad", "rqlite", "localhost", "server", "log", "logs", THIS_SERVER];
 
 /// The replacement for each name.
 #[derive(Default)]
@@ -129,7 +131,7 @@ impl Report {
 
     /// Calls `change` for each text that can contain a name.
     fn change_texts(&mut self, change: &dyn Fn(&mut String)) {
-        [&mut self.headline, &mut self.cause.text, &mut self.remedy].into_iter().for_each(change);
+        [&mut self.state, &mut self.headline, &mut self.cause.text, &mut self.remedy].into_iter().for_each(change);
         self.collect_next.iter_mut().for_each(change);
         self.quotes_mut().for_each(|quote| change(&mut quote.text));
         self.warnings.iter_mut().for_each(|warning| warning.hide(change));

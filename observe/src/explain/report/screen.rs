@@ -1,20 +1,20 @@
-//! The report on one screen: the gravest thing, then its lines, then the next step.
+//! The report on one screen: the state at the end of the logs, the main incident with its lines and the next step, and
+//! then one line for each other incident.
 //!
-//! A [`Layout`] says how much of each part is shown, and the fullest one that fits is printed. The cause and the first
-//! step are never cut, and the text counts all that it leaves out.
+//! A [`Layout`] says how much of each part is shown, and the fullest one that fits is printed. The cause, its quoted
+//! lines and the first step are never cut, and the text counts all that it leaves out.
 
 use crate::explain::diagnose::warnings::Warning;
 use crate::explain::model::answer::Code;
+use crate::explain::model::incident::Incident;
 use crate::explain::model::words::{count, list};
 use crate::explain::read::Reading;
 use crate::explain::read::line::Level;
-use crate::explain::report::text::{WIDTH, counted, next_looks, paragraph, section, with_source};
+use crate::explain::report::text::{broken, counted, heading, next_looks, paragraph, section, with_source, wrapped};
 use crate::explain::report::{Report, chart, steps, warnings};
 
-/// The height of a screen, in lines.
-const HEIGHT: usize = 30;
-/// The most lines that a quoted line of a log takes.
-const QUOTE_HEIGHT: usize = 3;
+/// The most lines of an answer. A terminal of 24 rows needs its last one for the prompt.
+const HEIGHT: usize = 23;
 
 /// How much of each part is shown.
 #[derive(Clone, Copy)]
@@ -23,18 +23,22 @@ struct Layout {
     warnings: usize,
     steps: usize,
     looks: usize,
+    incidents: usize,
     has_chart: bool,
 }
 
 impl Layout {
-    const SHORTEST: Self = Self { quotes: 1, warnings: 1, steps: 1, looks: 0, has_chart: false };
+    const SHORTEST: Self = Self { quotes: 1, warnings: 0, steps: 1, looks: 0, incidents: 1, has_chart: false };
 
     /// The additions to the shortest layout, the most useful one first.
-    const ADDITIONS: [fn(&mut Self); 7] = [
-        |layout| layout.quotes = 2,
-        |layout| layout.looks = 1,
-        |layout| layout.quotes = 3,
+    const ADDITIONS: [fn(&mut Self); 10] = [
         |layout| layout.steps = usize::MAX,
+        |layout| layout.looks = 1,
+        |layout| layout.warnings = 1,
+        |layout| layout.incidents = 3,
+        |layout| layout.quotes = 2,
+        |layout| layout.incidents = usize::MAX,
+        |layout| layout.quotes = 3,
         |layout| layout.looks = usize::MAX,
         |layout| layout.warnings = 2,
         |layout| layout.has_chart = true,
@@ -42,11 +46,16 @@ impl Layout {
 }
 
 impl Report {
-    /// Returns the answer on one screen of about 30 lines and 80 columns. Only a command or a flag can be wider.
+    /// Returns the answer on one screen of 24 rows and 80 columns. Only a command or a flag can be wider, and only
+    /// a long line of a log or a long first step can need more rows.
     ///
     /// [`full_text`](Self::full_text) has the rest.
     pub fn text(&self) -> String {
-        let mut layout = Layout::SHORTEST;
+        // An unexplained panic can matter more than the cause, and so can any warning if no line is quoted.
+        let is_needed = |group: &Warning| group.level == Level::Fatal || self.lines.is_empty();
+        let mut layout =
+            Layout { warnings: self.suspects().take(1).filter(|group| is_needed(group)).count(), ..Layout::SHORTEST };
+
         for add in Layout::ADDITIONS {
             let mut fuller = layout;
             add(&mut fuller);
@@ -58,14 +67,15 @@ impl Report {
     }
 
     fn screen(&self, layout: Layout) -> String {
-        let quotes = self.lines.iter().take(layout.quotes).map(|line| clipped(&self.quote(line)));
+        let quotes = self.lines.iter().take(layout.quotes).map(|line| self.quote(line));
         let mut text = self.opening() + &section(&self.proof_title(self.cause.certainty), quotes);
 
-        let suspects = self.suspects().take(layout.warnings).map(|group| clipped(&warnings::item(group)));
+        let suspects = self.suspects().take(layout.warnings).map(warnings::item);
         text += &section("Not explained", suspects);
         text += &self.other_causes();
         text += &self.plan(layout);
         text += &next_looks(&self.collect_next[..layout.looks.min(self.collect_next.len())]);
+        text += &section("Also in these logs", self.other_incidents().into_iter().take(layout.incidents).map(one_line));
 
         if layout.has_chart && self.cause.code != Code::NoFault && self.explained_incident().is_some() {
             text += &chart::text(self);
@@ -114,7 +124,7 @@ impl Report {
             counted(against, "line against this cause", "lines against this cause"),
             counted(self.lines.len().saturating_sub(layout.quotes), "more line", "more lines"),
             counted(self.collect_next.len().saturating_sub(layout.looks), "thing to look at", "things to look at"),
-            counted(self.other_incidents().len(), "other incident", "other incidents"),
+            counted(self.other_incidents().len().saturating_sub(layout.incidents), "more incident", "more incidents"),
             counted(
                 unexplained - self.suspects().take(layout.warnings).count(),
                 "unexplained message",
@@ -129,16 +139,11 @@ impl Report {
     }
 }
 
-/// Cuts a wrapped quote after [`QUOTE_HEIGHT`] lines. It keeps the last line, because errors end with their reason.
-fn clipped(quote: &str) -> String {
-    let lines = Vec::from_iter(quote.lines());
-    if lines.len() <= QUOTE_HEIGHT {
-        return quote.to_owned();
-    }
+/// Returns an incident with the start of its cause, as far as one line has room.
+fn one_line(incident: &Incident) -> String {
+    let whole = wrapped(&broken(&format!("{} {}", heading(incident), incident.causes[0].text)), "    ");
+    let (first, rest) = whole.trim_start().split_once('\n').unwrap_or_default();
 
-    let start = lines[..QUOTE_HEIGHT - 1].join("\n");
-    let rest = Vec::from_iter(lines[QUOTE_HEIGHT - 1..].iter().map(|line| line.trim())).join(" ");
-    let rest = Vec::from_iter(rest.chars());
-    let end = String::from_iter(&rest[rest.len().saturating_sub(WIDTH - "    …".len())..]);
-    format!("{start}\n    …{end}\n")
+    // The indent was wider than needed, which leaves room for the mark.
+    format!("  {first}{}\n", if rest.is_empty() { "" } else { " …" })
 }

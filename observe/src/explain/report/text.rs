@@ -14,6 +14,7 @@ use crate::explain::read::message::message;
 use crate::explain::read::systems::Facts;
 use crate::explain::report::hide::Aliases;
 use crate::explain::report::{Outage, Report, chart, steps, warnings};
+use crate::moment::Moment;
 
 /// The width of a terminal.
 pub(super) const WIDTH: usize = 80;
@@ -82,7 +83,7 @@ impl Report {
             (Some(from), Some(to)) => {
                 format!("{}, from {} to {} ({})", from.day(), from.clock(), to.clock(), length(to - from))
             }
-            (Some(from), None) => format!("{}, from {} to the end of the logs", from.day(), from.clock()),
+            (Some(from), None) => format!("{}, from {}, without an end in the logs", from.day(), from.clock()),
             (None, Some(to)) => format!("{}, from the start of the logs to {}", to.day(), to.clock()),
             (None, None) => "from the start to the end of the logs".to_owned(),
         }
@@ -98,23 +99,29 @@ impl Report {
         self.explained_incident().map_or(&[], |main| &main.causes)
     }
 
-    /// Returns the incidents that the report's cause isn't about: faults before planned stops, and outages first.
+    /// Returns the incidents that the report's cause isn't about: those that last, then faults before planned stops,
+    /// outages before lesser trouble, and the latest first.
     pub(super) fn other_incidents(&self) -> Vec<&Incident> {
         let main = self.explained_incident();
         let is_other = |other: &&Incident| main.is_none_or(|main| !std::ptr::eq(main, *other));
 
-        let mut others = Vec::from_iter(self.incidents.iter().filter(is_other));
-        others.sort_by_key(|other| (other.causes[0].code == Code::NoFault, other.effect == Effect::SomeServers));
+        let mut others = Vec::from_iter(self.incidents.iter().rev().filter(is_other));
+        others.sort_by_key(|other| {
+            (!other.lasts, other.causes[0].code == Code::NoFault, other.effect == Effect::SomeServers)
+        });
         others
     }
 
-    /// Returns the headline, the cause, and the time of the outage.
+    /// Returns the state at the end of the logs, then the main incident with its cause and its time.
     pub(super) fn opening(&self) -> String {
-        let mut text = wrapped(&broken(&format!("{}. {}", self.headline, self.cause.text)), "");
-        let Some(main) = self.explained_incident().filter(|main| main.effect != Effect::SomeServers) else {
-            return text;
+        let state = wrapped(&broken(&format!("{}.", self.state)), "");
+        let Some(main) = self.main_incident().filter(|main| main.effect != Effect::SomeServers) else {
+            return state + &wrapped(&broken(&self.cause.text), "");
         };
 
+        // The first sentence has already named the harm of an outage without an end.
+        let harm = main.to.map(|_| format!("{}.", main.headline)).unwrap_or_default();
+        let mut text = state + &wrapped(&broken(&format!("{harm} {}", self.cause.text)), "");
         text += &wrapped(&self.when(&Outage { from: main.from, to: main.to }), "  ");
         if let Some((first, last)) = main.earliest.zip(main.latest).filter(|(first, last)| *last - *first > ROUGH) {
             text += &format!("  The start can be anywhere between {} and {}.\n", first.clock(), last.clock());
@@ -141,16 +148,22 @@ impl Report {
     }
 }
 
-/// Returns an incident as an item of a list.
+/// Returns an incident as an item of a list, with all of its causes.
 fn summary(incident: &Incident) -> String {
-    let mut text = incident.from.map_or("At the start:".to_owned(), |at| format!("{}, {}:", at.day(), at.clock()));
-    if incident.effect != Effect::SomeServers {
-        text += &format!(" {}.", incident.headline);
+    let causes = Vec::from_iter(incident.causes.iter().map(with_source)).join(" ");
+    wrapped(&format!("{} {causes}", heading(incident)), "  - ")
+}
+
+/// Returns the start of an incident's item: `1 Jan, 20:51:44: No leader for 60.8 s.`
+pub(super) fn heading(incident: &Incident) -> String {
+    let time = |at: Moment| format!("{}, {}", at.day(), at.clock().split('.').next().unwrap_or_default());
+    let start = incident.from.map_or("At the start".to_owned(), time);
+    let lasts = if incident.lasts { ", still lasts" } else { "" };
+
+    match incident.effect {
+        Effect::SomeServers => format!("{start}{lasts}:"),
+        _ => format!("{start}{lasts}: {}.", incident.headline),
     }
-    for cause in &incident.causes {
-        text += &format!(" {}", with_source(cause));
-    }
-    wrapped(&text, "  - ")
 }
 
 /// Returns a cause with the place of its first line: `… (likely, a.log:7)`.

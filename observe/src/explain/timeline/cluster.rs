@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::explain::model::fact::Fact;
 use crate::explain::model::incident::Settings;
 use crate::explain::model::record::Record;
+use crate::explain::model::release::{Occasion, Release};
 use crate::explain::model::server::ServerId;
 use crate::explain::model::system::System;
 use crate::explain::model::timing::Timing;
@@ -26,6 +27,7 @@ pub(crate) struct Cluster {
     pub(crate) servers: Servers,
     pub(crate) history: History,
     pub(crate) system: System,
+    release: Release,
     pub(crate) clocks: Clocks,
     pub(crate) timing: Timing,
     /// The time of the first and the last line.
@@ -52,6 +54,7 @@ impl Cluster {
             membership: membership(&servers),
             sizes: Sizes::new(&servers),
             span: servers.span(),
+            release: Release::new(system, version(&servers)),
             servers,
             system,
             clocks,
@@ -92,7 +95,12 @@ impl Cluster {
 
     /// Whether this server has no leader at the end of its log.
     pub(crate) fn ends_alone(&self, server: ServerId) -> bool {
-        self.history.phases[server].last().is_some_and(|phase| phase.state == State::Without)
+        self.last_state(server) == Some(State::Without)
+    }
+
+    /// Returns the state of a server at the end of its log, or `None` without a log.
+    pub(crate) fn last_state(&self, server: ServerId) -> Option<State> {
+        self.history.phases[server].last().map(|phase| phase.state)
     }
 
     /// Returns whether pre-vote is on. One server without it is enough to disturb the others.
@@ -114,14 +122,23 @@ impl Cluster {
         }
     }
 
+    /// Whether the release of the program's last start certainly logs this event.
+    pub(crate) fn logs(&self, occasion: Occasion) -> bool {
+        self.release.logs(occasion)
+    }
+
     /// Returns the version of the program's last start.
     pub(crate) fn version(&self) -> Option<String> {
-        let versions = self.servers.records().filter_map(|record: &Record| match &record.fact {
-            Fact::Version(version) => Some((record.at, version)),
-            _ => None,
-        });
-        versions.max().map(|(_, version)| version.to_string())
+        version(&self.servers).map(str::to_owned)
     }
+}
+
+fn version(servers: &Servers) -> Option<&str> {
+    let versions = servers.records().filter_map(|record| match &record.fact {
+        Fact::Version(version) => Some((record.at, &**version)),
+        _ => None,
+    });
+    versions.max().map(|(_, version)| version)
 }
 
 fn membership(servers: &Servers) -> Vec<Record> {

@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use crate::explain::model::fact::{Fact, Name};
-use crate::explain::model::names::{is_id, is_local};
+use crate::explain::model::names::{THIS_SERVER, is_id, is_local};
 use crate::explain::model::phrases::Phrase;
 use crate::explain::model::record::Record;
 use crate::explain::model::server::ServerId;
@@ -28,13 +28,18 @@ impl Servers {
         twins::separate(&mut logs);
         let mut aliases = Aliases::new(&logs);
 
+        // The name of a file only serves to tell its server from those of other files.
+        let only_file = match Vec::from_iter(logs.iter().filter(|log| !log.writers.is_empty()))[..] {
+            [log] => stem(log).map(str::to_owned),
+            _ => None,
+        };
+
         let mut parts = Vec::new();
         for (file, log) in (0..).zip(logs) {
-            let is_alone = log.writers.iter().filter(|writer| !writer.is_unknown).count() == 1;
-            let stem = is_alone.then(|| first_word(log.name.rsplit('/').next().unwrap_or_default()));
+            let stem = stem(&log).map(str::to_owned);
             let resolution = if log.digits == 0 { SECOND } else { FINE_RESOLUTION };
             for writer in log.writers {
-                parts.push(Server { resolution, ..part(writer, file, stem, &mut aliases) });
+                parts.push(Server { resolution, ..part(writer, file, stem.as_deref(), &mut aliases) });
             }
         }
 
@@ -43,7 +48,7 @@ impl Servers {
         servers.all.iter_mut().for_each(|server| sort_without_copies(&mut server.records));
 
         servers.add_mentioned(&aliases);
-        servers.all.iter_mut().for_each(|server| server.label = label(server));
+        servers.all.iter_mut().for_each(|server| server.label = label(server, only_file.as_deref()));
         servers
     }
 
@@ -133,6 +138,12 @@ impl Servers {
     }
 }
 
+/// Returns the first word in the name of a file that has only one server.
+fn stem(log: &Log) -> Option<&str> {
+    let is_alone = log.writers.iter().filter(|writer| !writer.is_unknown).count() == 1;
+    is_alone.then(|| first_word(log.name.rsplit('/').next().unwrap_or_default()))
+}
+
 /// Returns the lines of one writer as a server, and joins its names. `stem` is the name of a file that it has alone.
 fn part(writer: Writer, file: u32, stem: Option<&str>, aliases: &mut Aliases) -> Server {
     let mut records = writer.records.all;
@@ -212,7 +223,7 @@ fn sort_without_copies(records: &mut Vec<Record>) {
 }
 
 /// Chooses the name that says most to people: a host name before an address before an ID.
-fn label(server: &Server) -> String {
+fn label(server: &Server, only_file: Option<&str>) -> String {
     let is_plain = |name: &str| name.contains(char::is_alphabetic) && !name.contains(':') && !is_id(name);
     let own = &*server.label;
     let best = server.names.iter().min_by_key(|name| (is_id(name), name.contains(':'), name.len()));
@@ -222,6 +233,7 @@ fn label(server: &Server) -> String {
         Some(best) if is_plain(best) && (own.starts_with(best) || !is_plain(own) || !server.names.contains(own)) => {
             best
         }
+        _ if only_file == Some(own) && server.names.iter().all(|name| first_word(name) != own) => THIS_SERVER,
         _ => own.trim_end_matches(".global"),
     };
     label.to_owned()

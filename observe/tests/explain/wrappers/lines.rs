@@ -105,5 +105,5 @@ fn endless_prefixes_and_pieces_of_json_are_no_servers() {
     let numbered: String = (0..300).map(|number| format!("request-x{number} {SLOW}\n")).collect();
     assert_eq!(report(&[&numbered]).servers.len(), 1);
     let report = report(&[&format!("ok\":true}} {SLOW}\n\"a\":\"b\"}} {SLOW}\n")]);
-    assert_eq!(report.servers.iter().map(|server| &*server.name).collect::<Vec<_>>(), ["a"]);
+    assert_eq!(report.servers.iter().map(|server| &*server.name).collect::<Vec<_>>(), ["this server"]);
 }

@@ -51,7 +51,8 @@ fn reason(lines: &[Record], from: Moment, to: Option<Moment>) -> (Away, Option<&
     // Vault also seals at each stop and start. It counts as sealed if it then waits for most of the time.
     let start = since(Fact::Starts).next_back();
     let run = lines.iter().rev().take_while(|line| line.fact != Fact::Starts || line.at >= from);
-    let stop = run.filter(|line| line.at <= from + SHUTDOWN).find(|line| line.fact == Fact::Stops);
+    // The first line of a stop names the signal.
+    let stop = run.filter(|line| line.at <= from + SHUTDOWN && line.fact == Fact::Stops).last();
     let seal = lines.iter().rfind(|line| line.fact == Fact::Sealed).filter(|_| start.is_some() || stop.is_none());
     let waits = |seal: &Record| to.is_none_or(|to| to - seal.at > (seal.at - from).max(START));
 

@@ -12,6 +12,7 @@ use crate::explain::diagnose::case::Case;
 use crate::explain::model::fact::{Fact, Failure, Name};
 use crate::explain::model::fault::Fault;
 use crate::explain::model::record::Record;
+use crate::explain::model::release::Occasion;
 use crate::explain::model::server::ServerId;
 use crate::explain::model::system::System;
 use crate::explain::model::timing::ROUNDING;
@@ -28,10 +29,14 @@ pub(super) fn propose<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     });
     hung.first()?;
 
-    let text = format!(
+    let mut text = format!(
         "The start of {} hung before Raft ran. This happens without a line if another process holds the data folder.",
         case.names(&absence::servers(&hung))
     );
+    if !case.cluster.logs(Occasion::SnapshotLoad) && hung.iter().any(|absence| absence.to.is_none()) {
+        text += " This release can also be silent while it loads a large snapshot.";
+    }
+
     let lines = hung.iter().flat_map(|absence| absence.own.into_iter().chain(sign(case, absence)));
     let lines = Candidate::new(Fault::Locked, Proof::Implied, String::new(), lines).lines;
 
@@ -40,9 +45,12 @@ pub(super) fn propose<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 }
 
 fn sign<'a>(case: &Case<'a>, absence: &Absence<'a>) -> Option<&'a Record> {
-    // Loading a snapshot can take long, too, but the database is open by then.
+    // Loading a snapshot can take long, too, but the database is open by then. Older releases log only its end.
     let own = case.server(absence.server).between(absence.from, Moment::MAX);
     let opened = own.iter().find(|line| line.fact == Fact::Starts || line.fact.setting("snapshot").is_some());
+    if opened.is_some_and(|line| line.fact.setting("snapshot") == Some("loaded")) {
+        return None;
+    }
     let opened = opened.map_or(case.cluster.span.end, |line| line.at);
 
     let announces = |line: &&Record| line.fact.setting("agent").is_some() || matches!(line.fact, Fact::Version(_));

@@ -19,8 +19,8 @@ pub(super) fn propose<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         |absence: &Absence<'_>| absence.is_down() && absence.away != Away::Stopped && !case.has_left(absence.server);
     let is_over =
         |absence: &Absence<'_>| absence.to.is_some() || !(case.is_member(absence.server) || has_died(absence));
-    let is_last = case.cluster.span.end <= case.trouble.window.end;
-    let ends_alone = is_last && case.cluster.servers.ids().any(|id| case.cluster.ends_alone(id) && case.is_member(id));
+    let ends_alone =
+        case.is_last() && case.cluster.servers.ids().any(|id| case.cluster.ends_alone(id) && case.is_member(id));
     if case.is_outage() || ends_alone || !case.absent.iter().all(is_over) {
         return None;
     }
@@ -73,7 +73,8 @@ fn missed_majority<'a>(case: &Case<'a>, away: &[&Absence<'a>]) -> Option<Candida
     );
 
     let check = "whether large packets pass between the servers, and not only heartbeats (ping -M do -s 1472)";
-    Some(absence::blame(case, away, Fault::Unknown, Proof::Implied, text).check(check))
+    let candidate = absence::blame(case, away, Fault::Unknown, Proof::Implied, text).check(check);
+    Some(Candidate { risks_writes: true, ..candidate })
 }
 
 /// Whether a witness had been running, or had reached this server, before it missed it.
@@ -103,7 +104,7 @@ mod tests {
         ];
         let b = ["raft2027/01/01 14:38:24 INFO: ee274cacce804b21 became leader at term 3"];
 
-        assert_answer(&[&a, &b], Code::NoFault, Certainty::Likely, "had a leader");
+        assert_answer(&[&a, &b], Code::NoFault, Certainty::Likely, "show no fault");
         assert_answer(&[&a], Code::NotInLog, Certainty::Unknown, "is missing");
     }
 

@@ -34,8 +34,8 @@ pub(super) fn propose<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         return None;
     }
 
-    let lacks_majority =
-        (case.knows_voters() || case.is_outage()) && case.voters() > 1 && case.out_together().len() >= case.too_many();
+    let is_counted = case.knows_voters() || case.is_outage() || case.logs() >= case.voters();
+    let lacks_majority = is_counted && case.voters() > 1 && case.out_together().len() >= case.too_many();
     let leader_left = !handovers.is_empty() || case.is_leader_among(&stopped);
     let is_only_server =
         case.cluster.servers.count() == 1 && case.absent.iter().all(|absence| absence.away == Away::Stopped);
@@ -54,19 +54,21 @@ pub(super) fn propose<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     // Without a leader before it, the stop can be the cure for an older outage.
     let had_leader = stops.first().is_none_or(|stop| case.cluster.history.before(stop.at - MICROSECOND).is_some());
     let (mut fault, mut proof) = (Fault::Planned, if had_leader { Proof::Shown } else { Proof::Implied });
-    if is_only_server {
-        text += " No other server is in these logs, so the cluster took no writes while it was down.";
+    let risks_writes = !stops.is_empty() && (is_only_server || lacks_majority);
+    if risks_writes {
         proof = Proof::Implied;
-    } else if lacks_majority && !stops.is_empty() {
-        text += " A majority seems to have been down at the same time. Writes may have failed from then on.";
-        proof = Proof::Implied;
-        if case.out_together().iter().any(|absence| absence.to.is_some()) || !had_leader {
+        if is_only_server {
+            text += " No other server is in these logs, so the cluster took no writes while it was down.";
+        } else if had_leader && case.out_together().iter().all(|absence| absence.to.is_none()) {
+            text += " Without a majority, the cluster takes no writes.";
+        } else {
+            text += " A majority seems to have been down at the same time, so writes may have failed.";
             (fault, proof) = (Fault::Unknown, Proof::Shown);
         }
     }
 
     let candidate = Candidate::new(fault, proof, text, [stops, handovers].concat()).on(servers).labelled(label);
-    Some(Candidate { hits_all: leader_left, ..candidate })
+    Some(Candidate { hits_all: leader_left, risks_writes, ..candidate })
 }
 
 fn stopped_often<'a>(case: &Case<'a>, server: ServerId) -> Option<Candidate<'a>> {
@@ -98,6 +100,6 @@ mod tests {
             "2026-12-26 01:47:10.438678 I | etcdserver: skipped leadership transfer for stopping non-leader member",
         ];
 
-        assert_answer(&[&a], Code::NoFault, Certainty::Likely, "stopped a on purpose");
+        assert_answer(&[&a], Code::NoFault, Certainty::Likely, "stopped this server on purpose");
     }
 }

@@ -20,7 +20,7 @@ use crate::moment::{Duration, Moment};
 const SENTENCES: &[(Meaning, &str)] = &[
     (Meaning::DiskFull, "The disk of {servers} is full, so Raft can't write its log."),
     (Meaning::DiskError, "The disk of {servers} fails, or refuses writes: “{line}”"),
-    (Meaning::Quota, "The database has reached its quota, so the alarm NOSPACE is on, and the cluster refuses writes."),
+    (Meaning::Quota, "The database reached its quota, so etcd raised the alarm NOSPACE, and refused writes."),
     (Meaning::Damaged, "Files in the data folder of {servers} are damaged or missing: “{line}”"),
     (Meaning::Diverged, "The data of the servers differ, so at least one copy is damaged. The line is from {servers}."),
     (

@@ -70,7 +70,7 @@ mod tests {
     fn a_log_that_ends_with_the_seal_shows_a_sealed_server() {
         let a = ["2026-12-31T13:56:14.945Z [INFO]  core: vault is sealed"];
 
-        assert_answer(&[&a], Code::Sealed, Certainty::Likely, "Vault is sealed on a");
+        assert_answer(&[&a], Code::Sealed, Certainty::Likely, "Vault is sealed on this server");
     }
 
     #[test]

@@ -16,7 +16,7 @@ use crate::explain::model::words::length;
 use crate::moment::Duration;
 
 /// etcd warns of each write that takes longer: `warnSyncDuration` in wal.go.
-const SLOW: Duration = Duration::seconds(1);
+pub(super) const SLOW: Duration = Duration::seconds(1);
 
 pub(super) fn propose<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let mut lines = case.find(|fact| matches!(fact, Fact::SlowDisk(_) | Fact::Says(Meaning::SlowDisk)));

@@ -7,12 +7,14 @@
 
 use std::cmp::Reverse;
 
+use super::slow_disk::SLOW;
 use crate::explain::diagnose::absence::{self, Away};
 use crate::explain::diagnose::candidate::{Candidate, Proof, mark};
 use crate::explain::diagnose::case::Case;
 use crate::explain::model::fact::Fact;
 use crate::explain::model::fault::Fault;
 use crate::explain::model::record::Record;
+use crate::explain::model::release::Occasion;
 use crate::explain::model::server::ServerId;
 use crate::explain::model::words::length;
 use crate::moment::Span;
@@ -62,11 +64,12 @@ fn silence<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 
 fn went_on<'a>(case: &Case<'a>, leader: ServerId, stall: Span, how: &str, lines: Vec<&'a Record>) -> Candidate<'a> {
     let time = length(stall.length());
-    let text = format!(
-        "{}, the leader, {how} {time}, and then went on. No line blames its disk, so the machine was probably paused \
-         or had no processor time.",
-        case.label(leader)
-    );
+    let reason = if case.cluster.logs(Occasion::SlowWrite) && stall.length() > SLOW {
+        "No line blames its disk, so the machine was probably paused or had no processor time."
+    } else {
+        "Its machine was paused or had no processor time, or it waited for its disk, which would leave no line."
+    };
+    let text = format!("{}, the leader, {how} {time}, and then went on. {reason}", case.label(leader));
 
     let candidate = Candidate::new(Fault::Stalled(stall.length()), Proof::Implied, text, lines).on([leader]);
     Candidate {

@@ -30,7 +30,6 @@ fn noted<T: AsRef<str>>(lines: impl IntoIterator<Item = (i64, T)>) -> Warnings {
             Key::of(&read, crate::explain::read::catalogue::entry(&read)),
             Some(at(second)),
             Place { file: 0, line },
-            text,
         );
     }
     warnings

@@ -342,6 +342,7 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         && let Some([found, expected]) = scan(rest, "{}], expect: {}")
     {
         facts.add(Fact::Unlisted { me: expected.into(), members: found.into() });
+        facts.setting("k3s", "");
         return true;
     }
     if let Some([url]) = scan(text, "listening for peers on {}") {

@@ -222,7 +222,11 @@ fn replication(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         return true;
     }
     if text.starts_with("starting restore from snapshot") {
-        facts.setting("snapshot", "restored");
+        facts.setting("snapshot", "loading");
+        return true;
+    }
+    if text.starts_with("restored from snapshot") {
+        facts.setting("snapshot", "loaded");
         return true;
     }
     if text.starts_with("peer has newer term") || scan::<1>(text, "peer {} has newer term").is_some() {
@@ -260,6 +264,12 @@ fn replication(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         if text.starts_with("initial") && list.contains("Nonvoter") {
             facts.facts.retain(|fact| !matches!(fact, Fact::Voters(_)));
         }
+        return true;
+    }
+    // Consul and Nomad log their first list of voters only here.
+    if text.starts_with("found expected number of peers, attempting bootstrap") {
+        let peers = line.field("peers").map(|peers| Vec::from_iter(peers.split(',').map(Name::from)));
+        facts.facts.extend(peers.map(Fact::Voters));
         return true;
     }
     if text.starts_with("pipelining replication") {

@@ -2,6 +2,7 @@
 
 use super::values::{etcdctl, flags};
 use crate::explain::model::fault::Member;
+use crate::explain::remedy::check;
 use crate::explain::remedy::cluster::setting;
 use crate::explain::remedy::plan::{Plan, Procedure};
 use crate::explain::remedy::shell::Word;
@@ -24,12 +25,15 @@ pub(in crate::explain::remedy) fn quota(plan: &mut Plan<'_>) {
         return plan.say("Repair the servers with bad data first: only a majority can clear the alarm.");
     }
 
-    plan.wake(&intact);
     let quotas = cluster.members.iter().filter_map(|member| setting(member, "quota-backend-bytes")?.parse().ok());
     let quota: Option<u64> = quotas.filter(|quota| *quota > 0).max();
     if quota >= Some(LARGEST_QUOTA) && !intact.is_empty() {
+        plan.wake(&intact);
         compact(plan, &intact);
     } else {
+        let check = check::alarm(cluster);
+        plan.run(&[], check.text, check.commands);
+        plan.wake(&intact);
         plan.run(
             &[],
             "Read the size of the database. The quota must grow well above it, and fit on the disk.",

@@ -1,0 +1,134 @@
+//! States how the cluster is at the end of the logs, in the answer's first sentence and its [`Outcome`].
+//!
+//! Both come from one place, so they can't contradict each other. They only repeat what the incidents say, and add
+//! whether a line shows a leader. Silence proves nothing: a good outcome needs such a line.
+
+use super::course::Course;
+use super::headline::only_witness;
+use super::judged::Judged;
+use crate::explain::model::answer::{Code, Outcome};
+use crate::explain::model::fact::Fact;
+use crate::explain::model::incident::Effect;
+use crate::explain::model::record::Record;
+use crate::explain::model::server::ServerId;
+use crate::explain::model::words::{count, list};
+use crate::explain::timeline::cluster::Cluster;
+use crate::explain::timeline::servers::Server;
+use crate::explain::timeline::states::State;
+
+const AT_THE_END: &str = "At the end of the logs";
+
+/// The first sentence of a report, and its outcome.
+pub(crate) struct Summary {
+    /// The sentence, without its full stop.
+    pub(crate) state: String,
+    pub(crate) outcome: Outcome,
+}
+
+impl Summary {
+    fn new(outcome: Outcome, state: String) -> Self {
+        Self { state, outcome }
+    }
+}
+
+/// Sums up the incidents. `answer` is the cause of the `main` one, or the statement that there is none.
+pub(super) fn of(cluster: &Cluster, incidents: &[&Judged<'_>], main: Option<&Judged<'_>>, answer: Code) -> Summary {
+    if let Some(open) = main.filter(|main| main.harm.to.is_none()) {
+        return Summary::new(Outcome::Failed, open_outage(cluster, open));
+    }
+
+    let outages = incidents.iter().filter(|incident| incident.harm.is_outage()).count();
+    if !cluster.servers.ids().any(|server| ends_with_leader(cluster, server)) {
+        return without_leader(cluster, outages > 0 || !matches!(answer, Code::NoFault | Code::NotInLog));
+    }
+
+    let write_fails = cluster.servers.records().any(|line| matches!(line.fact, Fact::WriteFails(_)));
+    let is_risky = incidents.iter().any(|incident| incident.verdict.cause.risks_writes);
+    let (outcome, state) = match outages {
+        0 if is_risky || (write_fails && answer == Code::NotInLog) => {
+            return Summary::new(Outcome::Unknown, format!("{}, but writes may have failed", leadership(cluster)));
+        }
+        0 => (Outcome::Worked, leadership(cluster)),
+        _ => {
+            let outages = count(outages as u64, "outage", "outages");
+            (Outcome::Failed, format!("After {outages}, the cluster has a leader at the end of the logs"))
+        }
+    };
+    Summary::new(outcome, state + &remaining_trouble(cluster, main).unwrap_or_default())
+}
+
+/// Returns the state during an outage whose end isn't in the logs.
+fn open_outage(cluster: &Cluster, outage: &Judged<'_>) -> String {
+    match (outage.harm.effect, outage.course, only_witness(cluster, &outage.harm)) {
+        (Effect::Split, Course::EndUnseen, _) => {
+            "The servers had different data, and no line shows a repair".to_owned()
+        }
+        (Effect::Split, ..) => format!("{AT_THE_END}, the servers have different data"),
+        (_, Course::EndUnseen, _) => "An alarm may still refuse writes: since 3.6, etcd doesn't log its end".to_owned(),
+        (Effect::NoWrites, ..) => format!("{AT_THE_END}, writes still fail or wait"),
+        _ if outage.verdict.cause.risks_writes => format!("{AT_THE_END}, the cluster is stopped"),
+        (.., Some(witness)) => format!("{AT_THE_END}, {} has no leader", witness.label),
+        (.., None) => format!("{AT_THE_END}, the cluster has no leader"),
+    }
+}
+
+/// Sums up logs that end without a sign of a leader. They can be too short for a timeline.
+fn without_leader(cluster: &Cluster, has_fault: bool) -> Summary {
+    let last_fact = |server: ServerId| last_sign(&cluster.servers.all[server]).map(|line| &line.fact);
+    let crashed = labels(cluster, |server| last_fact(server) == Some(&Fact::Crashes));
+    let searching = labels(cluster, |server| last_fact(server).is_some());
+
+    let (outcome, state) = match (&crashed[..], &searching[..]) {
+        ([_, ..], _) => {
+            (Outcome::Failed, format!("{AT_THE_END}, {} crashed, and no line shows a leader", list(crashed)))
+        }
+        (_, [_, ..]) => (Outcome::Failed, format!("{AT_THE_END}, {} found no leader", list(searching))),
+        _ if has_fault => (Outcome::Failed, "The logs show a fault, and no sign of a leader".to_owned()),
+        _ => (Outcome::Unknown, "The logs don't show whether the cluster has a leader".to_owned()),
+    };
+    Summary::new(outcome, state)
+}
+
+/// Returns the state of a cluster without an outage. Its logs can end in the middle of a change of the leader.
+fn leadership(cluster: &Cluster) -> String {
+    match cluster.history.leaders.last() {
+        Some(last) if last.ended => {
+            "The cluster had a leader, and the logs end before they show the next one".to_owned()
+        }
+        _ => format!("{AT_THE_END}, the cluster has a leader"),
+    }
+}
+
+/// Returns the end of the sentence, if some servers still have a fault or don't run.
+fn remaining_trouble(cluster: &Cluster, main: Option<&Judged<'_>>) -> Option<String> {
+    if let Some(Judged { case, verdict, course: Course::FaultLasts, .. }) = main {
+        return Some(format!(", but the fault on {} remains", case.names(&verdict.cause.servers)));
+    }
+
+    match &labels(cluster, |server| cluster.last_state(server) == Some(State::Down))[..] {
+        [] => None,
+        [one] => Some(format!(", but {one} is down")),
+        several => Some(format!(", but {} are down", list(several))),
+    }
+}
+
+/// Whether a server leads at the end, or its last sign shows a leader. Older requests can fail just after an election.
+fn ends_with_leader(cluster: &Cluster, server: ServerId) -> bool {
+    cluster.last_state(server) == Some(State::Leads)
+        || last_sign(&cluster.servers.all[server]).is_some_and(|line| line.fact.shows_leader())
+}
+
+/// Returns the last line that shows whether a server has a leader.
+fn last_sign(server: &Server) -> Option<&Record> {
+    let is_sign = |line: &&Record| {
+        let fact = &line.fact;
+        fact.shows_leader()
+            || fact.asks_for_votes()
+            || matches!(fact, Fact::Lost { .. } | Fact::NoLeader | Fact::NoQuorum | Fact::Crashes)
+    };
+    server.records.iter().filter(is_sign).max_by_key(|line| (line.until, line.place))
+}
+
+fn labels(cluster: &Cluster, is_wanted: impl Fn(ServerId) -> bool) -> Vec<&str> {
+    cluster.servers.iter().filter(|(id, _)| is_wanted(*id)).map(|(_, server)| server.label.as_str()).collect()
+}

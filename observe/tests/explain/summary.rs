@@ -1,0 +1,146 @@
+//! The first sentence tells the state at the end of the logs, and the outcome agrees with the rest of the answer.
+
+use raftarium_kit::{Part, Random, test_in_two_parts};
+use raftarium_observe::{Code, Effect, Incident, Outcome, Report, explain};
+
+use crate::cases::{self, Case, everyday_case, flat, logs, report, seconds, with_seed};
+use crate::laws::{less_of, within};
+
+/// Our sentences about failed writes and differing data have one of these phrases.
+const HARM: [&str; 9] = [
+    "writes may have failed",
+    "writes failed",
+    "writes that failed",
+    "writes still fail",
+    "no writes",
+    "refused writes",
+    "different data",
+    "servers differ",
+    "share one history",
+];
+
+fn is_outage(incident: &Incident) -> bool {
+    incident.effect != Effect::SomeServers
+}
+
+/// Returns the reports of a recording's whole logs, and of a random part of them.
+fn whole_and_part(case: &Case) -> impl Iterator<Item = Report> {
+    let (_, files) = less_of(case, &mut Random::new(case.seed()));
+    [case.report().clone()].into_iter().chain(explain(logs(&files).expect("readable files")))
+}
+
+fn an_answer_with_failed_writes_or_differing_data_is_never_good(part: Part) {
+    let mut mentions = 0;
+    for case in cases::sweep(part) {
+        for report in whole_and_part(case).chain(case.files.chunks(1).take(1).map(report)) {
+            mentions += assert_outcome_fits(&report);
+        }
+    }
+    mentions += cases::everyday().iter().map(|case| assert_outcome_fits(case.report())).sum::<usize>();
+    assert!(mentions > 0);
+}
+test_in_two_parts!(an_answer_with_failed_writes_or_differing_data_is_never_good);
+
+/// Returns how many of the phrases about harm the answer has.
+fn assert_outcome_fits(report: &Report) -> usize {
+    let causes = report.incidents.iter().flat_map(|incident| &incident.causes).map(|cause| &cause.text);
+    let headlines = report.incidents.iter().map(|incident| &incident.headline);
+    let all = Vec::from_iter(causes.chain(headlines).chain([&report.state, &report.cause.text]).cloned()).join(" ");
+    let mentions = HARM.iter().filter(|words| all.to_lowercase().contains(*words)).count();
+
+    let has_outage = report.incidents.iter().any(is_outage);
+    assert!(report.outcome() != Outcome::Worked || mentions == 0, "{}", report.full_text());
+    assert!(report.outcome() == Outcome::Failed || !has_outage, "{}", report.full_text());
+    assert!(flat(&report.text()).starts_with(&report.state), "{}", report.text());
+    mentions
+}
+
+/// The logs are cut at the end of each time without writes, so that each outage once lasts.
+fn a_finished_incident_never_hides_one_that_lasts(part: Part) {
+    let mut with_both = 0;
+    let sample =
+        cases::sweep(part).chain([with_seed(28076), everyday_case("etcd-3.5.30-old-stop-then-majority-killed")]);
+    for case in sample {
+        let ends = case.no_writes().filter_map(|(_, to)| Some((to? * 1000.0) as u64 % 86_400_000));
+        let cut = ends.filter_map(|end| explain(logs(&within(&case.files, &(0..end - 500))).ok()?).ok());
+
+        for report in cut.chain([case.report().clone()]) {
+            let Some(main) = report.main_incident() else { continue };
+            let lasting = Vec::from_iter(report.incidents.iter().filter(|incident| incident.lasts));
+            let is_down = lasting.iter().any(|incident| incident.to.is_none());
+
+            assert!(lasting.is_empty() || main.lasts || main.to.is_none(), "{}: {}", case.name, report.text());
+            assert!(!is_down || main.to.is_none(), "{}: {}", case.name, report.text());
+            assert!(!is_down || !report.state.contains("has a leader"), "{}: {}", case.name, report.text());
+            with_both += usize::from(is_down && report.incidents.iter().any(|one| is_outage(one) && !one.lasts));
+        }
+    }
+    assert!(with_both > 0);
+}
+test_in_two_parts!(a_finished_incident_never_hides_one_that_lasts);
+
+fn no_healed_fault_is_said_to_last(part: Part) {
+    /// A server reports a timeout this many seconds after the request.
+    const DELAY: f64 = 5.0;
+
+    for case in cases::sweep(part) {
+        let report = case.report();
+        let last_line = report.servers.iter().flat_map(|lane| &lane.stretches).map(|stretch| stretch.to).max();
+        let end = seconds(&last_line.expect("a line").to_string());
+
+        let mut faults = case.expected["faults"].as_array().expect("a list").iter();
+        let is_open = faults.any(|fault| fault["to"].as_str().is_none_or(|to| seconds(to) > end - DELAY));
+        let remains = report.incidents.iter().any(|incident| incident.lasts && incident.to.is_some());
+        assert!(is_open || !remains, "{}: {}", case.name, report.text());
+    }
+}
+test_in_two_parts!(no_healed_fault_is_said_to_last);
+
+#[test]
+fn the_first_sentence_and_the_outcome_agree() {
+    use Outcome::{Failed, Unknown, Worked};
+
+    let cases = [
+        (with_seed(45119), Failed, "At the end of the logs, the servers have different data"),
+        (with_seed(3039), Failed, "At the end of the logs, the servers have different data"),
+        (with_seed(26085), Failed, "At the end of the logs, the cluster is stopped"),
+        (with_seed(1153), Failed, "At the end of the logs, writes still fail or wait"),
+        (with_seed(9009), Unknown, "At the end of the logs, the cluster has a leader, but writes may have failed"),
+        (with_seed(2054), Worked, "At the end of the logs, the cluster has a leader, but the fault on cp-a remains"),
+        (
+            everyday_case("consul-1.7.3-same-node-name"),
+            Failed,
+            "After 1 outage, the cluster has a leader at the end of the logs",
+        ),
+        (everyday_case("etcd-3.4.16-first-start-of-five"), Worked, "At the end of the logs, the cluster has a leader"),
+    ];
+    for (case, outcome, state) in cases {
+        assert_eq!((case.report().outcome(), &*case.report().state), (outcome, state), "{}", case.name);
+    }
+}
+
+#[test]
+fn requests_that_fail_before_the_first_election_alarm_nobody() {
+    let case = everyday_case("consul-1.7.3-start-without-first-lines");
+    let log = String::from_utf8_lossy(&case.files[0].1);
+    let election = log.find("heartbeat timeout reached").expect("an election");
+    let start = log[..election].rfind('\n').map_or(0, |end| end + 1);
+
+    let time = log[start..].split_whitespace().next().expect("a time");
+    let refusal =
+        format!("{time} [ERROR] agent.anti_entropy: failed to sync remote state: error=\"No cluster leader\"\n");
+    let report = report(&[("a.log".to_owned(), [&log[..start], &refusal, &log[start..]].concat().into_bytes())]);
+
+    assert_eq!((report.outcome(), report.cause.code), (Outcome::Worked, Code::NoFault), "{}", report.text());
+    assert_eq!(report.headline, "At the end of the logs, the cluster has a leader");
+}
+
+#[test]
+fn an_old_stop_is_one_line_beside_the_outage_that_lasts() {
+    let report = everyday_case("etcd-3.5.30-old-stop-then-majority-killed").report();
+    let [old, lasting] = &report.incidents[..] else { panic!("{}", report.full_text()) };
+
+    assert!(lasting.lasts && !old.lasts && report.cause.text == lasting.causes[0].text, "{}", report.text());
+    assert!(report.text().lines().any(|line| line.contains(&old.headline)), "{}", report.text());
+    assert!(old.causes[0].lines.iter().all(|line| !line.text.contains("skipped")), "{:?}", old.causes[0].lines);
+}
