@@ -80,6 +80,20 @@ fn arguments_cannot_control_the_terminal() {
     }
 }
 
+#[test]
+fn a_command_says_that_it_waits_for_the_keyboard_and_one_ctrl_c_ends_it() {
+    for name in ["explain", "advise", "attack", "replay"] {
+        let (screen, terminal) = Screen::open();
+        let keyboard = terminal.try_clone().expect("a second handle");
+        let mut process = Process::spawn(command(here(), &[name, "-"]).stdin(keyboard).stderr(terminal));
+        wait_for("the program says that it waits", || screen.text().contains("Waiting for input"));
+
+        process.signal("INT");
+
+        assert!(matches!(process.wait().code(), None | Some(130)), "{name}");
+    }
+}
+
 /// Presses Ctrl-C as soon as the positions of the progress bars show some work.
 fn interrupted(arguments: &[&str], has_worked: fn(&[u64]) -> bool) -> Ended {
     signalled("INT", arguments, has_worked)

@@ -5,14 +5,17 @@ use std::path::PathBuf;
 use raftarium_observe::{Files, Outcome, Report, UnknownLogs};
 
 use crate::error::{Error, Exit};
-use crate::io::{cores, interrupt, logs, say};
+use crate::io::{cores, input, interrupt, logs, say};
 use crate::{help, values};
 
 const DETAILS: &str = "\
-Reads the logs of etcd, Consul, Vault, Nomad and rqlite. Exits with 0 if a line shows a working leader, and none \
-shows an outage. Exits with 1 if the cluster had no leader, took no writes or split, or if a fault shows and no \
-leader. Exits with 4 if the logs show neither a leader nor a fault, or failed writes without a cause. \
-Exits with 3 if a file can't be read, or if none is a log of a known system.";
+Reads the logs of etcd, Consul, Vault, Nomad and rqlite. The first sentence tells the state at the end of the logs. \
+Exits with 0 if a line shows a working leader, and nothing shows an outage or failed writes. Exits with 1 if the \
+cluster had no leader, took no writes, was stopped or has differing data, or if the logs show a fault and no leader. \
+Exits with 4 if the logs can't tell, or if writes may have failed. Exits with 3 if a file can't be read, or if none is \
+a log of a known system.";
+
+const NO_LOGS: &str = "`raftarium explain` needs the logs of the servers: name their files, or pipe them in";
 
 const STATUS: &str = "this is no log, but the members or the status of a cluster. Give it to `raftarium advise`, \
 which tells whether the cluster takes writes. To learn why it had no leader, give `explain` the logs of its servers";
@@ -23,7 +26,7 @@ const HIDDEN: &str = "the input";
 const EXAMPLES: &[(&str, &str)] = &[
     ("Explain the logs of three servers", "raftarium explain a.log b.log c.log"),
     ("Explain a folder, or the bundle of `consul debug`", "raftarium explain logs consul-debug.tar.gz"),
-    ("Follow a server, and press Ctrl-C for the answer", "kubectl logs -f etcd-0 | raftarium explain -"),
+    ("Follow a server, and press Ctrl-C for the answer", "kubectl logs -f etcd-0 | raftarium explain"),
 ];
 
 /// Tell from its logs why a real cluster had no leader
@@ -31,7 +34,8 @@ const EXAMPLES: &[(&str, &str)] = &[
 #[command(before_help = DETAILS, after_help = help::examples(EXAMPLES))]
 pub(crate) struct Options {
     /// The logs of the servers, or - for a stream. Folders, .gz, .tar.gz, .zip and exports in CSV or JSON work, too
-    #[arg(value_name = "FILE", required = true, value_parser = values::path())]
+    /// [default: a pipe]
+    #[arg(value_name = "FILE", value_parser = values::path())]
     files: Vec<PathBuf>,
     /// Print every step, line, incident and warning, and not only one screen
     #[arg(long)]
@@ -50,9 +54,15 @@ pub(crate) struct Options {
 ///
 /// If a file cannot be read, or none is a log of a known system.
 pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
-    // In `kubectl logs -f etcd-0 | raftarium explain -`, Ctrl-C ends the stream, and the answer follows.
+    let paths = match &options.files[..] {
+        [] if input::is_piped()? => vec![PathBuf::from("-")],
+        [] => return Err(Error::Usage(NO_LOGS.to_owned())),
+        files => files.to_vec(),
+    };
+
+    // In `kubectl logs -f etcd-0 | raftarium explain`, Ctrl-C ends the stream, and the answer follows.
     interrupt::watch();
-    let report = explain(options).map_err(|Refusal { code, error, lines }| {
+    let report = explain(&paths, options).map_err(|Refusal { code, error, lines }| {
         if options.json {
             let refusal = serde_json::json!({ "code": code, "message": error.to_string(), "lines": lines });
             say::json(&serde_json::json!({ "error": refusal }));
@@ -84,12 +94,12 @@ struct Refusal {
     lines: Vec<String>,
 }
 
-fn explain(options: &Options) -> Result<Report, Refusal> {
+fn explain(paths: &[PathBuf], options: &Options) -> Result<Report, Refusal> {
     let mut files = Files::default();
-    for found in cores::map(&options.files, |path| logs::read(path)) {
+    for found in cores::map(paths, |path| logs::read(path)) {
         files.join(found.map_err(|error| unreadable(error, options))?);
     }
-    raftarium_observe::explain(files.into_logs()).map_err(|unknown| refusal(unknown, options))
+    raftarium_observe::explain(files.into_logs()).map_err(|unknown| refusal(unknown, paths, options))
 }
 
 fn unreadable(error: Error, options: &Options) -> Refusal {
@@ -99,7 +109,7 @@ fn unreadable(error: Error, options: &Options) -> Refusal {
 }
 
 /// Any word of an unknown text can be a name, so `--hide-names` leaves all of its lines out.
-fn refusal(unknown: UnknownLogs, options: &Options) -> Refusal {
+fn refusal(unknown: UnknownLogs, paths: &[PathBuf], options: &Options) -> Refusal {
     let reason = match &unknown.lines[..] {
         _ if unknown.is_status() => STATUS.to_owned(),
         [] => format!("{unknown}. There is no text"),
@@ -107,7 +117,7 @@ fn refusal(unknown: UnknownLogs, options: &Options) -> Refusal {
         lines => format!("{unknown}. It begins with\n    {}", lines.join("\n    ")),
     };
 
-    let paths = Vec::from_iter(options.files.iter().map(|file| file.display().to_string()));
+    let paths = Vec::from_iter(paths.iter().map(|path| input::name(path)));
     let (given, lines) =
         if options.hide_names { (HIDDEN.to_owned(), Vec::new()) } else { (paths.join(", "), unknown.lines) };
     Refusal { code: "unknown_logs", error: Error::Malformed { given, reason }, lines }

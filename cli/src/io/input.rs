@@ -1,15 +1,65 @@
 //! Reads files and the standard input. Files can be compressed, and text can have any encoding of Unicode.
 
 use std::fs::File;
-use std::io::{self, BufRead as _, Cursor, Read};
+use std::io::{self, BufRead as _, Cursor, IsTerminal as _, Read};
 use std::path::Path;
+use std::sync::Once;
 
 use flate2::read::MultiGzDecoder;
 
+use super::{interrupt, say};
 use crate::error::Error;
 
 /// The number of bytes that are read at once.
 const CHUNK: usize = 1 << 20;
+
+const WAITING: &str = if cfg!(windows) {
+    "Waiting for input. Paste it, and then press Ctrl-Z and Enter on an empty line. Ctrl-C quits."
+} else {
+    "Waiting for input. Paste it, and then press Ctrl-D on an empty line. Ctrl-C quits."
+};
+
+/// The standard input. It refuses to seek.
+pub(super) struct Stdin {
+    lock: io::StdinLock<'static>,
+}
+
+impl Read for Stdin {
+    fn read(&mut self, bytes: &mut [u8]) -> io::Result<usize> {
+        let count = self.lock.read(bytes)?;
+        if count == 0 && !bytes.is_empty() {
+            interrupt::end_typing();
+        }
+        Ok(count)
+    }
+}
+
+impl io::Seek for Stdin {
+    fn seek(&mut self, _: io::SeekFrom) -> io::Result<u64> {
+        Err(io::ErrorKind::NotSeekable.into())
+    }
+}
+
+/// Opens the standard input. If it is a terminal, says that the program waits, because it would seem to hang.
+pub(super) fn stdin() -> Stdin {
+    static ANNOUNCED: Once = Once::new();
+    if io::stdin().is_terminal() {
+        ANNOUNCED.call_once(|| {
+            interrupt::begin_typing();
+            say::note(WAITING);
+        });
+    }
+    Stdin { lock: io::stdin().lock() }
+}
+
+/// Whether a pipe or a file gives some bytes to the standard input.
+///
+/// # Errors
+///
+/// If the input cannot be read.
+pub(crate) fn is_piped() -> Result<bool, Error> {
+    Ok(!io::stdin().is_terminal() && !peek()?.is_empty())
+}
 
 /// Whether `path` stands for the standard input.
 pub(crate) fn is_stdin(path: &Path) -> bool {
@@ -27,7 +77,7 @@ pub(crate) fn name(path: &Path) -> String {
 ///
 /// If the input cannot be read.
 pub(crate) fn peek() -> Result<Vec<u8>, Error> {
-    let start = io::stdin().lock().fill_buf().map(<[u8]>::to_vec);
+    let start = stdin().lock.fill_buf().map(<[u8]>::to_vec);
     start.map_err(|source| unreadable(Path::new("-"), source))
 }
 
@@ -155,7 +205,7 @@ fn unreadable(path: &Path, source: io::Error) -> Error {
 fn open(path: &Path) -> Result<Box<dyn Read>, Error> {
     let failed = |source| unreadable(path, source);
     let mut file: Box<dyn Read> =
-        if is_stdin(path) { Box::new(io::stdin().lock()) } else { Box::new(File::open(path).map_err(failed)?) };
+        if is_stdin(path) { Box::new(stdin()) } else { Box::new(File::open(path).map_err(failed)?) };
     let mut start = Vec::new();
     file.by_ref().take(6).read_to_end(&mut start).map_err(failed)?;
     let tool = match &*start {

@@ -4,6 +4,8 @@ use std::sync::Once;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 static INTERRUPTED: AtomicBool = AtomicBool::new(false);
+/// Whether the program waits for a person to type its input.
+static TYPING: AtomicBool = AtomicBool::new(false);
 static WATCHED: Once = Once::new();
 /// The exit code that shells use: 128 plus the number of the signal.
 const CODE: i32 = 130;
@@ -23,8 +25,18 @@ pub(crate) fn watch() {
     });
 }
 
+/// Lets the first Ctrl-C end the program. It would end the writer of a pipe, but it doesn't end a terminal's input.
+pub(super) fn begin_typing() {
+    TYPING.store(true, Ordering::SeqCst);
+}
+
+/// Lets the first Ctrl-C keep the results again.
+pub(super) fn end_typing() {
+    TYPING.store(false, Ordering::SeqCst);
+}
+
 fn interrupt() {
-    if INTERRUPTED.swap(true, Ordering::SeqCst) {
+    if INTERRUPTED.swap(true, Ordering::SeqCst) || TYPING.load(Ordering::SeqCst) {
         std::process::exit(CODE);
     }
 }

@@ -2,28 +2,13 @@
 
 use std::collections::BTreeSet;
 use std::fs::{self, File};
-use std::io::{self, Read, Seek, SeekFrom};
+use std::io;
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 
 use raftarium_observe::{BadFile, Files};
 
 use super::input;
 use crate::error::Error;
-
-/// The standard input. It refuses to seek.
-struct Stream(io::StdinLock<'static>);
-
-impl Read for Stream {
-    fn read(&mut self, bytes: &mut [u8]) -> io::Result<usize> {
-        self.0.read(bytes)
-    }
-}
-
-impl Seek for Stream {
-    fn seek(&mut self, _: SeekFrom) -> io::Result<u64> {
-        Err(io::ErrorKind::NotSeekable.into())
-    }
-}
 
 /// Reads a log, an archive, or a folder with all folders in it.
 ///
@@ -33,7 +18,7 @@ impl Seek for Stream {
 pub(crate) fn read(path: &Path) -> Result<Files, Error> {
     let mut files = Files::default();
     if input::is_stdin(path) {
-        files.read("stdin", Stream(io::stdin().lock())).map_err(refused)?;
+        files.read("stdin", input::stdin()).map_err(refused)?;
     } else if path.is_dir() {
         folder(path, &mut files, &mut BTreeSet::new())?;
     } else {
