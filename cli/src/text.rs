@@ -2,6 +2,9 @@
 
 use std::path::Path;
 
+use raftarium_observe::status::is_control;
+pub(crate) use raftarium_observe::status::plain;
+
 /// Returns a text with escapes, such as `\u{1b}`, for its control characters. Line breaks and tabs stay.
 pub(crate) fn visible(text: &str) -> String {
     replaced(text, |character| character.escape_unicode().to_string())
@@ -12,28 +15,17 @@ pub(crate) fn part(text: &str) -> String {
     visible(text).replace('\n', "\\n").replace('\t', " ")
 }
 
-/// Returns a name with U+FFFD for all its control characters. In a script, a backslash would have a meaning.
-pub(crate) fn plain(text: &str) -> String {
-    text.replace(controls, "\u{fffd}")
-}
-
 /// Replaces the control characters, except line breaks and tabs.
 pub(crate) fn replaced(text: &str, by: impl Fn(char) -> String) -> String {
     let mut visible = String::with_capacity(text.len());
     for character in text.chars() {
-        if controls(character) && !matches!(character, '\n' | '\t') {
+        if is_control(character) && !matches!(character, '\n' | '\t') {
             visible.push_str(&by(character));
         } else {
             visible.push(character);
         }
     }
     visible
-}
-
-/// Whether a character controls a terminal, or changes the order of the text around it.
-fn controls(character: char) -> bool {
-    character.is_control()
-        || matches!(character, '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
 /// Returns a [plain] text as one argument for a POSIX shell.

@@ -196,7 +196,7 @@ fn the_output_of_other_programs_is_read() {
     let both = report("--replace infra3", &format!("{ETCD}\n{STATUS}"));
     assert_eq!((&both["losses"], &both["steps"][0]), (&json!("You can't lose any server."), &json!("remove infra3")));
     let alone = run("", STATUS.as_bytes()).text();
-    assert!(alone.contains("2 servers have answered and http://10.0.0.1:2379 is the leader"), "{alone}");
+    assert!(alone.contains("http://10.0.0.1:2379 is the leader, and http://10.0.0.2:2379 answers."), "{alone}");
 
     let http = r#"{"Servers":[{"ID":"a","Node":"alice","Address":"10.0.1.8:8300","Leader":true,"Voter":true},
         {"ID":"b","Node":"(unknown)","Address":"10.0.1.9:8300","Leader":false,"Voter":true}],"Index":0}"#;
@@ -320,19 +320,19 @@ fn the_answer_follows_the_state_of_the_cluster() {
     let row = |more: &str| format!("http://10.0.0.1:2379, 8211f1d0f64f3269, 3.5.30, 20 kB, {more}\n");
     for (input, code, writes, words) in [
         (ETCD.to_owned(), 0, "if_all_run", "only if all servers run"),
-        (status("", ""), 0, "yes", "Down, or without a leader: infra3."),
+        (status("", ""), 0, "yes", "infra3 is missing from the answers."),
         (status("\"raftAppliedIndex\":899", "\"raftAppliedIndex\":9"), 0, "yes", "infra2 lacks 891 entries"),
-        (status(leader, r#""errors":["etcdserver: no leader"]"#), 1, "no", "they have no leader"),
+        (status(leader, r#""errors":["etcdserver: no leader"]"#), 1, "no", "that have no leader"),
         (status("\"raftTerm\":2", r#""errors":["memberID:1 alarm:NOSPACE "]"#), 1, "no", "alarm NOSPACE"),
         (status("\"raftTerm\":2", r#""errors":["something new"]"#), 4, "unknown", "reports `something new`"),
         (status(leader, r#""leader":18249187646912138824"#), 4, "unknown", "--cluster"),
         (format!("{ETCD}\n{first}"), 4, "unknown", "--cluster"),
-        (row("false, false, 3, 17, 17, etcdserver: no leader"), 1, "no", "they have no leader"),
+        (row("false, false, 3, 17, 17, etcdserver: no leader"), 1, "no", "that have no leader"),
         (row("true, false, 3, 17, 17, memberID:1 alarm:CORRUPT "), 1, "no", "1. Check that the servers' data differs"),
-        (CONSUL.replace("leader  ", "follower"), 1, "no", "they have no leader"),
+        (CONSUL.replace("leader  ", "follower"), 1, "no", "that have no leader"),
         (CONSUL.replace("leader  ", "follower"), 1, "no", "the view of one server"),
         (CONSUL.to_owned(), 0, "if_all_run", "can write to their disks"),
-        (CONSUL.replace("8 commits", "9000 commits"), 0, "if_all_run", "carol lacks 9,000 entries"),
+        (CONSUL.replace("8 commits", "9000 commits"), 0, "if_all_run", "carol lacks 9000 entries"),
         (
             "Node Address State Voter\n---- ------- ----- -----\na 10.0.0.1:8201 leader true\n".to_owned(),
             0,
@@ -354,6 +354,16 @@ fn the_answer_follows_the_state_of_the_cluster() {
         assert_eq!(report(goal, &slow)["steps"][0], "wait until carol has the log", "{goal}");
     }
     assert_eq!(report("--restart alice", &CONSUL.replace("leader  ", "follower"))["steps"], json!([]));
+}
+
+#[test]
+fn the_answer_repeats_the_voters_that_it_has_read() {
+    let one = run("--voters 3", b"").stdout;
+    assert!(one.starts_with("The cluster has 1 voter (S3).\n") && one.contains("1,2,3"), "{one}");
+    assert_eq!(
+        report("--voters a,b --learners c", "")["summary"],
+        "The cluster has 2 voters (a and b) and 1 learner (c)."
+    );
 }
 
 #[test]

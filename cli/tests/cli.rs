@@ -312,7 +312,7 @@ fn invalid_files_and_links_exit_with_3_and_a_reason() {
 
 #[test]
 fn help_names_every_command_and_profile() {
-    let output = raftarium(&Folder::new("help"), &["help"]);
+    let output = raftarium(&Folder::new("help"), &["help", "--all"]);
     assert_eq!(output.code, Some(0));
     let profiles = raftarium_sim::swarm::Profile::ALL.map(|profile| profile.name());
     for word in ["attack", "fuzz", "run", "replay", "scenario", "shrink", "130"].into_iter().chain(profiles) {
@@ -370,7 +370,8 @@ fn advise_tells_what_a_cluster_can_lose_and_how_to_replace_a_server() {
     let folder = Folder::new("advise");
     let cluster = ["advise", "--voters", "1,2,3,4,5", "--down", "5", "--zone", "a=1,2", "--zone", "b=3,4"];
     let output = raftarium(&folder, &cluster);
-    let expected = "You can lose any one server. You can't lose any of the zones a, b.\n";
+    let expected = "The cluster has 5 voters (S1, S2, S3, S4 and S5).\n\
+                    You can lose any one server. You can't lose any of the zones a, b.\n";
     assert_eq!((output.code, output.stdout.as_str()), (Some(0), expected));
     let output = raftarium(&folder, &[&cluster[..], &["--want", "1,2,3,4,6", "--json"]].concat());
     let steps = ["remove S5", "add S6 as a learner", "wait until S6 has the log", "make S6 a voter"];

@@ -12,19 +12,19 @@ use crate::program::{here, raftarium_with};
 
 const FORMS: [&str; 3] = ["table", "json", "simple"];
 
-/// Each recording, with its exit code and the start of its answer.
+/// Each recording, with its exit code and a part of its answer.
 const ANSWERS: [(&str, i32, &str); 11] = [
-    ("etcd-healthy", 0, "You can lose any one server."),
-    ("etcd-one-dead", 0, "You can't lose any server.\nDown, or without a leader: node3."),
+    ("etcd-healthy", 0, "is the leader, and 2 other servers answer.\nYou can lose any one server."),
+    ("etcd-one-dead", 0, "You can't lose any server.\nStart the servers that don't run."),
     ("etcd-quota", 1, "Writes have stopped, because etcd has raised the alarm NOSPACE."),
     ("etcd-two-leaders", 1, "2 servers lead: node"),
     ("etcd-revisions-differ", 1, "The servers' data differs. At index"),
-    ("consul-healthy", 0, "You can lose any one server.\nThis holds only if"),
-    ("consul-one-dead", 0, "You can't lose any server.\nDown, or without a leader: node"),
-    ("nomad-healthy", 0, "You can lose any one server.\nThis holds only if"),
-    ("nomad-one-dead", 0, "You can't lose any server.\nDown, or without a leader: node"),
-    ("vault-healthy", 0, "You can lose any one server."),
-    ("vault-one-dead", 0, "You can't lose any server.\nDown, or without a leader: node"),
+    ("consul-healthy", 0, "are alive.\nYou can lose any one server.\nThis holds only if"),
+    ("consul-one-dead", 0, "node3 has failed.\nYou can't lose any server."),
+    ("nomad-healthy", 0, "are alive.\nYou can lose any one server.\nThis holds only if"),
+    ("nomad-one-dead", 0, "node2.global has failed.\nYou can't lose any server."),
+    ("vault-healthy", 0, "are healthy.\nYou can lose any one server."),
+    ("vault-one-dead", 0, "node3 is unhealthy.\nYou can't lose any server."),
 ];
 
 fn terminal(name: &str) -> String {
@@ -52,6 +52,12 @@ fn each_line(text: &str, change: impl Fn(&str) -> String) -> String {
 fn each_row(text: &str, change: impl Fn(&[&str]) -> String) -> String {
     let rows: Vec<Vec<&str>> = text.lines().map(|line| line.split(", ").collect()).collect();
     rows.iter().filter(|cells| cells.len() > 5).map(|cells| change(cells) + "\n").collect()
+}
+
+/// Builds the output of `talosctl etcd members` from that of `etcdctl`.
+fn talos_members(name: &str) -> String {
+    let members = output(name, "member list -w simple");
+    each_row(&members, |cells| format!("10.0.0.1  {}  {}", cells[0], cells[2..].join("  ")))
 }
 
 #[track_caller]
@@ -159,14 +165,33 @@ fn contradictions_are_named_and_get_no_plan() {
 
 #[test]
 fn alarms_get_the_remedy_of_explain() {
-    for (input, first, last) in [
-        (terminal("etcd-quota"), "--endpoints=http://127.0.0.1:28701 endpoint status", "alarm disarm"),
-        (output("etcd-quota", "alarm list -w simple"), "--endpoints=CLIENT_URL endpoint status", "alarm disarm"),
+    let input = terminal("etcd-quota");
+    let command = report("", &input)["remedy_steps"][0]["commands"][0].to_string();
+
+    assert!(command.contains("--endpoints=http://127.0.0.1:28701 endpoint status"), "{command}");
+    assert_says(&input, 1, "alarm disarm");
+}
+
+#[test]
+fn without_the_voters_or_on_talos_an_alarm_gets_one_check_and_the_manual() {
+    let status = output("etcd-quota", "status -w table");
+    let talos = format!("{}10.0.0.1  24b471932a5c6925  CORRUPT\n", talos_members("etcd-quota"));
+
+    for (input, manual) in [
+        (output("etcd-quota", "alarm list -w simple"), "\"Maintenance\" in the manual of etcd"),
+        (status.replace("NOSPACE", "CORRUPT"), "\"Data Corruption\" in the manual of etcd"),
+        (status, "\"Maintenance\" in the manual of etcd"),
+        (talos, "in the manual of Talos"),
     ] {
-        let steps = &report("", &input)["remedy_steps"];
-        assert!(steps[0]["commands"][0].as_str().is_some_and(|line| line.contains(first)), "{steps}");
-        assert_says(&input, 1, last);
+        let answer = report("", &input);
+        let steps = answer["remedy_steps"].as_array().expect("steps");
+        let commands: usize = steps.iter().filter_map(|step| step["commands"].as_array()).map(Vec::len).sum();
+        assert!(commands == 1 && steps.iter().all(|step| step["loses"].is_null()), "{answer}");
+        assert_says(&input, 1, manual);
     }
+
+    let lost = report("--down node1,node2", &talos_members("etcd-quota"));
+    assert!(lost["recovery_steps"].is_null() && lost["recovery"].to_string().contains("manual of Talos"), "{lost}");
 }
 
 #[test]
@@ -207,19 +232,19 @@ fn the_newest_output_of_a_command_counts() {
         let (healthy, one_dead) = (etcd("etcd-healthy", form), etcd("etcd-one-dead", form));
         let without_warnings: String = one_dead.split_inclusive('\n').filter(|line| !line.contains("Failed")).collect();
 
-        assert_says(&(healthy.clone() + &without_warnings), 0, "Down, or without a leader: node3.");
+        assert_says(&(healthy.clone() + &without_warnings), 0, "node3 is missing from the answers.");
         assert_says(&(one_dead + &healthy), 0, "You can lose any one server.");
     }
 
     let later = output("etcd-one-dead", "status -w table");
-    assert_says(&(terminal("etcd-healthy") + &later), 0, "Down, or without a leader: node3.");
+    assert_says(&(terminal("etcd-healthy") + &later), 0, "node3 doesn't answer.");
 
     // The operator asks each server in its own container.
     let status = output("etcd-healthy", "status -w simple");
     let each =
         each_row(&status, |cells| format!("# etcdctl endpoint status\n127.0.0.1:2379, {}", cells[1..].join(", ")));
     assert_says(&(output("etcd-healthy", "member list") + &each), 0, "You can lose any one server.");
-    assert_says(&each, 4, "3 servers have answered");
+    assert_says(&each, 0, "is the leader, and 2 other servers answer.");
     let checks = output("etcd-one-dead", "health -w json");
     assert_eq!(report("", &(output("etcd-healthy", "member list") + &each + &checks))["spare"], 0);
 
@@ -228,10 +253,99 @@ fn the_newest_output_of_a_command_counts() {
 }
 
 #[test]
-fn outputs_without_a_list_tell_their_part() {
+fn each_output_alone_gets_a_first_sentence_about_its_rows() {
+    // The forms with a change are built.
+    let status = |name: &str| output(name, "status -w simple").replace("http://127.0.0.1:2870", "n:");
+    let row = |id: u8, rest: &str| format!("n:{id}, {id}0b471932a5c6925, 3.5.30, 20 kB, {rest}\n");
+    let (leader, follower) = (row(1, "true, false, 2, 9, 9, "), row(2, "false, false, 2, 9, 9, "));
+    let lonely = row(3, "false, false, 2, 9, 9, etcdserver: no leader");
+    let silent = |id: u8| format!("Failed to get the status of endpoint n:{id} (context deadline exceeded)\n");
+    let health = |name: &str| output(name, "health -w table").replace("http://127.0.0.1:2870", "n:");
+    let nomad = output("nomad-one-dead", "server members");
+    let consul = output("consul-one-dead", "consul members");
+    let client = "web  10.0.0.9:8301  failed  client  1.7.3  2  dc1  <default>\n";
+    let region = |leads: bool| format!("x.eu  10.1.0.1  4648  alive  {leads}  3  1.11.3  dc1  eu\n");
+
+    for (input, code, writes, first) in [
+        (leader.clone() + &follower, 0, "yes", "n:1 is the leader, and n:2 answers."),
+        (status("etcd-one-dead"), 0, "yes", "n:2 is the leader, n:1 answers, and n:3 doesn't answer."),
+        (format!("{leader}{follower}{lonely}"), 0, "yes", "n:1 is the leader, n:2 answers, and n:3 has no leader."),
+        (leader.clone(), 4, "unknown", "n:1 is the leader."),
+        (follower, 4, "unknown", "n:2 answers."),
+        (leader + &silent(2) + &lonely, 4, "unknown", "n:1 is the leader, n:3 has no leader, and n:2 doesn't answer."),
+        (silent(1) + &silent(2) + &lonely, 1, "no", "n:3 has no leader, and n:1 and n:2 don't answer."),
+        (silent(1), 4, "unknown", "n:1 doesn't answer."),
+        (health("etcd-one-dead"), 0, "if_no_alarm", "2 endpoints are healthy, and n:3 is unhealthy."),
+        // This cluster takes no writes.
+        (health("etcd-quota"), 0, "if_no_alarm", "3 endpoints are healthy."),
+        (consul.clone() + client, 4, "unknown", "2 servers are alive, and node3 has failed."),
+        (client.to_owned(), 4, "unknown", "The list has clients, but no server."),
+        (nomad.clone(), 0, "yes", "node3.global is the leader, node1.global is alive, and node2.global has failed."),
+        (consul + &nomad, 0, "yes", "node3.global is the leader, node1.global is alive, and node2.global has"),
+        (
+            nomad.replace("alive   false", "failed  false"),
+            4,
+            "unknown",
+            "node3.global is the leader, and node1.global and node2.global have failed.",
+        ),
+        (
+            output("nomad-healthy", "server members").replace("true ", "false"),
+            1,
+            "no",
+            "3 servers are alive, and no server is the leader.",
+        ),
+        (nomad.clone() + &region(true), 0, "yes", "node3.global and x.eu are the leaders of their regions, "),
+        (nomad + &region(false), 1, "no", "node3.global is the leader, 2 other servers are alive, node2.global has"),
+        (output("etcd-healthy", "member list"), 0, "if_all_run", "The list has 3 voters (node1, node3 and node2)."),
+        (
+            output("vault-healthy", "list-peers"),
+            0,
+            "if_all_run",
+            "The list has 3 voters (node1, node2 and node3), and node1 is the leader.",
+        ),
+    ] {
+        let ended = run("", input.as_bytes());
+        assert!(ended.code == Some(code) && ended.stdout.starts_with(first), "{input}\n{}", ended.text());
+        assert_eq!(report("", &input)["writes"], writes, "{input}");
+    }
+}
+
+#[test]
+fn a_plan_needs_the_list_of_members() {
+    let failed = "n:1 is unhealthy: failed to commit proposal\nn:2 is unhealthy: failed to commit proposal\n\
+                  n:3 is healthy: successfully committed proposal\n";
+
+    for (options, input, command) in [
+        ("--replace node3", &*output("etcd-healthy", "status -w json"), "`etcdctl member list -w json`"),
+        ("--down n:1,n:2", failed, "`etcdctl member list -w json`"),
+        ("--restart node1", &output("consul-healthy", "consul members"), "`consul operator raft list-peers -stale`"),
+        ("--want a,b,c", &output("nomad-healthy", "server members"), "`nomad operator raft list-peers -stale`"),
+    ] {
+        let answer = report(options, input);
+        assert!(answer["error"].as_str().is_some_and(|error| error.contains(command)), "{options}: {answer}");
+        assert_eq!((&answer["steps"], answer.get("recovery")), (&json!([]), None), "{options}");
+        assert_eq!(run(options, input.as_bytes()).code, Some(4), "{options}");
+    }
+
+    let status = output("etcd-healthy", "status -w json");
+    let rehearsed = raftarium_with(here(), &["rehearse", "--replace", "node3"], status.as_bytes());
+    assert!(rehearsed.code == Some(4) && rehearsed.stdout.contains("needs the list"), "{}", rehearsed.text());
+}
+
+#[test]
+fn advise_sends_a_log_to_explain() {
+    let slow = r#"{"level":"warn","ts":"2026-12-21T19:33:12.000Z","msg":"apply request took too long","took":"1.2s"}"#;
+    let log = fs::read_to_string(here().join("../static/outages/node-a.log")).expect("an example");
+
+    assert_says(&format!("{log}{slow}\n"), 3, "give it to `raftarium explain`");
+    assert_says(&format!("{slow}\netcd-0 {slow}\n{}", terminal("etcd-healthy")), 0, "You can lose any one server.");
+}
+
+#[test]
+fn each_form_is_enough_without_a_list() {
     for form in FORMS {
-        assert_says(&output("etcd-healthy", &format!("status -w {form}")), 4, "3 servers have answered and http");
-        assert_says(&output("etcd-one-dead", &format!("health -w {form}")), 4, "2 of 3 endpoints are healthy");
+        assert_says(&output("etcd-healthy", &format!("status -w {form}")), 0, "leader, and 2 other servers answer.");
+        assert_says(&output("etcd-one-dead", &format!("health -w {form}")), 0, "2 endpoints are healthy, and http");
     }
     for form in ["json", "simple"] {
         let alarms = output("etcd-quota", &format!("alarm list -w {form}"));
@@ -261,13 +375,12 @@ fn the_columns_of_talos_and_of_older_versions_are_read() {
 
         let mut leaders = status.lines().filter(|line| line.contains("true")).flat_map(|line| line.split(", ").nth(1));
         let leader = leaders.next().expect("a leader");
-        let talos_members = each_row(&members, |cells| format!("10.0.0.1  {}  {}", cells[0], cells[2..].join("  ")));
         let talos_status = each_row(&status, |cells| {
             let leader = if cells[4] == "true" { cells[1] } else { leader };
             let (id, term, index) = (cells[1], cells[6], cells[7]);
             format!("10.0.0.1  {id:0>16}  20 kB  16 kB (80.00%)  {leader}  {index}  {term}  {index}  false  3.6.4")
         });
-        assert_says(&(talos_members + &talos_status), code, words);
+        assert_says(&(talos_members(name) + &talos_status), code, words);
     }
 }
 
@@ -276,9 +389,18 @@ fn explain_sends_a_status_to_advise() {
     let explain = |text: &str| raftarium_with(here(), &["explain", "-"], text.as_bytes());
     let files = ["tests/lists", "tests/terminals"].map(|folder| fs::read_dir(here().join(folder)).expect("a folder"));
     let texts = files.into_iter().flatten().map(|file| fs::read_to_string(file.expect("a file").path()).expect("text"));
-    let parts = FORMS.map(|form| output("etcd-one-dead", &format!("status -w {form}")));
+    let of_etcd =
+        ["status", "health"].map(|kind| FORMS.map(|form| output("etcd-one-dead", &format!("{kind} -w {form}"))));
+    let others = [
+        output("etcd-quota", "alarm list -w json"),
+        output("etcd-quota", "alarm list -w simple"),
+        output("consul-healthy", "consul members"),
+        output("nomad-healthy", "server members"),
+        output("vault-healthy", "list-peers"),
+        output("vault-healthy", "state"),
+    ];
 
-    for text in texts.chain(parts).chain([output("vault-healthy", "list-peers"), output("vault-healthy", "state")]) {
+    for text in texts.chain(of_etcd.into_iter().flatten()).chain(others) {
         let ended = explain(&text);
         assert!(ended.code == Some(3) && ended.text().contains("`raftarium advise`"), "{text}\n{}", ended.text());
     }
@@ -286,4 +408,13 @@ fn explain_sends_a_status_to_advise() {
     // A start script prints the members into the server's log.
     let log = fs::read_to_string(here().join("../static/outages/node-a.log")).expect("an example");
     assert_eq!(explain(&(output("etcd-healthy", "member list") + &log)).code, explain(&log).code);
+}
+
+#[test]
+fn explain_reads_a_pipe_without_a_dash() {
+    let log = fs::read(here().join("../static/outages/node-a.log")).expect("an example");
+    let (piped, dashed) = (raftarium_with(here(), &["explain"], &log), raftarium_with(here(), &["explain", "-"], &log));
+
+    assert_eq!((piped.code, &piped.stdout), (dashed.code, &dashed.stdout));
+    assert_eq!(raftarium_with(here(), &["explain"], b"").code, Some(2));
 }

@@ -49,6 +49,16 @@ fn an_outage_that_ends_counts_too() {
 }
 
 #[test]
+fn the_steps_keep_the_order_of_the_plan_although_crashes_change_it() {
+    // In the first rehearsal, S3 crashes, and so it is removed before S4 votes.
+    let plan = &objects("advise --voters 1,2,3 --replace 3")[0]["steps"];
+    let report = &objects("rehearse --voters 1,2,3 --replace 3 --runs 4")[0];
+
+    let steps = report["steps"].as_array().expect("a list").iter().map(|times| times["step"].clone());
+    assert_eq!(&Value::from_iter(steps.take(4)), plan);
+}
+
+#[test]
 fn a_new_server_needs_time_for_the_log() {
     let report = &objects("rehearse --voters infra1,infra2,infra3 --replace infra3=infra4 --runs 3 --crashes 0")[0];
     let steps = report["steps"].as_array().expect("a list");

@@ -24,6 +24,8 @@ pub mod check;
 mod encoding;
 mod explain;
 mod moment;
+#[doc(hidden)]
+pub mod status;
 
 pub use encoding::decode;
 pub use explain::diagnose::warnings::Warning;

@@ -2,17 +2,15 @@
 
 mod cluster;
 mod consul;
-mod contradiction;
 mod description;
 mod etcd;
 mod health;
-mod members;
 mod moment;
-mod paste;
 mod recovery;
 mod script;
 
 use raftarium_observe::remedy_text;
+use raftarium_observe::status::{Survey, Trouble};
 use raftarium_ops::{ClusterStatus, Losses, Plan, PlanError, Step};
 use raftarium_sim::core::NodeId;
 use raftarium_sim::swarm::operator::Goal;
@@ -22,16 +20,17 @@ use crate::error::{Error, Exit};
 use crate::help;
 use crate::io::say;
 use cluster::{Cluster, System};
-pub(super) use description::{Description, Servers};
-pub(super) use health::Trouble;
+pub(super) use description::{Described, Description, Servers};
 use recovery::Recovery;
 
 const DETAILS: &str = "\
-Also prints the safest order of steps for one of --want, --replace and --restart. IDS are numbers, names or IDs \
-with commas: 1,2,3. Exits with 1 if writes have stopped, if the servers contradict each other or if there is no \
-safe plan, and with 4 if it can't tell.";
+The first sentence says what the input shows: the leader, the servers that fail, and alarms. With a list of members \
+or --voters, also tells which servers you can lose, and prints the safest order of steps for one of --want, --replace \
+and --restart. IDS are numbers, names or IDs with commas: 1,2,3. Exits with 1 if writes have stopped, if the servers \
+contradict each other or if there is no safe plan, and with 4 if it can't tell.";
 
 const EXAMPLES: &[(&str, &str)] = &[
+    ("See who leads, and whether there is an alarm", "etcdctl endpoint status --cluster | raftarium advise"),
     (
         "See whether the loss of a zone would stop writes",
         "raftarium advise --voters 1,2,3,4,5 --zone a=1,2 --zone b=3,4 --zone c=5",
@@ -43,7 +42,7 @@ const EXAMPLES: &[(&str, &str)] = &[
     ),
 ];
 
-/// Tell which servers a cluster can lose, and plan a safe change
+/// Tell what a cluster's status shows, and plan a safe change
 #[derive(clap::Args)]
 #[command(before_help = DETAILS, after_help = help::examples(EXAMPLES))]
 pub(crate) struct Options {
@@ -54,15 +53,18 @@ pub(crate) struct Options {
     json: bool,
 }
 
-#[derive(Serialize)]
+#[derive(Default, Serialize)]
 struct Report {
     r#type: &'static str,
-    /// Whether the cluster takes writes: `yes`, `if_all_run`, `no` or `unknown`.
+    /// The first sentence: what the input shows.
+    summary: String,
+    /// Whether the cluster takes writes: `yes`, `if_all_run`, `if_no_alarm`, `no` or `unknown`.
     writes: &'static str,
     /// The facts that limit the advice, or the next action.
     remarks: Vec<String>,
     /// The number of servers that may fail.
     spare: usize,
+    /// The losses that the cluster survives, or the trouble that it has.
     losses: String,
     /// The smallest sets of zones whose loss stops writes.
     zones: Vec<Vec<String>>,
@@ -112,42 +114,86 @@ fn plan(cluster: &Cluster, status: &ClusterStatus, goal: Option<&Goal>) -> Resul
     Ok(Some(Plan { steps, spare }))
 }
 
-/// Prints the losses that the cluster can survive, and a plan if the operator has a goal.
+/// Prints what the input shows, the losses that the cluster can survive, and a plan if the operator has a goal.
 ///
 /// # Errors
 ///
-/// If the arguments contradict each other, or the input is no list of members.
+/// If the arguments contradict each other, or the input has no rows about a cluster.
 pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
-    let (cluster, goal) = options.description.cluster()?;
+    match options.description.read()? {
+        Described::Cluster { cluster, goal } => advise(&cluster, goal.as_ref(), options),
+        Described::Rows(survey) => Ok(summarize(&survey, options)),
+    }
+}
+
+/// Returns the reason why rows without a list of members get no plan.
+pub(super) fn missing_list(survey: &Survey) -> String {
+    format!("a plan needs the list of members. Add the output of `{}`", survey.list_command())
+}
+
+/// Returns the exit code for a question that can't be answered. A fault in the rows matters more than that.
+pub(super) const fn unanswered(trouble: Option<&Trouble>) -> Exit {
+    match trouble {
+        None | Some(Trouble::Unknown(_)) => Exit::Unknown,
+        Some(_) => Exit::Found,
+    }
+}
+
+/// Prints what rows without a list of members show. They don't show the voters, so they get no plan and no recovery.
+fn summarize(survey: &Survey, options: &Options) -> Exit {
+    let (summary, trouble) = (survey.summary(), survey.trouble());
+    let error = options.description.needs_list().then(|| missing_list(survey));
+    let exit = if trouble.is_none() && error.is_none() { Exit::Fine } else { unanswered(trouble.as_ref()) };
+
+    let report = Report {
+        r#type: "advice",
+        writes: match trouble {
+            None if survey.may_hide_alarm() => "if_no_alarm",
+            None => "yes",
+            Some(Trouble::Unknown(_) | Trouble::Contradiction(_)) => "unknown",
+            Some(_) => "no",
+        },
+        losses: summary.verdict.unwrap_or_else(|| summary.headline.clone()),
+        summary: summary.headline,
+        remarks: summary.remarks,
+        error,
+        remedy_steps: (!summary.steps.is_empty()).then_some(summary.steps),
+        ..Report::default()
+    };
+
+    if options.json {
+        say::json(&report);
+    } else {
+        print(&report, options.description.system, None);
+    }
+    exit
+}
+
+/// Prints the advice for a cluster whose voters are known.
+fn advise(cluster: &Cluster, goal: Option<&Goal>, options: &Options) -> Result<Exit, Error> {
     let status = cluster.status()?;
     let advisor = cluster.advisor(&status);
     let losses = advisor.losses();
     let trouble = cluster.trouble(&status);
-    let (plan, error) = match (&trouble, plan(&cluster, &status, goal.as_ref())) {
-        (Some(Trouble::Contradiction(_)), _) => {
-            (None, goal.as_ref().map(|_| "the servers must agree first".to_owned()))
-        }
-        (Some(_), _) => (None, goal.as_ref().map(|_| "the cluster must take writes first".to_owned())),
+    let (plan, error) = match (&trouble, plan(cluster, &status, goal)) {
+        (Some(Trouble::Contradiction(_)), _) => (None, goal.map(|_| "the servers must agree first".to_owned())),
+        (Some(_), _) => (None, goal.map(|_| "the cluster must take writes first".to_owned())),
         (None, Ok(plan)) => (plan, None),
         (None, Err(error)) => (None, Some(cluster.error(error))),
     };
     let steps: &[Step] = plan.as_ref().map_or(&[], |plan| &plan.steps);
-    script::check_addresses(&cluster, steps)?;
+    script::check_addresses(cluster, steps)?;
     let commands = match options.description.system {
-        Some(system) => script::commands(&cluster, system, steps)?,
+        Some(system) => script::commands(cluster, system, steps)?,
         None => Vec::new(),
     };
     let restarts = matches!(goal, Some(Goal::Restarts(_))) && error.is_none();
     let is_lost = cluster.has_lost_majority(&status) && trouble.is_none();
-    let recovery = if is_lost && !restarts { Recovery::new(&cluster, &status) } else { Recovery::default() };
-    let remedy = trouble.as_ref().and_then(Trouble::data_fault).map(|fault| recovery::remedy(&cluster, fault));
+    let recovery = if is_lost && !restarts { Recovery::new(cluster, &status) } else { Recovery::default() };
+    let remedy = cluster.survey.as_ref().map(Survey::remedy).filter(|steps| !steps.is_empty());
     let mut remarks = cluster.remarks(&status);
-    let next = trouble.as_ref().or((losses.has_stopped() && !is_lost && !restarts).then_some(&Trouble::NoLeader));
-    // --down needs a list of members, and the first sentence has asked for one.
-    let lacks_list = cluster.is_partial && matches!(trouble, Some(Trouble::Unknown(_)));
-    if !lacks_list {
-        remarks.extend(next.map(|trouble| trouble.next().to_owned()));
-    }
+    let next = trouble.as_ref().or((losses.has_stopped() && !is_lost && !restarts).then_some(&Trouble::NoMajority));
+    remarks.extend(next.map(|trouble| trouble.next().to_owned()));
     let exit = match next {
         Some(Trouble::Unknown(_)) => Exit::Unknown,
         None if error.is_none() && recovery.is_empty() => Exit::Fine,
@@ -155,7 +201,8 @@ pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
     };
     let report = Report {
         r#type: "advice",
-        writes: match (&trouble, cluster.is_live) {
+        summary: cluster.headline(),
+        writes: match (&trouble, cluster.is_live()) {
             (Some(Trouble::Unknown(_) | Trouble::Contradiction(_)), _) => "unknown",
             _ if trouble.is_some() || losses.has_stopped() => "no",
             (_, true) => "yes",
@@ -173,15 +220,10 @@ pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
         remedy_steps: remedy,
         zones: losses.zones,
     };
-    if cluster.is_partial && !lacks_list {
-        say::note(
-            "Servers that don't answer are missing in this list. Add the output of `etcdctl member list -w json`.",
-        );
-    }
     if options.json {
         say::json(&report);
     } else {
-        let afterwards = match &goal {
+        let afterwards = match goal {
             Some(Goal::Members(wanted)) if !steps.is_empty() => {
                 let mut after = ClusterStatus { membership: wanted.clone(), ..status.clone() };
                 // The plan restarts the dead members that stay.
@@ -199,7 +241,10 @@ pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
 fn print(report: &Report, system: Option<System>, afterwards: Option<&str>) {
     let sign = if system.is_some() { "# " } else { "" };
     let note = |text: &str| say::line(format_args!("{sign}{text}"));
-    note(&report.losses);
+    note(&report.summary);
+    if report.losses != report.summary {
+        note(&report.losses);
+    }
     report.remarks.iter().for_each(|remark| note(remark));
     if !report.recovery.is_empty() {
         say::line("");

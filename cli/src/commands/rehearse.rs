@@ -7,7 +7,7 @@ use raftarium_sim::swarm::operator::Goal;
 use raftarium_sim::swarm::rehearsal::{Rehearsal, StepTimes, replay};
 use raftarium_sim::{Trial, story};
 
-use super::advise::{Description, Servers, Trouble};
+use super::advise::{self, Described, Description, Servers};
 use crate::error::{Error, Exit};
 use crate::help;
 use crate::io::load::Source;
@@ -79,13 +79,27 @@ const fn ms(time: Duration) -> u64 {
     time.as_secs() * 1_000 + time.subsec_millis() as u64
 }
 
+/// Prints why there is no rehearsal. With --json, the standard output has only JSON.
+fn refuse(text: &str, options: &Options) {
+    if options.output.json { say::note(text) } else { say::line(text) }
+}
+
 /// Rehearses a plan, and prints how long each step takes and how often the cluster stops.
 ///
 /// # Errors
 ///
 /// If the arguments are invalid, or the result cannot be written.
 fn plan(description: &Description, options: &Options, mut settings: Settings) -> Result<Exit, Error> {
-    let (cluster, goal) = description.cluster()?;
+    let (cluster, goal) = match description.read()? {
+        Described::Cluster { cluster, goal } => (cluster, goal),
+        Described::Rows(survey) => {
+            refuse(
+                &format!("{}\nThere is no safe plan: {}.", survey.headline(), advise::missing_list(&survey)),
+                options,
+            );
+            return Ok(advise::unanswered(survey.trouble().as_ref()));
+        }
+    };
     let goal = goal.ok_or_else(|| Error::Usage("a plan needs either --want or --restart or --replace".to_owned()))?;
     let status = cluster.status()?;
     interrupt::watch();
@@ -105,17 +119,19 @@ fn plan(description: &Description, options: &Options, mut settings: Settings) ->
             settings.set(name, names(ids));
         }
     }
-    let trouble = cluster.trouble(&status);
-    let refusal = goal.plan(&status).err().map(|error| format!("There is no safe plan: {}.", cluster.error(error)));
-    if let Some(text) = trouble.as_ref().map(Trouble::says).or(refusal) {
-        // The standard output has only JSON then.
-        if options.output.json {
-            say::note(text)
-        } else {
-            say::line(text)
-        }
-        return Ok(if matches!(trouble, Some(Trouble::Unknown(_))) { Exit::Unknown } else { Exit::Found });
+
+    if let Some(trouble) = cluster.trouble(&status) {
+        refuse(&trouble.says(), options);
+        return Ok(advise::unanswered(Some(&trouble)));
     }
+    let plan = match goal.plan(&status) {
+        Ok(plan) => plan.steps.into_iter().map(|step| cluster.step(step)).collect(),
+        Err(error) => {
+            refuse(&format!("There is no safe plan: {}.", cluster.error(error)), options);
+            return Ok(Exit::Found);
+        }
+    };
+
     let rehearsal = Rehearsal { members, goal, down, crashes: options.crashes };
     let seeds: Vec<u64> = options.output.shard.part(0..options.runs.into()).collect();
     let all = cores::map(&seeds, |&seed| rehearsal.run(seed)).into_iter().collect::<Result<Vec<_>, _>>();
@@ -123,7 +139,8 @@ fn plan(description: &Description, options: &Options, mut settings: Settings) ->
     let recovered = all.iter().filter(|rehearsed| rehearsed.done && !rehearsed.without_majority.is_zero()).count();
     let stopped = all.iter().filter(|rehearsed| !rehearsed.done).count() + recovered;
     let (runs, steps) = (all.len(), StepTimes::with_words(&all, |step| cluster.step(step)));
-    let report = report::Rehearsal { of, runs, crashes: options.crashes, stopped, recovered, steps };
+    let mut report = report::Rehearsal { of, runs, crashes: options.crashes, stopped, recovered, plan, steps };
+    report.sort_steps();
     publish(&[Report::Rehearsal(report)], &settings, &options.output)
 }
 
@@ -141,7 +158,7 @@ fn repeat(options: &Options, settings: &Settings, trial: &Trial, name: String) -
     let recovered = all.iter().filter(|replayed| replayed.works && !replayed.without_majority.is_zero()).count();
     let stopped = all.iter().filter(|replayed| !replayed.works).count() + recovered;
     let (runs, crashes) = (all.len(), options.crashes);
-    let mut report = report::Rehearsal { of: name, runs, crashes, stopped, recovered, steps: vec![] };
+    let mut report = report::Rehearsal { of: name, runs, crashes, stopped, recovered, plan: vec![], steps: vec![] };
     let commands = trial.run.commands.iter();
     let commands = commands.map(|timed| format!("{} {}", story::seconds(timed.at), story::commanded(&timed.command)));
     for (step, place) in std::iter::once("start".to_owned()).chain(commands).zip(0..) {

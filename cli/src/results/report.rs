@@ -30,6 +30,9 @@ pub(crate) struct Rehearsal {
     /// The number of these runs in which the cluster got its majority back. Older results have only the others.
     #[serde(default)]
     pub(crate) recovered: usize,
+    /// The steps that the operator takes if no server crashes. Recorded runs and older results have none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) plan: Vec<String>,
     pub(crate) steps: Vec<StepTimes>,
 }
 
@@ -96,6 +99,7 @@ impl Report {
                     for step in &other.steps {
                         StepTimes::add(&mut one.steps, &step.step, &step.took_ms, &step.without_leader_ms);
                     }
+                    one.sort_steps();
                 }
                 same
             }
@@ -169,8 +173,15 @@ fn first_cell(name: &str, width: usize) -> String {
 }
 
 impl Rehearsal {
+    /// Puts the steps into the order of the plan, and all others after them. A crash can change the order in a single
+    /// rehearsal, and people would take that order for the plan.
+    pub(crate) fn sort_steps(&mut self) {
+        let plan = &self.plan;
+        self.steps.sort_by_key(|times| plan.iter().position(|step| *step == times.step).unwrap_or(plan.len()));
+    }
+
     fn tell(&self) {
-        let Self { of, runs, crashes, stopped, recovered, steps } = self;
+        let Self { of, runs, crashes, stopped, recovered, plan, steps } = self;
         let crashes = story::count((*crashes).into(), "crash", "crashes");
         say::line(format_args!(
             "{}: {runs} rehearsals, each with {crashes} of a random server. All times are simulated.\n",
@@ -178,7 +189,11 @@ impl Rehearsal {
         ));
         say::line("step                         in runs       duration (ms)  without a leader (ms)");
         say::line("                                       half   99 %   most    half   99 %   most");
-        for StepTimes { step, took_ms, without_leader_ms } in steps {
+        let first_extra = steps.iter().position(|times| !plan.is_empty() && !plan.contains(&times.step));
+        for (place, StepTimes { step, took_ms, without_leader_ms }) in steps.iter().enumerate() {
+            if first_extra == Some(place) {
+                say::line("\nSteps in between, after a crash or to move the leader:");
+            }
             let times = |times: &[u64], width: usize| {
                 let mut times = times.to_vec();
                 times.sort_unstable();

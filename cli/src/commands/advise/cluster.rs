@@ -1,10 +1,9 @@
 //! The cluster of an operator: its servers, with their names, IDs and addresses.
 
+use raftarium_observe::status::{Source, Survey};
 use raftarium_ops::{Advisor, ClusterStatus, PlanError, ServerStatus, Step};
 use raftarium_sim::core::{Change, Membership, NodeId, Transition};
 
-use super::contradiction::Contradiction;
-use super::health::Trouble;
 use crate::error::Error;
 use crate::text::plain;
 
@@ -15,14 +14,6 @@ pub(crate) enum System {
     Consul,
 }
 
-/// The program whose output describes the cluster. Nomad prints the same lists as Consul.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Source {
-    Etcd,
-    Consul,
-    Vault,
-}
-
 impl From<System> for Source {
     fn from(system: System) -> Self {
         match system {
@@ -31,9 +22,6 @@ impl From<System> for Source {
         }
     }
 }
-
-/// A server that lacks at most this number of entries has the log.
-const LACKS_MAX: u64 = 100;
 
 /// A server. Fields are empty if they are unknown.
 #[derive(Clone, Debug, Default)]
@@ -60,14 +48,6 @@ pub(super) struct Server {
     pub(super) is_reborn: bool,
 }
 
-impl Server {
-    /// Notes the number of entries that the server lacks.
-    pub(super) const fn lack(&mut self, entries: u64) {
-        self.is_behind = entries > LACKS_MAX;
-        self.lacks = if self.is_behind { entries } else { 0 };
-    }
-}
-
 /// A cluster, and the servers that should join it.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Cluster {
@@ -81,18 +61,12 @@ pub(crate) struct Cluster {
     pub(super) leader: Option<NodeId>,
     pub(super) learners_max: Option<usize>,
     pub(super) source: Option<Source>,
-    /// Whether the input shows which servers run.
-    pub(super) is_live: bool,
-    /// The trouble that the input shows.
-    pub(super) trouble: Option<Trouble>,
-    /// The contradictions in the input, the gravest first.
-    pub(super) contradictions: Vec<Contradiction>,
+    /// The pasted rows, unless options describe the cluster.
+    pub(super) survey: Option<Survey>,
     /// The servers that are down because the operator says so.
     pub(super) told_down: Vec<NodeId>,
     /// The servers that the operator replaces, with their successors.
     pub(super) successors: Vec<(NodeId, NodeId)>,
-    /// Whether servers may be missing, because only those that answer are known.
-    pub(super) is_partial: bool,
 }
 
 /// Returns the number in `3` or `S3`.
@@ -108,6 +82,38 @@ fn is_name(text: &str) -> bool {
 }
 
 impl Cluster {
+    /// Returns the cluster in a list of members.
+    pub(super) fn of_list(survey: Survey) -> Self {
+        let mut cluster = Self { source: Some(survey.source), ..Self::default() };
+
+        for server in &survey.servers {
+            let id = cluster.add(Server {
+                name: server.name.clone(),
+                id: server.id.clone(),
+                address: server.address.clone(),
+                clients: server.clients.clone(),
+                is_down: server.is_down(),
+                // Only etcd's servers answer for themselves. Other lists have the word of one server.
+                has_answered: survey.source == Source::Etcd && survey.is_live && !server.is_down(),
+                last: server.last,
+                is_behind: server.is_learner || server.lacks > 0,
+                lacks: server.lacks,
+                ..Server::default()
+            });
+            if server.is_leader {
+                cluster.leader = Some(id);
+            }
+            if server.is_learner { cluster.learners.push(id) } else { cluster.voters.push(id) }
+        }
+
+        Self { survey: Some(survey), ..cluster }
+    }
+
+    /// Whether the input shows which servers run.
+    pub(super) fn is_live(&self) -> bool {
+        self.survey.as_ref().is_some_and(|survey| survey.is_live)
+    }
+
     /// Adds a server, and returns its number.
     pub(super) fn add(&mut self, server: Server) -> NodeId {
         // Plans prefer small numbers, so `S3` keeps its own.
@@ -184,10 +190,6 @@ impl Cluster {
     pub(super) fn server_mut(&mut self, id: NodeId) -> &mut Server {
         let found = self.servers.iter_mut().find(|(other, _)| *other == id);
         &mut found.expect("a number of this cluster").1
-    }
-
-    pub(super) fn servers_mut(&mut self) -> impl Iterator<Item = &mut Server> {
-        self.servers.iter_mut().map(|(_, server)| server)
     }
 
     /// Returns the server with this ID of the system.

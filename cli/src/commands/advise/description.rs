@@ -1,20 +1,33 @@
 //! The options that describe a cluster, and the servers that they name.
 
 use std::convert::Infallible;
-use std::io::{self, IsTerminal as _};
 use std::path::PathBuf;
 
 use clap::ArgAction;
+use raftarium_observe::status::{Source, Survey, Trouble, Unreadable};
+use raftarium_observe::{Log, explain};
 use raftarium_sim::core::{Membership, NodeId};
 use raftarium_sim::swarm::operator::Goal;
 
-use super::cluster::{Cluster, Server, Source, System};
-use super::contradiction;
-use super::health::Trouble;
-use super::members;
+use super::cluster::{Cluster, Server, System};
 use crate::error::Error;
 use crate::io::input;
 use crate::values;
+
+/// Names the inputs of `advise`.
+const WANTED: &str = "Use the output of `etcdctl member list -w json`, `etcdctl endpoint status --cluster -w json`, or \
+`operator raft list-peers` of Consul, Nomad or Vault. Without a majority, these print nothing: add `--consistency=s` \
+(etcd 3.6) or `-stale` (Consul, Nomad), or describe the cluster with --voters and --down";
+
+const LOG: &str = "this is a log, and no list of members. To learn what it shows, give it to `raftarium explain`";
+
+/// The meaning of the options and the input.
+pub(crate) enum Described {
+    /// All voters are known. The operator may have a goal for them.
+    Cluster { cluster: Box<Cluster>, goal: Option<Goal> },
+    /// The input has rows about some servers, but no list of members.
+    Rows(Survey),
+}
 
 /// The options that `rehearse` takes, too. Each server has the name that the operator typed.
 #[derive(Clone, Default, PartialEq, Eq, clap::Args)]
@@ -42,8 +55,8 @@ pub(crate) struct Servers {
 /// A cluster as the arguments describe it.
 #[derive(Default, clap::Args)]
 pub(crate) struct Description {
-    /// The output of `etcdctl member list -w json` or `consul operator raft list-peers`, instead of --voters. It is
-    /// a pipe, or a pasted terminal with several commands
+    /// The members or the status of a cluster, as `etcdctl`, `talosctl`, `consul`, `nomad` or `vault` prints them,
+    /// instead of --voters. It can be a pasted terminal with several commands [default: a pipe]
     #[arg(value_name = "FILE", value_parser = values::path())]
     files: Vec<PathBuf>,
     #[command(flatten)]
@@ -86,6 +99,13 @@ fn pair(expected: &'static str) -> impl Fn(&str) -> Result<(String, String), Str
     }
 }
 
+/// Whether a text is the log of a system that `explain` knows.
+fn is_log(text: &str) -> bool {
+    let mut log = Log::new("input");
+    log.read(text.as_bytes());
+    explain(vec![log]).is_ok()
+}
+
 impl Servers {
     /// Whether the options name a change.
     pub(crate) const fn has_goal(&self) -> bool {
@@ -99,14 +119,24 @@ impl Description {
         Self { servers, files: file.into_iter().collect(), ..Self::default() }
     }
 
-    /// Returns the cluster that the options or the input describe, and the operator's goal if there is one.
+    /// Returns what the options and the input describe.
     ///
     /// # Errors
     ///
-    /// If an option names an unknown server, or the options contradict each other.
-    pub(crate) fn cluster(&self) -> Result<(Cluster, Option<Goal>), Error> {
-        let mut cluster = Cluster::default();
-        self.read(&mut cluster)?;
+    /// If the input is unreadable, an option names an unknown server, or the options contradict each other.
+    pub(crate) fn read(&self) -> Result<Described, Error> {
+        match self.survey()? {
+            Some(survey) if !survey.has_list => Ok(Described::Rows(survey)),
+            survey => self.with_options(survey.map(Cluster::of_list).unwrap_or_default()),
+        }
+    }
+
+    /// Whether an option asks a question that only the list of members can answer.
+    pub(super) fn needs_list(&self) -> bool {
+        self.servers.has_goal() || !self.servers.down.is_empty() || !self.zones.is_empty()
+    }
+
+    fn with_options(&self, mut cluster: Cluster) -> Result<Described, Error> {
         let mut add = |option: &str, names: &[String]| -> Result<Vec<NodeId>, Error> {
             let ids: Result<Vec<_>, _> = names.iter().map(|name| cluster.find_or_add(option, name)).collect();
             ids
@@ -137,31 +167,34 @@ impl Description {
             let name = cluster.name(old);
             return Err(Error::Usage(format!("--replace: {name} may still run. Stop it first, and add --down {name}")));
         }
-        Ok((cluster, goal))
+        Ok(Described::Cluster { cluster: Box::new(cluster), goal })
     }
 
-    fn read(&self, cluster: &mut Cluster) -> Result<(), Error> {
-        let mut files = self.files.clone();
-        // Without any input, the missing voters are the problem.
-        let piped = || Ok::<_, Error>(!io::stdin().is_terminal() && !input::peek()?.is_empty());
-        if files.is_empty() && self.servers.voters.is_empty() && piped()? {
-            files.push("-".into());
-        }
-        if files.is_empty() && self.servers.voters.is_empty() {
-            return Err(Error::Usage(format!(
-                "--voters is missing, and no list of members is piped in. {}",
-                members::WANTED
-            )));
-        }
-        if files.is_empty() {
-            return Ok(());
-        }
-        if !self.servers.voters.is_empty() {
-            return Err(Error::Usage("describe the cluster either with --voters or with a file".to_owned()));
-        }
+    /// Reads the files or the pipe. Returns `None` if --voters describes the cluster.
+    fn survey(&self) -> Result<Option<Survey>, Error> {
+        let files = match (self.files.is_empty(), self.servers.voters.is_empty()) {
+            (true, false) => return Ok(None),
+            (false, true) => self.files.clone(),
+            (true, true) if input::is_piped()? => vec!["-".into()],
+            (true, true) => {
+                return Err(Error::Usage(format!("--voters is missing, and no list of members is piped in. {WANTED}")));
+            }
+            (false, false) => {
+                return Err(Error::Usage("describe the cluster either with --voters or with a file".to_owned()));
+            }
+        };
+
         let texts: Vec<String> = files.iter().map(|path| input::text(path)).collect::<Result<_, _>>()?;
-        let given = files.iter().map(|path| input::name(path)).collect::<Vec<_>>().join(", ");
-        members::read(&texts.join("\n"), cluster).map_err(|reason| Error::Malformed { given, reason })
+        let text = texts.join("\n");
+        Survey::read(&text).map(Some).map_err(|unreadable| {
+            let given = files.iter().map(|path| input::name(path)).collect::<Vec<_>>().join(", ");
+            let reason = match unreadable {
+                _ if is_log(&text) => LOG.to_owned(),
+                Unreadable::NoRows => format!("{unreadable}. {WANTED}"),
+                _ => unreadable.to_string(),
+            };
+            Error::Malformed { given, reason }
+        })
     }
 
     fn goal(&self, cluster: &mut Cluster) -> Result<Option<Goal>, Error> {
@@ -249,7 +282,7 @@ impl Description {
             if !cluster.voters.contains(&id) && !cluster.outgoing.contains(&id) || cluster.witnesses.contains(&id) {
                 return Err(Error::Usage(format!("--leader: {} can't lead", cluster.name(id))));
             }
-            if let Some(real) = cluster.leader.filter(|&real| real != id && cluster.is_live) {
+            if let Some(real) = cluster.leader.filter(|&real| real != id && cluster.is_live()) {
                 return Err(Error::Usage(format!(
                     "--leader is {}, but the input shows that {} leads",
                     cluster.name(id),
@@ -257,11 +290,13 @@ impl Description {
                 )));
             }
             cluster.leader = Some(id);
-            cluster.trouble.take_if(|trouble| *trouble == Trouble::NoLeader && !cluster.is_live);
+            if let Some(survey) = cluster.survey.as_mut().filter(|survey| !survey.is_live) {
+                survey.fault.take_if(|fault| *fault == Trouble::NoLeader);
+            }
         }
 
         let wanted = Vec::from_iter(self.servers.want.iter().filter_map(|name| cluster.find("--want", name).ok()));
-        contradiction::settle(cluster, &wanted);
+        cluster.settle_addresses(&wanted);
         Ok(())
     }
 }

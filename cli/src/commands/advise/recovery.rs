@@ -1,14 +1,15 @@
-//! The way out for a cluster without a majority, or with a fault in its data. The steps are those of `explain`.
+//! The way out for a cluster without a majority. The steps are those of `explain`.
 
 use std::cmp::Reverse;
 
-use raftarium_observe::{DataFault, Software, Step, Survivor, recover, remedy_text, repair};
+use raftarium_observe::status::Source;
+use raftarium_observe::{Software, Step, Survivor, recover, remedy_text};
 use raftarium_ops::ClusterStatus;
 use raftarium_sim::core::NodeId;
 use raftarium_sim::story::list;
 use serde::Serialize;
 
-use super::cluster::{Cluster, Source};
+use super::cluster::Cluster;
 
 /// The ways for a cluster whose program isn't known.
 const ANY_PROGRAM: [&str; 2] = [
@@ -17,6 +18,10 @@ const ANY_PROGRAM: [&str; 2] = [
     "etcd, Consul, Nomad and Vault: pass the list of members to get the commands. An older list will do, or one line \
      `ID HOST:PORT follower true` for each server of Vault",
 ];
+
+/// Talos manages etcd itself, and its machines have no shell for our steps.
+const TALOS: &str = "Check with `talosctl etcd status` that no server has a leader. Then follow the guide \"Disaster \
+                     Recovery\" in the manual of Talos";
 
 #[derive(Default, Serialize)]
 pub(super) struct Recovery {
@@ -45,6 +50,10 @@ impl Recovery {
             cluster.name(newest)
         ));
 
+        if cluster.survey.as_ref().is_some_and(|survey| survey.is_talos) {
+            sentences.push(TALOS.to_owned());
+            return Self { sentences, steps: Vec::new() };
+        }
         let Some(software) = software(cluster) else {
             sentences.extend(ANY_PROGRAM.map(str::to_owned));
             return Self { sentences, steps: Vec::new() };
@@ -73,14 +82,6 @@ impl Recovery {
     }
 }
 
-/// Returns the steps against a fault in etcd's data.
-pub(super) fn remedy(cluster: &Cluster, fault: DataFault) -> Vec<Step> {
-    let mut voters = cluster.voters.clone();
-    voters.sort_by_key(|id| cluster.server(*id).is_down);
-
-    repair(fault, &Vec::from_iter(voters.iter().map(|id| survivor(cluster, *id))))
-}
-
 /// Returns the way that loses nothing.
 fn restart(cluster: &Cluster, status: &ClusterStatus, dead: &[NodeId]) -> String {
     let missing = (1..=dead.len()).find(|&count| {
@@ -101,18 +102,14 @@ fn restart(cluster: &Cluster, status: &ClusterStatus, dead: &[NodeId]) -> String
     format!("{verb} {}. Writes go on when {enough} again, and no data is lost", list(&cluster.names(dead)))
 }
 
-/// Nomad prints the same lists as Consul, but its names end with a region, and it doesn't use Consul's port.
+/// Returns the program of the list of members, or of --for.
 fn software(cluster: &Cluster) -> Option<Software> {
-    let servers = || cluster.voters.iter().map(|id| cluster.server(*id));
-    let is_nomad =
-        servers().any(|server| server.name.contains('.')) && servers().all(|server| !server.address.ends_with(":8300"));
-
-    Some(match cluster.source? {
-        Source::Etcd => Software::Etcd,
-        Source::Vault => Software::Vault,
-        Source::Consul if is_nomad => Software::Nomad,
-        Source::Consul => Software::Consul,
-    })
+    match (&cluster.survey, cluster.source?) {
+        (Some(survey), _) => Some(survey.software()),
+        (None, Source::Etcd) => Some(Software::Etcd),
+        (None, Source::Consul) => Some(Software::Consul),
+        (None, Source::Vault) => Some(Software::Vault),
+    }
 }
 
 fn survivor(cluster: &Cluster, id: NodeId) -> Survivor {

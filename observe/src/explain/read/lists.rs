@@ -7,7 +7,7 @@ use super::line::{Form, Line};
 use super::quote::SHOWN;
 
 /// Only a list of members or a status has these words.
-const SIGNS: [&str; 12] = [
+const SIGNS: [&str; 22] = [
     ", started, ",
     "PEER ADDRS",
     "PEER URLS",
@@ -16,6 +16,16 @@ const SIGNS: [&str; 12] = [
     "B, true, ",
     "B, false, ",
     " is healthy: successfully committed",
+    " is unhealthy: failed to commit",
+    "Failed to get the status of endpoint ",
+    "| HEALTH |",
+    "[{\"endpoint\":",
+    "{\"alarms\":[",
+    "NODE MEMBER ALARM",
+    "Address Status Type",
+    "Port Status Leader",
+    " alive server ",
+    " 4648 alive ",
     "\"peerURLs\":",
     "\"raftIndex\":",
     "State Voter",
@@ -56,5 +66,6 @@ impl Search {
 /// Whether a line comes from a list of members or a status.
 pub(crate) fn is_list(line: &str) -> bool {
     let line = line.split_whitespace().collect::<Vec<_>>().join(" ");
-    SIGNS.iter().any(|sign| line.contains(sign))
+    let is_alarm = line.starts_with("memberID:") && line.contains(" alarm:");
+    is_alarm || SIGNS.iter().any(|sign| line.contains(sign))
 }

@@ -12,8 +12,8 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::cluster::Source;
-use crate::text::plain;
+use super::text::{plain, unwrapped, without_styles};
+use super::{Source, State};
 
 /// A line with these words is a prompt, so a new output follows it.
 const COMMANDS: [&str; 5] = ["member list", "endpoint status", "list-peers", "etcd members", "etcd status"];
@@ -33,10 +33,12 @@ pub(super) struct Paste {
     /// The newest result of `endpoint health` for each endpoint.
     pub(super) checks: Vec<Check>,
     pub(super) alarms: Vec<Alarm>,
-    /// Whether the others see a server as alive, by its name. Consul and Nomad tell this.
-    pub(super) gossip: BTreeMap<String, bool>,
-    /// Whether etcdctl has asked an endpoint for its status in vain.
-    pub(super) has_timeouts: bool,
+    /// The newest row of `consul members` or `nomad server members` for each name.
+    pub(super) gossip: Vec<Gossip>,
+    /// The endpoints that etcdctl has asked for their status in vain.
+    pub(super) silent: Vec<String>,
+    /// Whether a row comes from `talosctl`.
+    pub(super) is_talos: bool,
     /// Whether `alarm disarm` has run since the last output that shows alarms.
     is_disarmed: bool,
     /// Whether the next row may belong to the last output.
@@ -105,8 +107,24 @@ pub(super) struct Check {
 
 /// A row of `etcdctl alarm list`.
 pub(super) struct Alarm {
-    pub(super) member: String,
     pub(super) name: String,
+}
+
+/// A row of `consul members` or `nomad server members`.
+pub(super) struct Gossip {
+    pub(super) name: String,
+    pub(super) state: State,
+    /// Consul also lists its clients, which take no part in Raft.
+    pub(super) is_server: bool,
+    /// Only Nomad has this column.
+    pub(super) is_leader: Option<bool>,
+}
+
+impl List {
+    /// Whether it comes from the autopilot, which also tells which servers run.
+    pub(super) fn has_health(&self) -> bool {
+        self.members.iter().any(|member| member.is_healthy.is_some())
+    }
 }
 
 impl Paste {
@@ -117,7 +135,7 @@ impl Paste {
     /// A sentence about the first damaged line.
     pub(super) fn read(text: &str) -> Result<Self, String> {
         let text = without_styles(text);
-        let (whole, joined) = (Self::read_lines(&text), Self::read_lines(&unwrapped(&text)));
+        let (whole, joined) = (Self::read_lines(&text), Self::read_lines(&unwrapped(&text, rows::BARS)));
 
         // Joining the lines of a text that was never wrapped loses rows.
         let is_better = joined.rows > whole.rows || joined.rows == whole.rows && whole.damage.is_some();
@@ -173,6 +191,16 @@ impl Paste {
         }
     }
 
+    /// Returns the list that tells most. Options may name any member, so the longest list counts.
+    pub(super) fn best_list(&self) -> Option<&List> {
+        self.lists.iter().max_by_key(|list| (list.members.len(), list.has_health()))
+    }
+
+    /// Whether a command has asked servers of etcd for their status or health.
+    pub(super) fn has_asked_etcd(&self) -> bool {
+        self.answers().next().is_some() || !self.checks.is_empty() || !self.silent.is_empty()
+    }
+
     /// Returns the newest answer of each server.
     pub(super) fn statuses(&self) -> Vec<&Status> {
         let mut newest: Vec<&Status> = Vec::new();
@@ -214,7 +242,7 @@ impl Paste {
     }
 
     fn add_timeout(&mut self, endpoint: &str) {
-        self.has_timeouts = true;
+        self.silent.push(endpoint.to_owned());
         if endpoint != DEFAULT_ENDPOINT {
             self.outputs.iter_mut().for_each(|output| output.retain(|older| older.endpoint != endpoint));
             self.checks.retain(|older| older.endpoint != endpoint || !older.is_healthy);
@@ -225,6 +253,16 @@ impl Paste {
         self.checks.retain(|older| older.endpoint != check.endpoint);
         self.checks.push(check);
     }
+
+    fn add_gossip(&mut self, row: Gossip) {
+        self.gossip.retain(|older| older.name != row.name);
+        self.gossip.push(row);
+    }
+}
+
+/// Returns an endpoint without its scheme.
+pub(super) fn bare(endpoint: &str) -> &str {
+    endpoint.rsplit("//").next().unwrap_or(endpoint)
 }
 
 fn damaged(line: &str) -> String {
@@ -241,31 +279,4 @@ fn json_at_start(text: &str) -> Option<(Value, &str)> {
     let mut values = serde_json::Deserializer::from_str(text).into_iter();
     let value = values.next()?.ok()?;
     Some((value, &text[values.byte_offset()..]))
-}
-
-/// Removes colours, invisible characters and the signs of a quotation. Makes all spaces and line breaks plain ones.
-fn without_styles(text: &str) -> String {
-    let text = anstream::adapter::strip_str(text).to_string().replace(['\u{200b}', '\u{feff}'], "");
-    let lines = text.lines().flat_map(|line| line.trim_end_matches('\r').split('\r'));
-    let lines: Vec<&str> = lines.map(|line| line.trim_start_matches("> ").trim_start_matches('>')).collect();
-
-    lines.join("\n").replace(|sign: char| sign.is_whitespace() && sign != '\n', " ")
-}
-
-/// Joins the lines that a narrow window has broken: those that fill its width, and the halves of a table's row.
-fn unwrapped(text: &str) -> String {
-    let width = text.lines().map(|line| line.chars().count()).max().unwrap_or(0);
-    let mut joined = String::with_capacity(text.len());
-    let mut start = 0;
-
-    for line in text.lines() {
-        joined += line;
-        let row = joined[start..].trim_end();
-        let is_half = row.starts_with(rows::BARS) && !row.ends_with(rows::BARS);
-        if line.chars().count() < width && !is_half {
-            joined.push('\n');
-            start = joined.len();
-        }
-    }
-    joined
 }

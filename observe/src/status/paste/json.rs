@@ -7,10 +7,12 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use super::{Alarm, Check, Member, Paste, Revision, Status, autopilot, damaged};
-use crate::commands::advise::cluster::Source;
+use crate::status::Source;
 
 /// Only the outputs that this module reads have these keys.
 const KEYS: [&str; 7] = ["peerURLs", "raftIndex", "member_id", "took", "memberID", "Voter", "voter"];
+/// Each log line of etcd or of HashiCorp's programs has one of these keys, and no output has them.
+const LOG_KEYS: [&str; 2] = ["level", "@level"];
 
 /// A number, or with `--hex` a text.
 #[derive(Deserialize)]
@@ -63,8 +65,6 @@ struct EtcdHeader {
 
 #[derive(Deserialize)]
 struct EtcdAlarm {
-    #[serde(rename = "memberID")]
-    member: Option<Id>,
     alarm: Value,
 }
 
@@ -95,7 +95,9 @@ pub(super) fn read(value: &Value, paste: &mut Paste) -> Result<(), String> {
     let peers = value.get("Servers").filter(|servers| servers.is_array());
     let states = value.get("Servers").or_else(|| value.pointer("/data/servers")).and_then(Value::as_object);
 
-    if let Some(members) = value.get("members") {
+    if LOG_KEYS.iter().any(|key| value.get(key).is_some()) {
+        Ok(())
+    } else if let Some(members) = value.get("members") {
         add_each(members, paste, |paste, member: EtcdMember| paste.add_member(Source::Etcd, member.into()))
     } else if let Some(peers) = peers {
         add_each(peers, paste, |paste, peer: Peer| paste.add_member(Source::Consul, peer.into()))
@@ -123,7 +125,10 @@ pub(super) fn read(value: &Value, paste: &mut Paste) -> Result<(), String> {
 
 /// Whether a line that is no JSON by itself comes from a known output.
 pub(super) fn is_part(line: &str) -> bool {
-    line.contains("\":") && KEYS.iter().any(|key| line.contains(&format!("\"{key}\":")))
+    let has = |key: &&str| line.contains(&format!("\"{key}\":"));
+
+    // etcd's warnings about slow requests have the key `took`, too.
+    line.contains("\":") && KEYS.iter().any(has) && !LOG_KEYS.iter().any(has)
 }
 
 /// Adds the elements of an array as one output.
@@ -191,12 +196,12 @@ impl From<Peer> for Member {
 }
 
 impl From<EtcdAlarm> for Alarm {
-    fn from(EtcdAlarm { member, alarm }: EtcdAlarm) -> Self {
+    fn from(EtcdAlarm { alarm }: EtcdAlarm) -> Self {
         let name = match alarm.as_u64() {
             Some(1) => "NOSPACE".to_owned(),
             Some(2) => "CORRUPT".to_owned(),
             _ => alarm.to_string(),
         };
-        Self { member: member.unwrap_or(Id::Number(0)).hex(), name }
+        Self { name }
     }
 }

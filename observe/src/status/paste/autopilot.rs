@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use super::{List, Member};
-use crate::commands::advise::cluster::Source;
+use crate::status::Source;
 
 /// The block of one server.
 pub(super) struct Server {

@@ -3,8 +3,8 @@
 //! Each row is known by its own cells, because people often leave out the header. Versions differ in their columns, so
 //! the readers count from a cell that they can recognise.
 
-use super::{Alarm, Check, Member, Paste, Status};
-use crate::commands::advise::cluster::Source;
+use super::{Alarm, Check, Gossip, Member, Paste, Status};
+use crate::status::{Source, State};
 
 /// The signs between the cells of a table.
 pub(super) const BARS: [char; 2] = ['|', '│'];
@@ -18,20 +18,33 @@ pub(super) fn read(line: &str, paste: &mut Paste) -> Option<()> {
     }
     let cells = cells(line);
 
-    if let Some(member) = etcd_member(&cells).or_else(|| talos_member(&cells)) {
+    if let Some(member) = etcd_member(&cells) {
         paste.add_member(Source::Etcd, member);
-    } else if let Some(status) = etcd_status(&cells).or_else(|| talos_status(&cells)) {
+    } else if let Some(status) = etcd_status(&cells) {
         paste.add_status(status);
+    } else if read_talos(&cells, paste).is_some() {
+        paste.is_talos = true;
     } else if let Some(check) = check_in_table(&cells).or_else(|| check_in_words(line)) {
         paste.add_check(check);
     } else if let Some((source, member)) = peer(&cells) {
         paste.add_member(source, member);
     } else if let Some(alarm) = alarm(&cells) {
         paste.alarms.push(alarm);
-    } else if let Some(is_alive) = gossip(&cells) {
-        paste.gossip.insert(cells[0].to_owned(), is_alive);
+    } else if let Some(row) = gossip(&cells) {
+        paste.add_gossip(row);
     } else {
         return continue_error(&cells, paste);
+    }
+    Some(())
+}
+
+fn read_talos(cells: &[&str], paste: &mut Paste) -> Option<()> {
+    if let Some(member) = talos_member(cells) {
+        paste.add_member(Source::Etcd, member);
+    } else if let Some(status) = talos_status(cells) {
+        paste.add_status(status);
+    } else {
+        paste.alarms.push(talos_alarm(cells)?);
     }
     Some(())
 }
@@ -200,20 +213,39 @@ fn peer(cells: &[&str]) -> Option<(Source, Member)> {
 /// Reads `etcdctl alarm list`.
 fn alarm(cells: &[&str]) -> Option<Alarm> {
     let &[member, name] = cells else { return None };
-    let member: u64 = member.strip_prefix("memberID:")?.parse().ok()?;
+    member.strip_prefix("memberID:")?.parse::<u64>().ok()?;
 
-    Some(Alarm { member: format!("{member:x}"), name: name.strip_prefix("alarm:")?.to_owned() })
+    Some(Alarm { name: name.strip_prefix("alarm:")?.to_owned() })
 }
 
-/// Returns whether a row of `consul members` or `nomad server members` says "alive". Nomad has a column for the port.
-fn gossip(cells: &[&str]) -> Option<bool> {
-    let state = match *cells {
-        [_, address, state, ..] if is_address(address) => state,
-        [_, _, port, state, ..] if port.parse::<u16>().is_ok() => state,
+/// Reads `talosctl etcd alarm list`. Its first column can be the node that was asked.
+fn talos_alarm(cells: &[&str]) -> Option<Alarm> {
+    let (&[member, name] | &[_, member, name]) = cells else { return None };
+    let is_row = member.len() >= ID_DIGITS_MIN && id(member).is_some() && matches!(name, "NOSPACE" | "CORRUPT");
+
+    is_row.then(|| Alarm { name: name.to_owned() })
+}
+
+/// Reads `consul members` and `nomad server members`. Nomad has a column for the port.
+fn gossip(cells: &[&str]) -> Option<Gossip> {
+    let (name, state, is_server, is_leader) = match *cells {
+        // With `-detailed`, the tags take the place of the type.
+        [name, address, state, ref rest @ ..] if is_address(address) => {
+            (name, state, rest.first().is_none_or(|kind| *kind == "server" || kind.contains("role=consul")), None)
+        }
+        [name, _, port, state, ref rest @ ..] if port.parse::<u16>().is_ok() => {
+            (name, state, true, rest.first().and_then(|leads| flag(leads)))
+        }
+        _ => return None,
+    };
+    let state = match state {
+        "alive" => State::Alive,
+        "failed" => State::Failed,
+        "leaving" | "left" => State::Left,
         _ => return None,
     };
 
-    matches!(state, "alive" | "leaving" | "left" | "failed").then_some(state == "alive")
+    Some(Gossip { name: name.to_owned(), state, is_server, is_leader })
 }
 
 /// Adds a row that has only the rest of a long error. The table of `endpoint health` has four columns.

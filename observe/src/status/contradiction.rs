@@ -2,86 +2,73 @@
 //!
 //! A plan assumes one list of members, one leader and one history. Without them, a step could remove the last good copy
 //! of the data. So each contradiction rules out all plans. The outputs can be of different moments, so each next action
-//! begins with a check. Steps that remove or force anything come only from `recovery`, or from a plan.
+//! begins with a check. Steps that remove or force anything come only from a recovery or a plan of `advise`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use raftarium_sim::core::NodeId;
-use raftarium_sim::story::list;
-
-use super::cluster::Cluster;
+use super::Survey;
 use super::paste::{List, Paste};
-use crate::text::plain;
+use super::text::plain;
+use crate::explain::model::words::list;
 
 /// A contradiction, with the names of its servers.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Contradiction {
+pub enum Contradiction {
     /// Each of these servers leads.
     Leaders(Vec<String>),
-    /// Servers have applied the same entries, and have different data. Each text has a server and its revision.
-    Revisions { index: u64, servers: Vec<String> },
+    /// Servers have applied the same entries, and have different data.
+    Revisions {
+        /// The last entry that they have applied.
+        index: u64,
+        /// Each server with its revision, in words.
+        servers: Vec<String>,
+    },
     /// Several members have one address for other servers.
-    Address { address: String, ids: Vec<String> },
+    Address {
+        /// The shared address.
+        address: String,
+        /// The IDs of these members.
+        ids: Vec<String>,
+    },
     /// Some lists lack these members, or give them another vote.
     Lists(Vec<String>),
 }
 
 /// Returns all contradictions, the gravest first.
-pub(super) fn find(paste: &Paste, cluster: &Cluster) -> Vec<Contradiction> {
+pub(super) fn find(paste: &Paste, survey: &Survey) -> Vec<Contradiction> {
     let mut found = Vec::new();
-    found.extend(leaders(paste, cluster));
-    found.extend(revisions(paste, cluster));
+    found.extend(leaders(paste, survey));
+    found.extend(revisions(paste, survey));
     found.extend(paste.lists.last().into_iter().flat_map(addresses));
-    found.extend(lists(paste, cluster));
+    found.extend(lists(paste, survey));
     found
 }
 
-/// Drops each dispute about an address once the operator has said that all its members but one are down.
-/// A `wanted` member would have to start at the taken address.
-pub(super) fn settle(cluster: &mut Cluster, wanted: &[NodeId]) {
-    for contradiction in std::mem::take(&mut cluster.contradictions) {
-        let Contradiction::Address { ids, .. } = &contradiction else {
-            cluster.contradictions.push(contradiction);
-            continue;
-        };
-        let mut gone = Vec::from_iter(ids.iter().filter_map(|id| cluster.with_id(id)));
-        gone.retain(|id| cluster.told_down.contains(id) && !cluster.server(*id).has_answered && !wanted.contains(id));
-        if gone.len() + 1 < ids.len() {
-            cluster.contradictions.push(contradiction);
-        }
-
-        // They often have the name of the member that runs, and no step may seem to remove that one.
-        for id in gone {
-            cluster.server_mut(id).name = plain(&cluster.server(id).id);
-        }
-    }
-}
-
-fn name(paste: &Paste, cluster: &Cluster, id: &str) -> String {
+fn name(paste: &Paste, survey: &Survey, id: &str) -> String {
     let mut members = paste.lists.iter().flat_map(|list| &list.members);
     let listed = members.find(|member| member.id == id && !member.name.is_empty()).map(|member| &*member.name);
 
-    plain(cluster.with_id(id).map(|own| cluster.name(own)).or(listed).unwrap_or(id))
+    plain(survey.with_id(id).map(|server| &*server.name).or(listed).unwrap_or(id))
 }
 
-fn leaders(paste: &Paste, cluster: &Cluster) -> Option<Contradiction> {
+fn leaders(paste: &Paste, survey: &Survey) -> Option<Contradiction> {
     let listed = paste.lists.iter().flat_map(|list| &list.members).filter(|member| member.is_leader);
     let named = paste.statuses().into_iter().filter_map(|status| status.leader.as_ref());
     let ids: BTreeSet<&String> = listed.map(|member| &member.id).chain(named).collect();
 
-    let mut names: Vec<String> = ids.iter().map(|id| name(paste, cluster, id)).collect();
+    let mut names: Vec<String> = ids.iter().map(|id| name(paste, survey, id)).collect();
     names.sort();
     (names.len() > 1).then_some(Contradiction::Leaders(names))
 }
 
-fn revisions(paste: &Paste, cluster: &Cluster) -> Option<Contradiction> {
+fn revisions(paste: &Paste, survey: &Survey) -> Option<Contradiction> {
     let all = &paste.revisions;
     let mut seen = BTreeMap::new();
     let index = all.values().find(|one| *seen.entry(one.index).or_insert(one.revision) != one.revision)?.index;
 
     let at_index = all.iter().filter(|(_, one)| one.index == index);
     let mut servers: Vec<String> =
-        at_index.map(|(id, one)| format!("{} has {}", name(paste, cluster, id), one.revision)).collect();
+        at_index.map(|(id, one)| format!("{} has {}", name(paste, survey, id), one.revision)).collect();
     servers.sort();
     Some(Contradiction::Revisions { index, servers })
 }
@@ -100,14 +87,14 @@ fn addresses(list: &List) -> Vec<Contradiction> {
     shared.map(|(address, ids)| Contradiction::Address { address: plain(address), ids: Vec::from_iter(ids) }).collect()
 }
 
-fn lists(paste: &Paste, cluster: &Cluster) -> Option<Contradiction> {
+fn lists(paste: &Paste, survey: &Survey) -> Option<Contradiction> {
     let mut counts: BTreeMap<(&str, bool), usize> = BTreeMap::new();
     for member in paste.lists.iter().flat_map(|list| &list.members) {
         *counts.entry((&member.id, member.is_learner)).or_default() += 1;
     }
 
     let disputed = counts.into_iter().filter(|(_, count)| *count < paste.lists.len());
-    let names: BTreeSet<String> = disputed.map(|((id, _), _)| name(paste, cluster, id)).collect();
+    let names: BTreeSet<String> = disputed.map(|((id, _), _)| name(paste, survey, id)).collect();
     (!names.is_empty()).then(|| Contradiction::Lists(Vec::from_iter(names)))
 }
 
@@ -140,12 +127,12 @@ impl Contradiction {
             Self::Revisions { .. } => {
                 "The answer to a client's read now depends on the server that it asks. Stop the clients, copy the data \
                  folders, and change no member. Then compare the hashes with `etcdctl endpoint hashkv --cluster`. Stop \
-                 the server whose hash differs from the majority's, and ask again with --down and --replace."
+                 the server whose hash differs from the majority's, and run `raftarium advise` with --down and --replace."
             }
             Self::Address { .. } => {
                 "Only one server can listen at an address. The other members count for the majority, but never vote. \
                  Ask the server at each address for its ID: see `etcdctl endpoint status`, or the file node-id. To get \
-                 the steps, name the IDs that run with --want, and the others with --down."
+                 the steps from `raftarium advise`, name the IDs that run with --want, and the others with --down."
             }
             Self::Lists(_) => {
                 "If the members have changed between the commands, use only the newest list. Otherwise, these servers \
