@@ -54,6 +54,10 @@ pub(crate) fn parse(words: &[OsString]) -> Result<Request, Error> {
     if words.len() > 1 && words[0] == "--" {
         words.swap(0, 1);
     }
+    // Many programs have `version` as a command.
+    if words.len() == 1 && words[0] == "version" {
+        words[0] = "--version".into();
+    }
     let mut program = program();
     match program.try_get_matches_from_mut(&words).and_then(|matches| Arguments::from_arg_matches(&matches)) {
         Ok(Arguments { command: Some(command) }) => Ok(Request::Run(Box::new(command))),

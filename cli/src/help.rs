@@ -9,6 +9,8 @@ const LITERAL: Style = AnsiColor::Cyan.on_default().bold();
 pub(crate) const STYLES: Styles =
     Styles::plain().header(HEADING).usage(HEADING).literal(LITERAL).placeholder(AnsiColor::Cyan.on_default());
 
+const ABOUT: &str = "Raftarium simulates and teaches Raft, and explains outages of real clusters.";
+
 /// The maximum width of the help, in columns.
 pub(crate) const WIDTH: usize = 100;
 
@@ -30,12 +32,12 @@ pub(crate) fn names() -> impl Iterator<Item = &'static str> {
 
 /// Returns one line for each command. It fits a screen of 80 columns and 24 lines.
 pub(crate) fn overview(program: &Command) -> StyledStr {
-    let mut text = format!("{HEADING}Usage:{HEADING:#} {LITERAL}raftarium{LITERAL:#} <COMMAND> [OPTIONS]\n");
+    let mut text = format!("{ABOUT}\n{HEADING}Usage:{HEADING:#} {LITERAL}raftarium{LITERAL:#} <COMMAND> [OPTIONS]\n");
     for (users, names) in GROUPS {
         let about = |name| program.find_subcommand(name).and_then(Command::get_about).map(StyledStr::to_string);
         text += &table(users, names.iter().map(|name| (*name, about(name).unwrap_or_default())));
     }
-    text += "\n`raftarium COMMAND --help` explains a command, with examples.\n";
+    text += "See `raftarium COMMAND --help`, and the manual: docs/README.md in the source.\n";
     text.into()
 }
 
@@ -50,16 +52,26 @@ pub(crate) fn of_program(program: &Command) -> StyledStr {
         ("4", "`explain`, `advise`, `check` or `ask` can't tell, and says why"),
         ("130", "Ctrl-C came before any failure"),
     ];
-    let parts = [
+    let mut parts = vec![
         overview(program).ansi().to_string(),
         table("Options", options),
         table("Exit codes", codes),
         "The file - is the standard input. Press Ctrl-C to stop early and keep the\n\
          results so far. Press it again to stop at once. NO_COLOR=1 turns colours off.\n"
             .to_owned(),
+        manual(),
         examples(&[("Play five servers for ten seconds", "raftarium replay 'seed=42&servers=5'")]),
     ];
+    parts.retain(|part| !part.is_empty());
     parts.join("\n").into()
+}
+
+/// Returns the sentence with the address of the manual. It is empty if this build has no public repository.
+fn manual() -> String {
+    match env!("CARGO_PKG_REPOSITORY") {
+        "" => String::new(),
+        repository => format!("The manual is at {repository}/blob/HEAD/docs/README.md\n"),
+    }
 }
 
 /// Returns the help of the program and of all its commands, each with its name.
@@ -67,10 +79,15 @@ pub(crate) fn pages(mut program: Command) -> Vec<(String, StyledStr)> {
     program.build();
     let mut pages = vec![("raftarium".to_owned(), program.render_help())];
     for name in names() {
-        let help = program.find_subcommand_mut(name).map(Command::render_help);
+        let help = program.find_subcommand_mut(name).map(full_help);
         pages.extend(help.map(|help| (format!("raftarium {name}"), help)));
     }
     pages
+}
+
+/// Returns the text of `--help`. clap's long layout has more lines, so only commands with more to say use it.
+fn full_help(command: &mut Command) -> StyledStr {
+    if command.get_after_long_help().is_some() { command.render_long_help() } else { command.render_help() }
 }
 
 /// Returns a section of examples. Each has a purpose and a command line.

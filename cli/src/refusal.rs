@@ -23,9 +23,11 @@ pub(crate) fn of(error: &clap::Error, command: &Command) -> Error {
     let name = argument.split(' ').next().unwrap_or_default();
     let suggestions = [ContextKind::SuggestedSubcommand, ContextKind::SuggestedArg, ContextKind::SuggestedValue];
     let suggestion = suggestions.into_iter().find_map(|kind| all(kind).pop());
+    let typed = one(ContextKind::InvalidSubcommand);
+    let suggestion = suggestion.filter(|name| error.kind() != ErrorKind::InvalidSubcommand || is_typo(&typed, name));
     let problem = match (error.kind(), error.source()) {
         (ErrorKind::InvalidSubcommand, _) => {
-            let problem = format!("there is no command `{}`", one(ContextKind::InvalidSubcommand));
+            let problem = format!("there is no command `{typed}`");
             let mut names: Vec<_> = command.get_subcommands().map(Command::get_name).collect();
             names.sort_unstable();
             if suggestion.is_some() { problem } else { format!("{problem}; the commands are {}", list(&names)) }
@@ -47,6 +49,16 @@ pub(crate) fn of(error: &clap::Error, command: &Command) -> Error {
         Some(suggestion) => format!("{problem}. Did you mean `{suggestion}`?"),
         None => problem,
     })
+}
+
+/// Whether `typed` is a slip for the command `name`. clap also suggests other words with similar letters, such as
+/// `scenario` for `version`.
+fn is_typo(typed: &str, name: &str) -> bool {
+    let same_start = typed.chars().zip(name.chars()).take_while(|(one, other)| one == other).count();
+    let same_end = typed.chars().rev().zip(name.chars().rev()).take_while(|(one, other)| one == other).count();
+
+    // One wrong letter, or two swapped ones, leave the rest of the shorter word as it is.
+    same_start + same_end + 2 >= typed.chars().count().min(name.len())
 }
 
 /// Describes the required argument of a command with the first sentence of its help.

@@ -1,10 +1,11 @@
 //! The output: help, tables, and results that nobody can read.
 
 use std::fs;
+use std::process::Command;
 
-use raftarium_kit::Folder;
+use raftarium_kit::{Folder, has_shell};
 
-use crate::program::{here, raftarium, sample};
+use crate::program::{Ended, here, raftarium, sample};
 
 #[test]
 fn the_overview_fits_one_screen() {
@@ -18,6 +19,37 @@ fn the_overview_fits_one_screen() {
     let mistyped = raftarium(here(), &["help", "shrnk"]);
     assert_eq!((mistyped.code, mistyped.stdout), (Some(0), overview.stdout));
     assert_eq!(mistyped.stderr, "raftarium: there is no command `shrnk`. Did you mean `shrink`?\n");
+}
+
+#[test]
+fn the_usual_requests_for_help_get_short_answers() {
+    let help = raftarium(here(), &["help"]).stdout;
+    assert_eq!(help, raftarium(here(), &["--help"]).stdout);
+    assert!(help.starts_with("Raftarium ") && help.contains("docs/README.md"), "{help}");
+
+    for text in [help, raftarium(here(), &["fuzz", "-h"]).stdout] {
+        assert!(text.lines().count() < 50, "{text}");
+    }
+    assert_eq!(raftarium(here(), &["version"]).stdout, raftarium(here(), &["--version"]).stdout);
+}
+
+#[test]
+fn examples_that_need_a_file_write_it_first() {
+    if !has_shell("the examples in the help") {
+        return;
+    }
+
+    for name in ["run", "when", "attack"] {
+        let folder = Folder::new("examples");
+        let help = raftarium(&folder, &[name, "--help"]).stdout;
+        let (_, examples) = help.split_once("Examples:").expect("examples");
+
+        let script = format!("raftarium() {{ \"$PROGRAM\" \"$@\"; }}{examples}");
+        let mut shell = Command::new("sh");
+        let shell = shell.current_dir(&folder).env("PROGRAM", env!("CARGO_BIN_EXE_raftarium")).args(["-c", &script]);
+        let ended = Ended::of(shell);
+        assert!(matches!(ended.code, Some(0 | 1)) && ended.stderr.is_empty(), "{name}: {}", ended.text());
+    }
 }
 
 #[test]

@@ -40,11 +40,11 @@ fn each_help_has_examples_that_parse() {
         let page = page.to_string();
         let (_, examples) = page.split_once("Examples:\n").unwrap_or_else(|| panic!("{title} has no example"));
         let lines: Vec<_> = examples.lines().map(str::trim).filter(|line| !line.starts_with('#')).collect();
-        assert!(!lines.is_empty(), "{title}");
+        assert!(lines.iter().any(|line| line.contains(&title)), "{title} has no example of its own");
         for line in lines {
             // An example that is too long for the screen has a second line, and fails here.
-            assert!(line.contains(&title), "`{line}` is no example of {title}");
-            let (_, call) = line.split_once("raftarium ").expect("the title starts with it");
+            let (_, call) = line.split_once("raftarium ").unwrap_or_else(|| panic!("`{line}` is no example"));
+            assert!(!line.contains("static/"), "`{line}` needs the repository");
             let call = call.split(['>', ')']).next().unwrap_or_default();
             assert!(matches!(parse_line(call), Ok(Request::Run(_))), "{line}");
         }
@@ -73,6 +73,7 @@ fn the_manual_is_up_to_date() {
 fn invalid_arguments_are_refused_with_a_reason() {
     for (line, reason) in [
         ("dance", "there is no command `dance`; the commands are advise, ask, attack, bench, check, completions, "),
+        ("versions", "there is no command `versions`; the commands are advise, "),
         ("fuzz --seeds 9..5", "--seeds is `9..5`, but must be A..B"),
         ("fuzz --seeds 9", "--seeds is `9`, but must be A..B"),
         ("fuzz --seeds", "--seeds needs a value."),

@@ -18,16 +18,24 @@ const DETAILS: &str = "\
 The search moves every 200 ms in the first 1.6 seconds, and waits one more second. Then the program tries random \
 attacks with all rules on.";
 
-const EXAMPLES: &[(&str, &str)] =
-    &[("Test a level", "raftarium attack static/attacks/04-who-may-win.json --tries 1000")];
+const EXAMPLES: &[(&str, &str)] = &[
+    ("Write a level that you can edit", "raftarium attack --example > level.json"),
+    ("Test it", "raftarium attack level.json --tries 100"),
+];
+
+/// A small level. An installed program has no other at hand.
+const EXAMPLE: &str = include_str!("attack/example.json");
 
 /// Find the shortest attack on a level of "Make it lie"
 #[derive(clap::Args)]
 #[command(before_help = DETAILS, after_help = help::examples(EXAMPLES))]
 pub(crate) struct Options {
     /// A file with a level, or - for the standard input
-    #[arg(value_parser = values::path())]
-    file: PathBuf,
+    #[arg(value_parser = values::path(), required_unless_present = "example")]
+    file: Option<PathBuf>,
+    /// Print a small level as a start for your own, and attack nothing
+    #[arg(long, conflicts_with = "file")]
+    example: bool,
     /// The maximum number of moves in the search, 1 to 6
     #[arg(long, value_name = "N", default_value_t = 3, value_parser = values::within(1..=6))]
     moves: u32,
@@ -45,8 +53,12 @@ pub(crate) struct Options {
 ///
 /// If the file cannot be read, or is not a level.
 pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
+    let Some(path) = &options.file else {
+        say::text(EXAMPLE);
+        return Ok(Exit::Fine);
+    };
+
     interrupt::watch();
-    let path = &options.file;
     let text = input::json(path)?;
     let malformed = |error: LevelError| Error::Malformed { given: input::name(path), reason: error.reason };
     let level = Level::read(&text).map_err(malformed)?;

@@ -32,6 +32,8 @@ const DETAILS: &str = "\
 Simulates one cluster for each seed, and checks every rule after every event. Each failure is shrunk, explained \
 and saved to a replay file.";
 
+const MORE: &str = "`raftarium fuzz --help` also lists all profiles and mistakes.";
+
 const EXAMPLES: &[(&str, &str)] = &[
     ("Try 10,000 clusters on all cores", "raftarium fuzz --seeds 0..10000"),
     (
@@ -42,7 +44,8 @@ const EXAMPLES: &[(&str, &str)] = &[
 
 /// Search random clusters with random faults for broken rules
 #[derive(Clone, clap::Args)]
-#[command(before_help = DETAILS, after_help = names() + &help::examples(EXAMPLES))]
+#[command(before_help = DETAILS, after_help = format!("{MORE}\n\n{}", help::examples(EXAMPLES)))]
+#[command(after_long_help = names() + &help::examples(EXAMPLES))]
 pub(crate) struct Options {
     /// The seeds from A to B, without B
     #[arg(long, value_name = "A..B", default_value = "0..1000", value_parser = seed_range)]

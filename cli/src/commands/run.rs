@@ -11,7 +11,10 @@ const DETAILS: &str = "\
 Checks every rule, and explains the first failure. For a scenario, reports every expectation that was not met. A \
 scenario ends with its last step, so it takes no --time.";
 
-const EXAMPLES: &[(&str, &str)] = &[("Play Figure 8 of the paper", "raftarium run static/scenarios/08-figure-8.json")];
+const EXAMPLES: &[(&str, &str)] = &[
+    ("Write a scenario that you can edit", "raftarium scenario 'seed=42&servers=3' --time 5s > story.json"),
+    ("Play it, and check it", "raftarium run story.json"),
+];
 
 /// Play a scenario, a lesson or a saved run, and check it
 #[derive(clap::Args)]

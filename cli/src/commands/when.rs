@@ -21,8 +21,10 @@ const DETAILS: &str = "\
 A bad outcome is a broken rule, 5 seconds without a lasting leader, or no majority at the end. The run continues \
 from many of its moments, each time with other random numbers.";
 
-const EXAMPLES: &[(&str, &str)] =
-    &[("Find the cause of an outage", "raftarium when static/scenarios/16-half-broken-switch-plain.json")];
+const EXAMPLES: &[(&str, &str)] = &[
+    ("Save a run that breaks a rule", "raftarium fuzz --mistake win-without-majority --seeds 0..1"),
+    ("Find the events that led to it", "raftarium when found/*-small.json --tries 10"),
+];
 
 /// Find the events that made a bad outcome likely
 #[derive(clap::Args)]
