@@ -93,9 +93,24 @@ test("pasted lines are explained, and other texts are refused with their first l
   await page.getByText(/This is no log of etcd/).waitFor();
   await page.getByText("<b>about the rent</b>").waitFor();
   await paste.fill("$ etcdctl member list\n24b471932a5c6925, started, node1, http://127.0.0.1:28711, http://127.0.0.1:28701\n");
-  await page.getByRole("alert").getByText("raftarium advise status.txt").waitFor();
+  await heading(page).filter({ hasText: "The list has 1 voter (node1)." }).waitFor();
   await paste.fill(one.buffer.toString());
   await heading(page).filter({ hasText: /no leader/i }).waitFor();
+  await page.close();
+});
+
+test("a pasted status gets the sentences of `advise`, and the way to install the program", async () => {
+  const { page, problems } = await visit.open("#your-cluster");
+  const paste = page.getByLabel("Log lines", { exact: true });
+  await paste.fill(await readFile(new URL("../../cli/tests/terminals/etcd-quota.txt", import.meta.url), "utf8"));
+  await heading(page).filter({ hasText: "Writes have stopped, because etcd has raised the alarm NOSPACE." }).waitFor();
+  await part(page, "What to do first").getByText(/^Read the size of the database/).waitFor();
+  await page.getByText(/^Plan a change/).click();
+  await page.getByText(/cargo install --locked --path cli/).waitFor();
+
+  await paste.fill("<b>a</b>.global  10.0.0.1  4648  alive  false  3  1.11.3  dc1  global\n");
+  await heading(page).filter({ hasText: "<b>a</b>.global is alive, and no server is the leader." }).waitFor();
+  assert.deepEqual(problems, []);
   await page.close();
 });
 

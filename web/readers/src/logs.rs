@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::io::{self, Cursor, Read, Seek, SeekFrom};
 
+use raftarium_observe::status::{Summary, Survey, Unreadable};
 use raftarium_observe::{Event, Files, Incident, Lane, Log, Outage, Quote, Settings, Warning, Why, explain};
 use serde::{Deserialize, Serialize};
 
@@ -14,6 +15,8 @@ const PIECE: u64 = 1 << 20;
 const SIGNATURE: u64 = 512;
 /// The size of the largest archive. It is unpacked in memory.
 const ARCHIVE_MAX: u64 = 256 << 20;
+/// The size of the largest text that can be the status of a cluster. `consul members` has 10,000 rows in this size.
+const PASTE_MAX: u64 = 1 << 20;
 
 /// The result of reading logs.
 #[derive(Serialize, Deserialize)]
@@ -21,7 +24,7 @@ pub enum Explained {
     /// The logs are of an unknown system, and begin with these lines.
     Unknown(Vec<String>),
     /// The text is a list of members or a status, and no log.
-    Status,
+    Status(Summary),
     /// The answer.
     Known {
         /// The answer with the names in the logs.
@@ -124,9 +127,24 @@ pub fn read(inputs: &[impl Input]) -> Result<Explained, String> {
             let without_names = Box::new(report.clone().without_names().into());
             Explained::Known { report: Box::new(report.into()), without_names }
         }
-        Err(unknown) if unknown.is_status() => Explained::Status,
-        Err(unknown) => Explained::Unknown(unknown.lines),
+        Err(unknown) => match Survey::read(&pasted(inputs)?) {
+            Ok(survey) => Explained::Status(survey.summary()),
+            Err(Unreadable::NoRows) => Explained::Unknown(unknown.lines),
+            Err(damage) if unknown.is_status() => return Err(format!("The status can't be read: {damage}.")),
+            Err(_) => Explained::Unknown(unknown.lines),
+        },
     })
+}
+
+/// Returns the text of all files if they are small enough to be a pasted terminal, and otherwise no text.
+fn pasted(inputs: &[impl Input]) -> Result<String, String> {
+    if inputs.iter().map(Input::size).sum::<u64>() > PASTE_MAX {
+        return Ok(String::new());
+    }
+
+    let text = |input: &dyn Input| Ok(raftarium_observe::decode(input.bytes(0..input.size())?).unwrap_or_default());
+    let texts: Result<Vec<String>, String> = inputs.iter().map(|input| text(input)).collect();
+    Ok(texts?.join("\n"))
 }
 
 fn read_one(input: &impl Input) -> Result<Files, String> {
@@ -216,6 +234,18 @@ mod tests {
             assert_eq!(report.short_form(&line.text), original.said(line));
         }
         assert!(report.text.contains("node-c") && !without_names.text.contains("node-c"));
+    }
+
+    #[test]
+    fn a_pasted_status_gets_the_summary_of_the_program() {
+        let row = "10.0.0.1:2379, 8211f1d0f64f3269, 3.5.30, 2.1 GB, true, false, 3, 17, 17, memberID:1 alarm:NOSPACE\n";
+        let pasted = |text: &str| read(&[Text { name: "pasted text", bytes: text.as_bytes() }]);
+
+        let Ok(Explained::Status(summary)) = decode(&encode(&pasted(row))) else { panic!("the row is a status") };
+
+        assert_eq!(summary, Survey::read(row).expect("a status").summary());
+        assert!(summary.headline.contains("NOSPACE") && !summary.steps.is_empty(), "{summary:?}");
+        assert!(pasted(&row[..60]).is_err_and(|failure| failure.contains("is cut or changed")));
     }
 
     struct Watched<'a> {

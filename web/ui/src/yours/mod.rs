@@ -7,12 +7,14 @@ mod lanes;
 mod picture;
 pub(crate) mod recording;
 mod replay;
+mod status;
 mod window;
 
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::time::Duration;
 
+use raftarium_observe::status::Summary;
 use raftarium_readers::logs::Explained;
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
@@ -44,7 +46,7 @@ enum Phase {
     /// The logs are of an unknown system, with their first lines.
     Unknown(Vec<String>),
     /// The text is a list of members or a status.
-    Status,
+    Status(Summary),
     Answer(Answer),
 }
 
@@ -87,7 +89,7 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
                 phase.set(Phase::Answer(Answer::new(report.into(), without_names.into())));
             }
             Ok(Explained::Unknown(lines)) => phase.set(Phase::Unknown(lines)),
-            Ok(Explained::Status) => phase.set(Phase::Status),
+            Ok(Explained::Status(summary)) => phase.set(Phase::Status(summary)),
             Err(failure) => {
                 phase.set(Phase::Start);
                 dispatch.emit(NoticeAction::Complain(About::Address, failure).into());
@@ -131,7 +133,7 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
                             { start(&open) }
                         </>
                     },
-                    Phase::Status => html! { <>{ status_refusal() }{ start(&open) }</> },
+                    Phase::Status(summary) => html! { <>{ status::view(summary) }{ start(&open) }</> },
                     Phase::Answer(given) => html! { <Answered answer={given.clone()} {onchange} {again} /> },
                 } }
                 if let Some(notice) = &props.notice {
@@ -168,17 +170,6 @@ fn length(time: Duration) -> String {
         seconds if seconds < 90.0 => format!("{seconds:.1} s"),
         seconds if seconds < 5400.0 => format!("{:.0} min", seconds / 60.0),
         seconds => format!("{:.1} h", seconds / 3600.0),
-    }
-}
-
-/// Sends people with the output of `etcdctl` or a similar program to `raftarium advise`.
-fn status_refusal() -> Html {
-    html! {
-        <section role="alert">
-            <h2>{ "This is the status of a cluster, not a log." }</h2>
-            <p>{ "To learn which servers your cluster can lose, save the whole text in a file, and run:" }</p>
-            <pre class="odd">{ "raftarium advise status.txt" }</pre>
-        </section>
     }
 }
 
@@ -227,7 +218,7 @@ fn start(open: &Callback<Vec<File>>) -> Html {
                 <input id={FILES} type="file" multiple=true aria-label="Logs to explain" hidden=true onchange={onchange.clone()} />
                 <input id={FOLDER} type="file" webkitdirectory=true aria-label="Folder to explain" hidden=true {onchange} />
             </div>
-            <textarea rows="5" spellcheck="false" aria-label="Log lines" placeholder="Or paste log lines here" {oninput} />
+            <textarea rows="5" spellcheck="false" aria-label="Log lines" placeholder="Or paste log lines here, or the output of a command such as etcdctl endpoint status" {oninput} />
             <p class="small">{ "Your logs stay on this computer. The page reads them without a server. In a terminal: " }<code>{ "raftarium explain a.log b.log c.log" }</code></p>
         </section>
     }
