@@ -530,7 +530,11 @@ fn logs_of_a_real_cluster_are_explained() {
 
     let output = raftarium(&folder, &["explain", &outage[0], &outage[1]]);
     assert_eq!(output.code, Some(1), "{}", output.stderr);
-    assert!(output.stdout.starts_with("No leader for 19.2 s. "), "{}", output.stdout);
+    assert!(
+        output.stdout.starts_with("After 1 outage") && output.stdout.contains("\nNo leader for 19.2 s. "),
+        "{}",
+        output.stdout
+    );
     let drawn = output.stdout.lines().filter(|line| line.starts_with("node-")).count();
     assert_eq!(drawn, 2, "a lane for each server: {}", output.stdout);
 

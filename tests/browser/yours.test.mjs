@@ -2,6 +2,7 @@
 // "Your cluster": the page explains logs, and keeps them on the computer.
 
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { cp, mkdir, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -50,7 +51,7 @@ test("an example is one click away from the lab", async () => {
   await page.getByRole("button", { name: "Your cluster" }).click();
   await page.waitForURL(/#your-cluster$/);
   await page.getByRole("button", { name: "Show an example" }).click();
-  await heading(page).filter({ hasText: /^No leader for/ }).waitFor();
+  await page.getByRole("heading", { name: /^No leader for/ }).waitFor();
   await page.getByText(/4 writes to the disk of node-c were slow\. The longest took 3\.0 s/).waitFor();
   assert.deepEqual(problems, []);
   await page.close();
@@ -95,7 +96,7 @@ test("pasted lines are explained, and other texts are refused with their first l
   await paste.fill("$ etcdctl member list\n24b471932a5c6925, started, node1, http://127.0.0.1:28711, http://127.0.0.1:28701\n");
   await heading(page).filter({ hasText: "The list has 1 voter (node1)." }).waitFor();
   await paste.fill(one.buffer.toString());
-  await heading(page).filter({ hasText: /no leader/i }).waitFor();
+  await page.getByRole("heading", { name: /no leader/i }).waitFor();
   await page.close();
 });
 
@@ -104,7 +105,7 @@ test("a pasted status gets the sentences of `advise`, and the way to install the
   const paste = page.getByLabel("Log lines", { exact: true });
   await paste.fill(await readFile(new URL("../../cli/tests/terminals/etcd-quota.txt", import.meta.url), "utf8"));
   await heading(page).filter({ hasText: "Writes have stopped, because etcd has raised the alarm NOSPACE." }).waitFor();
-  await part(page, "What to do first").getByText(/^Read the size of the database/).waitFor();
+  await part(page, "What to do first").getByText(/^Check that the alarm NOSPACE is still on/).waitFor();
   await page.getByText(/^Plan a change/).click();
   await page.getByText(/cargo install --locked --path cli/).waitFor();
 
@@ -134,11 +135,11 @@ test("the keyboard moves through time, and zooms", async () => {
 test("the answer is still there after a look at the lab, and Back returns to the lab", async () => {
   const { page } = await visit.open("#your-cluster");
   await page.getByRole("button", { name: "Show an example" }).click();
-  await heading(page).filter({ hasText: /^No leader for/ }).waitFor();
+  await page.getByRole("heading", { name: /^No leader for/ }).waitFor();
   await page.getByRole("button", { name: "Lab", exact: true }).click();
   await page.getByRole("button", { name: "Questions", exact: true }).waitFor();
   await page.getByRole("button", { name: "Your cluster" }).click();
-  await heading(page).filter({ hasText: /^No leader for/ }).waitFor();
+  await page.getByRole("heading", { name: /^No leader for/ }).waitFor();
   await page.waitForURL(/#your-cluster$/);
   await page.goBack();
   await page.getByRole("button", { name: "Questions", exact: true }).waitFor();
@@ -172,6 +173,19 @@ test("the picture has the cause on its server's lane, and the lines have names i
   await page.close();
 });
 
+test("the page begins with the state at the end of the logs, and opens the outage that lasts", async () => {
+  const archive = fileURLToPath(new URL("../../observe/tests/outages/by-hand-4.tar.xz", import.meta.url));
+  const unpack = (/** @type {string} */ name) =>
+    execFileSync("tar", ["-xOf", archive, `etcd-3.5.30-old-stop-then-majority-killed/${name}`]);
+  const { page } = await explained(["db1.log", "db2.log", "db3.log"].map((name) => ({ name, mimeType: "text/plain", buffer: unpack(name) })));
+
+  assert.equal(await heading(page).innerText(), "At the end of the logs, the cluster has no leader.");
+  const open = page.getByRole("group", { name: "Incidents" }).getByRole("button", { pressed: true });
+  assert.match(await open.innerText(), /No leader since.*still lasts/s);
+  await page.getByText(/2 of 3 servers don't run/).waitFor();
+  await page.close();
+});
+
 test("each incident has its own cause, and a finger chooses one", async () => {
   const { page } = await explained(await logs(), { size: { width: 375, height: 812 } });
   const incidents = page.getByRole("group", { name: "Incidents" }).getByRole("button");
@@ -179,7 +193,7 @@ test("each incident has its own cause, and a finger chooses one", async () => {
   for (const incident of await incidents.all()) {
     await incident.tap();
     await incident.and(page.getByRole("button", { pressed: true })).waitFor();
-    assert.ok((await incident.innerText()).includes((await heading(page).innerText()).slice(0, -1)));
+    assert.ok((await incident.innerText()).includes((await page.locator(".finding h3").innerText()).slice(0, -1)));
     causes.add(await page.locator(".finding p:has(.sure)").first().innerText());
   }
   assert.ok(causes.size > 1, [...causes].join("\n"));

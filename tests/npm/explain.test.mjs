@@ -18,8 +18,9 @@ test("the logs of an outage get the right answer, in all forms", async () => {
   assert.equal(report.headline, "No leader for 19.2 s");
   assert.deepEqual([report.cause.code, report.cause.certainty], ["no_majority", "likely"]);
   assert.match(report.evidence[0], /^[ac]\.log:\d+$/);
-  assert.match(report.text, /^No leader for 19\.2 s\. /);
-  assert.match(report.full_text, /^No leader for 19\.2 s\. [^]*harmless or explained/);
+  assert.match(report.text, /^After 1 outage, [^]*\nNo leader for 19\.2 s\. /);
+  assert.ok(report.text.startsWith(report.state.slice(0, 40)));
+  assert.match(report.full_text, /\nNo leader for 19\.2 s\. [^]*harmless or explained/);
   assert.equal(report.outcome, "failed");
   assert.equal((await explain([one, two])).cause.code, "no_majority");
   assert.equal((await explain(one)).cause.code, "no_majority");

@@ -36,7 +36,7 @@ export type LogTime = string;
 /** How sure an answer is. */
 export type Certainty = "proved" | "likely" | "unknown";
 
-/** A line of a log, up to 400 characters. `…` marks a cut. */
+/** A line of a log, up to 400 characters, or 1,000 bytes in an answer without a cause. `…` marks a cut. */
 export interface Quote {
   file: string;
   line: number;
@@ -50,6 +50,8 @@ export interface Incident {
   effect: "some_servers" | "no_leader" | "no_writes" | "split";
   /** The harm and its length: `No leader for 5.1 to 12.8 s`. */
   headline: string;
+  /** Whether lines show that the outage, or the fault of some servers, goes on at the end of the logs. */
+  lasts: boolean;
   from: LogTime | null;
   to: LogTime | null;
   /** The trouble can have begun this early. Servers notice a lost leader late. */
@@ -139,7 +141,9 @@ export interface Reading {
 export interface Report {
   /** The program that wrote the logs: `etcd 3.4.23`. */
   system: string;
-  /** The gravest thing that was seen, such as an outage with its length. */
+  /** The first sentence of the answer, without its full stop: `At the end of the logs, the cluster has no leader`. */
+  state: string;
+  /** The harm of the main incident if it is an outage, such as `No leader for 2.1 s`. Otherwise, it equals `state`. */
   headline: string;
   /** The times without a leader. An end that is not in the logs is `null`. */
   gaps: { from: LogTime | null; to: LogTime | null }[];
@@ -173,7 +177,7 @@ export interface Report {
   has_year: boolean;
   /** Each outage with its own cause, and other trouble, in order of time. */
   incidents: Incident[];
-  /** The place of the gravest incident. `cause` and `remedy` are about it. */
+  /** The place of the incident that still lasts, or else of the gravest one. `cause` and `remedy` are about it. */
   main_incident: number | null;
   /** The cluster's size and timeouts, as far as the logs show them. Times are in microseconds. */
   settings: { voters: number | null; heartbeat: number | null; election: number | null; pre_vote: boolean | null };
@@ -182,11 +186,11 @@ export interface Report {
   /** How well each file was understood. */
   files: Reading[];
   /**
-   * `worked`: a line shows a working leader, and none shows an outage. `failed`: the logs show an outage, or a fault
-   * and no working leader. `unknown`: they show neither a leader nor a fault.
+   * `worked`: a line shows a working leader, and none shows an outage. `failed`: the logs show an outage, differing data, or a fault
+   * and no working leader. `unknown`: they show neither a leader nor a fault, or writes may have failed.
    */
   outcome: "worked" | "failed" | "unknown";
-  /** The answer on one screen: the gravest thing, its lines, and the next step. */
+  /** The answer on one screen: the state at the end of the logs, the main incident with its lines, and the next step. */
   text: string;
   /** The whole report as text, with every step, incident and warning. */
   full_text: string;

@@ -28,7 +28,7 @@ const OUTAGE = 20_000;
 /** @param {string} name */
 const caseOf = (name) => /** @type {Case} */ (CASES[name]);
 
-/** Returns the steps of `explain` for the gravest incident. @param {Cluster} cluster @returns {Promise<Step[]>} */
+/** Returns the steps of `explain` for the main incident. @param {Cluster} cluster @returns {Promise<Step[]>} */
 async function explain(cluster) {
   const logs = cluster.servers.map((server) => server.log).join(" ");
   const { output } = await cluster.shell(cluster.servers[0], `raftarium explain --json ${logs}`);

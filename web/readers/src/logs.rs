@@ -39,7 +39,7 @@ pub enum Explained {
 #[expect(missing_docs, reason = "the original report documents the fields with the same names")]
 pub struct Report {
     pub system: String,
-    pub headline: String,
+    pub state: String,
     pub gaps: Vec<Outage>,
     pub cause: Why,
     pub remedy: String,
@@ -51,7 +51,7 @@ pub struct Report {
     pub warnings: Vec<Warning>,
     pub events: Vec<Event>,
     /// The place of the incident that the report's own fields describe, or 0 without one.
-    pub gravest: usize,
+    pub main: usize,
     /// The reasons why files could hide or distort something.
     pub doubts: Vec<String>,
     /// The sentence that counts the input that doesn't concern Raft.
@@ -72,17 +72,17 @@ impl Report {
 impl From<raftarium_observe::Report> for Report {
     fn from(report: raftarium_observe::Report) -> Self {
         let main = report.main_incident();
-        let gravest =
+        let main_place =
             report.incidents.iter().position(|incident| main.is_some_and(|main| std::ptr::eq(main, incident)));
 
         Self {
-            gravest: gravest.unwrap_or(0),
+            main: main_place.unwrap_or(0),
             doubts: report.files.iter().filter_map(|file| file.doubt()).collect(),
             left_out: report.left_out(),
             text: report.full_text(),
             short_forms: short_forms(&report),
             system: report.system,
-            headline: report.headline,
+            state: report.state,
             gaps: report.gaps,
             cause: report.cause,
             remedy: report.remedy,

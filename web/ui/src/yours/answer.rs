@@ -1,4 +1,5 @@
-//! The answer: the chosen incident with its causes, their lines and the next step. The picture and the folds follow.
+//! The answer: the state at the end of the logs, and the chosen incident with its causes, their lines and the next step.
+//! The picture and the folds follow.
 
 use std::rc::Rc;
 
@@ -32,7 +33,7 @@ pub(super) struct Answer {
 
 impl Answer {
     pub(super) fn new(report: Rc<Report>, without_names: Rc<Report>) -> Self {
-        Self { chosen: report.gravest, report, without_names, hides_names: false }
+        Self { chosen: report.main, report, without_names, hides_names: false }
     }
 
     fn shown(&self) -> &Rc<Report> {
@@ -72,6 +73,7 @@ pub(super) fn Answered(props: &Props) -> Html {
 
     html! {
         <>
+            <h2 class="state">{ format!("{}.", report.state) }</h2>
             if report.incidents.len() > 1 {
                 { choice(answer, onchange) }
             }
@@ -99,7 +101,7 @@ pub(super) fn Answered(props: &Props) -> Html {
                     <button type="button" class="button" onclick={again}>{ "Other logs" }</button>
                 </div>
             </section>
-            { details::proof(report, incident) }
+            { details::proof(report, chosen) }
             { details::suspects(report) }
             { details::remedy(&dispatch, incident) }
             if let Some(all) = Window::whole(report) {
@@ -122,22 +124,22 @@ pub(super) fn Answered(props: &Props) -> Html {
 /// Returns the headline and the causes of an incident, and the next things to look at.
 fn finding(report: &Report, chosen: usize) -> Html {
     let incident = report.incidents.get(chosen);
-    let is_gravest = chosen == report.gravest;
-    let headline = match incident {
-        Some(incident) if !is_gravest || incident.effect != Effect::SomeServers => title(incident),
-        _ => &report.headline,
-    };
+    let is_main = chosen == report.main;
+    // A single mild incident has no title of its own, because the state above it says more.
+    let titled = incident.filter(|incident| incident.effect != Effect::SomeServers || report.incidents.len() > 1);
 
     // The report's own cause also judges the whole logs, such as an unexplained error beside a harmless handover.
-    let causes = incident.iter().flat_map(|incident| &incident.causes).skip(usize::from(is_gravest));
-    let own_next = report.collect_next.iter().filter(|_| is_gravest);
+    let causes = incident.iter().flat_map(|incident| &incident.causes).skip(usize::from(is_main));
+    let own_next = report.collect_next.iter().filter(|_| is_main);
     let next = Vec::from_iter(own_next.chain(causes.clone().flat_map(|cause| &cause.collect_next)).cloned());
 
     html! {
         <>
-            <h2>{ format!("{headline}.") }</h2>
+            if let Some(incident) = titled {
+                <h3>{ format!("{}.", title(incident)) }</h3>
+            }
             <p class="small">{ &report.system }{ incident.map(|incident| format!(" · {}", when(incident))) }</p>
-            if is_gravest {
+            if is_main {
                 { cause(report.cause.certainty, &report.cause.text) }
             }
             { for causes.map(|other| cause(other.certainty, &other.text)) }
@@ -180,6 +182,9 @@ fn choice(answer: &Answer, onchange: &Callback<Answer>) -> Html {
                     <small>{ from.clock().split('.').next() }{ " " }</small>
                 }
                 { title(incident) }
+                if incident.lasts {
+                    <small>{ " still lasts" }</small>
+                }
             </button>
         }
     };

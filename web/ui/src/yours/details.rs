@@ -37,23 +37,26 @@ pub(super) fn remedy(dispatch: &Dispatch, incident: Option<&Incident>) -> Html {
     let causes = incident.map_or(&[][..], |incident| &incident.causes);
     let with_steps = causes.iter().enumerate().filter(|(_, cause)| !cause.steps.is_empty());
 
-    let parts = with_steps.map(|(place, cause)| {
-        let (first, more) = cause.steps.split_at(if cause.steps.len() > STEPS { 1 } else { cause.steps.len() });
-        let summary = format!("{} more steps. Read them before you begin", more.len());
-        html! {
-            <section class="part">
-                { heading(if more.is_empty() { "What to do" } else { "What to do first" }, place, causes.len()) }
-                if cause.steps.iter().any(|step| step.untried) {
-                    <p class="aside doubt">{ Step::UNTRIED }</p>
-                }
-                { steps(dispatch, first, 1) }
-                if !more.is_empty() {
-                    { fold(&summary, steps(dispatch, more, 2)) }
-                }
-            </section>
-        }
-    });
-    parts.collect()
+    with_steps.map(|(place, cause)| plan(dispatch, &cause.steps, place, causes.len())).collect()
+}
+
+/// Returns the steps against the cause at `place` among so many `causes`. A long plan shows only its first step.
+pub(super) fn plan(dispatch: &Dispatch, all: &[Step], place: usize, causes: usize) -> Html {
+    let (first, more) = all.split_at(if all.len() > STEPS { 1 } else { all.len() });
+    let summary = format!("{} more steps. Read them before you begin", more.len());
+
+    html! {
+        <section class="part">
+            { heading(if more.is_empty() { "What to do" } else { "What to do first" }, place, causes) }
+            if all.iter().any(|step| step.untried) {
+                <p class="aside doubt">{ Step::UNTRIED }</p>
+            }
+            { steps(dispatch, first, 1) }
+            if !more.is_empty() {
+                { fold(&summary, steps(dispatch, more, 2)) }
+            }
+        </section>
+    }
 }
 
 fn steps(dispatch: &Dispatch, steps: &[Step], start: usize) -> Html {
@@ -86,11 +89,16 @@ fn step(dispatch: &Dispatch, step: &Step, number: usize) -> Html {
 }
 
 /// Returns the lines for and against each cause.
-pub(super) fn proof(report: &Report, incident: Option<&Incident>) -> Html {
-    let causes: Vec<(Certainty, &[Quote], &[Quote])> = match incident {
-        Some(incident) => incident.causes.iter().map(|it| (it.certainty, &it.lines[..], &it.against[..])).collect(),
-        None => vec![(report.cause.certainty, &report.lines, &[])],
-    };
+pub(super) fn proof(report: &Report, chosen: usize) -> Html {
+    let of_incident = report.incidents.get(chosen).into_iter().flat_map(|incident| &incident.causes);
+    let mut causes = Vec::from_iter(of_incident.map(|it| (it.certainty, &it.lines[..], &it.against[..])));
+
+    // The report's own cause can quote more than its incident does, such as an unexplained error beside a handover.
+    if chosen == report.main {
+        let against = causes.first().map_or(&[][..], |(.., against)| against);
+        causes.splice(..causes.len().min(1), [(report.cause.certainty, &report.lines[..], against)]);
+    }
+
     let parts = causes.iter().enumerate().flat_map(|(place, &(certainty, lines, against))| {
         let words = match certainty {
             Certainty::Proved => "Proved by these lines",

@@ -133,7 +133,7 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
                             { start(&open) }
                         </>
                     },
-                    Phase::Status(summary) => html! { <>{ status::view(summary) }{ start(&open) }</> },
+                    Phase::Status(summary) => html! { <>{ status::view(&dispatch, summary) }{ start(&open) }</> },
                     Phase::Answer(given) => html! { <Answered answer={given.clone()} {onchange} {again} /> },
                 } }
                 if let Some(notice) = &props.notice {

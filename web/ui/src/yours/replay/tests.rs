@@ -177,7 +177,7 @@ fn the_example_plays_its_write_of_three_seconds_on_its_leader() {
         log
     });
     let report = Report::from(explain(logs.into()).unwrap());
-    let replay = replay(&report, &report.incidents[report.gravest]).unwrap();
+    let replay = replay(&report, &report.incidents[report.main]).unwrap();
     assert_eq!(replay.says, "A write to the disk of S3 takes 3.0 s.");
     assert_eq!(replay.run.run.commands[0].command, Command::TimeOut { server: NodeId(3) });
     assert_notes(&replay, "S3 is node-c");
