@@ -60,7 +60,7 @@ const REPAIRS = [
 ];
 /** Steps that change nothing here. */
 const REMARK =
-  /^(Another fault|Before a removed|Find |Look for |Check |Choose |Then run three|There is nothing|The cluster takes writes|If no majority|If space is free|If the servers have HTTP_PROXY|If \S+ can run at|Next time|Count |Keep all other|Add each further|Only a majority|In Kubernetes|Give the server its own|Set --initial-advertise-peer-urls|On .*, look for other programs)/;
+  /^(Before a removed|Find |Look for |Check |Choose |Then run three|There is nothing|The cluster takes writes|If no majority|If space is free|If the servers have HTTP_PROXY|If \S+ can run at|Next time|Keep all other|Add each further|Only a majority|In Kubernetes|Give the server its own|Set --initial-advertise-peer-urls|On .*, look for other programs)/;
 const PROCESS = /^(Stop|Start|Restart) (.+?)(?: with (--.+?))?(?:, one at a time)?\.(?: |$)/;
 
 const [recording = "", description = ""] = process.argv.slice(2);

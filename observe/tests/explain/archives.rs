@@ -24,6 +24,7 @@ pub(crate) const BY_HAND: &[Archive] = &[
     Archive { name: "by-hand-2.tar.xz", bytes: 21_168, checksum: 2_007_193_072 },
     Archive { name: "by-hand-3.tar.xz", bytes: 10_280, checksum: 1_058_226_941 },
     Archive { name: "by-hand-4.tar.xz", bytes: 21_124, checksum: 2_931_393_061 },
+    Archive { name: "by-hand-5.tar.xz", bytes: 20_676, checksum: 832_982_503 },
 ];
 
 fn all() -> impl Iterator<Item = &'static Archive<'static>> {

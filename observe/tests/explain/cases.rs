@@ -46,6 +46,15 @@ pub(crate) fn with_lines(files: &[File], is_wanted: impl Fn(&str) -> bool) -> Ve
     files.iter().map(shorten).collect()
 }
 
+/// Returns so many lines from the end of each file.
+pub(crate) fn last_lines(files: &[File], count: usize) -> Vec<File> {
+    let tail = |(name, bytes): &File| {
+        let lines = Vec::from_iter(bytes.split_inclusive(|byte| *byte == b'\n'));
+        (name.clone(), lines[lines.len().saturating_sub(count)..].concat())
+    };
+    files.iter().map(tail).collect()
+}
+
 /// Returns the files with a text replaced.
 pub(crate) fn replaced(files: &[File], old: &str, new: &str) -> Vec<File> {
     let replace = |(name, bytes): &File| (name.clone(), String::from_utf8_lossy(bytes).replace(old, new).into_bytes());

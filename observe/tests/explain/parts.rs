@@ -2,18 +2,14 @@
 
 use raftarium_observe::{Certainty, Code, Outcome, Report};
 
-use crate::cases::{File, recorded, report, seconds, with_seed};
+use crate::cases::{File, last_lines, recorded, report, seconds, with_seed};
 
 fn only(seed: u64, file: &str) -> Report {
     report(&Vec::from_iter(with_seed(seed).files.iter().filter(|(name, _)| name == file).cloned()))
 }
 
 fn tails(seed: u64) -> Report {
-    let tail = |(name, bytes): &File| {
-        let lines = Vec::from_iter(bytes.split_inclusive(|byte| *byte == b'\n'));
-        (name.clone(), lines[lines.len().saturating_sub(50)..].concat())
-    };
-    report(&Vec::from_iter(with_seed(seed).files.iter().map(tail)))
+    report(&last_lines(&with_seed(seed).files, 50))
 }
 
 #[test]
@@ -120,11 +116,7 @@ fn a_leader_whose_log_ends_early_may_still_lead() {
 
 #[test]
 fn logs_that_begin_after_a_restart_show_no_lost_packets() {
-    let tail = |(name, bytes): &File| {
-        let lines = Vec::from_iter(bytes.split_inclusive(|byte| *byte == b'\n'));
-        (name.clone(), lines[lines.len().saturating_sub(100)..].concat())
-    };
-    let cause = report(&Vec::from_iter(with_seed(42106).files.iter().map(tail))).cause;
+    let cause = report(&last_lines(&with_seed(42106).files, 100)).cause;
     assert_ne!(cause.code, Code::Network, "{}", cause.text);
 }
 

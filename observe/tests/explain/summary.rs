@@ -1,7 +1,7 @@
 //! The first sentence tells the state at the end of the logs, and the outcome agrees with the rest of the answer.
 
 use raftarium_kit::{Part, Random, test_in_two_parts};
-use raftarium_observe::{Code, Effect, Incident, Outcome, Report, explain};
+use raftarium_observe::{Code, Doing, Effect, Incident, Lane, Outcome, Report, explain};
 
 use crate::cases::{self, Case, everyday_case, flat, logs, report, seconds, with_seed};
 use crate::laws::{less_of, within};
@@ -51,6 +51,10 @@ fn assert_outcome_fits(report: &Report) -> usize {
     let has_outage = report.incidents.iter().any(is_outage);
     assert!(report.outcome() != Outcome::Worked || mentions == 0, "{}", report.full_text());
     assert!(report.outcome() == Outcome::Failed || !has_outage, "{}", report.full_text());
+    let ends_with =
+        |lane: &Lane, states: &[Doing]| lane.stretches.last().is_some_and(|last| states.contains(&last.state));
+    let all_are_out = report.servers.iter().all(|lane| ends_with(lane, &[Doing::Down, Doing::Alone]));
+    assert!(!all_are_out || !report.state.contains("cluster has a leader"), "{}", report.full_text());
     assert!(flat(&report.text()).starts_with(&report.state), "{}", report.text());
     mentions
 }
@@ -117,6 +121,48 @@ fn the_first_sentence_and_the_outcome_agree() {
     for (case, outcome, state) in cases {
         assert_eq!((case.report().outcome(), &*case.report().state), (outcome, state), "{}", case.name);
     }
+}
+
+#[test]
+fn after_several_incidents_the_first_sentence_tells_the_last_state() {
+    const ALL: usize = usize::MAX;
+
+    // The recording, the number of its last lines, and the end of the first sentence.
+    let cases = [
+        ("consul-1.7.3-outages-then-shutdown", ALL, "the cluster is stopped"),
+        ("consul-1.7.3-two-killed-in-turn", 20, "dugong-c found no leader"),
+        ("consul-1.7.3-two-killed-in-turn", 5, "dugong-c found no leader"),
+        (
+            "consul-1.7.3-outages-then-all-restarted",
+            60,
+            "After 1 outage, the cluster has a leader at the end of the logs",
+        ),
+        ("etcd-3.5.30-follower-stays-dead-after-outage", ALL, "but the fault on lemur-prod remains"),
+        ("etcd-3.5.30-first-start", 20, "the cluster has a leader"),
+        ("etcd-3.5.30-quota-then-shutdown", ALL, "the cluster is stopped"),
+    ];
+    for (name, lines, end) in cases {
+        let report = report(&cases::last_lines(&everyday_case(name).files, lines));
+        assert!(report.state.ends_with(end), "{name}: {}", report.text());
+    }
+}
+
+#[test]
+fn a_server_that_runs_again_is_no_part_of_the_outage_that_lasts() {
+    let report = everyday_case("etcd-3.5.30-one-is-back-after-shutdown").report();
+    assert!(report.remedy.starts_with("Start lemur-prod and okapi-prod."), "{}", report.text());
+    assert!(report.cause.text.starts_with("2 of 3") && !report.remedy.contains("crash"), "{}", report.text());
+}
+
+#[test]
+fn each_incident_is_listed_once_and_begins_with_its_first_line() {
+    let report = everyday_case("etcd-3.5.30-quota-then-shutdown").report();
+    let with = |code| Vec::from_iter(report.incidents.iter().filter(|incident| incident.causes[0].code == code));
+
+    let ([_], [alarm]) = (&with(Code::LeaderStalled)[..], &with(Code::Quota)[..]) else {
+        panic!("{}", report.full_text())
+    };
+    assert_eq!(alarm.from, Some(alarm.causes[0].lines[0].at));
 }
 
 #[test]

@@ -13,7 +13,7 @@ import { until } from "../cluster.mjs";
 
 /** Steps that change nothing here. */
 const REMARK =
-  /^(Another fault|The cluster|Vault starts|Find out|Look for|Check|Choose|Compare|Count|If|Keep|Add each|Set) /;
+  /^(The cluster|Vault starts|Find out|Look for|Check|Choose|Compare|If|Keep|Add each|Set) /;
 const PROCESS = /^(Stop|Start|Restart) (.+?)(?: with (.+?))?(?:, one at a time)?\.(?: |$)/;
 
 /** @param {string} text @param {RegExp} pattern */

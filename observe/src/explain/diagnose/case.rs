@@ -221,7 +221,7 @@ impl<'a> Case<'a> {
     pub(super) fn has_left(&self, server: ServerId) -> bool {
         self.cluster.membership.iter().any(|line| match &line.fact {
             Fact::Removed(name) => self.named(name) == Some(server),
-            Fact::Left(host) => self.server(server).names.iter().any(|name| name.split(':').next() == Some(host)),
+            Fact::Left(host) => self.cluster.servers.at_host(host) == Some(server),
             _ => false,
         })
     }

@@ -1,5 +1,7 @@
 //! Decides whether an incident still lasts at the end of the logs.
 
+use std::collections::BTreeSet;
+
 use super::absence::Absence;
 use super::candidate::Candidate;
 use super::case::Case;
@@ -10,6 +12,8 @@ use crate::explain::model::incident::{Effect, LASTING};
 use crate::explain::model::phrases::Phrase;
 use crate::explain::model::record::Record;
 use crate::explain::model::release::Occasion;
+use crate::explain::model::server::ServerId;
+use crate::explain::model::timing::ROUNDING;
 use crate::explain::timeline::troubles::Trouble;
 use crate::moment::{Duration, Span};
 
@@ -32,7 +36,7 @@ impl Course {
         match harm.to {
             None if can_end_unseen(case, cause, harm) => Self::EndUnseen,
             None => Self::OutageLasts,
-            Some(_) if fault_lasts(case, cause) => Self::FaultLasts,
+            Some(_) if !still_faulty(case, cause).is_empty() => Self::FaultLasts,
             Some(_) => Self::Over,
         }
     }
@@ -55,15 +59,28 @@ fn can_end_unseen(case: &Case<'_>, cause: &Candidate<'_>, harm: &Trouble) -> boo
     }
 }
 
-/// Whether a member stays down or without a leader, or the lines about its fault go on to the end of the logs.
-fn fault_lasts(case: &Case<'_>, cause: &Candidate<'_>) -> bool {
-    let stays_down =
-        |absence: &Absence<'_>| absence.is_down() && absence.to.is_none() && !case.has_left(absence.server);
-    let has_loss = cause.servers.iter().filter_map(|server| case.absence(*server)).any(stays_down);
-    let stays_alone = case.is_last() && cause.servers.iter().any(|server| case.cluster.ends_alone(*server));
+/// Returns the servers of a fault that stay down or without a leader. If its lines go on to the end, these are all.
+pub(super) fn still_faulty(case: &Case<'_>, cause: &Candidate<'_>) -> BTreeSet<ServerId> {
     let repeats = cause.depth() > Depth::Symptom && cause.lasts.is_some_and(|lasts| reaches_the_end(case, lasts));
+    let is_faulty = |server: &ServerId| {
+        repeats || stays_alone(case, *server) || case.absence(*server).is_some_and(|absence| stays_down(case, absence))
+    };
 
-    cause.fault.code() != Code::NoFault && (has_loss || stays_alone || repeats)
+    cause.servers.iter().copied().filter(|server| cause.fault.code() != Code::NoFault && is_faulty(server)).collect()
+}
+
+/// Whether a server still searches a leader. Some followers go quiet without a line when they have found one.
+fn stays_alone(case: &Case<'_>, server: ServerId) -> bool {
+    let is_recent = |log: Span| case.cluster.span.end - log.end < case.timing.notice_late;
+    case.is_last() && case.cluster.ends_alone(server) && case.server(server).span.is_some_and(is_recent)
+}
+
+/// Whether a member doesn't return. One that only the others miss must also have written nothing since then.
+fn stays_down(case: &Case<'_>, absence: &Absence<'_>) -> bool {
+    let last_line = case.server(absence.server).span.map(|log| log.end);
+    let is_quiet = absence.own.is_some() || absence.missed.iter().any(|line| Some(line.until + ROUNDING) > last_line);
+
+    absence.is_down() && absence.to.is_none() && is_quiet && !case.has_left(absence.server)
 }
 
 /// Whether the logs end in this time of a fault. Healthy servers are quiet, so logs often end with the recovery, and

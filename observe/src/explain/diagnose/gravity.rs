@@ -45,7 +45,9 @@ fn gravity(cluster: &Cluster, incident: &Incident, earlier: &[Incident], judged:
     let harm = match (incident.effect, code) {
         (Effect::SomeServers, Code::NotInLog) => 0,
         (Effect::SomeServers, _) => 1,
-        (Effect::Split, _) => 3,
+        (Effect::Split, _) => 4,
+        // Whatever else stops the writes, its remedy needs a leader.
+        (Effect::NoLeader, _) if incident.to.is_none() => 3,
         _ => 2,
     };
     let weight = match code {

@@ -31,7 +31,8 @@ pub(super) fn corrected(case: &Case<'_>, verdict: &Verdict<'_>) -> Trouble {
     let unless_open = |end: Moment| (is_over || case.cluster.span.end - end > LASTING).then_some(end);
 
     // The odd lines of a start can come shortly before the fault.
-    if !trouble.is_outage() && !matches!(cause.fault, Fault::Passed | Fault::Unknown) {
+    // An alarm refuses writes from its first line on, also before an election.
+    if cause.fault == Fault::Quota || !(trouble.is_outage() || matches!(cause.fault, Fault::Passed | Fault::Unknown)) {
         trouble.start = cause.lasts.map(|lasts| Start::exactly(lasts.start)).or(trouble.start);
     }
 
@@ -50,6 +51,7 @@ pub(super) fn corrected(case: &Case<'_>, verdict: &Verdict<'_>) -> Trouble {
         }
         _ if trouble.is_outage() => trouble,
         Fault::Planned if cause.risks_writes => shutdown(case, trouble),
+        Fault::Down | Fault::TooManySealed => shutdown(case, trouble),
         _ if cause.depth() == Depth::None => trouble,
         _ if delays_first_leader(case) => Trouble {
             effect: Effect::NoLeader,
@@ -79,7 +81,7 @@ fn delays_first_leader(case: &Case<'_>) -> bool {
     is_before_leader && failures.is_some_and(|failures| failures.length() > QUIET)
 }
 
-/// Returns the outage after the planned stop of a majority. No server may be left to report the missing leader.
+/// Returns the outage while a majority is down. No server may be left to report the missing leader.
 fn shutdown(case: &Case<'_>, trouble: Trouble) -> Trouble {
     let mut stopped = case.out_together();
     stopped.sort_by_key(|absence| absence.from);

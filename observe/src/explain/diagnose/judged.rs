@@ -61,7 +61,11 @@ impl<'a> Judged<'a> {
         }
 
         let has_news = !cause.marks.is_empty() || (cause.fault != Fault::Passed && !cause.lines.is_empty());
-        has_news && !all.iter().any(continues)
+        let quotes_alike = |outage: &Self| {
+            let first = |judged: &Self| judged.verdict.cause.lines.first().map(|line| line.place);
+            outage.case.is_outage() && outage.code() == self.code() && first(outage) == first(self)
+        };
+        has_news && !all.iter().any(|other| continues(other) || quotes_alike(other))
     }
 
     /// Returns the times in which warnings can follow from the causes.

@@ -3,12 +3,14 @@
 //! Both come from one place, so they can't contradict each other. They only repeat what the incidents say, and add
 //! whether a line shows a leader. Silence proves nothing: a good outcome needs such a line.
 
-use super::course::Course;
+use super::course::{Course, still_faulty};
 use super::headline::only_witness;
 use super::judged::Judged;
 use crate::explain::model::answer::{Code, Outcome};
 use crate::explain::model::fact::Fact;
+use crate::explain::model::fault::Manner;
 use crate::explain::model::incident::Effect;
+use crate::explain::model::phrases::Phrase;
 use crate::explain::model::record::Record;
 use crate::explain::model::server::ServerId;
 use crate::explain::model::words::{count, list};
@@ -37,24 +39,33 @@ pub(super) fn of(cluster: &Cluster, incidents: &[&Judged<'_>], main: Option<&Jud
         return Summary::new(Outcome::Failed, open_outage(cluster, open));
     }
 
-    let outages = incidents.iter().filter(|incident| incident.harm.is_outage()).count();
-    if !cluster.servers.ids().any(|server| ends_with_leader(cluster, server)) {
+    let outages = incidents.iter().filter(|incident| incident.harm.is_outage()).count() as u64;
+    if !ends_with_leader(cluster) {
         return without_leader(cluster, outages > 0 || !matches!(answer, Code::NoFault | Code::NotInLog));
     }
 
     let write_fails = cluster.servers.records().any(|line| matches!(line.fact, Fact::WriteFails(_)));
     let is_risky = incidents.iter().any(|incident| incident.verdict.cause.risks_writes);
-    let (outcome, state) = match outages {
-        0 if is_risky || (write_fails && answer == Code::NotInLog) => {
-            return Summary::new(Outcome::Unknown, format!("{}, but writes may have failed", leadership(cluster)));
+
+    // The logs can end in the middle of a change of the leader.
+    let state = match (cluster.history.leaders.last().is_some_and(|last| last.ended), outages) {
+        (false, 0) => format!("{AT_THE_END}, the cluster has a leader"),
+        (false, _) => {
+            format!("After {}, the cluster has a leader at the end of the logs", count(outages, "outage", "outages"))
         }
-        0 => (Outcome::Worked, leadership(cluster)),
-        _ => {
-            let outages = count(outages as u64, "outage", "outages");
-            (Outcome::Failed, format!("After {outages}, the cluster has a leader at the end of the logs"))
+        (true, 0) => "The cluster had a leader, and the logs end before they show the next one".to_owned(),
+        (true, _) => {
+            format!("After {}, the logs end before they show the next leader", count(outages, "outage", "outages"))
         }
     };
-    Summary::new(outcome, state + &remaining_trouble(cluster, main).unwrap_or_default())
+
+    match outages {
+        0 if is_risky || (write_fails && answer == Code::NotInLog) => {
+            Summary::new(Outcome::Unknown, state + ", but writes may have failed")
+        }
+        0 => Summary::new(Outcome::Worked, state + &remaining_trouble(cluster, main)),
+        _ => Summary::new(Outcome::Failed, state + &remaining_trouble(cluster, main)),
+    }
 }
 
 /// Returns the state during an outage whose end isn't in the logs.
@@ -66,7 +77,9 @@ fn open_outage(cluster: &Cluster, outage: &Judged<'_>) -> String {
         (Effect::Split, ..) => format!("{AT_THE_END}, the servers have different data"),
         (_, Course::EndUnseen, _) => "An alarm may still refuse writes: since 3.6, etcd doesn't log its end".to_owned(),
         (Effect::NoWrites, ..) => format!("{AT_THE_END}, writes still fail or wait"),
-        _ if outage.verdict.cause.risks_writes => format!("{AT_THE_END}, the cluster is stopped"),
+        _ if outage.verdict.cause.risks_writes || outage.verdict.cause.manner == Some(Manner::Stopped) => {
+            format!("{AT_THE_END}, the cluster is stopped")
+        }
         (.., Some(witness)) => format!("{AT_THE_END}, {} has no leader", witness.label),
         (.., None) => format!("{AT_THE_END}, the cluster has no leader"),
     }
@@ -76,7 +89,7 @@ fn open_outage(cluster: &Cluster, outage: &Judged<'_>) -> String {
 fn without_leader(cluster: &Cluster, has_fault: bool) -> Summary {
     let last_fact = |server: ServerId| last_sign(&cluster.servers.all[server]).map(|line| &line.fact);
     let crashed = labels(cluster, |server| last_fact(server) == Some(&Fact::Crashes));
-    let searching = labels(cluster, |server| last_fact(server).is_some());
+    let searching = labels(cluster, |server| last_fact(server).is_some_and(|fact| !fact.shows_leader()));
 
     let (outcome, state) = match (&crashed[..], &searching[..]) {
         ([_, ..], _) => {
@@ -89,42 +102,34 @@ fn without_leader(cluster: &Cluster, has_fault: bool) -> Summary {
     Summary::new(outcome, state)
 }
 
-/// Returns the state of a cluster without an outage. Its logs can end in the middle of a change of the leader.
-fn leadership(cluster: &Cluster) -> String {
-    match cluster.history.leaders.last() {
-        Some(last) if last.ended => {
-            "The cluster had a leader, and the logs end before they show the next one".to_owned()
-        }
-        _ => format!("{AT_THE_END}, the cluster has a leader"),
-    }
-}
-
 /// Returns the end of the sentence, if some servers still have a fault or don't run.
-fn remaining_trouble(cluster: &Cluster, main: Option<&Judged<'_>>) -> Option<String> {
+fn remaining_trouble(cluster: &Cluster, main: Option<&Judged<'_>>) -> String {
     if let Some(Judged { case, verdict, course: Course::FaultLasts, .. }) = main {
-        return Some(format!(", but the fault on {} remains", case.names(&verdict.cause.servers)));
+        return format!(", but the fault on {} remains", case.names(&still_faulty(case, &verdict.cause)));
     }
 
     match &labels(cluster, |server| cluster.last_state(server) == Some(State::Down))[..] {
-        [] => None,
-        [one] => Some(format!(", but {one} is down")),
-        several => Some(format!(", but {} are down", list(several))),
+        [] => String::new(),
+        [one] => format!(", but {one} is down"),
+        several => format!(", but {} are down", list(several)),
     }
 }
 
-/// Whether a server leads at the end, or its last sign shows a leader. Older requests can fail just after an election.
-fn ends_with_leader(cluster: &Cluster, server: ServerId) -> bool {
-    cluster.last_state(server) == Some(State::Leads)
-        || last_sign(&cluster.servers.all[server]).is_some_and(|line| line.fact.shows_leader())
+/// Whether a server leads at the end, or else the latest sign shows a leader. The log of a dead follower still names one.
+fn ends_with_leader(cluster: &Cluster) -> bool {
+    let latest =
+        cluster.servers.all.iter().filter_map(last_sign).max_by_key(|line| (line.until, line.fact.shows_leader()));
+
+    cluster.servers.ids().any(|server| cluster.last_state(server) == Some(State::Leads))
+        || latest.is_some_and(|line| line.fact.shows_leader())
 }
 
 /// Returns the last line that shows whether a server has a leader.
 fn last_sign(server: &Server) -> Option<&Record> {
-    let is_sign = |line: &&Record| {
-        let fact = &line.fact;
-        fact.shows_leader()
-            || fact.asks_for_votes()
-            || matches!(fact, Fact::Lost { .. } | Fact::NoLeader | Fact::NoQuorum | Fact::Crashes)
+    let is_sign = |line: &&Record| match line.fact {
+        Fact::Lost { .. } | Fact::NoLeader | Fact::NoQuorum | Fact::Crashes => true,
+        Fact::Unreachable { .. } => line.has(Phrase::VoteRequest),
+        _ => line.fact.shows_leader() || line.fact.asks_for_votes(),
     };
     server.records.iter().filter(is_sign).max_by_key(|line| (line.until, line.place))
 }

@@ -294,6 +294,8 @@ impl Situation {
 pub(crate) enum Manner {
     /// The servers were added to a single one, and never answered.
     NeverJoined,
+    /// Somebody told all of them to stop.
+    Stopped,
     /// They were followers, and their leader went on.
     BesideLeader,
     /// They started with another ID than the one at which they are registered.

@@ -43,6 +43,8 @@ pub(crate) enum Phrase {
     Unit,
     /// A candidate counts a vote.
     Vote,
+    /// A candidate's request for a vote fails.
+    VoteRequest,
 }
 
 /// A program ends after these messages, although their level is lower.
@@ -70,6 +72,7 @@ impl Phrase {
             Self::Signal => &["SIG"],
             Self::Unit => &[".service: "],
             Self::Vote => &["Vote granted", "vote granted"],
+            Self::VoteRequest => &["requestVote RPC", "RequestVote RPC"],
         }
     }
 }

@@ -77,11 +77,16 @@ fn down(plan: &mut Plan<'_>) {
         plan.say("The cluster has a leader again. Check that all servers run.");
     }
 
-    plan.say(format!(
-        "Find out why {} stopped. Look for a crash, an impatient liveness probe, a limit of memory, and pauses of the \
-         virtual machine.",
-        names(&cluster.affected())
-    ));
+    let who = names(&cluster.affected());
+    plan.say(match cluster.manner {
+        Some(Manner::Stopped) => {
+            format!("Find out who told {who} to stop: an operator, or an impatient liveness probe.")
+        }
+        _ => format!(
+            "Find out why {who} stopped. Look for a crash, an impatient liveness probe, a limit of memory, and pauses \
+             of the virtual machine."
+        ),
+    });
     if away.iter().any(|member| member.health != Health::Down) {
         plan.say(RESUME);
     }

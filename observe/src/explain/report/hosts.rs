@@ -54,13 +54,13 @@ pub(super) fn names(text: &str) -> impl Iterator<Item = &str> {
 
 /// Whether the words around it make this the name of a server, whatever its form.
 fn names_server(run: &Run<'_>) -> bool {
-    let before = run.before.trim_end_matches(['"', '\'', '\\', '{', '[']);
+    let before = run.before.trim_end_matches(['"', '\'', '\\', '{', '[', '*']);
     let is_announced = BEFORE_NAME.iter().any(|words| before.ends_with(words)) || run.after.starts_with(" is reserved");
 
     let is_item = |word: &str| word == "not" || word.ends_with([',', '"']);
     let mut lists = BEFORE_LIST.iter().filter_map(|start| Some(before.rsplit_once(start)?.1));
-    let is_in_certificate =
-        !run.after.starts_with([' ', '=']) && lists.any(|items| items.split_whitespace().all(is_item));
+    let is_in_certificate = (run.word.contains('.') || !run.after.starts_with([' ', '=']))
+        && lists.any(|items| items.split_whitespace().all(is_item));
 
     let key = before.strip_suffix(['=', ':']).unwrap_or_default().trim_end_matches(['"', '\\']);
     let key = key.rsplit(|c: char| !c.is_ascii_alphabetic()).next().unwrap_or_default().to_ascii_lowercase();
@@ -129,7 +129,8 @@ mod tests {
 
     #[test]
     fn hosts_are_told_from_loggers_and_files() {
-        let cases: [(&str, &[&str]); 10] = [
+        let cases: [(&str, &[&str]); 11] = [
+            ("valid for *.shop.example, not server.dc1.consul. Retrying", &["shop.example", "server.dc1.consul"]),
             (r#"valid for zeus, hera.shop, not ares" error="bad certificate""#, &["zeus", "hera.shop", "ares"]),
             ("Node name conflicts with another node. Node name zeus is reserved", &["zeus"]),
             (

@@ -9,6 +9,8 @@ use crate::explain::model::record::{Event, Record};
 use crate::explain::model::timing::ROUNDING;
 use crate::explain::timeline::cluster::Cluster;
 pub(crate) use crate::explain::timeline::onsets::{Start, gaps};
+use crate::explain::timeline::servers::Server;
+use crate::explain::timeline::states::State;
 use crate::moment::{Duration, Moment, Span};
 
 /// The cause of an outage is at most this long before it.
@@ -136,10 +138,15 @@ fn episodes(cluster: &Cluster, outages: &[Trouble]) -> Vec<Trouble> {
     let mut times = Vec::from_iter(odd.map(|event| Span { start: event.record.since(), end: end_of(cluster, event) }));
     times.sort();
 
+    // A shutdown is an episode of its own, so that no earlier trouble takes its place.
+    let shutdown = shutdown(cluster).unwrap_or(Moment::MAX);
+
     let mut episodes: Vec<Span> = Vec::new();
     for time in times {
         match episodes.last_mut() {
-            Some(last) if time.start - last.end < QUIET => *last = last.union(time),
+            Some(last) if time.start - last.end < QUIET && (last.start < shutdown) == (time.start < shutdown) => {
+                *last = last.union(time)
+            }
             _ => episodes.push(time),
         }
     }
@@ -151,6 +158,25 @@ fn episodes(cluster: &Cluster, outages: &[Trouble]) -> Vec<Trouble> {
         window: Span { start: start - QUIET / 2, end: end + QUIET / 2 },
     };
     episodes.into_iter().map(trouble).collect()
+}
+
+/// Returns the start of the last stops, if more than half of the servers were told to stop and are still down.
+fn shutdown(cluster: &Cluster) -> Option<Moment> {
+    let down = cluster.servers.ids().filter(|server| cluster.last_state(*server) == Some(State::Down));
+    let stops = Vec::from_iter(down.filter_map(|server| final_stop(&cluster.servers.all[server])));
+    if 2 * stops.len() <= cluster.servers.count() {
+        return None;
+    }
+
+    let last = *stops.iter().max()?;
+    stops.into_iter().filter(|stop| last - *stop < QUIET).min()
+}
+
+/// Returns when a server's last run was told to stop. A program that crashes also writes the lines of a stop.
+fn final_stop(server: &Server) -> Option<Moment> {
+    let run = server.records.iter().rev().take_while(|line| !matches!(line.fact, Fact::Starts | Fact::Unsealed));
+    let end = run.filter(|line| matches!(line.fact, Fact::Stops | Fact::Crashes)).last()?;
+    (end.fact == Fact::Stops).then_some(end.at)
 }
 
 /// Whether a line is near enough to an outage to be its cause or its effect.

@@ -34,7 +34,9 @@ pub(super) fn propose<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let proof = proof(case, &lost);
     let checks = if proof == Proof::Shown { Vec::new() } else { case.missing_logs() };
     let candidate = absence::blame(case, &lost, fault, proof, sentence(case, &lost));
-    Some(Candidate { manner: never_joined(case, &lost).then_some(Manner::NeverJoined), checks, ..candidate })
+    let stopped = lost.iter().all(|absence| absence.away == Away::Stopped).then_some(Manner::Stopped);
+    let manner = never_joined(case, &lost).then_some(Manner::NeverJoined).or(stopped);
+    Some(Candidate { manner, checks, ..candidate })
 }
 
 /// Returns the servers whose absence left no majority.
@@ -42,6 +44,11 @@ fn lost<'c, 'a>(case: &'c Case<'a>) -> Option<Vec<&'c Absence<'a>>> {
     let mut lost = case.out_together();
     if lost.iter().filter(|absence| absence.is_down()).count() >= case.too_many() {
         lost.retain(|absence| absence.is_down());
+    }
+    // An outage that lasts is about the servers that are still away.
+    let is_still_away = |absence: &&Absence<'_>| absence.to.is_none() || absence.ended_again;
+    if case.trouble.to.is_none() && lost.iter().copied().filter(is_still_away).count() >= case.too_many() {
+        lost.retain(is_still_away);
     }
     if !case.is_outage() {
         lost.retain(|absence| case.is_member(absence.server));
@@ -155,9 +162,11 @@ fn sentence(case: &Case<'_>, lost: &[&Absence<'_>]) -> String {
         ["didn't answer", "doesn't answer", "don't answer"]
     };
     let present = if count == 1 { singular } else { plural };
-    let verb = if case.is_outage() && case.trouble.to.is_some() { past } else { present };
+    let is_over =
+        if case.is_outage() { case.trouble.to.is_some() } else { lost.iter().any(|absence| absence.to.is_some()) };
+    let verb = if is_over { past } else { present };
 
-    let mut text = if voters < case.logs() {
+    let mut text = if voters < case.logs() || lost.iter().any(|absence| !case.is_member(absence.server)) {
         // The cluster has removed some of its servers.
         format!("{names} {verb}, so the cluster had no majority of its remaining voters.")
     } else {

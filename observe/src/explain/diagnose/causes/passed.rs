@@ -57,7 +57,7 @@ fn started<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 
 fn missed_minority<'a>(case: &Case<'a>, away: &[&Absence<'a>]) -> Option<Candidate<'a>> {
     let (leader, names) = (case.label(case.leader()?), case.names(&absence::servers(away)));
-    let text = match away.iter().filter_map(|absence| Some(absence.to? - absence.from)).max() {
+    let text = match away.iter().filter_map(|absence| absence.to.map(|_| absence.span(case).length())).max() {
         Some(time) => format!("It missed {names} for about {}, and these logs don't show why.", length(time)),
         None => format!("The cluster has removed {names}, so check that it still has enough voters."),
     };
