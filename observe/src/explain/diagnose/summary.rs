@@ -3,12 +3,13 @@
 //! Both come from one place, so they can't contradict each other. They only repeat what the incidents say, and add
 //! whether a line shows a leader. Silence proves nothing: a good outcome needs such a line.
 
+use super::candidate::Candidate;
 use super::course::{Course, still_faulty};
 use super::headline::only_witness;
 use super::judged::Judged;
 use crate::explain::model::answer::{Code, Outcome};
 use crate::explain::model::fact::Fact;
-use crate::explain::model::fault::Manner;
+use crate::explain::model::fault::{Fault, Manner};
 use crate::explain::model::incident::Effect;
 use crate::explain::model::phrases::Phrase;
 use crate::explain::model::record::Record;
@@ -48,15 +49,12 @@ pub(super) fn of(cluster: &Cluster, incidents: &[&Judged<'_>], main: Option<&Jud
     let is_risky = incidents.iter().any(|incident| incident.verdict.cause.risks_writes);
 
     // The logs can end in the middle of a change of the leader.
+    let after = format!("After {}", count(outages, "outage", "outages"));
     let state = match (cluster.history.leaders.last().is_some_and(|last| last.ended), outages) {
         (false, 0) => format!("{AT_THE_END}, the cluster has a leader"),
-        (false, _) => {
-            format!("After {}, the cluster has a leader at the end of the logs", count(outages, "outage", "outages"))
-        }
+        (false, _) => format!("{after}, the cluster has a leader at the end of the logs"),
         (true, 0) => "The cluster had a leader, and the logs end before they show the next one".to_owned(),
-        (true, _) => {
-            format!("After {}, the logs end before they show the next leader", count(outages, "outage", "outages"))
-        }
+        (true, _) => format!("{after}, the logs end before they show the next leader"),
     };
 
     match outages {
@@ -77,12 +75,16 @@ fn open_outage(cluster: &Cluster, outage: &Judged<'_>) -> String {
         (Effect::Split, ..) => format!("{AT_THE_END}, the servers have different data"),
         (_, Course::EndUnseen, _) => "An alarm may still refuse writes: since 3.6, etcd doesn't log its end".to_owned(),
         (Effect::NoWrites, ..) => format!("{AT_THE_END}, writes still fail or wait"),
-        _ if outage.verdict.cause.risks_writes || outage.verdict.cause.manner == Some(Manner::Stopped) => {
-            format!("{AT_THE_END}, the cluster is stopped")
-        }
+        _ if is_stopped(cluster, &outage.verdict.cause) => format!("{AT_THE_END}, the cluster is stopped"),
         (.., Some(witness)) => format!("{AT_THE_END}, {} has no leader", witness.label),
         (.., None) => format!("{AT_THE_END}, the cluster has no leader"),
     }
+}
+
+/// Whether somebody stopped the servers of a cause, and none of them has started again.
+fn is_stopped(cluster: &Cluster, cause: &Candidate<'_>) -> bool {
+    let is_stop = cause.fault == Fault::Planned || cause.manner == Some(Manner::Stopped);
+    is_stop && cause.servers.iter().all(|server| cluster.last_state(*server) == Some(State::Down))
 }
 
 /// Sums up logs that end without a sign of a leader. They can be too short for a timeline.
