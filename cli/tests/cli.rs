@@ -535,10 +535,11 @@ fn logs_of_a_real_cluster_are_explained() {
         "{}",
         output.stdout
     );
-    let drawn = output.stdout.lines().filter(|line| line.starts_with("node-")).count();
-    assert_eq!(drawn, 2, "a lane for each server: {}", output.stdout);
+    assert!(output.stdout.lines().count() < 24, "{}", output.stdout);
 
     let all = raftarium(&folder, &["explain", "--all", &outage[0], &outage[1]]);
+    let drawn = all.stdout.lines().filter(|line| line.starts_with("node-")).count();
+    assert_eq!(drawn, 2, "a lane for each server: {}", all.stdout);
     let rest = "harmless or explained";
     assert!(all.code == Some(1) && all.stdout.contains(rest) && !output.stdout.contains(rest), "{}", all.stdout);
 

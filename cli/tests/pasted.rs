@@ -168,7 +168,7 @@ fn alarms_get_the_remedy_of_explain() {
     let input = terminal("etcd-quota");
     let command = report("", &input)["remedy_steps"][0]["commands"][0].to_string();
 
-    assert!(command.contains("--endpoints=http://127.0.0.1:28701 endpoint status"), "{command}");
+    assert!(command.contains("--endpoints=http://127.0.0.1:28701 alarm list"), "{command}");
     assert_says(&input, 1, "alarm disarm");
 }
 

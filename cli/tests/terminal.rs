@@ -82,13 +82,14 @@ fn arguments_cannot_control_the_terminal() {
 
 #[test]
 fn a_command_says_that_it_waits_for_the_keyboard_and_one_ctrl_c_ends_it() {
-    for name in ["explain", "advise", "attack", "replay"] {
+    // A command without a handler inherits whether SIGINT is ignored, as it is in the background jobs of a script.
+    for (name, signal) in [("explain", "INT"), ("advise", "TERM"), ("attack", "TERM"), ("replay", "TERM")] {
         let (screen, terminal) = Screen::open();
         let keyboard = terminal.try_clone().expect("a second handle");
         let mut process = Process::spawn(command(here(), &[name, "-"]).stdin(keyboard).stderr(terminal));
         wait_for("the program says that it waits", || screen.text().contains("Waiting for input"));
 
-        process.signal("INT");
+        process.signal(signal);
 
         assert!(matches!(process.wait().code(), None | Some(130)), "{name}");
     }

@@ -38,10 +38,10 @@ impl Layout {
         |layout| layout.incidents = 3,
         |layout| layout.quotes = 2,
         |layout| layout.incidents = usize::MAX,
+        |layout| layout.has_chart = true,
         |layout| layout.quotes = 3,
         |layout| layout.looks = usize::MAX,
         |layout| layout.warnings = 2,
-        |layout| layout.has_chart = true,
     ];
 }
 
