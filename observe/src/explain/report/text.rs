@@ -158,7 +158,11 @@ fn summary(incident: &Incident) -> String {
 pub(super) fn heading(incident: &Incident) -> String {
     let time = |at: Moment| format!("{}, {}", at.day(), at.clock().split('.').next().unwrap_or_default());
     let start = incident.from.map_or("At the start".to_owned(), time);
-    let lasts = if incident.lasts { ", still lasts" } else { "" };
+    let lasts = match (incident.lasts, incident.to) {
+        (false, _) => "",
+        (true, None) => ", still lasts",
+        (true, Some(_)) => ", fault remains",
+    };
 
     match incident.effect {
         Effect::SomeServers => format!("{start}{lasts}:"),

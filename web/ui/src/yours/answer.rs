@@ -166,7 +166,7 @@ fn in_the_lab(lab: Option<&Replay>) -> Html {
     details::fold("In the lab", html! { <ul class="origins">{ for notes }</ul> })
 }
 
-/// Returns a button for each incident.
+/// Returns a button for each incident. The latest comes first, because a long list scrolls.
 fn choice(answer: &Answer, onchange: &Callback<Answer>) -> Html {
     let incidents = &answer.shown().incidents;
     let button = |(chosen, incident): (usize, &Incident)| {
@@ -183,7 +183,7 @@ fn choice(answer: &Answer, onchange: &Callback<Answer>) -> Html {
                 }
                 { title(incident) }
                 if incident.lasts {
-                    <small>{ " still lasts" }</small>
+                    <small>{ if incident.to.is_none() { " still lasts" } else { " fault remains" } }</small>
                 }
             </button>
         }
@@ -191,7 +191,7 @@ fn choice(answer: &Answer, onchange: &Callback<Answer>) -> Html {
     html! {
         <div class="incidents" role="group" aria-label="Incidents">
             <span>{ format!("{} incidents:", incidents.len()) }</span>
-            { for incidents.iter().enumerate().map(button) }
+            { for incidents.iter().enumerate().rev().map(button) }
         </div>
     }
 }
