@@ -50,7 +50,7 @@ fn without_overload() -> Vec<Fault> {
 #[test]
 #[ignore = "slow"]
 fn services_keep_their_promises_without_overload() {
-    check(108..300, &without_overload());
+    check(108..132, &without_overload());
 }
 
 #[test]

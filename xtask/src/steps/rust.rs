@@ -38,9 +38,10 @@ const PUBLISHED: &str = "raftarium raftarium-cli raftarium-core raftarium-crdt r
                          raftarium-ops raftarium-secure raftarium-sim";
 /// Optimizes our libraries. Third-party crates keep their settings.
 const OPTIMIZED: &str = "--config .cargo/optimized.toml";
-/// Optimizes the service crate. Only its simulated worlds repay the time that this takes.
+/// Optimizes the service crate. Only its simulated worlds repay the time that this takes. Their test program is the
+/// last and longest part of the build, so it is divided among the cores.
 const OPTIMIZED_SERVICE: &str =
-    "--config profile.dev.package.raftarium.opt-level=2 --config profile.dev.package.raftarium.codegen-units=1";
+    "--config profile.dev.package.raftarium.opt-level=2 --config profile.dev.package.raftarium.codegen-units=8";
 /// Selects the tests with `#[ignore]`, except the measurements.
 const SLOW_TESTS: &str = "-- --ignored --skip by_hand_";
 /// The test programs of the published crates whose slow tests repay an optimized build.
