@@ -556,8 +556,17 @@ fn logs_of_a_real_cluster_are_explained() {
     let report = &output.objects()[0];
     assert_eq!((&report["cause"]["code"], &report["gaps"][0]["from"].is_string()), (&"no_majority".into(), &true));
 
-    let healthy = ["a.log", "b.log", "c.log"].map(|name| file("recorded-healthy-hour", name));
-    let output = raftarium(&folder, &["explain", &healthy[0], &healthy[1], &healthy[2]]);
+    let names = ["a.log", "b.log", "c.log"];
+    let whole = names.map(|name| file("recorded-healthy-hour", name));
+    let output = raftarium(&folder, &["explain", &whole[0], &whole[1], &whole[2]]);
+    assert_eq!(output.code, Some(1), "the healthy hour ends with a shutdown: {}", output.stdout);
+
+    for (name, path) in names.iter().zip(&whole) {
+        let log = fs::read_to_string(path).expect("a log");
+        let running = log.split_inclusive('\n').take_while(|line| !line.contains("20:27:04"));
+        fs::write(folder.join(name), String::from_iter(running)).expect("a writable folder");
+    }
+    let output = raftarium(&folder, &["explain", names[0], names[1], names[2]]);
     assert_eq!(output.code, Some(0), "{}", output.stdout);
 }
 
