@@ -7,7 +7,7 @@ import { Misuse } from "../../js/testing/raft/figure2.js";
 const STATEMENTS_MAX = 1_000_000;
 /** A loop that fills the memory is slow, so a handler also has a limit in milliseconds. */
 const TIME_MAX = 300;
-/** A pause of the computer counts with at most this time. */
+/** A pause of the computer counts with at most this time. A handler that pauses again is slow by itself. */
 const PAUSE_MAX = 40;
 /** Short handlers never read the clock. */
 const UNTIMED = 64;
@@ -55,7 +55,8 @@ export class Probe {
     this.#statements += 1;
     if (this.#statements < UNTIMED || this.#statements % 8 > 0) return;
     const now = clock();
-    if (this.#statements > UNTIMED) this.#spent += Math.min(now - this.#seen, PAUSE_MAX);
+    const most = this.#spent < PAUSE_MAX ? PAUSE_MAX : Infinity;
+    if (this.#statements > UNTIMED) this.#spent += Math.min(now - this.#seen, most);
     this.#seen = now;
     if (this.#statements > STATEMENTS_MAX)
       throw new Runaway(
