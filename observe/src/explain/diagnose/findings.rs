@@ -160,11 +160,14 @@ impl Writer<'_> {
     /// Quotes a line. Without a cause, any part of it can matter, so the longer copy of a warning is preferred.
     fn quote(&self, line: &Record, certainty: Certainty) -> Quote {
         let quote = Quote::of(line, self.files);
-        let mut examples = self.warnings.iter().map(|warning| &warning.example);
+        if certainty != Certainty::Unknown {
+            return quote;
+        }
 
+        let mut examples = self.warnings.iter().map(|warning| &warning.example);
         match examples.find(|example| (example.line, &example.file) == (quote.line, &quote.file)) {
-            Some(example) if certainty == Certainty::Unknown => Quote { text: example.text.clone(), ..quote },
-            _ => quote,
+            Some(example) => Quote { text: example.text.clone(), ..quote },
+            None => quote,
         }
     }
 
