@@ -10,7 +10,6 @@ use crate::explain::model::fact::Fact;
 use crate::explain::model::fault::{Depth, Fault, Hits, Manner};
 use crate::explain::model::incident::{Effect, LASTING};
 use crate::explain::model::meaning::Meaning;
-use crate::explain::model::record::Record;
 use crate::explain::model::server::ServerId;
 use crate::explain::model::timing::ROUNDING;
 use crate::explain::timeline::troubles::{QUIET, Start, Trouble};
@@ -74,11 +73,10 @@ fn shows_differing_data(cause: &Candidate<'_>) -> bool {
 
 /// Whether requests failed for long before the first leader. Without a fault, the wait for the first election is normal.
 fn delays_first_leader(case: &Case<'_>) -> bool {
-    let is_early = |line: &&Record| line.fact == Fact::NoLeader && case.cluster.history.before(line.until).is_none();
-    let failures = case.cluster.servers.records().filter(is_early).map(span_of).reduce(Span::union);
+    let Some(first) = case.cluster.history.leaders.first() else { return false };
+    let early = case.cluster.servers.records().filter(|line| line.fact == Fact::NoLeader && line.until < first.from);
 
-    let is_before_leader = case.cluster.history.leaders.first().is_some_and(|first| case.span.start < first.from);
-    is_before_leader && failures.is_some_and(|failures| failures.length() > QUIET)
+    case.span.start < first.from && early.map(span_of).reduce(Span::union).is_some_and(|time| time.length() > QUIET)
 }
 
 /// Returns the outage while a majority is down. No server may be left to report the missing leader.
