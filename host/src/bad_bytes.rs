@@ -135,7 +135,7 @@ fn check(name: &str, part: Part, reads: fn(&mut Random) -> bool) {
         accepted += u64::from(result.unwrap_or_else(|why| panic!("{why}\nreplay it: {}", replay())));
     }
     let count = all.end - all.start;
-    assert!(count < 500 || (count / 50..count * 49 / 50).contains(&accepted), "{accepted} of {count} are accepted");
+    assert!(count < 100 || (count / 50..count * 49 / 50).contains(&accepted), "{accepted} of {count} are accepted");
 }
 
 fn changed_logs(part: Part) {

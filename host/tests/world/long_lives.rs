@@ -1,14 +1,21 @@
-//! The slow tests. `cargo xtask test --slow` optimizes the crate for them.
+//! The slow tests.
+
+use std::ops::Range;
 
 use raftarium::testing::{Fault, Test};
+use raftarium_kit::slow_seeds;
 
 use crate::check;
 use crate::machines::{Sum, add};
 
+fn seeds(default: Range<u64>) -> Range<u64> {
+    raftarium_kit::seeds("RAFTARIUM_WORLDS", slow_seeds(default))
+}
+
 #[test]
 #[ignore = "slow"]
 fn services_keep_their_promises_with_many_seeds() {
-    check(raftarium_kit::seeds("RAFTARIUM_WORLDS", 4..108), Fault::ALL);
+    check(seeds(4..108), Fault::ALL);
 }
 
 #[test]
@@ -24,14 +31,14 @@ fn the_operator_gets_advice_that_works() {
 #[test]
 #[ignore = "slow"]
 fn the_cluster_survives_its_operator() {
-    Test::<Sum>::new(add).faults(&[Fault::Mistake]).seeds(raftarium_kit::seeds("RAFTARIUM_WORLDS", 0..20)).run();
+    Test::<Sum>::new(add).faults(&[Fault::Mistake]).seeds(seeds(0..20)).run();
 }
 
 #[test]
 #[ignore = "slow"]
 fn repairs_lose_nothing() {
     let faults = [Fault::Panic, Fault::Dispute, Fault::Rebuild, Fault::BadUpgrade, Fault::RestartAll, Fault::Members];
-    check(raftarium_kit::seeds("RAFTARIUM_WORLDS", 0..80), &faults);
+    check(seeds(0..80), &faults);
 }
 
 #[test]
@@ -50,27 +57,24 @@ fn without_overload() -> Vec<Fault> {
 #[test]
 #[ignore = "slow"]
 fn services_keep_their_promises_without_overload() {
-    check(108..132, &without_overload());
+    check(slow_seeds(108..300), &without_overload());
 }
 
 #[test]
 #[ignore = "slow"]
 fn a_cluster_looks_after_itself() {
-    check(
-        raftarium_kit::seeds("RAFTARIUM_WORLDS", 0..40),
-        &[Fault::Flip, Fault::Loss, Fault::Upkeep, Fault::Damage, Fault::Cut],
-    );
+    check(seeds(0..40), &[Fault::Flip, Fault::Loss, Fault::Upkeep, Fault::Damage, Fault::Cut]);
 }
 
 #[test]
 #[ignore = "slow"]
 fn lasting_faults_raise_the_alert() {
     let faults = [Fault::Lasting, Fault::OldCopy, Fault::Cut, Fault::Silence, Fault::Members];
-    check(raftarium_kit::seeds("RAFTARIUM_WORLDS", 0..40), &faults);
+    check(seeds(0..40), &faults);
 }
 
 #[test]
 #[ignore = "slow"]
 fn routine_work_succeeds() {
-    Test::<Sum>::new(add).faults(&[Fault::Upkeep]).seeds(raftarium_kit::seeds("RAFTARIUM_WORLDS", 0..20)).run();
+    Test::<Sum>::new(add).faults(&[Fault::Upkeep]).seeds(seeds(0..20)).run();
 }

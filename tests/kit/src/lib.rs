@@ -14,7 +14,7 @@ mod work;
 use std::io::{self, Write as _};
 
 pub use folder::{Folder, copy};
-pub use parts::Part;
+pub use parts::{Part, slow_seeds};
 pub use ports::free_address;
 pub use process::{Process, output};
 pub use random::{Random, seeds};

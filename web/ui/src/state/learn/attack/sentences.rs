@@ -435,8 +435,8 @@ fn the_sentences_of_some_attacks_are_true() {
 
 #[test]
 #[ignore = "slow"]
-fn the_sentences_of_200_attacks_on_each_level_are_true() {
-    attack_all(200);
+fn the_sentences_of_many_attacks_on_each_level_are_true() {
+    attack_all(raftarium_kit::slow_seeds(0..200).end);
 }
 
 #[test]
