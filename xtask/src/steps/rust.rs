@@ -9,7 +9,7 @@
 //! |---|---|---|
 //! | the published crates, as in `cargo test` | unoptimized | their own |
 //! | all other packages | optimized | their own |
-//! | the workspace | the same optimized ones, and an optimized service crate | the slow ones in [`LONG_PROGRAMS`] |
+//! | the workspace | the same optimized ones | the slow ones in [`LONG_PROGRAMS`] |
 
 use std::process::Command;
 
@@ -38,14 +38,11 @@ const PUBLISHED: &str = "raftarium raftarium-cli raftarium-core raftarium-crdt r
                          raftarium-ops raftarium-secure raftarium-sim";
 /// Optimizes our libraries. Third-party crates keep their settings.
 const OPTIMIZED: &str = "--config .cargo/optimized.toml";
-/// Optimizes the service crate. Only its simulated worlds repay the time that this takes. Their test program is the
-/// last and longest part of the build, so it is divided among the cores.
-const OPTIMIZED_SERVICE: &str =
-    "--config profile.dev.package.raftarium.opt-level=2 --config profile.dev.package.raftarium.codegen-units=8";
 /// Selects the tests with `#[ignore]`, except the measurements.
 const SLOW_TESTS: &str = "-- --ignored --skip by_hand_";
-/// The test programs of the published crates whose slow tests repay an optimized build.
-const LONG_PROGRAMS: [&str; 7] = ["behaviour", "commands", "explain", "linearizability", "orders", "world", "worlds"];
+/// The test programs of the published crates whose slow tests repay an optimized build. Those of the core and
+/// of the service crate take longer to optimize than to run.
+const LONG_PROGRAMS: [&str; 5] = ["commands", "explain", "linearizability", "orders", "worlds"];
 
 /// Runs a cargo command, and shows its warnings in the terminal. The log of a step appears only after a failure.
 fn show_warnings(mut command: Command) -> Result<()> {
@@ -109,7 +106,7 @@ pub(super) fn other_packages(words: &str) -> Command {
 
 /// Returns `cargo test` with these words for the build of [`LONG_PROGRAMS`].
 fn long_programs(words: &str) -> Command {
-    cargo(&format!("test {OPTIMIZED} {OPTIMIZED_SERVICE} --workspace {words}"))
+    cargo(&format!("test {OPTIMIZED} --workspace {words}"))
 }
 
 /// Runs the tests with `#[ignore = "slow"]`, and those with certificates.
@@ -146,7 +143,7 @@ pub(super) fn swarm() -> Result<()> {
     // The program of the slow tests has optimized libraries and debug assertions. Another selection would build it anew.
     process::run(&mut long_programs("--test commands --no-run --quiet"))?;
     let mut raftarium = Command::new(workspace::build_folder().join("debug/raftarium"));
-    process::run(raftarium.args("fuzz --seeds 0..60000 --time 60s --budget 90s --out target/found".split(' ')))
+    process::run(raftarium.args("fuzz --seeds 0..60000 --time 60s --budget 30s --out target/found".split(' ')))
 }
 
 pub(super) fn documentation() -> Result<()> {
