@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::path::Path;
 use std::time::Duration;
 
 use raftarium_sim::core::{EntryId, Event, Instant, NodeId, Role, VoteRefusal, random};
@@ -15,7 +14,7 @@ const LOOK: Duration = Duration::from_millis(7);
 
 /// Returns the levels that have a solution.
 fn levels() -> Vec<Level> {
-    let files = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../static/attacks")).expect("a folder");
+    let files = fs::read_dir("../static/attacks").expect("a folder");
     let paths = files.map(|file| file.expect("readable").path());
     let texts = paths.filter(|path| path.extension().is_some_and(|end| end == "json")).map(fs::read_to_string);
 

@@ -198,7 +198,7 @@ fn a_beat_stops_as_soon_as_its_text_is_true() {
 
 #[test]
 fn every_scenario_ends_with_its_outcome() {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/scenarios");
+    let folder = "../static/scenarios";
     for file in std::fs::read_dir(folder).expect("the folder").map(|file| file.expect("a file").path()) {
         if file.extension().is_some_and(|extension| extension == "json") {
             let text = std::fs::read_to_string(&file).expect("text");
