@@ -41,7 +41,7 @@ const OPTIMIZED: &str = "--config .cargo/optimized.toml";
 /// Selects the tests with `#[ignore]`, except the measurements.
 const SLOW_TESTS: &str = "-- --ignored --skip by_hand_";
 /// The test programs of the published crates whose slow tests repay an optimized build. Those of the core and
-/// of the service crate take longer to optimize than to run.
+/// of the service crate take longer to optimize than to run with the seeds of CI.
 const LONG_PROGRAMS: [&str; 5] = ["commands", "explain", "linearizability", "orders", "worlds"];
 
 /// Runs a cargo command, and shows its warnings in the terminal. The log of a step appears only after a failure.
@@ -143,7 +143,7 @@ pub(super) fn swarm() -> Result<()> {
     // The program of the slow tests has optimized libraries and debug assertions. Another selection would build it anew.
     process::run(&mut long_programs("--test commands --no-run --quiet"))?;
     let mut raftarium = Command::new(workspace::build_folder().join("debug/raftarium"));
-    process::run(raftarium.args("fuzz --seeds 0..60000 --time 60s --budget 30s --out target/found".split(' ')))
+    process::run(raftarium.args("fuzz --seeds 0..60000 --time 60s --budget 90s --out target/found".split(' ')))
 }
 
 pub(super) fn documentation() -> Result<()> {

@@ -29,7 +29,7 @@ pub(crate) enum Step {
     Msrv,
     /// The benchmark's programs for other Raft libraries compile
     Peers,
-    /// Random runs for 30 seconds, on all cores
+    /// Random runs for 90 seconds, on all cores
     Swarm,
     // The builds come first, because they use only one core. The first step builds the package.
     /// oxlint and tsc on the JavaScript
