@@ -1,7 +1,7 @@
 //! Random schedules: hosts take several inputs before they poll, disks are slow, and old messages come back. After each
 //! step, `harness::safety` checks the paper's guarantees. At the end, all servers must agree.
 //!
-//! `RAFTARIUM_SCHEDULES=0..100000 cargo test --release -p raftarium-core --test behaviour schedules` runs more of them.
+//! `RAFTARIUM_SEEDS=0..100000 cargo test --release -p raftarium-core --test behaviour schedules` runs more of them.
 
 use core::num::NonZeroU64;
 use std::panic::catch_unwind;
@@ -179,13 +179,13 @@ fn servers_agree_after_any_schedule(part: Part) {
         let failed = catch_unwind(run).is_err();
         if failed {
             eprintln!(
-                "replay it: RAFTARIUM_SCHEDULES={seed}..{} cargo test -p raftarium-core --test behaviour schedules",
+                "replay it: RAFTARIUM_SEEDS={seed}..{} cargo test -p raftarium-core --test behaviour schedules",
                 seed + 1
             );
         }
         failed
     };
-    let failed: Vec<_> = part.seeds("RAFTARIUM_SCHEDULES", 0..300, 30).filter(fails).take(8).collect();
+    let failed: Vec<_> = part.seeds(0..300, 30).filter(fails).take(8).collect();
     assert_eq!(failed, [0; 0], "the seeds that failed, at most 8");
 }
 test_in_two_parts!(servers_agree_after_any_schedule);

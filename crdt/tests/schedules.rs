@@ -1,6 +1,6 @@
 //! Random schedules with partitions, lost, repeated and late messages, and restarts.
 //!
-//! `RAFTARIUM_SCHEDULES=0..100000 cargo test --release -p raftarium-crdt` runs more of them.
+//! `RAFTARIUM_SEEDS=0..100000 cargo test --release -p raftarium-crdt` runs more of them.
 
 use std::collections::BTreeSet;
 
@@ -150,13 +150,13 @@ fn play(seed: u64) {
 }
 
 fn all_replicas_become_equal_and_never_oversell(part: Part) {
-    part.seeds("RAFTARIUM_SCHEDULES", 0..3_000, 200).for_each(play);
+    part.seeds(0..3_000, 200).for_each(play);
 }
 test_in_two_parts!(all_replicas_become_equal_and_never_oversell);
 
 /// Two replicas apply the same operations to our set and to that of another crate, and merge at random.
 fn the_set_agrees_with_another_implementation(part: Part) {
-    for seed in part.range(0..2_000, 200) {
+    for seed in part.seeds(0..2_000, 200) {
         let mut dice = Random::new(seed);
         let mut ours = [Set::default(), Set::default(), Set::default()];
         let mut theirs = [crdts::Orswot::new(), crdts::Orswot::new(), crdts::Orswot::new()];

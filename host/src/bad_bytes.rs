@@ -1,6 +1,6 @@
 //! The readers of logs, snapshots, backups and frames get changed bytes. They refuse them or read them, and never panic.
 //!
-//! `RAFTARIUM_BYTES=0..1000000 cargo test -p raftarium --lib bad_bytes` tries more inputs.
+//! `RAFTARIUM_SEEDS=0..1000000 cargo test -p raftarium --lib bad_bytes` tries more inputs.
 
 use std::path::Path;
 
@@ -128,9 +128,9 @@ fn run(mut node: Node) {
 
 /// Runs `reads` for each seed. It returns whether its input was accepted.
 fn check(name: &str, part: Part, reads: fn(&mut Random) -> bool) {
-    let (all, mut accepted) = (part.seeds("RAFTARIUM_BYTES", 0..2_000, 200), 0);
+    let (all, mut accepted) = (part.seeds(0..2_000, 200), 0);
     for seed in all.clone() {
-        let replay = || format!("RAFTARIUM_BYTES={seed}..{} cargo test -p raftarium --lib {name}", seed + 1);
+        let replay = || format!("RAFTARIUM_SEEDS={seed}..{} cargo test -p raftarium --lib {name}", seed + 1);
         let result = simulated::run(seed, move || reads(&mut Random::new(seed)));
         accepted += u64::from(result.unwrap_or_else(|why| panic!("{why}\nreplay it: {}", replay())));
     }

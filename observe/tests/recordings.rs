@@ -72,9 +72,9 @@ fn fields(value: &Value, path: &str, all: &mut Vec<String>) {
 
 /// Changes one field of one event `tries` times, and counts the unnoticed changes of each field. A number changes by 1 to 3.
 /// A text gets a value that the field has in another line.
-fn missed_changes(text: &str, tries: usize) -> BTreeMap<String, usize> {
+fn missed_changes(text: &str, seed: u64, tries: usize) -> BTreeMap<String, usize> {
     let values: Vec<Value> = text.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect();
-    let mut random = Random::linear(1);
+    let mut random = Random::linear(seed);
     let mut below = |limit| random.index(limit);
     let (mut missed, mut done) = (BTreeMap::new(), 0);
     while done < tries {
@@ -106,14 +106,14 @@ fn missed_changes(text: &str, tries: usize) -> BTreeMap<String, usize> {
     missed
 }
 
-/// `RAFTARIUM_CHANGES` sets the number of changes. Only the trace of etcd's own tracer repeats enough to show nearly all.
+/// Only the trace of etcd's own tracer repeats enough to show nearly all.
 #[test]
 fn changed_fields_are_noticed() {
-    let wanted = std::env::var("RAFTARIUM_CHANGES").ok().map(|text| text.parse().expect("a number"));
     for (name, text) in files("clean") {
         let (usual, percent) = if name == "etcd-raft-example" { (300, 97) } else { (50, 10) };
-        let tries = wanted.unwrap_or(usual);
-        let missed = missed_changes(&text, tries);
+        let seeds = raftarium_kit::seeds(1..1 + usual);
+        let tries = seeds.clone().count();
+        let missed = missed_changes(&text, seeds.start, tries);
         let noticed = tries - missed.values().sum::<usize>();
         println!("{name}: {noticed} of {tries} changes are noticed. Missed: {missed:?}");
         assert!(noticed * 100 >= tries * percent, "{name}");

@@ -1,6 +1,6 @@
 //! Attackers on the wire.
 //!
-//! `RAFTARIUM_RECORDS=100000000 cargo test --release -p raftarium-secure` attacks with more records.
+//! `RAFTARIUM_SEEDS=0..100000000 cargo test --release -p raftarium-secure` attacks with more records.
 
 use std::collections::BTreeMap;
 
@@ -83,13 +83,12 @@ fn any_bytes_are_a_possible_greeting() {
 
 #[test]
 fn records_that_are_changed_repeated_or_cut_are_refused_and_the_channel_goes_on() {
-    let count: u64 = std::env::var("RAFTARIUM_RECORDS").map_or(100_000, |text| text.parse().expect("a number"));
     let [one, two, _] = parties();
     let (mut sender, mut receiver) = connect(&one, &two).expect("valid");
-    let mut random = Random::new(2);
     let mut last = sender.seal(b"first").expect("short");
     assert_eq!(receiver.open_with_gaps(&last).as_deref(), Ok(&b"first"[..]));
-    for number in 0..count {
+    for number in raftarium_kit::seeds(0..100_000) {
+        let mut random = Random::new(number);
         let mut record = last.clone();
         match random.below(4) {
             0 => {}

@@ -233,7 +233,7 @@ fn with_leases(seed: u64, ppm: i32) -> Timeline {
 
 fn a_lease_read_is_stale_only_with_excessive_clock_drift_6_4_1(part: Part) {
     let mut stale = 0;
-    for seed in part.range(0..20, 2) {
+    for seed in part.seeds(0..20, 2) {
         for (ppm, allowed) in [(100_000, true), (450_000, false)] {
             let mut timeline = with_leases(seed, ppm);
             let old = cut_off(&mut timeline);

@@ -8,7 +8,7 @@ use raftarium_sim::core::{EntryId, Event, Instant, NodeId, Role, VoteRefusal, ra
 use raftarium_sim::levels::{Compared, Count, Decision, Level, Move, Moves, TimedMove, entry_at, receipts, torn};
 use raftarium_sim::{Command, Driver, PacketKind, Run, ServerView, TraceEvent, View, whiteboard};
 
-/// The number of random attacks on each level. `RAFTARIUM_DECISIONS` sets another one.
+/// The number of random attacks on each level.
 const ATTACKS: u64 = 8;
 const LOOK: Duration = Duration::from_millis(7);
 
@@ -277,11 +277,11 @@ fn each_solution_has_a_decision_of_its_own_kind() {
 #[test]
 #[ignore = "slow"]
 fn random_winning_attacks_have_true_decisions() {
-    let attacks = std::env::var("RAFTARIUM_DECISIONS").map_or(ATTACKS, |count| count.parse().expect("a number"));
-
     let mut counts = BTreeMap::<_, u32>::new();
     for level in levels() {
-        for found in (0..attacks).filter_map(|seed| try_attack(&level, &random_attack(&level, seed))) {
+        for found in
+            raftarium_kit::seeds(0..ATTACKS).filter_map(|seed| try_attack(&level, &random_attack(&level, seed)))
+        {
             *counts.entry((found, level.number)).or_default() += 1;
         }
     }

@@ -30,7 +30,7 @@ fn at_the_end(servers: &[Recorded]) -> Timeline {
 
 fn a_replay_reports_the_events_of_the_real_servers(part: Part) {
     let (mut elections, mut lost, mut delivered) = (0, 0, 0);
-    for seed in part.range(0..10, 1) {
+    for seed in part.seeds(0..10, 1) {
         let mut cluster = Cluster::new(seed, Commands::Hidden);
         cluster.run(2_000);
         let roles: Vec<Option<Role>> = cluster.servers().map(|(node, _)| Some(node.role())).collect();

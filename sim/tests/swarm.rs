@@ -50,7 +50,7 @@ fn a_thousand_seeds_cover_every_fault_and_every_cluster_recovers() {
 }
 
 fn a_seed_determines_the_run_and_the_verdict(part: Part) {
-    for seed in part.range(0..20, 2) {
+    for seed in part.seeds(0..20, 2) {
         assert_eq!(chaos(seed), chaos(seed));
         let verdict = chaos(seed).judge();
         assert_eq!(verdict, chaos(seed).judge());
@@ -155,7 +155,7 @@ fn a_profile_is_found_only_by_its_exact_name() {
 
 fn the_ending_leaves_a_working_majority(part: Part) {
     let mut sizes = BTreeSet::new();
-    for trial in part.range(0..200, 15).map(chaos) {
+    for trial in part.seeds(0..200, 15).map(chaos) {
         let (servers, ending) = (trial.run.setup.servers, trial.ending.expect("a swarm ends its faults"));
         assert!(ending.core.len() > servers as usize / 2, "{ending:?}");
         assert!(ending.crashed.iter().all(|server| !ending.core.contains(server)), "{ending:?}");
@@ -221,7 +221,7 @@ fn the_losses_profile_has_findings_only_after_a_disk_loses_data(part: Part) {
             || matches!(command, Command::SetDisk { settings, .. } if settings.lies)
     };
     let mut told = [0; 2];
-    for seed in part.range(0..100, 3) {
+    for seed in part.seeds(0..100, 3) {
         let mut trial = swarm::trial(seed, Profile::Losses, TROUBLE);
         let finding = trial.judge().expect("valid").finding;
         let first = trial.run.commands.iter().find(|timed| losing(&timed.command)).map(|timed| timed.at);
@@ -419,7 +419,7 @@ fn the_log_of_a_removed_server_may_stay_long() {
 }
 
 fn an_ending_never_demands_more_than_the_settings_allow(part: Part) {
-    for trial in part.range(0..600, 30).map(chaos) {
+    for trial in part.seeds(0..600, 30).map(chaos) {
         let (raft, link) = (&trial.run.setup.raft, &trial.run.setup.link);
         match trial.ending.expect("a swarm ends its faults").demand {
             // Without writes and no-ops, a new leader cannot commit the entries of earlier terms (§5.4.2).

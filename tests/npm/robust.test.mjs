@@ -6,6 +6,7 @@ import { before, test } from "node:test";
 import { init, RaftariumError, Simulation } from "raftarium";
 
 import { everything, importInstalled, refused } from "./harness.mjs";
+import { seeds } from "./seeds.mjs";
 
 before(() => init());
 
@@ -95,8 +96,8 @@ test("a view can leave out old entries and requests", () => {
   refused(RaftariumError, "out-of-range", () => sim.view({ last: -1 }));
 });
 
-// This needs 4 GB of memory and a minute, so it runs only with the many calls below.
-test("a full memory is a typed error, and free() helps", { skip: !process.env.RAFTARIUM_CALLS && "because RAFTARIUM_CALLS is not set" }, () => {
+// This needs 4 GB of memory and a minute.
+test("a full memory is a typed error, and free() helps", () => {
   const sims = [];
   const fill = () => {
     for (;;) {
@@ -110,10 +111,10 @@ test("a full memory is a typed error, and free() helps", { skip: !process.env.RA
   stillWorks();
 });
 
-/** `RAFTARIUM_CALLS=1000000 node --test robust.test.mjs` makes more calls. */
+/** `RAFTARIUM_SEEDS=0..1000000 node --test robust.test.mjs` makes more calls. */
 test("random calls throw only typed errors, and change nothing in other simulations", () => {
-  const calls = Number(process.env.RAFTARIUM_CALLS ?? 100_000);
-  let state = 1;
+  const { first, count: calls } = seeds(100_000);
+  let state = first;
   const below = (end) => {
     state = (Math.imul(state, 1_103_515_245) + 12_345) >>> 0;
     return Math.floor((state / 2 ** 32) * end);

@@ -12,6 +12,7 @@ import { testRaft } from "raftarium/testing";
 import { importInstalled, repository } from "./harness.mjs";
 import { compile, errorOf, runStep, solutionOf, START, STEPS } from "./own_rafts.mjs";
 import { PLANTED, plant } from "./planted.mjs";
+import { seeds } from "./seeds.mjs";
 
 const { Harm } = await importInstalled("testing/raft/harm.js");
 const { History } = await importInstalled("testing/raft/history.js");
@@ -37,13 +38,13 @@ for (const [place, { name }] of STEPS.entries()) {
 for (const name of ["our solution", ...readdirSync(STYLES)]) {
   test(`${name} is correct: it passes with all faults, with one leader, without a network, and in the course`, async () => {
     const Raft = compile(name.endsWith(".txt") ? style(name) : solutionOf(STEPS.length));
-    const runs = Number(process.env.RAFTARIUM_RAFTS ?? 150);
-    const { unjudged = [] } = await testRaft(Raft, { runs, file: false });
+    const { first: seed, count: runs } = seeds(150);
+    const { unjudged = [] } = await testRaft(Raft, { seed, runs, file: false });
     // This leader never sends some of the requests that three requirements are about.
     assert.equal(unjudged.length, name === "oddities.txt" ? 3 : 0, unjudged.join("\n"));
 
     for (const { name: _, ...options } of [STEPS[0].tests[0], STEPS[5].tests[1]]) {
-      await testRaft(Raft, { ...options, runs: Math.ceil(runs / 5), file: false });
+      await testRaft(Raft, { ...options, seed, runs: Math.ceil(runs / 5), file: false });
     }
     assert.deepEqual(
       new Judge(Raft).course().map(({ scene }) => scene.kind),

@@ -11,6 +11,7 @@ import { testRaft } from "raftarium/testing";
 import { importInstalled, repository } from "./harness.mjs";
 import { compile, errorOf, solutionOf } from "./own_rafts.mjs";
 import { plant } from "./planted.mjs";
+import { seeds } from "./seeds.mjs";
 import { UNSAFE } from "./unsafe.mjs";
 
 const { randomOf } = await importInstalled("testing/random.js");
@@ -32,18 +33,7 @@ function mistake(name) {
   return { step, code: plant(solutionOf(step), changes) };
 }
 
-/** These mistakes need different moves of the adversary. `RAFTARIUM_HARM=all` takes the whole list. */
-const SAMPLE = [
-  "a repeated vote counts twice",
-  "a heartbeat clears the vote",
-  "the longest log wins",
-  "a follower commits although it rejects",
-  "Figure 8, by the term of the last entry",
-  "a late request cuts an uncommitted tail",
-  "a former leader retries in the new term",
-];
-
-for (const name of process.env.RAFTARIUM_HARM === "all" ? UNSAFE.map(([one]) => one) : SAMPLE) {
+for (const [name] of UNSAFE) {
   test(`a run shows the harm of the mistake: ${name}`, async () => {
     const { code, step } = mistake(name);
     const { kind, recording } = await failureOf(code, { step });
@@ -141,7 +131,8 @@ test("no rule of a step gets the blame for the entries that our solution of that
     const rules = Object.keys(SENTENCES).filter(scope.has);
     let losses = 0;
 
-    for (let seed = 1; seed <= Number(process.env.RAFTARIUM_RAFTS ?? 25); seed += 1) {
+    const { first, count } = seeds(25);
+    for (let seed = first; seed < first + count; seed += 1) {
       const { stage, problem } = playToHarm({ Raft, disk: "everything" }, seed % 2 === 0 ? 3 : 5, (empty) => {
         const adversary = new Adversary(new MovePlayer(empty), randomOf(seed), { entries: true, elections: true });
         for (let turn = 0; turn < 7; turn += 1) adversary.turn();

@@ -8,13 +8,14 @@ import { importInstalled } from "./harness.mjs";
 import { blamedLines, compile, solutionOf, START } from "./own_rafts.mjs";
 import { plant } from "./planted.mjs";
 import { PUBLIC_MISTAKES } from "./public_mistakes.mjs";
+import { seeds } from "./seeds.mjs";
 
 const { optionsOf } = await importInstalled("testing/own.js");
 const { Judge } = await importInstalled("testing/raft/judge.js");
 const { scopeOfStep } = await importInstalled("testing/raft/scope.js");
 const { playSituation } = await importInstalled("testing/raft/situations/index.js");
 
-const RUNS = Number(process.env.RAFTARIUM_RAFTS ?? 15);
+const { first: SEED, count: RUNS } = seeds(15);
 const style = (name) => readFileSync(new URL(`rafts/${name}.txt`, import.meta.url), "utf8");
 const MAILBOXES = style("mailboxes");
 
@@ -112,7 +113,7 @@ const STYLES = {
 for (const [name, changes] of Object.entries(STYLES)) {
   test(`a Raft passes that ${name}`, async () => {
     const judge = new Judge(compile(plant(solutionOf(7), changes)));
-    const cause = judge.direct(scopeOfStep(7)).cause ?? (await judge.random(optionsOf({ runs: RUNS })));
+    const cause = judge.direct(scopeOfStep(7)).cause ?? (await judge.random(optionsOf({ seed: SEED, runs: RUNS })));
     assert.equal(cause?.scene.sentences.join(" "), undefined);
   });
 }

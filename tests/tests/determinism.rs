@@ -2,7 +2,7 @@
 //! (`tests/npm`).
 //!
 //! `tests/data/hashes.json` has the hash of each run. After an intended change of the traces, update the file with
-//! `RAFTARIUM_WRITE_HASHES=1 cargo test -p raftarium-tests determinism`.
+//! `RAFTARIUM_UPDATE=1 cargo test -p raftarium-tests determinism`.
 
 use std::collections::BTreeMap;
 use std::env;
@@ -280,7 +280,7 @@ fn every_trace_matches_its_recorded_hash() {
     }
     let hashes: BTreeMap<_, _> = found.iter().map(|case| (case.name.clone(), case.hash.clone())).collect();
     assert_eq!(hashes.len(), found.len(), "every name is unique");
-    if env::var_os("RAFTARIUM_WRITE_HASHES").is_some() {
+    if raftarium_kit::should_update() {
         let text = serde_json::to_string_pretty(&hashes).expect("plain data") + "\n";
         fs::write(table(), text).expect("the folder is there");
     }

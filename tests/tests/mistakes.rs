@@ -2,9 +2,9 @@
 //! that shows it.
 //!
 //! `static/mistakes/catalogue.json` has the schedule, the public reports and the results of the hunts for each mistake.
-//! `RAFTARIUM_WRITE_MISTAKES=tables cargo test -p raftarium-tests mistakes::` generates the tables of `docs/museum.md` and
-//! `tests/MISTAKES.md` from it. With `1` instead of `tables`, the test first repeats all hunts and updates the runs, which
-//! takes some minutes with `--release`. With the names of some mistakes, it hunts only these.
+//! `RAFTARIUM_UPDATE=1 cargo test -p raftarium-tests mistakes::` generates the tables of `docs/museum.md` and
+//! `tests/MISTAKES.md` from it. Before that, it hunts each mistake whose entry lacks the field `hunted`, and writes its run.
+//! Hunting all mistakes takes some minutes with `--release`.
 #![allow(
     clippy::disallowed_types,
     reason = "how long a hunt takes is measured with the machine's clock, and only told"
@@ -60,7 +60,7 @@ fn place(mistake: Mistake) -> usize {
 /// Returns each mistake with the results of its hunts.
 fn figures() -> impl Iterator<Item = (Figures, Mistake)> {
     catalogue::read().into_iter().zip(Mistake::ALL).map(|(entry, mistake)| {
-        (entry.hunted.unwrap_or_else(|| panic!("hunt the mistake with RAFTARIUM_WRITE_MISTAKES={mistake}")), mistake)
+        (entry.hunted.unwrap_or_else(|| panic!("hunt {mistake} with RAFTARIUM_UPDATE=1")), mistake)
     })
 }
 
@@ -69,7 +69,7 @@ fn the_listed_seed_of_each_mistake_fails_only_with_that_mistake() {
     written();
     for (line, mistake) in figures() {
         let trial = swarm::trial_with(line.seed, mistake, TIME);
-        let again = "RAFTARIUM_WRITE_MISTAKES=1 repeats the hunts";
+        let again = "delete its `hunted` in the catalogue, and run this test with RAFTARIUM_UPDATE=1";
         let found = trial.judge().expect("valid").finding.map(|finding| finding.broken.name());
         assert_eq!(found, Some(line.finds.as_str()), "{mistake}, seed {}; {again}", line.seed);
         let without = trial.without_mistakes().judge().expect("valid").finding;
@@ -115,7 +115,7 @@ fn the_tables_match_the_catalogue() {
     for (path, expected) in catalogue::documents(&catalogue::read()) {
         let text = fs::read_to_string(file(path)).expect("the file exists");
         let line = expected.lines().zip(text.lines()).take_while(|(one, other)| one == other).count() + 1;
-        let remedy = "Edit the catalogue, and run this test with RAFTARIUM_WRITE_MISTAKES=tables";
+        let remedy = "Edit the catalogue, and run this test with RAFTARIUM_UPDATE=1";
         assert!(text == expected, "{path}:{line} differs from static/mistakes/catalogue.json. {remedy}");
     }
 }
@@ -128,14 +128,12 @@ fn each_report_has_a_secure_address() {
     }
 }
 
-/// Updates the catalogue, its tables and the runs if `RAFTARIUM_WRITE_MISTAKES` is set.
+/// Updates the catalogue, its tables and the runs if `RAFTARIUM_UPDATE` is set.
 fn written() {
     static ONCE: Once = Once::new();
-    ONCE.call_once(|| match std::env::var("RAFTARIUM_WRITE_MISTAKES").as_deref() {
-        Ok("tables") => catalogue::write(&catalogue::read()),
-        Ok(asked) => write(asked),
-        Err(_) => {}
-    });
+    if raftarium_kit::should_update() {
+        ONCE.call_once(write);
+    }
 }
 
 /// The results of all hunts for a mistake.
@@ -144,15 +142,13 @@ struct Hunted {
     catches: Vec<(Catch, Duration)>,
 }
 
-/// Hunts the selected mistakes. Saves the catalogue after each mistake.
-fn write(asked: &str) {
-    let is_asked = |mistake: &Mistake| asked == "1" || asked.split(',').any(|name| name == mistake.name());
-    let wanted: Vec<Mistake> = Mistake::ALL.into_iter().filter(is_asked).collect();
-    assert!(
-        !wanted.is_empty(),
-        "RAFTARIUM_WRITE_MISTAKES is `{asked}`, but must be tables, 1, or names separated by commas"
-    );
-    let (next, entries) = (AtomicUsize::new(0), Mutex::new(catalogue::read()));
+/// Writes the tables, and hunts the mistakes that have no results. Saves the catalogue after each mistake.
+fn write() {
+    let entries = catalogue::read();
+    catalogue::write(&entries);
+
+    let wanted: Vec<_> = Mistake::ALL.into_iter().filter(|&mistake| entries[place(mistake)].hunted.is_none()).collect();
+    let (next, entries) = (AtomicUsize::new(0), Mutex::new(entries));
     thread::scope(|scope| {
         for _ in 0..thread::available_parallelism().map_or(1, usize::from) {
             scope.spawn(|| {

@@ -1,6 +1,6 @@
 //! The plans of `raftarium-ops`, carried out in a simulated cluster while servers crash.
 //!
-//! `RAFTARIUM_PLANS=0..10000 cargo test --release -p raftarium-tests --test together plans` runs more of them.
+//! `RAFTARIUM_SEEDS=0..10000 cargo test --release -p raftarium-tests --test together plans` runs more of them.
 
 use raftarium_ops::{ClusterStatus, ServerStatus, Step};
 use raftarium_sim::core::{Membership, NodeId, random};
@@ -33,7 +33,7 @@ fn replace(seed: u64) {
 
 #[test]
 fn every_plan_keeps_the_cluster_working_while_a_server_crashes() {
-    raftarium_kit::seeds("RAFTARIUM_PLANS", 0..150).for_each(replace);
+    raftarium_kit::seeds(0..150).for_each(replace);
 }
 
 #[test]

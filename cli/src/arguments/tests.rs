@@ -9,7 +9,7 @@ const INTRODUCTION: &str = "\
 Install it with `cargo install --locked --path cli`. Arguments after `--` are never options. If you repeat an option, the
 last value counts. The options that list servers, such as `--voters`, `--down`, `--zone` and `--address`, add up instead.
 
-This page has the help of each command. `RAFTARIUM_WRITE_CLI=1 cargo test -p raftarium-cli --bins` writes it.
+This page has the help of each command. `RAFTARIUM_UPDATE=1 cargo test -p raftarium-cli --bins` writes it.
 ";
 
 fn parse_line(line: &str) -> Result<Request, Error> {
@@ -59,13 +59,13 @@ fn the_manual_is_up_to_date() {
         manual += &format!("\n## `{title}`\n\n```text\n{page}\n```\n");
     }
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/cli.md");
-    if std::env::var_os("RAFTARIUM_WRITE_CLI").is_some() {
+    if raftarium_kit::should_update() {
         fs::write(path, &manual).expect("the manual is writable");
     }
     let stored = fs::read_to_string(path).expect("the manual exists");
     assert!(
         stored.replace("\r\n", "\n") == manual,
-        "docs/cli.md is out of date. Run this test with RAFTARIUM_WRITE_CLI=1"
+        "docs/cli.md is out of date. Run this test with RAFTARIUM_UPDATE=1"
     );
 }
 

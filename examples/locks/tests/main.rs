@@ -4,7 +4,7 @@
 //! all answers. These variables of the environment change the run:
 //!
 //! - `RAFTARIUM_SECONDS`: its duration. The default is 20 seconds
-//! - `RAFTARIUM_SEED`: it repeats the order of the faults, but not the timing of the processes
+//! - `RAFTARIUM_SEEDS`: its first seed repeats the order of the faults, but not the timing of the processes
 //!
 //! ```text
 //! RAFTARIUM_SECONDS=3600 cargo test --release -p raftarium-locks --test chaos no_lock -- --ignored --nocapture
@@ -98,9 +98,9 @@ fn no_lock_is_lost() {
         return;
     }
 
-    let (seconds, seed) = (setting("RAFTARIUM_SECONDS", 20), setting("RAFTARIUM_SEED", 1));
+    let (seconds, seed) = (setting("RAFTARIUM_SECONDS", 20), raftarium_kit::seeds(1..2).start);
     let command = "cargo test -p raftarium-locks no_lock -- --ignored";
-    println!("to repeat this: RAFTARIUM_SEED={seed} RAFTARIUM_SECONDS={seconds} {command}");
+    println!("to repeat this: RAFTARIUM_SEEDS={seed} RAFTARIUM_SECONDS={seconds} {command}");
     let mut cluster = cluster("chaos");
     let (clients, mut counts) = (Clients::default(), BTreeMap::new());
     let _judge = Judge(&clients);

@@ -1,7 +1,7 @@
 //! A server writes its files until its power fails, its disk fails or it is killed. It must start again after each end, with
 //! all that it has acknowledged.
 //!
-//! `RAFTARIUM_POWER_CUTS=0..100000 cargo test -p raftarium --lib power_cuts` runs more of them.
+//! `RAFTARIUM_SEEDS=0..100000 cargo test -p raftarium --lib power_cuts` runs more of them.
 
 use raftarium_core::{HardState, LogIndex, Membership, Payload};
 use raftarium_kit::{Part, Random, test_in_two_parts};
@@ -186,11 +186,11 @@ fn a_server_keeps_all_that_it_has_acknowledged(part: Part) {
         let failed = sys::simulated::run(seed, move || run(seed)).is_err();
         if failed {
             let next = seed + 1;
-            eprintln!("replay it: RAFTARIUM_POWER_CUTS={seed}..{next} cargo test -p raftarium --lib power_cuts");
+            eprintln!("replay it: RAFTARIUM_SEEDS={seed}..{next} cargo test -p raftarium --lib power_cuts");
         }
         failed
     };
-    let failed: Vec<_> = part.seeds("RAFTARIUM_POWER_CUTS", 0..100, 15).filter(fails).take(8).collect();
+    let failed: Vec<_> = part.seeds(0..100, 15).filter(fails).take(8).collect();
     assert_eq!(failed, [0; 0], "the seeds that failed, at most 8");
 }
 test_in_two_parts!(a_server_keeps_all_that_it_has_acknowledged);

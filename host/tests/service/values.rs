@@ -1,7 +1,7 @@
 //! Random values of many types and attributes of `serde` come back equal: as commands, as answers, from snapshots and from backups.
 //! The comparison is the derived `Debug`, so it doesn't depend on the library's own equality.
 //!
-//! `RAFTARIUM_VALUES=0..1000 cargo test -p raftarium --test service values::` tries more seeds.
+//! `RAFTARIUM_SEEDS=0..1000 cargo test -p raftarium --test service values::` tries more seeds.
 
 #![expect(clippy::disallowed_types, reason = "services have hash maps")]
 
@@ -248,8 +248,8 @@ fn values(dice: &mut Random) -> Vec<Any> {
 }
 
 fn values_come_back_equal(part: Part) {
-    for seed in part.seeds("RAFTARIUM_VALUES", 0..30, 6) {
-        let replay = format!("RAFTARIUM_VALUES={seed}..{} cargo test -p raftarium --test service values::", seed + 1);
+    for seed in part.seeds(0..30, 6) {
+        let replay = format!("RAFTARIUM_SEEDS={seed}..{} cargo test -p raftarium --test service values::", seed + 1);
         let (values, folder) = (values(&mut Random::new(seed)), Folder::new("values"));
         let (expected, lines) = (format!("{values:?}"), create(&folder, "S", 2));
         ["S1", "S2"].iter().for_each(|name| raftarium::create(folder.join(name), &lines).expect("a new server"));

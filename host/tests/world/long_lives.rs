@@ -1,16 +1,10 @@
 //! The slow tests.
 
-use std::ops::Range;
-
 use raftarium::testing::{Fault, Test};
-use raftarium_kit::slow_seeds;
+use raftarium_kit::seeds;
 
 use crate::check;
 use crate::machines::{Sum, add};
-
-fn seeds(default: Range<u64>) -> Range<u64> {
-    raftarium_kit::seeds("RAFTARIUM_WORLDS", slow_seeds(default))
-}
 
 #[test]
 #[ignore = "slow"]
@@ -57,7 +51,7 @@ fn without_overload() -> Vec<Fault> {
 #[test]
 #[ignore = "slow"]
 fn services_keep_their_promises_without_overload() {
-    check(slow_seeds(108..300), &without_overload());
+    check(seeds(108..300), &without_overload());
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Services in the simulated world.
 //!
-//! `RAFTARIUM_WORLDS=0..10000 cargo test --release -p raftarium --test world many -- --ignored` runs more seeds.
+//! `RAFTARIUM_SEEDS=0..10000 cargo test --release -p raftarium --test world many -- --ignored` runs more seeds.
 
 mod long_lives;
 mod machines;

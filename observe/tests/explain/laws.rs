@@ -1,7 +1,6 @@
 //! Laws that hold for every recording, and for each part of one.
 
 use std::collections::BTreeSet;
-use std::env;
 use std::ops::Range;
 
 use raftarium_kit::{Part, Random, test_in_two_parts};
@@ -174,7 +173,7 @@ fn parts_that_resemble_another_fault_are_less_certain() {
 #[test]
 #[ignore = "slow"]
 fn less_input_gives_the_same_cause_or_less_certainty_with_more_seeds() {
-    check_parts(1..env::var("RAFTARIUM_PARTS").map_or(3, |parts| parts.parse().expect("a number")));
+    check_parts(raftarium_kit::seeds(1..3));
 }
 
 #[test]

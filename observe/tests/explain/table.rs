@@ -13,7 +13,6 @@ use serde_json::{Value, json};
 use crate::cases::{self, Case, OUTAGES};
 use crate::judge::{self, Judgement};
 
-const WRITE: &str = "RAFTARIUM_WRITE_ANSWERS";
 const COLUMNS: [&str; 6] = ["name", "truth", "answer", "certainty", "judgement", "remarks"];
 const CERTAINTIES: [&str; 3] = ["proved", "likely", "unknown"];
 
@@ -85,14 +84,14 @@ fn the_file_has_the_answer_for_each_case(part: Part) {
     const STEP: usize = 16;
     let (path, cases) = (Path::new(OUTAGES).join("answers.txt"), stored());
 
-    if env::var_os(WRITE).is_some() {
+    if raftarium_kit::should_update() {
         if part == Part::Quick {
             fs::write(path, table(&rows(&cases))).expect("a writable file");
         }
         return;
     }
 
-    let advice = format!("Write answers.txt anew with {WRITE}=1, and read its diff");
+    let advice = "Write answers.txt anew with RAFTARIUM_UPDATE=1, and read its diff";
     let text = fs::read_to_string(path).expect("the answers").replace("\r\n", "\n");
     let rows = Vec::from_iter(text.lines().filter(|line| line.contains('|')).skip(1).map(str::to_owned));
     let names = rows.iter().map(|row| cell(row, "name"));

@@ -189,24 +189,21 @@ fn a_merged_file_keeps_its_doubts_under_a_numbered_name() {
     }
 }
 
-/// Each recording gets as many forms as the time allows. They take turns, so all forms are used.
+/// Each seed gives each recording one form. The forms take turns, so one seed already uses all of them.
 #[test]
 #[ignore = "slow"]
 fn no_recording_gets_another_answer_in_a_wrapper() {
-    const BYTES: usize = 20 << 20;
     let mut cases = cases();
     cases.extend(
         cases::recorded().iter().chain([&cases::names_swapped()]).map(|case| (case.name.clone(), case.files.clone())),
     );
-    let count = std::env::var("RAFTARIUM_WRAPPERS").ok().map(|count| count.parse().expect("a number"));
-    let count =
-        count.unwrap_or(BYTES / cases.iter().map(|(_, files)| size(files)).sum::<usize>()).clamp(1, FORMS.len());
-    let mut forms = FORMS.iter().cycle().zip(0..);
+
     let mut mistakes = Vec::new();
-    for case in &cases {
+    for (case, place) in cases.iter().zip(0..) {
         let plain = Answer::of(report(&case.1));
         assert_eq!(plain.doubts, [""; 0], "{}", case.0);
-        let found = forms.by_ref().take(count).filter_map(|(form, seed)| mistake(case, &plain, form, seed));
+        let turns = raftarium_kit::seeds(0..1).map(|seed| place + seed);
+        let found = turns.filter_map(|turn| mistake(case, &plain, &FORMS[turn as usize % FORMS.len()], turn));
         // All forms take half an hour, so `--nocapture` shows each mistake at once.
         mistakes.extend(found.inspect(|mistake| eprintln!("{mistake}")));
     }
@@ -238,7 +235,7 @@ fn the_size_of_the_pieces_does_not_matter() {
 fn damaged_forms_are_read_without_a_panic(part: Part) {
     let signs = ["\"", "{", "}", "[", "]", "\n", "\\", ",", ":", " ", "\t", "é", "\u{1b}", "99999999999999999999"];
     let samples = samples(&mut Random::new(3));
-    for seed in part.count("RAFTARIUM_DAMAGED_LOGS", 1_000, 100) {
+    for seed in part.seeds(0..1_000, 100) {
         let mut random = Random::new(seed);
         let (name, mut bytes) = random.choose(&samples);
         for _ in 0..=random.index(12) {

@@ -87,14 +87,14 @@ fn is_barred(logs: &[Log], server: usize) -> bool {
 }
 
 fn no_search_elects_a_barred_log(part: Part) {
-    for seed in part.seeds("RAFTARIUM_BOARDS", 0..300, 20) {
+    for seed in part.seeds(0..300, 20) {
         let mut random = Random::new(seed);
         let (servers, terms) = random.choose(&[(2, 5), (3, 5), (3, 5), (4, 3), (5, 3)]);
         let logs = random_logs(&mut random, servers, 3);
         let winners = winners(&logs, terms);
 
         for server in (0..servers).filter(|&server| is_barred(&reduced(&logs), server)) {
-            assert!(!winners.contains(&logs[server]), "RAFTARIUM_BOARDS={seed}: {:?} of {logs:?} wins", logs[server]);
+            assert!(!winners.contains(&logs[server]), "RAFTARIUM_SEEDS={seed}: {:?} of {logs:?} wins", logs[server]);
         }
     }
 }
@@ -102,7 +102,7 @@ test_in_two_parts!(no_search_elects_a_barred_log);
 
 fn each_log_has_a_barrier_or_a_valid_plan(part: Part) {
     let mut longest = 0;
-    for seed in part.seeds("RAFTARIUM_BOARDS", 0..50_000, 3_000) {
+    for seed in part.seeds(0..50_000, 3_000) {
         let mut random = Random::new(seed);
         let (servers, terms) = (random.choose(&[1, 2, 3, 4, 5, 5, 6, 7, 9, 15]), random.choose(&[2, 4, 7, 12]));
         let start = random_logs(&mut random, servers, terms);
@@ -112,16 +112,16 @@ fn each_log_has_a_barrier_or_a_valid_plan(part: Part) {
             assert_ne!(
                 plan.is_some(),
                 is_barred(&reduced(&start), server),
-                "RAFTARIUM_BOARDS={seed}: {server} of {start:?}"
+                "RAFTARIUM_SEEDS={seed}: {server} of {start:?}"
             );
 
             let mut logs = start.clone();
             for (term, reign) in (100..).zip(plan.iter().flat_map(|plan| &plan.reigns)) {
-                assert!(wins(&logs, reign.leader), "RAFTARIUM_BOARDS={seed}: {reign:?} in {logs:?}");
+                assert!(wins(&logs, reign.leader), "RAFTARIUM_SEEDS={seed}: {reign:?} in {logs:?}");
                 logs[reign.leader].extend((0..reign.appends).map(|_| term));
                 for send in &reign.sends {
                     let prefix = logs[reign.leader][..send.through.0 as usize].to_vec();
-                    assert!(!logs[send.to].starts_with(&prefix), "RAFTARIUM_BOARDS={seed}: {send:?} changes nothing");
+                    assert!(!logs[send.to].starts_with(&prefix), "RAFTARIUM_SEEDS={seed}: {send:?} changes nothing");
                     logs[send.to] = prefix;
                 }
             }

@@ -42,7 +42,7 @@ fn worlds(seeds: impl Iterator<Item = u64>) -> impl Iterator<Item = (u64, Timeli
 
 fn every_checkpoint_continues_to_the_same_trace(part: Part) {
     let mut copies = 0;
-    for (seed, timeline) in worlds(part.range(0..24, 4)) {
+    for (seed, timeline) in worlds(part.seeds(0..24, 4)) {
         let (hash, steps) = (timeline.hash(), timeline.world.steps());
         for kept in timeline.checkpoints.all() {
             let (mut world, mut carried_out) = (kept.world.clone(), kept.carried_out);
@@ -82,7 +82,7 @@ fn checkpoints_stay_within_the_maximum_gap_and_the_budget() {
 }
 
 fn a_timeline_seeks_and_reads_even_discarded_records(part: Part) {
-    for (seed, mut timeline) in worlds(part.range(0..8, 3)) {
+    for (seed, mut timeline) in worlds(part.seeds(0..8, 3)) {
         let known = timeline.known_records();
         let mut all = Vec::new();
         let mut world = World::new(timeline.setup().clone()).expect("valid");

@@ -5,6 +5,8 @@ mod oracle;
 mod table;
 mod whole;
 
+use std::ops::Range;
+
 use generate::{Event, Shape};
 use oracle::{is_linearizable, online, operations, searched, tell, tried};
 use proptest::prelude::*;
@@ -12,13 +14,20 @@ use proptest::test_runner::RngSeed;
 use raftarium_kit::{Part, test_in_two_parts};
 use raftarium_sim::linear::{KeyCheck, Search, Verdict};
 
-/// Returns a configuration with the same cases in every run. `PROPTEST_RNG_SEED` selects other cases, and
-/// `PROPTEST_CASES` more of them.
+/// Returns a configuration with the same cases in every run, unless `RAFTARIUM_SEEDS` is set.
 fn config(cases: u32) -> ProptestConfig {
-    let asked = |name| std::env::var(name).ok();
-    let cases = asked("PROPTEST_CASES").and_then(|cases| cases.parse().ok()).unwrap_or(cases);
-    let seed = asked("PROPTEST_RNG_SEED").and_then(|seed| seed.parse().ok()).unwrap_or(1);
-    let rng_seed = RngSeed::Fixed(seed);
+    config_with(raftarium_kit::seeds(0..cases.into()))
+}
+
+/// Like [`config`], for one part of a long test. The quick part has a tenth of the cases, and the rest has another seed.
+fn config_of(part: Part, cases: u32) -> ProptestConfig {
+    config_with(part.seeds(0..cases.into(), (cases / 10).into()))
+}
+
+/// Proptest draws all cases from one seed, so the range gives that seed and the number of cases.
+fn config_with(seeds: Range<u64>) -> ProptestConfig {
+    let cases = u32::try_from(seeds.end - seeds.start).expect("few cases");
+    let rng_seed = RngSeed::Fixed(seeds.start + 1);
     ProptestConfig {
         cases,
         rng_seed,
@@ -27,16 +36,6 @@ fn config(cases: u32) -> ProptestConfig {
         max_global_rejects: cases / 10,
         ..ProptestConfig::default()
     }
-}
-
-/// Like [`config`], for one part of a long test. The quick part has a tenth of the cases, and the rest has another seed.
-fn config_of(part: Part, cases: u32) -> ProptestConfig {
-    let own = part.count("PROPTEST_CASES", cases.into(), (cases / 10).into());
-    let mut config = config(u32::try_from(own.end - own.start).expect("few cases"));
-    if let RngSeed::Fixed(seed) = &mut config.rng_seed {
-        *seed = seed.wrapping_add(own.start);
-    }
-    config
 }
 
 fn mix() -> impl Strategy<Value = [u64; 5]> {

@@ -38,7 +38,7 @@ pub(crate) fn told(events: &[Event]) -> (ClientHistory, Vec<Flaw>) {
 /// search has an explanation. The log's check may fail more often, because a wrong answer can be harmless.
 fn the_log_check_fails_whenever_the_key_check_fails(part: Part) {
     let (mut fine, mut broken, mut incomplete, mut harmless) = (0, 0, 0, 0);
-    for seed in part.range(0..300, 15) {
+    for seed in part.seeds(0..300, 15) {
         let shape =
             Shape { clients: 4, ops: 200, values: seed % 4, unknown: seed % 10, never: 2, mix: [3, 2, 1, 1, 1] };
         let mut events = generate::history(seed, &shape);

@@ -18,8 +18,6 @@ use raftarium_kit::{Part, test_in_two_parts};
 
 use self::claims::Claim;
 
-/// The variable with the seeds. Even seeds are stories on the whiteboard, and odd seeds are runs in the lab.
-const SEEDS: &str = "RAFTARIUM_REASONS";
 /// The number of stories in the quick part. They are enough for each kind of reason to occur.
 const QUICK: u64 = 60;
 
@@ -71,14 +69,15 @@ impl Confirmed {
 }
 
 fn the_model_of_figure_2_confirms_each_stated_reason(part: Part) {
-    let seeds = part.seeds(SEEDS, 0..1_000, QUICK);
+    // Even seeds are stories on the whiteboard, and odd seeds are runs in the lab.
+    let seeds = part.seeds(0..1_000, QUICK);
     let mut confirmed = Confirmed::default();
 
     let mut failed = Vec::new();
     for seed in seeds.clone() {
         let check = if seed.is_multiple_of(2) { whiteboard::check } else { lab::check };
         if catch_unwind(AssertUnwindSafe(|| check(seed, &mut confirmed))).is_err() {
-            println!("Replay this story with {SEEDS}={seed}");
+            println!("Replay this story with RAFTARIUM_SEEDS={seed}");
             failed.push(seed);
         }
     }

@@ -8,7 +8,7 @@ use raftarium_kit::{Part, Random, skip, test_in_two_parts};
 use raftarium_sim::outlook::Fate;
 use serde_json::{Value, json};
 
-use super::{SEEDS, Terms, check_history, random_logs, text, whiteboard};
+use super::{Terms, check_history, random_logs, text, whiteboard};
 
 fn wins(logs: &[Terms], candidate: usize) -> bool {
     let rank = |log: &Terms| (log.last().copied(), log.len());
@@ -78,7 +78,7 @@ fn the_answer_is_that_of_a_search_through_all_runs(part: Part) {
 test_in_two_parts!(the_answer_is_that_of_a_search_through_all_runs);
 
 fn small_boards_always_get_an_answer(part: Part) {
-    for seed in part.seeds(SEEDS, 0..10_000, 300) {
+    for seed in part.seeds(0..10_000, 300) {
         let mut random = Random::new(seed);
         let (servers, terms) = (random.choose(&[2, 3, 4, 5, 5, 5]), random.choose(&[3, 6, 12, 30]));
         let board = text(&random_logs(&mut random, servers, terms, 6), "");

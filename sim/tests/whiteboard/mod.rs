@@ -19,9 +19,6 @@ mod verdicts;
 use raftarium_kit::Random;
 use raftarium_sim::whiteboard::{Answer, Outcome, Whiteboard, read};
 
-/// The variable with the seeds of all random tests here.
-const SEEDS: &str = "RAFTARIUM_BOARDS";
-
 /// The terms of the entries of a log.
 type Terms = Vec<u64>;
 

@@ -5,7 +5,7 @@ use raftarium_sim::Timeline;
 use raftarium_sim::outlook::Fate;
 use raftarium_sim::whiteboard::{Answer, EXAMPLES, EntryAnswer, Outcome, Role, Whiteboard, read};
 
-use super::{SEEDS, check_history, logs, played, random_logs, text, whiteboard};
+use super::{check_history, logs, played, random_logs, text, whiteboard};
 
 fn find<'a>(answer: &'a Answer, entry: &EntryAnswer) -> Option<&'a EntryAnswer> {
     answer.entries.iter().find(|other| (other.index, other.term) == (entry.index, entry.term))
@@ -86,7 +86,7 @@ fn random_step(random: &mut Random, answer: &Answer) -> String {
 }
 
 fn the_runs_of_random_boards_end_as_promised(part: Part) {
-    for seed in part.seeds(SEEDS, 0..800, 60) {
+    for seed in part.seeds(0..800, 60) {
         let board = random_board(&mut Random::new(seed));
         check_history(&board);
         check_promises(&board);
@@ -100,7 +100,7 @@ fn the_runs_of_random_boards_end_as_promised(part: Part) {
             assert_eq!(
                 (terms(stated), stated.state.role),
                 (terms(server), server.state.role),
-                "{SEEDS}={seed}\n{board}"
+                "RAFTARIUM_SEEDS={seed}\n{board}"
             );
         }
     }
@@ -108,7 +108,7 @@ fn the_runs_of_random_boards_end_as_promised(part: Part) {
 test_in_two_parts!(the_runs_of_random_boards_end_as_promised);
 
 fn random_steps_keep_each_answer(part: Part) {
-    for seed in part.seeds(SEEDS, 0..200, 3) {
+    for seed in part.seeds(0..200, 3) {
         let mut random = Random::new(seed);
         let mut board = random_board(&mut random);
         let mut answer = played(&board);

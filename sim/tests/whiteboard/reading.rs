@@ -150,7 +150,7 @@ fn with_notes(text: &str, seed: u64) -> Option<Board> {
     let Some(unread) = board.unread.first() else { return Some(board) };
 
     let edited = unread.make_note(text);
-    assert!(edited != text && !unread.text.is_empty(), "RAFTARIUM_TEXTS={seed}\n{text}");
+    assert!(edited != text && !unread.text.is_empty(), "RAFTARIUM_SEEDS={seed}\n{text}");
     with_notes(&edited, seed)
 }
 
@@ -158,18 +158,18 @@ fn no_text_makes_the_reader_panic_and_each_board_reads_back(part: Part) {
     let texts = Vec::from_iter(
         cases().into_iter().map(|(text, _)| text).chain(EXAMPLES.iter().map(|example| example.text.into())),
     );
-    for seed in part.seeds("RAFTARIUM_TEXTS", 0..40_000, 400) {
+    for seed in part.seeds(0..40_000, 400) {
         let text = damaged(&mut Random::new(seed), &texts);
         if seed % 8 == 0 {
-            assert_eq!(upgrade(&text).lines().count(), text.lines().count(), "RAFTARIUM_TEXTS={seed}\n{text}");
+            assert_eq!(upgrade(&text).lines().count(), text.lines().count(), "RAFTARIUM_SEEDS={seed}\n{text}");
         }
         let Some(board) = with_notes(&text, seed) else { continue };
 
         let again = read(&board.to_string())
-            .unwrap_or_else(|error| panic!("RAFTARIUM_TEXTS={seed}: {error}\n{text}\n---\n{board}"));
-        assert!(again.servers == board.servers, "RAFTARIUM_TEXTS={seed}\n{text}\n---\n{board}---\n{again}");
-        assert_eq!(again.steps_text(), board.steps_text(), "RAFTARIUM_TEXTS={seed}\n{text}");
-        assert_eq!((again.changes, again.unread), (board.changes, Vec::new()), "RAFTARIUM_TEXTS={seed}\n{text}");
+            .unwrap_or_else(|error| panic!("RAFTARIUM_SEEDS={seed}: {error}\n{text}\n---\n{board}"));
+        assert!(again.servers == board.servers, "RAFTARIUM_SEEDS={seed}\n{text}\n---\n{board}---\n{again}");
+        assert_eq!(again.steps_text(), board.steps_text(), "RAFTARIUM_SEEDS={seed}\n{text}");
+        assert_eq!((again.changes, again.unread), (board.changes, Vec::new()), "RAFTARIUM_SEEDS={seed}\n{text}");
         if seed % 16 == 0 {
             let whiteboard = Whiteboard::new(board);
             let outputs = [whiteboard.to_markdown(Topic::All, None), whiteboard.to_mermaid(), whiteboard.to_svg()];

@@ -10,7 +10,7 @@ use raftarium_sim::swarm::{self, Profile};
 use raftarium_sim::whiteboard::{Board, Members, read};
 use raftarium_sim::{ClientId, Command, DiskSettings, Op, Run, Setup, Timeline};
 
-use super::{SEEDS, whiteboard};
+use super::whiteboard;
 
 /// The fate that each entry has got so far.
 #[derive(Default)]
@@ -121,8 +121,8 @@ fn no_safe_entry_is_lost_no_doomed_one_commits_and_no_state_is_impossible(part: 
     ];
     let mut counts = BTreeMap::<String, u64>::new();
 
-    for seed in part.seeds(SEEDS, 0..160, 8) {
-        let (case, mut random) = (format!("{SEEDS}={seed}"), Random::new(seed));
+    for seed in part.seeds(0..160, 8) {
+        let (case, mut random) = (format!("RAFTARIUM_SEEDS={seed}"), Random::new(seed));
         let run = if seed % 4 < 3 {
             stormy(seed)
         } else {

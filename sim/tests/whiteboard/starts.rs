@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use raftarium_kit::{Part, Random};
+use raftarium_kit::Random;
 use raftarium_sim::whiteboard::{Outcome, read};
 
-use super::{SEEDS, logs, played, random_logs, whiteboard};
+use super::{logs, played, random_logs, whiteboard};
 
 #[test]
 fn a_term_with_entries_gets_no_second_leader() {
@@ -32,7 +32,7 @@ fn votes_and_commit_indexes_are_part_of_the_verdict() {
 #[ignore = "slow"]
 fn the_core_casts_each_stated_vote_and_commits_each_stated_entry_in_the_history() {
     let mut checked = 0;
-    for seed in Part::Quick.seeds(SEEDS, 0..600, 600) {
+    for seed in raftarium_kit::seeds(0..600) {
         let mut random = Random::new(seed);
         let servers = random.choose(&[3, 3, 4, 5]);
         let mut rows = Vec::new();

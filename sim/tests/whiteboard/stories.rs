@@ -2,12 +2,12 @@
 
 use core::time::Duration;
 
-use raftarium_kit::{Part, Random};
+use raftarium_kit::Random;
 use raftarium_sim::Timeline;
 use raftarium_sim::whiteboard::{Answer, Outcome, Role, changes};
 
 use super::proofs::check_promises;
-use super::{SEEDS, logs, played, whiteboard};
+use super::{logs, played, whiteboard};
 
 /// S1 leads, and has committed x=1.
 const LED: &str = "3 servers\nS1 wins\nS1 appends x=1\nS1 replicates to all";
@@ -136,7 +136,7 @@ fn random_step(random: &mut Random, answer: &Answer) -> String {
 #[test]
 #[ignore = "slow"]
 fn random_stories_end_under_each_changed_rule_and_break_nothing_without_one() {
-    for seed in Part::Quick.seeds(SEEDS, 0..20, 20) {
+    for seed in raftarium_kit::seeds(0..20) {
         let mut random = Random::new(seed);
         let change = changes::OMISSIONS.get(seed as usize % 20).map_or("", |omission| omission.line);
         let mut board = format!("{change}\n{LED}");

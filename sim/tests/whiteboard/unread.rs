@@ -113,7 +113,7 @@ fn unknown_line(random: &mut Random, board: &Board) -> String {
 
 fn an_unknown_line_is_reported_wherever_it_stands_and_changes_nothing_else(part: Part) {
     let texts = Vec::from_iter(EXAMPLES.iter().map(|example| example.text).chain(LAYOUTS));
-    for seed in part.seeds("RAFTARIUM_UNKNOWN_LINES", 0..2_000, 200) {
+    for seed in part.seeds(0..2_000, 200) {
         let random = &mut Random::new(seed);
         let original = random.choose(&texts);
         let before = board(original);
@@ -124,7 +124,7 @@ fn an_unknown_line_is_reported_wherever_it_stands_and_changes_nothing_else(part:
         lines.insert(place, &unknown);
         let text = lines.join("\n");
 
-        let case = format!("RAFTARIUM_UNKNOWN_LINES={seed}..{}\n{text}", seed + 1);
+        let case = format!("RAFTARIUM_SEEDS={seed}..{}\n{text}", seed + 1);
         let after = read(&text).unwrap_or_else(|error| panic!("{case}\n{error}"));
         assert_eq!(unread_lines(&after), [place + 1], "{case}");
         assert_eq!((&after.servers, after.changes), (&before.servers, before.changes), "{case}");

@@ -1,7 +1,7 @@
 //! Checks the sentence, the card and the time bar against the oracle, in runs with every kind of fault.
 //!
 //! The oracle loses other servers than the claim, a little later, and writes at another moment. A failure prints its
-//! seed, and `RAFTARIUM_WRITES_SEEDS=7..8` repeats it.
+//! seed, and `RAFTARIUM_SEEDS=7..8` repeats it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -198,7 +198,7 @@ fn later(timeline: &Timeline, seed: u64) -> Timeline {
 
 fn each_claim_agrees_with_a_copy_that_loses_servers_and_writes(part: Part) {
     let (mut scores, mut wrong, mut kinds) = (BTreeMap::new(), Vec::new(), BTreeSet::new());
-    let seeds = part.seeds("RAFTARIUM_WRITES_SEEDS", 0..ALL, QUICK);
+    let seeds = part.seeds(0..ALL, QUICK);
     for seed in seeds.clone() {
         let timeline = run(seed);
         kinds.extend(timeline.records().iter().filter_map(|record| match &record.what {

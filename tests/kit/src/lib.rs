@@ -8,17 +8,19 @@ mod ports;
 mod process;
 mod random;
 mod system;
+mod variables;
 mod wait;
 mod work;
 
 use std::io::{self, Write as _};
 
 pub use folder::{Folder, copy};
-pub use parts::{Part, slow_seeds};
+pub use parts::Part;
 pub use ports::free_address;
 pub use process::{Process, output};
-pub use random::{Random, seeds};
+pub use random::Random;
 pub use system::{has_shell, on_unix};
+pub use variables::{seeds, should_update};
 pub use wait::{LIMIT, until, until_ok, wait_for};
 pub use work::processor_time;
 

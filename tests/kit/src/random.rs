@@ -1,7 +1,5 @@
 //! Repeatable random numbers.
 
-use std::ops::Range;
-
 const GOLDEN: u64 = 0x9e37_79b9_7f4a_7c15;
 
 /// A generator. The same seed always yields the same numbers.
@@ -92,12 +90,4 @@ const fn mix(bits: u64) -> u64 {
     let bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     let bits = (bits ^ (bits >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
     bits ^ (bits >> 31)
-}
-
-/// Returns the seeds that an environment variable names, such as `0..1000`, or else the default.
-#[must_use]
-pub fn seeds(variable: &str, default: Range<u64>) -> Range<u64> {
-    let Ok(text) = std::env::var(variable) else { return default };
-    let range = text.split_once("..").and_then(|(from, to)| Some(from.parse().ok()?..to.parse().ok()?));
-    range.unwrap_or_else(|| panic!("{variable} is `{text}`; a range is written like 0..1000"))
 }

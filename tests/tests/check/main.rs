@@ -1,4 +1,4 @@
-//! `raftarium check` sees runs of the simulator only from outside. `RAFTARIUM_SEEDS` sets the number of seeds.
+//! `raftarium check` sees runs of the simulator only from outside.
 
 mod calls;
 mod dialects;
@@ -9,15 +9,12 @@ mod record;
 use std::time::Duration;
 
 use raftarium_core::Mistake;
+use raftarium_kit::seeds;
 use raftarium_observe::check::{Finding, Recording};
 use raftarium_sim::swarm::{self, Profile};
 use record::record;
 
 const FAULTS: Duration = Duration::from_secs(10);
-
-fn seeds(usual: u64) -> std::ops::Range<u64> {
-    0..std::env::var("RAFTARIUM_SEEDS").map_or(usual, |text| text.parse().expect("RAFTARIUM_SEEDS is a number"))
-}
 
 fn check(text: &str) -> Option<Finding> {
     Recording::read(text).expect("a recording").tests[0].check().broken
@@ -33,7 +30,7 @@ fn correct_servers_cause_no_alarm() {
         std::fs::write(&path, text).expect("our folder");
         Some(format!("raftarium check {path}: line {}: {}", finding.line, finding.story))
     };
-    let alarms: Vec<_> = seeds(40).filter_map(alarm).take(10).collect();
+    let alarms: Vec<_> = seeds(0..40).filter_map(alarm).take(10).collect();
     assert!(alarms.is_empty(), "{alarms:#?}");
 }
 
@@ -51,7 +48,7 @@ fn assert_same_in_all_dialects(text: &str, run: &str) {
 
 #[test]
 fn a_dialect_does_not_change_the_verdict_of_correct_servers() {
-    for seed in seeds(3) {
+    for seed in seeds(0..3) {
         let (text, _) = record(&swarm::trial(seed, Profile::Chaos, FAULTS / 4));
         assert_same_in_all_dialects(&text, &format!("seed {seed}"));
     }
@@ -61,7 +58,7 @@ fn a_dialect_does_not_change_the_verdict_of_correct_servers() {
 #[ignore = "slow"]
 fn a_dialect_does_not_change_the_verdict_of_any_mistake() {
     for mistake in Mistake::ALL {
-        for seed in seeds(1) {
+        for seed in seeds(0..1) {
             let (text, _) = record(&swarm::trial_with(seed, mistake, FAULTS / 4));
             assert_same_in_all_dialects(&text, &format!("{}, seed {seed}", mistake.name()));
         }
@@ -86,7 +83,7 @@ fn assert_same_as_calls(text: &str, run: &str) -> [bool; 2] {
 #[test]
 fn correct_servers_are_clean_as_calls_of_the_lab() {
     let mut has_killed = false;
-    for (seed, profile) in seeds(4).zip([Profile::Crashes, Profile::Partitions].into_iter().cycle()) {
+    for (seed, profile) in seeds(0..4).zip([Profile::Crashes, Profile::Partitions].into_iter().cycle()) {
         let text = calls::record(&swarm::trial(seed, profile, FAULTS / 4));
         let [is_broken, was_killed] = assert_same_as_calls(&text, &format!("seed {seed}"));
         assert!(!is_broken, "seed {seed}: {:?}", check(&text));
@@ -100,7 +97,7 @@ fn correct_servers_are_clean_as_calls_of_the_lab() {
 fn calls_of_the_lab_keep_the_verdict_of_any_mistake() {
     let mut broken = 0;
     for mistake in Mistake::ALL {
-        for seed in seeds(1) {
+        for seed in seeds(0..1) {
             let text = calls::record(&swarm::trial_with(seed, mistake, FAULTS / 4));
             broken += u32::from(assert_same_as_calls(&text, &format!("{}, seed {seed}", mistake.name()))[0]);
         }
@@ -114,7 +111,7 @@ fn calls_of_the_lab_keep_the_verdict_of_any_mistake() {
 fn by_hand_mistakes_are_counted_from_inside_and_outside() {
     for mistake in Mistake::ALL {
         let (mut inside, mut outside) = (0, 0);
-        for seed in seeds(100) {
+        for seed in seeds(0..100) {
             let (text, is_broken) = record(&swarm::trial_with(seed, mistake, FAULTS));
             inside += u32::from(is_broken);
             outside += u32::from(check(&text).is_some());

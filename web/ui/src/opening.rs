@@ -49,12 +49,12 @@ fn render<C: BaseComponent<Properties = ()>>() -> String {
 /// Checks that a file of the repository has this `html`.
 fn assert_current(file: &str, html: &str) {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(file);
-    if std::env::var_os("RAFTARIUM_WRITE_OPENING").is_some() {
+    if raftarium_kit::should_update() {
         fs::write(&path, html).expect("the folder is there");
     }
     assert!(
         fs::read_to_string(path).is_ok_and(|kept| kept == html),
-        "{file} differs from the page. Update it: RAFTARIUM_WRITE_OPENING=1 cargo test -p raftarium-ui opening"
+        "{file} differs from the page. Update it: RAFTARIUM_UPDATE=1 cargo test -p raftarium-ui opening"
     );
 }
 

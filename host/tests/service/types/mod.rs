@@ -2,7 +2,7 @@
 //! kept, or the upgrade is refused before the cluster switches, with the name of the field.
 //!
 //! Each seed uses all changes that must work, and one change that may be refused.
-//! `RAFTARIUM_TYPES=0..1000 cargo test -p raftarium --test service types::` tries more seeds.
+//! `RAFTARIUM_SEEDS=0..1000 cargo test -p raftarium --test service types::` tries more seeds.
 
 mod changes;
 
@@ -277,11 +277,11 @@ impl Drop for Trial {
 
 fn each_value_is_kept_or_the_upgrade_is_refused(part: Part) {
     let risky = Vec::from_iter(CHANGES.iter().filter(|change| change.promise != Promise::Works));
-    for seed in part.seeds("RAFTARIUM_TYPES", 0..3 * risky.len() as u64, 4) {
+    for seed in part.seeds(0..3 * risky.len() as u64, 4) {
         let mut trial = Trial::start(seed);
         let change = *risky[seed as usize % risky.len()];
         let sample = Sample::draw(change, &mut trial.dice);
-        println!("RAFTARIUM_TYPES={seed}..{} repeats this: {sample:?}", seed + 1);
+        println!("RAFTARIUM_SEEDS={seed}..{} repeats this: {sample:?}", seed + 1);
 
         trial.send_working_changes();
         trial.send(sample.clone());

@@ -13,15 +13,13 @@ use raftarium_sim::reason::{Reason, rule};
 
 use super::Terms;
 
-/// The variable with the seeds of the questions.
-const SEEDS: &str = "RAFTARIUM_QUESTIONS";
 /// The number of questions of each kind. Together, they are 1,000.
 const EACH: u64 = 200;
 
 /// Returns the questions of all versions with their seeds. Only one kind differs between the versions.
 fn questions(kind: Kind, part: Part) -> impl Iterator<Item = (u64, Question)> {
     let versions: &[Version] = if kind == Kind::Safe { &[Version::V1, Version::V2] } else { &[Version::V2] };
-    part.seeds(SEEDS, 0..EACH, 12)
+    part.seeds(0..EACH, 12)
         .flat_map(move |seed| versions.iter().map(move |version| (seed, Question::of_version(*version, kind, seed))))
 }
 

@@ -413,30 +413,31 @@ pub(super) fn check_stages(mut state: Rc<State>) {
     assert!(Screen::of(&without).torn.is_some() && Screen::of(&state).torn.is_none(), "{}", place(&state));
 }
 
-fn attack_all(seeds: u64) {
+fn attack_all(seeds: std::ops::Range<u64>) {
+    let count = seeds.end - seeds.start;
     for (name, level) in levels() {
         let mut wins = 0;
-        for seed in 0..seeds {
+        for seed in seeds.clone() {
             let (state, _) = strike(open(&name, &level, Moves::default()), random_moves(&level, seed));
             if attack(&state).stage == Stage::Damage {
                 check_stages(state);
                 wins += 1;
             }
         }
-        println!("{name}: {wins} of {seeds} attacks succeed");
-        assert!(level.off.is_some() == (wins > 0) && (seeds < 20 || wins < seeds), "{name}: {wins} of {seeds}");
+        println!("{name}: {wins} of {count} attacks succeed");
+        assert!(level.off.is_some() == (wins > 0) && (count < 20 || wins < count), "{name}: {wins} of {count}");
     }
 }
 
 #[test]
 fn the_sentences_of_some_attacks_are_true() {
-    attack_all(6);
+    attack_all(0..6);
 }
 
 #[test]
 #[ignore = "slow"]
 fn the_sentences_of_many_attacks_on_each_level_are_true() {
-    attack_all(raftarium_kit::slow_seeds(0..200).end);
+    attack_all(raftarium_kit::seeds(0..200));
 }
 
 #[test]
