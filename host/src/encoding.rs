@@ -17,6 +17,9 @@
 //! | `comparison`, `doubts`, `place` | find a lost value or a lost name, and say where it is |
 //! | `earlier` | the encodings of earlier releases |
 //! | `digest`, `outline` | compare the states of different servers |
+//!
+//! One check enforces the first two rules: after reading a value, the crate encodes it again, and
+//! compares the new tokens with the stored tokens.
 
 mod comparison;
 pub(crate) mod digest;

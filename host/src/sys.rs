@@ -2,6 +2,8 @@
 //!
 //! The rest of the crate reaches the machine only through [`system`]. So the same code runs on a real machine, and in the
 //! deterministic world of the feature `testing`.
+//!
+//! The flight recorder is the exception, because it always uses a real thread and real files.
 
 pub(crate) mod channel;
 #[cfg(feature = "testing")]

@@ -13,6 +13,16 @@
 //! ```
 //!
 //! `docs/formats.md` describes the formats, and `docs/check.md` the rules.
+//!
+//! # How the check works
+//!
+//! 1. `read` turns each format into the same events, one test at a time.
+//! 2. `history` collects the facts that don't depend on the order of the lines.
+//! 3. `judge` passes each event to the rules in `servers`, `elections`, `logs`, `commits` and
+//!    `etcd`.
+//! 4. `report` collects the findings for the program and the npm package.
+//! 5. `scene` describes each step for the page, which plays the steps as a `Script` of the
+//!    simulator.
 
 mod commits;
 mod elections;

@@ -1,5 +1,9 @@
 // @ts-check
 // The start of "Build".
+//
+// Build runs the visitor's Raft and the judge of `raftarium/testing` in a worker (`sandbox/`).
+// `steps.js` groups the judge's requirements into tasks, `bench.js` owns the sandbox and the
+// player, and `picture.js` draws a run with the ring and the logs of `<raft-cluster>`.
 
 import { Bench } from "./bench.js";
 import { FIELDS, MEMBERS } from "./completion.js";

@@ -1,6 +1,11 @@
 // @ts-check
 // The entry point `raftarium/testing`: runs your own Raft, or your state machine on `RaftNode`, in a deterministic
 // world.
+//
+// `raftarium-sim` can't run JavaScript, so `testing/` has its own simulation. `plan.js` draws the
+// faults, `world.js` simulates the time and the network, and `hunt.js` shrinks a failing run.
+// `machines.js` runs a state machine, and the check of `raftarium-observe` judges the recorded
+// messages. Your own Raft gets the judge in `raft/judge.js`, which also sees timers and saves.
 
 import { checker } from "./shell/check.js";
 import { hunt } from "./testing/hunt.js";

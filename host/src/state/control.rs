@@ -1,4 +1,7 @@
-//! The entries of the library itself. They use session 0, which no client can have. So earlier releases refuse them, and go on.
+//! Internal log entries, which make all servers act at the same index.
+//!
+//! These entries use session 0, which no client can have. Earlier releases therefore refuse them,
+//! and continue with the next entry.
 
 use raftarium_core::sessions::{Envelope, Request, Sequence, SessionId};
 use raftarium_core::{Entry, LogIndex, Payload};

@@ -1,4 +1,6 @@
 //! Simulated machines. All their threads take turns on one real thread, and a seed decides everything that can vary.
+//!
+//! We have our own simulation because crates such as `turmoil` and `madsim` need async code.
 
 pub(crate) mod disk;
 pub(crate) mod network;

@@ -1,8 +1,8 @@
 //! The facts of a violation, and their wording.
 //!
-//! A checker reports the values that it compared. The trace words them with IDs, such as S1 and R3, and that text is
-//! part of the trace's hash: changing a word here changes the hash of stored runs. Frontends word the same facts with
-//! their own names for servers and requests.
+//! A checker reports the values that it compared. The trace describes the violation with IDs, such
+//! as S1 and R3. That text is part of the trace's hash, so changing a word here changes the hash of
+//! stored runs. Frontends describe the same facts with their own names for servers and requests.
 
 use alloc::format;
 use alloc::string::String;

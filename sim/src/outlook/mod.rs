@@ -3,6 +3,10 @@
 //! Each answer needs evidence. "Never" needs a barrier that no later election can break, whatever the running leaders, the
 //! messages under way and the unfinished writes do. "Can" needs a plan that begins with logs that the servers have. Without
 //! either, the answer is [`Fate::Unknown`]. All answers assume correct servers, disks that keep their data, and settled members.
+//!
+//! `barrier.rs` proves that a log can never win, and `plan.rs` finds the elections after which any
+//! other log wins. `doubt.rs` notices when an assumption no longer holds, for example after a disk
+//! was wiped.
 
 mod barrier;
 pub(crate) mod doubt;

@@ -15,6 +15,15 @@
 //! assert_eq!(answer.entries[1].lost_by, ["S5 wins with S2 S3", "S5 replicates to all"]);
 //! # Ok::<(), raftarium_sim::whiteboard::ReadError>(())
 //! ```
+//!
+//! # From the text to the answer
+//!
+//! 1. `read/` turns the text into a `Board`.
+//! 2. `history.rs` searches for elections that lead to the logs, and `past.rs` checks them against
+//!    the stated votes and commit indexes.
+//! 3. `proof.rs` writes histories and plans as steps, and `stage/` plays steps on the core.
+//! 4. `verdict.rs` selects the answer that the question asks for, and `copy/` formats it for
+//!    export.
 
 mod answer;
 mod assumptions;

@@ -1,5 +1,8 @@
 //! A world: servers, clients and the network between them. It only runs forward. [`Timeline`](crate::Timeline) can go
 //! back.
+//!
+//! A world has one event queue. Commands come before all other events of the same moment, and each
+//! record of the trace names the record that caused it.
 
 pub(crate) mod backlog;
 pub(crate) mod clients;

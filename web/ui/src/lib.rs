@@ -7,7 +7,7 @@
 //! - `common`: the views that several places share, and the adapters from the state to the pictures
 //! - `state`: everything on the screen, which changes only through an `Action`
 //! - `picture`: the ring, the log table, the time bar and the step bar, which take plain data and callbacks
-//! - `facts`: plain data about a run
+//! - `facts`: data and logic without a view, such as the summaries of a run and the parser of addresses
 //! - `widgets` and `browser`: small components, and access to the browser
 //!
 //! The page contains no protocol code. It only shows the simulation, through a `View`.

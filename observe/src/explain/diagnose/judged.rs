@@ -1,4 +1,7 @@
-//! A trouble with its causes and its harm. Those that are news become incidents.
+//! The diagnosis of one trouble, which is a period in the logs that needs an explanation.
+//!
+//! The report lists a trouble as an incident, unless the trouble is an uneventful start or belongs
+//! to another incident.
 
 use super::candidate::Candidate;
 use super::case::Case;

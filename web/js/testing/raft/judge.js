@@ -4,6 +4,19 @@
 // The cause is the first broken rule, in a scripted situation or in a random run. The harm is another run of the same
 // code, with two leaders, a lost entry or an outage. Only such a run shows a broken property. All runs are first played
 // without a trace, and only the chosen one is played again with it.
+//
+// To learn how the judge works, read these files in order:
+//
+// 1. `sentences.js` has the requirements of Figure 2.
+// 2. `situations/`, `attacks.js` and `run.js` create scripted and random runs.
+// 3. `cluster.js` calls the program's handlers, and turns each call into an event.
+// 4. `watch.js` checks each event against `rules/`, while `witness.js` tracks what each server
+//    still has to do.
+// 5. `marks.js` decides which requirements pass. A requirement that no run has exercised can't
+//    pass.
+// 6. `harm_search.js` looks for a harmful run, with the faults that `adversary.js` chooses.
+// 7. `causality.js` rejects that run if a second bug could explain the harm. It asks
+//    `good_faith.js` whether a server has a bug, or has only reacted correctly to a false message.
 
 import { hunt } from "../hunt.js";
 import { ATTACKS, playAttack } from "./attacks.js";

@@ -2,6 +2,22 @@
 //!
 //! [`State`] only composes its parts. Each part has its own type and methods, and receives the run as an argument. The
 //! steps that concern several parts are in `reduce`. `screen` and `link` read several parts for the views.
+//!
+//! | module | type | contents |
+//! |---|---|---|
+//! | `run` | `LiveRun` | the timeline, its view, its branches, and running faults |
+//! | `playback` | `Playback` | the displayed moment, the speed, and whether the visitor has paused |
+//! | `panels` | `Panels` | the selection, and the open tab, answer, form, menu and dialog |
+//! | `place` | `Place` | the lab, a lesson or an attack. A `Page`, such as the map, can cover it |
+//! | `opening` | `Opening` | the runs that may replace this run |
+//! | `history` | `History` | earlier runs and places, for Back, Undo and a reload |
+//! | `learn::lecture` | `Lectures` | the teacher's draft, and the position in a lecture |
+//! | `lab::whiteboard` | `Editor` | the whiteboard's text, step, selection and earlier versions |
+//! | `visitor` | `Visitor` | the progress and the accessibility settings |
+//! | `notice` | `Notice`, `News` | the visible notice, and announcements for screen readers |
+//!
+//! When another run opens, `replace_by` in `reduce/opening.rs` decides which data stays. The second
+//! cluster of a comparison has its own `State`.
 
 pub(crate) mod action;
 pub(crate) mod address;

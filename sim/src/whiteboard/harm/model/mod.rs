@@ -6,6 +6,8 @@
 //!
 //! The model has no latency. On the stage, latency orders the replies of several followers, and so decides details such
 //! as which of them already hear of a commit. A run that depends on another order fails its replay.
+//!
+//! If you change elections or log replication in the core, make the same change in this model.
 
 mod checks;
 mod entries;

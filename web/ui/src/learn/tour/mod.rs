@@ -2,6 +2,9 @@
 //!
 //! No word of this page is in the code. Each word comes from the tour's language, also in labels that only a screen
 //! reader gets. The keys are the keys of a lesson.
+//!
+//! The tour is one lesson, whose file refers to its texts by name. Each language has a file with
+//! these texts, so all languages play the same runs.
 
 mod bar;
 mod ending;

@@ -5,6 +5,10 @@
 //!
 //! Rows, cells and indexes are components whose properties are their own data, so a write redraws only the cells that
 //! it changes. The table consists of `div`s, because in an HTML table each new entry changes the layout of all rows.
+//!
+//! Whether an entry is committed is a fact about the whole cluster, so it comes from the simulator
+//! and not from one server. `<raft-cluster>` and Build draw the same notation with
+//! `web/js/element/logs.js`.
 
 mod button;
 mod cell;
