@@ -1,6 +1,4 @@
-//! The world around Raft servers: virtual time, a network, disks, clients and safety checks. A [`Timeline`] replays any
-//! moment of a run.
-
+#![doc = include_str!("../README.md")]
 #![no_std]
 
 extern crate alloc;

@@ -17,8 +17,6 @@ mod manuals {
     mod rust {}
     #[doc = include_str!("../../host/README.md")]
     mod host_readme {}
-    #[doc = include_str!("../../sim/README.md")]
-    mod sim_readme {}
 }
 
 /// Puts `key` through `server`; without one, the client looks for the leader.
