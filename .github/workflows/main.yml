@@ -49,20 +49,24 @@ jobs:
       - id: deployment
         uses: actions/deploy-pages@v5
 
+  # The quick tests. slow.yml runs the others each night.
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
           node-version: 20
       - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal --component clippy,rustfmt --no-self-update
-      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends fonts-wqy-microhei webkit2gtk-driver xvfb libclang-dev
+      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends fonts-wqy-microhei
       - uses: Swatinem/rust-cache@v2
       - run: .ci/run
 
+  # The README's two commands, with the compiler that a new user gets.
   other-systems:
+    env:
+      RUSTUP_TOOLCHAIN: stable
     strategy:
       fail-fast: false
       matrix:

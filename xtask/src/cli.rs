@@ -40,8 +40,7 @@ pub(crate) enum Command {
     Bench(bench::Options),
     /// Measure the page in Chromium
     ///
-    /// Measures the download size, the cost of a frame, memory over an hour of simulated time, and interaction to next
-    /// paint, and runs Lighthouse. This takes about seven minutes.
+    /// Measures the download size, the processor time of a frame, and memory over an hour of simulated time.
     Measure(MeasureOptions),
     /// Save a picture of every screen to target/screens/
     ///
@@ -89,7 +88,7 @@ pub(crate) struct TestOptions {
     /// Run the other checks instead: release builds, many seeds, chaos, all environments, all screens
     #[arg(long)]
     pub(crate) slow: bool,
-    /// Run the usual and the slow checks together. They then share the release builds of the page and the npm package
+    /// Run the quick and the slow checks together. They then share the release builds of the page and the npm package
     #[arg(long, conflicts_with = "slow")]
     pub(crate) all: bool,
     /// Leave out the tests that `cargo test` runs
@@ -115,7 +114,7 @@ pub(crate) struct PageOptions {
 
 #[derive(Debug, Args)]
 pub(crate) struct MeasureOptions {
-    /// Measure for a shorter time, without Lighthouse
+    /// Measure for a shorter time
     #[arg(long)]
     pub(crate) quick: bool,
     #[command(flatten)]

@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use crate::error::Result;
-use crate::steps::{install_browser_tests, install_lighthouse};
+use crate::steps::install_browser_tests;
 use crate::tools::Tools;
 use crate::{cli, process, say, site, workspace};
 
@@ -11,11 +11,9 @@ use crate::{cli, process, say, site, workspace};
 pub(crate) fn measure(options: &cli::MeasureOptions) -> Result<()> {
     let mut node = drive("measure.mjs", &options.page)?;
     if options.quick {
-        node.env("RAFTARIUM_MEASURE", "quick");
-    } else {
-        node.env("RAFTARIUM_LIGHTHOUSE", install_lighthouse()?);
+        node.arg("--quick");
     }
-    say::note(if options.quick { "measuring, about a minute" } else { "measuring, about five minutes" });
+    say::note(if options.quick { "measuring, about a minute" } else { "measuring, a few minutes" });
     process::run(&mut node)
 }
 

@@ -18,9 +18,8 @@ const ENVIRONMENTS: &str = "tests/npm/environments";
 const BROWSER_TESTS: &str = "tests/browser";
 const WEB: &str = "web";
 const LINT: &str = "tests/lint";
-const LIGHTHOUSE: &str = "tests/lighthouse";
-/// The file in a folder of tests that lists the files for `--slow`.
-const SLOW_LIST: &str = "slow.txt";
+/// The file in a folder of tests that lists the quick files. All other files are slow, so a new file never slows CI down.
+const QUICK_LIST: &str = "quick.txt";
 /// The time limit for a test file, which Node treats as one test. It stops a browser that hangs. The longest files take
 /// five minutes on an idle machine.
 const TEST_LIMIT_MS: &str = "1800000";
@@ -39,10 +38,10 @@ pub(super) fn npm(part: Part, profile: Profile, tools: &mut Tools) -> Result<()>
     install.args(["install", "--silent", "--prefer-offline", "--no-audit", "--no-fund"]);
     process::run(install.arg(&tarball).current_dir(&project))?;
 
-    let mut node = node_tests(&project, part)?;
+    let mut node = tests_of_part(&project, part)?;
     node.env("RAFTARIUM_README", workspace::root().join("README.md"));
     match part {
-        Part::Default => record_native_runs(&project).and(process::run(&mut node)),
+        Part::Quick => record_native_runs(&project).and(process::run(&mut node)),
         Part::Slow if add_browser(&mut node, tools)? => process::run(&mut node),
         Part::Slow => Ok(()),
     }
@@ -61,7 +60,7 @@ pub(super) fn lint(profile: Profile, tools: &mut Tools) -> Result<()> {
     let folder = workspace::root().join(LINT);
     install_locked(&folder)?;
     install_locked(&workspace::root().join(WEB))?;
-    process::run(&mut node_tests(&folder, Part::Default)?)
+    process::run(&mut all_tests(&folder)?)
 }
 
 /// Installs the packed package beside bundlers and runtimes, and runs it with each of them.
@@ -72,15 +71,14 @@ pub(super) fn environments(tools: &mut Tools) -> Result<()> {
     let mut install = Command::new(process::NPM);
     install.args(["install", "--silent", "--prefer-offline", "--no-save", "--no-audit", "--no-fund"]);
     process::run(install.arg(&tarball).current_dir(&folder))?;
-    // The whole step is slow, so its folder needs no list.
-    let mut node = node_tests(&folder, Part::Default)?;
+    let mut node = all_tests(&folder)?;
     if add_browser(&mut node, tools)? { process::run(node.env("RAFTARIUM_TARBALL", tarball)) } else { Ok(()) }
 }
 
 /// Tests the built page with a browser.
 pub(super) fn browser(part: Part, profile: Profile, tools: &Tools) -> Result<()> {
     tools.need_node()?;
-    let mut node = node_tests(&install_browser_tests()?, part)?;
+    let mut node = tests_of_part(&install_browser_tests()?, part)?;
     node.env("RAFTARIUM_DIST", workspace::root().join(site::folder(profile)))
         .env("RAFTARIUM_SCREENSHOTS", workspace::scratch().join("screenshots"));
     if add_browser(&mut node, tools)? { process::run(&mut node) } else { Ok(()) }
@@ -90,14 +88,14 @@ pub(super) fn browser(part: Part, profile: Profile, tools: &Tools) -> Result<()>
 pub(super) fn serve(tools: &mut Tools) -> Result<()> {
     tools.need_node()?;
     tools.need_site_tools(Profile::Debug)?;
-    let mut node = node_tests(&install_browser_tests()?.join("serve"), Part::Default)?;
+    let mut node = all_tests(&install_browser_tests()?.join("serve"))?;
     if add_browser(&mut node, tools)? { process::run(&mut node) } else { Ok(()) }
 }
 
 /// Tests the site of the last `cargo xtask build` without changing it, so that the same files can be published.
 pub(super) fn built_site(tools: &Tools) -> Result<()> {
     tools.need_node()?;
-    let mut node = node_tests(&install_browser_tests()?.join("site"), Part::Default)?;
+    let mut node = all_tests(&install_browser_tests()?.join("site"))?;
     if add_browser(&mut node, tools)? { process::run(&mut node) } else { Ok(()) }
 }
 
@@ -121,13 +119,6 @@ pub(crate) fn install_browser_tests() -> Result<PathBuf> {
     Ok(folder)
 }
 
-/// Installs Lighthouse, and returns its folder.
-pub(crate) fn install_lighthouse() -> Result<PathBuf> {
-    let folder = workspace::root().join(LIGHTHOUSE);
-    install_locked(&folder)?;
-    Ok(folder)
-}
-
 /// Runs `npm ci` if the lock file has changed since the last time.
 pub(crate) fn install_locked(folder: &Path) -> Result<()> {
     let lock = fs::read(folder.join("package-lock.json"))
@@ -142,14 +133,20 @@ pub(crate) fn install_locked(folder: &Path) -> Result<()> {
     fs::write(&done, lock).map_err(Error::file("saving the list of installed packages"))
 }
 
-/// Returns a command that runs the `*.test.mjs` in `folder` that belong to `part`.
-fn node_tests(folder: &Path, part: Part) -> Result<Command> {
-    let (default, slow) = test_files(folder)?;
-    if part == Part::Default && !slow.is_empty() {
-        let names: Vec<_> = slow.iter().map(|file| file.trim_end_matches(".test.mjs")).collect();
-        skip(&format!("the slow files {}", names.join(", ")));
+/// Returns a command that runs all test files in `folder`.
+fn all_tests(folder: &Path) -> Result<Command> {
+    node_tests(folder, &test_files(folder)?)
+}
+
+/// Returns a command that runs the test files in `folder` that belong to `part`.
+fn tests_of_part(folder: &Path, part: Part) -> Result<Command> {
+    if part == Part::Quick {
+        skip(&format!("{} slow files", files_of_part(folder, Part::Slow)?.len()));
     }
-    let files = if part == Part::Default { default } else { slow };
+    node_tests(folder, &files_of_part(folder, part)?)
+}
+
+fn node_tests(folder: &Path, files: &[String]) -> Result<Command> {
     // Without names, Node would search for tests by itself.
     if files.is_empty() {
         return Err(Error::Repository(format!("{} has no tests for this command", folder.display())));
@@ -164,20 +161,29 @@ fn node_tests(folder: &Path, part: Part) -> Result<Command> {
     Ok(node)
 }
 
-/// Returns the names of the default test files in `folder`, and those of the slow ones.
-fn test_files(folder: &Path) -> Result<(Vec<String>, Vec<String>)> {
+/// Returns the names of all test files in `folder`.
+fn test_files(folder: &Path) -> Result<Vec<String>> {
     let mut files: Vec<_> = fs::read_dir(folder)
         .map_err(Error::file(format!("reading {}", folder.display())))?
         .filter_map(|entry| entry.ok()?.file_name().into_string().ok())
         .filter(|name| name.ends_with(".test.mjs"))
         .collect();
     files.sort();
-    let list = fs::read_to_string(folder.join(SLOW_LIST)).unwrap_or_default();
-    let slow: Vec<_> = list.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#')).collect();
-    if let Some(name) = slow.iter().find(|name| !files.iter().any(|file| file == *name)) {
-        return Err(Error::Repository(format!("{SLOW_LIST} names {name}, but {} has no such test", folder.display())));
+    Ok(files)
+}
+
+fn files_of_part(folder: &Path, part: Part) -> Result<Vec<String>> {
+    let path = folder.join(QUICK_LIST);
+    let list = fs::read_to_string(&path).map_err(Error::file(format!("reading {}", path.display())))?;
+    let quick: Vec<_> = list.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#')).collect();
+
+    let mut files = test_files(folder)?;
+    if let Some(name) = quick.iter().find(|name| !files.iter().any(|file| file == *name)) {
+        return Err(Error::Repository(format!("{QUICK_LIST} names {name}, but {} has no such test", folder.display())));
     }
-    Ok(files.into_iter().partition(|file| !slow.contains(&file.as_str())))
+
+    files.retain(|file| quick.contains(&file.as_str()) == (part == Part::Quick));
+    Ok(files)
 }
 
 /// Copies `from`, but leaves out folders that have a package.json and are therefore projects of their own.
@@ -203,15 +209,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_test_file_is_default_or_slow() {
+    fn a_test_file_is_quick_only_if_the_list_names_it() {
         let folder = tempfile::tempdir().unwrap();
         let write = |name, text| fs::write(folder.path().join(name), text).unwrap();
         for name in ["a.test.mjs", "b.test.mjs", "harness.mjs"] {
             write(name, "");
         }
-        write(SLOW_LIST, "# Chaos\r\nb.test.mjs\r\n\r\n");
-        assert_eq!(test_files(folder.path()).unwrap(), (vec!["a.test.mjs".into()], vec!["b.test.mjs".into()]));
-        write(SLOW_LIST, "c.test.mjs");
-        assert!(test_files(folder.path()).unwrap_err().to_string().contains("names c.test.mjs"));
+        write(QUICK_LIST, "# The lab\r\nb.test.mjs\r\n\r\n");
+        assert_eq!(files_of_part(folder.path(), Part::Quick).unwrap(), ["b.test.mjs"]);
+        assert_eq!(files_of_part(folder.path(), Part::Slow).unwrap(), ["a.test.mjs"]);
+
+        write(QUICK_LIST, "c.test.mjs");
+        assert!(files_of_part(folder.path(), Part::Quick).unwrap_err().to_string().contains("names c.test.mjs"));
     }
 }

@@ -6,6 +6,7 @@ mod javascript;
 mod rust;
 mod step;
 mod summary;
+mod swarm;
 mod tally;
 mod weight;
 
@@ -15,7 +16,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use clap::ValueEnum;
-pub(crate) use javascript::{install_browser_tests, install_lighthouse, install_locked};
+pub(crate) use javascript::{install_browser_tests, install_locked};
 pub(crate) use step::Step;
 use step::{Lane, Part};
 use tally::Tally;
@@ -65,7 +66,7 @@ pub(crate) fn run(options: &TestOptions) -> Result<()> {
 fn list() {
     for step in Step::value_variants() {
         let when = match step.parts() {
-            [Part::Default] => "default",
+            [Part::Quick] => "quick",
             [Part::Slow] => "--slow",
             _ => "both",
         };
@@ -76,7 +77,7 @@ fn list() {
 
 /// Returns the steps to run, in their order. A step that `--only` names runs even if it belongs to the other part.
 fn plan(options: &TestOptions) -> Vec<(Step, Part)> {
-    let wanted = if options.slow { Part::Slow } else { Part::Default };
+    let wanted = if options.slow { Part::Slow } else { Part::Quick };
 
     let mut plan = Vec::new();
     for &step in Step::value_variants() {
@@ -153,9 +154,20 @@ mod tests {
     }
 
     #[test]
+    fn the_scheduled_workflow_runs_every_slow_step() {
+        let workflow = workspace::read(".github/workflows/slow.yml").unwrap();
+        let jobs = workflow.lines().filter_map(|line| line.trim().strip_prefix("- "));
+        let scheduled: Vec<_> = jobs.filter(|options| options.starts_with("--")).flat_map(plan_of).collect();
+
+        for slow in plan_of("--slow") {
+            assert!(scheduled.contains(&slow), "{slow:?}");
+        }
+    }
+
+    #[test]
     fn named_steps_run_in_a_fixed_order_and_in_either_part() {
-        let (fmt, doc) = ((Step::Fmt, Part::Default), (Step::Doc, Part::Slow));
-        assert_eq!(plan_of("--only doc,native,fmt"), [fmt, (Step::Native, Part::Default), doc]);
+        let (fmt, doc) = ((Step::Fmt, Part::Quick), (Step::Doc, Part::Slow));
+        assert_eq!(plan_of("--only doc,native,fmt"), [fmt, (Step::Native, Part::Quick), doc]);
         assert_eq!(plan_of("--slow --only doc,native,fmt"), [fmt, (Step::Native, Part::Slow), doc]);
     }
 }

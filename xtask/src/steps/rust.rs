@@ -2,14 +2,8 @@
 //!
 //! Lints and formatting fail a step only in CI, which names its compiler. A user's newer compiler has more lints.
 //!
-//! Cargo joins the features of all selected packages, so another selection can compile every library again. The tests
-//! use three selections, and two builds of the core, the simulator and the readers of logs:
-//!
-//! | selection | libraries | tests |
-//! |---|---|---|
-//! | the published crates, as in `cargo test` | unoptimized | their own |
-//! | all other packages | optimized | their own |
-//! | the workspace | the same optimized ones | the slow ones in [`LONG_PROGRAMS`] |
+//! The native tests need two builds of our libraries. The quick tests share the unoptimized build of `cargo test`,
+//! because `tests/features` gives each selection of packages the same features. The slow tests share an optimized build.
 
 use std::process::Command;
 
@@ -25,8 +19,8 @@ const CORE_ALONE: &str = "--package raftarium-core --lib";
 const SERVICE_ALONE: &str = "--package raftarium";
 /// The service crate must also compile for Windows and macOS.
 const OTHER_SYSTEMS: [&str; 2] = ["x86_64-pc-windows-gnu", "aarch64-apple-darwin"];
-/// Selects the tests with certificates. Their library takes long to build, so the other tests go without it.
-const CERTIFICATES: &str = "--features raftarium/rustls --test tls";
+/// Adds the code for certificates. Its library takes long to build, so the quick tests go without it.
+const CERTIFICATES: &str = "--features raftarium-tests/rustls";
 /// Selects the programs that use the core of a release, again without its features.
 const RELEASED_CORE: &str = "--package raftarium-released-api --no-default-features";
 /// Selects all code for wasm: the page, the parts of the npm package, and the examples of the benchmarks.
@@ -40,9 +34,6 @@ const PUBLISHED: &str = "raftarium raftarium-cli raftarium-core raftarium-crdt r
 const OPTIMIZED: &str = "--config .cargo/optimized.toml";
 /// Selects the tests with `#[ignore]`, except the measurements.
 const SLOW_TESTS: &str = "-- --ignored --skip by_hand_";
-/// The test programs of the published crates whose slow tests repay an optimized build. Those of the core and
-/// of the service crate take longer to optimize than to run with the seeds of CI.
-const LONG_PROGRAMS: [&str; 5] = ["commands", "explain", "linearizability", "orders", "worlds"];
 
 /// Runs a cargo command, and shows its warnings in the terminal. The log of a step appears only after a failure.
 fn show_warnings(mut command: Command) -> Result<()> {
@@ -65,10 +56,10 @@ fn clippy(selection: &str) -> Result<()> {
 
 pub(super) fn lint(part: Part, tools: &Tools) -> Result<()> {
     let selections = match part {
-        Part::Default => ["--workspace --all-targets", CORE_ALONE, RELEASED_CORE].map(str::to_owned).into(),
+        Part::Quick => ["--workspace --all-targets", CORE_ALONE, RELEASED_CORE].map(str::to_owned).into(),
         Part::Slow => {
             tools.need_rust_target(WASM)?;
-            let mut selections = vec![SERVICE_ALONE.to_owned(), format!("--workspace {CERTIFICATES}")];
+            let mut selections = vec![SERVICE_ALONE.to_owned(), format!("--workspace {CERTIFICATES} --test tls")];
             selections.push(format!("--target {WASM} {WEB}"));
             let others = OTHER_SYSTEMS.into_iter().filter(|target| has_library(target, tools));
             selections.extend(others.map(|target| format!("--target {target} {SERVICE_ALONE}")));
@@ -93,57 +84,41 @@ pub(super) fn test_published_crates() -> Result<()> {
 
 /// Tests the packages that `cargo test` leaves out.
 pub(super) fn test_other_packages() -> Result<()> {
-    // The tests of released data call `raftarium`. After `cargo test`, this compiles nothing.
-    let program = cargo("test --no-run --quiet --test commands");
-    process::run_all([program, other_packages("--no-fail-fast")])
+    // The tests of released data call `raftarium`.
+    process::run_all([build_program(Part::Quick), other_packages("--no-fail-fast")])
 }
 
-/// Returns `cargo test` with these words for all unpublished packages, with optimized libraries.
+/// Returns `cargo test` with these words for all unpublished packages.
 pub(super) fn other_packages(words: &str) -> Command {
-    let excluded = Vec::from_iter(PUBLISHED.split(' ').map(|name| format!("--exclude {name}"))).join(" ");
-    cargo(&format!("test {OPTIMIZED} --workspace {excluded} {words}"))
+    cargo(&format!("test {} {words}", unpublished()))
 }
 
-/// Returns `cargo test` with these words for the build of [`LONG_PROGRAMS`].
-fn long_programs(words: &str) -> Command {
-    cargo(&format!("test {OPTIMIZED} --workspace {words}"))
+/// Returns the words that select the unpublished packages.
+fn unpublished() -> String {
+    format!("--workspace --exclude {}", PUBLISHED.replace(' ', " --exclude "))
+}
+
+/// Returns `cargo test` with these words for the build of the slow tests.
+fn optimized(words: &str) -> Command {
+    cargo(&format!("test --no-fail-fast {OPTIMIZED} {CERTIFICATES} {words}"))
+}
+
+/// Returns a command that builds `raftarium` as the native tests do. After these tests, it compiles nothing.
+pub(super) fn build_program(part: Part) -> Command {
+    match part {
+        Part::Quick => cargo("test --test commands --no-run --quiet"),
+        Part::Slow => optimized("--workspace --test commands --no-run --quiet"),
+    }
 }
 
 /// Runs the tests with `#[ignore = "slow"]`, and those with certificates.
 pub(super) fn slow_tests() -> Result<()> {
-    let built = process::output(&mut cargo("test --no-run --quiet --message-format json-render-diagnostics"))?;
-    let short_programs = Vec::from_iter(test_programs(&built).filter(|name| !LONG_PROGRAMS.contains(name)));
-
-    let test = |which: &str| cargo(&format!("test --no-fail-fast {which}"));
     process::run_all([
-        test(&format!("--lib --bins {} {SLOW_TESTS}", programs(&short_programs))),
-        other_packages(&format!("--no-fail-fast --tests {SLOW_TESTS}")),
-        long_programs(&format!("--no-fail-fast {} {SLOW_TESTS}", programs(&LONG_PROGRAMS))),
-        test(CERTIFICATES),
-        test(&format!("{CERTIFICATES} --lib net::tls")),
-        other_packages("--features raftarium-tests/rustls --doc certificates"),
+        optimized(&format!("--workspace --tests {SLOW_TESTS}")),
+        optimized("--workspace --test tls"),
+        optimized("--workspace --tests net::tls"),
+        optimized("--package raftarium-tests --doc certificates"),
     ])
-}
-
-/// Returns the names of the programs for integration tests, from the JSON messages of a build.
-fn test_programs(messages: &str) -> impl Iterator<Item = &str> {
-    messages.lines().filter_map(|message| {
-        let (_, target) = message.split_once(r#""target":{"kind":["test"]"#)?;
-        target.split_once(r#""name":""#)?.1.split('"').next()
-    })
-}
-
-/// Returns the words that select these test programs.
-fn programs(names: &[&str]) -> String {
-    format!("--test {}", names.join(" --test "))
-}
-
-/// Runs as many seeds as time allows, from a range that was checked before. Findings go to `target/found`.
-pub(super) fn swarm() -> Result<()> {
-    // The program of the slow tests has optimized libraries and debug assertions. Another selection would build it anew.
-    process::run(&mut long_programs("--test commands --no-run --quiet"))?;
-    let mut raftarium = Command::new(workspace::build_folder().join("debug/raftarium"));
-    process::run(raftarium.args("fuzz --seeds 0..60000 --time 60s --budget 90s --out target/found".split(' ')))
 }
 
 pub(super) fn documentation() -> Result<()> {
@@ -160,8 +135,13 @@ pub(super) fn no_std(tools: &Tools) -> Result<()> {
         return Ok(());
     }
 
-    let packages = ["core", "core --features serde", "crdt", "flight", "ops", "secure", "sim"];
-    process::run_all(packages.map(|name| cargo(&format!("check --lib --target {BARE} --package raftarium-{name}"))))
+    // The libraries of one selection need the same features of the core.
+    let selections = [
+        "--package raftarium-crdt --package raftarium-ops --package raftarium-secure",
+        "--package raftarium-flight",
+        "--package raftarium-sim",
+    ];
+    process::run_all(selections.map(|selection| cargo(&format!("check --lib --target {BARE} {selection}"))))
 }
 
 /// Checks the libraries and programs with the `rust-version` of the manifest.
@@ -190,6 +170,39 @@ pub(super) fn peers(tools: &Tools) -> Result<()> {
 /// Returns a command for cargo with these words.
 pub(super) fn cargo(words: &str) -> Command {
     let mut cargo = Command::new("cargo");
-    cargo.args(words.split(' '));
+    cargo.args(words.split_whitespace());
     cargo
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeMap;
+
+    use super::*;
+
+    /// Returns the features of each crate that this selection needs on Linux, by the crate's name and version.
+    fn features(selection: &str) -> BTreeMap<String, String> {
+        let options = "--target x86_64-unknown-linux-gnu --prefix none --format {p}|{f}";
+        let tree =
+            process::output(cargo(&format!("tree {options} {selection}")).current_dir(workspace::root())).unwrap();
+
+        let crates = tree.lines().filter_map(|line| line.trim_end_matches(" (*)").split_once('|'));
+        crates.map(|(name, features)| (name.to_owned(), features.to_owned())).collect()
+    }
+
+    #[test]
+    fn the_usual_selections_of_packages_share_one_build_of_the_libraries() {
+        let libraries = features("--edges no-dev");
+        let all = features("--workspace");
+        assert!(libraries.keys().any(|name| name.starts_with("raftarium-sim ")));
+
+        for selection in
+            ["", &unpublished(), "-p raftarium", "-p raftarium-observe", "-p raftarium-sim", "-p raftarium-ui"]
+        {
+            for (name, found) in features(selection).iter().filter(|(name, _)| libraries.contains_key(*name)) {
+                let remedy = "Add the missing features to tests/features/Cargo.toml";
+                assert_eq!(found, &all[name], "`cargo test {selection}` compiles {name} again. {remedy}");
+            }
+        }
+    }
 }

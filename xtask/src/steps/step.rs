@@ -5,7 +5,7 @@ use std::fmt;
 use clap::ValueEnum;
 use clap::builder::PossibleValue;
 
-use super::{javascript, rust, weight};
+use super::{javascript, rust, swarm, weight};
 use crate::cli::{BuildOptions, TestOptions};
 use crate::error::Result;
 use crate::site;
@@ -29,7 +29,7 @@ pub(crate) enum Step {
     Msrv,
     /// The benchmark's programs for other Raft libraries compile
     Peers,
-    /// Random runs for 90 seconds, on all cores
+    /// The fuzzer: a few seeds from the commit, and with --slow a new range for 90 seconds
     Swarm,
     // The builds come first, because they use only one core. The first step builds the package.
     /// oxlint and tsc on the JavaScript
@@ -53,8 +53,8 @@ pub(crate) enum Step {
 /// The command that runs a check.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Part {
-    /// `cargo xtask test`.
-    Default,
+    /// `cargo xtask test`, which CI runs.
+    Quick,
     /// `cargo xtask test --slow`.
     Slow,
 }
@@ -75,11 +75,11 @@ impl Step {
 
     pub(super) fn parts(self) -> &'static [Part] {
         match self {
-            Self::Fmt | Self::NoStd | Self::Scripts | Self::Serve => &[Part::Default],
-            Self::Doc | Self::Msrv | Self::Peers | Self::Swarm | Self::Site | Self::Weight | Self::Environments => {
-                &[Part::Slow]
+            Self::Fmt | Self::NoStd | Self::Scripts | Self::Serve => &[Part::Quick],
+            Self::Doc | Self::Msrv | Self::Peers | Self::Site | Self::Weight | Self::Environments => &[Part::Slow],
+            Self::Clippy | Self::Native | Self::Swarm | Self::Page | Self::Npm | Self::Browser => {
+                &[Part::Quick, Part::Slow]
             }
-            Self::Clippy | Self::Native | Self::Page | Self::Npm | Self::Browser => &[Part::Default, Part::Slow],
         }
     }
 
@@ -110,15 +110,15 @@ impl Step {
             Self::Fmt => rust::format(),
             Self::Clippy => rust::lint(part, tools),
             Self::Native => match part {
-                Part::Default if options.after_cargo_test => rust::test_other_packages(),
-                Part::Default => rust::test_published_crates().and(rust::test_other_packages()),
+                Part::Quick if options.after_cargo_test => rust::test_other_packages(),
+                Part::Quick => rust::test_published_crates().and(rust::test_other_packages()),
                 Part::Slow => rust::slow_tests(),
             },
             Self::NoStd => rust::no_std(tools),
             Self::Doc => rust::documentation(),
             Self::Msrv => rust::oldest(tools),
             Self::Peers => rust::peers(tools),
-            Self::Swarm => rust::swarm(),
+            Self::Swarm => swarm::run(part),
             Self::Page => match profile {
                 Profile::Debug => site::build_for_tests(tools),
                 Profile::Release => site::build_with(tools, &BuildOptions::default()),

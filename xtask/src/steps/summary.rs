@@ -28,7 +28,7 @@ pub(super) fn of(plan: &[(Step, Part)], outcomes: &[Outcome]) -> String {
     for (step, _) in plan.iter().filter(|(step, _)| outcomes.iter().all(|outcome| outcome.step != *step)) {
         lines.extend(step.needs().map(|needed| format!("skipped: {step}, because {needed} failed")));
     }
-    for (part, command) in [(Part::Default, "cargo xtask test"), (Part::Slow, "cargo xtask test --slow")] {
+    for (part, command) in [(Part::Quick, "cargo xtask test"), (Part::Slow, "cargo xtask test --slow")] {
         let is_left = |step: &&Step| step.parts().contains(&part) && !plan.contains(&(**step, part));
         let left: Vec<_> = Step::value_variants().iter().filter(is_left).map(Step::to_string).collect();
         if !left.is_empty() {
@@ -74,7 +74,7 @@ failed in native: a
 skipped in native: 1 slow tests
 skipped in msrv: Rust 1.89, because it is missing
 skipped: browser, because page failed
-left for `cargo xtask test`: fmt, clippy, no-std, scripts, serve, npm
+left for `cargo xtask test`: fmt, clippy, no-std, swarm, scripts, serve, npm
 left for `cargo xtask test --slow`: clippy, native, doc, peers, swarm, page, site, weight, npm, environments, browser
 3 passed, 2 failed
 ";

@@ -1,0 +1,36 @@
+name: Slow tests
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+env:
+  # The same compiler as in main.yml.
+  RUSTUP_TOOLCHAIN: 1.95.0
+
+jobs:
+  # The steps of a job share a build. A test of xtask checks that no slow step is missing.
+  slow:
+    strategy:
+      fail-fast: false
+      matrix:
+        options:
+          - --slow --only clippy,doc,msrv,peers
+          - --slow --only native,swarm
+          # With --all, the quick files also run on the release builds, which CI doesn't make.
+          - --all --only npm,environments
+          - --all --only page,site,weight,browser
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 20
+      - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal --component clippy --no-self-update
+      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends fonts-wqy-microhei webkit2gtk-driver xvfb libclang-dev
+      - run: cargo xtask test ${{ matrix.options }}
