@@ -16,9 +16,8 @@ function run([program = "", ...words], input = Buffer.alloc(0)) {
 
 if (spawnSync("cargo", ["--version"]).status !== 0) {
   const address = process.env.RAFTARIUM_ADDRESS ?? readFileSync("Cargo.toml", "utf8").match(/^homepage = "(.*)"/m)?.[1];
-  const otherWay = address
-    ? `run \`npm install ${address.replace(/\/$/, "")}/raftarium.tgz\``
-    : "run `npm install https://SITE/raftarium.tgz` with the address of a published Raftarium page";
+  const site = address || "a published Raftarium site";
+  const otherWay = `download raftarium.tgz from ${site}, and run \`npm install ./raftarium.tgz\``;
   console.error(`Installing Raftarium from git needs Rust (https://rustup.rs). Without Rust, ${otherWay}.`);
   process.exit(1);
 }

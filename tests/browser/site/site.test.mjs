@@ -30,35 +30,45 @@ function folderWith(t, files) {
   return folder;
 }
 
-/** Installs the package from `source` into a new project, checks the README's example there, and returns the project. */
-async function installAndRunExample(t, source, PATH) {
+/** Installs the package with these shell commands into a new project, checks the README's example there, and returns the project. */
+async function installAndRunExample(t, commands, PATH) {
   const [, example] = read(repository, "README.md").match(/^```js\n(.*?)^```/ms);
   const project = folderWith(t, { "package.json": "{}", "example.mjs": example });
-  const npm = { npm_config_update_notifier: "false", npm_config_allow_remote: "all", npm_config_allow_git: "all" };
-  const options = { cwd: project, env: { ...process.env, ...npm, PATH } };
+  const npm = {
+    npm_config_allow_git: "all",
+    npm_config_audit: "false",
+    npm_config_cache: path.join(project, "cache"),
+    npm_config_update_notifier: "false",
+  };
+  const options = { cwd: project, env: { ...process.env, ...npm, no_proxy: "127.0.0.1", PATH } };
 
-  await promisify(exec)(`npm install --no-audit --no-fund --noproxy 127.0.0.1 --cache cache "${source}"`, options);
+  for (const command of commands) await promisify(exec)(command, options);
   const { stdout } = await promisify(exec)("node example.mjs", options);
 
   assert.match(stdout, /type: 'committed'.*\ntrue\n$/s);
   return project;
 }
 
-/** Returns the git URL of a repository with the files that npm and its `prepare` script read. */
-async function gitUrl(t) {
+/** Returns the commands that install from a git repository with the files that npm and its `prepare` script read. */
+async function fromGit(t) {
   const folder = folderWith(t, {});
   for (const file of [".gitignore", "Cargo.toml", "package.json", "web/pack/prepare.mjs"]) {
     cpSync(path.join(repository, file), path.join(folder, file));
   }
   const settings = "-c user.name=test -c user.email=test@example.org -c commit.gpgsign=false";
   await promisify(exec)(`git init && git add . && git ${settings} commit -m test`, { cwd: folder });
-  return `git+${pathToFileURL(folder)}`;
+  return [`npm install "git+${pathToFileURL(folder)}"`];
 }
 
 test("the four places open", () => openFourPlaces(visit.context, visit.url));
 
 test("the package installs from the site without Rust, with its notices", async (t) => {
-  const project = await installAndRunExample(t, `${visit.url}raftarium.tgz`, pathWithoutRust);
+  const [, script] = read(repository, "web/js/README.md").match(/^```sh\n(.*?)\n```/ms);
+  const commands = script.replace("https://SITE/", visit.url).split("\n");
+  const project = await installAndRunExample(t, [...commands, "npm ci"], pathWithoutRust);
+
+  // The site's file changes with each release, so a lock file with its address would break `npm ci`.
+  assert.ok(!read(project, "package-lock.json").includes(visit.url));
 
   const notices = read(project, "node_modules/raftarium/LICENSES.txt");
   assert.match(notices, /^bytes v[\d.]+\n\nCopyright \(c\) 2018 Carl Lerche/m);
@@ -101,7 +111,7 @@ test("the service worker doesn't store the downloads", () => {
 });
 
 test("without Rust, an installation from git names the other way in one line", async (t) => {
-  await assert.rejects(installAndRunExample(t, await gitUrl(t), pathWithoutRust), /needs Rust.*npm install \S+\/raftarium\.tgz/);
+  await assert.rejects(installAndRunExample(t, await fromGit(t), pathWithoutRust), /needs Rust.*npm install \S+\/raftarium\.tgz/);
 });
 
 const skip = process.platform === "win32" && "the substitute for cargo is a shell script";
@@ -109,5 +119,5 @@ const skip = process.platform === "win32" && "the substitute for cargo is a shel
 test("an installation from git gets the package that cargo has packed", { skip }, async (t) => {
   // The real cargo would build the site's tarball a second time.
   const tools = folderWith(t, { cargo: `#!/bin/sh\necho "${path.join(dist, "raftarium.tgz")}"\n` });
-  await installAndRunExample(t, await gitUrl(t), tools + path.delimiter + pathWithoutRust);
+  await installAndRunExample(t, await fromGit(t), tools + path.delimiter + pathWithoutRust);
 });
