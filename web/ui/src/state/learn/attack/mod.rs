@@ -8,14 +8,14 @@ pub(crate) mod aftermath;
 pub(crate) mod damage;
 pub(crate) mod explanation;
 #[cfg(test)]
-mod following;
+mod following_tests;
 pub(crate) mod ledger;
 pub(crate) mod news;
 pub(crate) mod reasons;
 #[cfg(test)]
 mod screen;
 #[cfg(test)]
-mod sentences;
+mod sentence_tests;
 mod strike;
 #[cfg(test)]
 mod tests;

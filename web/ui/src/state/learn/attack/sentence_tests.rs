@@ -8,7 +8,7 @@ use raftarium_sim::Rule::{ElectionSafety, EqualStates, ExactlyOnce, StateMachine
 use raftarium_sim::core::{Role, random};
 use raftarium_sim::{Answer, ClientId, Command, Op, RequestStatus, Rule, ServerView};
 
-use super::following::check_one_write;
+use super::following_tests::check_one_write;
 use super::news::News;
 use super::screen::{Cell, Screen};
 use super::tests::{attack, levels, open, ploy};
@@ -402,7 +402,7 @@ pub(super) fn check_stages(mut state: Rc<State>) {
     check_screen(&state);
     while !attack(&state).is_finished() {
         state = after(state, [ploy(AttackAction::Next)]);
-        // A decision shows other moments than the run behind it, so `following` checks its steps.
+        // A decision shows other moments than the run behind it, so `following_tests` checks its steps.
         if attack(&state).is_over && attack(&state).stage != Stage::Decision {
             check_screen(&state);
         }

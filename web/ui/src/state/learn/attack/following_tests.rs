@@ -7,7 +7,7 @@ use raftarium_sim::notation::Tile;
 use super::explanation::Kind;
 use super::explanation::card::{Card, Value};
 use super::screen::Screen;
-use super::sentences::check_stages;
+use super::sentence_tests::check_stages;
 use super::tests::{attack, levels, numbered, ploy, stops};
 use super::*;
 use crate::fixture::{after, attack_as_html, start};
