@@ -10,8 +10,12 @@ use serde_json::Value;
 use crate::program::{here, raftarium, raftarium_with, sample};
 
 /// The folders of the samples, from the oldest release on. A call can use the inputs of all of them.
-const SAMPLES: [&str; 3] =
-    ["tests/released/d300d15e/raftarium", "tests/released/202da6da/raftarium", "tests/released/70059bb6/raftarium"];
+const SAMPLES: [&str; 4] = [
+    "tests/released/d300d15e/raftarium",
+    "tests/released/202da6da/raftarium",
+    "tests/released/70059bb6/raftarium",
+    "tests/released/2d3de3e0/raftarium",
+];
 
 /// The fields that name a kind of result, or repeat an option. Other fields keep only their type, because a later
 /// version may correct a result or its wording.

@@ -1,5 +1,6 @@
 //! Runs, links, traces, scenarios, lessons, attacks and results.
 
+use std::fs;
 use std::process::Command;
 
 use raftarium_sim::gallery::Lesson;
@@ -46,6 +47,8 @@ fn released_files_open_whole_and_play() {
         ("70059bb6/scenario.json", scenario),
         ("70059bb6/short-scenario.json", scenario),
         ("70059bb6/lesson.json", scenario),
+        ("2d3de3e0/scenario.json", scenario),
+        ("2d3de3e0/lesson.json", scenario),
     ] {
         // A scenario keeps the text of `tell` as that of `say`.
         let mut then: Value = from_str(&text(name).replace("\"tell\":", "\"say\":")).expect(name);
@@ -59,7 +62,7 @@ fn released_files_open_whole_and_play() {
 
 #[test]
 fn released_links_open_the_same_runs() {
-    let links = ["links.json", "d300d15e/links.json", "202da6da/links.json"]
+    let links = ["links.json", "d300d15e/links.json", "202da6da/links.json", "2d3de3e0/links.json"]
         .map(|name| from_str::<Vec<Link>>(&text(name)).expect(name));
     for Link { link, opens } in links.into_iter().flatten() {
         let shared = Shared::from_link(&link).unwrap_or_else(|error| panic!("{link}: {error}"));
@@ -107,6 +110,20 @@ fn released_attacks_open_whole_and_their_solutions_work() {
     }
 }
 
+/// A link with `edition=2` has only the name of a level and the moves. `levels.rs` tests the links without an edition.
+#[test]
+fn attacks_of_the_second_edition_play_the_same_runs_and_win() {
+    for file in fs::read_dir(sample("2d3de3e0/attacks")).expect("the samples") {
+        let name = file.expect("readable").file_name().display().to_string();
+        let released = Level::read(&text(&format!("2d3de3e0/attacks/{name}"))).expect(&name);
+        let linked = Level::read(&text(&format!("../../static/attacks/{name}"))).expect(&name);
+
+        let moves = &released.solution;
+        assert_eq!(linked.attacked(moves).expect(&name), released.attacked(moves).expect(&name), "{name}");
+        assert!(Search::new(&linked, Grid::default()).expect(&name).damage(moves).is_some(), "{name}");
+    }
+}
+
 #[test]
 fn released_results_join() {
     for names in [
@@ -130,6 +147,32 @@ fn all_released_lessons_still_have_their_names() {
         let (kind, name) = line.split_once('=').expect("a kind and a name");
         let path = sample("../..").join(format!("static/{kind}s/{name}.json"));
         assert!(path.is_file(), "the page no longer opens #{line}");
+    }
+}
+
+/// A link names a question by its ID, and a run by its position.
+#[test]
+fn all_released_questions_still_have_their_ids_and_runs() {
+    let files = fs::read_dir(sample("../../static/questions")).expect("the library");
+    let mut entries = Vec::new();
+    for path in files.map(|file| file.expect("readable").path()) {
+        if path.extension().is_some_and(|extension| extension == "json") {
+            let group: Value = from_str(&fs::read_to_string(path).expect("a text")).expect("JSON");
+            entries.extend(group["entries"].as_array().cloned().unwrap_or_default());
+        }
+    }
+
+    for line in text("2d3de3e0/questions.txt").lines() {
+        let (id, sources) = line.split_once(' ').expect("an ID and its runs");
+        let entry = entries.iter().find(|entry| entry["id"] == id).unwrap_or_else(|| panic!("#question={id} is gone"));
+        for (position, source) in sources.split(' ').enumerate() {
+            let run = &entry["runs"][position];
+            let is_same = match source.split_once('=') {
+                Some((kind, name)) => run[kind] == name,
+                None => run.get(source).is_some(),
+            };
+            assert!(is_same, "#question={id}&run={} no longer opens {source}", position + 1);
+        }
     }
 }
 

@@ -133,6 +133,24 @@ fn assert_has_metrics(name: &str, metrics: &str) {
     }
 }
 
+/// Checks the fields of a problem in the status of S1, and the kinds of problems that alerts can select.
+fn assert_reports_a_silent_member(service: &Service) {
+    let then: Value = from_str(&text("2d3de3e0/service/status.json")).expect("JSON");
+    let then = &then["problems"][0];
+    let now = until("S1 reports the silent member", || {
+        let status: Value = from_str(&service.try_say("status 1 --json").ok()?).ok()?;
+        status["problems"].as_array()?.iter().find(|problem| problem["kind"] == then["kind"]).cloned()
+    });
+    assert_whole("problem", &shape(then.clone()), &shape(now));
+
+    let (name, metrics) = ("2d3de3e0/service/metrics.prom", service.say("metrics 1"));
+    assert_has_metrics(name, &metrics);
+    for line in text(name).lines().filter(|line| !line.starts_with('#')) {
+        let (series, _) = line.rsplit_once(' ').expect("a series and its value");
+        assert!(metrics.contains(series), "{series} is missing");
+    }
+}
+
 /// The other tests here use `restore`, `recover`, `backup` and `--listen`.
 #[test]
 fn a_service_has_all_released_commands() {
@@ -185,8 +203,10 @@ fn a_service_has_all_released_commands() {
         assert!(said.contains(answer), "{line}: {said}");
     }
     change("remove 1 S3", "S1");
-    let _spare = join(4, "--spare");
+    let spare = join(4, "--spare");
     assert_eq!(service.say("add 1 4.txt --learner"), "S4 is a learner.\n");
+    drop(spare);
+    assert_reports_a_silent_member(&service);
 
     if on_unix("the exit code of a server that gets SIGTERM") {
         first.signal("TERM");

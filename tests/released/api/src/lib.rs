@@ -58,6 +58,17 @@ mod release_70059bb6 {
     mod sim;
 }
 
+/// The items that 0.1.4 has added.
+#[cfg(feature = "all")]
+#[path = "2d3de3e0"]
+#[rustfmt::skip]
+mod release_2d3de3e0 {
+    mod core;
+    mod host;
+    mod observe;
+    mod sim;
+}
+
 /// Names the type of a value.
 const fn typed<T>(it: T) -> T {
     it
