@@ -41,6 +41,7 @@ for (const [file, links] of /** @type {const} */ ([
   ["run-in-javascript.json", "links.json"],
   ["d300d15e/run-in-javascript.json", "d300d15e/links.json"],
   ["202da6da/run-in-javascript.json", "202da6da/links.json"],
+  ["2d3de3e0/run-in-javascript.json", "2d3de3e0/links.json"],
 ])) {
   test(`${file} opens from JSON and from its link`, () => {
     const run = JSON.parse(text(file));
@@ -56,7 +57,7 @@ for (const [file, links] of /** @type {const} */ ([
 
 test("released scenarios play", () => {
   // The package leaves out the questions of lessons.
-  for (const file of ["scenario.json", "d300d15e/scenario.json", "202da6da/scenario.json", "70059bb6/scenario.json"]) {
+  for (const file of ["scenario.json", "d300d15e/scenario.json", "202da6da/scenario.json", "70059bb6/scenario.json", "2d3de3e0/scenario.json"]) {
     const sim = Simulation.fromScenario(text(file));
     assert.equal(sim.outcome?.failure, null, file);
     sim.free();
@@ -194,13 +195,12 @@ for (const sample of ["d300d15e/exports.json", "202da6da/exports.json", "70059bb
  * @param {string} folder
  * @param {string[]} entries The entries besides `raftarium` itself.
  * @param {string[]} programs
- * @param {string} [base] The types of an earlier release, if `folder` has only the files that differ from them.
+ * @param {string[]} bases The types of earlier releases, oldest first, if `folder` has only the files that differ from them.
  */
-function breaks(folder, entries, programs, base) {
+function breaks(folder, entries, programs, bases = []) {
   // The programs must find the installed package.
   const copy = path.join(import.meta.dirname, "released", folder);
-  if (base) cpSync(path.join(samples, base), copy, { recursive: true });
-  cpSync(path.join(samples, folder), copy, { recursive: true });
+  for (const layer of [...bases, folder]) cpSync(path.join(samples, layer), copy, { recursive: true });
   const modules = Object.fromEntries([["raftarium", "index.d.ts"], ...entries.map((entry) => [`raftarium/${entry}`, `${entry}.d.ts`])]);
   return [...missing(copy, modules), ...errors(programs.map((program) => path.join(copy, program)))];
 }
@@ -214,13 +214,14 @@ test("programs that use the types of 0.1.0 still compile", () => {
 
 const ENTRIES = ["inline", "element", "explain", "node", "node/files", "node/indexeddb", "node/websocket"];
 
-for (const { release, folder, entries, base } of [
+for (const { release, folder, entries, bases } of [
   { release: "0.1.1", folder: "d300d15e/types", entries: ENTRIES },
   { release: "0.1.2", folder: "202da6da/types", entries: [...ENTRIES, "check", "testing"] },
-  { release: "0.1.3", folder: "70059bb6/types", entries: [...ENTRIES, "check", "testing"], base: "202da6da/types" },
+  { release: "0.1.3", folder: "70059bb6/types", entries: [...ENTRIES, "check", "testing"], bases: ["202da6da/types"] },
+  { release: "0.1.4", folder: "2d3de3e0/types", entries: [...ENTRIES, "check", "testing"], bases: ["202da6da/types", "70059bb6/types"] },
 ]) {
   test(`programs that use the types of ${release} still compile`, () => {
-    assert.deepEqual(breaks(folder, entries, ["program.ts", "required.cts"], base), []);
+    assert.deepEqual(breaks(folder, entries, ["program.ts", "required.cts"], bases), []);
   });
 }
 
