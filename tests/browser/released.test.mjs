@@ -1,14 +1,11 @@
 // Addresses of the first release still open, and the page still reads the state that it has saved.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 
 import { startVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
-
-/** @param {string} name */
-const sample = (name) => JSON.parse(readFileSync(new URL(`../released/${name}`, import.meta.url), "utf8"));
+import { sample } from "./released_samples.mjs";
 
 /** @type {Awaited<ReturnType<typeof startVisit>>} */
 let visit;

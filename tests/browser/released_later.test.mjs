@@ -2,17 +2,15 @@
 // Addresses of the later releases still open, and the page and the package still read the data that they have saved in a browser.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import path from "node:path";
 import { after, before, test } from "node:test";
 
 import { plain } from "./fit_walk.mjs";
 import { serveDist, startVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
+import { sample, text } from "./released_samples.mjs";
 
 const repository = path.resolve(import.meta.dirname, "../..");
-const text = (/** @type {string} */ name) => readFileSync(path.join(repository, "tests/released", name), "utf8").trim();
-const sample = (/** @type {string} */ name) => JSON.parse(text(name));
 const hash = (/** @type {import("playwright-core").Page} */ page) => page.evaluate(() => location.hash);
 
 /** @type {Awaited<ReturnType<typeof startVisit>>} */
@@ -36,7 +34,6 @@ test("the new addresses open", async (t) => {
     ["#attack=6&moves=200-crash-1_600-restart-5", page.getByText("Somebody made this cluster lie, in 2 moves.")],
     ["#scenario=08-figure-8&beat=2", person.lesson],
     ["#your-cluster", person.button("Show an example")],
-    [text("exercise-link.txt"), person.lesson.getByText("Kann der Client noch schreiben?")],
     [text("result-link.txt"), page.getByRole("row", { name: "6. A lost vote 1 of 1 Nobody can win" })],
   ];
   for (const [address, part] of addresses) {
@@ -45,8 +42,6 @@ test("the new addresses open", async (t) => {
     assert.equal((await person.alert.allInnerTexts()).join(""), "", address);
   }
 
-  await page.goto(`${visit.url}build/${text("build-link.txt")}`);
-  await page.getByRole("textbox", { name: "Program" }).getByText("onTimeout").first().waitFor();
   // Posts with a link to an attack show this picture.
   assert.ok((await fetch(`${visit.url}attacks/preview.png`)).ok);
   assert.deepEqual(problems, []);

@@ -1,41 +1,22 @@
-// The addresses of release 0.1.3 still open, and the page shows each kind of work that this release has saved.
+// The page shows each kind of work that the releases since 0.1.3 have saved, and opens the addresses of that work.
 // The tests look only at the screen, so that the page is free to convert the stored values.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFile } from "node:fs/promises";
 import { after, test } from "node:test";
 
-import { startVisit, watchProblems } from "./harness.mjs";
-import { Person } from "./person.mjs";
+import { startVisit } from "./harness.mjs";
+import { eventually } from "./person.mjs";
+import { openWith, sample, text } from "./released_samples.mjs";
 
-const sample = (name) => JSON.parse(readFileSync(new URL(`../released/${name}`, import.meta.url), "utf8"));
 const saved = sample("70059bb6/page.json");
 const links = sample("70059bb6/page-links.json");
 
 const visit = await startVisit({ reducedMotion: "reduce" });
-visit.context.setDefaultTimeout(90_000);
 after(() => visit.close());
 
-/** Opens an address in a browser whose local storage has only these values. */
-async function openWith(t, values, address) {
-  // A plain file shares the storage of the page, and runs no code that could write to it.
-  const file = await visit.context.newPage();
-  await file.goto(`${visit.url}site.webmanifest`);
-  await file.evaluate((values) => {
-    localStorage.clear();
-    Object.assign(localStorage, values);
-  }, values);
-  await file.close();
-
-  const page = await visit.context.newPage();
-  t.after(() => page.close());
-  const problems = watchProblems(page);
-  await page.goto(visit.url + address);
-  return { page, problems, person: new Person(page) };
-}
-
 test("the addresses of 0.1.3 open", async (t) => {
-  const { page, person, problems } = await openWith(t, {}, links.run);
+  const { page, person, problems } = await openWith(visit, t, {}, links.run);
   const heading = (name) => page.getByRole("heading", { name }).first();
   await person.button("S1, crashed, term 1", { pressed: true }).waitFor();
 
@@ -61,7 +42,7 @@ test("the addresses of 0.1.3 open", async (t) => {
 });
 
 test("the progress, the practice, the answers and the lectures of 0.1.3 are there", async (t) => {
-  const { page, person, problems } = await openWith(t, saved, "#learn");
+  const { page, person, problems } = await openWith(visit, t, saved, "#learn");
   await person.button(/^Attack 1: .* done$/).waitFor();
   await person.button(/^Lesson 1: .* done$/).waitFor();
   await person.button(/^Exam 11 of 12 exercises are left/).waitFor();
@@ -84,22 +65,124 @@ test("the progress, the practice, the answers and the lectures of 0.1.3 are ther
   assert.deepEqual(problems, []);
 });
 
-test("the code, the steps and the versions of 0.1.3 are in Build", async (t) => {
-  const { page, person, problems } = await openWith(t, saved, "build/");
-  await person.field("Program").getByText("// Read this again").waitFor();
-  await person.button("1. Elections, passed").waitFor();
+test("a stored lecture opens from its file, its link and the storage, and its result counts", async (t) => {
+  const link = text("f4445c08/lecture-link.txt");
+  const { page, person, problems } = await openWith(visit, t, sample("f4445c08/lecture-storage.json"), "#teach");
+  await page.getByText("28 minutes 7 parts").waitFor();
+  assert.equal(await person.field("Title of the lecture").inputValue(), "Wahlen");
+  await person.button("Undo").click();
+  await page.getByText("50 minutes 10 parts").waitFor();
 
-  await person.button(/^Versions/).click();
-  const shown = [];
-  for (const radio of await page.getByRole("radio").all()) {
-    await radio.check();
-    shown.push(await page.getByRole("group", { name: "Text of the version" }).textContent());
+  await page.getByLabel("File to open").setInputFiles({ name: "a.json", mimeType: "application/json", buffer: Buffer.from(text("f4445c08/lecture.json")) });
+  await page.getByText("28 minutes 7 parts").waitFor();
+  await page.goto(`${visit.url}${link}&part=end`);
+  await page.getByText("You have answered 1 of 4 right").waitFor();
+  await page.getByText("https://example.org/raft", { exact: true }).waitFor();
+
+  await page.goto(`${visit.url}${link}&part=questions`);
+  await page.getByText("Which servers can win the next election?").waitFor();
+  await page.getByText("Wer führt?").waitFor();
+  assert.equal(await page.getByText("S1 hat die Stimmen.").count(), 0, "the sheet has no explanation");
+  await person.button("Key").click();
+  await page.getByText("S1 hat die Stimmen.").waitFor();
+
+  await page.goto(visit.url + text("f4445c08/lecture-result-link.txt"));
+  await page.getByRole("row", { name: "Student 1 1 of 3 right wrong wrong" }).waitFor();
+  assert.deepEqual(problems, []);
+});
+
+test("a lecture of version 2 opens, and is saved again with the same whiteboards", async (t) => {
+  const name = "2d3de3e0/lecture-2.json";
+  const { page, person, problems } = await openWith(visit, t, {}, "#teach");
+  await page.getByLabel("File to open").setInputFiles({ name: "a.json", mimeType: "application/json", buffer: Buffer.from(text(name)) });
+  await page.getByText("7 minutes 2 parts").waitFor();
+
+  await person.button("File").click();
+  const [file] = await Promise.all([page.waitForEvent("download"), person.button("Save as a file").click()]);
+  assert.deepEqual(JSON.parse(await readFile(await file.path(), "utf8")).parts, sample(name).parts);
+  assert.deepEqual(problems, []);
+});
+
+test("a practice link of version 1 opens with stored results, and the keyboard gives a right answer", async (t) => {
+  const { link, storage } = sample("54d279a6/practice.json");
+  const { page, person, problems } = await openWith(visit, t, storage, link);
+
+  await eventually("the question has the focus", () => page.evaluate(() => document.activeElement.id === "question"));
+  for (const key of ["Tab", "Space", "Tab", "Space", "Tab", "Tab", "Tab", "Space", "PageDown"]) {
+    await page.keyboard.press(key);
   }
-  const keys = Object.keys(saved).filter((key) => key.startsWith("raftarium-build-version:"));
-  assert.deepEqual(shown.sort(), keys.map((key) => JSON.parse(saved[key]).code).sort());
-  await person.button("Close").click();
+  await page.getByRole("status").getByText("Your answer is right.").waitFor();
+  await person.button("Who can win? 1 of 1 right").waitFor();
+  await person.button("What is safe? 0 of 1 right, returns soon").waitFor();
 
-  await person.button("Bring back my code").click();
-  await person.field("Program").getByText("// My votes, für später").waitFor();
+  await person.button("Open the lesson").click();
+  await eventually("the lesson opens", () => page.url().includes("#lesson=04-the-leader-crashes"));
+  assert.deepEqual(problems, []);
+});
+
+test("a practice link of version 2 keeps its question and its answer", async (t) => {
+  const { link, logs } = sample("0.1.4/practice.json");
+  const { page, person, problems } = await openWith(visit, t, {}, link);
+  for (const [server, ...terms] of logs.split("; ").map((log) => log.split(" "))) {
+    for (const [place, term] of terms.entries()) {
+      await person.button(new RegExp(`^${server} index ${place + 1}\\b.*term ${term}`)).waitFor();
+    }
+    assert.equal(await person.button(new RegExp(`^${server} index`)).count(), terms.length, server);
+  }
+
+  // Entry 3 of term 4 is safe with only three copies.
+  for (const name of [/^S2 index 1/, /^S2 index 2/, /^S2 index 3/]) await person.button(name).click();
+  await person.button("Check").click();
+  await page.getByRole("status").getByText("Your answer is right.").waitFor();
+  await page.getByRole("heading", { name: "Which entries can no longer be lost?" }).waitFor();
+  assert.deepEqual(problems, []);
+});
+
+/** Opens the map on a first visit, and drops a file of saved work on it. */
+async function openWithFile(t, name) {
+  const opened = await openWith(visit, t, {}, "");
+  await opened.person.goTo("Learn");
+  await opened.page.getByRole("heading", { name: "Learn Raft" }).waitFor();
+  await opened.page.evaluate((content) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([content], "raftarium-work (1).json"));
+    document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+  }, text(name));
+  await opened.page.getByRole("dialog").getByText("raftarium-work (1).json").waitFor();
+  await opened.person.button("Close").click();
+  return opened;
+}
+
+// The browser of the last two samples loaded the first sample, and then finished more of the course.
+const FINISHED = [/^Raft in ten minutes.* done/, /^Attack 1: .* done$/, /^Lesson 1: .* done$/, /^Continue with lesson 3/];
+
+for (const { name, stations } of [
+  { name: "0.1.4/raftarium-work.json", stations: [] },
+  { name: "2d3de3e0/raftarium-work.json", stations: FINISHED },
+  { name: "2d3de3e0/page.json", stations: FINISHED },
+]) {
+  test(`the progress, the practice, the lectures and the code in ${name} are there`, async (t) => {
+    const isFile = "format" in sample(name);
+    const { page, person, problems } = await (isFile ? openWithFile(t, name) : openWith(visit, t, sample(name), "#learn"));
+    for (const station of [/^Exam 10 of 12/, ...stations]) await person.button(station).waitFor();
+
+    for (const [address, part] of [
+      ["#teach", person.button(/“School” \(0 parts\)/)],
+      ["#practice=1.safe.1", person.button(/^Who can win\? 0 of 2/)],
+      ["build/", person.field("Program").getByText("// at school")],
+    ]) {
+      await page.goto(visit.url + address);
+      await part.waitFor();
+    }
+    await person.button(/^Versions/).click();
+    await page.getByRole("group", { name: "Text of the version" }).getByText("// at home").waitFor();
+    assert.deepEqual(problems, []);
+  });
+}
+
+test("the lab keeps the speed and the tab that a visitor of 0.1.4 has chosen", async (t) => {
+  const { page, problems } = await openWith(visit, t, sample("2d3de3e0/page.json"), "#seed=7&servers=3&at=900");
+  await page.getByRole("tabpanel", { name: "Data" }).waitFor();
+  assert.equal(await page.getByLabel("Speed", { exact: true }).locator(":checked").textContent(), "1/20×");
   assert.deepEqual(problems, []);
 });
