@@ -1,4 +1,4 @@
-//! Each stored format has a sample, and a test that opens it.
+//! Each stored format has a sample, and a test that opens it in CI.
 //!
 //! `docs/formats.md` names a sample for each format, and `tests/released/README.md` names the tests of each sample.
 
@@ -56,14 +56,37 @@ fn each_stored_format_has_a_listed_sample() {
     }
 }
 
+/// Whether CI runs this file of tests. It runs all native tests, but a script only if its folder's `quick.txt` names it.
+fn runs_in_ci(test: &str) -> bool {
+    if test.ends_with(".rs") {
+        return true;
+    }
+
+    let (folder, file) = test.rsplit_once('/').expect("a folder and a file");
+    let list = text(&format!("../{folder}/quick.txt"));
+    list.lines().filter_map(|line| line.split('#').next()).any(|name| name.trim() == file)
+}
+
 #[test]
-fn a_test_opens_each_listed_sample() {
+fn a_test_in_ci_opens_each_listed_sample() {
     for row in table(&text("README.md"), "samples") {
-        let tests: String = names(row["opened by"]).into_iter().map(|test| text(&format!("../{test}"))).collect();
+        let in_ci = names(row["opened by"]).into_iter().filter(|test| runs_in_ci(test));
+        let tests: String = in_ci.map(|test| text(&format!("../{test}"))).collect();
+        assert!(!tests.is_empty(), "add {} to its folder's quick.txt, so that CI runs it", row["opened by"]);
 
         for name in names(row["samples"]) {
             assert!(sample(name).exists(), "the sample {name} is missing");
-            assert!(tests.contains(&format!("\"{name}")), "{} does not open {name}", row["opened by"]);
+            assert!(tests.contains(&format!("\"{name}")), "{} does not open {name} in CI", row["opened by"]);
+        }
+    }
+}
+
+#[test]
+fn ci_runs_the_tests_of_each_interface() {
+    for row in table(&text("README.md"), "interface") {
+        for test in names(row["test"]) {
+            assert!(sample("..").join(test).is_file(), "{test} is missing");
+            assert!(runs_in_ci(test), "add {test} to its folder's quick.txt, so that CI runs it");
         }
     }
 }
