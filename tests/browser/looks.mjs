@@ -1,4 +1,4 @@
-// Automatic checks of the page's appearance: axe violations, cut-off text, overlaps and layout shifts.
+// Automatic checks of the page's appearance: axe violations, cut-off text and overlaps.
 
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
@@ -208,28 +208,6 @@ export function covered(page) {
     });
   });
 }
-
-/** Records layout shifts without user input, from the first paint on. Must be called before a page is opened. */
-export async function watchShifts(context) {
-  await context.addInitScript(() => {
-    globalThis.shifts = [];
-    const hear = (list) => {
-      for (const entry of list.getEntries()) {
-        if (entry.hadRecentInput) continue;
-        // Changed text is no layout shift. For example, a right-aligned number grows to the left.
-        const boxes = entry.sources.filter(({ node }) => node?.nodeType === Node.ELEMENT_NODE);
-        const rect = ({ x, y, width, height }) => `${x}, ${y}, ${width} × ${height}`;
-        const what = boxes.map(({ node, previousRect, currentRect }) =>
-          `${node.localName}#${node.id}.${node.className} from ${rect(previousRect)} to ${rect(currentRect)}`);
-        if (what.length > 0) globalThis.shifts.push(`${entry.value}: ${what.join("; ")}`);
-      }
-    };
-    new PerformanceObserver(hear).observe({ type: "layout-shift", buffered: true });
-  });
-}
-
-/** Returns the layout shifts so far. */
-export const shifts = (page) => page.evaluate(() => globalThis.shifts);
 
 /** Returns controls that are smaller than a finger (44 px), including their invisible touch area. */
 export function tooSmall(page) {
