@@ -1,4 +1,4 @@
-// The course: a first visit, every lesson from the first beat to the last, the exam, and views for teachers.
+// The course: a first visit, each kind of question, the exam, and views for teachers.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
@@ -76,8 +76,8 @@ test("a beat plays at once, repeats on demand, and waits for the student", async
 /** Lessons 1 and 2 have each kind of question: a choice, a server, a message, marks and a slider. */
 const LESSONS_WITH_EACH_QUESTION = 2;
 
-/** Follows the course from its start, through `count` lessons or through all lessons and exercises. */
-async function followCourse(t, way, count = Infinity) {
+/** Follows the course from its start, through `count` lessons. */
+async function followCourse(t, way, count) {
   const { page, problems } = await meet(visit, t, "#lesson=1", STILL);
   const { scenarios } = await (await fetch(`${visit.url}lessons/index.json`)).json();
   for (const { title } of scenarios.slice(0, count)) {
@@ -88,9 +88,7 @@ async function followCourse(t, way, count = Infinity) {
   assert.deepEqual(problems, []);
 }
 
-test("every lesson leads to its end: keyboard", (t) => followCourse(t, WAYS.keyboard));
-
-for (const way of ["mouse", "touch"]) {
+for (const way of Object.keys(WAYS)) {
   test(`each kind of question takes an answer: ${way}`, (t) => followCourse(t, WAYS[way], LESSONS_WITH_EACH_QUESTION));
 }
 

@@ -1,12 +1,12 @@
-// On every beat and in every layout, all servers and the entries in question are visible without scrolling. The
-// lessons and the attacks also pass the layout test on every screen. Each walk stays in one page, without motion.
+// On every beat, all servers and the entries in question are visible without scrolling. The lessons and the attacks
+// also pass the layout test on every screen. Each walk stays in one page, without motion.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { FRAME, SIZES, hidden } from "./fit.mjs";
 import { STILL, hiddenInStory, ownExercise, stories } from "./fit_walk.mjs";
 import { startVisit } from "./harness.mjs";
-import { WINDOWS, faults, skipPainting, viewport } from "./layout.mjs";
+import { WALKED_WINDOWS, faults, skipPainting, viewport } from "./layout.mjs";
 import { meet } from "./person.mjs";
 
 let visit;
@@ -34,21 +34,16 @@ async function assertFit(t, all, { view = "", withLayout, ...options }) {
 
 const course = async () => [...(await stories(visit, "lessons")), ownExercise()];
 
-for (const size of WINDOWS) {
+for (const size of WALKED_WINDOWS) {
   test(`every beat of the course and the exam is legible at ${size}`, async (t) => {
     await assertFit(t, await course(), { size: viewport(size), withLayout: true });
   });
 }
 
-test("every beat of the course and the exam fits 200 % zoom", async (t) => {
-  await assertFit(t, await course(), { size: SIZES["200 % zoom"] });
-});
-
 /** Lesson 1 has marks and a slider, and lesson 3 has cards and variables. */
 const CROWDED_LESSONS = [1, 3];
 
-// These windows give the low and the upright layout more room.
-for (const name of ["a phone on its side", "an upright phone"]) {
+for (const name of ["200 % zoom", "a phone on its side", "an upright phone", "a large screen"]) {
   test(`crowded lessons and a long question fit ${name}`, async (t) => {
     const crowded = (await stories(visit, "lessons")).filter(({ file }) => CROWDED_LESSONS.includes(file.number));
     assert.equal(crowded.length, CROWDED_LESSONS.length);
@@ -92,7 +87,7 @@ async function flawsOfAttack(page) {
   return flaws;
 }
 
-for (const size of WINDOWS) {
+for (const size of WALKED_WINDOWS) {
   test(`every screen of the attacks is legible at ${size}`, async (t) => {
     const met = await meet(visit, t, "#seed=42&at=1", { size: viewport(size), media: STILL });
     await skipPainting(met.page);

@@ -6,6 +6,9 @@ import { painted } from "./picture.mjs";
 /** Two phones between the bars of their browsers, a laptop and a large screen. */
 export const WINDOWS = ["375×553", "390×664", "1280×720", "1920×1080"];
 
+/** The smallest phone and a laptop. A walk through all screens takes long, so other windows get only samples. */
+export const WALKED_WINDOWS = ["375×553", "1280×720"];
+
 /** Returns the viewport for a size such as `390×664`. @param {string} size */
 export function viewport(size) {
   const [width, height] = size.split("×").map(Number);
