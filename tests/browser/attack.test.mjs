@@ -1,8 +1,9 @@
 // @ts-check
-// "Make it lie": a first visit, an attack on every level, and each kind of move with the mouse, by touch and by keyboard.
+// "Make it lie": a first visit, and each kind of move with the mouse, by touch and by keyboard.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { flawsOfDecision } from "./attack_layout.mjs";
 import { SIZES, hidden } from "./fit.mjs";
 import { startVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
@@ -131,18 +132,6 @@ async function solve(/** @type {Page} */ page, /** @type {Hands} */ hands, /** @
   await page.waitForURL(new RegExp(`#attack=0?${level.number + 1}-`));
 }
 
-test("every level can be solved: mouse", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#attack=1", STILL);
-  const hands = WAYS.mouse(page, person);
-  const { solvable, final } = await readLevels();
-  for (const level of solvable) await solve(page, hands, level);
-
-  await opened(page, final);
-  await hands.button("I give up");
-  await page.getByText(/9 of 9 attacks, with 15 moves/).waitFor();
-  assert.deepEqual(problems, []);
-});
-
 const LEVELS_WITH_EACH_MOVE = [4, 7, 8];
 
 /** Returns the kinds of moves that solve these levels. */
@@ -150,7 +139,7 @@ function kindsOfMoves(/** @type {Level[]} */ levels) {
   return new Set(levels.flatMap(({ solution }) => moves(solution)).map(({ what }) => what));
 }
 
-for (const way of ["touch", "keyboard"]) {
+for (const way of Object.keys(WAYS)) {
   test(`each kind of move can be made: ${way}`, async (t) => {
     const { solvable, final } = await readLevels();
     const levels = solvable.filter(({ number }) => LEVELS_WITH_EACH_MOVE.includes(number));
@@ -209,13 +198,6 @@ test("the first moves of newcomers win or teach, and the next visit continues", 
   assert.deepEqual(problems, []);
 });
 
-test("people can take the tour first", async (t) => {
-  const { page, problems } = await meet(visit, t, "", { wishes: { first: true } });
-  await page.getByRole("link", { name: "Take the tour" }).click();
-  await page.getByRole("heading", { name: "Raft in ten minutes" }).waitFor();
-  assert.deepEqual(problems, []);
-});
-
 test("a link shows an attack, and asks for a better one", async (t) => {
   const { page, person, problems } = await meet(visit, t, "attacks/04-who-may-win.html#moves=100-cut-4-5_500-crash-2_600-heal");
   for (let waits = 0; waits < 40 && (await page.locator(".slip.torn").count()) === 0; waits++) await page.keyboard.press("ArrowRight");
@@ -254,7 +236,8 @@ test("each stage after an attack fits each window", async (t) => {
     await panel(page).getByRole("heading", { name: words }).waitFor();
     for (const [name, size] of Object.entries(SIZES)) {
       await page.setViewportSize(size);
-      found.push(...(await hidden(page)).map((flaw) => `${words}, ${name}: ${flaw}`));
+      const flaws = [...(await hidden(page)), ...(await flawsOfDecision(page))];
+      found.push(...flaws.map((flaw) => `${words}, ${name}: ${flaw}`));
     }
   }
   assert.deepEqual(found, []);

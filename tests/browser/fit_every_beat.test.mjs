@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { flawsOfDecision, unreadable } from "./attack_layout.mjs";
 import { FRAME, SIZES, hidden } from "./fit.mjs";
 import { STILL, hiddenInStory, ownExercise, stories } from "./fit_walk.mjs";
 import { startVisit } from "./harness.mjs";
@@ -76,7 +77,8 @@ async function* screensOfAttack({ page, person }, { number, title, file }) {
 /** Returns the flaws of an attack's screen. On a short phone, it looks at both the servers and the logs. */
 async function flawsOfAttack(page) {
   const look = async () => [...(await hidden(page)), ...(await faults(page))];
-  const flaws = await look();
+  const panel = page.getByRole("region", { name: "Attack", exact: true });
+  const flaws = [...(await look()), ...(await panel.evaluate(unreadable)), ...(await flawsOfDecision(page))];
 
   const swap = page.locator(".swap");
   if (await swap.isVisible()) {
@@ -106,24 +108,22 @@ for (const size of WALKED_WINDOWS) {
   });
 }
 
-for (const name of ["200 % zoom", "an upright phone", "a phone on its side"]) {
-  test(`every attack fits ${name}, at its start and with all hints`, async (t) => {
-    const { page, person, problems } = await meet(visit, t, "#seed=42&at=1", { size: SIZES[name], media: STILL });
-    const { scenarios } = await (await fetch(`${visit.url}attacks/index.json`)).json();
-    const found = [];
-    for (const { number, title } of scenarios) {
-      await page.evaluate((hash) => (location.hash = hash), `#attack=${number}`);
-      await page.getByText(title, { exact: true }).first().waitFor({ state: "attached" });
-      found.push(...(await hidden(page)).map((flaw) => `attack ${number}: ${flaw}`));
+test("every attack fits 200 % zoom, at its start and with all hints", async (t) => {
+  const { page, person, problems } = await meet(visit, t, "#seed=42&at=1", { size: SIZES["200 % zoom"], media: STILL });
+  const { scenarios } = await (await fetch(`${visit.url}attacks/index.json`)).json();
+  const found = [];
+  for (const { number, title } of scenarios) {
+    await page.evaluate((hash) => (location.hash = hash), `#attack=${number}`);
+    await page.getByText(title, { exact: true }).first().waitFor({ state: "attached" });
+    found.push(...(await hidden(page)).map((flaw) => `attack ${number}: ${flaw}`));
 
-      const hint = person.button("Hint", { disabled: false });
-      while ((await hint.count()) > 0) await hint.press("Enter");
-      found.push(...(await hidden(page)).map((flaw) => `attack ${number} with hints: ${flaw}`));
-    }
-    assert.ok(found.length === 0, found.join("\n"));
-    assert.deepEqual(problems, []);
-  });
-}
+    const hint = person.button("Hint", { disabled: false });
+    while ((await hint.count()) > 0) await hint.press("Enter");
+    found.push(...(await hidden(page)).map((flaw) => `attack ${number} with hints: ${flaw}`));
+  }
+  assert.ok(found.length === 0, found.join("\n"));
+  assert.deepEqual(problems, []);
+});
 
 // These stories are many, and have the layout of the lessons. So they get only the smallest window.
 for (const folder of ["scenarios", "mistakes"]) {

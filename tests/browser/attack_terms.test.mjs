@@ -1,15 +1,10 @@
-// The decision of an attack comes in small steps that fit every window, and the opening attack explains its terms.
+// The opening attack explains its terms.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { startVisit } from "./harness.mjs";
-import { resize } from "./layout.mjs";
 import { eventually, meet } from "./person.mjs";
 import { painted } from "./picture.mjs";
-
-/** Only these windows are so small that the picture cannot simply scale. */
-const SMALLEST = [[640, 360], [375, 553]];
-const SIZES = [...SMALLEST, [390, 844], [844, 390], [1280, 720], [1920, 1080]];
 
 let visit;
 before(async () => {
@@ -28,45 +23,6 @@ async function press(page, target) {
 }
 
 const next = (page) => press(page, page.locator("#next-step"));
-
-/** Returns the texts and drawings that reach out of their card, or out of the window. */
-function strays(picture) {
-  const leaves = [...picture.querySelectorAll("h2, b, small, svg, .cell, .legend, .said, .part, .weight > span")];
-  const outside = (leaf) => {
-    const box = leaf.getBoundingClientRect();
-    const card = (leaf.closest(".decision-card") ?? picture).getBoundingClientRect();
-    const margins = [box.left - card.left, box.top - card.top, card.right - box.right, card.bottom - box.bottom];
-    return box.width > 0 && Math.min(...margins, box.top, innerWidth - box.right, innerHeight - box.bottom) < -1;
-  };
-  return leaves.filter(outside).map((leaf) => leaf.textContent || leaf.tagName);
-}
-
-test("each step of each decision fits the smallest windows, and its comparison fits all", async (t) => {
-  const { page, problems } = await meet(visit, t, "#attack=1");
-  const picture = page.getByRole("region", { name: "The decision" });
-
-  const found = [];
-  for (let number = 1; number <= 9; number++) {
-    await page.evaluate((hash) => (location.hash = hash), `#attack=${number}`);
-    await page.getByText(`Attack ${number} of`).waitFor({ state: "attached" });
-    while (await button(page, "Hint").count()) await press(page, button(page, "Hint"));
-    await press(page, button(page, "Show me"));
-    while (!(await picture.count())) await next(page);
-
-    let steps = 0;
-    for (; await picture.count(); await next(page)) {
-      steps++;
-      for (const [width, height] of steps === 2 ? SIZES : SMALLEST) {
-        await resize(page, `${width}×${height}`);
-        const place = `attack ${number}, step ${steps}, ${width}×${height}`;
-        found.push(...(await picture.evaluate(strays)).map((stray) => `${place}: ${stray}`));
-      }
-    }
-    assert.ok(steps >= 4, `attack ${number} has ${steps} steps`);
-  }
-  assert.deepEqual(found, []);
-  assert.deepEqual(problems, []);
-});
 
 /** The beginnings of the words that a programmer who has never heard of Raft would have to guess. */
 const JARGON =
