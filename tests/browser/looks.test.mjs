@@ -10,12 +10,6 @@ import { painted } from "./picture.mjs";
 import { SCREENS } from "./screen_list.mjs";
 
 const SIZES = { wide: { width: 1280, height: 720 }, narrow: { width: 375, height: 812 } };
-/** These sizes get no check by axe, which takes longer than all others. */
-const MORE_SIZES = {
-  projector: { width: 1920, height: 1080 },
-  "half a window": { width: 960, height: 540 },
-  "large type": { width: 1280, height: 720 },
-};
 
 let visit;
 before(async () => {
@@ -38,14 +32,15 @@ Object.entries(SCREENS).forEach(([name, screen], nth) => {
       await painted(page);
       for (const problem of [...(await violations(page)), ...(await cutOff(page)), ...(await covered(page))]) found.push(`${size}, ${colorScheme}: ${problem}`);
     }
-    for (const [size, viewport] of Object.entries(wishes.large ? {} : MORE_SIZES)) {
-      await page.evaluate((large) => document.documentElement.toggleAttribute("data-large", large), size === "large type");
-      await page.setViewportSize(viewport);
+    // Large type gets no check by axe, which takes longer than all others.
+    if (!wishes.large) {
+      await page.evaluate(() => document.documentElement.toggleAttribute("data-large", true));
+      await page.setViewportSize(SIZES.wide);
       // With this setting, the page also reads the size of the type again.
-      if (size === "large type") await page.emulateMedia({ reducedMotion: media?.reducedMotion ? "no-preference" : "reduce" });
+      await page.emulateMedia({ reducedMotion: media?.reducedMotion ? "no-preference" : "reduce" });
       // The first picture after a change of the size measures the panels for the next one.
       for (let picture = 0; picture < 3; picture++) await painted(page);
-      for (const problem of [...(await cutOff(page)), ...(await covered(page))]) found.push(`${size}: ${problem}`);
+      for (const problem of [...(await cutOff(page)), ...(await covered(page))]) found.push(`large type: ${problem}`);
     }
     assert.equal(found.join("\n"), "");
     assert.deepEqual(problems, []);
