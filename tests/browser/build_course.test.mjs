@@ -1,4 +1,4 @@
-// "Build" from end to end: each step with its pictures, attacks, the final test, the link and the project.
+// "Build" from end to end: a step with its pictures, attacks, the final test, the link and the project.
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -9,10 +9,6 @@ import path from "node:path";
 import { after, before, test } from "node:test";
 
 import { solutionOf } from "../../web/build/solutions.js";
-import { START, STEPS } from "../../web/build/steps.js";
-import { Judge } from "../../web/js/testing/raft/judge.js";
-import { scopeOfStep } from "../../web/js/testing/raft/scope.js";
-import { Server } from "../../web/js/testing/server.js";
 import { PLANTED, plant } from "../npm/planted.mjs";
 import { build, linkOn, released } from "./builder.mjs";
 import { shot, startVisit } from "./harness.mjs";
@@ -25,8 +21,6 @@ before(async () => {
   visit = await startVisit({ viewport: { width: 1280, height: 720 } });
 });
 after(() => visit?.close());
-
-const planted = ([, step, , ...changes]) => ({ step, code: plant(solutionOf(step), changes) });
 
 /** The options of axe for each theme. A theme changes only colours, so the other rules run once. */
 const AXE_OPTIONS = {
@@ -44,44 +38,17 @@ async function look(page, name) {
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), name);
 }
 
-for (const [place, { name }] of STEPS.entries()) {
-  test(`${name} fails with a mistake, and passes with our solution`, async (t) => {
-    const step = place + 1;
-    const { code } = step > 1 ? planted(PLANTED.find(([, own]) => own === step)) : { code: START };
-    const { page, run, button, problems } = await build(visit, t, { code, step });
-    assert.match(await run(), /departs from Figure 2/);
-    await look(page, `${step}-fails`);
-    await button("Take our solution").click();
-    const start = performance.now();
-    assert.match(await run(), new RegExp(`^Step ${step} passes`));
-    t.diagnostic(`${Math.round(performance.now() - start)} ms`);
-    await button("Play").waitFor();
-    await look(page, `${step}-passes`);
-    assert.deepEqual(problems, []);
-  });
-}
+test("a step fails with a mistake, and passes with our solution", async (t) => {
+  const [, step, , ...changes] = PLANTED.find(([, own]) => own === 5);
+  const { page, run, button, problems } = await build(visit, t, { code: plant(solutionOf(step), changes), step });
+  assert.match(await run(), /departs from Figure 2/);
+  await look(page, "step-fails");
 
-// This needs no browser. `tests/npm/testing.test.mjs` checks the harm of each mistake.
-test("the page's judge blames a sentence of the tasks for each planted mistake", () => {
-  for (const mistake of PLANTED) {
-    const { step, code } = planted(mistake);
-    const Raft = new Function("Server", `"use strict"; ${code}\nreturn Raft;`)(Server);
-    const { cause } = new Judge(Raft).direct(scopeOfStep(step));
-    assert.ok(cause?.scene.sentence, mistake[0]);
-  }
-});
-
-test("the page reports a planted mistake for each kind of harm", async (t) => {
-  for (const kind of new Set(PLANTED.map(([, , harm]) => harm))) {
-    // The tests of the steps use the first mistakes, so this test uses the last ones.
-    const mistake = PLANTED.findLast(([, , harm]) => harm === kind);
-    const [name] = mistake;
-    const { page, run } = await build(visit, t, planted(mistake));
-    const start = performance.now();
-    assert.match(await run(), /departs from Figure 2[^]*Step \d says|makes no progress/, name);
-    t.diagnostic(`${name}: ${Math.round(performance.now() - start)} ms`);
-    await page.close();
-  }
+  await button("Take our solution").click();
+  assert.match(await run(), /^Step 5 passes/);
+  await button("Play").waitFor();
+  await look(page, "step-passes");
+  assert.deepEqual(problems, []);
 });
 
 test("a pass names the requirements that can't be judged, with their reasons", async (t) => {

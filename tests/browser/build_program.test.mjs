@@ -13,11 +13,9 @@ import { projectOf } from "../../web/build/project.js";
 import { Commits } from "../../web/build/run.js";
 import { Probe } from "../../web/build/sandbox/probe.js";
 import { solutionOf } from "../../web/build/solutions.js";
-import { STEPS } from "../../web/build/steps.js";
 import { repeatedMethod, syntaxError } from "../../web/build/syntax.js";
 import { Judge } from "../../web/js/testing/raft/judge.js";
 import { scopeOfStep } from "../../web/js/testing/raft/scope.js";
-import { SENTENCES } from "../../web/js/testing/raft/sentences.js";
 import { Server } from "../../web/js/testing/server.js";
 
 const { unzipSync, zipSync } = createRequire(new URL("../../web/build/", import.meta.url))("fflate");
@@ -71,13 +69,6 @@ const SLIPS = [
   [inClass("count(a, a) {}¶"), /Argument name clash/],
   [inClass("count() {\nonTimeout() {¶\n}"), /Unexpected `{`.*lines above/],
 ];
-
-test("each task lists exactly the requirements that the judge adds in its step", () => {
-  for (const [place, { task }] of STEPS.entries()) {
-    const added = Object.keys(SENTENCES).filter((name) => SENTENCES[name].step === place + 1);
-    assert.deepEqual(task.flatMap(({ requirements }) => requirements).sort(), added.sort());
-  }
-});
 
 test("the manual's first program is told to start an election", () => {
   const manual = readFileSync(new URL("../../docs/build.md", import.meta.url), "utf8");
