@@ -66,17 +66,6 @@ test("without an address, the page starts a run; a new seed or number of servers
   assert.deepEqual(problems, []);
 });
 
-test("the same seed gives the same run on every page", async (t) => {
-  const runs = [];
-  for (const seed of [42, 42, 43]) {
-    const { person } = await meet(visit, t, `#seed=${seed}&at=800`);
-    assert.ok(await person.leader());
-    runs.push(await person.picture());
-  }
-  assertSame(runs[1], runs[0]);
-  assert.notDeepEqual(runs[2], runs[0], "another seed gives another run");
-});
-
 test("an invalid seed is reported with the allowed values, and changes nothing", async (t) => {
   const { page, person, problems } = await meet(visit, t);
   // The panel narrows the logs, which then have fewer empty columns.

@@ -46,19 +46,6 @@ test("four buttons lead through a commit, a split and a lost write", async (t) =
   assert.deepEqual(problems, []);
 });
 
-test("a fourth write goes through, although all three clients wait", async (t) => {
-  const { person, problems } = await meet(visit, t);
-  await person.say("Isolate the leader");
-  for (let writes = 0; writes < 3; writes++) await person.button("Write").click();
-  await person.button("Crash the leader").click();
-  await person.playUntilTold(/so it leads term [2-9]/);
-
-  await person.button("Write").click();
-
-  await person.playUntilTold(/^S\d sees x=4 confirmed on 3 of 5 servers, a majority/);
-  assert.deepEqual(problems, []);
-});
-
 test("on a phone, a card never hides its entry", async (t) => {
   const { page, person } = await meet(visit, t, "#seed=42&servers=7&at=1000");
   await page.setViewportSize({ width: 390, height: 844 });

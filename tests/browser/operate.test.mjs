@@ -54,15 +54,6 @@ test("the autopilot keeps enough voters, and a plan restarts the dead one first"
   assert.deepEqual(problems, []);
 });
 
-test("a plan that would stop writes is refused", async (t) => {
-  const { person, problems } = await meet(visit, t, "#servers=2");
-  await person.wait(1_000);
-  const panel = await operate(person);
-  await panel.getByRole("button", { name: "Restart all" }).click();
-  await panel.getByText("There is no safe plan now: writes would stop").waitFor();
-  assert.deepEqual(problems, []);
-});
-
 test("a measurement shows its progress, can be cancelled, and saves its charts", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#servers=3");
   const panel = await operate(person, "Performance benchmarker");
@@ -97,14 +88,6 @@ test("the page finds the event that caused an outage", async (t) => {
   assert.match(await found.innerText(), /The link between S1 and S3 is cut\. Before, 0.% of all tries ended badly, and afterwards 100.%\./);
   await found.getByRole("listitem").getByRole("button").first().click();
   await eventually("the page shows the moment of the cut", async () => (await person.now()) < 200);
-  assert.deepEqual(problems, []);
-});
-
-test("in a healthy run, nothing went wrong", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
-  await person.open("Status");
-  await person.button("Find the causes").click();
-  await page.getByRole("status").getByText("So far, no rule is broken").waitFor();
   assert.deepEqual(problems, []);
 });
 

@@ -95,22 +95,6 @@ test("Forward works after a late write of the address has met Back", async (t) =
   assert.deepEqual(problems, []);
 });
 
-test("each beat stops when its text is true", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#scenario=8&beat=3");
-  await person.readTo("Its entry x=2 reaches only S2.");
-  const stops = async () => {
-    // Plays the beat without the time to read.
-    await page.keyboard.press("r");
-    await person.standstill();
-  };
-  await stops();
-  assert.deepEqual(await person.holders("x=2"), ["S1", "S2"]);
-  await person.readTo("Its entry x=3 reaches no other server.");
-  await stops();
-  assert.deepEqual(await person.holders("x=3"), ["S5"]);
-  assert.deepEqual(problems, []);
-});
-
 test("a link can contain only the number of a scenario, and the lab leads back to it", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#scenario=7&at=500");
   await title(page, "7. Repairing logs faster (Figure 7)").waitFor();

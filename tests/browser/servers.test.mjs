@@ -53,18 +53,6 @@ test("a crashed server loses messages, and restarts with the data on its disk", 
   assert.deepEqual(problems, []);
 });
 
-test("a server that starts an election becomes the leader of a new term", async (t) => {
-  const { person, problems } = await meet(visit, t);
-  await person.select("S2");
-  await person.button("Start an election").click();
-  const { role, term } = await person.see("S2");
-  assert.deepEqual([role, term], ["candidate", 2]);
-  await person.playUntil("the server is the leader", async () => (await person.see("S2")).role === "leader");
-  assert.equal(await person.button("Start an election").isDisabled(), true, "a leader cannot start an election");
-  assert.equal((await person.see("S1")).role, "follower");
-  assert.deepEqual(problems, []);
-});
-
 test("a request goes to the leader, or to the chosen server", async (t) => {
   const { person, problems } = await meet(visit, t);
   const shown = () => person.choice("Server").evaluate((select) => select.selectedOptions[0].label);

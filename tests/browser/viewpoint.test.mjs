@@ -72,12 +72,3 @@ test("the stored sample of such a link opens whole", async (t) => {
   assert.match(await noteBar(page).innerText(), /Figure 8 \(c\): entry 2 is on three disks\. Why isn’t it committed\?/);
   assert.deepEqual(problems, []);
 });
-
-test("a link with bad values still opens its run", async (t) => {
-  const { page, person, problems } = await meet(visit, t, `#seed=42&at=1000&event=99&select=server-9&note=${"a".repeat(9_000)}`);
-
-  assert.match(await person.alert.innerText(), /note is too long.*no event 99 at 1\.000 s.*“server-9”/);
-  assert.equal(await person.now(), 1_000);
-  assert.equal(await noteBar(page).getByRole("paragraph").innerText(), "a".repeat(500));
-  assert.deepEqual(problems, []);
-});

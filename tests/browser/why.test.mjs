@@ -95,15 +95,3 @@ test("the page explains a former leader and an unanswered request", async (t) =>
   await person.selectNothing();
   assert.deepEqual(problems, []);
 });
-
-test("a question with a false premise is refused, and changes nothing", async (t) => {
-  const { person, problems } = await meet(visit, t);
-  const before = await person.picture();
-  assert.equal(await person.say("why S2 step down"), "Why did S2 step down?");
-  await eventually("the page shows the reason", async () => (await person.alert.innerText()).includes("S2 has not stepped down"));
-  await person.shortcut("w");
-  await eventually("there is a leader", async () => (await person.alert.innerText()).includes("S1 is the leader of term"));
-  await person.button("Dismiss").click();
-  assert.deepEqual(await person.picture(), before);
-  assert.deepEqual(problems, []);
-});

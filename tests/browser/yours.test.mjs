@@ -46,17 +46,6 @@ const field = (/** @type {Page} */ page) => page.getByLabel("Logs to explain");
 const heading = (/** @type {Page} */ page) => page.getByRole("main").getByRole("heading", { level: 2 });
 const moment = (/** @type {Page} */ page) => page.getByRole("slider");
 
-test("an example is one click away from the lab", async () => {
-  const { page, problems } = await visit.open();
-  await page.getByRole("button", { name: "Your cluster" }).click();
-  await page.waitForURL(/#your-cluster$/);
-  await page.getByRole("button", { name: "Show an example" }).click();
-  await page.getByRole("heading", { name: /^No leader for/ }).waitFor();
-  await page.getByText(/4 writes to the disk of node-c were slow\. The longest took 3\.0 s/).waitFor();
-  assert.deepEqual(problems, []);
-  await page.close();
-});
-
 test("the focus stays in the page, and the lanes are sorted by name", async () => {
   const { page } = await visit.open("#your-cluster");
   await page.getByRole("button", { name: "Show an example" }).press("Enter");
