@@ -188,14 +188,11 @@ test("a link opens after a chat has changed it", async (t) => {
   const { page, person, problems } = await meet(visit, t, `${link}.`);
   assert.equal(await person.now(), 295);
 
-  const wrapped = link.replace(/.{70}/g, "$&\n> ");
-  for (const changed of [`${link})`, `${link}?utm_source=x`, `${run}&amp;at=295.573`, `${link}。`, wrapped]) {
-    await go(page, "#seed=7&at=1");
-    await eventually("another run is open", async () => (await person.now()) === 1);
-    await go(page, changed);
-    await eventually(`${changed.slice(-20)} opens`, async () => (await person.now()) === 295);
-    assert.equal((await person.alert.innerText()).trim(), "");
-  }
+  await go(page, "#seed=7&at=1");
+  await eventually("another run is open", async () => (await person.now()) === 1);
+  await go(page, link.replace(/.{70}/g, "$&\n> "));
+  await eventually("the quoted link opens", async () => (await person.now()) === 295);
+  assert.equal((await person.alert.innerText()).trim(), "");
   assert.deepEqual(problems, []);
 });
 

@@ -39,10 +39,8 @@ test("a lesson leads to a task on a running cluster, and from there to the next 
 const PLACES = {
   "the first screen": ["", "Open the lab"],
   "an attack": ["#attack=10", "Attack 10 of 10"],
-  "a lesson": ["#lesson=4&step=3", "Which server can safely become the leader?"],
   "an exercise": ["#lesson=16", "Nobody can win"],
   "a scenario": ["#scenario=8&beat=3", "(a) S1 leads term 2."],
-  "a broken rule": ["#mistake=1", "The rule:"],
   "Your cluster": ["#your-cluster", "Your cluster"],
 };
 
@@ -52,7 +50,7 @@ for (const [name, [suffix, words]] of Object.entries(PLACES)) {
     const text = page.getByText(words).first();
     await text.waitFor();
     // The lab continues from the moment on the screen.
-    const isLesson = /^#(lesson|scenario|mistake)/.test(suffix);
+    const isLesson = /^#(lesson|scenario)/.test(suffix);
     if (isLesson) await person.standstill();
     await person.goTo("Learn");
     await page.getByRole("region", { name: "The path" }).waitFor();

@@ -23,7 +23,7 @@ const library = (page) => page.getByRole("dialog", { name: "Library" });
 const answer = (page) => page.getByRole("region", { name: "Question and answer" });
 const arrived = (page, link) => eventually(`the address is ${link}`, () => new URL(page.url()).hash === link);
 
-test("the library lists every question, and each scenario and broken rule is a run of one", async (t) => {
+test("the library lists every question, and leads to the whiteboard and to the lessons", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#questions");
   await library(page).getByRole("option").first().waitFor();
   assert.equal(await library(page).getByRole("group").count(), groups.length);
@@ -31,12 +31,6 @@ test("the library lists every question, and each scenario and broken rule is a r
     await library(page).getByRole("option").allTextContents(),
     entries.map((entry) => entry.question + entry.section + entry.answer),
   );
-
-  for (const kind of ["scenario", "mistake"]) {
-    const list = await (await fetch(`${visit.url}${kind}s/index.json`)).json();
-    const reached = new Set(entries.flatMap((entry) => entry.runs).map((run) => `${run[kind]}.json`));
-    assert.deepEqual(list[`${kind}s`].filter(({ file }) => !reached.has(file)), []);
-  }
 
   await person.button("Change a rule on an empty board").click();
   assert.equal(await new Whiteboard(page).logs.inputValue(), "S1: empty\nS2: empty\nS3: empty");

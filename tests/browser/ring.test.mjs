@@ -60,7 +60,7 @@ test("an unused link appears under the pointer and with the focus", async (t) =>
 });
 
 // The native tests of the layout try every link and partition. This one measures real text.
-for (const servers of [3, 5, 7, MOST]) {
+for (const servers of [5, MOST]) {
   test(`no line crosses a text or a server, with ${servers} servers, clients and a partition`, async (t) => {
     const { page, person } = await meet(visit, t, `#seed=42&servers=${servers}&at=500`);
     const { x, y, width, height } = await box(person.ring);

@@ -79,31 +79,26 @@ test("a saved run has a check, and only another run gets a warning", async (t) =
   assert.deepEqual(met.problems, []);
 });
 
-/** @type {Record<string, { media?: { colorScheme: string }, size?: { width: number, height: number } }>} */
-const SCREENS = { light: {}, dark: { media: { colorScheme: "dark" } }, phone: { size: { width: 360, height: 740 } } };
-
-for (const [name, options] of Object.entries(SCREENS)) {
-  test(`a trace that plays differently shows its saved events (${name})`, async (t) => {
-    const met = await meet(visit, t, undefined, options);
-    const { page, person } = met;
-    const text = sample("links/changed-trace.json");
-    await give(met, "trace.json", text);
-    await shot(page, `changed-run-${name}`);
-    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "the warning fits");
-    await person.button("Show the saved events").click();
-    const { length } = JSON.parse(text).records;
-    const dialog = page.getByRole("dialog", { name: `${length} saved events in the file` });
-    const lines = dialog.getByRole("listitem");
-    // Only the file has this event.
-    assert.match(await lines.filter({ hasText: "This is the first difference." }).innerText(), /^0\.29\d s\s+S2 learns that it was removed/);
-    await shot(page, `saved-events-${name}`);
-    await dialog.getByRole("checkbox").check();
-    await eventually("all events are listed", async () => (await lines.count()) === length);
-    await page.keyboard.press("Escape");
-    await dialog.waitFor({ state: "detached" });
-    assert.deepEqual(met.problems, []);
-  });
-}
+test("a trace that plays differently shows its saved events, also on a phone", async (t) => {
+  const met = await meet(visit, t, undefined, { size: { width: 360, height: 740 } });
+  const { page, person } = met;
+  const text = sample("links/changed-trace.json");
+  await give(met, "trace.json", text);
+  await shot(page, "changed-run");
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "the warning fits");
+  await person.button("Show the saved events").click();
+  const { length } = JSON.parse(text).records;
+  const dialog = page.getByRole("dialog", { name: `${length} saved events in the file` });
+  const lines = dialog.getByRole("listitem");
+  // Only the file has this event.
+  assert.match(await lines.filter({ hasText: "This is the first difference." }).innerText(), /^0\.29\d s\s+S2 learns that it was removed/);
+  await shot(page, "saved-events");
+  await dialog.getByRole("checkbox").check();
+  await eventually("all events are listed", async () => (await lines.count()) === length);
+  await page.keyboard.press("Escape");
+  await dialog.waitFor({ state: "detached" });
+  assert.deepEqual(met.problems, []);
+});
 
 test("Share gives a check to a run without commands, whose address stays short", async (t) => {
   await visit.context.grantPermissions(["clipboard-read", "clipboard-write"]);

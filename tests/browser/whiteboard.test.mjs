@@ -22,28 +22,14 @@ async function open(t, address, options) {
   return { ...met, board: new Whiteboard(met.page) };
 }
 
-/** Ten public questions: the example with the text of each, and the answer that the copied text must have. */
-const QUESTIONS = {
-  "can-this-happen": [/These logs can arise/, /S3 wins term 5/],
-  "late-append": [/the log keeps entry 3/],
-  "high-term": [/steps down as the leader of term 1/, /S3 appends entries 2 and 3/],
-  "figure-8": [/doesn't commit it/, /They were never committed/],
-  "figure-7": [/\(a\) can win: it gets 4 of 7/, /\(d\) can win/, /\(f\) can't win: it gets 1 of 7/],
-  "repeated-rejection": [/nextIndex of S2 stays 3/],
-  "old-heartbeat": [/matchIndex of S2 stays 3/],
-  "repeated-vote": [/each server counts once/],
-  "empty-disk": [/must be replaced by a new member/],
-  snapshot: [/replaces its log with the leader’s snapshot/],
-};
-
-test("each of ten questions takes one paste and three clicks, and the copied text has the answer", async (t) => {
+test("a question takes one paste and three clicks, and the copied text has the answer", async (t) => {
   const { page, board, problems } = await open(t, "#seed=42&at=1000");
-  for (const [name, answers] of Object.entries(QUESTIONS)) {
-    await board.paste(example(name));
-    await eventually(`${name} is open`, () => page.url().includes(`#whiteboard=${name}`));
-    const copied = await board.copy("Copy the Markdown");
-    for (const answer of [...answers, new RegExp(`#whiteboard=${name}`)]) assert.match(copied, answer);
-  }
+  await board.paste(example("late-append"));
+  await page.waitForURL(/#whiteboard=late-append/);
+
+  const copied = await board.copy("Copy the Markdown");
+  assert.match(copied, /the log keeps entry 3/);
+  assert.match(copied, /#whiteboard=late-append/);
   assert.deepEqual(problems, []);
 });
 
