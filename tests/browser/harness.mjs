@@ -6,8 +6,6 @@ import { mkdir, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { promisify } from "node:util";
-import { brotliCompress } from "node:zlib";
 import { chromium } from "playwright-core";
 import { painted } from "./picture.mjs";
 import { awaitRendering } from "./rendering.mjs";
@@ -38,17 +36,12 @@ const TYPES = {
   ".woff2": "font/woff2",
 };
 
-/** The content types that hosts compress. */
-const COMPRESSED = /^text\/|json$|wasm$|svg/;
-
 /**
- * Serves the folder `dist/` under {@link SUB_PATH}. All other paths are a 404, without a fallback. With `compressed`,
- * the host uses brotli and allows caching, like a real one.
+ * Serves the folder `dist/` under {@link SUB_PATH}. All other paths are a 404, without a fallback.
  *
  * @returns {Promise<{url: string, close: () => Promise<void>}>}
  */
-export async function serveDist(folder = dist, { compressed = false } = {}) {
-  const short = new Map();
+export async function serveDist(folder = dist) {
   const server = createServer(async (request, response) => {
     const { pathname } = new URL(request.url, "http://host");
     const file = fileFor(folder, decodeURIComponent(pathname));
@@ -58,12 +51,7 @@ export async function serveDist(folder = dist, { compressed = false } = {}) {
       return;
     }
     const type = TYPES[path.extname(file)] ?? "application/octet-stream";
-    const headers = { "content-type": type, "cache-control": compressed ? "max-age=31536000" : "no-store" };
-    if (compressed && COMPRESSED.test(type)) {
-      if (!short.has(file)) short.set(file, await promisify(brotliCompress)(body));
-      response.writeHead(200, { ...headers, "content-encoding": "br" }).end(short.get(file));
-      return;
-    }
+    const headers = { "content-type": type, "cache-control": "no-store" };
     response.writeHead(200, headers).end(body);
   });
   await new Promise((resolve, reject) => {
@@ -103,7 +91,7 @@ function fileFor(folder, pathname) {
  * `open()` returns a new page that is loaded and started. `close()` ends everything.
  *
  * To save processor time, the browser installs no service worker, and its tabs share one process with its compiled code.
- * `realistic` switches both savings off. Use it to test offline use, races between tabs or the sandbox, and to measure.
+ * `realistic` switches both savings off. Use it to test offline use, races between tabs or the sandbox.
  * It is the default for tests of a deployment, which serve their own `folder` or set `installs`.
  *
  * @example

@@ -1,248 +1,254 @@
-// Measures the built page in Chromium and prints one table: download size, frame times, memory after an hour of
-// simulated time, response times, and Lighthouse scores. Run by `cargo xtask measure`.
+// @ts-check
+// Measures the download size, the processor time of frames and clicks, and the memory of the built page.
+//
+//     node tests/browser/measure.mjs [--quick] [FOLDER...]
+//
+// `cargo xtask measure` runs this script without a folder. To compare built sites, name their folders, the oldest first.
+//
+// All times are processor time of the page's main thread, so waiting for a busy machine doesn't count. Each frame
+// advances the page's clock by the same step, so every machine plays the same events. The sites take turns, and the
+// tables have the median of the rounds.
 
 import path from "node:path";
-import { pathToFileURL } from "node:url";
-import { chromium } from "playwright-core";
-import { dist, executablePath, freePort, serveDist, startVisit } from "./harness.mjs";
-import { Person } from "./person.mjs";
+import { parseArgs } from "node:util";
+import { dist, startVisit } from "./harness.mjs";
 import { weigh } from "./weight.mjs";
 
-const quick = process.env.RAFTARIUM_MEASURE === "quick";
-const SIZE = { width: 1440, height: 900 };
-/** How long frames are measured, in real milliseconds. */
-const COUNTED_MS = quick ? 2_000 : 8_000;
-/** The simulated time over which memory is measured, in milliseconds. */
-const WATCHED_MS = quick ? 5 * 60_000 : 60 * 60_000;
+/** @typedef {import("playwright-core").Page} Page */
+/** @typedef {Record<string, number>} Row A number for each column. */
+/** @typedef {Record<string, Row>} Table The rows by their names. */
+/** @typedef {{ targets: string[], frames: number }} Plan A target is an id, or the start of a button's text. */
 
-const rows = [];
-function row(what, value, unit, target) {
-  const ok = target === undefined ? "" : value <= target ? "ok" : "MISSES";
-  rows.push({ what, value: `${Number(value.toFixed(2))} ${unit}`, target: target === undefined ? "" : `≤ ${target} ${unit}`, ok });
-}
+const { values: options, positionals } = parseArgs({ options: { quick: { type: "boolean" } }, allowPositionals: true });
+const folders = (positionals.length > 0 ? positionals : [dist]).map((folder) => path.resolve(folder));
 
-/**
- * Measures the script time of each frame. `simulate` is the animation callback, which advances the simulation. `render`
- * is the page's work in the microtasks after it.
- */
-function countFrames() {
-  const frames = [];
-  globalThis.raftariumFrames = frames;
-  const request = globalThis.requestAnimationFrame.bind(globalThis);
-  globalThis.requestAnimationFrame = (callback) =>
+const ROUNDS = options.quick ? 1 : 3;
+/** The minutes of simulated time after which the memory is measured. */
+const MEMORY_MINUTES = options.quick ? [1, 5] : [1, 10, 30, 60];
+const WRITES = 10;
+const FRAMES_PER_WRITE = 24;
+const CLUSTERS = [
+  { servers: 5, speed: "1/20×" },
+  { servers: 5, speed: "1×" },
+  { servers: 51, speed: "1/20×" },
+];
+/** The columns of processor time, with the names of Chromium's metrics. */
+const PARTS = { all: "TaskDuration", script: "ScriptDuration", style: "RecalcStyleDuration", layout: "LayoutDuration" };
+
+/** Makes each frame a sixtieth of a second long. Runs in the page. */
+function fixFrameClock() {
+  const request = requestAnimationFrame;
+  let frames = 0;
+  let last = 0;
+  window.requestAnimationFrame = (callback) =>
     request((time) => {
-      const start = performance.now();
-      callback(time);
-      const simulate = performance.now() - start;
-      // The callback has queued a microtask in which the page renders. This one runs after it.
-      queueMicrotask(() => queueMicrotask(() => frames.push({ simulate, render: performance.now() - start - simulate })));
+      if (time !== last) frames += 1;
+      last = time;
+      callback((frames * 1_000) / 60);
     });
 }
 
-/** Runs frames as fast as possible. Each one advances the clock by a tenth of a second. */
+/** Runs frames as fast as possible, and makes each frame a tenth of a second long. Runs in the page. */
 function hurry() {
-  let time = 0;
   const { port1, port2 } = new MessageChannel();
+  /** @type {FrameRequestCallback[]} */
   const waiting = [];
-  port2.onmessage = () => waiting.shift()?.((time += 100));
-  globalThis.requestAnimationFrame = (callback) => {
+  let time = 0;
+
+  port2.addEventListener("message", () => waiting.shift()?.((time += 100)));
+  port2.start();
+  window.requestAnimationFrame = (callback) => {
     waiting.push(callback);
     port1.postMessage(0);
     return 1;
   };
 }
 
-function part(values, which) {
-  const sorted = [...values].sort((one, other) => one - other);
-  return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * which))] ?? 0;
+/** Keeps the program's memory in a global variable. Runs in the page. */
+function exposeMemory() {
+  addEventListener("TrunkApplicationStarted", (event) => {
+    Reflect.set(globalThis, "raftariumMemory", /** @type {CustomEvent} */ (event).detail.wasm.memory);
+  });
 }
 
-async function withPage(suffix, script, body) {
-  const visit = await startVisit({ viewport: SIZE, realistic: true });
+/**
+ * Clicks the targets in turn, and waits for some frames after each click. Runs in the page, because Playwright's search
+ * for an element would count as the page's work.
+ *
+ * @param {Plan} plan
+ */
+async function press({ targets, frames }) {
+  for (const target of targets) {
+    const buttons = [...document.querySelectorAll(".doing button, .controls button")];
+    const element = document.getElementById(target) ?? buttons.find((it) => it.textContent?.startsWith(target));
+    if (!element) throw new Error(`the page has no button "${target}"`);
+
+    element.dispatchEvent(new MouseEvent("click", { bubbles: true }));
+    for (let frame = 0; frame < frames; frame += 1) await new Promise(requestAnimationFrame);
+  }
+}
+
+/**
+ * Opens the lab of a site in a new browser, paused after its first election, and returns the result of `measure`.
+ *
+ * @param {string} folder
+ * @param {{ servers: number, speed: string, scripts: (() => void)[] }} setup The scripts run before the page starts.
+ * @param {(page: Page) => Promise<Table>} measure
+ */
+async function inLab(folder, { servers, speed, scripts }, measure) {
+  const visit = await startVisit({ folder, viewport: { width: 1440, height: 900 }, realistic: false });
   try {
-    if (script) await visit.context.addInitScript(script);
-    const { page } = await visit.open(suffix);
-    const devtools = await visit.context.newCDPSession(page);
-    return await body(page, new Person(page), devtools);
+    for (const script of scripts) await visit.context.addInitScript(script);
+    const { page } = await visit.open(`#seed=42&servers=${servers}&at=1000`);
+    await page.getByLabel("Speed", { exact: true }).selectOption(speed, { force: true });
+    return await measure(page);
   } finally {
     await visit.close();
   }
 }
 
 /**
- * Records the main thread's work in each frame: script, style, layout and paint. Returns a function that ends the
- * recording and returns the milliseconds per frame. They are the thread's own time, so other programs on this machine
- * do not count.
+ * Returns the cost of some clicks with their frames, divided by `count`.
+ *
+ * @param {Page} page
+ * @param {Plan} plan
+ * @param {number} count
+ * @returns {Promise<Row>}
  */
-async function watchMainThread(devtools) {
+async function costOf(page, plan, count) {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send("Performance.enable", { timeDomain: "threadTicks" });
+  await page.evaluate(press, plan);
+  const { metrics } = await devtools.send("Performance.getMetrics");
+  await devtools.detach();
+
+  const seconds = Object.fromEntries(metrics.map(({ name, value }) => [name, value]));
+  return Object.fromEntries(Object.entries(PARTS).map(([part, name]) => [part, (seconds[name] * 1_000) / count]));
+}
+
+/**
+ * Returns the milliseconds that 99 % of the frames stay below. Only a trace has single frames, and tracing slows them.
+ *
+ * @param {Page} page
+ * @param {Plan} plan
+ */
+async function slowFrameOf(page, plan) {
+  const devtools = await page.context().newCDPSession(page);
+  /** @type {Record<string, string>[]} */
   const events = [];
   devtools.on("Tracing.dataCollected", ({ value }) => events.push(...value));
-  const traceConfig = { includedCategories: ["cc", "disabled-by-default-devtools.timeline"] };
-  await devtools.send("Tracing.start", { transferMode: "ReportEvents", traceConfig });
-  return async () => {
-    const complete = new Promise((resolve) => devtools.once("Tracing.tracingComplete", resolve));
-    await devtools.send("Tracing.end");
-    await complete;
-    const work = events.filter(({ name, ph }) => name === "ProxyMain::BeginMainFrame" && ph === "X");
-    if (work.length === 0) throw new Error("the browser's trace has no frames");
-    return work.map(({ tdur }) => tdur / 1_000);
-  };
+  const complete = new Promise((resolve) => devtools.once("Tracing.tracingComplete", resolve));
+
+  await devtools.send("Tracing.start", { traceConfig: { includedCategories: ["cc"] } });
+  await page.evaluate(press, plan);
+  await devtools.send("Tracing.end");
+  await complete;
+  await devtools.detach();
+
+  const frames = events.filter(({ name, tdur }) => name === "ProxyMain::BeginMainFrame" && tdur);
+  if (frames.length === 0) throw new Error("the browser's trace has no frames");
+  return quantile(frames.map(({ tdur }) => Number(tdur) / 1_000), 0.99);
 }
 
-/** Returns the number of layers that the browser draws and joins for each frame. */
-function countLayers(devtools) {
-  return new Promise((resolve) => {
-    devtools.on("LayerTree.layerTreeDidChange", ({ layers }) => layers && resolve(layers.filter(({ drawsContent }) => drawsContent).length));
-    devtools.send("LayerTree.enable");
-  });
+/** Returns the cost of a frame with regular writes, and the cost of a click. @param {Page} page */
+async function frameAndClick(page) {
+  // The browser compiles each function at its first call.
+  await page.evaluate(press, { targets: ["Play", "Write", "Write"], frames: FRAMES_PER_WRITE });
+
+  const writes = { targets: Array(WRITES).fill("Write"), frames: FRAMES_PER_WRITE };
+  const frame = await costOf(page, writes, WRITES * FRAMES_PER_WRITE);
+  frame["p99, traced"] = await slowFrameOf(page, writes);
+
+  // While the run is paused, the frames after a click contain only the work of that click.
+  await page.evaluate(press, { targets: ["Pause"], frames: 2 });
+  const targets = ["server-1", "Write", "server-3", "Split", "Heal", "server-2", "Crash", "Heal"];
+  const click = await costOf(page, { targets, frames: 2 }, targets.length);
+  return { frame, click };
 }
 
-/** Plays a run with regular writes, so that entries travel, too. Returns the cost of each frame. */
-async function frames(suffix, speed, throttle) {
-  return withPage(suffix, countFrames, async (page, person, devtools) => {
-    await person.reach(1_000);
-    // The search for a button runs in the page, and would cost frames.
-    const send = await person.button("Write").elementHandle();
-    await devtools.send("Emulation.setCPUThrottlingRate", { rate: throttle });
-    await person.play(speed);
-    await page.waitForTimeout(500);
-    const write = async () => {
-      for (const start = Date.now(); Date.now() - start < COUNTED_MS; ) {
-        await send.evaluate((button) => button.click());
-        await page.waitForTimeout(400);
-      }
-    };
-    const start = await page.evaluate(() => {
-      globalThis.raftariumFrames.length = 0;
-      return performance.timeOrigin + performance.now();
-    });
-    await write();
-    const [counted, end] = await page.evaluate(() => [globalThis.raftariumFrames, performance.timeOrigin + performance.now()]);
-    const rate = (1_000 * counted.length) / (end - start);
-    // A trace costs frames itself, so it follows the count.
-    const finish = await watchMainThread(devtools);
-    await write();
-    return { counted, rate, work: await finish(), layers: await countLayers(devtools) };
-  });
-}
-
-async function weights() {
-  const parts = await weigh(dist);
-  const all = Object.values(parts).reduce((sum, bytes) => sum + bytes, 0);
-  row("download until the whole lab works, brotli", all / 1_000, "kB");
-  for (const [name, bytes] of Object.entries(parts)) row(`  ${name}`, bytes / 1_000, "kB");
-}
-
-async function costs() {
-  const cases = [
-    ["5 servers, speed 1/20", "#seed=42", "1/20×", 1, 8.3],
-    ["5 servers, speed 1", "#seed=42", "1×", 1, 8.3],
-    ["5 servers, speed 1/20, CPU / 4", "#seed=42", "1/20×", 4, 16.7],
-    ["51 servers, speed 1/20", "#seed=42&servers=51", "1/20×", 1, 16.7],
-  ];
-  for (const [name, suffix, speed, throttle, most] of cases) {
-    const { counted, rate, work, layers } = await frames(suffix, speed, throttle);
-    const of = (which) => counted.map((frame) => frame[which] ?? 0);
-    const few = throttle === 1 && !suffix.includes("51");
-    row(`${name}: simulation, median`, part(of("simulate"), 0.5), "ms", few ? 2 : undefined);
-    row("  simulation, p99", part(of("simulate"), 0.99), "ms");
-    row("  render script, median", part(of("render"), 0.5), "ms", few ? 4 : undefined);
-    row("  render script, p99", part(of("render"), 0.99), "ms");
-    row("  whole frame (script, style, layout, paint), median", part(work, 0.5), "ms");
-    row("  whole frame, p99", part(work, 0.99), "ms", most);
-    row("  layers", layers, "");
-    row("  frames a second", rate, "");
+/** @param {string} folder */
+async function processorTime(folder) {
+  /** @type {Table} */
+  const table = {};
+  for (const { servers, speed } of CLUSTERS) {
+    const costs = await inLab(folder, { servers, speed, scripts: [fixFrameClock] }, frameAndClick);
+    for (const [work, cost] of Object.entries(costs)) table[`${work}, ${servers} servers, ${speed}`] = cost;
   }
+  return table;
 }
 
-/** Measures the time from a person's input to the next paint while the run plays. */
-async function answers() {
-  for (const suffix of ["#seed=42", "#seed=42&servers=51"]) {
-    const longest = await withPage(suffix, undefined, async (page, person) => {
-      await page.evaluate(() => {
-        globalThis.raftariumWaits = [];
-        const seen = (list) => list.getEntries().filter((entry) => entry.interactionId).forEach((entry) => globalThis.raftariumWaits.push(entry.duration));
-        new PerformanceObserver(seen).observe({ type: "event", durationThreshold: 16, buffered: true });
-      });
-      await person.reach(600);
-      await person.play("1/20×");
-      for (const id of ["S1", "S3", "S2"]) {
-        await person.server(id).click();
-        await page.keyboard.press("c");
-        await page.waitForTimeout(150);
-        await page.keyboard.press("c");
-        await person.button("Write").click();
-        await page.keyboard.press("e");
-        await page.waitForTimeout(150);
-        await page.keyboard.press("e");
-        await person.dragTime(0.2);
-        await person.play("1/20×");
-      }
-      await page.waitForTimeout(300);
-      return Math.max(0, ...(await page.evaluate(() => globalThis.raftariumWaits)));
-    });
-    row(`interaction to next paint, ${suffix.includes("51") ? 51 : 5} servers`, longest, "ms", 100);
-  }
-}
+/** @param {string} folder */
+function memory(folder) {
+  return inLab(folder, { servers: 5, speed: "1×", scripts: [hurry, exposeMemory] }, async (page) => {
+    const devtools = await page.context().newCDPSession(page);
+    const hasReached = (/** @type {number} */ micros) => Number(document.querySelector("main")?.dataset.now) >= micros;
+    await page.evaluate(press, { targets: ["Play"], frames: 0 });
 
-async function memory() {
-  const start = () =>
-    addEventListener("TrunkApplicationStarted", ({ detail }) => {
-      globalThis.raftariumMemory = detail.wasm.memory;
-    });
-  const both = `(${hurry})();(${start})();`;
-  await withPage("#seed=42", { content: both }, async (page, person, devtools) => {
-    const sample = async () => {
+    /** @type {Table} */
+    const table = {};
+    for (const minutes of MEMORY_MINUTES) {
+      await page.waitForFunction(hasReached, minutes * 60e6, { polling: 100, timeout: 30 * 60_000 });
       await devtools.send("HeapProfiler.collectGarbage");
-      const { metrics } = await devtools.send("Performance.getMetrics");
-      const heap = metrics.find(({ name }) => name === "JSHeapUsedSize").value;
-      const wasm = await page.evaluate(() => globalThis.raftariumMemory.buffer.byteLength);
-      return { at: await person.now(), heap, wasm };
-    };
-    await devtools.send("Performance.enable");
-    await person.play("1×");
-    const samples = [];
-    for (const share of [1 / 60, 1 / 6, 1 / 2, 1]) {
-      while ((await person.now()) < WATCHED_MS * share) await page.waitForTimeout(200);
-      samples.push(await sample());
+      const { usedSize } = await devtools.send("Runtime.getHeapUsage");
+      const wasm = await page.evaluate(() => Reflect.get(globalThis, "raftariumMemory").buffer.byteLength);
+      table[`after ${minutes} min`] = { all: (wasm + usedSize) / 1e6, wasm: wasm / 1e6, JavaScript: usedSize / 1e6 };
     }
-    for (const { at, heap, wasm } of samples) {
-      row(`memory after ${Math.round(at / 1_000)} s of simulated time: wasm`, wasm / 1e6, "MB");
-      row("  JavaScript heap", heap / 1e6, "MB");
-    }
-    const [first, , half, last] = samples;
-    row("growth over the second half", (last.heap + last.wasm - half.heap - half.wasm) / 1e6, "MB", 1);
-    row("growth in all", (last.heap + last.wasm - first.heap - first.wasm) / 1e6, "MB");
+    return table;
   });
 }
 
-/** Adds the Lighthouse scores of a first visit, if `RAFTARIUM_LIGHTHOUSE` names the folder of Lighthouse. */
-async function lighthouse() {
-  const folder = process.env.RAFTARIUM_LIGHTHOUSE;
-  if (!folder) return;
-  const { rate } = await import(pathToFileURL(path.join(folder, "rate.mjs")));
-  const [host, port] = [await serveDist(dist, { compressed: true }), await freePort()];
-  const args = [`--remote-debugging-port=${port}`, "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run"];
-  const browser = await chromium.launch({ executablePath, args });
-  try {
-    for (const { where, category, points, costs } of await rate(host.url, port)) {
-      rows.push({ what: `Lighthouse, ${where}: ${category}`, value: `${points}`, target: "100", ok: points === 100 ? "ok" : "MISSES" });
-      for (const cost of costs) rows.push({ what: `  ${cost}`, value: "", target: "", ok: "" });
+/** @param {string} folder */
+async function download(folder) {
+  /** @type {Row} */
+  const row = { all: 0 };
+  for (const [part, bytes] of Object.entries(await weigh(folder))) {
+    row[part] = bytes / 1_000;
+    row.all += row[part];
+  }
+  return { "the whole lab": row };
+}
+
+/** Returns the value that this share of all values stays below. @param {number[]} values @param {number} share */
+function quantile(values, share) {
+  return values.toSorted((one, other) => one - other)[Math.floor(values.length * share)];
+}
+
+/** Returns the rounded median of each cell. @param {Table[]} rounds */
+function medians(rounds) {
+  const table = structuredClone(rounds[0]);
+  for (const [name, row] of Object.entries(table)) {
+    for (const column of Object.keys(row)) {
+      const values = rounds.map((round) => round[name][column]);
+      row[column] = Number(quantile(values, 0.5).toFixed(2));
     }
-  } finally {
-    await browser.close();
-    await host.close();
+  }
+  return table;
+}
+
+/**
+ * Measures the sites in turn, and prints a table for each site. Later sites also get their ratio to the first site.
+ *
+ * @param {string} title
+ * @param {(folder: string) => Promise<Table>} measure
+ */
+async function report(title, measure, rounds = 1) {
+  /** @type {Table[][]} */
+  const results = folders.map(() => []);
+  for (let round = 0; round < rounds; round += 1) {
+    for (const [site, folder] of folders.entries()) results[site].push(await measure(folder));
+  }
+
+  const tables = results.map(medians);
+  for (const [name, row] of tables.slice(1).flatMap(Object.entries)) {
+    row.ratio = Number((row.all / tables[0][name].all).toFixed(2));
+  }
+
+  for (const [site, table] of tables.entries()) {
+    console.log(`${title}: ${folders[site]}`);
+    console.table(table);
   }
 }
 
-await weights();
-await lighthouse();
-await costs();
-await answers();
-await memory();
-
-const width = (key) => Math.max(...rows.map((each) => each[key].length));
-const [what, value, target] = ["what", "value", "target"].map(width);
-for (const each of rows) {
-  console.log(`${each.what.padEnd(what)}  ${each.value.padStart(value)}  ${each.target.padEnd(target)}  ${each.ok}`.trimEnd());
-}
+await report("Download in kB, with brotli", download);
+await report("Processor time in ms", processorTime, ROUNDS);
+await report("Memory in MB, by simulated time", memory);
