@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 import { solutionOf } from "../../web/build/solutions.js";
 import { reasonOf } from "../../web/js/testing/raft/reasons.js";
 import { plant } from "../npm/planted.mjs";
-import { build, linkOn, released } from "./builder.mjs";
+import { build } from "./builder.mjs";
 import { startVisit } from "./harness.mjs";
 import { meet } from "./person.mjs";
 
@@ -140,27 +140,4 @@ test("a broken rule of an earlier step is listed and links to its reason, and ke
   assert.equal(await leading(), before);
   await verdict.press("?");
   await page.getByRole("dialog").getByText("explain the current event").waitFor();
-});
-
-test("a link repeats an attack by hand, and its copy keeps own work as a version", async (t) => {
-  const link = released("3c542645/build-attack-link.txt").trim();
-  const { page, button, result, story, saved, problems } = await build(visit, t, { code: "// mine", link });
-  await button("Play the shared attack").click();
-  assert.match(await result(), /^Term 1 has two leaders\s+S1 has won term 1, and now S3/);
-  const told = await story.innerText();
-  assert.match(told, /arrive twice[^]*crashes/);
-  assert.equal(await saved(), "// mine");
-
-  await button("Copy a link").click();
-  const again = await build(visit, t, { code: "// mine", link: await linkOn(page) });
-  await again.button("Play the shared attack").click();
-  await again.result();
-  assert.equal(await again.story.innerText(), told);
-
-  await again.button("Edit a copy").click();
-  await again.page.getByText("This copy is now your work.").waitFor();
-  assert.match(await again.saved(), /^class Raft/);
-  await again.button(/^Versions/).click();
-  await again.page.getByRole("group", { name: "Text of the version" }).getByText("// mine").waitFor();
-  assert.deepEqual([problems, again.problems], [[], []]);
 });

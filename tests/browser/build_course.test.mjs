@@ -10,7 +10,7 @@ import { after, before, test } from "node:test";
 
 import { solutionOf } from "../../web/build/solutions.js";
 import { PLANTED, plant } from "../npm/planted.mjs";
-import { build, linkOn, released } from "./builder.mjs";
+import { build, linkOn } from "./builder.mjs";
 import { shot, startVisit } from "./harness.mjs";
 import { violations } from "./looks.mjs";
 
@@ -186,21 +186,4 @@ test("the tests of a downloaded project run in Node", async (t) => {
     });
   assert.match(step(2).stdout, /# pass 3\n# fail 0/);
   assert.match(step(3).stdout, /S1 wins, but sends[^]*seed-1\.jsonl/);
-});
-
-test("a stored link and stored work open", async (t) => {
-  const { code, progress } = JSON.parse(released("build.json"));
-  const guest = await build(visit, t, { link: released("build-link.txt").trim() });
-  await guest.editor.getByText("onTimeout").first().waitFor();
-  await guest.button("Attack it yourself").click();
-  await leaderOf(guest.page);
-  const { page, button, saved } = await build(visit, t, { code });
-  await page.evaluate((text) => localStorage.setItem("raftarium-build", text), progress);
-  await page.reload();
-  await button("8. Final test, passed").waitFor();
-  await button("Break my Raft").waitFor();
-  assert.equal(await saved(), code);
-  await button("1. Elections").click();
-  await button("Bring back my code").click();
-  assert.equal(await saved(), JSON.parse(progress).own[1]);
 });

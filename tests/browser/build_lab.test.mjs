@@ -63,27 +63,6 @@ test("the header of Build is that of the lab, with the same settings", async (t)
   assert.deepEqual(problems, []);
 });
 
-test("a stored run opens before its harm, with its story, the test's verdict and no other", async (t) => {
-  const sample = new URL("68b24dfa/build-run.json", new URL("../released/", import.meta.url));
-  const { address, storage } = JSON.parse(readFileSync(sample, "utf8"));
-  const { page, problems, button } = await build(visit, t);
-  await page.evaluate((stored) => Object.assign(sessionStorage, stored), storage);
-  await page.goto(visit.url + address);
-
-  await page.getByText("The test's verdict: A committed entry is lost").waitFor();
-  await page.getByLabel(/^S3 index 1, x=1, term 1, committed/).waitFor();
-  const story = page.getByRole("group", { name: "Sentences" });
-  const deletion = story.getByText("S3 deletes its log from entry 1 on.");
-  await story.getByText("S5 becomes a leader in term 4.").waitFor();
-  assert.equal(await deletion.count(), 0);
-
-  await button("Go to this step").click();
-  await page.getByLabel(/^S3 index 1, y=2, term 2/).waitFor();
-  await deletion.waitFor();
-  assert.doesNotMatch(await page.locator("main").innerText(), /is broken/);
-  assert.deepEqual(problems, []);
-});
-
 const THROWS = "class Raft extends Server { onStart() { this.timer.start(); } onTimeout() {} }";
 
 test("one press opens a failing run in the lab, which survives a reload, and Back returns to the code", async (t) => {

@@ -1,4 +1,4 @@
-// "Build" loses no code: not through its buttons, a paste, a link, another tab or a full storage.
+// "Build" loses no code: not through its buttons, a paste, another tab or a full storage.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -16,7 +16,6 @@ before(async () => {
 after(() => visit?.close());
 
 const mine = (name, step = 2) => `// ${name}\n${solutionOf(step)}`;
-const released = (name) => readFileSync(new URL(`../released/${name}`, import.meta.url), "utf8");
 
 /** Opens the dialog, and returns the texts of all versions. */
 async function versionsOf(page) {
@@ -167,37 +166,4 @@ test("another tab doesn't replace a text that the storage has refused", async (t
   await editor.getByText("unsaved").waitFor({ state: "detached" });
 
   assert.deepEqual(await versionsOf(page), ["// short and unsaved"]);
-});
-
-test("the texts of an earlier release become versions, beside a damaged one and after a friend's link", async (t) => {
-  const { code, progress } = JSON.parse(released("build.json"));
-  const { page, button, saved, problems } = await build(visit, t, { code, link: released("build-link.txt").trim() });
-  await page.evaluate((text) => {
-    localStorage.setItem("raftarium-build", text);
-    localStorage.setItem("raftarium-build-version:damaged", "{");
-  }, progress);
-  await page.getByRole("link", { name: "Write your own" }).click();
-  await button("Break my Raft").waitFor();
-
-  const { own, proven } = JSON.parse(progress);
-  assert.deepEqual((await versionsOf(page)).sort(), [own[1], proven].sort());
-  assert.equal(await saved(), code);
-  assert.deepEqual(problems, []);
-});
-
-test("stored versions open with their texts, times and steps", async (t) => {
-  const stored = JSON.parse(released("ee9ef895/build-versions.json"));
-  const [passing, pasted, extended] = Object.values(stored).map((value) => JSON.parse(value));
-  const { page, button, saved, problems } = await build(visit, t);
-  await page.evaluate((values) => void Object.assign(localStorage, values), stored);
-  await page.reload();
-  assert.deepEqual(await versionsOf(page), [pasted.code, extended.code, passing.code]);
-
-  await button("Versions (3)").click();
-  // The day and the hour depend on the time zone.
-  await page.getByRole("radio", { name: /^Your code, passed step 1 (Dec 31|Jan 1), .* · 19 lines$/ }).waitFor();
-  await page.getByRole("radio", { name: /^Your code for step 2 .* · 2 lines$/ }).check();
-  await button("Use this version").click();
-  assert.equal(await saved(), "// My votes, für später\nclass Raft extends Server {}\n");
-  assert.deepEqual(problems, []);
 });

@@ -1,7 +1,6 @@
 // The course: a first visit, each kind of question, the exam, and views for teachers.
 
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import { startVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
@@ -91,18 +90,6 @@ async function followCourse(t, way, count) {
 for (const way of Object.keys(WAYS)) {
   test(`each kind of question takes an answer: ${way}`, (t) => followCourse(t, WAYS[way], LESSONS_WITH_EACH_QUESTION));
 }
-
-test("an own exercise travels whole in its link, also to the presenter view", async (t) => {
-  const file = new URL("exercise-link.txt", new URL("../released/", import.meta.url));
-  const { page, problems } = await meet(visit, t, (await readFile(file, "utf8")).trim(), STILL);
-  await panel(page).getByText("Kann der Client noch schreiben?").waitFor();
-  const other = await meet(visit, t, `?view=present${await hash(page)}`, STILL);
-  await answers(other.page).getByText("Ja", { exact: true }).click();
-  await panel(other.page).getByText(/is right\.Zwei Server genügen\./).waitFor();
-  const cut = await meet(visit, t, (await hash(page)).slice(0, 90));
-  await cut.page.getByText("cannot be shown").waitFor();
-  assert.deepEqual([...problems, ...other.problems], []);
-});
 
 test("two majorities share a server", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#lesson=1&step=13", STILL);

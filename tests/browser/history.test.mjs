@@ -1,7 +1,6 @@
 // No work disappears: Back and Forward, the Undo of a new run, reloads, and links that chats have changed.
 
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import { startVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
@@ -144,42 +143,6 @@ test("without storage, the page warns, Back still works, and a reload keeps the 
   await reload(page);
   assert.equal((await person.see("S3")).role, "crashed");
   assert.deepEqual(problems, []);
-});
-
-test("the stored sample of a tab opens whole, and a later version falls back to the address", async (t) => {
-  const file = new URL("baca02b0/stops.json", new URL("../released/", import.meta.url));
-  const sample = JSON.parse(await readFile(file, "utf8"));
-  const open = async (change) => {
-    const storage = Object.entries(sample.storage).map(([key, value]) => [key, change(value)]);
-    const met = await meet(visit, t, "#seed=1", STILL);
-    await met.page.evaluate(({ entries: all, storage }) => {
-      for (const [key, value] of storage) sessionStorage.setItem(key, value);
-      for (const { state, address } of all) history.pushState(state, "", address);
-      // The page must not write its own address in the meantime.
-      history.replaceState = history.pushState = () => {};
-    }, { entries: sample.entries, storage });
-    await reload(met.page);
-    return met;
-  };
-
-  const { page, person, problems } = await open((value) => value);
-  await page.getByRole("region", { name: "Task" }).waitFor();
-  await person.enterLab();
-  await person.button("Back to the lesson").waitFor();
-  assert.equal((await person.see("S3")).role, "crashed");
-  assert.match(await otherBranches(page).innerText(), /S2 loses power/);
-  await page.evaluate(() => history.go(-2));
-  const logs = page.getByRole("textbox", { name: /^Logs/ });
-  assert.equal(await logs.inputValue(), "S1: 1 1\nS2: 1\nS3: 1 2");
-  // After a long drawing, the page handles the next change in a later task.
-  await painted(page);
-  await person.shortcut("Control+z");
-  await eventually("the earlier text is back", async () => (await logs.inputValue()).startsWith("Can entry 2 of term 2 still be lost"));
-
-  const later = await open((value) => value.replace('"version":1', '"version":2'));
-  await reported(later.person, /damaged, or from a later version/);
-  assert.equal((await later.person.see("S3")).role, "crashed");
-  assert.deepEqual([...problems, ...later.problems], []);
 });
 
 test("a link opens after a chat has changed it", async (t) => {

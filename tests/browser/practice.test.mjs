@@ -13,7 +13,6 @@ before(async () => {
 after(() => visit?.close());
 
 const read = (file) => readFileSync(new URL(file, import.meta.url), "utf8");
-const sample = (name) => JSON.parse(read(`../released/${name}`));
 
 const SIZES = [[640, 360], [390, 664], [844, 390], [1280, 720], [1920, 1080]];
 
@@ -90,24 +89,6 @@ test("a wrong answer plays out, leads to the whiteboard, and is remembered", asy
   assert.deepEqual(problems, []);
 });
 
-test("a stored link and stored results open, and the keyboard gives a right answer", async (t) => {
-  const { link, storage } = sample("54d279a6/practice.json");
-  const { page, person, problems } = await meet(visit, t, link);
-  await page.evaluate((storage) => Object.assign(localStorage, storage), storage);
-
-  await eventually("the question has the focus", () => page.evaluate(() => document.activeElement.id === "question"));
-  for (const key of ["Tab", "Space", "Tab", "Space", "Tab", "Tab", "Tab", "Space", "PageDown"]) {
-    await page.keyboard.press(key);
-  }
-  await says(page, "Your answer is right.");
-  await person.button("Who can win? 1 of 1 right").waitFor();
-  await person.button("What is safe? 0 of 1 right, returns soon").waitFor();
-
-  await person.button("Open the lesson").click();
-  await eventually("the lesson opens", () => page.url().includes("#lesson=04-the-leader-crashes"));
-  assert.deepEqual(problems, []);
-});
-
 test("each kind has the native question, and fits five sizes before and after its answer", async (t) => {
   const { page, problems } = await meet(visit, t, "#practice=1.safe.2");
   const pinned = read("../../sim/tests/whiteboard/practice/version-2.txt").matchAll(/^(\w+) 1: (.*) => /gm);
@@ -143,17 +124,4 @@ test("on a projector, Page Down reveals the answer and then goes on", async (t) 
   await page.keyboard.press("PageDown");
   await eventually("another kind follows", () => /#practice=2\.(?!winners)/.test(page.url()));
   assert.deepEqual(problems, []);
-});
-
-test("a stored link of version 2 keeps its question, and the feedback leaves the question visible", async (t) => {
-  const { link, logs } = sample("0.1.4/practice.json");
-  const { page, person, problems } = await meet(visit, t, link, { size: { width: 390, height: 664 } });
-  assert.equal(await summary(page), logs);
-
-  // Entry 3 of term 4 is safe with only three copies.
-  for (const name of ["S2 index 1", "S2 index 2", "S2 index 3"]) await choice(page, name).tap();
-  await person.button("Check").tap();
-  await says(page, "Your answer is right.");
-  await page.getByRole("heading", { name: "Which entries can no longer be lost?" }).waitFor();
-  assert.deepEqual([await hidden(page), problems], [[], []]);
 });

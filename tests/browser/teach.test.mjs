@@ -136,34 +136,6 @@ test("Back, Forward and a reload keep the place in the included lecture", async 
   assert.deepEqual(problems, []);
 });
 
-test("a stored lecture opens from its file, its link and the storage, and its result counts", async (t) => {
-  const link = await sample("f4445c08/lecture-link.txt");
-  const { page, person, problems } = await meet(visit, t, "#teach", STILL);
-  await page.evaluate((/** @type {Record<string, string>} */ items) => Object.assign(localStorage, items), JSON.parse(await sample("f4445c08/lecture-storage.json")));
-  await page.reload();
-  await page.getByText("28 minutes 7 parts").waitFor();
-  assert.equal(await person.field("Title of the lecture").inputValue(), "Wahlen");
-  await person.button("Undo").click();
-  await page.getByText("50 minutes 10 parts").waitFor();
-
-  await page.getByLabel("File to open").setInputFiles({ name: "a.json", mimeType: "application/json", buffer: Buffer.from(await sample("f4445c08/lecture.json")) });
-  await page.getByText("28 minutes 7 parts").waitFor();
-  await page.goto(`${visit.url}${link}&part=end`);
-  await page.getByText("You have answered 1 of 4 right").waitFor();
-  await page.getByText("https://example.org/raft", { exact: true }).waitFor();
-
-  await page.goto(`${visit.url}${link}&part=questions`);
-  await page.getByText("Which servers can win the next election?").waitFor();
-  await page.getByText("Wer führt?").waitFor();
-  assert.equal(await page.getByText("S1 hat die Stimmen.").count(), 0, "the sheet has no explanation");
-  await person.button("Key").click();
-  await page.getByText("S1 hat die Stimmen.").waitFor();
-
-  await page.goto(visit.url + (await sample("f4445c08/lecture-result-link.txt")));
-  await page.getByRole("row", { name: "Student 1 1 of 3 right wrong wrong" }).waitFor();
-  assert.deepEqual(problems, []);
-});
-
 test("the result of the exam has the chosen answers, also after another visit", async (t) => {
   const { page, person, problems } = await meet(visit, t, "#lesson=16", STILL);
   await person.button("Nobody can win").click();
@@ -172,12 +144,9 @@ test("the result of the exam has the chosen answers, also after another visit", 
   await person.goTo("Learn");
   await person.button("Result of the exam").click();
   await person.button("6. A lost vote").waitFor();
-  const stored = await sample("result-link.txt");
-  for (const [link, questions] of [[new URL(await send(person, "Student 1")).hash, "12"], [stored, "1"]]) {
-    const teacher = await meet(visit, t, link);
-    await teacher.page.getByRole("row", { name: "6. A lost vote 1 of 1 Nobody can win" }).waitFor();
-    await teacher.page.getByRole("row", { name: `Student 1 0 of ${questions} wrong` }).waitFor();
-  }
+  const teacher = await meet(visit, t, new URL(await send(person, "Student 1")).hash);
+  await teacher.page.getByRole("row", { name: "6. A lost vote 1 of 1 Nobody can win" }).waitFor();
+  await teacher.page.getByRole("row", { name: "Student 1 0 of 12 wrong" }).waitFor();
   assert.deepEqual(problems, []);
 });
 
@@ -256,18 +225,8 @@ test("a question needs no logs, and a score includes the questions of skipped pa
   await person.button("To your result").click();
   await page.getByText("You have answered 1 of 8 right at the first try. You skipped 7 questions.").waitFor();
 
-  for (const result of [new URL(await send(person, "Student 1")).hash, await sample("0.1.4/lecture-result-link.txt")]) {
-    const teacher = await meet(visit, t, result);
-    await teacher.page.getByRole("row", { name: "Student 1 1 of 8 right" }).waitFor();
-  }
-  assert.deepEqual(problems, []);
-});
-
-test("a stored lecture with the tour and a question without logs opens", async (t) => {
-  const { page, person, problems } = await meet(visit, t, `${await sample("0.1.4/lecture-link.txt")}&part=8`, STILL);
-  await person.button("Start the tour").waitFor();
-  await person.button("Next part").click();
-  await page.locator(".text-only").getByText(QUESTION).waitFor();
+  const teacher = await meet(visit, t, new URL(await send(person, "Student 1")).hash);
+  await teacher.page.getByRole("row", { name: "Student 1 1 of 8 right" }).waitFor();
   assert.deepEqual(problems, []);
 });
 

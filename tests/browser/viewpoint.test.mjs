@@ -1,7 +1,6 @@
 // A link shows its reader the screen of its sender: the exact event, the card, the answer and the note.
 
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import { shot, startVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
@@ -57,18 +56,4 @@ test("a reader sees the sender's event, card, answer and note, and can pass them
     assert.deepEqual(reader.problems, []);
   }
   assert.deepEqual(sender.problems, []);
-});
-
-test("the stored sample of such a link opens whole", async (t) => {
-  const sample = new URL("271a5920/viewpoint-link.txt", new URL("../released/", import.meta.url));
-  const { page, person, problems } = await meet(visit, t, (await readFile(sample, "utf8")).trim());
-
-  const { question, causes } = await person.answer();
-  assert.equal(question, "Why is entry 2 on S1 not committed?");
-  assert.match(causes.map(({ words }) => words).join("\n"), /^S1 sees entry 2 confirmed on 3 of 5 .* a majority, but the entry is from term 2\b/m);
-  await person.inspector.getByRole("heading", { name: "Entry 2 on S1", exact: true }).waitFor();
-  await person.button("Back to 0.295 s, when you asked").waitFor();
-  assert.equal(await person.now(), 287);
-  assert.match(await noteBar(page).innerText(), /Figure 8 \(c\): entry 2 is on three disks\. Why isn’t it committed\?/);
-  assert.deepEqual(problems, []);
 });

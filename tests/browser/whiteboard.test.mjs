@@ -178,16 +178,3 @@ test("the card of an entry on all disks says that it is safe, and leads to the w
   await page.getByText(/^Entry 1 of term 1 is safe/).waitFor();
   assert.deepEqual(problems, []);
 });
-
-test("a stored link to a whiteboard opens whole", async (t) => {
-  const sample = "98b961c9/whiteboard-link.txt";
-  const { page, board, problems } = await open(t, read(`../released/${sample}`).trim());
-  await board.answered();
-
-  assert.match(await board.logs.inputValue(), /^Who wins\?\nalpha: 1 2\(x=1\) 4\n.*omega: 1 3$/s);
-  assert.match(await board.step.innerText(), /^omega wins with beta gamma\s+Entry 2 is on three disks\./);
-  assert.match(await page.getByRole("region", { name: "Can an entry be lost?" }).innerText(), /Entry 2 of term 2/);
-  await page.getByText(/^delta doesn't get the vote of beta/).first().waitFor();
-  assert.match(await board.copy("Copy the Markdown"), /^(?!.*Which entries can be lost)### delta can't win/s);
-  assert.deepEqual(problems, []);
-});

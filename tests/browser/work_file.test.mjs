@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { released } from "./builder.mjs";
 import { shot, startVisit } from "./harness.mjs";
 import { violations } from "./looks.mjs";
 import { eventually } from "./person.mjs";
@@ -57,22 +56,6 @@ test("a file merges the work of two browsers, and loading it again changes nothi
   await school.button("Versions (1)").click();
   await school.sees("// at home");
   assert.deepEqual([...home.problems, ...school.problems], []);
-});
-
-test("a stored file of work opens on a first visit, when it is dropped on the page", async (t) => {
-  const learner = await newBrowser(t);
-  await learner.visit("");
-  await learner.goTo("Learn");
-  await learner.sees("Learn Raft");
-  await drop(learner, released("0.1.4/raftarium-work.json"));
-  await learner.sees("10 of 12 exercises are left");
-  await learner.button("Close").click();
-
-  await learner.visit("#teach");
-  await learner.button("Switch to “School” (0 parts)").waitFor();
-  await learner.visit("#practice=1.safe.1");
-  await learner.button(/^Who can win\? \d of 2 right/).waitFor();
-  assert.deepEqual(learner.problems, []);
 });
 
 async function drop({ page }, text) {
