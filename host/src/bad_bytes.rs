@@ -108,7 +108,8 @@ fn write(name: &Path, bytes: &[u8]) {
 /// Starts a server from its files, and applies its log. Returns the log and the state at its start.
 fn start() -> Option<(DurableState, Vec<u8>)> {
     let (_, log, state) =
-        Storage::open::<Pairs>(Path::new(FOLDER), None, Background::start().expect("a thread")).ok()?;
+        Storage::open(Path::new(FOLDER), None, Background::start().expect("a thread"), State::<Pairs>::decode).ok()?;
+    let state = state.unwrap_or_default();
     let first = state.encode(Encoding::Postcard).expect("each state has an encoding");
     run(Node::start(ID, Config::default(), log.clone(), Boot(1), Instant::ZERO).ok()?);
     applied(state, &log.entries, Encoding::Postcard);

@@ -10,12 +10,13 @@ use std::{env, fmt, io, process, thread};
 use tracing_subscriber::filter::LevelFilter;
 
 use crate::admin::requests::{Access, AdminRequest, Answer};
-use crate::admin::setup::{create, join, key, recover_with, restore, skip};
+use crate::admin::setup::{create, join, key, recover_with, restore_with, skip};
 use crate::error::Result;
 use crate::machine::StateMachine;
-use crate::options::Options;
+use crate::options::{Options, UntypedOptions};
 use crate::peer::{Peer, Servers};
 use crate::raft::Raft;
+use crate::raft::handle::Handle;
 use crate::storage::backup;
 use crate::sys::files;
 use crate::sys::{self, system};
@@ -108,18 +109,18 @@ fn run<M: StateMachine>(options: Options<M>) -> Result<Option<Raft<M>>> {
         && words != ["--help"]
     {
         let (folder, options) = serve_options(options, words)?;
-        return serve(options, Path::new(folder)).map(Some);
+        return serve(options.untyped, Path::new(folder)).map(Raft::new).map(Some);
     }
     let program = env::args().next().map(PathBuf::from);
     let program = program.as_deref().and_then(Path::file_name).map_or("PROGRAM".into(), |name| name.to_string_lossy());
-    let text = carry_out(&options, &program, &words, &|step| _ = writeln!(io::stderr(), "{step}"))?;
+    let text = carry_out(&options.untyped, &program, &words, &|step| _ = writeln!(io::stderr(), "{step}"))?;
     io::stdout().write_all(text.as_bytes())?;
     Ok(None)
 }
 
 /// Carries out any command except `serve`, and returns its output. `tell` gets the steps of a long one.
-pub(crate) fn carry_out<M: StateMachine>(
-    options: &Options<M>,
+pub(crate) fn carry_out(
+    options: &UntypedOptions,
     program: &str,
     words: &[&str],
     tell: &dyn Fn(&str),
@@ -149,9 +150,9 @@ pub(crate) fn carry_out<M: StateMachine>(
         ["restore", folder, servers, backup] => {
             let bytes = system().read(Path::new(backup)).map_err(|error| format!("{backup}: {error}"))?;
             backup::read(&bytes).map_err(|why| format!("{backup}: {why}"))?;
-            restore::<M>(folder, &read(servers)?, &bytes).map(nothing)?
+            restore_with(options.service, Path::new(folder), &read(servers)?, &bytes).map(nothing)?
         }
-        ["recover", folder] => recover_with::<M>(Path::new(folder), &secure)? + "\n",
+        ["recover", folder] => recover_with(options.service, Path::new(folder), &secure)? + "\n",
         ["skip", folder, entry] => skip(
             folder,
             entry.parse().map_err(|_| format!("`{}` is not the number of an entry", entry.escape_debug()))?,
@@ -212,9 +213,9 @@ fn serve_options<'a, M: StateMachine>(mut options: Options<M>, words: &[&'a str]
     let (mut folder, mut words) = (None, words.iter().copied());
     while let Some(word) = words.next() {
         let mut value = || words.next().ok_or_else(|| format!("{word} needs a value"));
-        if let Some(flag) = options.own.flag(word) {
+        if let Some(flag) = options.untyped.own.flag(word) {
             let value = if flag.takes(0) { "" } else { value()? };
-            options.own.given.insert(word.into(), value.into());
+            options.untyped.own.given.insert(word.into(), value.into());
             continue;
         }
         options = match word {
@@ -235,7 +236,7 @@ fn serve_options<'a, M: StateMachine>(mut options: Options<M>, words: &[&'a str]
     Ok((folder.ok_or("`serve` needs the folder of a server")?, options))
 }
 
-fn serve<M: StateMachine>(options: Options<M>, folder: &Path) -> Result<Raft<M>> {
+fn serve(options: UntypedOptions, folder: &Path) -> Result<Handle> {
     let level = env::var("RUST_LOG").ok().and_then(|level| LevelFilter::from_str(&level).ok());
     // An error means that the program has its own subscriber.
     let _ = tracing_subscriber::fmt()
@@ -245,7 +246,7 @@ fn serve<M: StateMachine>(options: Options<M>, folder: &Path) -> Result<Raft<M>>
         // It would panic if it can't write.
         .log_internal_errors(false)
         .try_init();
-    let running = Arc::new(OnceLock::<Raft<M>>::new());
+    let running = Arc::new(OnceLock::<Handle>::new());
     let stopping = Arc::clone(&running);
     // A signal can arrive while the server starts.
     let stop = move || process::exit(stopping.get().map_or(0, |raft| i32::from(raft.stop().wait().is_err())));
@@ -327,12 +328,17 @@ mod tests {
             let options = Options::<crate::machine::tests::Pairs>::default().flag("--http ADDRESS", "serve HTTP");
             options.flag("--quiet", "say less").command("greet NAME [TIMES]", "say hello", |words| Ok(words.join("+")))
         };
-        let run = |words: &[&str]| carry_out(&options(), "x", words, &|_| ()).unwrap_or_else(|error| error.to_string());
+        let run = |words: &[&str]| {
+            carry_out(&options().untyped, "x", words, &|_| ()).unwrap_or_else(|error| error.to_string())
+        };
         assert_eq!([run(&["greet", "a"]), run(&["greet", "a", "2"])], ["a", "a+2"]);
         assert_eq!(run(&["greet"]), "`greet` is not a command; try `x greet NAME [TIMES]`");
         assert!(run(&["help"]).contains("x serve FOLDER --http ADDRESS      serve HTTP\n"), "{}", run(&["help"]));
         let (folder, read) = serve_options(options(), &["--quiet", "data", "--http", ":80"]).expect("known flags");
-        assert_eq!((folder, &*read.own.given["--quiet"], &*read.own.given["--http"]), ("data", "", ":80"));
+        assert_eq!(
+            (folder, &*read.untyped.own.given["--quiet"], &*read.untyped.own.given["--http"]),
+            ("data", "", ":80")
+        );
         for wrong in [&["data", "--http"][..], &["data", "--htp", ":80"], &["data", "--autopilot", "0"]] {
             assert!(serve_options(options(), wrong).is_err(), "{wrong:?}");
         }

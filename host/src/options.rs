@@ -1,6 +1,7 @@
 //! The options of a server, and its start.
 
 use std::fmt;
+use std::marker::PhantomData;
 use std::num::NonZeroU64;
 use std::path::Path;
 use std::sync::Arc;
@@ -22,11 +23,13 @@ use crate::net::keys::Identity;
 use crate::net::links::Links;
 use crate::net::listener;
 use crate::peer::{Peer, Servers};
-use crate::raft::{About, End, Raft};
-use crate::serve::{Reception, Serve};
+use crate::raft::Raft;
+use crate::raft::handle::{About, End, Handle};
+use crate::serve::{Reception, Serve, ServeClient};
 use crate::server::audit::Audit;
 use crate::server::flight::Flight;
 use crate::server::roster::Roster;
+use crate::server::service::Service;
 use crate::server::shared::Shared;
 use crate::server::{Parts, Server};
 use crate::storage::background::Background;
@@ -51,6 +54,13 @@ const LONGEST: Duration = Duration::from_secs(365 * 86_400);
 /// ```
 #[must_use]
 pub struct Options<M: StateMachine> {
+    pub(crate) untyped: UntypedOptions,
+    machine: PhantomData<fn(M) -> M>,
+}
+
+/// The options without the type of the state machine, so that the start and the commands are compiled only once.
+pub(crate) struct UntypedOptions {
+    pub(crate) service: Service,
     snapshot_after: u64,
     election_timeout: Duration,
     call_timeout: Duration,
@@ -58,7 +68,7 @@ pub struct Options<M: StateMachine> {
     listen: Option<Address>,
     identity: Option<(Identity, ClusterId)>,
     addresses: Addresses,
-    clients: Option<Serve<M>>,
+    clients: Option<Box<dyn FnOnce(Handle) -> ServeClient + Send + Sync>>,
     #[cfg(feature = "rustls")]
     tls: Option<crate::net::tls::Tls>,
     flight: Option<Flight>,
@@ -71,7 +81,8 @@ pub struct Options<M: StateMachine> {
 
 impl<M: StateMachine> Default for Options<M> {
     fn default() -> Self {
-        Self {
+        let untyped = UntypedOptions {
+            service: Service::of::<M>(),
             snapshot_after: 10_000,
             // A sync can take long.
             election_timeout: Duration::from_millis(300),
@@ -89,13 +100,14 @@ impl<M: StateMachine> Default for Options<M> {
             is_spare: false,
             stop_timeout: Duration::from_secs(10),
             own: Own::default(),
-        }
+        };
+        Self { untyped, machine: PhantomData }
     }
 }
 
 impl<M: StateMachine> fmt::Debug for Options<M> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { snapshot_after, election_timeout, call_timeout, listen, .. } = self;
+        let UntypedOptions { snapshot_after, election_timeout, call_timeout, listen, .. } = &self.untyped;
         let mut options = f.debug_struct("Options");
         options.field("snapshot_after", snapshot_after).field("election_timeout", election_timeout);
         options.field("call_timeout", call_timeout).field("listen", listen).finish_non_exhaustive()
@@ -104,25 +116,29 @@ impl<M: StateMachine> fmt::Debug for Options<M> {
 
 impl<M: StateMachine> Options<M> {
     /// Takes a snapshot after this many log entries (10,000). A start reads the snapshot and the entries after it.
-    pub fn snapshot_after(self, entries: u64) -> Self {
-        Self { snapshot_after: entries, ..self }
+    pub fn snapshot_after(mut self, entries: u64) -> Self {
+        self.untyped.snapshot_after = entries;
+        self
     }
 
     /// Starts an election if the leader is silent for this time (300 ms), or up to twice as long. Choose at least ten times the
     /// round trip between the servers, and more than their disks need for a sync.
-    pub fn election_timeout(self, shortest: Duration) -> Self {
-        Self { election_timeout: shortest, ..self }
+    pub fn election_timeout(mut self, shortest: Duration) -> Self {
+        self.untyped.election_timeout = shortest;
+        self
     }
 
     /// Ends a call without an answer after this time (30 s).
-    pub fn call_timeout(self, longest: Duration) -> Self {
-        Self { call_timeout: longest, ..self }
+    pub fn call_timeout(mut self, longest: Duration) -> Self {
+        self.untyped.call_timeout = longest;
+        self
     }
 
     /// Lets at most this many calls wait (16,384), with at most this many bytes of commands (64 MiB). Further calls fail at once
     /// with [`Error::Busy`].
-    pub fn waiting_max(self, calls: usize, bytes: usize) -> Self {
-        Self { waiting_max: (calls, bytes), ..self }
+    pub fn waiting_max(mut self, calls: usize, bytes: usize) -> Self {
+        self.untyped.waiting_max = (calls, bytes);
+        self
     }
 
     /// Compares the states of the servers after this time (20 s), or never. A server halts if a majority of the voters agrees on
@@ -130,33 +146,37 @@ impl<M: StateMachine> Options<M> {
     ///
     /// The time doubles for each doubling of the state beyond two million values. Hash maps raise no alarm. Only
     /// [`Raft::compare`] reports lists that differ in nothing but their order.
-    pub fn compare_every(self, time: Option<Duration>) -> Self {
-        Self { compare_every: time.map(|time| time.min(LONGEST)), ..self }
+    pub fn compare_every(mut self, time: Option<Duration>) -> Self {
+        self.untyped.compare_every = time.map(|time| time.min(LONGEST));
+        self
     }
 
     /// Lets this server, while it leads, replace a voter that has been silent for this time. It takes a [spare](Self::spare) that
     /// is up to date, and only while a majority works. The number of voters stays. A replaced server can't come back, so choose
     /// more time than a restart of its machine takes.
-    pub fn autopilot(self, dead_after: Duration) -> Self {
+    pub fn autopilot(mut self, dead_after: Duration) -> Self {
         let mut autopilot = Autopilot::new(usize::MAX);
         (autopilot.dead_after, autopilot.stable_after) = (dead_after, Duration::from_secs(1));
-        Self { autopilot: Some(autopilot), ..self }
+        self.untyped.autopilot = Some(autopilot);
+        self
     }
 
     /// Lets the [autopilot](Self::autopilot) give this server a vote, once it is a [learner](Raft::add_learner).
-    pub fn spare(self) -> Self {
-        Self { is_spare: true, ..self }
+    pub fn spare(mut self) -> Self {
+        self.untyped.is_spare = true;
+        self
     }
 
     /// Lets a stop wait this long (10 s) for the [work of the program](Raft::delay_stop).
-    pub fn stop_timeout(self, longest: Duration) -> Self {
-        Self { stop_timeout: longest.min(LONGEST), ..self }
+    pub fn stop_timeout(mut self, longest: Duration) -> Self {
+        self.untyped.stop_timeout = longest.min(LONGEST);
+        self
     }
 
     /// Adds a flag to the command `serve` of [`start_with`](crate::start_with). `usage` is its name, with a word for its value if
     /// it has one: `--http ADDRESS`. [`Raft::flag`] returns the value.
     pub fn flag(mut self, usage: &str, help: &str) -> Self {
-        self.own.flags.push(Usage { words: usage.into(), help: help.into() });
+        self.untyped.own.flags.push(Usage { words: usage.into(), help: help.into() });
         self
     }
 
@@ -168,38 +188,71 @@ impl<M: StateMachine> Options<M> {
         help: &str,
         run: impl Fn(&[&str]) -> Result<String> + Send + Sync + 'static,
     ) -> Self {
-        self.own.commands.push((Usage { words: usage.into(), help: help.into() }, Box::new(run)));
+        self.untyped.own.commands.push((Usage { words: usage.into(), help: help.into() }, Box::new(run)));
         self
     }
 
     /// Listens at this address, instead of the one that the other servers know. A container or a router may need it.
-    pub fn listen(self, address: Address) -> Self {
-        Self { listen: Some(address), ..self }
+    pub fn listen(mut self, address: Address) -> Self {
+        self.untyped.listen = Some(address);
+        self
     }
 
     /// Uses these keys, instead of those in the folder of the server.
-    pub fn identity(self, identity: Identity, cluster: ClusterId) -> Self {
-        Self { identity: Some((identity, cluster)), ..self }
+    pub fn identity(mut self, identity: Identity, cluster: ClusterId) -> Self {
+        self.untyped.identity = Some((identity, cluster));
+        self
     }
 
     /// Adds addresses of servers, until the cluster tells newer ones.
-    pub fn addresses(self, addresses: Addresses) -> Self {
-        Self { addresses, ..self }
+    pub fn addresses(mut self, addresses: Addresses) -> Self {
+        self.untyped.addresses = addresses;
+        self
     }
 
     /// Passes [encrypted connections](crate::wire) of clients to this function. It runs on a thread for each of them.
-    pub fn clients(self, serve: Serve<M>) -> Self {
-        Self { clients: Some(serve), ..self }
+    pub fn clients(mut self, serve: Serve<M>) -> Self {
+        self.untyped.clients = Some(Box::new(|handle| {
+            let raft = Raft::new(handle);
+            Box::new(move |client| serve(&raft, client))
+        }));
+        self
     }
 
     /// Uses certificates for the connections between the servers, instead of their keys.
     #[cfg(feature = "rustls")]
-    pub fn tls(self, tls: crate::net::tls::Tls) -> Self {
-        Self { tls: Some(tls), ..self }
+    pub fn tls(mut self, tls: crate::net::tls::Tls) -> Self {
+        self.untyped.tls = Some(tls);
+        self
     }
 
+    /// Records the last inputs of the server in this folder, in up to 8 files of 8 MB. `raftarium replay` and the page then repeat
+    /// all that it did. The files contain commands: see [`record_hidden`](Self::record_hidden). Servers can share a folder.
+    pub fn record(mut self, folder: impl AsRef<Path>) -> Self {
+        self.untyped.flight = Some(Flight { folder: folder.as_ref().into(), commands: Commands::Shown });
+        self
+    }
+
+    /// Records like [`record`](Self::record), but only the lengths of commands and snapshots, and not their content.
+    pub fn record_hidden(mut self, folder: impl AsRef<Path>) -> Self {
+        self.untyped.flight = Some(Flight { folder: folder.as_ref().into(), commands: Commands::Hidden });
+        self
+    }
+
+    /// Starts the server whose files are in `folder`.
+    ///
+    /// # Errors
+    ///
+    /// If the folder has no files of a server, or damaged ones, if the server already runs, if its address is in use, or if
+    /// an option is invalid.
+    pub fn open(self, folder: impl AsRef<Path>) -> Result<Raft<M>> {
+        self.untyped.open(folder.as_ref()).map(Raft::new)
+    }
+}
+
+impl UntypedOptions {
     /// Returns a function that adds the certificates to an identity.
-    pub(crate) fn security(&self) -> impl Fn(Identity) -> Identity + use<M> {
+    pub(crate) fn security(&self) -> impl Fn(Identity) -> Identity + use<> {
         #[cfg(feature = "rustls")]
         let tls = self.tls.clone();
         move |identity| {
@@ -207,17 +260,6 @@ impl<M: StateMachine> Options<M> {
             let identity = identity.with_tls(tls.clone());
             identity
         }
-    }
-
-    /// Records the last inputs of the server in this folder, in up to 8 files of 8 MB. `raftarium replay` and the page then repeat
-    /// all that it did. The files contain commands: see [`record_hidden`](Self::record_hidden). Servers can share a folder.
-    pub fn record(self, folder: impl AsRef<Path>) -> Self {
-        Self { flight: Some(Flight { folder: folder.as_ref().into(), commands: Commands::Shown }), ..self }
-    }
-
-    /// Records like [`record`](Self::record), but only the lengths of commands and snapshots, and not their content.
-    pub fn record_hidden(self, folder: impl AsRef<Path>) -> Self {
-        Self { flight: Some(Flight { folder: folder.as_ref().into(), commands: Commands::Hidden }), ..self }
     }
 
     fn settings(&self, cluster: ClusterId) -> Settings {
@@ -232,16 +274,11 @@ impl<M: StateMachine> Options<M> {
         }
     }
 
-    /// Starts the server whose files are in `folder`.
-    ///
-    /// # Errors
-    ///
-    /// If the folder has no files of a server, or damaged ones, if the server already runs, if its address is in use, or if
-    /// an option is invalid.
-    pub fn open(self, folder: impl AsRef<Path>) -> Result<Raft<M>> {
-        let folder = folder.as_ref();
+    pub(crate) fn open(self, folder: &Path) -> Result<Handle> {
+        let service = self.service;
         let (background, expected) = (Background::start()?, self.identity.as_ref().map(|(identity, _)| identity.id()));
-        let (storage, durable, state) = Storage::open_damaged(folder, expected, background.clone())?;
+        let (storage, durable, state) =
+            Storage::open_damaged(folder, expected, background.clone(), service.decode_state)?;
         let id = storage.id();
 
         let known = Servers::read(&folder.join(SERVERS))?;
@@ -270,9 +307,10 @@ impl<M: StateMachine> Options<M> {
 
         let clock = Clock::start();
         let node = Node::start(id, config, durable, storage.boot(), clock.now())?;
-        let (call_timeout, shared) = (self.call_timeout, Arc::new(Shared::new(M::VERSION, self.compare_every)));
+        let (call_timeout, shared) = (self.call_timeout, Arc::new(Shared::new(service.version, self.compare_every)));
         let (limiter, flags, watchers) = (Limiter::new(self.waiting_max), self.own.given, Arc::new(Watchers::new()));
         let about = Arc::new(About {
+            service,
             id,
             me,
             folder: folder.into(),
@@ -284,6 +322,7 @@ impl<M: StateMachine> Options<M> {
             end: End::default(),
         });
         let (mut server, inputs, queue) = Server::start(Parts {
+            service,
             node,
             state,
             audit: Audit::read(folder)?,
@@ -299,11 +338,19 @@ impl<M: StateMachine> Options<M> {
             autopilot: self.autopilot,
             stop_timeout: self.stop_timeout,
         })?;
-        let (raft, shared) =
-            (Raft::new(inputs.clone(), Arc::clone(&about), Arc::downgrade(&watchers)), Arc::clone(&about.shared));
-        let (clients, is_spare) = (self.clients, self.is_spare);
-        let reception = Reception { inputs, raft: raft.weak(), shared, identity: identity.clone(), clients, is_spare };
+
+        let handle = Handle::new(inputs.clone(), Arc::clone(&about), Arc::downgrade(&watchers));
+        let reception = Reception {
+            service,
+            inputs,
+            handle: handle.weak(),
+            shared: Arc::clone(&about.shared),
+            identity: identity.clone(),
+            clients: self.clients.map(|bind| bind(handle.weak())),
+            is_spare: self.is_spare,
+        };
         let listening = listener::listen(listeners, identity, reception)?;
+
         crate::sys::spawn("raft", move || {
             let ender = Ender(about);
             let result = server.run(queue).map_err(|error| Error::Stopped(error.to_string().into()));
@@ -314,7 +361,7 @@ impl<M: StateMachine> Options<M> {
             server.end(result.as_ref().err().unwrap_or(&Error::Stopped("somebody asked for it".into())));
             ender.0.end.set(result);
         })?;
-        Ok(raft)
+        Ok(handle)
     }
 }
 

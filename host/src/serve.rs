@@ -6,30 +6,34 @@ use std::sync::Arc;
 use raftarium_core::NodeId;
 
 use crate::admin::requests;
-use crate::encoding;
-use crate::machine::StateMachine;
 use crate::net::connection::Connection;
 use crate::net::keys::Identity;
 use crate::net::link::{About, Load};
 use crate::net::listener::{Client, Receiver};
 use crate::net::request::{Parcel, Reply};
 use crate::raft::Raft;
+use crate::raft::handle::Handle;
+use crate::server::service::Service;
 use crate::server::shared::Shared;
 use crate::server::{Input, Inputs};
 
 /// Serves the connection of a client until it ends.
 pub type Serve<M> = Arc<dyn Fn(&Raft<M>, &Client<'_>) + Send + Sync>;
 
-pub(crate) struct Reception<M: StateMachine> {
-    pub(crate) inputs: Inputs<M>,
-    pub(crate) raft: Raft<M>,
+/// A [`Serve`] that already has its [`Raft`].
+pub(crate) type ServeClient = Box<dyn Fn(&Client<'_>) + Send + Sync>;
+
+pub(crate) struct Reception {
+    pub(crate) service: Service,
+    pub(crate) inputs: Inputs,
+    pub(crate) handle: Handle,
     pub(crate) shared: Arc<Shared>,
     pub(crate) identity: Identity,
-    pub(crate) clients: Option<Serve<M>>,
+    pub(crate) clients: Option<ServeClient>,
     pub(crate) is_spare: bool,
 }
 
-impl<M: StateMachine> Receiver for Reception<M> {
+impl Receiver for Reception {
     fn take(&self, from: NodeId, load: Load) -> io::Result<()> {
         let pass = |input| self.inputs.send(input).map_err(|_| io::Error::from(ErrorKind::BrokenPipe));
         match load {
@@ -50,7 +54,7 @@ impl<M: StateMachine> Receiver for Reception<M> {
                     match parcel {
                         Parcel::Request(id, request) => requests.push((id, request)),
                         Parcel::Reply(id, reply) => {
-                            replies.push((id, encoding::decode(&reply).unwrap_or_else(unreadable)));
+                            replies.push((id, (self.service.decode_reply)(&reply).unwrap_or_else(unreadable)));
                         }
                     }
                 }
@@ -65,10 +69,10 @@ impl<M: StateMachine> Receiver for Reception<M> {
 
     fn obey(&self, operator: &Connection) -> io::Result<()> {
         let request = operator.receive()?;
-        requests::carry_out(&self.raft, request, operator, self.identity.is_removed(operator.other))
+        requests::carry_out(&self.handle, request, operator, self.identity.is_removed(operator.other))
     }
 
     fn serve(&self, client: &Client<'_>) {
-        self.clients.iter().for_each(|serve| serve(&self.raft, client));
+        self.clients.iter().for_each(|serve| serve(client));
     }
 }

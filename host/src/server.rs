@@ -1,4 +1,7 @@
 //! A server connects the node, the disk, the state machine and the network. It never waits for any of them.
+//!
+//! The server has no type parameter, so that it is compiled once, and not again for each state machine of each program. It
+//! reaches the state through [`AnyState`], and encodes and decodes the service's values through [`Service`].
 
 pub(crate) mod applier;
 pub(crate) mod audit;
@@ -19,6 +22,7 @@ pub(crate) mod rebuild;
 mod replies;
 mod report;
 pub(crate) mod roster;
+pub(crate) mod service;
 pub(crate) mod shared;
 mod skips;
 mod snapshots;
@@ -54,6 +58,7 @@ use self::problems::Symptoms;
 use self::rebuild::{RebuildCall, Rebuilds};
 use self::replies::{Asker, Replies};
 use self::roster::Roster;
+use self::service::Service;
 use self::shared::Shared;
 use self::skips::Skips;
 use self::snapshots::{ExportedLog, Snapshots};
@@ -65,14 +70,14 @@ use self::vetting::Vetting;
 use crate::call::Answer;
 use crate::clock::{Clock, LeaderClock};
 use crate::error::{Error, Result};
-use crate::machine::StateMachine;
 use crate::metrics::Timings;
 use crate::net::link::{Digests, Fate};
 use crate::net::links::Links;
 use crate::net::request::{Reply, Request};
 use crate::net::sealed::SealedMembership;
+use crate::state::any::AnyState;
 use crate::state::spool::Spool;
-use crate::state::{Applied, Skip, State, control};
+use crate::state::{Applied, Skip, control};
 use crate::status::Status;
 use crate::storage::background::Background;
 use crate::storage::disk::{self, Report, Task};
@@ -87,10 +92,10 @@ use crate::watch::{Feed, Watchers};
 /// The length of the queue of inputs. If it is full, the senders wait.
 const INPUTS_MAX: usize = 1_024;
 
-pub(crate) type Inputs<M> = Sender<Input<M>>;
-type Queue<M> = Receiver<Input<M>>;
+pub(crate) type Inputs = Sender<Input>;
+type Queue = Receiver<Input>;
 
-pub(crate) enum Input<M: StateMachine> {
+pub(crate) enum Input {
     Peer(Message),
     /// The message of a server that the cluster has removed.
     Removed(Message),
@@ -103,8 +108,8 @@ pub(crate) enum Input<M: StateMachine> {
     /// The state machine has taken the leader's snapshot, or can't read it.
     Replaced(Result<(), Error>),
     /// Requests of another server, and its replies.
-    Parcels(NodeId, Vec<(u64, Request)>, Vec<(u64, Reply<M::Answer>)>),
-    Disk(Report<M>),
+    Parcels(NodeId, Vec<(u64, Request)>, Vec<(u64, Reply)>),
+    Disk(Report),
     /// The state machine has applied all entries up to this one.
     Applied(LogIndex),
     /// The state machine halts, because it can't read this entry.
@@ -114,18 +119,18 @@ pub(crate) enum Input<M: StateMachine> {
     /// The state for a snapshot, after this entry.
     Saved(Result<(LogIndex, Spool), String>),
     /// A call of this program, and the version that it needs.
-    NewCall(NewCall<M>, u32),
+    NewCall(NewCall, u32),
     /// A command that was not applied, with its session if that has expired.
-    Repeat(Option<SessionId>, calls::Command<M>),
+    Repeat(Option<SessionId>, calls::Command),
     /// The session of this program is open, or could not be opened.
-    Session(Option<Applied<M::Answer>>),
+    Session(Option<Applied>),
     /// An entry has brought a new time.
     Ticked,
-    Read(Read<M>),
+    Read(Read),
     /// Read the state of this server, even if it is old.
-    ReadHere(Read<M>),
+    ReadHere(Read),
     /// Read the current state, even if its time is old.
-    Ready(Read<M>),
+    Ready(Read),
     Notices(Feed<Notice>),
     Metrics(Answer<String>),
     /// Take a snapshot, until this time.
@@ -153,28 +158,29 @@ const MAINTENANCE_INTERVAL: Duration = Duration::from_millis(250);
 /// The longest time for which a power cut can hide a success from the file `applied`.
 const PROGRESS_SYNC_INTERVAL: Duration = Duration::from_secs(1);
 
-pub(crate) struct Server<M: StateMachine> {
+pub(crate) struct Server {
+    service: Service,
     node: RecordedNode,
     disk: Sender<Task>,
-    applier: Sender<Job<M>>,
+    applier: Sender<Job>,
     /// The threads of the state machine and of the disk.
     threads: [Thread<()>; 2],
     background: Background,
     links: Arc<Links>,
     shared: Arc<Shared>,
-    awaiting_apply: Arc<AwaitingApply<M>>,
+    awaiting_apply: Arc<AwaitingApply>,
     replies: Arc<Replies>,
-    own_inputs: Inputs<M>,
+    own_inputs: Inputs,
     clock: Clock,
     leader_clock: LeaderClock,
     held: Arc<Held>,
     /// The requests that wait until their log entry is applied.
     proposed: BTreeMap<(LogIndex, Term), Origin>,
-    calls: PendingCalls<M>,
+    calls: PendingCalls,
     batcher: Batcher,
     roster: Roster,
     snapshots: Snapshots,
-    watchers: Arc<Watchers<M>>,
+    watchers: Arc<Watchers>,
     notices: Notices,
     upkeep: Upkeep,
     audit: Audit,
@@ -199,9 +205,11 @@ pub(crate) struct Server<M: StateMachine> {
 }
 
 /// The parts from which a server starts.
-pub(crate) struct Parts<M: StateMachine> {
+pub(crate) struct Parts {
+    pub(crate) service: Service,
     pub(crate) node: Node,
-    pub(crate) state: Result<State<M>, Corrupt>,
+    /// The state in the snapshot, if there is one.
+    pub(crate) state: Result<Option<Box<dyn AnyState>>, Corrupt>,
     pub(crate) audit: Audit,
     pub(crate) storage: Storage,
     pub(crate) roster: Roster,
@@ -211,15 +219,15 @@ pub(crate) struct Parts<M: StateMachine> {
     pub(crate) call_timeout: Duration,
     pub(crate) shared: Arc<Shared>,
     pub(crate) flight: Option<Flight>,
-    pub(crate) watchers: Arc<Watchers<M>>,
+    pub(crate) watchers: Arc<Watchers>,
     pub(crate) autopilot: Option<Autopilot>,
     pub(crate) stop_timeout: Duration,
 }
 
-impl<M: StateMachine> Server<M> {
+impl Server {
     /// Starts the threads of a server. Returns the server, and both sides of its inputs.
-    pub(crate) fn start(parts: Parts<M>) -> Result<(Self, Inputs<M>, Queue<M>)> {
-        let Parts { mut node, storage, roster, audit, background, links, clock, shared, watchers, .. } = parts;
+    pub(crate) fn start(parts: Parts) -> Result<(Self, Inputs, Queue)> {
+        let Parts { service, mut node, storage, roster, audit, background, links, clock, shared, watchers, .. } = parts;
         let damage = parts.state.as_ref().err().map(|damage| format!("{}: {}", damage.file.display(), damage.found));
         if let Some(damage) = &damage {
             let alone = |_| {
@@ -227,16 +235,17 @@ impl<M: StateMachine> Server<M> {
             };
             node.request_snapshot(clock.now()).map_err(alone)?;
         }
-        let state = parts.state.unwrap_or_default();
+        let state = parts.state.ok().flatten().unwrap_or_else(service.new_state);
         let ((sender, queue), (applier, jobs)) = (channel::bounded(INPUTS_MAX), channel::unbounded());
         let awaiting_apply = Arc::new(AwaitingApply::new());
-        let replies = Arc::new(Replies::new(Arc::clone(&links), Arc::clone(&shared)));
-        shared.note(&state, node.applied_index());
+        let replies = Arc::new(Replies::new(service, Arc::clone(&links), Arc::clone(&shared)));
+        shared.note(&*state, node.applied_index());
         let (folder, progress) = (storage.folder(), storage.progress());
         let skips = Skips::new(skipped(folder)?, entry_in(&folder.join(SKIP_REQUEST))?, progress.succeeded());
         shared.succeeded.store(progress.succeeded().0, Ordering::SeqCst);
 
         let mut machine = Applier {
+            service,
             state,
             last: node.applied_index(),
             last_at_start: node.log().last().index,
@@ -260,7 +269,7 @@ impl<M: StateMachine> Server<M> {
         let held = Arc::new(Held::new(Arc::clone(&links)));
         // A flight recording must have the end of a write before the replies that follow from it.
         let (reports, waiting) = (sender.clone(), parts.flight.is_none().then(|| Arc::clone(&held)));
-        let (disk, writes) = disk::start(storage, background.clone(), move |report| {
+        let (disk, writes) = disk::start(storage, background.clone(), service.decode_state, move |report| {
             if let (Report::Written(id, _), Some(waiting)) = (&report, &waiting) {
                 waiting.release(*id);
             }
@@ -269,6 +278,7 @@ impl<M: StateMachine> Server<M> {
         })?;
         node.observe();
         let mut server = Self {
+            service,
             calls: PendingCalls::new(node.boot(), xxh3_64(&system().random()?)),
             node: RecordedNode::new(node, parts.flight, clock.now())?,
             disk,
@@ -314,7 +324,7 @@ impl<M: StateMachine> Server<M> {
     }
 
     /// Runs the server until its end. From then on, inputs are dropped.
-    pub(crate) fn run(&mut self, queue: Queue<M>) -> Result<()> {
+    pub(crate) fn run(&mut self, queue: Queue) -> Result<()> {
         while let Some(until) = self.act()? {
             let first = queue.try_recv().ok().or_else(|| {
                 if let Some(pause) = self.batcher.pause() {
@@ -477,12 +487,12 @@ impl<M: StateMachine> Server<M> {
         let _ = self.disk.send(task);
     }
 
-    fn apply(&self, job: Job<M>) {
+    fn apply(&self, job: Job) {
         // An error means that the state machine has panicked, which ends the loop at its next maintenance.
         let _ = self.applier.send(job);
     }
 
-    fn took_disk(&mut self, now: Instant, report: Report<M>) -> Result<()> {
+    fn took_disk(&mut self, now: Instant, report: Report) -> Result<()> {
         match report {
             Report::Written(id, time) => {
                 self.timings.syncs.add(time);
@@ -544,7 +554,7 @@ impl<M: StateMachine> Server<M> {
     }
 
     /// Handles a request. Returns the reply, or `None` if it comes later.
-    fn serve(&mut self, now: Instant, request: Request, from: Origin) -> Option<Reply<M::Answer>> {
+    fn serve(&mut self, now: Instant, request: Request, from: Origin) -> Option<Reply> {
         match request {
             Request::Propose(bytes) if self.node.is_leader() => {
                 self.admit(now, bytes, from);
@@ -561,7 +571,7 @@ impl<M: StateMachine> Server<M> {
         }
     }
 
-    fn reply(&mut self, from: Origin, reply: Reply<M::Answer>) {
+    fn reply(&mut self, from: Origin, reply: Reply) {
         match from {
             Origin::Here(id) => self.replied(id, reply),
             Origin::There(asker) => self.replies.send([(asker, reply)]),
@@ -578,7 +588,7 @@ impl<M: StateMachine> Server<M> {
 
     /// Handles an input. The node gets the current time. With an earlier time, a follower would promise too little time
     /// to a leader that trusts its lease.
-    fn take(&mut self, input: Input<M>) -> Result<()> {
+    fn take(&mut self, input: Input) -> Result<()> {
         let now = self.clock.now();
         match input {
             // The follower repeats its request, also to the next leader.

@@ -1,19 +1,21 @@
 //! The replicated state: the state machine of the service, the sessions of its clients, and the time of the cluster.
 
+pub(crate) mod any;
 pub(crate) mod control;
 pub(crate) mod frozen;
 pub(crate) mod spool;
 pub(crate) mod stored;
 
 use bytes::Bytes;
-use raftarium_core::sessions::{Envelope, Request, Sequence, SessionId, SessionLimits, Sessions, Verdict};
+use raftarium_core::sessions::{Envelope, Request, Sequence, SessionId, Sessions, Verdict};
 use raftarium_core::{Entry, Instant, LogIndex, Payload};
 use serde::{Deserialize, Serialize};
 
+use self::any::{AnyAnswer, AnyState};
 use self::control::Control;
 use crate::encoding::{self, Readable};
 use crate::error::Error;
-use crate::machine::{At, StateMachine};
+use crate::machine::StateMachine;
 
 /// A new history begins at least this far after the last index that it knows.
 const GAP: u64 = 1 << 32;
@@ -45,7 +47,7 @@ struct Era {
 
 /// The result of a log entry that a client has proposed.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) enum Applied<A> {
+pub(crate) enum Applied<A = AnyAnswer> {
     Opened(SessionId),
     Answered(A),
     /// The session was used or closed, or nobody waits for the answer.
@@ -53,8 +55,8 @@ pub(crate) enum Applied<A> {
 }
 
 /// The result of an entry.
-pub(crate) enum Step<A> {
-    Applied(Result<Applied<A>, Error>),
+pub(crate) enum Step {
+    Applied(Result<Applied, Error>),
     /// All servers hash their state here, so that it can be compared.
     Mark,
     /// This program can't read the entry, for this reason. It must apply nothing more.
@@ -94,34 +96,9 @@ impl<M: StateMachine> State<M> {
         Self { machine, ..Self::default() }
     }
 
-    pub(crate) const fn machine(&self) -> &M {
-        &self.machine
-    }
-
-    pub(crate) const fn time(&self) -> Instant {
-        self.time
-    }
-
-    pub(crate) const fn version(&self) -> u32 {
-        self.era.version
-    }
-
-    pub(crate) const fn uses_names(&self) -> bool {
-        self.uses_names
-    }
-
-    pub(crate) const fn limits(&self) -> &SessionLimits {
-        self.sessions.limits()
-    }
-
-    /// Returns the position after the last applied entry.
-    pub(crate) const fn at(&self, index: LogIndex) -> At {
-        At::new(index.0.saturating_add(self.era.offset), self.time.as_micros() / 1_000).with_version(self.era.version)
-    }
-
     /// Applies an entry. The result depends only on the entry and the state, so it is the same on all servers. With `skip`, the
     /// operator has told all of them to refuse it.
-    pub(crate) fn apply(&mut self, entry: &Entry, skip: Option<Skip>) -> Step<M::Answer> {
+    pub(crate) fn apply(&mut self, entry: &Entry, skip: Option<Skip>) -> Step {
         let Payload::Command(bytes) = &entry.payload else { return Step::Applied(Ok(Applied::Done)) };
         let envelope = match Envelope::decode(bytes.clone()) {
             Ok(envelope) => envelope,
@@ -138,16 +115,17 @@ impl<M: StateMachine> State<M> {
             return Step::Applied(Err(Error::Refused("an operator has skipped this command".into())));
         }
         let mut limits = *self.sessions.limits();
-        let applied = match self.sessions.apply(LogIndex(at.index), &envelope) {
+        let applied: Applied = match self.sessions.apply(LogIndex(at.index), &envelope) {
             Ok(Verdict::Fresh(unanswered)) => match encoding::decode(unanswered.command()) {
                 Ok(command) => {
                     self.has_history = true;
                     M::limit_sessions(&command, &mut limits);
-                    Applied::Answered(unanswered.answer(Readable(self.machine.apply(command, at))).0.clone())
+                    let answer = unanswered.answer(Readable(self.machine.apply(command, at)));
+                    Applied::Answered(Box::new(answer.0.clone()))
                 }
                 Err(why) => return Step::Unreadable(why),
             },
-            Ok(Verdict::Duplicate(answer)) => Applied::Answered(answer.0.clone()),
+            Ok(Verdict::Duplicate(answer)) => Applied::Answered(Box::new(answer.0.clone())),
             Ok(Verdict::Opened(session)) => Applied::Opened(session),
             Ok(Verdict::Forgotten { .. } | Verdict::KeptAlive | Verdict::Closed) => Applied::Done,
             Err(error) => {
@@ -161,7 +139,7 @@ impl<M: StateMachine> State<M> {
         Step::Applied(Ok(applied))
     }
 
-    fn obey(&mut self, control: Result<Control, String>) -> Step<M::Answer> {
+    fn obey(&mut self, control: Result<Control, String>) -> Step {
         match control {
             Ok(Control::Mark) => return Step::Mark,
             Ok(Control::Version(version) | Control::Switch(version)) if version > M::VERSION => {
@@ -182,7 +160,7 @@ impl<M: StateMachine> State<M> {
         Step::Applied(Ok(Applied::Done))
     }
 
-    fn switch_to(&mut self, version: u32) -> Step<M::Answer> {
+    fn switch_to(&mut self, version: u32) -> Step {
         self.era.version = self.era.version.max(version);
         if self.has_history { Step::Switched } else { Step::Applied(Ok(Applied::Done)) }
     }
@@ -246,6 +224,6 @@ mod tests {
             let entry = Entry { id: EntryId::new(LogIndex(index), Term(1)), payload };
             state.apply(&entry, (index == 3).then_some(Skip::Agreed));
         }
-        assert_eq!(Vec::from_iter(state.machine().0.keys()), ["1", "3"]);
+        assert_eq!(Vec::from_iter(state.machine.0.keys()), ["1", "3"]);
     }
 }

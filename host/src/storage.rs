@@ -26,8 +26,8 @@ use raftarium_core::{Boot, DurableState, Entry, EntryId, HardState, NodeId, Pers
 use serde::{Deserialize, Serialize};
 
 use crate::error::Result;
-use crate::machine::StateMachine;
-use crate::state::{State, spool};
+use crate::state::any::DecodeState;
+use crate::state::spool;
 use crate::storage::background::Background;
 use crate::storage::log_file::{Corrupt, Found, LogFile};
 use crate::storage::progress::Progress;
@@ -107,24 +107,26 @@ impl Storage {
         Ok(())
     }
 
-    /// Locks and reads the files of a server, and starts a new log from them.
+    /// Locks and reads the files of a server, and starts a new log from them. The state is `None` if there is no snapshot.
     ///
     /// With `expected`, it refuses the files of other servers.
-    pub(crate) fn open<M: StateMachine>(
+    pub(crate) fn open<S: Send + 'static>(
         dir: &Path,
         expected: Option<NodeId>,
         background: Background,
-    ) -> Result<(Self, DurableState, State<M>)> {
-        let (storage, durable, state) = Self::open_damaged(dir, expected, background)?;
+        decode: DecodeState<S>,
+    ) -> Result<(Self, DurableState, Option<S>)> {
+        let (storage, durable, state) = Self::open_damaged(dir, expected, background, decode)?;
         Ok((storage, durable, state?))
     }
 
     /// Like [`open`](Self::open), but with the damage of the snapshot in place of the state.
-    pub(crate) fn open_damaged<M: StateMachine>(
+    pub(crate) fn open_damaged<S: Send + 'static>(
         dir: &Path,
         expected: Option<NodeId>,
         background: Background,
-    ) -> Result<(Self, DurableState, Result<State<M>, Corrupt>)> {
+        decode: DecodeState<S>,
+    ) -> Result<(Self, DurableState, Result<Option<S>, Corrupt>)> {
         if !Self::exists(dir) {
             return Err(format!(
                 "{}/log: not found. `create` or `join` makes a new server. A server that has lost its disk must come back under a \
@@ -147,7 +149,7 @@ impl Storage {
         let path = snapshot_path(dir, base);
         // Both take long if they are large.
         let reading =
-            sys::spawn("raft-read", move || (base != EntryId::ZERO).then(|| read_snapshot(&path)).transpose())?;
+            sys::spawn("raft-read", move || (base != EntryId::ZERO).then(|| read_snapshot(&path, decode)).transpose())?;
         // These files may have filled the disk.
         remove_where(dir, None, |name| ["incoming", spool::NAME].contains(&name) || is_incomplete(name))?;
         // A crash between the two files must not make this one look old.
@@ -156,8 +158,8 @@ impl Storage {
         let (snapshot, machine) = match reading.join().ok_or(
             "`migrate` or `Deserialize` has panicked at the snapshot. Start the earlier program, or a corrected one",
         )? {
-            Ok(Some((snapshot, machine))) => (Some((base, snapshot)), Ok(machine)),
-            Ok(None) => (None, Ok(State::default())),
+            Ok(Some((snapshot, machine))) => (Some((base, snapshot)), Ok(Some(machine))),
+            Ok(None) => (None, Ok(None)),
             Err(error) => (None, Err(*error.downcast::<Corrupt>()?)),
         };
         let (log, progress) = (log?, Arc::new(progress?));
@@ -301,13 +303,13 @@ fn remove_where(dir: &Path, background: Option<&Background>, is_obsolete: impl F
     Ok(())
 }
 
-fn read_snapshot<M: StateMachine>(path: &Path) -> Result<(Snapshot, State<M>)> {
+fn read_snapshot<S>(path: &Path, decode: DecodeState<S>) -> Result<(Snapshot, S)> {
     // A file that can't be opened is not damaged.
     files::open(path).map_err(|error| format!("{}: {error}", path.display()))?;
     let (snapshot, state) =
         Snapshot::read(path).map_err(|found| Corrupt { file: path.into(), record: 0, at: 0, found })?;
     let unreadable = |why| format!("{}: the file is whole, but this program can't read it: {why}", path.display());
-    Ok((snapshot, State::decode(&state).map_err(unreadable)?))
+    Ok((snapshot, decode(&state).map_err(unreadable)?))
 }
 
 /// Locks the files of the server. The operating system releases the locks when the process ends, even after a crash.

@@ -129,12 +129,17 @@ impl<M: StateMachine> Test<M> {
 
     fn run_seed(&self, seed: u64) -> (Option<Failure>, Vec<String>) {
         let programs: Vec<_> = self.previous.iter().cloned().chain([Arc::new(self.version.clone()) as _]).collect();
-        let (dice, faults) = (Dice::new(!seed), allowed_faults(seed, &self.faults));
-        let (story, allowed) = (Story::default(), faults.clone());
-        let result = story.listen(|| simulated::run(seed, move || Cluster::live(dice, programs, &allowed)));
-        let failure = result.flatten().err().map(|what| Failure { seed, what, faults, story: story.lines() });
-        (failure, story.lines())
+        run_world(seed, programs, &self.faults)
     }
+}
+
+/// Runs one seed, and returns its failure and its story. It has no type parameter, so the world is compiled only once.
+fn run_world(seed: u64, programs: Vec<Arc<dyn Program>>, faults: &[Fault]) -> (Option<Failure>, Vec<String>) {
+    let (dice, faults) = (Dice::new(!seed), allowed_faults(seed, faults));
+    let (story, allowed) = (Story::default(), faults.clone());
+    let result = story.listen(|| simulated::run(seed, move || Cluster::live(dice, programs, &allowed)));
+    let failure = result.flatten().err().map(|what| Failure { seed, what, faults, story: story.lines() });
+    (failure, story.lines())
 }
 
 /// Returns the kinds of faults that a seed allows, out of those that the test allows.

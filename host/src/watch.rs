@@ -1,5 +1,6 @@
 //! Follows the changes of a value, without polling.
 
+use std::any::Any;
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Arc, Mutex};
@@ -114,35 +115,35 @@ impl<T> Drop for Feed<T> {
 }
 
 /// Looks at the state after each change.
-pub(crate) trait Watcher<M>: Send {
+pub(crate) trait Watcher: Send {
     /// Returns the watcher if it continues.
-    fn see(self: Box<Self>, state: &M, at: At) -> Option<Box<dyn Watcher<M>>>;
+    fn see(self: Box<Self>, state: &dyn Any, at: At) -> Option<Box<dyn Watcher>>;
     /// Ends it for this reason. `None` means that its time is over.
     fn end(self: Box<Self>, why: Option<Error>);
     fn is_wanted(&self) -> bool;
 }
 
 /// Each watcher by the end of its time, and its number.
-type ByTime<M> = BTreeMap<(Instant, u64), Box<dyn Watcher<M>>>;
+type ByTime = BTreeMap<(Instant, u64), Box<dyn Watcher>>;
 
 /// The watchers of a server. Only the thread of the state machine adds them and shows them the state.
-pub(crate) struct Watchers<M>(Mutex<(u64, ByTime<M>)>);
+pub(crate) struct Watchers(Mutex<(u64, ByTime)>);
 
-impl<M> Watchers<M> {
+impl Watchers {
     pub(crate) const fn new() -> Self {
         Self(Mutex::new((0, BTreeMap::new())))
     }
 
-    pub(crate) fn add(&self, until: Instant, watcher: Box<dyn Watcher<M>>) {
+    pub(crate) fn add(&self, until: Instant, watcher: Box<dyn Watcher>) {
         let (last, all) = &mut *self.0.locked();
         *last += 1;
         all.insert((until, *last), watcher);
     }
 
-    pub(crate) fn show(&self, state: &M, at: At) {
+    pub(crate) fn show(&self, state: &dyn Any, at: At) {
         let all = std::mem::take(&mut self.0.locked().1);
         // A panic ends only its watcher, because it can't have changed the state.
-        let see = |(key, watcher): (_, Box<dyn Watcher<M>>)| {
+        let see = |(key, watcher): (_, Box<dyn Watcher>)| {
             Some((key, catch_unwind(AssertUnwindSafe(|| watcher.see(state, at))).ok()??))
         };
         let mut left = all.into_iter().filter_map(see).collect();

@@ -11,11 +11,12 @@ use serde::{Deserialize, Serialize};
 use crate::admin::setup::owner;
 use crate::call::Call;
 use crate::error::{Error, Result};
-use crate::machine::StateMachine;
 use crate::net::connection::{Connection, Hello, decode, encode};
 use crate::net::keys::Identity;
 use crate::peer::{Peer, Servers};
-use crate::raft::{Changed, Raft};
+use crate::raft::Changed;
+use crate::raft::handle::Handle;
+use crate::server::Input;
 use crate::status::Status;
 use crate::storage::{SERVERS, backup};
 
@@ -47,8 +48,8 @@ pub(crate) enum Answer {
 }
 
 /// Carries out a request, and sends the answers. `is_removed` says that the operator has the key of a removed server.
-pub(crate) fn carry_out<M: StateMachine>(
-    raft: &Raft<M>,
+pub(crate) fn carry_out(
+    raft: &Handle,
     request: AdminRequest,
     operator: &Connection,
     is_removed: bool,
@@ -75,7 +76,7 @@ pub(crate) fn carry_out<M: StateMachine>(
             wait(raft.hand_over(to), tell(""))?.map(|leader| line(format!("S{leader} leads.")))
         }
         AdminRequest::Compare => {
-            wait(raft.compare(), tell(""))?.and_then(|Changed { agreement, .. }| match agreement {
+            wait(raft.change(None, None), tell(""))?.and_then(|Changed { agreement, .. }| match agreement {
                 Agreement::Same => Ok(line(agreement.to_string())),
                 Agreement::Different(..) => {
                     Err(Error::Refused(format!("{agreement} `status` shows which servers differ from its own.").into()))
@@ -99,14 +100,14 @@ pub(crate) fn carry_out<M: StateMachine>(
 }
 
 /// Changes the members, however long that takes. Returns a text about the result.
-fn change<M: StateMachine>(
-    raft: &Raft<M>,
+fn change(
+    raft: &Handle,
     old: Option<u64>,
     new: Option<&(u64, Peer)>,
     tell: impl Fn(String) -> io::Result<()>,
 ) -> io::Result<Result<String, Error>> {
     // Only a server that is up to date knows all members. One that waits for a skip can't read, but must remove a lost member.
-    let catch_up = || if raft.awaits_skip() { raft.read_here(|_, _| ()) } else { raft.read(|_, _| ()) };
+    let catch_up = || if raft.awaits_skip() { raft.read_with(Input::ReadHere, |_, _| ()) } else { raft.catch_up() };
     let status = insist(catch_up, || tell("waiting for the leader".into()))?.and_then(|()| raft.status().wait());
     let is_member = |id: u64| status.as_ref().is_ok_and(|status| status.members.iter().any(|member| member.id == id));
     // An earlier attempt may have replaced it.
@@ -258,6 +259,7 @@ mod tests {
 
     use super::*;
     use crate::machine::tests::Pairs;
+    use crate::raft::Raft;
     use crate::status::Problem;
 
     #[test]
@@ -288,7 +290,7 @@ mod tests {
         let line = crate::key(&folder, 1, free_address().into(), "").expect("a new folder");
         crate::create(&folder, &line).expect("a new server");
         let server = Raft::<Pairs>::options().open(&folder).expect("it starts");
-        let said = |new| change(&server, Some(9), new, |_| Ok(())).expect("nothing is sent");
+        let said = |new| change(&server.handle, Some(9), new, |_| Ok(())).expect("nothing is sent");
         let (itself, note) = ((1, server.me().clone()), "S9 was no member, so this command has removed no server.");
         assert_eq!(said(Some(&itself)), Ok(format!("The voters are S1. {note} All servers have the same data.")));
         assert_eq!(said(None), Err(Error::Refused("S9 is no member of the cluster".into())));

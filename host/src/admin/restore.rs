@@ -6,9 +6,10 @@ use raftarium_core::sessions::Envelope;
 use raftarium_core::{Entry, EntryId, LogIndex, Payload, Term};
 
 use crate::error::catch_panic;
-use crate::machine::StateMachine;
+use crate::server::service::Service;
+use crate::state::any::AnyState;
 use crate::state::control::Control;
-use crate::state::{Skip, State, Step, stored};
+use crate::state::{Skip, Step, stored};
 use crate::storage::backup::{self, Backup, Tail};
 
 /// The term of all restored entries.
@@ -26,17 +27,17 @@ pub(super) struct Restored {
 
 impl Restored {
     /// Fails unless this program can start from the backup.
-    pub(super) fn from_backup<M: StateMachine>(bytes: &[u8]) -> Result<Self, String> {
+    pub(super) fn from_backup(service: Service, bytes: &[u8]) -> Result<Self, String> {
         let Backup { base, state, tail } = backup::read(bytes)?;
         let decode = |state| {
-            State::<M>::decode(state)
+            (service.decode_state)(state)
                 .map_err(|why| format!("it belongs to another service, or to another version: {why}"))
         };
 
         let Some(tail) = tail else {
             decode(state)?;
             let snapshot = stored::with_new_history(state)?;
-            State::<M>::decode(&snapshot).map_err(|why| format!("a server could not start from it: {why}"))?;
+            (service.decode_state)(&snapshot).map_err(|why| format!("a server could not start from it: {why}"))?;
             // A backup of an empty cluster has no entry.
             let base = EntryId::new(base.max(LogIndex(1)), TERM);
             return Ok(Self { base, snapshot: Some(snapshot), entries: vec![], skipped: BTreeMap::new() });
@@ -51,16 +52,16 @@ impl Restored {
         let entries = entries.into_iter().chain([new_history]).zip(base.0 + 1..).map(entry).collect();
 
         let (restored, state) = if base == LogIndex::ZERO {
-            (Self { base: EntryId::ZERO, snapshot: None, entries, skipped }, State::default())
+            (Self { base: EntryId::ZERO, snapshot: None, entries, skipped }, (service.new_state)())
         } else {
             (Self { base: EntryId::new(base, TERM), snapshot: Some(state.to_vec()), entries, skipped }, decode(state)?)
         };
-        restored.replay(state, program).map_err(|why| format!("{why}. Restore it with version {program}"))?;
+        restored.replay(service, state, program).map_err(|why| format!("{why}. Restore it with version {program}"))?;
         Ok(restored)
     }
 
     /// Applies the entries, as each server will. The version `program` has applied them before.
-    fn replay<M: StateMachine>(&self, mut state: State<M>, program: u32) -> Result<(), String> {
+    fn replay(&self, service: Service, mut state: Box<dyn AnyState>, program: u32) -> Result<(), String> {
         for entry in &self.entries {
             let index = entry.id.index;
             let skip = self.skipped.get(&index).copied();
@@ -76,7 +77,7 @@ impl Restored {
         }
 
         // A program must behave like the version before it, but it may have dropped the behaviour of older ones.
-        if M::VERSION > program.max(state.version().saturating_add(1)) {
+        if service.version > program.max(state.version().saturating_add(1)) {
             return Err(format!(
                 "its log has commands of version {}, which this program may apply differently",
                 state.version()

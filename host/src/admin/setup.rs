@@ -16,6 +16,7 @@ use crate::machine::StateMachine;
 use crate::net::keys::{CLIENT, Identity};
 use crate::peer::{Peer, Servers};
 use crate::server::roster::Roster;
+use crate::server::service::Service;
 use crate::state::control::Control;
 use crate::status::Status;
 use crate::storage::background::Background;
@@ -108,8 +109,11 @@ pub fn join(folder: impl AsRef<Path>, servers: &str) -> Result<()> {
 ///
 /// As for [`create`], and if the backup is damaged or belongs to another service.
 pub fn restore<M: StateMachine>(folder: impl AsRef<Path>, servers: &str, backup: &[u8]) -> Result<()> {
-    let folder = folder.as_ref();
-    let Restored { base, snapshot, entries, skipped } = Restored::from_backup::<M>(backup)?;
+    restore_with(Service::of::<M>(), folder.as_ref(), servers, backup)
+}
+
+pub(crate) fn restore_with(service: Service, folder: &Path, servers: &str, backup: &[u8]) -> Result<()> {
+    let Restored { base, snapshot, entries, skipped } = Restored::from_backup(service, backup)?;
     let (id, mut servers) = prepare(folder, servers)?;
     // Servers with another backup, or with none, belong to another cluster.
     servers.cluster = Some(xxhash_rust::xxh3::xxh3_64_with_seed(backup, servers.cluster()));
@@ -148,15 +152,12 @@ pub fn create_files(folder: impl AsRef<Path>, id: u64, voters: &[u64]) -> Result
 ///
 /// If the server runs, if its files are damaged, or if enough other servers run for a majority.
 pub fn recover<M: StateMachine>(folder: impl AsRef<Path>) -> Result<String> {
-    recover_with::<M>(folder.as_ref(), |identity| identity)
+    recover_with(Service::of::<M>(), folder.as_ref(), &|identity| identity)
 }
 
-pub(crate) fn recover_with<M: StateMachine>(
-    folder: &Path,
-    secure: impl FnOnce(Identity) -> Identity,
-) -> Result<String> {
+pub(crate) fn recover_with(service: Service, folder: &Path, secure: &dyn Fn(Identity) -> Identity) -> Result<String> {
     let mut servers = Servers::read(&folder.join(SERVERS))?;
-    let (mut storage, mut state, _) = Storage::open::<M>(folder, None, Background::start()?)?;
+    let (mut storage, mut state, _) = Storage::open(folder, None, Background::start()?, service.decode_state)?;
     let id = storage.id();
     // Some programs keep their keys and the number of the cluster elsewhere.
     if owner(folder)? == Some(id) {

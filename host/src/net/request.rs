@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 use crate::error::Error;
 use crate::peer::Peer;
 use crate::state::Applied;
+use crate::state::any::AnyAnswer;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) enum Request {
@@ -57,7 +58,7 @@ impl Parcel {
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) enum Reply<A> {
+pub(crate) enum Reply<A = AnyAnswer> {
     Applied(Result<Applied<A>, Error>),
     /// The members are as wanted. These are the voters.
     Voters(Vec<NodeId>),
@@ -74,4 +75,24 @@ pub(crate) enum Reply<A> {
     /// The reply can't travel to this program, for this reason. If it has the answer to a command, then the asker's own state
     /// machine has that answer, too.
     Unreadable(String),
+}
+
+impl<A> Reply<A> {
+    /// Converts the answer of the state machine, if the reply has one.
+    pub(crate) fn map_answer<B>(self, convert: fn(A) -> B) -> Reply<B> {
+        match self {
+            Self::Applied(result) => Reply::Applied(result.map(|applied| match applied {
+                Applied::Opened(session) => Applied::Opened(session),
+                Applied::Answered(answer) => Applied::Answered(convert(answer)),
+                Applied::Done => Applied::Done,
+            })),
+            Self::Voters(voters) => Reply::Voters(voters),
+            Self::Hash(hash) => Reply::Hash(hash),
+            Self::Again(why) => Reply::Again(why),
+            Self::Refused(why) => Reply::Refused(why),
+            Self::EarlierDigest(index, hash) => Reply::EarlierDigest(index, hash),
+            Self::Digest(index, hash) => Reply::Digest(index, hash),
+            Self::Unreadable(why) => Reply::Unreadable(why),
+        }
+    }
 }

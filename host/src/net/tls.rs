@@ -283,7 +283,7 @@ mod tests {
             (&["status", &own, "--servers"], &line),
             (&["compare", &own], "the same data"),
         ] {
-            let run = |name| carry_out(&options(name), "pairs", words, &|_| ());
+            let run = |name| carry_out(&options(name).untyped, "pairs", words, &|_| ());
             assert!(run("good").expect(words[0]).contains(answer), "{words:?}");
             assert!(run("other-host").is_err() && run("other-authority").is_err(), "{words:?}");
         }

@@ -2,7 +2,8 @@
 
 use std::io::Write;
 
-use super::{POLL_INTERVAL, Raft};
+use super::Raft;
+use super::handle::{Handle, POLL_INTERVAL};
 use crate::call::Call;
 use crate::error::Error;
 use crate::machine::StateMachine;
@@ -34,30 +35,31 @@ impl<M: StateMachine> Raft<M> {
     /// Writes a [backup](Self::backup) in parts, and returns the writer. A file still needs a sync. After an error, the written
     /// parts are no backup.
     pub fn backup_to<W: Write + Send + 'static>(&self, mut writer: W) -> Call<W> {
-        self.in_background(|raft| {
-            let Saved { backup, .. } = raft.saved().wait()?;
+        self.handle.in_background(|handle| {
+            let Saved { backup, .. } = handle.saved().wait()?;
             let written = backup.parts().try_for_each(|part| writer.write_all(&part?));
             written.and_then(|()| writer.flush()).map(|()| writer).map_err(backup::unwritten)
         })
     }
+}
 
+impl Handle {
     pub(crate) fn saved(&self) -> Call<Saved> {
-        self.in_background(|raft| {
-            // The read makes sure that this server is up to date.
-            raft.read(|_, _| ()).wait()?;
+        self.in_background(|handle| {
+            handle.catch_up().wait()?;
 
-            let why = if raft.server.shared.condition() == Condition::Upgrading {
+            let why = if handle.server.shared.condition() == Condition::Upgrading {
                 "an earlier version is still in force".into()
             } else {
-                match raft.call(|answer| Input::Save(Box::new(|saved| _ = answer.send(Ok(saved))))).wait()? {
+                match handle.call(|answer| Input::Save(Box::new(|saved| _ = answer.send(Ok(saved))))).wait()? {
                     Ok((base, state)) => return Ok(Saved { backup: Backup { base, state, tail: None }, note: None }),
                     Err(why) => unreadable(&why),
                 }
             };
 
             let note = format!("This backup has the last snapshot and the log after it, because {why}");
-            tracing::warn!("{}: {note}", raft.server.id);
-            Ok(Saved { backup: raft.snapshot_with_log()?, note: Some(note) })
+            tracing::warn!("{}: {note}", handle.server.id);
+            Ok(Saved { backup: handle.snapshot_with_log()?, note: Some(note) })
         })
     }
 
@@ -70,7 +72,7 @@ impl<M: StateMachine> Raft<M> {
                 continue;
             };
 
-            let mut state = Spool::new(&self.server.folder, M::SNAPSHOT_MEMORY);
+            let mut state = Spool::new(&self.server.folder, self.server.service.snapshot_memory);
             if let Some(file) = file {
                 snapshot_file::copy_state(&*file, &mut state).map_err(backup::unwritten)?;
             }

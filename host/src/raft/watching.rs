@@ -1,15 +1,18 @@
 //! Waits for changes of the state, of the leader and of the members.
 
+use std::any::Any;
 use std::sync::Weak;
 use std::time::Duration;
 
 use super::Raft;
+use super::handle::Handle;
 use crate::call::{Answer, Call};
 use crate::error::Error;
 use crate::machine::{At, StateMachine};
 use crate::server::Input;
 use crate::server::calls::Read;
 use crate::server::notices::Notice;
+use crate::state::any::downcast_machine;
 use crate::watch::{Feed, Watch, Watcher};
 
 /// The longest time of a watcher: a hundred years.
@@ -19,12 +22,12 @@ const FIRST_LOOK_MIN: Duration = Duration::from_secs(1);
 
 struct Follow<F, T>(F, Feed<T>);
 
-impl<M, F, T> Watcher<M> for Follow<F, T>
+impl<F, T> Watcher for Follow<F, T>
 where
-    F: FnMut(&M, At) -> T + Send + 'static,
+    F: FnMut(&dyn Any, At) -> T + Send + 'static,
     T: Clone + PartialEq + Send + 'static,
 {
-    fn see(mut self: Box<Self>, state: &M, at: At) -> Option<Box<dyn Watcher<M>>> {
+    fn see(mut self: Box<Self>, state: &dyn Any, at: At) -> Option<Box<dyn Watcher>> {
         self.1.put(self.0(state, at));
         Some(self)
     }
@@ -40,12 +43,12 @@ where
 
 struct Until<F, T>(F, Answer<Option<T>>);
 
-impl<M, F, T> Watcher<M> for Until<F, T>
+impl<F, T> Watcher for Until<F, T>
 where
-    F: FnMut(&M, At) -> Option<T> + Send + 'static,
+    F: FnMut(&dyn Any, At) -> Option<T> + Send + 'static,
     T: Send + 'static,
 {
-    fn see(mut self: Box<Self>, state: &M, at: At) -> Option<Box<dyn Watcher<M>>> {
+    fn see(mut self: Box<Self>, state: &dyn Any, at: At) -> Option<Box<dyn Watcher>> {
         let Some(found) = self.0(state, at) else { return Some(self) };
         _ = self.1.send(Ok(Some(found)));
         None
@@ -60,6 +63,11 @@ where
     }
 }
 
+/// Lets a function of the service take the state machine as the server passes it.
+fn with_downcast<M: StateMachine, T>(mut look: impl FnMut(&M, At) -> T) -> impl FnMut(&dyn Any, At) -> T {
+    move |machine, at| look(downcast_machine(machine), at)
+}
+
 impl<M: StateMachine> Raft<M> {
     /// Follows a value that `look` takes from the state. The first value is as new as that of a [`read`](Self::read).
     ///
@@ -70,7 +78,7 @@ impl<M: StateMachine> Raft<M> {
         T: Clone + PartialEq + Send + 'static,
     {
         let (feed, watch) = Watch::new();
-        self.begin_watcher(FOREVER, Box::new(Follow(look, feed)));
+        self.handle.begin_watcher(FOREVER, Box::new(Follow(with_downcast(look), feed)));
         watch
     }
 
@@ -84,17 +92,26 @@ impl<M: StateMachine> Raft<M> {
         find: impl FnMut(&M, At) -> Option<T> + Send + 'static,
     ) -> Call<Option<T>> {
         let (answer, call) = Call::new();
-        self.begin_watcher(longest, Box::new(Until(find, answer)));
+        self.handle.begin_watcher(longest, Box::new(Until(with_downcast(find), answer)));
         call
     }
 
-    fn begin_watcher(&self, longest: Duration, watcher: Box<dyn Watcher<M>>) {
+    /// Follows the leader and the members, as far as this server knows them.
+    pub fn notices(&self) -> Watch<Notice> {
+        let (feed, watch) = Watch::new();
+        self.handle.send(Input::Notices(feed));
+        watch
+    }
+}
+
+impl Handle {
+    fn begin_watcher(&self, longest: Duration, watcher: Box<dyn Watcher>) {
         let permit = match self.server.limiter.enter(0) {
             Ok(permit) => permit,
             Err(busy) => return watcher.end(Some(busy)),
         };
         let (watchers, until) = (Weak::clone(&self.watchers), self.server.clock.now() + longest.min(FOREVER));
-        let reader = Box::new(move |state: Result<(&M, At), Error>| {
+        let reader = Box::new(move |state: Result<(&dyn Any, At), Error>| {
             drop(permit);
             match state {
                 Ok((state, at)) => {
@@ -107,12 +124,5 @@ impl<M: StateMachine> Raft<M> {
         });
         let first_look = self.server.clock.now() + longest.clamp(FIRST_LOOK_MIN, FOREVER);
         self.send(Input::Read(Read { reader, until: self.until().min(first_look) }));
-    }
-
-    /// Follows the leader and the members, as far as this server knows them.
-    pub fn notices(&self) -> Watch<Notice> {
-        let (feed, watch) = Watch::new();
-        self.send(Input::Notices(feed));
-        watch
     }
 }

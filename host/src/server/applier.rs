@@ -12,15 +12,16 @@ use super::audit::{self, Hashed};
 use super::awaiting_apply::{AwaitingApply, Ticket, Waiting};
 use super::condition::{Event, Halt};
 use super::replies::{Asker, Replies};
+use super::service::Service;
 use super::shared::Shared;
 use super::{Input, Inputs};
 use crate::clock::Clock;
 use crate::encoding::earlier::Oldest;
 use crate::error::{Error, catch_panic};
-use crate::machine::StateMachine;
 use crate::net::request::Reply;
+use crate::state::any::AnyState;
 use crate::state::spool::Spool;
-use crate::state::{Applied, Skip, State, Step};
+use crate::state::{Applied, Skip, Step};
 use crate::storage::background::Background;
 use crate::storage::disk::Report;
 use crate::storage::progress::Progress;
@@ -33,7 +34,7 @@ use crate::watch::Watchers;
 const ANSWERS_WAIT: Duration = Duration::from_micros(250);
 
 /// The result of an entry. `None` if the state machine has halted before it.
-type Outcome<M> = Option<Result<Applied<<M as StateMachine>::Answer>, Error>>;
+type Outcome = Option<Result<Applied, Error>>;
 
 /// Gets the index of the last entry, and the encoded state after it. The state was read back.
 pub(crate) type Saver = Box<dyn FnOnce(Result<(LogIndex, Spool), String>) + Send>;
@@ -54,13 +55,13 @@ pub(crate) struct Batch {
     pub(super) newest: Instant,
 }
 
-pub(crate) enum Job<M: StateMachine> {
+pub(crate) enum Job {
     Apply(Batch),
     /// Reads that were confirmed together.
     Read(Vec<Ticket>),
     Save(Oldest, Saver),
     /// Continue from a leader's snapshot, which ends with this entry.
-    Replace(LogIndex, Result<Box<State<M>>, String>),
+    Replace(LogIndex, Result<Box<dyn AnyState>, String>),
     /// Another server has applied this entry, so it can't be skipped any more.
     RefuseSkip(LogIndex),
     Halt(Halt),
@@ -68,8 +69,9 @@ pub(crate) enum Job<M: StateMachine> {
     Hash,
 }
 
-pub(super) struct Applier<M: StateMachine> {
-    pub(super) state: State<M>,
+pub(super) struct Applier {
+    pub(super) service: Service,
+    pub(super) state: Box<dyn AnyState>,
     pub(super) last: LogIndex,
     /// The last entry in the log at the start. An earlier process may have ended in one of these entries.
     pub(super) last_at_start: LogIndex,
@@ -78,24 +80,24 @@ pub(super) struct Applier<M: StateMachine> {
     pub(super) halted: Option<String>,
     /// The number of snapshots that have replaced the state.
     pub(super) replaced: u64,
-    pub(super) watchers: Arc<Watchers<M>>,
+    pub(super) watchers: Arc<Watchers>,
     pub(super) shared: Arc<Shared>,
-    pub(super) awaiting_apply: Arc<AwaitingApply<M>>,
+    pub(super) awaiting_apply: Arc<AwaitingApply>,
     pub(super) replies: Arc<Replies>,
-    pub(super) inputs: Inputs<M>,
+    pub(super) inputs: Inputs,
     pub(super) background: Background,
     pub(super) folder: PathBuf,
 }
 
-impl<M: StateMachine> Applier<M> {
+impl Applier {
     /// Ends when the sender of the jobs is dropped, or after it has reported an end of the server.
-    pub(super) fn run(&mut self, queue: &Receiver<Job<M>>) {
+    pub(super) fn run(&mut self, queue: &Receiver<Job>) {
         if let Err(end) = queue.iter().try_for_each(|job| self.work(job)) {
             self.report(*end);
         }
     }
 
-    fn work(&mut self, job: Job<M>) -> Result<(), Box<Input<M>>> {
+    fn work(&mut self, job: Job) -> Result<(), Box<Input>> {
         match job {
             Job::Apply(batch) => self.apply(batch)?,
             Job::Replace(last, state) => self.replace(last, state)?,
@@ -108,18 +110,18 @@ impl<M: StateMachine> Applier<M> {
         Ok(())
     }
 
-    fn succeed(&self, last: LogIndex) -> Result<(), Box<Input<M>>> {
+    fn succeed(&self, last: LogIndex) -> Result<(), Box<Input>> {
         self.progress.succeed(last).map_err(disk_failure)?;
         self.shared.succeeded.fetch_max(last.0, Ordering::SeqCst);
         Ok(())
     }
 
-    fn replace(&mut self, last: LogIndex, state: Result<Box<State<M>>, String>) -> Result<(), Box<Input<M>>> {
+    fn replace(&mut self, last: LogIndex, state: Result<Box<dyn AnyState>, String>) -> Result<(), Box<Input>> {
         self.replaced += 1;
         self.succeed(last)?;
         let result = match state {
             Ok(state) => {
-                self.background.drop(std::mem::replace(&mut self.state, *state));
+                self.background.drop(std::mem::replace(&mut self.state, state));
                 (self.last, self.halted) = (last, None);
                 self.changed();
                 self.shared.notify(Event::SnapshotInstalled);
@@ -138,13 +140,13 @@ impl<M: StateMachine> Applier<M> {
     }
 
     fn changed(&self) {
-        self.shared.note(&self.state, self.last);
+        self.shared.note(&*self.state, self.last);
         self.watchers.show(self.state.machine(), self.state.at(self.last));
     }
 
     /// Hashes the state, on another thread if copies are cheap. During an upgrade, the programs have different states.
     fn hash(&self, occasion: Occasion) {
-        if self.halted.is_some() || self.state.version() != M::VERSION {
+        if self.halted.is_some() || self.state.version() != self.service.version {
             return;
         }
         // `compare` waits for a mark, unless the mark was in the log before this server started.
@@ -155,7 +157,7 @@ impl<M: StateMachine> Applier<M> {
 
         let (index, replaced, shared, inputs) =
             (self.last, self.replaced, Arc::clone(&self.shared), self.inputs.clone());
-        let hash = move |state: &State<M>| {
+        let hash = move |state: &dyn AnyState| {
             let began = Clock::start();
             let digest = catch_panic(|| state.digest());
             shared.hash_budget.locked().end(began.elapsed());
@@ -168,12 +170,12 @@ impl<M: StateMachine> Applier<M> {
             }
         };
         match self.state.copy() {
-            Some(copy) => self.background.run(move || hash(&copy)),
-            None => hash(&self.state),
+            Some(copy) => self.background.run(move || hash(&*copy)),
+            None => hash(&*self.state),
         }
     }
 
-    fn apply(&mut self, Batch { entries, waiters, skips, newest }: Batch) -> Result<(), Box<Input<M>>> {
+    fn apply(&mut self, Batch { entries, waiters, skips, newest }: Batch) -> Result<(), Box<Input>> {
         let (mut waiters, mut skips) = (waiters.into_iter().peekable(), skips.into_iter().peekable());
         let (before, period) = (self.last, self.shared.period());
         let nth = |time: Instant| period.map(|period| u128::from(time.as_micros()) / period.as_micros().max(1));
@@ -192,7 +194,7 @@ impl<M: StateMachine> Applier<M> {
 
             // The encoding of the following answers depends on it.
             if self.state.uses_names() != self.shared.uses_names() {
-                self.shared.note(&self.state, self.last);
+                self.shared.note(&*self.state, self.last);
             }
 
             let is_mark = matches!(step, Some(Step::Mark));
@@ -221,7 +223,7 @@ impl<M: StateMachine> Applier<M> {
     }
 
     /// Passes an entry to the state machine. An error ends the server.
-    fn step(&mut self, entry: &Entry, skip: Option<Skip>) -> Result<Step<M::Answer>, Box<Input<M>>> {
+    fn step(&mut self, entry: &Entry, skip: Option<Skip>) -> Result<Step, Box<Input>> {
         let index = entry.id.index;
         assert_eq!(index, self.last.next(), "the state machine gets each entry once, and in order");
         if skip.is_some() {
@@ -246,8 +248,8 @@ impl<M: StateMachine> Applier<M> {
     }
 
     /// Advances past an entry, or halts at it.
-    fn finish(&mut self, index: LogIndex, step: Step<M::Answer>) -> Outcome<M> {
-        let own = M::VERSION;
+    fn finish(&mut self, index: LogIndex, step: Step) -> Outcome {
+        let own = self.service.version;
         let why = match step {
             Step::Applied(applied) => {
                 self.last = index;
@@ -295,7 +297,7 @@ impl<M: StateMachine> Applier<M> {
     }
 
     /// Notes the progress, and only then answers.
-    fn answer_all(&self, outcomes: &mut Vec<(Waiter, Outcome<M>)>) -> Result<(), Box<Input<M>>> {
+    fn answer_all(&self, outcomes: &mut Vec<(Waiter, Outcome)>) -> Result<(), Box<Input>> {
         self.succeed(self.last)?;
         let replies = Vec::from_iter(outcomes.drain(..).filter_map(|(waiter, outcome)| self.answer(waiter, outcome)));
         self.replies.send(replies);
@@ -303,7 +305,7 @@ impl<M: StateMachine> Applier<M> {
     }
 
     /// Ends a call of this program, or returns the reply for another server.
-    fn answer(&self, waiter: Waiter, applied: Outcome<M>) -> Option<(Asker, Reply<M::Answer>)> {
+    fn answer(&self, waiter: Waiter, applied: Outcome) -> Option<(Asker, Reply)> {
         let why = || self.halted.clone().unwrap_or_default();
         match waiter {
             Waiter::Here(ticket) => {
@@ -329,11 +331,11 @@ impl<M: StateMachine> Applier<M> {
     /// Encodes the state, and reads it back on another thread.
     fn save(&self, oldest: Oldest, save: Saver) {
         let freeze = || catch_panic(|| self.state.freeze(&self.folder)).flatten();
-        let (last, frozen) = (self.last, self.halted.clone().map_or_else(freeze, Err));
-        self.background.run(move || save(catch_panic(|| frozen?.checked(oldest)).flatten().map(|state| (last, state))));
+        let (last, finish) = (self.last, self.halted.clone().map_or_else(freeze, Err));
+        self.background.run(move || save(catch_panic(|| finish?(oldest)).flatten().map(|state| (last, state))));
     }
 
-    fn report(&self, input: Input<M>) {
+    fn report(&self, input: Input) {
         // An error means that the server has ended.
         let _ = self.inputs.send(input);
     }
@@ -347,6 +349,6 @@ enum Occasion {
     Mark,
 }
 
-fn disk_failure<M: StateMachine>(error: std::io::Error) -> Box<Input<M>> {
+fn disk_failure(error: std::io::Error) -> Box<Input> {
     Box::new(Input::Disk(Report::Failed(error.to_string())))
 }

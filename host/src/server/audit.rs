@@ -18,7 +18,6 @@ use super::shared::Shared;
 use super::{Server, Task};
 use crate::clock::Clock;
 use crate::error::Result;
-use crate::machine::StateMachine;
 use crate::net::link::Digests;
 use crate::storage::{COPIED, DIFFERS};
 use crate::sys::files;
@@ -165,7 +164,7 @@ impl Audit {
     }
 }
 
-impl<M: StateMachine> Server<M> {
+impl Server {
     pub(super) fn hash_while_idle(&mut self, now: Instant) {
         let (Some(period), applied) = (self.shared.period(), self.node.applied_index()) else { return };
         if self.audit.idle.0 != applied || applied < self.node.hard_state().commit {

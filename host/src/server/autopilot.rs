@@ -3,9 +3,8 @@
 use raftarium_core::{Change, Instant, Transition};
 
 use super::Server;
-use crate::machine::StateMachine;
 
-impl<M: StateMachine> Server<M> {
+impl Server {
     /// Both changes are one step of joint consensus. So the number of voters stays, and a new leader finds no half-done work.
     pub(super) fn steer(&mut self, now: Instant) {
         if !self.node.is_leader() || !self.shared.condition().applies() {

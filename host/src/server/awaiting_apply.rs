@@ -6,39 +6,38 @@ use std::sync::Mutex;
 use raftarium_core::Instant;
 
 use super::calls::{PendingCall, Read};
-use crate::machine::StateMachine;
 use crate::sys::Locked;
 
 /// The number of a waiting call.
 pub(crate) type Ticket = u64;
 
-pub(crate) enum Waiting<M: StateMachine> {
-    Call(Box<PendingCall<M>>),
-    Read(Read<M>),
+pub(crate) enum Waiting {
+    Call(Box<PendingCall>),
+    Read(Read),
 }
 
 /// The server puts calls here. Then the state machine takes them, or the server at the end of their time.
-pub(crate) struct AwaitingApply<M: StateMachine>(Mutex<(Ticket, BTreeMap<Ticket, Waiting<M>>)>);
+pub(crate) struct AwaitingApply(Mutex<(Ticket, BTreeMap<Ticket, Waiting>)>);
 
-impl<M: StateMachine> AwaitingApply<M> {
+impl AwaitingApply {
     pub(super) const fn new() -> Self {
         Self(Mutex::new((0, BTreeMap::new())))
     }
 
-    pub(super) fn put(&self, call: Waiting<M>) -> Ticket {
+    pub(super) fn put(&self, call: Waiting) -> Ticket {
         let (last, calls) = &mut *self.0.locked();
         *last += 1;
         calls.insert(*last, call);
         *last
     }
 
-    pub(super) fn take(&self, ticket: Ticket) -> Option<Waiting<M>> {
+    pub(super) fn take(&self, ticket: Ticket) -> Option<Waiting> {
         self.0.locked().1.remove(&ticket)
     }
 
     /// Takes the calls whose time is over at `now`. `None` takes all.
-    pub(super) fn take_late(&self, now: Option<Instant>) -> Vec<Waiting<M>> {
-        let until = |call: &Waiting<M>| match call {
+    pub(super) fn take_late(&self, now: Option<Instant>) -> Vec<Waiting> {
+        let until = |call: &Waiting| match call {
             Waiting::Call(call) => call.until,
             Waiting::Read(read) => read.until,
         };

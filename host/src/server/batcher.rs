@@ -7,7 +7,6 @@ use bytes::Bytes;
 use raftarium_core::{Instant, PersistId};
 
 use super::{Origin, Server};
-use crate::machine::StateMachine;
 
 /// The commands that wait for a write of the leader.
 pub(super) struct Batcher {
@@ -92,7 +91,7 @@ impl Batcher {
     }
 }
 
-impl<M: StateMachine> Server<M> {
+impl Server {
     /// Proposes the batch if it is time.
     pub(super) fn propose_batch(&mut self) {
         let (now, open) = (self.clock.now(), self.proposed.len());

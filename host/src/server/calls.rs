@@ -1,6 +1,7 @@
 //! The calls of this program. Each is repeated until it has an answer, at the current leader. The sessions make sure that a
 //! repeated command is applied only once.
 
+use std::any::Any;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::time::Duration;
@@ -13,8 +14,9 @@ use super::applier::Job;
 use super::awaiting_apply::{Ticket, Waiting};
 use super::{Input, Origin, Server};
 use crate::error::Error;
-use crate::machine::{At, StateMachine};
+use crate::machine::At;
 use crate::net::request::{Parcel, Reply, Request};
+use crate::state::any::AnyAnswer;
 use crate::state::{Applied, control};
 use crate::sys::Locked;
 
@@ -28,21 +30,21 @@ const WINDOW: u64 = 1_024;
 const TIME_MAX: Duration = Duration::from_secs(1);
 
 /// Gets the reply to a request.
-type ReplyCallback<M> = Box<dyn FnOnce(Result<Reply<<M as StateMachine>::Answer>, Error>) + Send>;
+type ReplyCallback = Box<dyn FnOnce(Result<Reply, Error>) + Send>;
 /// Gets the answer to a command.
-pub(crate) type AnswerCallback<M> = Box<dyn FnOnce(Result<<M as StateMachine>::Answer, Error>) + Send>;
+pub(crate) type AnswerCallback = Box<dyn FnOnce(Result<AnyAnswer, Error>) + Send>;
 
 /// Reads the state machine, or learns why it cannot.
-pub(crate) type Reader<M> = Box<dyn FnOnce(Result<(&M, At), Error>) + Send>;
+pub(crate) type Reader = Box<dyn FnOnce(Result<(&dyn Any, At), Error>) + Send>;
 
 /// A call of this program that has not begun.
-pub(crate) enum NewCall<M: StateMachine> {
-    Command(Command<M>),
+pub(crate) enum NewCall {
+    Command(Command),
     /// A request for this server, or else for the leader, until this time.
-    Request(Request, Option<NodeId>, Instant, ReplyCallback<M>),
+    Request(Request, Option<NodeId>, Instant, ReplyCallback),
 }
 
-impl<M: StateMachine> NewCall<M> {
+impl NewCall {
     const fn until(&self) -> Instant {
         match self {
             Self::Command(Command { until, .. }) | Self::Request(_, _, until, _) => *until,
@@ -58,19 +60,19 @@ impl<M: StateMachine> NewCall<M> {
 }
 
 /// A command in the session of this program.
-pub(crate) struct Command<M: StateMachine> {
+pub(crate) struct Command {
     pub(crate) bytes: Bytes,
     /// The time at which the caller stops waiting.
     pub(crate) until: Instant,
-    pub(crate) callback: AnswerCallback<M>,
+    pub(crate) callback: AnswerCallback,
 }
 
 /// A request of this program that has no reply yet.
-pub(crate) struct PendingCall<M: StateMachine> {
+pub(crate) struct PendingCall {
     request: Request,
     /// The server that must answer. `None` for the leader.
     server: Option<NodeId>,
-    on_reply: OnReply<M>,
+    on_reply: OnReply,
     /// The time at which the caller stops waiting.
     pub(super) until: Instant,
     /// The server that has the request, and since when.
@@ -82,19 +84,19 @@ pub(crate) struct PendingCall<M: StateMachine> {
     failure: Cow<'static, str>,
 }
 
-pub(super) enum OnReply<M: StateMachine> {
-    Callback(ReplyCallback<M>),
+pub(super) enum OnReply {
+    Callback(ReplyCallback),
     /// A command in the session of this program.
-    Own(Sequence, Bytes, AnswerCallback<M>),
+    Own(Sequence, Bytes, AnswerCallback),
     /// The session of this program is open.
     OpenOwn,
     /// The time of the cluster is new.
     Tick,
 }
 
-impl<M: StateMachine> PendingCall<M> {
+impl PendingCall {
     /// Passes on the result. Returns an input for the server, if there is more to do.
-    pub(crate) fn end(self, result: Result<Reply<M::Answer>, Error>) -> Option<Input<M>> {
+    pub(crate) fn end(self, result: Result<Reply, Error>) -> Option<Input> {
         match self.on_reply {
             OnReply::Callback(callback) => callback(result),
             OnReply::Own(_, command, callback) => {
@@ -127,7 +129,7 @@ impl<M: StateMachine> PendingCall<M> {
 }
 
 /// Returns the result of an entry.
-pub(crate) fn applied<A>(reply: Reply<A>) -> Result<Applied<A>, Error> {
+pub(crate) fn applied(reply: Reply) -> Result<Applied, Error> {
     match reply {
         Reply::Applied(applied) => applied,
         Reply::Refused(why) => Err(Error::Refused(why.into())),
@@ -150,31 +152,31 @@ pub(super) struct Own {
 }
 
 /// A read that has not begun yet, or must begin again.
-pub(crate) struct Read<M: StateMachine> {
-    pub(crate) reader: Reader<M>,
+pub(crate) struct Read {
+    pub(crate) reader: Reader,
     pub(crate) until: Instant,
 }
 
-pub(crate) struct PendingCalls<M: StateMachine> {
+pub(crate) struct PendingCalls {
     last: u64,
     /// A map moves its values at each removal, so they are in boxes.
-    all: BTreeMap<u64, Box<PendingCall<M>>>,
+    all: BTreeMap<u64, Box<PendingCall>>,
     /// The requests that go out together, before the server waits.
     pub(super) outgoing: Vec<(NodeId, Parcel)>,
     own: Own,
     /// The commands that wait for the session, or for space in it.
-    queue: VecDeque<Command<M>>,
+    queue: VecDeque<Command>,
     /// The commands whose answers must come from this server's own state machine, with the numbers of their requests.
     answered_here: BTreeSet<(SessionId, Sequence, u64)>,
     /// The calls that wait for a version.
-    early: Vec<(NewCall<M>, u32)>,
-    reading: BTreeMap<ReadId, Read<M>>,
+    early: Vec<(NewCall, u32)>,
+    reading: BTreeMap<ReadId, Read>,
     /// The confirmed reads that go to the state machine together, before the server waits.
     confirmed: Vec<Ticket>,
     /// The reads that wait for a leader.
-    unread: Vec<Read<M>>,
+    unread: Vec<Read>,
     /// The reads that wait for the time.
-    untimed: Vec<Read<M>>,
+    untimed: Vec<Read>,
     ticked_at: Option<Instant>,
     retried_at: Instant,
     leader: Option<NodeId>,
@@ -183,7 +185,7 @@ pub(crate) struct PendingCalls<M: StateMachine> {
 /// The range of request numbers for each start of a server. The first number is in its lower half.
 const PER_BOOT: u64 = 1 << 40;
 
-impl<M: StateMachine> PendingCalls<M> {
+impl PendingCalls {
     /// Returns no calls. The numbers of their requests must differ from those before a restart. Otherwise, a late reply could
     /// be taken for the reply to another request.
     ///
@@ -229,7 +231,7 @@ impl<M: StateMachine> PendingCalls<M> {
     }
 
     /// Removes a request that has a result.
-    pub(super) fn take(&mut self, id: u64) -> Option<Box<PendingCall<M>>> {
+    pub(super) fn take(&mut self, id: u64) -> Option<Box<PendingCall>> {
         let call = self.all.remove(&id)?;
         if let OnReply::Own(sequence, ..) = &call.on_reply {
             self.own.unanswered.remove(sequence);
@@ -238,7 +240,7 @@ impl<M: StateMachine> PendingCalls<M> {
     }
 }
 
-impl<M: StateMachine> Server<M> {
+impl Server {
     /// Returns the number of calls without an answer.
     pub(super) fn waiting(&self) -> usize {
         let PendingCalls { all, queue, early, reading, unread, untimed, .. } = &self.calls;
@@ -246,7 +248,7 @@ impl<M: StateMachine> Server<M> {
     }
 
     /// Begins a call, as soon as the version that it needs is in force.
-    pub(super) fn begin_call(&mut self, call: NewCall<M>, needs: u32) {
+    pub(super) fn begin_call(&mut self, call: NewCall, needs: u32) {
         match call {
             call if needs > self.shared.version() => self.calls.early.push((call, needs)),
             NewCall::Command(command) => self.command(command),
@@ -257,7 +259,7 @@ impl<M: StateMachine> Server<M> {
     }
 
     /// Begins a request. `server` must answer it, or else the leader.
-    fn begin_request(&mut self, request: Request, server: Option<NodeId>, until: Instant, on_reply: OnReply<M>) {
+    fn begin_request(&mut self, request: Request, server: Option<NodeId>, until: Instant, on_reply: OnReply) {
         let id = self.calls.next_number();
         let failure = "no leader is known".into();
         self.calls.all.insert(
@@ -295,13 +297,13 @@ impl<M: StateMachine> Server<M> {
     }
 
     /// Handles the reply to a request of this program.
-    pub(super) fn replied(&mut self, id: u64, reply: Reply<M::Answer>) {
+    pub(super) fn replied(&mut self, id: u64, reply: Reply) {
         if let Some(vetted) = self.vetting.remove(&id) {
             return self.vetted(vetted, reply);
         }
 
         // Another leader may have taken the command that this one refuses.
-        let is_repeated = |call: &PendingCall<M>| call.attempts > 1 && matches!(call.request, Request::Propose(_));
+        let is_repeated = |call: &PendingCall| call.attempts > 1 && matches!(call.request, Request::Propose(_));
         match reply {
             Reply::Again(why) => self.retry(id, why),
             Reply::Unreadable(why) => self.answer_here(id, why),
@@ -345,7 +347,7 @@ impl<M: StateMachine> Server<M> {
         }
     }
 
-    fn go_on(&mut self, input: Option<Input<M>>) {
+    fn go_on(&mut self, input: Option<Input>) {
         match input {
             Some(Input::Repeat(session, command)) => self.repeat(session, command),
             Some(Input::Session(opened)) => self.opened_own(opened),
@@ -355,13 +357,13 @@ impl<M: StateMachine> Server<M> {
     }
 
     /// Applies a command in the session of this program.
-    fn command(&mut self, command: Command<M>) {
+    fn command(&mut self, command: Command) {
         self.calls.queue.push_back(command);
         self.send_queued();
     }
 
     /// Applies a command that was not applied, because its session was full, or has expired.
-    pub(super) fn repeat(&mut self, expired: Option<SessionId>, command: Command<M>) {
+    pub(super) fn repeat(&mut self, expired: Option<SessionId>, command: Command) {
         self.calls.own.session = self.calls.own.session.filter(|session| Some(*session) != expired);
         self.command(command);
     }
@@ -392,7 +394,7 @@ impl<M: StateMachine> Server<M> {
         }
     }
 
-    pub(super) fn opened_own(&mut self, opened: Option<Applied<M::Answer>>) {
+    pub(super) fn opened_own(&mut self, opened: Option<Applied>) {
         self.calls.own.is_opening = false;
         if let Some(Applied::Opened(session)) = opened {
             self.calls.own.session = Some(session);
@@ -402,7 +404,7 @@ impl<M: StateMachine> Server<M> {
     }
 
     /// Begins a read.
-    pub(super) fn read(&mut self, read: Read<M>) {
+    pub(super) fn read(&mut self, read: Read) {
         let now = self.clock.now();
         if self.shared.failure().is_some() {
             return self.read_now(read);
@@ -440,7 +442,7 @@ impl<M: StateMachine> Server<M> {
     }
 
     /// Begins a read that needs no new time.
-    pub(super) fn read_now(&mut self, read: Read<M>) {
+    pub(super) fn read_now(&mut self, read: Read) {
         if let Some(why) = self.shared.failure() {
             return (read.reader)(Err(Error::Stopped(why.into())));
         }
@@ -467,7 +469,7 @@ impl<M: StateMachine> Server<M> {
         }
     }
 
-    pub(super) fn read_here(&self, read: Read<M>) {
+    pub(super) fn read_here(&self, read: Read) {
         self.apply(Job::Read(vec![self.awaiting_apply.put(Waiting::Read(read))]));
     }
 
@@ -496,7 +498,7 @@ impl<M: StateMachine> Server<M> {
         }
 
         let own = self.node.id();
-        let waits = |call: &PendingCall<M>| match call.sent {
+        let waits = |call: &PendingCall| match call.sent {
             None => call.server.or(leader).is_some(),
             Some((server, at)) => {
                 leader.is_some_and(|leader| call.server.unwrap_or(leader) != server)
@@ -603,11 +605,10 @@ pub(crate) fn propose(request: SessionRequest) -> Request {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::machine::tests::Pairs;
 
     #[test]
     fn requests_after_a_restart_have_new_numbers() {
-        let first = |boot, random| PendingCalls::<Pairs>::new(Boot(boot), random).last;
+        let first = |boot, random| PendingCalls::new(Boot(boot), random).last;
         assert!(first(1, u64::MAX) + PER_BOOT / 2 <= first(2, 0));
     }
 }

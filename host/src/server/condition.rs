@@ -15,7 +15,6 @@ use std::fmt;
 use raftarium_core::{LogIndex, NodeId};
 
 use super::Server;
-use crate::machine::StateMachine;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Condition {
@@ -137,7 +136,7 @@ impl fmt::Display for Halt {
     }
 }
 
-impl<M: StateMachine> Server<M> {
+impl Server {
     /// Brings the state up to date, and asserts its invariants. The thread of the state machine can install a snapshot at any
     /// moment, so this repeats all events that still hold.
     pub(super) fn review_condition(&mut self) {
@@ -150,8 +149,8 @@ impl<M: StateMachine> Server<M> {
         // The version is read last, because it only grows.
         let (condition, version) = (self.shared.condition(), self.shared.version());
         let is_compared = matches!(condition, Condition::Serving | Condition::Disputed(_));
-        assert!(!is_compared || version == M::VERSION, "{condition:?} before the switch to its version");
-        assert!(version <= M::VERSION, "the state has passed the switch to an unknown version");
+        assert!(!is_compared || version == self.service.version, "{condition:?} before the switch to its version");
+        assert!(version <= self.service.version, "the state has passed the switch to an unknown version");
         let may_wait = !matches!(condition.halt(), Some(Halt::AwaitsSkip(_))) || self.skips.has_request();
         assert!(may_wait, "{condition:?} without a request");
     }

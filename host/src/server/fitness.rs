@@ -5,9 +5,8 @@ use raftarium_core::{Instant, LogIndex};
 use super::Server;
 use super::condition::Condition;
 use super::stall::Stall;
-use crate::machine::StateMachine;
 
-impl<M: StateMachine> Server<M> {
+impl Server {
     pub(super) fn review_fitness(&mut self, now: Instant) {
         let (applied, condition) = (self.node.applied_index(), self.shared.condition());
         if !self.node.is_leader() {

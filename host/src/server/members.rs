@@ -4,7 +4,6 @@ use raftarium_core::{Change, Instant, Membership, NodeId, Progress, Transition};
 use raftarium_ops::{ClusterStatus, ServerStatus, Step};
 
 use super::Server;
-use crate::machine::StateMachine;
 use crate::net::request::Reply;
 use crate::peer::Peer;
 
@@ -15,7 +14,7 @@ pub(super) enum Joins {
     Learner,
 }
 
-impl<M: StateMachine> Server<M> {
+impl Server {
     /// Takes the next step towards a cluster without `old` and with `new`. The client repeats its request until no step
     /// is left. Each step is planned from the current state, so a new leader can go on.
     pub(super) fn change_members(
@@ -24,7 +23,7 @@ impl<M: StateMachine> Server<M> {
         old: Option<NodeId>,
         new: Option<(NodeId, Peer)>,
         role: Joins,
-    ) -> Reply<M::Answer> {
+    ) -> Reply {
         if !self.node.is_leader() {
             return Reply::Again("this server does not lead".into());
         }

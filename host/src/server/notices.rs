@@ -5,7 +5,6 @@ use std::time::Duration;
 use raftarium_core::{Instant, LogIndex, NodeId, ReadMode};
 
 use super::Server;
-use crate::machine::StateMachine;
 use crate::watch::Feed;
 
 /// A leader waits this long before it announces a commit. The message of a new entry would carry the commit index anyway.
@@ -45,7 +44,7 @@ impl Notices {
     }
 }
 
-impl<M: StateMachine> Server<M> {
+impl Server {
     pub(super) fn give_notices(&mut self) {
         self.notices.feeds.retain(Feed::is_wanted);
         let (node, numbers) = (&self.node, |ids: &[NodeId]| ids.iter().map(|id| id.0).collect());

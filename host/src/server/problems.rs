@@ -14,7 +14,6 @@ use raftarium_core::{Event, Instant, NodeId, Progress, Term};
 use super::Server;
 use super::condition::Condition;
 use super::stall::Stall;
-use crate::machine::StateMachine;
 use crate::status::{Problem, ProblemKind};
 use crate::sys::Locked;
 
@@ -74,7 +73,7 @@ impl Symptoms {
     }
 }
 
-impl<M: StateMachine> Server<M> {
+impl Server {
     /// Notes elections and new members.
     pub(super) fn note_symptoms(&mut self, event: &Event) {
         match event {
@@ -176,18 +175,18 @@ impl<M: StateMachine> Server<M> {
         let has_earlier_encoding = !self.shared.uses_names() && self.shared.time() > Instant::ZERO;
 
         let (in_force, is_upgrading) = (self.shared.version(), self.shared.condition() == Condition::Upgrading);
-        let text = if is_upgrading && M::VERSION > in_force.saturating_add(1) {
+        let text = if is_upgrading && self.service.version > in_force.saturating_add(1) {
             format!(
                 "this program has version {}, but version {in_force} is still in force. If you have skipped a version, and this \
                  program lacks the behaviour of version {in_force}, it computes wrong results: go back, and install the versions \
                  in their order. Otherwise, upgrade all voters",
-                M::VERSION
+                self.service.version
             )
         } else if is_upgrading {
             format!(
                 "this program has version {}, but version {in_force} is still in force. Upgrade all voters, and repair those that are \
                  halted. Or go back to the earlier program",
-                M::VERSION
+                self.service.version
             )
         } else if has_earlier_encoding {
             "the data still has the encoding of Raftarium 0.1.3 or earlier, which doesn't protect it from changed types. Run \

@@ -5,14 +5,10 @@ use std::time::Duration;
 use bytes::Bytes;
 use raftarium_core::sessions::{Envelope, Request};
 use raftarium_core::{Instant, NodeId, ProposeError};
-use serde::Serialize;
-use serde::de::DeserializeOwned;
 
 use super::{Origin, Server};
 use crate::clock::TOLERANCE;
-use crate::encoding::earlier::{self, Oldest};
-use crate::encoding::{self, Encoding};
-use crate::machine::StateMachine;
+use crate::encoding::Encoding;
 use crate::net::request::{Reply, Request as ServerRequest};
 use crate::state::control::{self, Control};
 use crate::sys::Locked;
@@ -20,7 +16,7 @@ use crate::sys::Locked;
 /// The facts about another server count for this long. Its program may have changed since then.
 pub(super) const FRESH: Duration = Duration::from_secs(1);
 
-impl<M: StateMachine> Server<M> {
+impl Server {
     /// Returns the time for new entries. One wrong clock can't push it ahead, because most clocks must have reached it.
     pub(super) fn stamp(&mut self, now: Instant) -> Instant {
         let own = self.shared.wall.locked().now();
@@ -31,13 +27,7 @@ impl<M: StateMachine> Server<M> {
     }
 
     /// Appends an encoded envelope, with the time `at`. Returns the reply, or `None` if it comes later.
-    pub(super) fn propose(
-        &mut self,
-        now: Instant,
-        at: Instant,
-        envelope: Bytes,
-        from: Origin,
-    ) -> Option<Reply<M::Answer>> {
+    pub(super) fn propose(&mut self, now: Instant, at: Instant, envelope: Bytes, from: Origin) -> Option<Reply> {
         let mut request = match Envelope::decode(envelope) {
             Ok(envelope) => envelope.request,
             Err(error) => return Some(Reply::Refused(error.to_string())),
@@ -73,7 +63,7 @@ impl<M: StateMachine> Server<M> {
     }
 
     /// Returns a command in the encoding that is in force, if this leader can read it.
-    fn for_log(&mut self, command: Bytes, from: Origin) -> Result<Bytes, Reply<M::Answer>> {
+    fn for_log(&mut self, command: Bytes, from: Origin) -> Result<Bytes, Reply> {
         let (encoding, appends_names) = (Encoding::of(&command), self.appends_names());
         if appends_names && encoding != Encoding::Named {
             // Another version would read other values from it.
@@ -89,7 +79,7 @@ impl<M: StateMachine> Server<M> {
             return Ok(command);
         }
 
-        let value: M::Command = encoding::decode(&command).map_err(|why| Reply::Refused(self.cannot_read(&why)))?;
+        let value = (self.service.decode_command)(&command).map_err(|why| Reply::Refused(self.cannot_read(&why)))?;
         if appends_names {
             return Ok(command);
         }
@@ -97,7 +87,7 @@ impl<M: StateMachine> Server<M> {
         if oldest.encodings().contains(&encoding) {
             Ok(command)
         } else {
-            for_earlier(&value, oldest).map_err(Reply::Refused)
+            value.for_earlier(oldest).map_err(Reply::Refused)
         }
     }
 
@@ -113,7 +103,7 @@ impl<M: StateMachine> Server<M> {
         if let Request::Command { session, command, .. } = &mut envelope.request
             && *session != control::SESSION
         {
-            *command = for_earlier(&encoding::decode::<M::Command>(command)?, self.oldest_release())?;
+            *command = (self.service.decode_command)(command)?.for_earlier(self.oldest_release())?;
         }
         Ok(ServerRequest::Propose(envelope.encode()))
     }
@@ -133,16 +123,15 @@ impl<M: StateMachine> Server<M> {
 
     /// Returns the version of a server's program. Earlier releases don't tell it.
     pub(super) fn version_of(&self, id: NodeId) -> Option<u32> {
-        if id == self.node.id() { Some(M::VERSION) } else { self.links.about(id, FRESH).map(|about| about.version) }
+        if id == self.node.id() {
+            Some(self.service.version)
+        } else {
+            self.links.about(id, FRESH).map(|about| about.version)
+        }
     }
 
     /// Whether another server has recently said that it applies no more entries.
     pub(super) fn has_halted(&self, id: NodeId) -> bool {
         self.links.about(id, self.silence_max()).is_some_and(|about| about.is_halted)
     }
-}
-
-fn for_earlier<C: Serialize + DeserializeOwned>(command: &C, oldest: Oldest) -> Result<Bytes, String> {
-    let refusal = |why| format!("the command can't be stored yet: {why}. Upgrade that member first");
-    earlier::encode(command, oldest).map(Bytes::from).map_err(refusal)
 }

@@ -11,7 +11,6 @@ use super::Server;
 use super::condition::{Condition, Event};
 use crate::call::Answer;
 use crate::error::Error;
-use crate::machine::StateMachine;
 use crate::net::link::About;
 use crate::storage::DIFFERS;
 
@@ -50,7 +49,7 @@ enum Readiness {
     Blocked(String),
 }
 
-impl<M: StateMachine> Server<M> {
+impl Server {
     pub(super) fn want_rebuild(&mut self, call: RebuildCall) {
         self.rebuilds.calls.push(call);
         self.advance_rebuild(self.clock.now());

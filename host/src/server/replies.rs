@@ -9,6 +9,7 @@ use raftarium_core::NodeId;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
+use super::service::Service;
 use super::shared::Shared;
 use crate::encoding::earlier::{self, Oldest};
 use crate::encoding::{self, Encoding, Readers};
@@ -24,7 +25,25 @@ const KEPT_MAX: (usize, usize) = (8_192, 32 << 20);
 /// A server, and the number of its request.
 pub(super) type Asker = (NodeId, u64);
 
+/// The release of the server that gets a reply, which decides the encoding.
+#[derive(Clone, Copy)]
+pub(super) enum Recipient {
+    KnowsNames,
+    Earlier(Oldest),
+}
+
+impl Recipient {
+    fn of(about: Option<About>) -> Self {
+        match about {
+            Some(about) if about.is_at_least_0_1_4 => Self::KnowsNames,
+            Some(about) if about.is_at_least_0_1_3 => Self::Earlier(Oldest::WithExact),
+            _ => Self::Earlier(Oldest::WithoutExact),
+        }
+    }
+}
+
 pub(super) struct Replies {
+    service: Service,
     links: Arc<Links>,
     shared: Arc<Shared>,
     known: Mutex<Known>,
@@ -40,8 +59,8 @@ struct Known {
 }
 
 impl Replies {
-    pub(super) fn new(links: Arc<Links>, shared: Arc<Shared>) -> Self {
-        Self { links, shared, known: Mutex::default() }
+    pub(super) fn new(service: Service, links: Arc<Links>, shared: Arc<Shared>) -> Self {
+        Self { service, links, shared, known: Mutex::default() }
     }
 
     /// Returns whether a proposal is new. A repetition gets the old reply, if there is one.
@@ -55,46 +74,40 @@ impl Replies {
         false
     }
 
-    pub(super) fn send<A: Serialize + DeserializeOwned>(&self, replies: impl IntoIterator<Item = (Asker, Reply<A>)>) {
-        self.links.send_parcels(replies.into_iter().map(|(asker, reply)| (asker.0, self.pack(asker, &reply))));
+    pub(super) fn send(&self, replies: impl IntoIterator<Item = (Asker, Reply)>) {
+        self.links.send_parcels(replies.into_iter().map(|(asker, reply)| (asker.0, self.pack(asker, reply))));
     }
 
-    fn pack<A: Serialize + DeserializeOwned>(&self, asker: Asker, reply: &Reply<A>) -> Parcel {
-        let bytes = if self.shared.uses_names() {
-            encode(reply)
+    fn pack(&self, asker: Asker, reply: Reply) -> Parcel {
+        let recipient = if self.shared.uses_names() {
+            Recipient::KnowsNames
         } else {
-            encode_for_release(self.links.about(asker.0, Duration::MAX), reply)
+            Recipient::of(self.links.about(asker.0, Duration::MAX))
         };
-        let bytes = Bytes::from(bytes.unwrap_or_default());
-        self.known.locked().keep(asker, matches!(reply, Reply::Applied(_)).then(|| bytes.clone()));
+
+        let is_applied = matches!(reply, Reply::Applied(_));
+        let bytes = Bytes::from((self.service.encode_reply)(reply, recipient).unwrap_or_default());
+        self.known.locked().keep(asker, is_applied.then(|| bytes.clone()));
         Parcel::Reply(asker.1, bytes)
     }
 }
 
-/// Encodes a reply for the server with these facts, in a cluster that still has servers of an earlier release.
-fn encode_for_release<A: Serialize + DeserializeOwned>(
-    about: Option<About>,
-    reply: &Reply<A>,
-) -> Result<Vec<u8>, String> {
-    if about.is_some_and(|about| about.is_at_least_0_1_4) {
-        return encode(reply);
-    }
-    if about.is_some_and(|about| about.is_at_least_0_1_3) {
-        return earlier::encode(reply, Oldest::WithExact).or_else(|_| {
+/// Encodes a reply so that the release of its recipient can read it.
+pub(super) fn encode_for<A: Serialize + DeserializeOwned>(to: Recipient, reply: &Reply<A>) -> Result<Vec<u8>, String> {
+    match to {
+        Recipient::KnowsNames => encoding::encode(reply, Readers::Current).or_else(|why| {
+            let why = format!("the command was applied, but its answer can't be stored and read back: {why}");
+            encoding::encode(&Reply::<A>::Unreadable(why), Readers::Current)
+        }),
+        Recipient::Earlier(Oldest::WithExact) => earlier::encode(reply, Oldest::WithExact).or_else(|_| {
             let why = "the command was applied, but no encoding can carry its answer";
             earlier::encode_as(&Reply::<A>::Applied(Err(Error::Unknown(why.into()))), Encoding::Postcard)
-        });
+        }),
+        // The caller gets what a leader of its own release would send, even if CBOR turns `Some(None)` into `None`.
+        Recipient::Earlier(Oldest::WithoutExact) => {
+            earlier::encode(reply, Oldest::WithoutExact).or_else(|_| earlier::encode_as(reply, Encoding::Cbor))
+        }
     }
-
-    // The caller gets what a leader of its own release would send, even if CBOR turns `Some(None)` into `None`.
-    earlier::encode(reply, Oldest::WithoutExact).or_else(|_| earlier::encode_as(reply, Encoding::Cbor))
-}
-
-fn encode<A: Serialize + DeserializeOwned>(reply: &Reply<A>) -> Result<Vec<u8>, String> {
-    encoding::encode(reply, Readers::Current).or_else(|why| {
-        let why = format!("the command was applied, but its answer can't be stored and read back: {why}");
-        encoding::encode(&Reply::<A>::Unreadable(why), Readers::Current)
-    })
 }
 
 impl Known {
@@ -127,7 +140,7 @@ mod tests {
         for (about, encoding) in
             [(today, Encoding::Named), (release_0_1_3, Encoding::Exact), (release_0_1_2, Encoding::Cbor)]
         {
-            assert_eq!(Encoding::of(&encode_for_release(Some(about), &reply).expect("an answer")), encoding);
+            assert_eq!(Encoding::of(&encode_for(Recipient::of(Some(about)), &reply).expect("an answer")), encoding);
         }
     }
 }

@@ -3,10 +3,9 @@
 use raftarium_core::{LogIndex, NodeId};
 
 use super::Server;
-use crate::machine::StateMachine;
 use crate::status::{Member, Status};
 
-impl<M: StateMachine> Server<M> {
+impl Server {
     pub(super) fn status(&self) -> Status {
         let node = &self.node;
         let (now, hard_state, last) = (self.clock.now(), node.hard_state(), node.log().last().index);
@@ -44,10 +43,10 @@ impl<M: StateMachine> Server<M> {
             waiting: self.waiting(),
             members: membership.all().into_iter().map(member).collect(),
             version: self.shared.version(),
-            program_version: M::VERSION,
+            program_version: self.service.version,
             halted: self.shared.condition().halt().map(ToString::to_string),
             halted_members: those(&|id| self.has_halted(id)),
-            older_members: those(&|id| self.version_of(id).is_some_and(|version| version < M::VERSION)),
+            older_members: those(&|id| self.version_of(id).is_some_and(|version| version < self.service.version)),
             differing_members: those(&|id| self.audit.differs(id)),
             problems: self.problems(now),
         }

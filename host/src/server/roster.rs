@@ -9,7 +9,6 @@ use serde::{Deserialize, Serialize};
 
 use super::Server;
 use crate::error::Result;
-use crate::machine::StateMachine;
 use crate::net::sealed::{PER_SERVER, SealedMembership};
 use crate::peer::{Peer, Servers};
 use crate::storage::disk::Task;
@@ -80,7 +79,7 @@ impl Roster {
     }
 }
 
-impl<M: StateMachine> Server<M> {
+impl Server {
     /// Returns the members of the cluster.
     pub(super) fn servers(&self) -> Servers {
         Servers {

@@ -10,9 +10,8 @@ use super::audit::HashBudget;
 use super::condition::{Condition, Event};
 use crate::clock::SteadyClock;
 use crate::delay::Delays;
-use crate::machine::StateMachine;
 use crate::net::link::About;
-use crate::state::State;
+use crate::state::any::AnyState;
 use crate::sys::Locked;
 
 #[derive(Debug, Default)]
@@ -56,8 +55,8 @@ impl Shared {
     }
 
     /// Publishes the values of the state after the entry `last`.
-    pub(super) fn note<M: StateMachine>(&self, state: &State<M>, last: LogIndex) {
-        self.expiry.store(state.machine().next_expiry(state.at(last)).unwrap_or(u64::MAX), Ordering::Relaxed);
+    pub(super) fn note(&self, state: &dyn AnyState, last: LogIndex) {
+        self.expiry.store(state.next_expiry(state.at(last)).unwrap_or(u64::MAX), Ordering::Relaxed);
         self.time.store(state.time().as_micros(), Ordering::Relaxed);
         self.answers_max.store(state.limits().answers_max.get(), Ordering::Relaxed);
         self.applied.store(last.0, Ordering::Relaxed);

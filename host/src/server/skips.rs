@@ -19,7 +19,6 @@ use super::applier::Job;
 use super::condition::{Event, Halt};
 use super::proposals::FRESH;
 use super::{Server, Task};
-use crate::machine::StateMachine;
 use crate::net::link::{About, Fate};
 use crate::state::Skip;
 use crate::state::control::Control;
@@ -70,7 +69,7 @@ impl Skips {
     }
 }
 
-impl<M: StateMachine> Server<M> {
+impl Server {
     /// Tells the other servers about the skips and the request.
     pub(super) fn publish_skips(&self) {
         let last = self.skips.skipped().last().map_or(0, |(index, _)| index.0);

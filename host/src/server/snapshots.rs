@@ -9,7 +9,6 @@ use super::condition::Condition;
 use super::{Input, Server};
 use crate::call::Answer;
 use crate::error::{Error, Result};
-use crate::machine::StateMachine;
 use crate::state::control::Control;
 use crate::state::frozen::unreadable;
 use crate::state::spool::Spool;
@@ -60,7 +59,7 @@ impl Snapshots {
     }
 }
 
-impl<M: StateMachine> Server<M> {
+impl Server {
     /// Begins the snapshot that the node waits for, unless an upgrade or a dispute postpones it.
     pub(super) fn offer_snapshot(&mut self) {
         if !self.snapshots.is_wanted && !self.lacks_switch_snapshot() {
@@ -122,8 +121,11 @@ impl<M: StateMachine> Server<M> {
             Payload::Command(_) => entry.payload.clone(),
             Payload::NoOp | Payload::Membership(_) => Payload::NoOp,
         });
-        let tail =
-            Some(Tail { program: M::VERSION, entries: entries.collect(), skipped: self.skips.durable().clone() });
+        let tail = Some(Tail {
+            program: self.service.version,
+            entries: entries.collect(),
+            skipped: self.skips.durable().clone(),
+        });
 
         let base = snapshot.index;
         if base == LogIndex::ZERO {
@@ -155,7 +157,11 @@ impl<M: StateMachine> Server<M> {
         if is_under_way || !may_save || self.snapshots_pause() {
             return;
         }
-        assert_eq!(self.shared.version(), M::VERSION, "the program of the version in force can read each snapshot");
+        assert_eq!(
+            self.shared.version(),
+            self.service.version,
+            "the program of the version in force can read each snapshot"
+        );
 
         (self.snapshots.is_saving, self.snapshots.began) = (true, self.clock.now());
         self.snapshots.began_after = self.shared.switched_at();

@@ -6,7 +6,6 @@ use raftarium_core::{Instant, NodeId};
 
 use super::Server;
 use crate::error::Error;
-use crate::machine::StateMachine;
 use crate::storage::disk::Task;
 
 /// The time between two looks at a stop.
@@ -23,7 +22,7 @@ pub(super) enum Stop {
     Ending(Instant),
 }
 
-impl<M: StateMachine> Server<M> {
+impl Server {
     pub(super) fn begin_stop(&mut self) {
         self.stop.get_or_insert(Stop::Delayed(self.clock.now() + self.stop_timeout));
         self.shared.delays.ask();

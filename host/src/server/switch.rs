@@ -10,7 +10,6 @@ use raftarium_core::{LogIndex, NodeId, Payload, Term};
 use super::Server;
 use super::proposals::FRESH;
 use crate::encoding::earlier::Oldest;
-use crate::machine::StateMachine;
 use crate::net::link::About;
 use crate::state::control::{self, Control};
 
@@ -34,7 +33,7 @@ struct Plan {
     after: LogIndex,
 }
 
-impl<M: StateMachine> Server<M> {
+impl Server {
     /// Whether this leader's next entry follows the switch to the named encoding.
     pub(super) fn appends_names(&mut self) -> bool {
         if self.shared.uses_names() {
@@ -92,7 +91,7 @@ impl<M: StateMachine> Server<M> {
         }
 
         let versions = self.node.membership().voters().iter().filter_map(|id| self.version_of(*id));
-        let version = versions.fold(M::VERSION, u32::min);
+        let version = versions.fold(self.service.version, u32::min);
         if !self.has_earlier_release() {
             self.propose_switch(Control::Switch(version));
         } else if version > 0 {
@@ -103,13 +102,14 @@ impl<M: StateMachine> Server<M> {
     /// Switches to the newest version that all voters have, and to the named encoding if all of them know it.
     pub(super) fn advance_switch(&mut self) {
         let (membership, version, own) = (self.node.membership(), self.shared.version(), self.node.id());
-        let is_done = version >= M::VERSION && self.shared.uses_names();
+        let is_done = version >= self.service.version && self.shared.uses_names();
         if !self.node.is_leader() || is_done || self.switch.entry > self.node.applied_index() {
             return;
         }
 
         let voters = Vec::from_iter(membership.all().into_iter().filter(|id| membership.is_voter(*id)));
-        let common = voters.iter().map(|id| self.version_of(*id).unwrap_or(0)).fold(M::VERSION, u32::min).max(version);
+        let common =
+            voters.iter().map(|id| self.version_of(*id).unwrap_or(0)).fold(self.service.version, u32::min).max(version);
         let may_use_names = self.shared.uses_names() || !self.has_earlier_release();
         if common == version && may_use_names == self.shared.uses_names() {
             return self.switch.planned = None;

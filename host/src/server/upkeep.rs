@@ -6,7 +6,6 @@ use super::Server;
 use super::condition::Condition;
 use crate::call::Answer;
 use crate::error::Error;
-use crate::machine::StateMachine;
 use crate::net::request::Reply;
 
 /// The calls that wait, each with the end of its time.
@@ -16,7 +15,7 @@ pub(super) struct Upkeep {
     snapshots: Vec<(Answer<u64>, Instant, LogIndex)>,
 }
 
-impl<M: StateMachine> Server<M> {
+impl Server {
     pub(super) fn want_snapshot(&mut self, answer: Answer<u64>, until: Instant) {
         // This includes each command whose answer the caller has seen here.
         let last = self.node.hard_state().commit;
@@ -52,12 +51,7 @@ impl<M: StateMachine> Server<M> {
     }
 
     /// Takes the next step until `to` leads, or else any server but `from`.
-    pub(super) fn hand_over_on_demand(
-        &mut self,
-        now: Instant,
-        from: Option<NodeId>,
-        to: Option<NodeId>,
-    ) -> Reply<M::Answer> {
+    pub(super) fn hand_over_on_demand(&mut self, now: Instant, from: Option<NodeId>, to: Option<NodeId>) -> Reply {
         let (own, membership) = (self.node.id(), self.node.membership());
         match to {
             _ if !self.node.is_leader() => Reply::Again("this server does not lead".into()),

@@ -2,7 +2,7 @@
 //!
 //! A leader of the earlier version refuses such commands by itself. A leader of the new version can't know what the earlier one
 //! reads, so it asks a voter that still runs it. If that voter doesn't answer, the command goes on, because the voter is most
-//! likely being upgraded. So only [`StateMachine::needs`] guarantees that the earlier program can return.
+//! likely being upgraded. So only [`needs`](crate::StateMachine::needs) guarantees that the earlier program can return.
 
 use std::collections::BTreeMap;
 
@@ -12,8 +12,6 @@ use raftarium_core::{Instant, NodeId};
 
 use super::proposals::FRESH;
 use super::{Origin, Server};
-use crate::encoding;
-use crate::machine::StateMachine;
 use crate::net::request::{Parcel, Reply, Request};
 use crate::state::{Applied, control};
 
@@ -27,7 +25,7 @@ pub(super) struct Vetted {
     asked_at: Instant,
 }
 
-impl<M: StateMachine> Server<M> {
+impl Server {
     /// Passes a proposal to the next batch, at once or after a voter with an earlier version has read it.
     pub(super) fn admit(&mut self, now: Instant, envelope: Bytes, from: Origin) {
         let Some((voter, command)) = self.question(&envelope, from) else {
@@ -41,7 +39,7 @@ impl<M: StateMachine> Server<M> {
 
     /// Returns a voter that should read the command in this envelope, and the command.
     fn question(&self, envelope: &Bytes, from: Origin) -> Option<(NodeId, Bytes)> {
-        if self.shared.version() >= M::VERSION || !self.shared.uses_names() {
+        if self.shared.version() >= self.service.version || !self.shared.uses_names() {
             return None;
         }
         if matches!(from, Origin::There((sender, _)) if self.can_vet(sender)) {
@@ -57,12 +55,13 @@ impl<M: StateMachine> Server<M> {
 
     fn can_vet(&self, id: NodeId) -> bool {
         let about = self.links.about(id, FRESH);
-        about.is_some_and(|about| about.version < M::VERSION && about.is_at_least_0_1_4) && !self.links.is_broken(id)
+        about.is_some_and(|about| about.version < self.service.version && about.is_at_least_0_1_4)
+            && !self.links.is_broken(id)
     }
 
     /// Answers the leader's question whether this program can read a command.
-    pub(super) fn vet(&self, command: &[u8]) -> Reply<M::Answer> {
-        match encoding::decode::<M::Command>(command) {
+    pub(super) fn vet(&self, command: &[u8]) -> Reply {
+        match (self.service.decode_command)(command) {
             Ok(_) => Reply::Applied(Ok(Applied::Done)),
             Err(why) => Reply::Refused(self.cannot_read(&why)),
         }
@@ -74,12 +73,12 @@ impl<M: StateMachine> Server<M> {
             "{} runs version {}, which can't read this command: {why}. Send it again after the upgrade. A new command needs a \
              new `VERSION`, and waits by itself if `needs` returns that version",
             self.node.id(),
-            M::VERSION
+            self.service.version
         )
     }
 
     /// Handles a voter's answer.
-    pub(super) fn vetted(&mut self, vetted: Vetted, reply: Reply<M::Answer>) {
+    pub(super) fn vetted(&mut self, vetted: Vetted, reply: Reply) {
         match reply {
             Reply::Refused(why) => self.reply(vetted.from, Reply::Refused(why)),
             _ => self.batcher.add(vetted.envelope, vetted.from, self.clock.now()),

@@ -217,7 +217,7 @@ mod tests {
         let saved = |value: Option<serde_json::Value>, oldest| {
             let spool = State::with(Lean(value)).freeze(&folder)?.checked(oldest)?;
             let state = State::<Lean<Option<serde_json::Value>>>::decode(spool.in_memory().expect("it is short"))?;
-            assert!(!state.uses_names());
+            assert!(!state.uses_names);
             Ok::<_, String>(state.machine.0)
         };
 

@@ -16,7 +16,6 @@ use raftarium_core::sessions::SessionLimits;
 use serde::{Deserialize, Serialize};
 
 use super::{Era, KeptAnswers, State};
-use crate::encoding::digest::Digest;
 use crate::encoding::earlier::take_postcard;
 use crate::encoding::{Encoding, Readable, named};
 use crate::machine::{Migration, StateMachine};
@@ -53,10 +52,6 @@ impl<M: StateMachine> State<M> {
     /// Returns a copy, if copies are cheap.
     pub(crate) fn copy(&self) -> Option<Self> {
         self.machine.copy().map(|machine| Self { sessions: self.sessions.clone(), machine, ..*self })
-    }
-
-    pub(crate) fn digest(&self) -> Result<Digest, String> {
-        Digest::of(&(&self.sessions, &self.machine))
     }
 
     /// Returns the bytes before the sessions.

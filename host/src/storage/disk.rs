@@ -11,9 +11,9 @@ use super::snapshot_file::{self, Snapshot};
 use super::{SKIPPED, Storage, Update, skips, snapshot_path};
 use crate::clock::Clock;
 use crate::error::{Result, catch_panic};
-use crate::machine::StateMachine;
+use crate::state::Skip;
+use crate::state::any::{AnyState, DecodeState};
 use crate::state::spool::Spool;
-use crate::state::{Skip, State};
 use crate::sys::channel::{self, Receiver, Sender};
 use crate::sys::{self, File, Thread, files};
 
@@ -39,11 +39,11 @@ pub(crate) enum Task {
     Stop,
 }
 
-pub(crate) enum Report<M: StateMachine> {
+pub(crate) enum Report {
     /// This write is durable, and so are all before it. They have taken this time.
     Written(PersistId, Duration),
     /// The leader's snapshot is durable. It may need another version of the program.
-    Installed(PersistId, Result<Box<State<M>>, String>),
+    Installed(PersistId, Result<Box<dyn AnyState>, String>),
     Compacted(LogIndex),
     /// These skips are durable.
     Skipped(BTreeMap<LogIndex, Skip>),
@@ -54,10 +54,11 @@ pub(crate) enum Report<M: StateMachine> {
     Failed(String),
 }
 
-struct Disk<M: StateMachine> {
+struct Disk {
     storage: Storage,
     background: Background,
-    report: Box<dyn Fn(Report<M>) + Send>,
+    decode: DecodeState,
+    report: Box<dyn Fn(Report) + Send>,
     /// Sends tasks from the disk thread to itself.
     tasks: Sender<Task>,
     /// The start of the last chunk for each follower.
@@ -66,14 +67,15 @@ struct Disk<M: StateMachine> {
 
 /// Starts the disk thread. It ends if a write fails: after that, the content of the disk is unknown, and a later write may seem
 /// to succeed.
-pub(crate) fn start<M: StateMachine>(
+pub(crate) fn start(
     storage: Storage,
     background: Background,
-    report: impl Fn(Report<M>) + Send + 'static,
+    decode: DecodeState,
+    report: impl Fn(Report) + Send + 'static,
 ) -> io::Result<(Sender<Task>, Thread<()>)> {
     let (tasks, queue) = channel::unbounded();
     let mut disk =
-        Disk { storage, background, report: Box::new(report), tasks: tasks.clone(), offsets: BTreeMap::new() };
+        Disk { storage, background, decode, report: Box::new(report), tasks: tasks.clone(), offsets: BTreeMap::new() };
     let thread = sys::spawn("raft-disk", move || {
         if let Err(error) = disk.run(&queue) {
             (disk.report)(Report::Failed(error.to_string()));
@@ -82,7 +84,7 @@ pub(crate) fn start<M: StateMachine>(
     Ok((tasks, thread))
 }
 
-impl<M: StateMachine> Disk<M> {
+impl Disk {
     /// Returns when the server stops.
     fn run(&mut self, queue: &Receiver<Task>) -> Result<()> {
         let mut next = None;
@@ -92,7 +94,7 @@ impl<M: StateMachine> Disk<M> {
                 Task::Keep(chunk) => self.storage.keep(&chunk)?,
                 Task::Install(id, state) => {
                     let bytes = self.storage.install(&state)?;
-                    let state = catch_panic(|| State::decode(&bytes)).and_then(|state| state.map(Box::new));
+                    let state = catch_panic(|| (self.decode)(&bytes)).flatten();
                     (self.report)(Report::Installed(id, state));
                 }
                 Task::Compact(start, state) => {

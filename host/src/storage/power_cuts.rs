@@ -8,6 +8,8 @@ use raftarium_kit::{Part, Random, test_in_two_parts};
 
 use super::*;
 use crate::machine::tests::Pairs;
+use crate::state::State;
+use crate::state::any::{AnyState, downcast_machine};
 use crate::sys::simulated::disk::{Failure, tests as power};
 
 /// The power cuts for each seed. Each one leaves files for the next.
@@ -75,11 +77,13 @@ impl Server {
             self.boot = Some(Boot(0));
         }
         let (mut storage, found, snapshot) =
-            Storage::open::<Pairs>(&self.dir, Some(NodeId(1)), self.background.clone())?;
+            Storage::open(&self.dir, Some(NodeId(1)), self.background.clone(), State::<Pairs>::decode)?;
         assert!(Some(storage.boot) > self.boot, "{:?} comes after {:?}", storage.boot, self.boot);
         self.boot = Some(storage.boot);
         let base = usize::try_from(found.base.index.0).expect("small");
-        assert_eq!(snapshot.machine().0.get("index"), (base > 0).then(|| base.to_string()).as_ref());
+        let snapshot = snapshot.unwrap_or_default();
+        let Pairs(pairs) = downcast_machine(snapshot.machine());
+        assert_eq!(pairs.get("index"), (base > 0).then(|| base.to_string()).as_ref());
         let is_found = |history: &&History| base <= history.entries.len() && history.after(base) == found;
         let histories = [&self.acknowledged, &self.next];
         let history = histories.into_iter().find(is_found).unwrap_or_else(|| {

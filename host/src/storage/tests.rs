@@ -6,6 +6,7 @@ use raftarium_kit::{Folder, processor_time};
 
 use super::*;
 use crate::machine::tests::Pairs;
+use crate::state::State;
 
 fn update(index: u64) -> Update {
     let entry = Entry { id: EntryId::new(LogIndex(index), Term(1)), payload: Payload::Command("x".into()) };
@@ -44,7 +45,8 @@ fn a_compaction_of_an_earlier_version_is_undone() {
     let (id, dir) = (NodeId(1), Folder::new("old-compaction"));
     Storage::create(&dir, id, &DurableState::new(Membership::new([id]).expect("a voter"))).expect("a new folder");
     let background = Background::start().expect("a thread");
-    let (mut storage, mut whole, _) = Storage::open::<Pairs>(&dir, None, background.clone()).expect("a new server");
+    let (mut storage, mut whole, _) =
+        Storage::open(&dir, None, background.clone(), State::<Pairs>::decode).expect("a new server");
     let updates = [1, 2, 3].map(update);
     whole.entries = updates.iter().flat_map(|update| update.entries.clone()).collect();
     storage.write(&updates).expect("a write");
@@ -54,7 +56,7 @@ fn a_compaction_of_an_earlier_version_is_undone() {
     drop(storage);
     fs::rename(previous_path(&dir, base), dir.join("log.old")).expect("the previous log");
 
-    let (_, found, _) = Storage::open::<Pairs>(&dir, None, background).expect("both logs");
+    let (_, found, _) = Storage::open(&dir, None, background, State::<Pairs>::decode).expect("both logs");
     assert_eq!(found, whole);
     let names = fs::read_dir(&dir).expect("our folder").map(|file| file.expect("a file").file_name());
     assert_eq!(names.collect::<std::collections::BTreeSet<_>>(), [PROGRESS, "lock", "log"].map(Into::into).into());
@@ -70,7 +72,7 @@ fn a_start_on_a_full_disk_names_the_missing_space_and_keeps_the_log() {
         let log = files::read(&dir.join("log")).expect("a log");
         let open_with = |space: usize| {
             sys::simulated::with(|world| world.machine(0).disk.capacity = Some(log.len() + space));
-            Storage::open::<Pairs>(dir, None, background.clone()).map(|(_, found, _)| found)
+            Storage::open(dir, None, background.clone(), State::<Pairs>::decode).map(|(_, found, _)| found)
         };
         let refusal = open_with(100).expect_err("the disk is full").to_string();
         assert_eq!(files::list(dir).expect("a folder"), [PROGRESS, "lock", "log"].map(|name| dir.join(name)));

@@ -251,7 +251,8 @@ impl<M: StateMachine> Program for Version<M> {
     }
 
     fn run(&self, words: &[&str]) -> Result<String> {
-        commands::carry_out(&Options::<Watched<M>>::default(), "service", words, &|step| tracing::info!("{step}"))
+        let options = Options::<Watched<M>>::default().untyped;
+        commands::carry_out(&options, "service", words, &|step| tracing::info!("{step}"))
     }
 }
 

@@ -3,6 +3,8 @@ use raftarium_kit::{Folder, LIMIT};
 
 use super::*;
 use crate::machine::tests::Pairs;
+use crate::server::service::Service;
+use crate::state::State;
 use crate::storage::snapshot_path;
 
 /// A disk in the middle of a compaction. The thread that writes snapshots is blocked, as by a large one.
@@ -10,7 +12,7 @@ struct Compacting {
     dir: Folder,
     disk: Sender<Task>,
     thread: Thread<()>,
-    reports: Receiver<Report<Pairs>>,
+    reports: Receiver<Report>,
     background: Background,
     unblock: Sender<()>,
     log: DurableState,
@@ -25,13 +27,15 @@ fn compacting() -> Compacting {
     let membership = Membership::new([id]).expect("a voter");
     Storage::create(&dir, id, &DurableState::new(membership.clone())).expect("a new folder");
     let background = Background::start().expect("a thread");
-    let (storage, _, state) = Storage::open::<Pairs>(&dir, None, background.clone()).expect("a new server");
+    let decode = Service::of::<Pairs>().decode_state;
+    let (storage, ..) = Storage::open(&dir, None, background.clone(), decode).expect("a new server");
     let (inputs, reports) = channel::bounded(10);
-    let (disk, thread) = start(storage, background.clone(), move |report| _ = inputs.send(report)).expect("a thread");
+    let (disk, thread) =
+        start(storage, background.clone(), decode, move |report| _ = inputs.send(report)).expect("a thread");
     let (unblock, blocked) = channel::unbounded::<()>();
     background.run(move || _ = blocked.recv());
     let log = DurableState { base: EntryId::new(LogIndex(1), Term(1)), ..DurableState::new(membership) };
-    let state = state.encode(Default::default()).expect("it has an encoding");
+    let state = State::<Pairs>::default().encode(Default::default()).expect("it has an encoding");
     disk.send(Task::Compact(log.clone(), state.into())).expect("it runs");
     Compacting { dir, disk, thread, reports, background, unblock, log }
 }

@@ -1,0 +1,61 @@
+//! The constants and functions that a server needs from the types of its service.
+//!
+//! Each function here is compiled again for each state machine, so it only creates, encodes or decodes a value. The decisions
+//! belong to its callers, which are compiled once. Everything that works on an existing state is in [`AnyState`].
+
+use bytes::Bytes;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use super::replies::{self, Recipient};
+use crate::encoding;
+use crate::encoding::earlier::{self, Oldest};
+use crate::machine::StateMachine;
+use crate::net::request::Reply;
+use crate::state::State;
+use crate::state::any::{AnyState, DecodeState, downcast_answer};
+
+/// A type of [`StateMachine`], as a value.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Service {
+    /// The version of this program, which may not be in force yet.
+    pub(crate) version: u32,
+    pub(crate) snapshot_memory: Option<usize>,
+    pub(crate) new_state: fn() -> Box<dyn AnyState>,
+    pub(crate) decode_state: DecodeState,
+    pub(super) decode_command: fn(&[u8]) -> Result<AnyCommand, String>,
+    pub(super) encode_reply: fn(Reply, Recipient) -> Result<Vec<u8>, String>,
+    pub(crate) decode_reply: fn(&[u8]) -> Result<Reply, String>,
+}
+
+impl Service {
+    pub(crate) fn of<M: StateMachine>() -> Self {
+        Self {
+            version: M::VERSION,
+            snapshot_memory: M::SNAPSHOT_MEMORY,
+            new_state: || Box::new(State::<M>::default()),
+            decode_state: |bytes| Ok(Box::new(State::<M>::decode(bytes)?)),
+            decode_command: |bytes| Ok(Box::new(encoding::decode::<M::Command>(bytes)?)),
+            encode_reply: |reply, to| replies::encode_for(to, &reply.map_answer(downcast_answer::<M::Answer>)),
+            decode_reply: |bytes| {
+                let reply: Reply<M::Answer> = encoding::decode(bytes)?;
+                Ok(reply.map_answer(|answer| Box::new(answer) as _))
+            },
+        }
+    }
+}
+
+type AnyCommand = Box<dyn DecodedCommand>;
+
+/// A command that this program has been able to read.
+pub(super) trait DecodedCommand {
+    /// Encodes the command again, for a cluster that still has servers of an earlier release.
+    fn for_earlier(&self, oldest: Oldest) -> Result<Bytes, String>;
+}
+
+impl<C: Serialize + DeserializeOwned> DecodedCommand for C {
+    fn for_earlier(&self, oldest: Oldest) -> Result<Bytes, String> {
+        let refusal = |why| format!("the command can't be stored yet: {why}. Upgrade that member first");
+        earlier::encode(self, oldest).map(Bytes::from).map_err(refusal)
+    }
+}
