@@ -9,13 +9,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 use std::ops::Range;
 
-use serde::Serialize;
 use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
 
 use super::digest::fold;
 use super::place::Place;
 use super::tokens::{Lexer, Token};
-use super::writer::{Dialect, Types, Writer};
+use super::writer::{Dialect, Types, Writable, Writer};
 
 /// The result of a comparison that has found no loss.
 pub(super) enum Rewritten {
@@ -45,9 +44,9 @@ impl Exemptions {
 }
 
 /// Fails with the first stored value that `value` has lost.
-pub(super) fn compare(stored: &[u8], exemptions: &Exemptions, value: &impl Serialize) -> Result<Rewritten, String> {
+pub(super) fn compare(stored: &[u8], exemptions: &Exemptions, value: &dyn Writable) -> Result<Rewritten, String> {
     let mut rest = Expected(stored);
-    if let Ok(types) = Writer::new(&mut rest, Dialect::Named).write(value)
+    if let Ok(types) = value.write_with(Writer::new(&mut rest, Dialect::Named))
         && rest.0.is_empty()
     {
         return Ok(Rewritten::Same(types));
@@ -69,9 +68,9 @@ pub(super) fn compare(stored: &[u8], exemptions: &Exemptions, value: &impl Seria
 }
 
 /// Describes a place at which `value` writes other tokens than were stored.
-pub(super) fn first_change(stored: &[u8], value: &impl Serialize) -> Result<String, String> {
+pub(super) fn first_change(stored: &[u8], value: &dyn Writable) -> Result<String, String> {
     let mut rewritten = vec![];
-    Writer::new(&mut rewritten, Dialect::Named).write(value)?;
+    value.write_with(Writer::new(&mut rewritten, Dialect::Named))?;
     let paths = Summary::of_tokens(stored)?.differing_paths(&Summary::of_tokens(&rewritten)?);
 
     // The path exists on at least one side.
@@ -89,7 +88,7 @@ pub(super) fn first_change(stored: &[u8], value: &impl Serialize) -> Result<Stri
 fn first_loss(
     stored: &[u8],
     exemptions: &Exemptions,
-    value: &impl Serialize,
+    value: &dyn Writable,
     paths: &BTreeSet<u64>,
 ) -> Result<Option<Place>, String> {
     let needed = |leaf: Leaf| if paths.contains(&leaf.path) && !exemptions.covers(leaf) { leaf.value } else { None };
@@ -150,7 +149,7 @@ struct Sums {
 }
 
 impl Summary {
-    pub(crate) fn of(value: &impl Serialize) -> Result<Self, String> {
+    pub(crate) fn of(value: &dyn Writable) -> Result<Self, String> {
         let mut paths = BTreeMap::new();
         let types = walk_value(value, |leaf| Self::add(&mut paths, leaf))?;
         Ok(Self { paths, types })
@@ -204,8 +203,8 @@ fn walk_tokens(tokens: &[u8], visit: impl FnMut(Leaf)) -> Result<(), String> {
     Walk::new(visit).write_all(tokens).map_err(|error| error.to_string())
 }
 
-fn walk_value(value: &impl Serialize, visit: impl FnMut(Leaf)) -> Result<Types, String> {
-    Writer::new(&mut Walk::new(visit), Dialect::Named).write(value)
+fn walk_value(value: &dyn Writable, visit: impl FnMut(Leaf)) -> Result<Types, String> {
+    value.write_with(Writer::new(&mut Walk::new(visit), Dialect::Named))
 }
 
 /// Finds the leaves in the bytes that are written to it. Each write must end with a whole token.

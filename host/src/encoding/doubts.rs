@@ -10,10 +10,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::Serialize;
-
 use super::place::Place;
-use super::writer::{Dialect, Field, Part, Treatment, Writer};
+use super::writer::{Dialect, Field, Part, Treatment, Writable, Writer};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Reason {
@@ -77,7 +75,7 @@ impl Doubts {
     }
 
     /// Fails with the first stored name that `value` has lost. `stored` are the tokens from which it was read.
-    pub(super) fn settle(mut self, value: &impl Serialize, stored: &[u8], types: ReadingTypes) -> Result<(), String> {
+    pub(super) fn settle(mut self, value: &dyn Writable, stored: &[u8], types: ReadingTypes) -> Result<(), String> {
         if self.is_empty() {
             return Ok(());
         }
@@ -95,7 +93,7 @@ impl Doubts {
             }
             Treatment::Write
         };
-        Writer::new(&mut std::io::sink(), Dialect::Named).observed_by(&mut observer).write(value)?;
+        value.write_with(Writer::new(&mut std::io::sink(), Dialect::Named).observed_by(&mut observer))?;
 
         let written_types = BTreeSet::from_iter(written_types.into_iter().map(without_wrappers));
         let is_trusted = |doubt: &Doubt| {

@@ -89,11 +89,17 @@ struct WithDoubts<T>(T, Doubts);
 impl<'de, T: Deserialize<'de>> Deserialize<'de> for WithDoubts<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let mut doubts = Doubts::default();
-        let value = serde_ignored::deserialize(deserializer, |path| {
-            if let Path::Map { key, .. } = path {
-                doubts.add(Reason::Unknown, "", &key, 0);
-            }
-        })?;
+        let value = serde_ignored::deserialize(deserializer, note_ignored(&mut doubts))?;
         Ok(Self(value, doubts))
+    }
+}
+
+/// Returns a function that adds a doubt for each ignored field. A closure in `deserialize` would have another type for each
+/// `T`, so the readers of all types inside `T` would be compiled again.
+fn note_ignored(doubts: &mut Doubts) -> impl FnMut(Path<'_>) {
+    |path| {
+        if let Path::Map { key, .. } = path {
+            doubts.add(Reason::Unknown, "", &key, 0);
+        }
     }
 }

@@ -98,7 +98,18 @@ impl Types {
     }
 }
 
-pub(super) struct Writer<'a> {
+/// A value of any type. Unlike `Serialize`, it can be a trait object, so a function that takes it is compiled only once.
+pub(crate) trait Writable {
+    fn write_with(&self, writer: Writer<'_>) -> Result<Types, String>;
+}
+
+impl<T: Serialize> Writable for T {
+    fn write_with(&self, writer: Writer<'_>) -> Result<Types, String> {
+        writer.write(self)
+    }
+}
+
+pub(crate) struct Writer<'a> {
     bytes: Vec<u8>,
     /// Gets the bytes in parts, each of which ends with a whole token.
     sink: &'a mut dyn Write,
@@ -517,7 +528,7 @@ impl<'w, 'a> Serializer for &'w mut Writer<'a> {
 }
 
 /// Writes the elements of a list, the entries of a map, or the fields of a struct.
-pub(super) struct Parts<'w, 'a> {
+pub(crate) struct Parts<'w, 'a> {
     writer: &'w mut Writer<'a>,
     owner: &'static str,
     variant: &'static str,
