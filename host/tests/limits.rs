@@ -9,6 +9,8 @@ use raftarium::{Agreement, At, Error, Options, Peer, Raft, SessionLimits, StateM
 use raftarium_kit::{Folder, LIMIT, copy, free_address, until, wait_for};
 use serde::{Deserialize, Serialize};
 
+use crate::line;
+
 #[derive(Default, Serialize, Deserialize)]
 struct Sum(u64);
 
@@ -50,8 +52,7 @@ impl StateMachine for Sum {
 /// Creates the files of a cluster.
 fn create(size: u64) -> Folder {
     let folder = Folder::new("limits");
-    let key = |id: u64| raftarium::key(folder.join(id.to_string()), id, free_address().into(), "").expect("a folder");
-    let lines = Vec::from_iter((1..=size).map(key)).join("\n");
+    let lines = Vec::from_iter((1..=size).map(|id| line(&folder, id))).join("\n");
     (1..=size).for_each(|id| raftarium::create(folder.join(id.to_string()), &lines).expect("a new server"));
     folder
 }

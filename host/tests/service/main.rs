@@ -2,6 +2,8 @@
 
 mod backups;
 mod halted;
+#[path = "../limits.rs"]
+mod limits;
 mod operating;
 mod problems;
 mod repairs;
@@ -294,25 +296,4 @@ fn a_panic_of_a_reader_ends_only_its_call() {
     let read = cluster.servers[0].read(|_, _| assert_eq!(1, 2, "this reader always panics")).wait();
     assert!(matches!(read, Err(Error::Stopped(_))), "{read:?}");
     assert_eq!(cluster.servers[0].apply("n".into()).wait(), Ok(1));
-}
-
-#[test]
-fn a_panic_of_the_state_machine_stops_the_server_with_the_reason() {
-    #[derive(Default, Serialize, Deserialize)]
-    struct Panics;
-    impl StateMachine for Panics {
-        type Command = ();
-        type Answer = ();
-
-        fn apply(&mut self, (): (), _: At) {
-            panic!("this state machine always panics");
-        }
-    }
-    let folder = Folder::new("panics");
-    let line = raftarium::key(&folder, 1, free_address().into(), "").expect("a new folder");
-    raftarium::create(&folder, &line).expect("a new server");
-    let server = Raft::<Panics>::options().call_timeout(LIMIT).open(&folder).expect("it starts");
-    assert!(matches!(server.apply(()).wait(), Err(Error::Stopped(_))));
-    let ended = server.ended().expect_err("it has failed").to_string();
-    assert!(ended.contains("the state machine has panicked"), "{ended}");
 }

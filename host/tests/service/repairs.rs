@@ -52,6 +52,16 @@ fn failure<M: StateMachine>(server: &Raft<M>, folder: &Path) -> (String, u64) {
 }
 
 #[test]
+fn a_panic_of_the_state_machine_stops_the_server_with_the_reason() {
+    let folder = single("panics");
+    let server = open::<Faulty>(folder.join("1"));
+    assert!(matches!(server.apply(13).wait(), Err(Error::Stopped(_))));
+
+    let ended = server.ended().expect_err("it has failed").to_string();
+    assert!(ended.contains("the state machine has panicked"), "{ended}");
+}
+
+#[test]
 fn an_answered_command_cannot_be_skipped() {
     let folder = single("answered");
     let (own, server) = (folder.join("1"), open::<Correct>(folder.join("1")));
