@@ -1,15 +1,16 @@
-// No tab overwrites the work of another tab. `RAFTARIUM_SEEDS=7..8` chooses another order of the work.
+// No tab overwrites the work of another tab. `RAFTARIUM_SEEDS=7` chooses another order of the work.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { randomOf } from "../../web/js/testing/random.js";
+import { seeds } from "../npm/seeds.mjs";
 import { startVisit } from "./harness.mjs";
 import { eventually } from "./person.mjs";
 import { Learner, LECTURE } from "./work_learner.mjs";
 
 /** One order takes many seconds, so the test uses only the first seed of the range. */
-const SEED = Number(process.env.RAFTARIUM_SEEDS?.split("..")[0] ?? 1);
+const SEED = seeds(1).first;
 const COURSE = "raftarium-course";
 
 /** Starts a browser with this many tabs, which show the map. A tab that sets `isFrozen` gets no storage events. */
@@ -72,7 +73,7 @@ function allWork() {
   ];
 }
 
-test(`three tabs with reloads lose no work (RAFTARIUM_SEEDS=${SEED}..${SEED + 1})`, async (t) => {
+test(`three tabs with reloads lose no work (RAFTARIUM_SEEDS=${SEED})`, async (t) => {
   const tabs = await openTabs(t, 3);
   const random = randomOf(SEED);
   const below = (count) => Math.floor(random() * count);

@@ -43,7 +43,7 @@ fn mix() -> impl Strategy<Value = [u64; 5]> {
     [one(), one(), one(), one(), one()].prop_map(|mix| if mix.iter().sum::<u64>() == 0 { [1; 5] } else { mix })
 }
 
-fn shape(clients: std::ops::Range<usize>, ops: std::ops::Range<u32>) -> impl Strategy<Value = Shape> {
+fn shape(clients: Range<usize>, ops: Range<u32>) -> impl Strategy<Value = Shape> {
     let unknown = prop_oneof![2 => Just(0), 1 => 1..30_u64];
     let never = prop_oneof![2 => Just(0), 1 => 1..20_u64];
     (clients, ops, 0..5_u64, unknown, never, mix()).prop_map(|(clients, ops, values, unknown, never, mix)| Shape {
