@@ -2,6 +2,19 @@
 //!
 //! The server has no type parameter, so that it is compiled once, and not again for each state machine of each program. It
 //! reaches the state through [`AnyState`], and encodes and decodes the service's values through [`Service`].
+//!
+//! | thread | module | task |
+//! |---|---|---|
+//! | `raft` | `server` | runs the node, the service's calls and membership changes |
+//! | `raft-state` | `server::applier`, `state` | applies entries, and serves reads and watches |
+//! | `raft-disk` | `storage::disk` | writes the log, with one sync for all waiting writes |
+//! | `raft-background` | `storage::background` | saves snapshots, hashes states, and frees large values |
+//! | `raft-read` | `storage` | reads the snapshot at a start, while the log is written again |
+//! | `raft-flight` | `server::flight` | writes the files of the flight recorder |
+//! | `raft-call` | `raft` | runs a call with several steps, such as replacing a server |
+//! | `raft-to-S2` | `net::links` | sends on one connection to another server |
+//! | `raft-find` | `net::links` | checks that a server answers at its new address |
+//! | `raft-accept`, `raft-from` | `net::listener` | accept and serve incoming connections |
 
 pub(crate) mod applier;
 pub(crate) mod audit;

@@ -1,5 +1,9 @@
 //! The calls of this program. Each is repeated until it has an answer, at the current leader. The sessions make sure that a
 //! repeated command is applied only once.
+//!
+//! A follower passes a call to the leader itself, instead of using `Node::forward`, because the
+//! leader must write its time into each command. If the follower can't decode the leader's answer,
+//! as can happen during an upgrade, it takes the answer from its own state machine.
 
 use std::any::Any;
 use std::borrow::Cow;
