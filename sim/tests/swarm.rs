@@ -35,7 +35,7 @@ fn chaos(seed: u64) -> Trial {
 #[ignore = "slow"]
 fn a_thousand_seeds_cover_every_fault_and_every_cluster_recovers() {
     let (mut met, mut sizes) = (Coverage::default(), BTreeSet::new());
-    for trial in (0..1_000).map(chaos) {
+    for trial in raftarium_kit::seeds(0..1_000).map(chaos) {
         sizes.insert(trial.run.setup.servers);
         met.add(&watched(&trial));
     }

@@ -15,19 +15,27 @@ use machines::{
 use raftarium::StateMachine;
 use raftarium::testing::{Fault, Test};
 
-/// Runs the seeds of each right service.
+/// Runs these seeds with correct services. Only the seed chooses the services, so a single seed replays its failure.
 fn check(seeds: Range<u64>, faults: &[Fault]) {
-    let quarter = |nth: u64| {
-        let at = |nth: u64| seeds.start + (seeds.end - seeds.start) * nth / 4;
-        at(nth)..at(nth + 1)
-    };
-    Test::<Sum>::new(add).seeds(quarter(0)).faults(faults).run();
-    let changed_types = Test::<later_accounts::Accounts>::new(later_accounts::user);
-    changed_types.previous::<accounts::Accounts>(accounts::user).seeds(quarter(1)).faults(faults).run();
-    Test::<Second<true>>::new(later).previous::<Sum>(add).seeds(quarter(2)).faults(faults).run();
-    Test::<Undeclared>::new(later).previous::<Sum>(add).seeds(quarter(3)).faults(faults).run();
-    Test::<Recent>::new(|dice| dice.below(900)).seeds(quarter(0)).faults(faults).run();
-    Test::<Shop>::new(order).seeds(quarter(1)).faults(faults).run();
+    fn run<M: StateMachine>(test: Test<M>, seed: u64, faults: &[Fault]) {
+        test.seeds(seed..seed + 1).faults(faults).run();
+    }
+
+    for seed in seeds {
+        match seed % 4 {
+            0 => {
+                run(Test::<Sum>::new(add), seed, faults);
+                run(Test::<Recent>::new(|dice| dice.below(900)), seed, faults);
+            }
+            1 => {
+                let changed_types = Test::<later_accounts::Accounts>::new(later_accounts::user);
+                run(changed_types.previous::<accounts::Accounts>(accounts::user), seed, faults);
+                run(Test::<Shop>::new(order), seed, faults);
+            }
+            2 => run(Test::<Second<true>>::new(later).previous::<Sum>(add), seed, faults),
+            _ => run(Test::<Undeclared>::new(later).previous::<Sum>(add), seed, faults),
+        }
+    }
 }
 
 #[test]

@@ -149,16 +149,14 @@ fn essence(answer: &Value) -> Value {
 }
 
 /// The cases come from a search through five terms of three servers, and four terms of five servers.
-#[test]
-#[ignore = "slow"]
-fn the_cases_of_another_search_get_its_answers() {
+fn the_cases_of_another_search_get_its_answers(part: Part) {
     let Some(folder) = env::var_os("RAFTARIUM_WHITEBOARD").map(PathBuf::from) else {
         return skip("the cases of another search", "RAFTARIUM_WHITEBOARD is not set");
     };
     let cases = fs::read_to_string(folder.join("cases.jsonl")).expect("a file with cases");
     let ask = |board: &str| essence(&serde_json::to_value(whiteboard(board).answer()).expect("plain data"));
 
-    for case in cases.lines().map(|line| serde_json::from_str::<Value>(line).expect("JSON")) {
+    for case in part.sample(cases.lines(), 50).map(|line| serde_json::from_str::<Value>(line).expect("JSON")) {
         let board = case["text"].as_str().expect("a text");
         let last_term = if board.lines().count() == 3 { 5 } else { 4 };
         let bounded: String = board.lines().map(|row| format!("{row} currentTerm {last_term}\n")).collect();
@@ -170,3 +168,4 @@ fn the_cases_of_another_search_get_its_answers() {
         super::proofs::check_promises(board);
     }
 }
+test_in_two_parts!(the_cases_of_another_search_get_its_answers);

@@ -110,7 +110,10 @@ fn every_sentence_of_every_answer_is_true() {
         let part = |first: u64| {
             move || {
                 let mut tally = Tally::default();
-                (first..RUNS).step_by(workers as usize).for_each(|seed| check(seed, &mut tally));
+                raftarium_kit::seeds(0..RUNS)
+                    .skip(first as usize)
+                    .step_by(workers as usize)
+                    .for_each(|seed| check(seed, &mut tally));
                 tally
             }
         };
@@ -123,7 +126,7 @@ fn every_sentence_of_every_answer_is_true() {
         }
     });
     let count: u64 = all.sentences.values().sum();
-    println!("{RUNS} runs: {} answers with {count} sentences of {} kinds", all.answers, all.sentences.len());
+    println!("{} answers with {count} sentences of {} kinds", all.answers, all.sentences.len());
     let examples: Vec<&String> = all.wrong.iter().take(20).collect();
     assert!(all.wrong.is_empty(), "{} wrong sentences, such as {examples:#?}", all.wrong.len());
 }

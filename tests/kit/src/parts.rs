@@ -2,8 +2,6 @@
 
 use std::ops::Range;
 
-use crate::variables::named_seeds;
-
 /// One of the two parts of a long test.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
@@ -24,15 +22,11 @@ impl Part {
         }
     }
 
-    /// Like [`range`](Self::range), unless `RAFTARIUM_SEEDS` names other seeds. The quick part then runs all of these,
-    /// so a command that replays a seed needs no `--ignored`.
+    /// Like [`range`](Self::range), unless `RAFTARIUM_SEEDS` names other seeds. Each part then runs all of these, so
+    /// that a command replays its seed with or without `--ignored`.
     #[must_use]
     pub fn seeds(self, default: Range<u64>, quick: u64) -> Range<u64> {
-        match (named_seeds(), self) {
-            (None, _) => self.range(default, quick),
-            (Some(named), Self::Quick) => named,
-            (Some(named), Self::Rest) => named.end..named.end,
-        }
+        crate::seeds(self.range(default, quick))
     }
 
     /// Returns this part of some items. The quick part has the first item, and then one in every `step` items.

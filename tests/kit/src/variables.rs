@@ -6,20 +6,14 @@ use std::ops::Range;
 /// Returns the seeds that `RAFTARIUM_SEEDS` names, such as `7` or `0..1000`, or else the default.
 #[must_use]
 pub fn seeds(default: Range<u64>) -> Range<u64> {
-    named_seeds().unwrap_or(default)
+    let Ok(text) = env::var("RAFTARIUM_SEEDS") else { return default };
+    parse_seeds(&text).unwrap_or_else(|| panic!("RAFTARIUM_SEEDS is `{text}`, but must name seeds, as in 7 or 0..1000"))
 }
 
 /// Returns whether `RAFTARIUM_UPDATE=1` asks the tests to write their generated files before they compare them.
 #[must_use]
 pub fn should_update() -> bool {
     env::var_os("RAFTARIUM_UPDATE").is_some_and(|value| value == "1")
-}
-
-pub(crate) fn named_seeds() -> Option<Range<u64>> {
-    let text = env::var("RAFTARIUM_SEEDS").ok()?;
-    let seeds = parse_seeds(&text);
-    assert!(seeds.is_some(), "RAFTARIUM_SEEDS is `{text}`, but must name at least one seed, as in 7 or 0..1000");
-    seeds
 }
 
 fn parse_seeds(text: &str) -> Option<Range<u64>> {

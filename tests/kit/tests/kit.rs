@@ -122,3 +122,13 @@ fn the_random_numbers_never_change() {
     assert_eq!(first(Random::chained(1)), [566, 368, 693]);
     assert_eq!(first(Random::linear(1)), [774, 153, 196]);
 }
+
+#[test]
+fn a_named_seed_runs_in_either_part() {
+    let Some(mut command) = second_program("a_named_seed_runs_in_either_part") else {
+        assert_eq!([Part::Quick, Part::Rest].map(|part| part.seeds(0..10, 2)), [777..778, 777..778]);
+        return;
+    };
+
+    assert!(output(command.env("RAFTARIUM_SEEDS", "777")).status.success());
+}
