@@ -62,6 +62,14 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends fonts-wqy-microhei
       - uses: Swatinem/rust-cache@v2
       - run: .ci/run
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: failure
+          path: |
+            target/found
+            target/logs
+            target/screenshots
 
   # The README's two commands, with the compiler that a new user gets.
   other-systems:

@@ -21,7 +21,7 @@ jobs:
         options:
           - --slow --only clippy,doc,msrv,peers
           - --slow --only native,swarm
-          # With --all, the quick files also run on the release builds, which CI doesn't make.
+          # With --all, the quick files also run on the release builds.
           - --all --only npm,environments
           - --all --only page,site,weight,browser
     runs-on: ubuntu-24.04
@@ -34,3 +34,11 @@ jobs:
       - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal --component clippy --no-self-update
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends fonts-wqy-microhei webkit2gtk-driver xvfb libclang-dev
       - run: cargo xtask test ${{ matrix.options }}
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: failure-${{ strategy.job-index }}
+          path: |
+            target/found
+            target/logs
+            target/screenshots

@@ -56,7 +56,7 @@ fn each_stored_format_has_a_listed_sample() {
     }
 }
 
-/// Whether CI runs this file of tests. It runs all native tests, but a script only if its folder's `quick.txt` names it.
+/// Whether CI runs this file of tests. It runs each Rust file, but a script only if its folder's `quick.txt` names it.
 fn runs_in_ci(test: &str) -> bool {
     if test.ends_with(".rs") {
         return true;
