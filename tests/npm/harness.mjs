@@ -4,10 +4,8 @@ import assert from "node:assert/strict";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 
-/** The root of the repository. `RAFTARIUM_README` points there if the tests run in a copy of this folder. */
-export const repository = process.env.RAFTARIUM_README
-  ? path.dirname(process.env.RAFTARIUM_README)
-  : path.resolve(import.meta.dirname, "../..");
+/** The root of the repository. The tests run in a copy of this folder, which is `target/npm/consumer`. */
+export const repository = path.resolve(import.meta.dirname, "../../..");
 
 /** The installed package. */
 export const installed = path.join(import.meta.dirname, "node_modules", "raftarium");

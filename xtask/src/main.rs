@@ -1,4 +1,4 @@
-//! `cargo xtask …`: the commands of the README. CI uses only these commands.
+//! `cargo xtask …`: the commands of the README.
 //!
 //! Every command first installs missing tools (see [`tools`]), and prints its progress and expected duration. The exit
 //! code is 0 for success, 1 for failure and 2 for an invalid command line.

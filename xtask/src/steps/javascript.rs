@@ -39,7 +39,6 @@ pub(super) fn npm(part: Part, profile: Profile, tools: &mut Tools) -> Result<()>
     process::run(install.arg(&tarball).current_dir(&project))?;
 
     let mut node = tests_of_part(&project, part)?;
-    node.env("RAFTARIUM_README", workspace::root().join("README.md"));
     match part {
         Part::Quick => record_native_runs(&project).and(process::run(&mut node)),
         Part::Slow if add_browser(&mut node, tools)? => process::run(&mut node),

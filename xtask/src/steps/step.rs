@@ -32,7 +32,7 @@ pub(crate) enum Step {
     /// The fuzzer: a few seeds from the commit, and with --slow a new range for 90 seconds
     Swarm,
     // The builds come first, because they use only one core. The first step builds the package.
-    /// oxlint and tsc on the JavaScript
+    /// oxlint, tsc and Prettier on the JavaScript, and the links of the manuals
     Scripts,
     /// The build of the page: as for `serve`, and with --slow as a release
     Page,
