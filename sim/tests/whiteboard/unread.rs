@@ -250,6 +250,29 @@ fn a_text_of_version_1_keeps_its_meaning() {
 }
 
 #[test]
+fn an_array_of_version_1_remains_one_log() {
+    let cases = [
+        ("[[1,1],[2,1],[3,2]]", "S1: 1 1 2"),
+        ("[[1 1] [1 2] [2 3]]   # term and index", "S1: 1 1 2"),
+        ("> - `[[1], [1], [2]]`", "S1: 1 1 2"),
+        ("[\n  [1,1], [2,1], [3,2]\n]", "S1: 1 1 2"),
+        ("Who wins?\n3 servers\n[[1,1],[2,1],[3,2]]\nS1 wins", "S1: 1 1 2"),
+        ("[[1,1],[2,1],[3,2]]\n\nS2, S3: 1", "S1: 1 1 2"),
+        ("Alice:\n[[1,1],[2,1],[3,2]]", "Alice: 1 1 2"),
+        ("S2\n[[1,1],[2,1],[3,2]]", "S2: 1 1 2"),
+        // Each line was a log.
+        ("[\n  [1,2],\n  [1],\n  [1,3]\n]", "S1: 1 2\nS2: 1\nS3: 1 3"),
+        // Version 1 refused this array, so only a later page can have stored it.
+        ("[[1,2],[1],[1,3]]", "S1: 1 2\nS2: 1\nS3: 1 3"),
+    ];
+    for (old, logs) in cases {
+        let upgraded = board(&upgrade(old));
+        assert_eq!(upgraded.servers, board(logs).servers, "{old}");
+        assert_eq!(upgraded.unread, [], "{old}");
+    }
+}
+
+#[test]
 fn old_and_new_markdown_pastes_back() {
     let old = format!("```raft\n{LOGS}\nS1 appends hello world\n```\n\n### Steps\n\nAssumed: Disks keep their data.\n");
     assert_eq!(steps(&board(&old)), ["S1 appends \"hello world\""]);

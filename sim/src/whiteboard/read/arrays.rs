@@ -6,6 +6,7 @@
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::ops::Range;
 
 use super::brackets;
 use super::head::is_id;
@@ -13,31 +14,44 @@ use super::row::{Habits, Row};
 use super::tables::Source;
 use super::words::is_digit;
 
-/// Returns the sources with one row for each log of the array. `None` if the text has no such array.
+/// An array of several logs, which doesn't stand below the name of a server.
+pub(super) struct Array {
+    /// The positions of its lines among the sources.
+    pub(super) lines: Range<usize>,
+    rows: Vec<Source>,
+}
+
+impl Array {
+    pub(super) fn find(sources: &[Source]) -> Option<Self> {
+        let start = sources.iter().position(|source| source.words.starts_with('['))?;
+        let end = start + sources[start..].iter().take_while(|source| is_part_of_array(source)).count();
+
+        let mut text = String::new();
+        for source in &sources[start..end] {
+            text.push_str(&source.words);
+            text.push(' ');
+        }
+
+        let mut rows = Vec::new();
+        let logs = brackets::split(brackets::inside(text.trim())?, &[',', ' ']);
+        for (number, log) in logs.into_iter().filter(|log| !log.is_empty()).enumerate() {
+            let words = format!("S{}: [{}]", number + 1, brackets::inside(log)?);
+            rows.push(Source { place: sources[start].place, words, is_certain: true });
+        }
+
+        let has_name = sources[..start].last().is_some_and(is_name_of_server);
+        (rows.len() > 1 && !has_name).then_some(Self { lines: start..end, rows })
+    }
+}
+
+/// Returns the sources with one row for each log of the array. `None` if the text has no such array, or other logs.
 pub(super) fn with_rows(sources: &[Source]) -> Option<Vec<Source>> {
-    let start = sources.iter().position(|source| source.words.starts_with('['))?;
-    let (above, rest) = sources.split_at(start);
-    let (array, below) = rest.split_at(rest.iter().take_while(|source| is_part_of_array(source)).count());
-
-    let mut text = String::new();
-    for source in array {
-        text.push_str(&source.words);
-        text.push(' ');
-    }
-
-    let mut rows = above.to_vec();
-    let logs = brackets::split(brackets::inside(text.trim())?, &[',', ' ']);
-    for (number, log) in logs.into_iter().filter(|log| !log.is_empty()).enumerate() {
-        let words = format!("S{}: [{}]", number + 1, brackets::inside(log)?);
-        rows.push(Source { place: sources[start].place, words, is_certain: true });
-    }
-
-    let has_several_logs = rows.len() > above.len() + 1;
-    if !has_several_logs || above.last().is_some_and(is_name_of_server) || above.iter().chain(below).any(is_log) {
+    let Array { lines, rows } = Array::find(sources)?;
+    let (above, below) = (&sources[..lines.start], &sources[lines.end..]);
+    if above.iter().chain(below).any(is_log) {
         return None;
     }
-    rows.extend_from_slice(below);
-    Some(rows)
+    Some([above, &rows, below].concat())
 }
 
 fn is_part_of_array(source: &Source) -> bool {

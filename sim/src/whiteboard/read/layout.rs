@@ -37,14 +37,20 @@ pub(super) struct Indexes {
     pub(super) first: u64,
 }
 
-/// Returns the open lines, rewritten so that each has at most one server.
-pub(super) fn sources(lines: &[Plain]) -> Vec<Source> {
-    let mut whole = Vec::new();
+/// Returns the lines that no pass has claimed, as they are.
+pub(super) fn open_lines(lines: &[Plain]) -> Vec<Source> {
+    let mut open = Vec::new();
     for (place, line) in lines.iter().enumerate() {
         if line.kind == Kind::Open {
-            whole.push(Source { place, words: line.words.clone(), is_certain: false });
+            open.push(Source { place, words: line.words.clone(), is_certain: false });
         }
     }
+    open
+}
+
+/// Returns the open lines, rewritten so that each has at most one server.
+pub(super) fn sources(lines: &[Plain]) -> Vec<Source> {
+    let whole = open_lines(lines);
     let mut whole = arrays::with_rows(&whole).unwrap_or(whole);
     tables::rewrite(&mut whole);
 

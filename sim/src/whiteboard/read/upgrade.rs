@@ -1,14 +1,16 @@
 //! Rewrites a stored text of version 1, so that it keeps its notes, its steps and their numbers.
 //!
 //! Version 1 took most unknown lines as notes, and any words after "appends" as a command. It had no partitions and no
-//! changed rules, so a line such as `heal` was a note too. Only this file knows these rules.
+//! changed rules, so a line such as `heal` was a note too. An array of arrays was one log, and not a cluster. Only this
+//! file knows these rules.
 
 use alloc::format;
 use alloc::string::String;
 
+use super::arrays::Array;
 use super::clean::{self, Kind, Plain, RAFT_FENCE};
 use super::commands::command;
-use super::layout::Layout;
+use super::layout::{self, Layout};
 use super::row::{Habits, Row};
 use super::servers::{self, Written};
 use super::settings::Settings;
@@ -22,7 +24,8 @@ const STEP_WORDS_MAX: usize = 6;
 
 /// Returns a text that means today what `text` meant in version 1 of the notation. Each line keeps its number.
 ///
-/// Notes get their `#`, and commands their quotes. A mistyped step stays as it is.
+/// Notes get their `#`, commands their quotes, and a log such as `[[1,1],[2,1]]` the word `log:`. A mistyped step stays
+/// as it is, and so does a text that version 1 refused.
 #[must_use]
 pub fn upgrade(text: &str) -> String {
     let mut raw = clean::raw_lines(text);
@@ -36,6 +39,7 @@ fn rewrite(text: &str, raw: &mut [String]) -> Option<()> {
     for line in lines.iter_mut().filter(|line| several::with_shared_log(&line.words).is_some()) {
         replace(line, as_note(line), raw);
     }
+    keep_array_as_log(&mut lines, raw);
     keep_strangers(&mut lines, raw)?;
 
     let settings = Settings::read(&mut lines);
@@ -84,6 +88,21 @@ fn rewrite(text: &str, raw: &mut [String]) -> Option<()> {
 fn replace(line: &mut Plain, text: String, raw: &mut [String]) {
     *line = clean::plain(line.number, &text);
     raw[line.number - 1] = text;
+}
+
+/// Marks each line of an array that was a log, so that the array doesn't become a cluster.
+///
+/// The mark is `log:` instead of a name, because the line above can have the name, as in `Alice:`.
+fn keep_array_as_log(lines: &mut [Plain], raw: &mut [String]) {
+    let sources = layout::open_lines(lines);
+    let Some(array) = Array::find(&sources) else { return };
+
+    for source in &sources[array.lines] {
+        if Row::read(&source.words, Habits::default()).is_some_and(|row| !row.cells.is_empty()) {
+            let line = &mut lines[source.place];
+            replace(line, with_words(line, &format!("log: {}", source.words)), raw);
+        }
+    }
 }
 
 /// States the role of each server whose name is unlike the others, so that it remains a server.
