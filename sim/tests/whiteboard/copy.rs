@@ -80,8 +80,14 @@ fn the_question_selects_the_answer() {
         ("What happens?", "S3 wins", Subject::Steps),
         ("Who can win?", "S1 wins with S3", Subject::Steps),
     ] {
-        let board = whiteboard(&format!("{question}\nS1: 1 2\nS2: 1 2\nS3: 1 3\n{steps}"));
-        assert_eq!(board.write(Subject::Asked, Form::Plain), board.write(subject, Form::Plain), "{question}");
+        // Web pages and word processors have other spaces.
+        let spaced = ["\u{a0}", "\u{202f}", "\u{3000}"].map(|space| question.replace(' ', space));
+        let notes = spaced.clone().map(|question| format!("# {question}"));
+
+        for question in spaced.into_iter().chain(notes).chain([question.into()]) {
+            let board = whiteboard(&format!("{question}\nS1: 1 2\nS2: 1 2\nS3: 1 3\n{steps}"));
+            assert_eq!(board.write(Subject::Asked, Form::Plain), board.write(subject, Form::Plain), "{question}");
+        }
     }
 }
 

@@ -39,7 +39,7 @@ fn each_text_is_read_as_its_author_means_it() {
             text.replace(' ', "\u{a0}"),
         ];
         for text in saved {
-            assert_eq!(result(&text).replace('\u{a0}', " "), expected, "{text:?}");
+            assert_eq!(result(&text), expected, "{text:?}");
         }
     }
 }

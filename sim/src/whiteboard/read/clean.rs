@@ -16,7 +16,7 @@ pub(super) const RAFT_FENCE: &str = "```raft";
 pub(super) struct Plain {
     /// The number, from 1.
     pub(super) number: usize,
-    /// The words as people wrote them, without the note.
+    /// The words as people wrote them, without the note. Tabs and no-break spaces have become ordinary spaces.
     pub(super) written: String,
     /// The same words with ASCII punctuation, and without the marks of Markdown.
     pub(super) words: String,
@@ -115,9 +115,9 @@ pub(super) fn plain(number: usize, line: &str) -> Plain {
 
     Plain {
         number,
-        written: written.trim().replace('\t', " "),
+        written: written.trim().replace(char::is_whitespace, " "),
         words: without_marker(words).into(),
-        note: note.trim_start_matches(['#', '＃', '/']).trim().replace('\t', " "),
+        note: note.trim_start_matches(['#', '＃', '/']).trim().replace(char::is_whitespace, " "),
         ..Plain::default()
     }
 }
