@@ -11,7 +11,7 @@ use raftarium_core::{
 };
 use raftarium_kit::{Part, Random, test_in_two_parts};
 
-use crate::encoding::{self, Encoding, Readers};
+use crate::encoding::{self, Encoding, Source};
 use crate::machine::tests::Pairs;
 use crate::net::connection::{decode, encode};
 use crate::net::link::{About, Load, Parts};
@@ -65,8 +65,7 @@ fn members() -> Membership {
 fn entries(base: u64) -> Vec<Entry> {
     let session = SessionId(LogIndex(1));
     let command = |number: u64| {
-        let command =
-            encoding::encode(&("key".to_owned(), number.to_string()), Readers::Current).expect("two texts").into();
+        let command = encoding::encode_as(&("key", number.to_string()), Encoding::Named).expect("two texts").into();
         Request::Command { session, sequence: Sequence(number), answered_below: Sequence(1), command }
     };
     let requests = [Request::Open, command(base + 1), command(base + 2), Request::KeepAlive { session }];
@@ -255,7 +254,7 @@ fn receive(load: Load) {
         Load::Parcels(parcels) => parcels.into_iter().for_each(|parcel| match parcel {
             Parcel::Request(_, request::Request::Propose(bytes)) => drop(Envelope::decode(bytes)),
             Parcel::Request(..) => {}
-            Parcel::Reply(_, bytes) => drop(encoding::decode::<Reply<Option<String>>>(&bytes)),
+            Parcel::Reply(_, bytes) => drop(encoding::decode::<Reply<Option<String>>>(&bytes, Source::OtherVersion)),
         }),
         Load::Sealed(_) | Load::Skips(_) | Load::Hashes(_) | Load::EarlierDigests(_) | Load::Digests(_) => {}
     }

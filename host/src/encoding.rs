@@ -1,33 +1,31 @@
 //! Turns the commands, the answers and the state of a service into bytes, and back.
 //!
-//! The *named* encoding stores the name of each field and variant, and the type of each value. Three rules hold:
+//! A value gets the first encoding from which this program reads an equal value back. "Equal" means that both values have the
+//! same [`Digest`], which is also how servers compare their states. If no encoding keeps a value, it is refused.
 //!
-//! 1. A value is stored only if this program reads the same value back.
-//! 2. A later program gets all that was stored, or an error with the name of the field.
-//! 3. An earlier program skips only those fields that the writer has marked as having their defaults.
+//! The first choice is the *named* encoding, which stores the name of each field and variant, and the type of each value. Another
+//! version of the program gets all that was stored, or an error with the name of the field. It skips only those fields that the
+//! writer has marked as having their defaults.
 //!
 //! We have our own encoding because the usual ones change values. CBOR, JSON and MessagePack write `Some(x)` like `x`, and so
 //! confuse `Some(None)` with `None`. Other binary encodings ask for the compact form of addresses, but `serde` reads the readable
-//! form inside tagged enums. RON can't read newtypes there.
+//! form inside tagged enums. RON can't read newtypes there. The named encoding asks for the readable form, so a type that rounds
+//! that form, such as a size of "1.2 MiB", gets CBOR or `postcard` instead.
 //!
 //! | file | job |
 //! |---|---|
-//! | `tokens`, `writer`, `input`, `reader` | the format, and its connection to `serde` |
-//! | `named` | reads a value, and applies the rules |
-//! | `comparison`, `doubts`, `place` | find a lost value or a lost name, and say where it is |
-//! | `earlier` | the encodings of earlier releases |
-//! | `digest`, `outline` | compare the states of different servers |
-//!
-//! One check enforces the first two rules: after reading a value, the crate encodes it again, and
-//! compares the new tokens with the stored tokens.
+//! | `tokens`, `writer`, `input`, `reader` | the named format, and its connection to `serde` |
+//! | `named` | reads a value in that format |
+//! | `comparison`, `doubts`, `place` | find a value that another version's type has lost, and say where it is |
+//! | `compact` | reads CBOR and `postcard` |
+//! | `digest`, `outline` | decide whether two values are equal, and describe their difference |
 
+pub(crate) mod compact;
 mod comparison;
 pub(crate) mod digest;
 mod doubts;
-pub(crate) mod earlier;
 mod input;
 pub(crate) mod named;
-#[cfg(feature = "testing")]
 pub(crate) mod outline;
 mod place;
 mod reader;
@@ -36,17 +34,17 @@ mod tests;
 mod tokens;
 mod writer;
 
+use std::io::Write;
+
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-pub(crate) use self::comparison::Summary;
+use self::digest::{Digest, Form};
 pub(crate) use self::doubts::Doubts;
-use self::doubts::ReadingTypes;
-use self::reader::Matching;
-pub(crate) use self::writer::Types;
+use self::outline::Outline;
+use self::writer::{Dialect, Writer};
 
-/// Snapshots store this type, so new variants come last.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Encoding {
     /// It stores values by position, without names and types. So a changed type can read another value from it, unnoticed.
     #[default]
@@ -63,6 +61,57 @@ pub(crate) enum Encoding {
 pub(crate) struct Readable<T>(pub(crate) T);
 
 const READABLE: &str = "Readable";
+
+/// The oldest release that must be able to read a value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Oldest {
+    /// Release 0.1.2 or an earlier one.
+    WithoutExact,
+    /// Release 0.1.3.
+    WithExact,
+    /// Release 0.1.4 or a later one.
+    WithNames,
+}
+
+impl Oldest {
+    /// Returns the encodings that a value may get, in the order in which they are tried.
+    pub(crate) const fn encodings(self) -> &'static [Encoding] {
+        match self {
+            Self::WithoutExact => &[Encoding::Postcard, Encoding::Cbor],
+            Self::WithExact => &[Encoding::Postcard, Encoding::Cbor, Encoding::Exact],
+            Self::WithNames => &[Encoding::Named, Encoding::Cbor, Encoding::Postcard],
+        }
+    }
+}
+
+/// The program that has written a value, which decides how carefully the value is read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Source {
+    /// This program has read the value back before it stored it, so the value is only decoded.
+    Admitted,
+    /// A program with the same version. The value is compared, because somebody may have changed a type without raising the version.
+    SameVersion,
+    /// A program that may have another version. The value is matched only by its names, and compared.
+    OtherVersion,
+}
+
+/// The digests that must stay the same when a value is read back.
+#[derive(Clone, Copy)]
+pub(crate) struct Fingerprint {
+    pub(crate) digest: Digest,
+    /// A compact form can omit a part of a value, such as the scope of an IPv6 address, and only the readable form shows that
+    /// loss. So an encoding that stores the compact form must also keep this digest.
+    readable: Option<Digest>,
+}
+
+impl Fingerprint {
+    /// Whether `read` equals the value of this fingerprint.
+    pub(crate) fn matches(&self, read: &impl Serialize) -> bool {
+        let is_kept = |original: Digest, read: Result<Digest, String>| read.is_ok_and(|read| read.equals(original));
+        is_kept(self.digest, Digest::of(read))
+            && self.readable.is_none_or(|readable| is_kept(readable, Digest::in_form(read, Form::Readable)))
+    }
+}
 
 impl Encoding {
     /// Returns the start of a command or an answer.
@@ -82,42 +131,52 @@ impl Encoding {
         marked.into_iter().find(|encoding| bytes.starts_with(encoding.prefix())).unwrap_or_default()
     }
 
-    /// Takes a value from the start of `bytes`. Fails with the name of a field that its type would lose, if the encoding is the
-    /// named one.
-    pub(crate) fn take<T: Serialize + DeserializeOwned>(self, bytes: &mut &[u8]) -> Result<T, String> {
+    /// Says what a value loses if it gets this encoding in place of the named encoding.
+    pub(crate) const fn loss(self) -> &'static str {
+        match self {
+            Self::Postcard => "is stored by position, so nothing checks a change of its types",
+            _ => "is stored in CBOR, so a change of its types is checked only in part",
+        }
+    }
+
+    /// Returns the fingerprint of a value that will be read back from this encoding.
+    pub(crate) fn fingerprint(self, value: &impl Serialize) -> Result<Fingerprint, String> {
+        let is_compact = matches!(self, Self::Postcard | Self::Cbor);
+        let readable = if is_compact { Digest::in_form(value, Form::Readable).ok() } else { None };
+        Ok(Fingerprint { digest: Digest::of(value)?, readable })
+    }
+
+    /// Appends a value, without reading it back.
+    pub(crate) fn put(self, value: &impl Serialize, sink: &mut dyn Write) -> Result<(), String> {
+        match self {
+            Self::Postcard => postcard::to_io(value, sink).map(drop).map_err(|error| error.to_string()),
+            Self::Cbor => ciborium::into_writer(value, sink).map_err(|error| error.to_string()),
+            Self::Exact => Writer::new(sink, Dialect::Exact).write(value),
+            Self::Named => Writer::new(sink, Dialect::Named).write(value),
+        }
+    }
+
+    /// Takes a value from the start of `bytes`. Only the named encoding fails if the type loses a field. The releases that
+    /// introduced the other encodings allowed a program to ignore a field, and such programs must still open their data.
+    pub(crate) fn take<T: Serialize + DeserializeOwned>(self, bytes: &mut &[u8], source: Source) -> Result<T, String> {
         if self == Self::Named {
-            return named::take(bytes);
+            return named::take(bytes, source);
         }
 
-        let stored = *bytes;
         let (value, doubts) = self.take_stand_in(bytes)?;
-        self.judge(doubts.without_buffered_names().settle(&value, stored, ReadingTypes::OfTheValue))?;
+        if source != Source::Admitted {
+            doubts.warn();
+        }
         Ok(value)
     }
 
-    /// Takes a value whose type can't be written. [`check_migrated`](Self::check_migrated) must get the doubts.
+    /// Takes a value whose type can't be written, with the stored names that the type may have lost.
     pub(crate) fn take_stand_in<T: DeserializeOwned>(self, bytes: &mut &[u8]) -> Result<(T, Doubts), String> {
         match self {
-            Self::Postcard => Ok((earlier::take_postcard(bytes)?, Doubts::default())),
-            Self::Cbor => earlier::take_cbor(bytes),
-            Self::Exact => named::take_with_doubts(bytes, Matching::Names),
-            Self::Named => named::take_stand_in(bytes),
+            Self::Postcard => Ok((compact::take_postcard(bytes)?, Doubts::default())),
+            Self::Cbor => compact::take_cbor(bytes),
+            Self::Exact | Self::Named => named::take_stand_in(bytes),
         }
-    }
-
-    /// Fails if a state lacks a field that `migrate` has not declared. `doubts` come from reading `stored`.
-    pub(crate) fn check_migrated(self, state: &impl Serialize, doubts: Doubts, stored: &[u8]) -> Result<(), String> {
-        self.judge(doubts.settle(&Readable(state), stored, ReadingTypes::MayBeStandIns))
-    }
-
-    /// Turns a lost field of an earlier encoding into a warning. The releases that wrote it allowed programs to ignore a field, and
-    /// those programs must still open their data.
-    fn judge(self, kept: Result<(), String>) -> Result<(), String> {
-        if let (Err(why), false) = (&kept, self == Self::Named) {
-            tracing::warn!("data of an earlier release loses a field: {why}");
-            return Ok(());
-        }
-        kept
     }
 }
 
@@ -130,25 +189,54 @@ pub(crate) enum Readers {
     AlsoEarlier,
 }
 
-/// Encodes a command or an answer, so that [`decode`] returns an equal value.
-pub(crate) fn encode<T: Serialize + DeserializeOwned>(value: &T, readers: Readers) -> Result<Vec<u8>, String> {
-    let prefix = Encoding::Named.prefix();
-    let mut bytes = prefix.to_vec();
-    let types = match readers {
-        Readers::Current => named::write(&Readable(value), &mut bytes)?,
-        Readers::AlsoEarlier => named::write_with_defaults(value, &mut bytes)?,
-    };
+/// Encodes a command or an answer, so that [`decode`] returns an equal value. An error has the reason for which the first
+/// encoding has failed.
+pub(crate) fn encode<T: Serialize + DeserializeOwned>(
+    value: &T,
+    oldest: Oldest,
+    readers: Readers,
+) -> Result<Vec<u8>, String> {
+    first_success(oldest.encodings(), |encoding| {
+        let mut bytes = encoding.prefix().to_vec();
+        if encoding == Encoding::Named && readers == Readers::AlsoEarlier {
+            named::write_with_defaults(value, &mut bytes)?;
+        } else {
+            encoding.put(&Readable(value), &mut bytes)?;
+        }
 
-    named::read_back::<Readable<T>>(&mut &bytes[prefix.len()..], &types)?;
+        let read: T = decode(&bytes, Source::Admitted)?;
+        if encoding.fingerprint(value)?.matches(&read) {
+            return Ok(bytes);
+        }
+        Err(format!("afterwards, {}", Outline::of(&read).instead_of(&Outline::of(value))))
+    })
+}
+
+/// Encodes a command or an answer, without reading it back.
+pub(crate) fn encode_as(value: &impl Serialize, encoding: Encoding) -> Result<Vec<u8>, String> {
+    let mut bytes = encoding.prefix().to_vec();
+    encoding.put(&Readable(value), &mut bytes)?;
     Ok(bytes)
 }
 
 /// Decodes a command or an answer of any release.
-pub(crate) fn decode<T: Serialize + DeserializeOwned>(bytes: &[u8]) -> Result<T, String> {
+pub(crate) fn decode<T: Serialize + DeserializeOwned>(bytes: &[u8], source: Source) -> Result<T, String> {
     let encoding = Encoding::of(bytes);
     let mut rest = &bytes[encoding.prefix().len()..];
-    let Readable(value) = encoding.take(&mut rest)?;
+    let Readable(value) = encoding.take(&mut rest, source)?;
 
     // In `postcard`, further bytes are a field that this program doesn't know.
     if rest.is_empty() { Ok(value) } else { Err(format!("{} bytes are left after it", rest.len())) }
+}
+
+/// Returns the result of the first choice that succeeds, or else the error of the first choice.
+fn first_success<C: Copy, T>(choices: &[C], mut attempt: impl FnMut(C) -> Result<T, String>) -> Result<T, String> {
+    let mut first_error = None;
+    for choice in choices {
+        match attempt(*choice) {
+            Ok(result) => return Ok(result),
+            Err(why) => _ = first_error.get_or_insert(why),
+        }
+    }
+    Err(first_error.unwrap_or_default())
 }

@@ -40,22 +40,21 @@ pub trait StateMachine: Default + Serialize + DeserializeOwned + Send + 'static 
     /// The version of the service. Raise it with each change of behaviour, and with each change of the types of the commands, the
     /// answers or the state.
     ///
-    /// Servers are upgraded one at a time. When all voters have applied the log with a version, the cluster switches to it, at
-    /// the same index on all servers. Until then, [`At::version`] is the old one, and `apply` must behave like the old program.
+    /// Servers are upgraded one at a time. When all voters have a version, and have read back the same state with it, the
+    /// cluster switches to it, at the same index on all servers. Until then, [`At::version`] is the old one, and `apply` must behave like the old program.
     /// After the switch, there is no way back, and each server takes a snapshot. So the next version can drop the old behaviour.
     ///
     /// Values are stored with the names of their fields and variants. You can add fields with defaults, add and reorder variants
     /// and fields, and widen numbers. After any other change, the new program either keeps each stored value, or refuses it with the
     /// name of the field before the cluster switches. Data of release 0.1.3 and earlier has no names, so upgrade Raftarium first,
-    /// without changing a type.
+    /// without changing a type. A value whose readable form is inexact is stored in a compact encoding, with fewer checks or none.
     const VERSION: u32 = 0;
 
     /// The most bytes of an encoded state that wait in memory, for a snapshot or a backup. For a large state, choose
     /// `Some(16 << 20)`. Further bytes then wait on the disk.
     ///
-    /// A server reads each encoded state back. With a limit, it still decodes all elements of long lists and maps, but drops most
-    /// of them at once. So `Deserialize` can meet a state with missing elements, and must not panic. This check notices
-    /// missing and unknown fields, but no `Deserialize` that changes a value. After an error, the server compares the whole state,
+    /// A server reads each encoded state back. With a limit, it does so in several passes, each with a share of the elements of
+    /// lists and maps. So `Deserialize` can meet a state with missing elements. If that fails, the server compares the whole state,
     /// which takes three times its memory.
     const SNAPSHOT_MEMORY: Option<usize> = None;
 
@@ -70,7 +69,8 @@ pub trait StateMachine: Default + Serialize + DeserializeOwned + Send + 'static 
     }
 
     /// Reads the state that an earlier version of the program has stored. The result must equal the state that this program
-    /// gets from the same commands. By default, the stored fields are read by their names.
+    /// gets from the same commands, because each server migrates its own last snapshot, and applies the later commands. So `apply`
+    /// must maintain a field that this function computes, also before the switch. By default, the stored fields are read by their names.
     ///
     /// # Errors
     ///

@@ -6,6 +6,7 @@ mod operating;
 mod watching;
 
 use std::marker::PhantomData;
+use std::sync::atomic::Ordering;
 
 use raftarium_core::sessions::{Request as SessionRequest, Sequence, SessionId};
 use raftarium_core::{LogIndex, Settings};
@@ -13,7 +14,7 @@ use raftarium_ops::Agreement;
 
 use self::handle::Handle;
 use crate::call::Call;
-use crate::encoding::{self, Readers};
+use crate::encoding::{self, Encoding, Oldest, Readers, Source};
 use crate::error::Error;
 use crate::limiter::Permit;
 use crate::machine::{At, StateMachine};
@@ -92,19 +93,34 @@ impl<M: StateMachine> Raft<M> {
 
     /// Returns the bytes of a command, the version that it needs, and its place among the waiting calls.
     fn prepare(&self, command: &M::Command) -> Result<(bytes::Bytes, u32, Permit), Error> {
-        let refused = |why: String| Err(Error::Refused(why.into()));
-        let (needs, own) = (M::needs(command), M::VERSION);
-        let readers = if self.handle.server.shared.version() < own { Readers::AlsoEarlier } else { Readers::Current };
-        match encoding::encode(command, readers) {
-            Err(why) => refused(format!("the command can't be stored and read back: {why}")),
-            Ok(bytes) if bytes.len() > COMMAND_MAX - ENVELOPE => {
-                refused(format!("the command has {} bytes, but the limit is {}", bytes.len(), COMMAND_MAX - ENVELOPE))
-            }
-            Ok(_) if needs > own => {
-                refused(format!("the command needs version {needs}, and this program has version {own}"))
-            }
-            Ok(bytes) => self.handle.server.limiter.enter(bytes.len()).map(|permit| (bytes.into(), needs, permit)),
+        let refused = |why: String| Error::Refused(why.into());
+        let (mut needs, own, shared) = (M::needs(command), M::VERSION, &self.handle.server.shared);
+        if needs > own {
+            return Err(refused(format!("the command needs version {needs}, and this program has version {own}")));
         }
+
+        let readers = if shared.version() < own { Readers::AlsoEarlier } else { Readers::Current };
+        let bytes = encoding::encode(command, Oldest::WithNames, readers)
+            .map_err(|why| refused(format!("the command can't be stored and read back: {why}")))?;
+        if bytes.len() > COMMAND_MAX - ENVELOPE {
+            return Err(refused(format!(
+                "the command has {} bytes, but the limit is {}",
+                bytes.len(),
+                COMMAND_MAX - ENVELOPE
+            )));
+        }
+
+        // Until the switch, the servers can't tell this command from a command of the earlier version, and read it as strictly.
+        if readers == Readers::AlsoEarlier && encoding::decode::<M::Command>(&bytes, Source::OtherVersion).is_err() {
+            needs = own;
+        }
+        let encoding = Encoding::of(&bytes);
+        if encoding != Encoding::Named && !shared.has_warned_of_encoding.swap(true, Ordering::Relaxed) {
+            tracing::warn!("a command doesn't come back equal from the named encoding. It {}", encoding.loss());
+        }
+
+        let permit = self.handle.server.limiter.enter(bytes.len())?;
+        Ok((bytes.into(), needs, permit))
     }
 
     /// Opens a session for a client. With it, the client can repeat a command at any server, and it is still applied only once.

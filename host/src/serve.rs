@@ -1,7 +1,8 @@
 //! Connects a server with all that its listener receives.
 
 use std::io::{self, ErrorKind};
-use std::sync::Arc;
+use std::sync::{Arc, Weak};
+use std::time::Duration;
 
 use raftarium_core::NodeId;
 
@@ -9,6 +10,7 @@ use crate::admin::requests;
 use crate::net::connection::Connection;
 use crate::net::keys::Identity;
 use crate::net::link::{About, Load};
+use crate::net::links::Links;
 use crate::net::listener::{Client, Receiver};
 use crate::net::request::{Parcel, Reply};
 use crate::raft::Raft;
@@ -28,6 +30,7 @@ pub(crate) struct Reception {
     pub(crate) inputs: Inputs,
     pub(crate) handle: Handle,
     pub(crate) shared: Arc<Shared>,
+    pub(crate) links: Weak<Links>,
     pub(crate) identity: Identity,
     pub(crate) clients: Option<ServeClient>,
     pub(crate) is_spare: bool,
@@ -49,12 +52,14 @@ impl Receiver for Reception {
             Load::Parcels(parcels) => {
                 let unreadable =
                     |why| Reply::Unreadable(format!("this program can't read the answer of {from}: {why}"));
+                let source =
+                    self.shared.source(self.links.upgrade().and_then(|links| links.about(from, Duration::MAX)));
                 let (mut requests, mut replies) = (vec![], vec![]);
                 for parcel in parcels {
                     match parcel {
                         Parcel::Request(id, request) => requests.push((id, request)),
                         Parcel::Reply(id, reply) => {
-                            replies.push((id, (self.service.decode_reply)(&reply).unwrap_or_else(unreadable)));
+                            replies.push((id, (self.service.decode_reply)(&reply, source).unwrap_or_else(unreadable)));
                         }
                     }
                 }

@@ -22,6 +22,7 @@ mod autopilot;
 mod awaiting_apply;
 mod batcher;
 pub(crate) mod calls;
+mod check;
 pub(crate) mod condition;
 mod events;
 mod fitness;
@@ -35,6 +36,7 @@ pub(crate) mod rebuild;
 mod replies;
 mod report;
 pub(crate) mod roster;
+mod saving;
 pub(crate) mod service;
 pub(crate) mod shared;
 mod skips;
@@ -57,7 +59,7 @@ use raftarium_core::{
 use raftarium_ops::Autopilot;
 use xxhash_rust::xxh3::xxh3_64;
 
-use self::applier::{Applier, Batch, Job, Saver, Waiter};
+use self::applier::{Applier, Batch, Job, Waiter};
 use self::audit::{Audit, Hashed};
 use self::awaiting_apply::{AwaitingApply, Waiting};
 use self::batcher::Batcher;
@@ -71,6 +73,7 @@ use self::problems::Symptoms;
 use self::rebuild::{RebuildCall, Rebuilds};
 use self::replies::{Asker, Replies};
 use self::roster::Roster;
+use self::saving::{Saver, Saving};
 use self::service::Service;
 use self::shared::Shared;
 use self::skips::Skips;
@@ -150,6 +153,8 @@ pub(crate) enum Input {
     Snapshot(Answer<u64>, Instant),
     Rebuild(RebuildCall),
     Save(Saver),
+    /// The state hasn't come back equal from an encoding, so the next encoding is tried.
+    SaveAgain(Saving),
     ExportLog(Answer<Option<ExportedLog>>),
     Status(Answer<Status>),
     /// List the members with their keys.
@@ -390,7 +395,7 @@ impl Server {
         self.review_fitness(now);
         self.review_symptoms(now);
         self.review_switch_term();
-        self.advance_switch();
+        self.advance_switch(now);
         self.shared.snapshots_fail.store(self.snapshots.failure.is_some(), Ordering::Relaxed);
         self.advance_upkeep();
         self.advance_rebuild(now);
@@ -649,7 +654,8 @@ impl Server {
             Input::Metrics(answer) => _ = answer.send(Ok(self.timings.text(&self.status()))),
             Input::Snapshot(answer, until) => self.want_snapshot(answer, until),
             Input::Rebuild(call) => self.want_rebuild(call),
-            Input::Save(save) => self.apply(Job::Save(self.oldest_possible_release(), save)),
+            Input::Save(save) => self.apply(Job::Save(Saving::new(self.oldest_possible_release(), save))),
+            Input::SaveAgain(saving) => self.apply(Job::Save(saving)),
             Input::ExportLog(answer) => self.export_log(answer),
             Input::Status(answer) => _ = answer.send(Ok(self.status())),
             Input::Servers(answer) => _ = answer.send(Ok(self.servers().to_string())),

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 
 use self::any::{AnyAnswer, AnyState};
 use self::control::Control;
-use crate::encoding::{self, Readable};
+use crate::encoding::{self, Readable, Source};
 use crate::error::Error;
 use crate::machine::StateMachine;
 
@@ -26,7 +26,7 @@ pub(crate) struct State<M: StateMachine> {
     machine: M,
     time: Instant,
     era: Era,
-    /// Whether the cluster has switched to the named encoding. A snapshot shows it by its own encoding.
+    /// Whether the cluster has switched to the named encoding.
     uses_names: bool,
     /// Whether the state comes from a snapshot, or has had a command.
     has_history: bool,
@@ -114,9 +114,12 @@ impl<M: StateMachine> State<M> {
             self.skip(skip, envelope, LogIndex(at.index));
             return Step::Applied(Err(Error::Refused("an operator has skipped this command".into())));
         }
+
+        // Until the switch to this version, the earlier program also sends commands.
+        let source = if self.era.version < M::VERSION { Source::OtherVersion } else { Source::Admitted };
         let mut limits = *self.sessions.limits();
         let applied: Applied = match self.sessions.apply(LogIndex(at.index), &envelope) {
-            Ok(Verdict::Fresh(unanswered)) => match encoding::decode(unanswered.command()) {
+            Ok(Verdict::Fresh(unanswered)) => match encoding::decode(unanswered.command(), source) {
                 Ok(command) => {
                     self.has_history = true;
                     M::limit_sessions(&command, &mut limits);
@@ -187,13 +190,13 @@ mod tests {
     use raftarium_core::{EntryId, Term};
 
     use super::*;
-    use crate::encoding::Readers;
+    use crate::encoding::Encoding;
     use crate::machine::tests::Pairs;
 
     /// During an upgrade, only some programs can read a command.
     #[test]
     fn a_skip_has_the_same_effect_whether_the_program_can_read_the_command_or_not() {
-        let readable = encoding::encode(&("x".to_owned(), "1".to_owned()), Readers::Current).expect("a command");
+        let readable = encoding::encode_as(&("x", "1"), Encoding::Named).expect("a command");
         for (skip, goes_on) in [(Skip::Panicked, false), (Skip::Unreadable, true), (Skip::Agreed, true)] {
             for command in [readable.clone(), vec![9]] {
                 let (mut state, session) = (State::<Pairs>::default(), SessionId(LogIndex(1)));
@@ -214,8 +217,7 @@ mod tests {
     fn an_agreed_skip_concerns_one_command_and_its_copies() {
         let (mut state, session) = (State::<Pairs>::default(), SessionId(LogIndex(1)));
         let command = |number: u64| {
-            let command =
-                encoding::encode(&(number.to_string(), String::new()), Readers::Current).expect("two texts").into();
+            let command = encoding::encode_as(&(number.to_string(), ""), Encoding::Named).expect("two texts").into();
             Request::Command { session, sequence: Sequence(number), answered_below: Sequence(1), command }
         };
 

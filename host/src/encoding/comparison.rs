@@ -1,121 +1,73 @@
-//! Compares stored tokens with those that the value writes after it is read.
+//! Finds a stored value that a changed type has lost, by comparing the stored tokens with those that the type writes again.
 //!
 //! Equal bytes are the usual case. Other bytes prove no loss, because a hash map has another order in each process, and a later
-//! type has more fields or wider numbers. So the comparison groups the tokens by their *path*, which has the names of fields and
-//! variants, but no keys and no positions in lists. Sums for each path need little memory, and settle most cases. Only the paths
-//! whose sums differ are compared value by value.
+//! type has more fields or wider numbers. So the comparison groups the values by their *path*, which has the names of fields and
+//! variants, but no keys and no positions in lists. Each stored value must come back on its own path. Sums for each path need
+//! little memory, and settle most cases. Only the paths whose sums differ are compared value by value.
+//!
+//! A type can declare a name that it never writes: an alias, or a field that it drops on purpose. It is trusted with that field.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
-use std::ops::Range;
 
 use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
 
 use super::digest::fold;
 use super::place::Place;
 use super::tokens::{Lexer, Token};
-use super::writer::{Dialect, Types, Writable, Writer};
+use super::writer::{Dialect, Writable, Writer};
 
-/// The result of a comparison that has found no loss.
-pub(super) enum Rewritten {
-    /// The value writes the stored tokens again, possibly in another order. It has these types.
-    Same(Types),
-    /// The value has all that was stored, but more fields, other names or other widths.
-    Changed,
-}
+/// The sum of the hashes of the values on each path.
+type Sums = BTreeMap<u64, u64>;
 
-/// What the reader knows about the stored tokens that a value need not write again.
-#[derive(Default)]
-pub(super) struct Exemptions {
-    /// The tokens of fields with the type `IgnoredAny`, in their order.
-    pub(super) dropped: Vec<Range<u64>>,
-    /// The numbers of the names that `serde` has put into a buffer. The reader has checked all other variants itself, and they can
-    /// come back under another name, because of an alias.
-    pub(super) buffered_names: BTreeSet<usize>,
-}
-
-impl Exemptions {
-    fn covers(&self, leaf: Leaf) -> bool {
-        let nearest = self.dropped.partition_point(|range| range.end < leaf.token);
-        let is_dropped = self.dropped.get(nearest).is_some_and(|range| range.start < leaf.token);
-        let is_checked = leaf.variant.is_some_and(|number| !self.buffered_names.contains(&number));
-        leaf.is_default || is_dropped || is_checked
-    }
-}
-
-/// Fails with the first stored value that `value` has lost.
-pub(super) fn compare(stored: &[u8], exemptions: &Exemptions, value: &dyn Writable) -> Result<Rewritten, String> {
+/// Fails with the first stored value that `value` has lost. `undeclared` has the numbers of the stored names that were read
+/// without a type that declares them.
+pub(super) fn compare(stored: &[u8], undeclared: &BTreeSet<usize>, value: &dyn Writable) -> Result<(), String> {
     let mut rest = Expected(stored);
-    if let Ok(types) = value.write_with(Writer::new(&mut rest, Dialect::Named))
-        && rest.0.is_empty()
-    {
-        return Ok(Rewritten::Same(types));
+    if value.write_with(Writer::new(&mut rest, Dialect::Named)).is_ok() && rest.0.is_empty() {
+        return Ok(());
     }
 
-    let (before, after) = (Summary::of_tokens(stored)?, Summary::of(value)?);
-    if before.paths == after.paths {
-        return Ok(Rewritten::Same(after.types));
-    }
-    let keeps_values = |(path, sums): (&u64, &Sums)| sums.values == after.sums(*path).values;
-    if before.paths.iter().all(keeps_values) {
-        return Ok(Rewritten::Changed);
+    let (mut before, mut after) = (Sums::new(), Sums::new());
+    walk_tokens(stored, None, |leaf| leaf.add_to(&mut before))?;
+    walk_value(value, |leaf| leaf.add_to(&mut after))?;
+    before.retain(|path, sum| *sum != after.get(path).copied().unwrap_or(0));
+    if before.is_empty() {
+        return Ok(());
     }
 
-    match first_loss(stored, exemptions, value, &before.differing_paths(&after))? {
+    let reading = Reading { undeclared, written: &after };
+    match first_loss(stored, reading, value, &before)? {
         Some(place) => Err(format!("{} loses its value `{}`", place.subject(), place.value)),
-        None => Ok(Rewritten::Changed),
+        None => Ok(()),
     }
 }
 
-/// Describes a place at which `value` writes other tokens than were stored.
-pub(super) fn first_change(stored: &[u8], value: &dyn Writable) -> Result<String, String> {
-    let mut rewritten = vec![];
-    value.write_with(Writer::new(&mut rewritten, Dialect::Named))?;
-    let paths = Summary::of_tokens(stored)?.differing_paths(&Summary::of_tokens(&rewritten)?);
-
-    // The path exists on at least one side.
-    for tokens in [stored, &rewritten] {
-        let mut first = None;
-        walk_tokens(tokens, |leaf| first = first.or(paths.contains(&leaf.path).then_some(leaf.token)))?;
-        if let Some(token) = first {
-            return Ok(Place::of(tokens, token).subject());
-        }
-    }
-    Ok("the value".into())
-}
-
-/// Returns the first stored value on one of these paths that `value` lacks.
+/// Returns the first stored value on one of the `differing` paths that `value` lacks.
 fn first_loss(
     stored: &[u8],
-    exemptions: &Exemptions,
+    reading: Reading<'_>,
     value: &dyn Writable,
-    paths: &BTreeSet<u64>,
+    differing: &Sums,
 ) -> Result<Option<Place>, String> {
-    let needed = |leaf: Leaf| if paths.contains(&leaf.path) && !exemptions.covers(leaf) { leaf.value } else { None };
+    let needed = |leaf: Leaf| if differing.contains_key(&leaf.path) && !leaf.is_exempt { leaf.value } else { None };
 
     // The number of stored copies of each value on each path, less those that are written again.
-    let mut missing = BTreeMap::<(u64, u64), i64>::new();
-    walk_tokens(stored, |leaf| {
+    let mut missing = BTreeMap::<(u64, u64), u64>::new();
+    walk_tokens(stored, Some(reading), |leaf| {
         if let Some(value) = needed(leaf) {
             *missing.entry((leaf.path, value)).or_default() += 1;
         }
     })?;
     walk_value(value, |leaf| {
-        if let (Some(value), true) = (leaf.value, paths.contains(&leaf.path)) {
-            *missing.entry((leaf.path, value)).or_default() -= 1;
+        if let Some(count) = leaf.value.and_then(|value| missing.get_mut(&(leaf.path, value))) {
+            *count = count.saturating_sub(1);
         }
     })?;
 
-    // A value that appears on another path has moved, as it does with `#[serde(alias)]`.
-    let mut missing_everywhere = BTreeMap::<u64, i64>::new();
-    for ((_, value), count) in missing.iter().filter(|(_, count)| **count != 0) {
-        *missing_everywhere.entry(*value).or_default() += count;
-    }
-
     let mut first = None;
-    walk_tokens(stored, |leaf| {
-        let is_lost = |value| missing[&(leaf.path, value)] > 0 && missing_everywhere[&value] > 0;
-        if first.is_none() && needed(leaf).is_some_and(is_lost) {
+    walk_tokens(stored, Some(reading), |leaf| {
+        if first.is_none() && needed(leaf).is_some_and(|value| missing[&(leaf.path, value)] > 0) {
             first = Some(leaf.token);
         }
     })?;
@@ -136,50 +88,12 @@ impl Write for Expected<'_> {
     }
 }
 
-/// The sums for each path of a value.
-pub(crate) struct Summary {
-    paths: BTreeMap<u64, Sums>,
-    types: Types,
-}
-
-#[derive(Clone, Copy, Default, PartialEq, Eq)]
-struct Sums {
-    tokens: u64,
-    values: u64,
-}
-
-impl Summary {
-    pub(crate) fn of(value: &dyn Writable) -> Result<Self, String> {
-        let mut paths = BTreeMap::new();
-        let types = walk_value(value, |leaf| Self::add(&mut paths, leaf))?;
-        Ok(Self { paths, types })
-    }
-
-    fn of_tokens(tokens: &[u8]) -> Result<Self, String> {
-        let mut paths = BTreeMap::new();
-        walk_tokens(tokens, |leaf| Self::add(&mut paths, leaf))?;
-        Ok(Self { paths, types: Types::default() })
-    }
-
-    fn add(paths: &mut BTreeMap<u64, Sums>, leaf: Leaf) {
-        let sums = paths.entry(leaf.path).or_default();
-        sums.tokens = sums.tokens.wrapping_add(leaf.hash);
-        sums.values = sums.values.wrapping_add(leaf.value.unwrap_or(0));
-    }
-
-    fn sums(&self, path: u64) -> Sums {
-        self.paths.get(&path).copied().unwrap_or_default()
-    }
-
-    fn differing_paths(&self, other: &Self) -> BTreeSet<u64> {
-        let all = self.paths.keys().chain(other.paths.keys()).copied();
-        all.filter(|path| self.sums(*path) != other.sums(*path)).collect()
-    }
-
-    /// Whether two values have the same tokens and the same types.
-    pub(super) fn is_same(&self, other: &Self) -> bool {
-        self.paths == other.paths && self.types.difference(&other.types).is_none()
-    }
+/// What the type has made of the stored names.
+#[derive(Clone, Copy)]
+struct Reading<'a> {
+    undeclared: &'a BTreeSet<usize>,
+    /// The paths that the value writes again.
+    written: &'a Sums,
 }
 
 /// A token that begins a value.
@@ -188,28 +102,32 @@ struct Leaf {
     /// The number of tokens up to this one.
     token: u64,
     path: u64,
-    /// The hash of the token.
-    hash: u64,
     /// The hash of its value, which is the same for all widths of a number. `None` if losing the token loses no value: for
     /// `None`, and for the start of a list or a map.
     value: Option<u64>,
-    /// The number of its name, if it is a unit variant.
-    variant: Option<usize>,
-    /// Whether it belongs to a field that is marked as having its default.
-    is_default: bool,
+    /// Whether the value need not come back on its path.
+    is_exempt: bool,
 }
 
-fn walk_tokens(tokens: &[u8], visit: impl FnMut(Leaf)) -> Result<(), String> {
-    Walk::new(visit).write_all(tokens).map_err(|error| error.to_string())
+impl Leaf {
+    fn add_to(self, sums: &mut Sums) {
+        let sum = sums.entry(self.path).or_default();
+        *sum = sum.wrapping_add(self.value.unwrap_or(0));
+    }
 }
 
-fn walk_value(value: &dyn Writable, visit: impl FnMut(Leaf)) -> Result<Types, String> {
-    value.write_with(Writer::new(&mut Walk::new(visit), Dialect::Named))
+fn walk_tokens(tokens: &[u8], reading: Option<Reading<'_>>, visit: impl FnMut(Leaf)) -> Result<(), String> {
+    Walk::new(reading, visit).write_all(tokens).map_err(|error| error.to_string())
+}
+
+fn walk_value(value: &dyn Writable, visit: impl FnMut(Leaf)) -> Result<(), String> {
+    value.write_with(Writer::new(&mut Walk::new(None, visit), Dialect::Named))
 }
 
 /// Finds the leaves in the bytes that are written to it. Each write must end with a whole token.
-struct Walk<F> {
+struct Walk<'a, F> {
     visit: F,
+    reading: Option<Reading<'a>>,
     lexer: Lexer,
     count: u64,
     current: Container,
@@ -222,9 +140,17 @@ struct Container {
     has_keys: bool,
     /// The path of the value that follows, after a key.
     value_path: Option<u64>,
+    /// The exemption of the whole container, and the exemption of its current field or element.
+    whole: Exemption,
+    part: Exemption,
+}
+
+#[derive(Clone, Copy, Default)]
+struct Exemption {
+    /// Whether the value belongs to a field that is marked as having its default.
     is_default: bool,
-    /// Whether the current field is marked as having its default.
-    has_default_field: bool,
+    /// Whether the value belongs to a field or a variant that the type declares, but doesn't write under this name.
+    is_trusted: bool,
 }
 
 /// The steps in a path that are no names.
@@ -245,57 +171,72 @@ impl Container {
         self.value_path.unwrap_or_else(|| self.path_with(if self.has_keys { TO_KEY } else { TO_ELEMENT }))
     }
 
-    /// Notes the end of a key, a value or an element. `step` leads from a key to its value.
-    fn advance(&mut self, step: u64) {
+    /// Notes the end of a key, a value or an element.
+    fn advance(&mut self) {
         if self.expects_key() {
-            self.value_path = Some(self.path_with(step));
+            self.value_path = Some(self.path_with(TO_VALUE));
         } else {
-            (self.value_path, self.has_default_field) = (None, false);
+            (self.value_path, self.part) = (None, self.whole);
         }
     }
 }
 
-impl<F: FnMut(Leaf)> Walk<F> {
-    fn new(visit: F) -> Self {
-        Self { visit, lexer: Lexer::default(), count: 0, current: Container::default(), outer: vec![] }
+impl<'a, F: FnMut(Leaf)> Walk<'a, F> {
+    fn new(reading: Option<Reading<'a>>, visit: F) -> Self {
+        Self { visit, reading, lexer: Lexer::default(), count: 0, current: Container::default(), outer: vec![] }
     }
 
     fn step(&mut self, token: Token, bytes: &[u8]) {
         self.count += 1;
         match token {
-            Token::Default => self.current.has_default_field = true,
+            Token::Default => self.current.part.is_default = true,
             Token::End => {
                 self.current = self.outer.pop().unwrap_or_default();
-                self.current.advance(TO_VALUE);
+                self.current.advance();
             }
-            Token::Name(number) if self.current.expects_key() => {
-                self.current.advance(xxh3_64(self.lexer.name(number).as_bytes()));
-            }
+            Token::Name(number) if self.current.expects_key() => self.begin_field(number),
             _ => self.begin_value(token, bytes),
         }
     }
 
+    fn is_declared(&self, name: usize) -> bool {
+        self.reading.is_some_and(|reading| !reading.undeclared.contains(&name))
+    }
+
+    /// Enters the field or the variant whose name has this number.
+    fn begin_field(&mut self, name: usize) {
+        let path = self.current.path_with(xxh3_64(self.lexer.name(name).as_bytes()));
+        self.current.value_path = Some(path);
+
+        // Inside a field that is lost as a whole, every path is missing, and none of them is an alias.
+        let is_written = |path| self.reading.is_some_and(|reading| reading.written.contains_key(&path));
+        let is_alias = is_written(self.current.path) && !is_written(path);
+        self.current.part.is_trusted = self.is_declared(name) && (is_alias || self.current.whole.is_trusted);
+    }
+
     fn begin_value(&mut self, token: Token, bytes: &[u8]) {
-        let (path, is_default) = (self.current.next_path(), self.current.is_default || self.current.has_default_field);
-        let (value, variant) = match token {
-            Token::Name(number) => (Some(xxh3_64(self.lexer.name(number).as_bytes())), Some(number)),
-            _ => (value_hash(token, bytes), None),
+        let (path, exemption) = (self.current.next_path(), self.current.part);
+        let (value, is_trusted) = match token {
+            Token::Name(variant) => {
+                (Some(unordered_hash(self.lexer.name(variant).as_bytes())), self.is_declared(variant))
+            }
+            _ => (value_hash(token, bytes), exemption.is_trusted),
         };
-        let hash = fold(value.unwrap_or(0) ^ fold(u64::from(token.tag()) + 1));
-        (self.visit)(Leaf { token: self.count, path, hash, value, variant, is_default });
+        (self.visit)(Leaf { token: self.count, path, value, is_exempt: exemption.is_default || is_trusted });
 
         match token {
             Token::Some => {}
             Token::List | Token::Map | Token::Struct | Token::Flat => {
-                let inner = Container { path, has_keys: token != Token::List, is_default, ..Container::default() };
+                let has_keys = token != Token::List;
+                let inner = Container { path, has_keys, value_path: None, whole: exemption, part: exemption };
                 self.outer.push(std::mem::replace(&mut self.current, inner));
             }
-            _ => self.current.advance(TO_VALUE),
+            _ => self.current.advance(),
         }
     }
 }
 
-impl<F: FnMut(Leaf)> Write for Walk<F> {
+impl<F: FnMut(Leaf)> Write for Walk<'_, F> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         let mut offset = 0;
         while offset < bytes.len() {
@@ -310,6 +251,12 @@ impl<F: FnMut(Leaf)> Write for Walk<F> {
     }
 }
 
+/// Hashes the bytes of a text without their order, like the elements of a list. A type can write a hash set as one text, such as
+/// "read write", which then has another order each time.
+fn unordered_hash(text: &[u8]) -> u64 {
+    fold(text.iter().fold(1, |sum: u64, byte| sum.wrapping_add(fold(fold(u64::from(*byte) + 1)))))
+}
+
 fn value_hash(token: Token, bytes: &[u8]) -> Option<u64> {
     let of_integer = |number: i128| xxh3_64_with_seed(&number.to_le_bytes(), 1);
     let of_float = |number: f64| {
@@ -320,8 +267,8 @@ fn value_hash(token: Token, bytes: &[u8]) -> Option<u64> {
     };
 
     Some(match token {
-        Token::Text(span) | Token::Bytes(span) => xxh3_64(span.of(bytes)),
-        Token::Char(letter) => xxh3_64(letter.encode_utf8(&mut [0; 4]).as_bytes()),
+        Token::Text(span) | Token::Bytes(span) => unordered_hash(span.of(bytes)),
+        Token::Char(letter) => unordered_hash(letter.encode_utf8(&mut [0; 4]).as_bytes()),
         Token::F32(number) => of_float(number.into()),
         Token::F64(number) => of_float(number),
         Token::U128(number) => of_integer(number.cast_signed()),

@@ -1,4 +1,5 @@
-//! The hash by which servers compare their states, and by which the simulated world compares values.
+//! The one meaning of "equal". Each value that is read back, the states of the servers, and the values in the simulated world are
+//! all compared by this hash of their compact form.
 //!
 //! It covers the values and the names of their fields and variants. It doesn't cover the order of fields and variants or the width
 //! of integers, so programs that differ only in these agree. The order of elements counts in declared lists, such as a field of
@@ -26,14 +27,29 @@ pub(crate) struct Digest {
     pub(crate) content: u64,
     /// The sum of a hash of the order in each list.
     order: u64,
+    /// The sum of the hashes of all single values, names and types. The sums of the parts of a value add up, so it can be compared
+    /// in parts. The types tell the variants of an untagged enum apart. Servers don't exchange it, because another program can
+    /// rename a type.
+    pub(crate) sum: u64,
     /// The number of values, as a measure of the work. A text counts once for every 64 bytes.
     pub(crate) values: u64,
 }
 
+/// Types such as addresses have two forms, and ask the serializer which one it wants.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Form {
+    Compact,
+    Readable,
+}
+
 impl Digest {
-    /// Fails if the value refuses to be written.
+    /// Fails if the value refuses to be written. A value that has no compact form gets the hash of its readable form.
     pub(crate) fn of(value: &impl Serialize) -> Result<Self, String> {
-        Self::observed(value, &mut ())
+        Self::in_form(value, Form::Compact).or_else(|_| Self::in_form(value, Form::Readable))
+    }
+
+    pub(super) fn in_form(value: &impl Serialize, form: Form) -> Result<Self, String> {
+        Self::observed(value, form, &mut ())
     }
 
     /// Returns the hash of the content and its order.
@@ -41,8 +57,13 @@ impl Digest {
         self.content ^ self.order
     }
 
-    pub(super) fn observed(value: &impl Serialize, observer: &mut impl Observer) -> Result<Self, String> {
-        let mut walk = Walk { digest: Self::default(), declared: "", observer };
+    /// Whether two values of one program are equal.
+    pub(super) const fn equals(self, other: Self) -> bool {
+        self.content == other.content && self.sum == other.sum
+    }
+
+    pub(super) fn observed(value: &impl Serialize, form: Form, observer: &mut impl Observer) -> Result<Self, String> {
+        let mut walk = Walk { digest: Self::default(), declared: "", form, observer };
         walk.visit(value).map_err(|error| error.to_string())?;
         Ok(walk.digest)
     }
@@ -50,9 +71,6 @@ impl Digest {
 
 /// Sees each value with the path to it. `()` sees nothing, and costs nothing.
 pub(super) trait Observer {
-    /// Whether types such as addresses show their readable form. It takes longer, and can have more details.
-    const IS_READABLE: bool = false;
-
     /// Extends the path.
     fn enter(&mut self, _step: impl Display) {}
     /// Extends the path by the values since the last `enter`, which are the key of a map.
@@ -99,6 +117,7 @@ struct Walk<'a, O> {
     digest: Digest,
     /// The name of the type of the current field or element.
     declared: &'static str,
+    form: Form,
     observer: &'a mut O,
 }
 
@@ -111,8 +130,18 @@ impl<'a, O: Observer> Walk<'a, O> {
 
     #[inline]
     fn mix(&mut self, kind: Kind, bits: u64) {
-        let tagged = self.digest.content.wrapping_add((kind as u64 + 1).wrapping_mul(0xa076_1d64_78bd_642f));
-        self.digest.content = fold(tagged ^ bits);
+        let tag = (kind as u64 + 1).wrapping_mul(0xa076_1d64_78bd_642f);
+        self.digest.content = fold(self.digest.content.wrapping_add(tag) ^ bits);
+        if !matches!(kind, Kind::End) {
+            self.digest.sum = self.digest.sum.wrapping_add(fold(tag ^ bits));
+        }
+    }
+
+    /// Notes the name of a struct or an enum.
+    #[inline]
+    fn of_type(&mut self, name: &str) -> &mut Self {
+        self.digest.sum = self.digest.sum.wrapping_add(xxh3_64(name.as_bytes()));
+        self
     }
 
     #[inline]
@@ -179,7 +208,7 @@ impl<'w, 'a, O: Observer> Serializer for &'w mut Walk<'a, O> {
     }
 
     fn is_human_readable(&self) -> bool {
-        O::IS_READABLE
+        self.form == Form::Readable
     }
 
     fn serialize_f32(self, number: f32) -> Done {
@@ -222,27 +251,27 @@ impl<'w, 'a, O: Observer> Serializer for &'w mut Walk<'a, O> {
         self.leaf(Kind::Unit, 0, ())
     }
 
-    fn serialize_unit_struct(self, _: &'static str) -> Done {
-        self.serialize_unit()
+    fn serialize_unit_struct(self, name: &'static str) -> Done {
+        self.of_type(name).serialize_unit()
     }
 
-    fn serialize_unit_variant(self, _: &'static str, _: u32, variant: &'static str) -> Done {
-        self.variant(variant).digest.values += 1;
+    fn serialize_unit_variant(self, name: &'static str, _: u32, variant: &'static str) -> Done {
+        self.of_type(name).variant(variant).digest.values += 1;
         Ok(())
     }
 
-    fn serialize_newtype_struct<T: Serialize + ?Sized>(self, _: &'static str, value: &T) -> Done {
-        self.visit(value)
+    fn serialize_newtype_struct<T: Serialize + ?Sized>(self, name: &'static str, value: &T) -> Done {
+        self.of_type(name).visit(value)
     }
 
     fn serialize_newtype_variant<T: Serialize + ?Sized>(
         self,
-        _: &'static str,
+        name: &'static str,
         _: u32,
         variant: &'static str,
         value: &T,
     ) -> Done {
-        self.variant(variant).visit(value)
+        self.of_type(name).variant(variant).visit(value)
     }
 
     fn serialize_seq(self, _: Option<usize>) -> Result<Self::SerializeSeq, Error> {
@@ -258,32 +287,32 @@ impl<'w, 'a, O: Observer> Serializer for &'w mut Walk<'a, O> {
         self.parts(Shape::Tuple)
     }
 
-    fn serialize_tuple_struct(self, _: &'static str, _: usize) -> Result<Self::SerializeTuple, Error> {
-        self.parts(Shape::Tuple)
+    fn serialize_tuple_struct(self, name: &'static str, _: usize) -> Result<Self::SerializeTuple, Error> {
+        self.of_type(name).parts(Shape::Tuple)
     }
 
     fn serialize_tuple_variant(
         self,
-        _: &'static str,
+        name: &'static str,
         _: u32,
         variant: &'static str,
         _: usize,
     ) -> Result<Self::SerializeTuple, Error> {
-        self.variant(variant).parts(Shape::Tuple)
+        self.of_type(name).variant(variant).parts(Shape::Tuple)
     }
 
-    fn serialize_struct(self, _: &'static str, _: usize) -> Result<Self::SerializeStruct, Error> {
-        self.parts(Shape::Set)
+    fn serialize_struct(self, name: &'static str, _: usize) -> Result<Self::SerializeStruct, Error> {
+        self.of_type(name).parts(Shape::Set)
     }
 
     fn serialize_struct_variant(
         self,
-        _: &'static str,
+        name: &'static str,
         _: u32,
         variant: &'static str,
         _: usize,
     ) -> Result<Self::SerializeStruct, Error> {
-        self.variant(variant).parts(Shape::Set)
+        self.of_type(name).variant(variant).parts(Shape::Set)
     }
 }
 
@@ -469,10 +498,10 @@ mod tests {
             Paid { tip: i128, sum: i64 },
         }
 
-        let before = Digest::of(&Before::Paid { sum: 100, tip: 5 });
-        assert_eq!(before, Digest::of(&After::Paid { tip: 5, sum: 100 }));
+        let before = Digest::of(&Before::Paid { sum: 100, tip: 5 }).map(Digest::hash);
+        assert_eq!(before, Digest::of(&After::Paid { tip: 5, sum: 100 }).map(Digest::hash));
         for other in [After::Open, After::Paid { tip: 100, sum: 5 }, After::Paid { tip: -5, sum: 100 }] {
-            assert_ne!(before, Digest::of(&other));
+            assert_ne!(before, Digest::of(&other).map(Digest::hash));
         }
     }
 

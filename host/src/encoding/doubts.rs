@@ -1,135 +1,122 @@
-//! Decides whether a type has dropped a stored name, after the value is read.
+//! Decides whether a `migrate` has dropped a stored name.
 //!
-//! The evidence is the value that results. If it writes the name again, the name is kept, whatever the reader has seen. For
-//! example, a struct with `#[serde(tag = "type")]` ignores its tag when it is read, but writes it again.
+//! `migrate` can read into *stand-ins*: types that describe the old state and don't occur in the new one. They can't be written,
+//! so no [comparison](super::comparison) is possible, and only the names can be checked:
 //!
-//! A field whose value is `None` raises no doubt, because nothing is lost with it.
+//! - A name that the type doesn't declare is lost.
+//! - `serde` reads tagged enums and flattened fields into a buffer, and the reader can't see what happens to a name there. A
+//!   stand-in is trusted with such a name. A type that the new state still uses must write the name as often as it was stored.
 //!
-//! `migrate` can also read into *stand-ins*: types that describe the old state and don't occur in the new one. They can't be
-//! written, so they are trusted with each field that they declare.
+//! A name whose value is `None` never counts, because nothing is lost with it.
 
+use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 
+use serde::Serialize;
+
+use super::Readable;
 use super::place::Place;
 use super::writer::{Dialect, Field, Part, Treatment, Writable, Writer};
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Reason {
-    /// The type doesn't declare the name.
-    Unknown,
-    /// The type has got the value under another name, or as an element of a tuple.
-    ReadByPosition,
-    /// `serde` has put the name into a buffer, as it does for tagged enums and flattened fields. The reader can't see what
-    /// happens to it there.
-    Buffered,
-}
-
-#[derive(Debug)]
-struct Doubt {
-    reason: Reason,
-    /// The Rust type that has read the name. It is empty if the encoding doesn't tell.
-    owner: &'static str,
-    /// The number of tokens up to the name.
-    token: u64,
-    is_written: bool,
-}
 
 /// The stored names that may be lost.
 #[derive(Debug, Default)]
 pub(crate) struct Doubts {
-    by_name: BTreeMap<String, Vec<Doubt>>,
-    /// Whether buffered names count. A comparison of the values finds their losses better, if the type can be written.
-    includes_buffered: bool,
+    /// The first name that no type declares.
+    unknown: Option<Unknown>,
+    /// The buffered names, by the Rust type that has read them. `None` if nobody will settle them.
+    buffered: Option<BTreeMap<&'static str, BTreeMap<String, Buffered>>>,
+}
+
+#[derive(Debug)]
+struct Unknown {
+    name: String,
+    /// The number of tokens up to the name. It is zero for CBOR.
+    token: u64,
+}
+
+#[derive(Debug)]
+struct Buffered {
+    /// How often the name is stored, less how often it is written again.
+    missing: Cell<i64>,
+    /// The number of tokens up to the first use of the name.
+    token: u64,
 }
 
 impl Doubts {
     pub(super) fn with_buffered_names() -> Self {
-        Self { includes_buffered: true, ..Self::default() }
+        Self { unknown: None, buffered: Some(BTreeMap::new()) }
     }
 
-    pub(super) fn without_buffered_names(mut self) -> Self {
-        self.by_name.retain(|_, doubts| {
-            doubts.retain(|doubt| doubt.reason != Reason::Buffered);
-            !doubts.is_empty()
-        });
-        self
+    pub(super) fn add_unknown(&mut self, name: &str, token: u64) {
+        self.unknown.get_or_insert_with(|| Unknown { name: name.into(), token });
     }
 
-    /// Notes a doubt, unless it repeats an earlier one.
-    pub(super) fn add(&mut self, reason: Reason, owner: &'static str, name: &str, token: u64) {
-        let is_same = |doubt: &Doubt| doubt.reason == reason && doubt.owner == owner;
-        if reason == Reason::Buffered && !self.includes_buffered
-            || self.by_name.get(name).is_some_and(|doubts| doubts.iter().any(is_same))
-        {
-            return;
-        }
-        self.by_name.entry(name.into()).or_default().push(Doubt { reason, owner, token, is_written: false });
-    }
-
-    pub(super) fn is_empty(&self) -> bool {
-        self.by_name.is_empty()
-    }
-
-    pub(super) fn has_unknown_names(&self) -> bool {
-        self.by_name.values().flatten().any(|doubt| doubt.reason == Reason::Unknown)
-    }
-
-    /// Fails with the first stored name that `value` has lost. `stored` are the tokens from which it was read.
-    pub(super) fn settle(mut self, value: &dyn Writable, stored: &[u8], types: ReadingTypes) -> Result<(), String> {
-        if self.is_empty() {
-            return Ok(());
-        }
-
-        let (mut written_types, mut open_types) = (BTreeSet::new(), vec![]);
-        let mut observer = |part: Part<'_>| {
-            match part {
-                Part::Start(name) => {
-                    written_types.insert(name);
-                    open_types.push(name);
-                }
-                Part::End => _ = open_types.pop(),
-                Part::Field(Field { owner, name, .. }) => self.note_written(name, owner, &open_types),
-                Part::Name { owner, name } => self.note_written(name, owner, &open_types),
-            }
-            Treatment::Write
-        };
-        value.write_with(Writer::new(&mut std::io::sink(), Dialect::Named).observed_by(&mut observer))?;
-
-        let written_types = BTreeSet::from_iter(written_types.into_iter().map(without_wrappers));
-        let is_trusted = |doubt: &Doubt| {
-            let is_stand_in = !written_types.contains(without_wrappers(doubt.owner));
-            types == ReadingTypes::MayBeStandIns && is_stand_in && doubt.reason != Reason::Unknown
-        };
-        let all = self.by_name.iter().flat_map(|(name, doubts)| doubts.iter().map(move |doubt| (name, doubt)));
-        let lost = all.filter(|(_, doubt)| !doubt.is_written && !is_trusted(doubt));
-
-        match lost.min_by_key(|(_, doubt)| doubt.token) {
-            None => Ok(()),
-            Some((name, doubt)) => {
-                let why = format!("the type has no field or variant `{}`", name.escape_debug());
-                Err(Place::of(stored, doubt.token).explain(why))
-            }
+    /// Notes that the type `owner` has buffered a name.
+    pub(super) fn add_buffered(&mut self, owner: &'static str, name: &str, token: u64) {
+        if let Some(buffered) = &mut self.buffered {
+            let names = buffered.entry(without_wrappers(owner)).or_default();
+            *names.entry(name.into()).or_insert(Buffered { missing: 0.into(), token }).missing.get_mut() += 1;
         }
     }
 
-    /// Notes that the type `owner` writes a name, inside values of the types `open_types`.
-    fn note_written(&mut self, name: &str, owner: &str, open_types: &[&str]) {
-        for doubt in self.by_name.get_mut(name).into_iter().flatten().filter(|doubt| !doubt.is_written) {
-            let is_owner = |name: &&str| without_wrappers(name) == without_wrappers(doubt.owner);
-            doubt.is_written = match doubt.reason {
-                // A buffer also holds the fields of the types inside its owner.
-                Reason::Buffered => open_types.iter().any(is_owner),
-                Reason::Unknown | Reason::ReadByPosition => doubt.owner.is_empty() || is_owner(&owner),
-            };
+    pub(super) const fn has_unknown_name(&self) -> bool {
+        self.unknown.is_some()
+    }
+
+    /// Logs a warning if a type has ignored a name.
+    pub(crate) fn warn(&self) {
+        if let Some(Unknown { name, .. }) = &self.unknown {
+            tracing::warn!("stored data has a field `{}`, which this program ignores", name.escape_debug());
         }
+    }
+
+    /// Fails with the first stored name that `state` has lost. `stored` are the bytes from which it was read.
+    pub(crate) fn settle(self, state: &impl Serialize, stored: &[u8]) -> Result<(), String> {
+        if let Some(Unknown { name, token }) = self.unknown {
+            let why = format!("the type has no field or variant `{}`", name.escape_debug());
+            return Err(Place::of(stored, token).explain(why));
+        }
+        settle_buffered(self.buffered.unwrap_or_default(), &Readable(state), stored)
     }
 }
 
-/// The types into which the stored value was read.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum ReadingTypes {
-    OfTheValue,
-    MayBeStandIns,
+fn settle_buffered(
+    buffered: BTreeMap<&'static str, BTreeMap<String, Buffered>>,
+    state: &dyn Writable,
+    stored: &[u8],
+) -> Result<(), String> {
+    if buffered.is_empty() {
+        return Ok(());
+    }
+
+    let (mut written_types, mut open_types) = (BTreeSet::new(), vec![]);
+    let mut last_written: Vec<&Buffered> = vec![];
+    let mut observer = |part: Part<'_>| {
+        match part {
+            Part::Start(name) => {
+                written_types.insert(name);
+                open_types.push(without_wrappers(name));
+            }
+            Part::End => _ = open_types.pop(),
+            // A buffer also holds the names of the types inside its owner.
+            Part::Field(Field { name, .. }) | Part::Name(name) => {
+                let owners = buffered.iter().filter(|(owner, _)| open_types.contains(owner));
+                last_written = owners.filter_map(|(_, names)| names.get(name)).collect();
+                last_written.iter().for_each(|doubt| doubt.missing.update(|missing| missing - 1));
+            }
+            Part::NoValue => last_written.iter().for_each(|doubt| doubt.missing.update(|missing| missing + 1)),
+        }
+        Treatment::Write
+    };
+    state.write_with(Writer::new(&mut std::io::sink(), Dialect::Named).observed_by(&mut observer))?;
+
+    let kept_types = written_types.into_iter().filter_map(|name| buffered.get(without_wrappers(name)));
+    let lost = kept_types.flatten().filter(|(_, doubt)| doubt.missing.get() > 0);
+    let Some((token, name)) = lost.map(|(name, doubt)| (doubt.token, name)).min() else { return Ok(()) };
+    Err(Place::of(stored, token).explain(format_args!(
+        "the new state lacks a stored `{}`. If `migrate` drops it on purpose, read it into a type that the new state doesn't use",
+        name.escape_debug()
+    )))
 }
 
 /// Returns the name of a type without references and the standard library's wrappers: `&Option<Box<User>>` gives `User`.

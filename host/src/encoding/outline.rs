@@ -1,11 +1,11 @@
 //! Names the first field in which two values differ. The [digest](super::digest) decides whether they do.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fmt::{Debug, Display, Write};
 
 use serde::Serialize;
 
-use super::digest::{Digest, Observer};
+use super::digest::{Digest, Form, Observer};
 
 /// The most characters of a value in a message.
 const SHOWN_MAX: usize = 120;
@@ -16,6 +16,7 @@ pub(crate) struct Outline {
     /// `None` if the value refuses to be written. It then equals no other value.
     hash: Option<u64>,
     /// The name of the value's type.
+    #[cfg_attr(not(feature = "testing"), expect(dead_code, reason = "only the simulated world compares two versions"))]
     type_name: &'static str,
     /// Each line has a path, a tab and a value. A path has several lines for variants and options, and in sets.
     lines: String,
@@ -41,30 +42,14 @@ impl Outline {
     /// If the value refuses to be written, the outline has the reason.
     pub(crate) fn of<T: Serialize>(value: &T) -> Self {
         let mut outline = Self { type_name: std::any::type_name::<T>(), ..Self::default() };
-        match Digest::observed(value, &mut outline) {
+
+        // People know the readable form of an address, but it can hide a difference.
+        _ = Digest::observed(value, Form::Readable, &mut outline);
+        match Digest::of(value) {
             Ok(digest) => outline.hash = Some(digest.hash()),
             Err(why) => outline.add(why),
         }
         outline
-    }
-
-    /// Whether two versions of a program give the same answer. If their types differ, only the fields that both have count.
-    pub(crate) fn agrees_with(&self, other: &Self) -> bool {
-        if self.type_name == other.type_name || self.hash.is_none() || other.hash.is_none() {
-            return self == other;
-        }
-        self.without_own_fields(other) == other.without_own_fields(self)
-    }
-
-    /// Returns the values at each path, without options and without the fields that `other` lacks.
-    fn without_own_fields(&self, other: &Self) -> BTreeMap<&str, Vec<&str>> {
-        let others = BTreeSet::from_iter(other.pairs().flat_map(|(path, _)| fields_on(path)));
-        let mut fields = self.fields();
-        fields.retain(|path, values| {
-            values.retain(|value| *value != "Some");
-            !values.is_empty() && fields_on(path).all(|field| others.contains(field))
-        });
-        fields
     }
 
     /// Describes the first difference, such as "`.orders[0]` is `Open` instead of `Paid`".
@@ -78,7 +63,7 @@ impl Outline {
         let (own, others) = (self.fields(), other.fields());
         let mut paths = self.pairs().chain(other.pairs()).map(|(path, _)| path);
         let Some(path) = paths.find(|path| own.get(path) != others.get(path)) else {
-            return "a type differs, or the elements of a set".into();
+            return "a type differs, the elements of a set, or a value that looks the same as text".into();
         };
 
         let shown = |values: Option<&Vec<&str>>| values.map_or("missing".into(), |values| quoted(&values.join(" ")));
@@ -99,9 +84,29 @@ impl Outline {
     }
 }
 
-impl Observer for Outline {
-    const IS_READABLE: bool = true;
+#[cfg(feature = "testing")]
+impl Outline {
+    /// Whether two versions of a program give the same answer. If their types differ, only the fields that both have count.
+    pub(crate) fn agrees_with(&self, other: &Self) -> bool {
+        if self.type_name == other.type_name || self.hash.is_none() || other.hash.is_none() {
+            return self == other;
+        }
+        self.without_own_fields(other) == other.without_own_fields(self)
+    }
 
+    /// Returns the values at each path, without options and without the fields that `other` lacks.
+    fn without_own_fields(&self, other: &Self) -> BTreeMap<&str, Vec<&str>> {
+        let others = std::collections::BTreeSet::from_iter(other.pairs().flat_map(|(path, _)| fields_on(path)));
+        let mut fields = self.fields();
+        fields.retain(|path, values| {
+            values.retain(|value| *value != "Some");
+            !values.is_empty() && fields_on(path).all(|field| others.contains(field))
+        });
+        fields
+    }
+}
+
+impl Observer for Outline {
     fn enter(&mut self, step: impl Display) {
         self.steps.push(Step { path: self.path.len(), lines: self.lines.len() });
         _ = write!(self.path, "{step}");
@@ -123,6 +128,7 @@ impl Observer for Outline {
 }
 
 /// Returns the paths of all fields on the way to a value: `.user` and `.user.tags` for `.user.tags[0]`.
+#[cfg(feature = "testing")]
 fn fields_on(path: &str) -> impl Iterator<Item = &str> {
     let ends = path.match_indices(['.', '[']).map(|(end, _)| end).chain([path.len()]);
     ends.map(|end| &path[..end]).filter(|start| !start.is_empty() && !start.ends_with(']'))
@@ -135,6 +141,8 @@ fn quoted(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
     use serde_json::json;
 
     use super::*;

@@ -1,17 +1,17 @@
 //! Reads a value from [tokens](super::tokens).
 //!
-//! The reader refuses only what the type can't take at all. It notes each stored name that the type may have ignored as a
-//! [doubt](super::doubts), because only the value that results can tell whether something is lost.
+//! The reader refuses only what the type can't take at all. It notes the stored names that the type may have ignored, for the
+//! [comparison](super::comparison) and as [doubts](super::doubts).
 
 use std::any::type_name;
+use std::collections::BTreeSet;
 use std::marker::PhantomData;
 
 use serde::de::value::{Error, MapDeserializer, StrDeserializer, U64Deserializer};
 use serde::de::{self, Deserialize, DeserializeSeed, Deserializer, Error as _, Visitor};
 
 use super::READABLE;
-use super::comparison::Exemptions;
-use super::doubts::{Doubts, Reason};
+use super::doubts::Doubts;
 use super::input::Input;
 use super::tokens::Token;
 
@@ -25,19 +25,27 @@ pub(super) enum Matching {
     /// Like `Names`, but `Some(None)` is read as `None`. The usual reader of a patch expects that, and adds the `Some` itself.
     NamesWithFlatOptions,
     /// A name that the type doesn't know goes to the part at the same position. A struct can be read as a tuple, and a struct with
-    /// one field as the value of that field. This suits types that were written for `postcard`, which stores no names.
+    /// one field as the value of that field. This suits a type that writes other names than it reads.
     Positions,
+}
+
+/// The elements of lists and maps whose position leaves the remainder `nth` when it is divided by `count`.
+#[derive(Clone, Copy)]
+pub(super) struct Share {
+    pub(super) nth: usize,
+    pub(super) count: usize,
 }
 
 pub(super) struct Reader<'de> {
     pub(super) input: Input<'de>,
     pub(super) doubts: Doubts,
-    pub(super) exemptions: Exemptions,
-    /// A list or a map keeps only the elements in this many bytes. It decodes the others, and drops them at once.
-    pub(super) kept_bytes: usize,
+    /// The numbers of the names that were read without a type that declares them.
+    pub(super) undeclared: BTreeSet<usize>,
+    /// Whether the input has had a `Some(None)`, which the matchings read differently.
+    pub(super) has_nested_none: bool,
+    /// If there is a share, the reader skips all other elements. It keeps the lists and maps inside an element whole.
+    pub(super) share: Option<Share>,
     matching: Matching,
-    /// The number of tokens before the value of the last field that its type has declared.
-    declared_value: Option<u64>,
     /// The number of tokens up to the last key of a flattened struct.
     flat_key: Option<u64>,
     /// The number of tokens before the content of the last option.
@@ -53,10 +61,10 @@ impl<'de> Reader<'de> {
         Self {
             input,
             doubts: Doubts::default(),
-            exemptions: Exemptions::default(),
-            kept_bytes: usize::MAX,
+            undeclared: BTreeSet::new(),
+            has_nested_none: false,
+            share: None,
             matching,
-            declared_value: None,
             flat_key: None,
             option_at: 0,
             owner: "",
@@ -76,15 +84,18 @@ impl<'de> Reader<'de> {
         value
     }
 
-    /// Notes a doubt about the last token, which is a name.
-    fn doubt(&mut self, reason: Reason, owner: &'static str, token: Token) {
-        self.doubts.add(reason, owner, self.input.text(token).unwrap_or_default(), self.input.taken);
+    /// Notes that no type declares the last token, which is a name.
+    fn unknown_name(&mut self, token: Token) {
+        self.doubts.add_unknown(self.input.text(token).unwrap_or_default(), self.input.taken);
+        if let Token::Name(number) = token {
+            self.undeclared.insert(number);
+        }
     }
 
     /// Passes on a name whose fate the reader can't see.
     fn buffered_name<V: Visitor<'de>>(&mut self, token: Token, visitor: V) -> Result<V::Value, Error> {
         if !self.input.is_before_none() {
-            self.doubt(Reason::Buffered, self.owner, token);
+            self.doubts.add_buffered(self.owner, self.input.text(token).unwrap_or_default(), self.input.taken);
         }
         self.scalar(token, visitor)
     }
@@ -105,15 +116,15 @@ impl<'de> Reader<'de> {
     }
 
     /// Reads the elements of a list whose start was taken.
-    fn list<V: Visitor<'de>>(&mut self, kept_bytes: usize, visitor: V) -> Result<V::Value, Error> {
-        let value = visitor.visit_seq(Elements::new(self, kept_bytes))?;
+    fn list<V: Visitor<'de>>(&mut self, share: Option<Share>, visitor: V) -> Result<V::Value, Error> {
+        let value = visitor.visit_seq(Elements { reader: self, share, position: 0, has_fields: false })?;
         self.close(value)
     }
 
     /// Reads the entries of a map whose `start` was taken.
-    fn map<V: Visitor<'de>>(&mut self, start: Token, kept_bytes: usize, visitor: V) -> Result<V::Value, Error> {
+    fn map<V: Visitor<'de>>(&mut self, start: Token, share: Option<Share>, visitor: V) -> Result<V::Value, Error> {
         let value =
-            visitor.visit_map(Elements { has_fields: start == Token::Flat, ..Elements::new(self, kept_bytes) })?;
+            visitor.visit_map(Elements { reader: self, share, position: 0, has_fields: start == Token::Flat })?;
         self.close(value)
     }
 
@@ -154,7 +165,10 @@ impl<'de> Reader<'de> {
             Token::Char(value) => visitor.visit_char(value),
             Token::Text(span) => self.input.visit_text(span, visitor),
             Token::Bytes(span) => self.input.visit_bytes(span, visitor),
-            Token::Name(number) => visitor.visit_str(self.input.lexer.name(number)),
+            Token::Name(number) => {
+                self.undeclared.insert(number);
+                visitor.visit_str(self.input.lexer.name(number))
+            }
             Token::Some => Err(de::Error::invalid_type(de::Unexpected::Option, &visitor)),
             Token::List => Err(de::Error::invalid_type(de::Unexpected::Seq, &visitor)),
             Token::Map | Token::Struct | Token::Flat => Err(de::Error::invalid_type(de::Unexpected::Map, &visitor)),
@@ -209,15 +223,15 @@ impl<'de> Deserializer<'de> for &mut Reader<'de> {
             Token::Some if self.matching == Matching::NamesWithFlatOptions => {
                 self.nested(|reader| reader.deserialize_any(visitor))
             }
-            Token::Some => self.nested(|reader| visitor.visit_some(reader)),
-            Token::List => self.nested(|reader| reader.list(usize::MAX, visitor)),
+            Token::Some => {
+                self.has_nested_none = true;
+                self.nested(|reader| visitor.visit_some(reader))
+            }
+            Token::List => self.nested(|reader| reader.list(None, visitor)),
             start @ (Token::Map | Token::Struct | Token::Flat) => {
-                self.nested(|reader| reader.map(start, usize::MAX, visitor))
+                self.nested(|reader| reader.map(start, None, visitor))
             }
-            token @ Token::Name(number) => {
-                self.exemptions.buffered_names.insert(number);
-                self.buffered_name(token, visitor)
-            }
+            token @ Token::Name(_) => self.buffered_name(token, visitor),
             token @ Token::Text(_) if self.flat_key == Some(self.input.taken) => self.buffered_name(token, visitor),
             token => self.scalar(token, visitor),
         }
@@ -229,11 +243,7 @@ impl<'de> Deserializer<'de> for &mut Reader<'de> {
     }
 
     fn deserialize_ignored_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
-        let before = self.input.taken;
         self.input.skip_value()?;
-        if self.declared_value == Some(before) {
-            self.exemptions.dropped.push(before..self.input.taken);
-        }
         visitor.visit_unit()
     }
 
@@ -258,7 +268,7 @@ impl<'de> Deserializer<'de> for &mut Reader<'de> {
         if self.input.take_if(Token::None)? {
             return visitor.visit_none();
         }
-        self.input.take_if(Token::Some)?;
+        self.has_nested_none |= self.input.take_if(Token::Some)?;
 
         // An option around a value has no token, so a type that only wraps itself in options would never end.
         if std::mem::replace(&mut self.option_at, self.input.taken) == self.input.taken {
@@ -289,23 +299,23 @@ impl<'de> Deserializer<'de> for &mut Reader<'de> {
 
     fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         self.unwrapped(|reader| match reader.input.take()? {
-            Token::List => reader.list(reader.kept_bytes, visitor),
+            Token::List => reader.list(reader.share, visitor),
             token => reader.scalar(token, visitor),
         })
     }
 
     fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         self.unwrapped(|reader| match reader.input.take()? {
-            start @ (Token::Map | Token::Struct | Token::Flat) => reader.map(start, reader.kept_bytes, visitor),
+            start @ (Token::Map | Token::Struct | Token::Flat) => reader.map(start, reader.share, visitor),
             token => reader.scalar(token, visitor),
         })
     }
 
     fn deserialize_tuple<V: Visitor<'de>>(self, _: usize, visitor: V) -> Result<V::Value, Error> {
         match self.input.take()? {
-            Token::List => self.list(usize::MAX, visitor),
+            Token::List => self.list(None, visitor),
             Token::Struct if self.matching == Matching::Positions => {
-                let value = visitor.visit_seq(Fields::new(self, type_name::<V::Value>(), &[]))?;
+                let value = visitor.visit_seq(Fields::new(self, "", &[]))?;
                 self.close(value)
             }
             token => self.scalar(token, visitor),
@@ -318,7 +328,7 @@ impl<'de> Deserializer<'de> for &mut Reader<'de> {
 
     fn deserialize_struct<V: Visitor<'de>>(
         self,
-        _: &str,
+        name: &'static str,
         fields: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, Error> {
@@ -327,10 +337,10 @@ impl<'de> Deserializer<'de> for &mut Reader<'de> {
         }
         match self.input.take()? {
             Token::Map | Token::Struct | Token::Flat => {
-                let value = visitor.visit_map(Fields::new(self, type_name::<V::Value>(), fields))?;
+                let value = visitor.visit_map(Fields::new(self, name, fields))?;
                 self.close(value)
             }
-            Token::List => self.list(usize::MAX, visitor),
+            Token::List => self.list(None, visitor),
             Token::Unit => visitor.visit_map(no_fields()),
             token => self.scalar(token, visitor),
         }
@@ -344,8 +354,7 @@ impl<'de> Deserializer<'de> for &mut Reader<'de> {
     ) -> Result<V::Value, Error> {
         self.unwrapped(|reader| {
             let has_content = reader.input.take_if(Token::Map)?;
-            let owner = type_name::<V::Value>();
-            let value = visitor.visit_enum(Variant { reader, owner, variants, has_content })?;
+            let value = visitor.visit_enum(Variant { reader, variants, has_content })?;
             if has_content { reader.close(value) } else { Ok(value) }
         })
     }
@@ -359,30 +368,39 @@ fn no_fields<'de>() -> MapDeserializer<'de, std::iter::Empty<((), ())>, Error> {
 /// The elements of a list, or the entries of a map.
 struct Elements<'r, 'de> {
     reader: &'r mut Reader<'de>,
-    /// The position in the input from which on they are dropped.
-    kept_until: usize,
+    share: Option<Share>,
+    /// The position of the next element or entry.
+    position: usize,
     /// Whether the keys may be the fields of a flattened struct.
     has_fields: bool,
 }
 
-impl<'r, 'de> Elements<'r, 'de> {
-    const fn new(reader: &'r mut Reader<'de>, kept_bytes: usize) -> Self {
-        Self { kept_until: reader.input.position().saturating_add(kept_bytes), reader, has_fields: false }
-    }
-
+impl<'de> Elements<'_, 'de> {
     fn has_next(&mut self) -> Result<bool, Error> {
         self.reader.input.take_if(Token::Default)?;
         Ok(self.reader.input.peek()? != Token::End)
     }
 
-    /// Returns the next element that is kept.
-    fn next_kept<T>(&mut self, read: impl Fn(&mut Reader<'de>) -> Result<T, Error>) -> Result<Option<T>, Error> {
-        let is_kept = self.reader.input.position() <= self.kept_until;
+    /// Reads the next element of the share. Each element consists of this number of `values`.
+    fn next_kept<T>(
+        &mut self,
+        values: usize,
+        read: impl FnOnce(&mut Reader<'de>) -> Result<T, Error>,
+    ) -> Result<Option<T>, Error> {
         while self.has_next()? {
-            let element = read(self.reader)?;
-            if is_kept {
-                return Ok(Some(element));
+            let position = self.position;
+            self.position += 1;
+            if self.share.is_some_and(|share| position % share.count != share.nth) {
+                (0..values).try_for_each(|_| self.reader.input.skip_value())?;
+                continue;
             }
+
+            // A list inside this element must be whole, because no other share has the element.
+            let outer = self.reader.share;
+            self.reader.share = if self.share.is_some() { None } else { outer };
+            let element = read(self.reader)?;
+            self.reader.share = outer;
+            return Ok(Some(element));
         }
         Ok(None)
     }
@@ -396,7 +414,7 @@ impl<'de> de::SeqAccess<'de> for Elements<'_, 'de> {
     }
 
     fn next_element<T: Deserialize<'de>>(&mut self) -> Result<Option<T>, Error> {
-        self.next_kept(Reader::read)
+        self.next_kept(1, Reader::read)
     }
 }
 
@@ -419,15 +437,15 @@ impl<'de> de::MapAccess<'de> for Elements<'_, 'de> {
     }
 
     fn next_entry<K: Deserialize<'de>, V: Deserialize<'de>>(&mut self) -> Result<Option<(K, V)>, Error> {
-        self.next_kept(|reader| Ok((reader.read()?, reader.read()?)))
+        self.next_kept(2, |reader| Ok((reader.read()?, reader.read()?)))
     }
 }
 
 /// The fields of a stored struct.
 struct Fields<'r, 'de> {
     reader: &'r mut Reader<'de>,
-    /// The Rust type that reads them, and the names that it declares.
-    owner: &'static str,
+    /// The name of the struct that reads them, and the fields that it declares.
+    name: &'static str,
     declared: &'static [&'static str],
     /// The number of fields so far.
     count: usize,
@@ -452,8 +470,8 @@ impl Identifier {
 }
 
 impl<'r, 'de> Fields<'r, 'de> {
-    const fn new(reader: &'r mut Reader<'de>, owner: &'static str, declared: &'static [&'static str]) -> Self {
-        Self { reader, owner, declared, count: 0 }
+    const fn new(reader: &'r mut Reader<'de>, name: &'static str, declared: &'static [&'static str]) -> Self {
+        Self { reader, name, declared, count: 0 }
     }
 
     /// Takes the name of the next field that the type gets.
@@ -467,16 +485,25 @@ impl<'r, 'de> Fields<'r, 'de> {
 
             let name = reader.input.text(token).unwrap_or_default();
             if self.declared.get(position) == Some(&name) || self.declared.contains(&name) {
-                reader.declared_value = Some(reader.input.taken);
                 return Ok(Some(Identifier::Name(token)));
             }
+            let has_value = !reader.input.is_before_none();
+
+            // With `#[serde(tag = "type")]`, a struct writes its own name before its fields, but doesn't read it.
+            if position == 0 && matches!(token, Token::Name(_)) {
+                let value = reader.input.peek()?;
+                if reader.input.text(value) == Some(self.name) {
+                    reader.input.take()?;
+                    continue;
+                }
+            }
             if reader.matching == Matching::Positions && position < self.declared.len() {
-                reader.doubt(Reason::ReadByPosition, self.owner, token);
+                reader.unknown_name(token);
                 return Ok(Some(Identifier::Position(position as u64)));
             }
             // Nothing is lost with a field that has no value.
-            if !has_default && !reader.input.is_before_none() {
-                reader.doubt(Reason::Unknown, self.owner, token);
+            if !has_default && has_value {
+                reader.unknown_name(token);
                 return Ok(Some(Identifier::Name(token)));
             }
 
@@ -512,7 +539,7 @@ impl<'de> de::SeqAccess<'de> for Fields<'_, 'de> {
         }
         self.reader.input.take_if(Token::Default)?;
         let name = self.reader.input.take()?;
-        self.reader.doubt(Reason::ReadByPosition, self.owner, name);
+        self.reader.unknown_name(name);
         seed.deserialize(&mut *self.reader).map(Some)
     }
 }
@@ -532,8 +559,7 @@ impl<'de> de::SeqAccess<'de> for OnlyField<'_, 'de> {
 /// A stored variant.
 struct Variant<'r, 'de> {
     reader: &'r mut Reader<'de>,
-    /// The Rust type that reads it, and the names that it declares.
-    owner: &'static str,
+    /// The names that the enum declares.
     variants: &'static [&'static str],
     has_content: bool,
 }
@@ -546,12 +572,13 @@ impl<'r, 'de> Variant<'r, 'de> {
             return Ok(Identifier::Name(token));
         }
 
-        if let (Token::Name(number), Matching::Positions) = (token, reader.matching) {
-            reader.doubt(Reason::ReadByPosition, self.owner, token);
-            return Ok(Identifier::Position(reader.input.lexer.position(number).into()));
-        }
-        reader.doubt(Reason::Unknown, self.owner, token);
-        Ok(Identifier::Name(token))
+        reader.unknown_name(token);
+        Ok(match (token, reader.matching) {
+            (Token::Name(number), Matching::Positions) => {
+                Identifier::Position(reader.input.lexer.position(number).into())
+            }
+            _ => Identifier::Name(token),
+        })
     }
 
     fn content(self) -> Result<&'r mut Reader<'de>, Error> {

@@ -4,22 +4,30 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::fmt::Debug;
+use std::net::{Ipv6Addr, SocketAddrV6};
 
+use bytesize::ByteSize;
 use serde_json::{Value, json};
 
-use super::earlier::Oldest;
 use super::*;
 
 fn encoded<T: Serialize + DeserializeOwned>(value: &T) -> Result<Vec<u8>, String> {
-    encode(value, Readers::Current)
+    encode(value, Oldest::WithNames, Readers::Current)
+}
+
+/// Reads a value as another version of the program does.
+fn upgraded<T: Serialize + DeserializeOwned>(stored: &impl Serialize) -> Result<T, String> {
+    decode(&encode_as(stored, Encoding::Named)?, Source::OtherVersion)
 }
 
 #[track_caller]
 fn assert_comes_back<T: Serialize + DeserializeOwned + PartialEq + Debug>(value: T) {
     for readers in [Readers::Current, Readers::AlsoEarlier] {
-        let bytes = encode(&value, readers).expect("it can be stored");
+        let bytes = encode(&value, Oldest::WithNames, readers).expect("it can be stored");
         assert_eq!(Encoding::of(&bytes), Encoding::Named);
-        assert_eq!(decode::<T>(&bytes).as_ref(), Ok(&value));
+        for source in [Source::Admitted, Source::SameVersion] {
+            assert_eq!(decode::<T>(&bytes, source).as_ref(), Ok(&value));
+        }
     }
 }
 
@@ -52,6 +60,11 @@ fn types_that_write_more_or_other_names_than_they_read_come_back() {
 
     assert_comes_back(WithTag { sum: 1 });
     assert_comes_back(ForBrowsers { first_name: "a".into(), last_name: Some("b".into()), phase: Phase::Paid });
+
+    // Only positions connect these names, and another version may have changed the positions.
+    assert_eq!(upgraded(&WithTag { sum: 1 }), Ok(WithTag { sum: 1 }));
+    let stored = ForBrowsers { first_name: "a".into(), last_name: None, phase: Phase::Open };
+    assert!(upgraded::<ForBrowsers>(&stored).is_err());
 }
 
 #[test]
@@ -108,8 +121,7 @@ fn a_type_that_only_wraps_itself_refuses_another_value() {
     #[derive(Debug, Serialize, Deserialize)]
     struct Chain(Option<Box<Chain>>);
 
-    let number = encoded(&7_u8).expect("a number");
-    assert!(decode::<Chain>(&number).is_err_and(|why| why.contains("more than 256 levels")));
+    assert!(upgraded::<Chain>(&7_u8).is_err_and(|why| why.contains("more than 256 levels")));
 }
 
 #[test]
@@ -126,7 +138,7 @@ fn a_value_may_have_more_names_than_there_are_tags() {
 
     let wide = Wide((0..600).map(|number| &*number.to_string().leak()).collect());
     let mut bytes = vec![];
-    named::write(&[&wide, &wide], &mut bytes).expect("memory takes any length");
+    Encoding::Named.put(&[&wide, &wide], &mut bytes).expect("memory takes any length");
     let (read, _) = Encoding::Named.take_stand_in::<Vec<BTreeMap<String, String>>>(&mut &bytes[..]).expect("two maps");
     assert!(read.iter().all(|map| map.len() == 600 && map.iter().all(|(name, value)| name == value)));
 }
@@ -181,10 +193,10 @@ fn a_value_that_does_not_come_back_is_refused_with_its_field() {
     for (result, why) in [
         (encoded(&[OneWay { needed: 1 }]), "in `[0]`, missing field `needed`"),
         (encoded(&BTreeMap::from([("a\n".to_owned(), Reset { count: 1 })])), "`[\"a\\n\"].count` loses its value `1`"),
-        (encoded(&Refilled { limit: None }), "`.limit` comes back with another value"),
-        (encoded(&Owned { owner: Id::Group(GroupId(1)) }), "the field `owner` comes back as another type or variant"),
+        (encoded(&Refilled { limit: None }), "afterwards, `.limit` is `Some 5` instead of missing"),
+        (encoded(&Owned { owner: Id::Group(GroupId(1)) }), "afterwards, a type differs"),
     ] {
-        assert_eq!(result, Err(why.into()));
+        assert!(result.as_ref().is_err_and(|reason| reason.starts_with(why)), "{result:?}");
     }
 }
 
@@ -212,33 +224,109 @@ fn an_earlier_program_skips_only_the_new_fields_that_have_their_defaults() {
         1
     }
 
-    let read = |command| decode::<Before>(&encode(&command, Readers::AlsoEarlier).expect("it can be stored"));
+    let read = |command| {
+        let bytes = encode(&command, Oldest::WithNames, Readers::AlsoEarlier).expect("it can be stored");
+        decode::<Before>(&bytes, Source::OtherVersion)
+    };
     assert_eq!(read(After::Sell { count: 1 }), Ok(Before::Sell));
     assert_eq!(read(After::Register { phone: None, name: "".into() }), Ok(Before::Register { name: "".into() }));
     assert!(read(After::Sell { count: 0 }).is_err_and(|why| why.contains("count")));
     assert!(read(After::Register { phone: Some("1".into()), name: "".into() }).is_err_and(|why| why.contains("phone")));
 }
 
+/// Returns the encoding that a value gets, after checking that the value comes back.
+fn chosen<T: Serialize + DeserializeOwned + PartialEq + Debug>(value: T, oldest: Oldest) -> Option<Encoding> {
+    let bytes = encode(&value, oldest, Readers::Current).ok()?;
+    assert_eq!(decode::<T>(&bytes, Source::Admitted), Ok(value));
+    Some(Encoding::of(&bytes))
+}
+
 #[test]
-fn earlier_releases_get_the_first_of_their_encodings_that_keeps_the_value() {
-    fn chosen<T: Serialize + DeserializeOwned + PartialEq + Debug>(value: T, oldest: Oldest) -> Option<Encoding> {
-        let bytes = earlier::encode(&value, oldest).ok()?;
-        assert_eq!(decode::<T>(&bytes), Ok(value));
-        Some(Encoding::of(&bytes))
+fn a_value_that_the_named_encoding_would_change_gets_a_compact_encoding() {
+    #[derive(Debug, PartialEq, Serialize, Deserialize)]
+    struct Blob(#[serde(serialize_with = "as_bytes")] Vec<u8>);
+    fn as_bytes<S: serde::Serializer>(bytes: &[u8], serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_bytes(bytes)
+    }
+    let (size, scoped) = (ByteSize(1_234_567), SocketAddrV6::new(Ipv6Addr::LOCALHOST, 80, 0, 7));
+
+    assert_eq!(chosen((ByteSize::mib(1), scoped), Oldest::WithNames), Some(Encoding::Named));
+    assert_eq!(chosen(size, Oldest::WithNames), Some(Encoding::Cbor));
+    assert_eq!(chosen(Blob(vec![1, 2]), Oldest::WithNames), Some(Encoding::Cbor));
+    assert_eq!(chosen((size, Some(None::<u8>)), Oldest::WithNames), Some(Encoding::Postcard));
+    assert_eq!(chosen((size, scoped), Oldest::WithNames), None, "the compact form of an address has no scope");
+}
+
+#[test]
+fn an_admitted_value_is_only_decoded() {
+    #[derive(Deserialize)]
+    #[serde(tag = "kind")]
+    enum Unwritable {
+        Only {},
+    }
+    impl Serialize for Unwritable {
+        fn serialize<S: serde::Serializer>(&self, _: S) -> Result<S::Ok, S::Error> {
+            panic!("the value is written again")
+        }
     }
 
+    let bytes = encode_as(&json!({"kind": "Only"}), Encoding::Named).expect("a map");
+    assert!(decode::<Unwritable>(&bytes, Source::Admitted).is_ok());
+}
+
+#[test]
+fn a_set_in_one_text_is_readable_in_any_order() {
+    #[derive(Clone, Serialize, Deserialize)]
+    #[serde(from = "String", into = "String")]
+    struct Scopes(HashSet<String>);
+    impl From<String> for Scopes {
+        fn from(text: String) -> Self {
+            Self(text.split(' ').map(String::from).collect())
+        }
+    }
+    impl From<Scopes> for String {
+        fn from(scopes: Scopes) -> Self {
+            Vec::from_iter(scopes.0).join(" ")
+        }
+    }
+
+    let bytes = encode_as(&("a b c d e f g h i j", Some(None::<u8>)), Encoding::Named).expect("a text");
+    for source in [Source::Admitted, Source::SameVersion, Source::OtherVersion] {
+        assert!(decode::<(Scopes, Option<Option<u8>>)>(&bytes, source).is_ok(), "{source:?}");
+    }
+}
+
+#[test]
+fn an_alias_hides_no_lost_field_inside_it() {
+    #[derive(Serialize)]
+    struct Before {
+        contact: Mail,
+    }
+    #[derive(Debug, Serialize, Deserialize)]
+    struct After<T> {
+        #[serde(alias = "contact")]
+        reach: T,
+    }
+
+    let stored = Before { contact: Mail { mail: Some("a".into()) } };
+    assert!(upgraded::<After<Mail>>(&stored).is_ok_and(|after| after.reach.mail.is_some()));
+    assert!(upgraded::<After<Email>>(&stored).is_err_and(|why| why.contains(".contact.mail")));
+}
+
+#[test]
+fn earlier_releases_get_the_first_of_their_encodings_that_keeps_the_value() {
     assert_eq!(chosen((7_u64, "text".to_owned()), Oldest::WithoutExact), Some(Encoding::Postcard));
     assert_eq!(chosen(json!({"a": [1, null]}), Oldest::WithoutExact), Some(Encoding::Cbor));
     assert_eq!(chosen(*b"\xff\xff\xffCBOR\0", Oldest::WithoutExact), Some(Encoding::Cbor), "it looks like a prefix");
     assert_eq!(chosen(Some(Value::Null), Oldest::WithExact), Some(Encoding::Exact));
     assert_eq!(chosen(Some(Value::Null), Oldest::WithoutExact), None);
-    assert_eq!(decode::<u8>(&[1, 2]), Err("1 bytes are left after it".into()));
+    assert_eq!(decode::<u8>(&[1, 2], Source::Admitted), Err("1 bytes are left after it".into()));
 }
 
 #[test]
 fn earlier_releases_read_no_value_from_a_later_encoding() {
     for encoding in [Encoding::Exact, Encoding::Named] {
-        let bytes = earlier::encode_as(&1_u8, encoding).expect("a number");
+        let bytes = encode_as(&1_u8, encoding).expect("a number");
         let after_prefix = bytes.strip_prefix(Encoding::Cbor.prefix()).expect("they take it for CBOR");
         assert!(ciborium::from_reader::<ciborium::Value, _>(after_prefix).is_err());
     }
@@ -256,21 +344,22 @@ struct Email {
 
 #[test]
 fn only_a_field_without_a_value_may_disappear() {
-    let read = |mail| decode::<Email>(&encoded(&Mail { mail }).expect("a struct")).map(drop);
+    let read = |mail| upgraded::<Email>(&Mail { mail }).map(drop);
     assert_eq!(read(None), Ok(()));
-    assert_eq!(read(Some("".into())), Err("in `.mail`, the type has no field or variant `mail`".into()));
+    assert_eq!(read(Some("".into())), Err("`.mail` loses its value `\"\"`".into()));
 }
 
 #[test]
 fn old_data_with_names_opens_as_before_but_warns_of_a_lost_field() {
     for encoding in [Encoding::Cbor, Encoding::Exact] {
-        let bytes = earlier::encode_as(&Mail { mail: Some("a".into()) }, encoding).expect("a struct");
+        let bytes = encode_as(&Mail { mail: Some("a".into()) }, encoding).expect("a struct");
         let folder = raftarium_kit::Folder::new("warning");
         let log = std::fs::File::create(folder.join("log")).expect("our folder");
 
         let subscriber = tracing_subscriber::fmt().with_writer(log).finish();
         tracing::subscriber::with_default(subscriber, || {
-            assert!(decode::<Mail>(&bytes).is_ok() && decode::<Email>(&bytes).is_ok());
+            assert!(decode::<Mail>(&bytes, Source::OtherVersion).is_ok());
+            assert!(decode::<Email>(&bytes, Source::OtherVersion).is_ok());
         });
         let log = std::fs::read_to_string(folder.join("log")).expect("text");
         assert!(log.lines().count() == 1 && log.contains("`mail`"), "{encoding:?}: {log}");

@@ -79,38 +79,6 @@ pub(super) enum Token {
 }
 
 impl Token {
-    /// Returns the tag of this kind of token.
-    pub(super) const fn tag(self) -> u8 {
-        match self {
-            Self::Unit => tag::UNIT,
-            Self::None => tag::NONE,
-            Self::Some => tag::SOME,
-            Self::List => tag::LIST,
-            Self::Map => tag::MAP,
-            Self::Struct => tag::STRUCT,
-            Self::Flat => tag::FLAT,
-            Self::End => tag::END,
-            Self::Default => tag::DEFAULT,
-            Self::Bool(_) => tag::BOOL,
-            Self::I8(_) => tag::I8,
-            Self::I16(_) => tag::I16,
-            Self::I32(_) => tag::I32,
-            Self::I64(_) => tag::I64,
-            Self::I128(_) => tag::I128,
-            Self::U8(_) => tag::U8,
-            Self::U16(_) => tag::U16,
-            Self::U32(_) => tag::U32,
-            Self::U64(_) => tag::U64,
-            Self::U128(_) => tag::U128,
-            Self::F32(_) => tag::F32,
-            Self::F64(_) => tag::F64,
-            Self::Char(_) => tag::CHAR,
-            Self::Text(_) => tag::TEXT,
-            Self::Bytes(_) => tag::BYTES,
-            Self::Name(_) => tag::NAME,
-        }
-    }
-
     /// Returns the number in an integer token, unless it is too large for this type.
     pub(super) fn integer(self) -> Option<i128> {
         Some(match self {

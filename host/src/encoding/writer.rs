@@ -8,7 +8,6 @@ use std::io::Write;
 use serde::Serialize;
 use serde::de::value::Error;
 use serde::ser::{self, Error as _, Serializer};
-use xxhash_rust::xxh3::xxh3_64;
 
 use super::READABLE;
 use super::tokens::tag;
@@ -38,18 +37,17 @@ pub(super) enum Part<'a> {
     /// The end of the innermost value that has started.
     End,
     Field(Field),
-    /// A variant, a field that the type omits, or a text as the key of a map. `owner` is the Rust type that has it.
-    Name {
-        owner: &'static str,
-        name: &'a str,
-    },
+    /// A variant, or a text as the key of a map.
+    Name(&'a str),
+    /// The last field or name is directly followed by `None`.
+    NoValue,
 }
 
 /// A field of a struct or of a variant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Field {
     /// The name of the Rust type that has the field.
-    pub(super) owner: &'static str,
+    owner: &'static str,
     /// It is empty for a struct.
     variant: &'static str,
     pub(super) name: &'static str,
@@ -66,64 +64,39 @@ pub(super) enum Treatment {
 /// Sees each part of a value. Its result counts only for fields.
 pub(super) type Observer<'a> = &'a mut dyn FnMut(Part<'_>) -> Treatment;
 
-/// A checksum of the types in each field. The tokens don't have them, although they tell the variants of an untagged enum apart.
-#[derive(Debug, Default)]
-pub(crate) struct Types {
-    /// The names of the fields and variants, in the order of their numbers.
-    names: Vec<Name>,
-    /// The checksum of the types outside of all fields.
-    outermost: u64,
-}
-
-#[derive(Debug, PartialEq, Eq)]
+/// The name of a field, or the name of a variant with its position in the enum.
 struct Name {
     text: &'static str,
     position: u32,
-    checksum: u64,
-}
-
-impl Types {
-    /// Describes a field whose types differ in another value.
-    pub(super) fn difference(&self, other: &Self) -> Option<String> {
-        if self.outermost != other.outermost {
-            return Some("the value".into());
-        }
-        if self.names == other.names {
-            return None;
-        }
-
-        // A hash map can change the order in which the names first occur.
-        let differs = |own: &&Name| !other.names.contains(own);
-        self.names.iter().find(differs).map(|name| format!("the field `{}`", name.text))
-    }
 }
 
 /// A value of any type. Unlike `Serialize`, it can be a trait object, so a function that takes it is compiled only once.
-pub(crate) trait Writable {
-    fn write_with(&self, writer: Writer<'_>) -> Result<Types, String>;
+pub(super) trait Writable {
+    fn write_with(&self, writer: Writer<'_>) -> Result<(), String>;
 }
 
 impl<T: Serialize> Writable for T {
-    fn write_with(&self, writer: Writer<'_>) -> Result<Types, String> {
+    fn write_with(&self, writer: Writer<'_>) -> Result<(), String> {
         writer.write(self)
     }
 }
 
-pub(crate) struct Writer<'a> {
+pub(super) struct Writer<'a> {
     bytes: Vec<u8>,
     /// Gets the bytes in parts, each of which ends with a whole token.
     sink: &'a mut dyn Write,
     dialect: Dialect,
     observer: Option<Observer<'a>>,
-    types: Types,
+    /// The names so far, in the order of their numbers.
+    names: Vec<Name>,
     /// The number of the name that was last seen at each address.
     cache: [u16; CACHE],
-    /// The number of the name of the current field.
-    field: Option<usize>,
     /// The name of the Rust type of the current value.
     declared: &'static str,
-    /// The type of the map whose key is being written, if there is an observer.
-    key_of: Option<&'static str>,
+    /// Whether the key of a map is being written.
+    is_key: bool,
+    /// Whether the last token is a name, or a text as a key.
+    follows_name: bool,
     /// The number of options around the next value. They are written only if the value itself looks like `None`. So a field can
     /// become optional, and the usual reader of a patch can take `x` for `Some(Some(x))`.
     options: usize,
@@ -139,11 +112,11 @@ impl<'a> Writer<'a> {
             sink,
             dialect,
             observer: None,
-            types: Types::default(),
+            names: vec![],
             cache: [0; CACHE],
-            field: None,
             declared: "",
-            key_of: None,
+            is_key: false,
+            follows_name: false,
             options: 0,
             run: vec![],
             is_readable: false,
@@ -155,11 +128,10 @@ impl<'a> Writer<'a> {
     }
 
     /// Writes a whole value.
-    pub(super) fn write(mut self, value: &impl Serialize) -> Result<Types, String> {
+    pub(super) fn write(mut self, value: &impl Serialize) -> Result<(), String> {
         self.value(value).map_err(|error| error.to_string())?;
         self.end_run();
-        self.sink.write_all(&self.bytes).map_err(|error| error.to_string())?;
-        Ok(self.types)
+        self.sink.write_all(&self.bytes).map_err(|error| error.to_string())
     }
 
     #[inline]
@@ -171,15 +143,6 @@ impl<'a> Writer<'a> {
         self.observe(Part::Start(self.declared));
         value.serialize(&mut *self)?;
         self.observe(Part::End);
-        Ok(())
-    }
-
-    /// Writes the content of the field or the variant whose name has this number.
-    #[inline]
-    fn value_in<T: Serialize + ?Sized>(&mut self, name: usize, value: &T) -> Done {
-        let outer = self.field.replace(name);
-        self.value(value)?;
-        self.field = outer;
         Ok(())
     }
 
@@ -196,20 +159,11 @@ impl<'a> Writer<'a> {
     }
 
     #[inline]
-    fn note_type(&mut self, name: &str) {
-        let checksum = match self.field {
-            Some(field) => &mut self.types.names[field].checksum,
-            None => &mut self.types.outermost,
-        };
-        *checksum = checksum.wrapping_add(xxh3_64(name.as_bytes()));
-    }
-
-    #[inline]
     fn tag(&mut self, tag: u8) {
         if !self.run.is_empty() {
             self.end_run();
         }
-        self.options = 0;
+        (self.options, self.follows_name) = (0, false);
         self.bytes.push(tag);
     }
 
@@ -257,30 +211,28 @@ impl<'a> Writer<'a> {
         self.bytes.extend_from_slice(content);
     }
 
-    /// Writes a name, and returns its number. `position` is that of a variant in its enum.
+    /// Writes a name. `position` is the position of a variant in its enum.
     #[inline]
-    fn name(&mut self, text: &'static str, position: u32) -> usize {
+    fn name(&mut self, text: &'static str, position: u32) {
         let place = text.as_ptr().addr() % CACHE;
         let cached = usize::from(self.cache[place]);
-        let is_cached = self.types.names.get(cached).is_some_and(|name| {
+        let is_cached = self.names.get(cached).is_some_and(|name| {
             std::ptr::eq(name.text, text) && name.position == position && self.dialect == Dialect::Named
         });
         if is_cached {
             self.known_name(cached);
-            return cached;
+        } else {
+            self.cache[place] = self.uncached_name(text, position) as u16;
         }
-
-        let number = self.uncached_name(text, position);
-        self.cache[place] = number as u16;
-        number
+        self.follows_name = true;
     }
 
+    /// Writes a name, and returns its number.
     fn uncached_name(&mut self, text: &'static str, position: u32) -> usize {
-        let names = &mut self.types.names;
-        let known = names.iter().position(|name| name.position == position && name.text == text);
-        let number = known.unwrap_or(names.len());
+        let known = self.names.iter().position(|name| name.position == position && name.text == text);
+        let number = known.unwrap_or(self.names.len());
         if known.is_none() {
-            names.push(Name { text, position, checksum: 0 });
+            self.names.push(Name { text, position });
         }
 
         if self.dialect == Dialect::Exact {
@@ -307,12 +259,11 @@ impl<'a> Writer<'a> {
         }
     }
 
-    /// Writes the name of a variant, and returns its number.
+    /// Writes the name of a variant.
     #[inline]
-    fn variant(&mut self, owner: &str, position: u32, variant: &'static str) -> usize {
-        self.note_type(owner);
-        self.observe(Part::Name { owner: self.declared, name: variant });
-        self.name(variant, position)
+    fn variant(&mut self, position: u32, variant: &'static str) {
+        self.observe(Part::Name(variant));
+        self.name(variant, position);
     }
 
     /// Begins a list, a map or a struct. Its `variant` is empty unless it is the content of a variant.
@@ -376,7 +327,7 @@ impl<'w, 'a> Serializer for &'w mut Writer<'a> {
         if self.run.len() >= PART {
             self.end_run();
         }
-        self.options = 0;
+        (self.options, self.follows_name) = (0, false);
         self.run.push(number);
         Ok(())
     }
@@ -408,11 +359,12 @@ impl<'w, 'a> Serializer for &'w mut Writer<'a> {
 
     #[inline]
     fn serialize_str(self, text: &str) -> Done {
-        if let Some(owner) = self.key_of {
-            self.observe(Part::Name { owner, name: text });
+        if self.is_key {
+            self.observe(Part::Name(text));
         }
         self.tag(tag::TEXT);
         self.with_length(text.as_bytes());
+        self.follows_name = self.is_key;
         Ok(())
     }
 
@@ -425,13 +377,15 @@ impl<'w, 'a> Serializer for &'w mut Writer<'a> {
 
     #[inline]
     fn serialize_none(self) -> Done {
+        if self.follows_name && self.options == 0 {
+            self.observe(Part::NoValue);
+        }
         self.nothing(tag::NONE);
         Ok(())
     }
 
     #[inline]
     fn serialize_some<T: Serialize + ?Sized>(self, value: &T) -> Done {
-        self.note_type("Some");
         self.options += 1;
         self.value(value)
     }
@@ -441,20 +395,18 @@ impl<'w, 'a> Serializer for &'w mut Writer<'a> {
         Ok(())
     }
 
-    fn serialize_unit_struct(self, name: &'static str) -> Done {
-        self.note_type(name);
+    fn serialize_unit_struct(self, _: &'static str) -> Done {
         self.serialize_unit()
     }
 
     #[inline]
-    fn serialize_unit_variant(self, owner: &'static str, position: u32, variant: &'static str) -> Done {
-        self.variant(owner, position, variant);
+    fn serialize_unit_variant(self, _: &'static str, position: u32, variant: &'static str) -> Done {
+        self.variant(position, variant);
         Ok(())
     }
 
     #[inline]
     fn serialize_newtype_struct<T: Serialize + ?Sized>(self, name: &'static str, value: &T) -> Done {
-        self.note_type(name);
         let was_readable = self.is_readable;
         self.is_readable |= name == READABLE;
         self.value(value)?;
@@ -464,14 +416,14 @@ impl<'w, 'a> Serializer for &'w mut Writer<'a> {
 
     fn serialize_newtype_variant<T: Serialize + ?Sized>(
         self,
-        owner: &'static str,
+        _: &'static str,
         position: u32,
         variant: &'static str,
         value: &T,
     ) -> Done {
         self.tag(tag::MAP);
-        let name = self.variant(owner, position, variant);
-        self.value_in(name, value)?;
+        self.variant(position, variant);
+        self.value(value)?;
         self.tag(tag::END);
         Ok(())
     }
@@ -486,20 +438,19 @@ impl<'w, 'a> Serializer for &'w mut Writer<'a> {
         self.open(tag::LIST, "")
     }
 
-    fn serialize_tuple_struct(self, name: &'static str, _: usize) -> Result<Parts<'w, 'a>, Error> {
-        self.note_type(name);
+    fn serialize_tuple_struct(self, _: &'static str, _: usize) -> Result<Parts<'w, 'a>, Error> {
         self.open(tag::LIST, "")
     }
 
     fn serialize_tuple_variant(
         self,
-        owner: &'static str,
+        _: &'static str,
         position: u32,
         variant: &'static str,
         _: usize,
     ) -> Result<Parts<'w, 'a>, Error> {
         self.tag(tag::MAP);
-        self.variant(owner, position, variant);
+        self.variant(position, variant);
         self.open(tag::LIST, variant)
     }
 
@@ -509,26 +460,25 @@ impl<'w, 'a> Serializer for &'w mut Writer<'a> {
     }
 
     #[inline]
-    fn serialize_struct(self, name: &'static str, _: usize) -> Result<Parts<'w, 'a>, Error> {
-        self.note_type(name);
+    fn serialize_struct(self, _: &'static str, _: usize) -> Result<Parts<'w, 'a>, Error> {
         self.open(tag::STRUCT, "")
     }
 
     fn serialize_struct_variant(
         self,
-        owner: &'static str,
+        _: &'static str,
         position: u32,
         variant: &'static str,
         _: usize,
     ) -> Result<Parts<'w, 'a>, Error> {
         self.tag(tag::MAP);
-        self.variant(owner, position, variant);
+        self.variant(position, variant);
         self.open(tag::STRUCT, variant)
     }
 }
 
 /// Writes the elements of a list, the entries of a map, or the fields of a struct.
-pub(crate) struct Parts<'w, 'a> {
+pub(super) struct Parts<'w, 'a> {
     writer: &'w mut Writer<'a>,
     owner: &'static str,
     variant: &'static str,
@@ -582,14 +532,8 @@ macro_rules! fields {
                     Treatment::Omit => return Ok(()),
                     Treatment::MarkAsDefault => self.writer.tag(tag::DEFAULT),
                 }
-                let name = self.writer.name(name, 0);
-                self.writer.value_in(name, value)
-            }
-
-            #[inline]
-            fn skip_field(&mut self, name: &'static str) -> Done {
-                self.writer.observe(Part::Name { owner: self.owner, name });
-                Ok(())
+                self.writer.name(name, 0);
+                self.writer.value(value)
             }
 
             #[inline]
@@ -609,9 +553,9 @@ impl ser::SerializeMap for Parts<'_, '_> {
     #[inline]
     fn serialize_key<T: Serialize + ?Sized>(&mut self, key: &T) -> Done {
         // A struct with a flattened field writes the names of all its fields as keys.
-        self.writer.key_of = self.writer.observer.is_some().then_some(self.owner);
+        self.writer.is_key = true;
         self.writer.value(key)?;
-        self.writer.key_of = None;
+        self.writer.is_key = false;
         Ok(())
     }
 

@@ -5,7 +5,7 @@ use std::any::type_name;
 use serde::de::DeserializeOwned;
 
 use super::StateMachine;
-use crate::encoding::{Doubts, Encoding, Readable};
+use crate::encoding::{Doubts, Encoding, Readable, Source};
 use crate::error::Result;
 
 /// A state that an earlier version of the program has stored, for [`StateMachine::migrate`].
@@ -25,23 +25,27 @@ pub struct Migration<'a> {
 }
 
 impl Migration<'_> {
-    /// Takes a state machine of the earlier `version` from the start of `bytes`.
-    pub(crate) fn run<M: StateMachine>(version: u32, encoding: Encoding, bytes: &mut &[u8]) -> Result<M, String> {
+    /// Takes a state machine of the earlier `version` from the start of `bytes`, with the stored names that it may have lost.
+    pub(crate) fn run<M: StateMachine>(
+        version: u32,
+        encoding: Encoding,
+        bytes: &mut &[u8],
+    ) -> Result<(M, Doubts), String> {
         let mut migration = Migration {
             version,
             encoding,
             rest: bytes,
             current_type: type_name::<M>(),
-            check_as_current: |encoding, mut bytes| encoding.take::<Readable<M>>(&mut bytes).map(drop),
+            check_as_current: |encoding, mut bytes| {
+                encoding.take::<Readable<M>>(&mut bytes, Source::OtherVersion).map(drop)
+            },
             doubts: Doubts::default(),
             first: None,
         };
         let machine = M::migrate(&mut migration).map_err(|error| error.to_string())?;
 
-        let Migration { rest, doubts, .. } = migration;
-        encoding.check_migrated(&machine, doubts, bytes)?;
-        *bytes = rest;
-        Ok(machine)
+        *bytes = migration.rest;
+        Ok((machine, migration.doubts))
     }
 
     /// Returns the [version](StateMachine::VERSION) of the program that has stored the state. A backup can be older than the
@@ -53,14 +57,14 @@ impl Migration<'_> {
 
     /// Reads the state, as the type that it had in that version. Call this once.
     ///
-    /// The type must declare each stored field. To drop a field, declare it with the type [`serde::de::IgnoredAny`].
+    /// The type must declare each stored field under its stored name. To drop a field, declare it with the type [`serde::de::IgnoredAny`].
     ///
     /// # Errors
     ///
     /// If the state has another type. If the type lacks a stored field, either this call fails, or the migration as a whole.
     pub fn read<T: DeserializeOwned>(&mut self) -> Result<T> {
-        let is_current = type_name::<T>() == self.current_type;
-        if is_current {
+        let is_compared = type_name::<T>() == self.current_type && self.encoding == Encoding::Named;
+        if is_compared {
             (self.check_as_current)(self.encoding, self.rest)?;
         }
 
@@ -73,7 +77,7 @@ impl Migration<'_> {
             (second, doubts)
         };
 
-        if !is_current {
+        if !is_compared {
             self.doubts = doubts;
         }
         Ok(value)

@@ -96,11 +96,30 @@ pub(crate) struct About {
     pub(crate) needs_snapshot: bool,
     /// Whether its release knows the named encoding.
     pub(crate) is_at_least_0_1_4: bool,
+    /// Whether its release checks its state before a switch.
+    pub(crate) is_at_least_0_1_5: bool,
+    pub(crate) check: Check,
 }
 
-/// Reads a receipt. That of an earlier program lacks up to nine fields.
+/// A server's last check before a switch. `at` is the mark at which the check began.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Check {
+    #[default]
+    None,
+    Running,
+    /// The state doesn't come back equal from any encoding.
+    Failed {
+        at: LogIndex,
+    },
+    Passed {
+        at: LogIndex,
+        hash: u64,
+    },
+}
+
+/// Reads a receipt. That of an earlier program lacks up to eleven fields.
 fn receipt(frame: &[u8]) -> io::Result<(u64, About)> {
-    decode(&[frame, &[0; 9]].concat())
+    decode(&[frame, &[0; 11]].concat())
 }
 
 /// The sender's end.

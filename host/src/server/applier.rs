@@ -12,15 +12,14 @@ use super::audit::{self, Hashed};
 use super::awaiting_apply::{AwaitingApply, Ticket, Waiting};
 use super::condition::{Event, Halt};
 use super::replies::{Asker, Replies};
+use super::saving::Saving;
 use super::service::Service;
 use super::shared::Shared;
 use super::{Input, Inputs};
 use crate::clock::Clock;
-use crate::encoding::earlier::Oldest;
 use crate::error::{Error, catch_panic};
 use crate::net::request::Reply;
 use crate::state::any::AnyState;
-use crate::state::spool::Spool;
 use crate::state::{Applied, Skip, Step};
 use crate::storage::background::Background;
 use crate::storage::disk::Report;
@@ -35,9 +34,6 @@ const ANSWERS_WAIT: Duration = Duration::from_micros(250);
 
 /// The result of an entry. `None` if the state machine has halted before it.
 type Outcome = Option<Result<Applied, Error>>;
-
-/// Gets the index of the last entry, and the encoded state after it. The state was read back.
-pub(crate) type Saver = Box<dyn FnOnce(Result<(LogIndex, Spool), String>) + Send>;
 
 /// The receiver of the result of an entry.
 pub(crate) enum Waiter {
@@ -59,7 +55,7 @@ pub(crate) enum Job {
     Apply(Batch),
     /// Reads that were confirmed together.
     Read(Vec<Ticket>),
-    Save(Oldest, Saver),
+    Save(Saving),
     /// Continue from a leader's snapshot, which ends with this entry.
     Replace(LogIndex, Result<Box<dyn AnyState>, String>),
     /// Another server has applied this entry, so it can't be skipped any more.
@@ -105,7 +101,7 @@ impl Applier {
             Job::Halt(halt) => self.halt(halt),
             Job::Hash => self.hash(Occasion::Period),
             Job::Read(tickets) => tickets.into_iter().for_each(|ticket| self.read(ticket)),
-            Job::Save(oldest, save) => self.save(oldest, save),
+            Job::Save(saving) => self.save(saving),
         }
         Ok(())
     }
@@ -144,7 +140,15 @@ impl Applier {
         self.watchers.show(self.state.machine(), self.state.at(self.last));
     }
 
-    /// Hashes the state, on another thread if copies are cheap. During an upgrade, the programs have different states.
+    /// Passes the state to `work`, on another thread if copies are cheap.
+    pub(super) fn with_state(&self, work: impl FnOnce(&dyn AnyState) + Send + 'static) {
+        match self.state.copy() {
+            Some(copy) => self.background.run(move || work(&*copy)),
+            None => work(&*self.state),
+        }
+    }
+
+    /// Hashes the state. During an upgrade, the programs have different states.
     fn hash(&self, occasion: Occasion) {
         if self.halted.is_some() || self.state.version() != self.service.version {
             return;
@@ -157,7 +161,7 @@ impl Applier {
 
         let (index, replaced, shared, inputs) =
             (self.last, self.replaced, Arc::clone(&self.shared), self.inputs.clone());
-        let hash = move |state: &dyn AnyState| {
+        self.with_state(move |state| {
             let began = Clock::start();
             let digest = catch_panic(|| state.digest());
             shared.hash_budget.locked().end(began.elapsed());
@@ -168,11 +172,7 @@ impl Applier {
             if occasion == Occasion::Mark {
                 *shared.marked.locked() = Some((index, digest.hash()));
             }
-        };
-        match self.state.copy() {
-            Some(copy) => self.background.run(move || hash(&*copy)),
-            None => hash(&*self.state),
-        }
+        });
     }
 
     fn apply(&mut self, Batch { entries, waiters, skips, newest }: Batch) -> Result<(), Box<Input>> {
@@ -211,6 +211,9 @@ impl Applier {
             }
             if must_hash {
                 self.hash(if is_mark { Occasion::Mark } else { Occasion::Period });
+            }
+            if is_mark {
+                self.check_for_switch();
             }
         }
 
@@ -268,7 +271,8 @@ impl Applier {
                 format!(
                     "this server has no snapshot since the switch to version {version} at entry {index}, and version {own} may \
                      apply the earlier commands differently. Start version {version} again, and wait until `status` shows no \
-                     problem of this server. If the leader has no problem, you can run `rebuild FOLDER` instead"
+                     problem of this server. If that version can't read its state back, remove the value with a command, or correct \
+                     its type without raising the version. If the leader has no problem, you can run `rebuild FOLDER` instead"
                 )
             }
             Step::TooNew(version) => {
@@ -326,13 +330,6 @@ impl Applier {
         };
         // A panic of a reader ends only its call, because it can't have changed the state.
         let _ = catch_panic(|| (read.reader)(state));
-    }
-
-    /// Encodes the state, and reads it back on another thread.
-    fn save(&self, oldest: Oldest, save: Saver) {
-        let freeze = || catch_panic(|| self.state.freeze(&self.folder)).flatten();
-        let (last, finish) = (self.last, self.halted.clone().map_or_else(freeze, Err));
-        self.background.run(move || save(catch_panic(|| finish?(oldest)).flatten().map(|state| (last, state))));
     }
 
     fn report(&self, input: Input) {

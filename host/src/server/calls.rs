@@ -548,6 +548,13 @@ impl Server {
         for read in late.iter().filter_map(|id| reading.remove(id)).chain(unconfirmed) {
             (read.reader)(Err(Error::Unknown("no leader has confirmed the read, or this server is behind".into())));
         }
+
+        // These reads may wait for an entry that a halted state machine will never apply.
+        if let Some(why) = self.shared.failure() {
+            std::mem::take(reading)
+                .into_values()
+                .for_each(|read| (read.reader)(Err(Error::Stopped(why.as_str().into()))));
+        }
     }
 
     /// Ends the calls that wait for the state machine, if their time is over at `now`. `None` ends all.

@@ -14,6 +14,7 @@ use raftarium_core::{Event, Instant, NodeId, Progress, Term};
 use super::Server;
 use super::condition::Condition;
 use super::stall::Stall;
+use crate::state::frozen::unreadable;
 use crate::status::{Problem, ProblemKind};
 use crate::sys::Locked;
 
@@ -179,19 +180,22 @@ impl Server {
             format!(
                 "this program has version {}, but version {in_force} is still in force. If you have skipped a version, and this \
                  program lacks the behaviour of version {in_force}, it computes wrong results: go back, and install the versions \
-                 in their order. Otherwise, upgrade all voters",
-                self.service.version
+                 in their order. {}",
+                self.service.version,
+                self.switch_obstacle()
             )
         } else if is_upgrading {
             format!(
-                "this program has version {}, but version {in_force} is still in force. Upgrade all voters, and repair those that are \
-                 halted. Or go back to the earlier program",
-                self.service.version
+                "this program has version {}, but version {in_force} is still in force, and its program can still return. {}",
+                self.service.version,
+                self.switch_obstacle()
             )
         } else if has_earlier_encoding {
-            "the data still has the encoding of Raftarium 0.1.3 or earlier, which doesn't protect it from changed types. Run \
-             this release on all members, and change no type before this problem has ended"
-                .into()
+            format!(
+                "the data still has the encoding of Raftarium 0.1.3 or earlier, which doesn't protect it from changed types. \
+                 Change no type before this problem has ended. {}",
+                self.switch_obstacle()
+            )
         } else if self.lacks_switch_snapshot() {
             let entry = self.shared.switched_at();
             format!(
@@ -201,6 +205,26 @@ impl Server {
             return None;
         };
         Some(self.own_problem(ProblemKind::Upgrade, text))
+    }
+
+    /// Says what the switch waits for, as far as this server knows.
+    fn switch_obstacle(&self) -> String {
+        if let Some(why) = &self.shared.own_check.locked().failure {
+            return format!(
+                "The switch waits, because {}. Remove this value with a command, or install a program that corrects its type",
+                unreadable(why)
+            );
+        }
+
+        match (self.switch.obstacle, self.node.leader()) {
+            (Some(obstacle), _) => format!("The switch waits, because {obstacle}"),
+            (None, Some(leader)) if leader != self.node.id() => {
+                format!(
+                    "Install this program on all members. If the cluster still doesn't switch, `status` on {leader} says why"
+                )
+            }
+            (None, _) => "The switch waits until all voters have read their states back and compared them".into(),
+        }
     }
 
     fn snapshots_problem(&self) -> Option<Problem> {

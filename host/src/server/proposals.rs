@@ -6,9 +6,10 @@ use bytes::Bytes;
 use raftarium_core::sessions::{Envelope, Request};
 use raftarium_core::{Instant, NodeId, ProposeError};
 
+use super::service::DecodedCommand;
 use super::{Origin, Server};
 use crate::clock::TOLERANCE;
-use crate::encoding::Encoding;
+use crate::encoding::{Encoding, Oldest, Source};
 use crate::net::request::{Reply, Request as ServerRequest};
 use crate::state::control::{self, Control};
 use crate::sys::Locked;
@@ -65,30 +66,49 @@ impl Server {
     /// Returns a command in the encoding that is in force, if this leader can read it.
     fn for_log(&mut self, command: Bytes, from: Origin) -> Result<Bytes, Reply> {
         let (encoding, appends_names) = (Encoding::of(&command), self.appends_names());
-        if appends_names && encoding != Encoding::Named {
-            // Another version would read other values from it.
-            return Err(Reply::Again(
-                "the cluster has switched to an encoding that this server doesn't use yet".into(),
-            ));
-        }
         if !appends_names && (self.shared.failure().is_some() || self.audit.is_replacing()) {
             // The switch may be in a snapshot that the state machine hasn't read.
             return Err(Reply::Again("the leader doesn't know yet which encoding is in force".into()));
+        }
+        if appends_names
+            && encoding != Encoding::Named
+            && let Some(id) = self.find_met(|about| !about.is_at_least_0_1_5)
+        {
+            // Its next snapshot would have the named encoding, and so another value.
+            return Err(Reply::Again(format!(
+                "{id} runs an earlier release of Raftarium, which would change this value"
+            )));
         }
         if appends_names && matches!(from, Origin::Here(_)) {
             return Ok(command);
         }
 
-        let value = (self.service.decode_command)(&command).map_err(|why| Reply::Refused(self.cannot_read(&why)))?;
-        if appends_names {
-            return Ok(command);
+        let source = match from {
+            Origin::Here(_) => Source::Admitted,
+            Origin::There((sender, _)) => self.shared.source(self.links.about(sender, FRESH)),
+        };
+        let value =
+            (self.service.decode_command)(&command, source).map_err(|why| Reply::Refused(self.cannot_read(&why)))?;
+        if !appends_names {
+            let fits = self.oldest_release().encodings().contains(&encoding);
+            return if fits { Ok(command) } else { self.for_earlier_release(&*value).map_err(Reply::Refused) };
         }
-        let oldest = self.oldest_release();
-        if oldest.encodings().contains(&encoding) {
-            Ok(command)
-        } else {
-            value.for_earlier(oldest).map_err(Reply::Refused)
+
+        // A sender that has missed the switch still writes by position, although the value may fit into a safer encoding.
+        let has_better_encoding = || value.encode(Oldest::WithNames).is_ok_and(|best| Encoding::of(&best) != encoding);
+        if encoding == Encoding::Postcard && has_better_encoding() {
+            return Err(Reply::Again(
+                "the cluster has switched to an encoding that this server doesn't use yet".into(),
+            ));
         }
+        Ok(command)
+    }
+
+    /// Encodes a command again, for a cluster that hasn't switched to the named encoding.
+    fn for_earlier_release(&self, command: &dyn DecodedCommand) -> Result<Bytes, String> {
+        command.encode(self.oldest_release()).map_err(|why| {
+            format!("the command can't be stored before all members run this release of Raftarium: {why}")
+        })
     }
 
     /// Returns a request in a form that the release of this server can read.
@@ -103,7 +123,7 @@ impl Server {
         if let Request::Command { session, command, .. } = &mut envelope.request
             && *session != control::SESSION
         {
-            *command = (self.service.decode_command)(command)?.for_earlier(self.oldest_release())?;
+            *command = self.for_earlier_release(&*(self.service.decode_command)(command, Source::Admitted)?)?;
         }
         Ok(ServerRequest::Propose(envelope.encode()))
     }

@@ -11,8 +11,7 @@ use serde::de::DeserializeOwned;
 
 use super::service::Service;
 use super::shared::Shared;
-use crate::encoding::earlier::{self, Oldest};
-use crate::encoding::{self, Encoding, Readers};
+use crate::encoding::{self, Encoding, Oldest, Readers};
 use crate::error::Error;
 use crate::net::link::About;
 use crate::net::links::Links;
@@ -25,20 +24,12 @@ const KEPT_MAX: (usize, usize) = (8_192, 32 << 20);
 /// A server, and the number of its request.
 pub(super) type Asker = (NodeId, u64);
 
-/// The release of the server that gets a reply, which decides the encoding.
-#[derive(Clone, Copy)]
-pub(super) enum Recipient {
-    KnowsNames,
-    Earlier(Oldest),
-}
-
-impl Recipient {
-    fn of(about: Option<About>) -> Self {
-        match about {
-            Some(about) if about.is_at_least_0_1_4 => Self::KnowsNames,
-            Some(about) if about.is_at_least_0_1_3 => Self::Earlier(Oldest::WithExact),
-            _ => Self::Earlier(Oldest::WithoutExact),
-        }
+/// Returns the release of the server that gets a reply.
+fn release(recipient: Option<About>) -> Oldest {
+    match recipient {
+        Some(about) if about.is_at_least_0_1_4 => Oldest::WithNames,
+        Some(about) if about.is_at_least_0_1_3 => Oldest::WithExact,
+        _ => Oldest::WithoutExact,
     }
 }
 
@@ -80,9 +71,9 @@ impl Replies {
 
     fn pack(&self, asker: Asker, reply: Reply) -> Parcel {
         let recipient = if self.shared.uses_names() {
-            Recipient::KnowsNames
+            Oldest::WithNames
         } else {
-            Recipient::of(self.links.about(asker.0, Duration::MAX))
+            release(self.links.about(asker.0, Duration::MAX))
         };
 
         let is_applied = matches!(reply, Reply::Applied(_));
@@ -93,21 +84,19 @@ impl Replies {
 }
 
 /// Encodes a reply so that the release of its recipient can read it.
-pub(super) fn encode_for<A: Serialize + DeserializeOwned>(to: Recipient, reply: &Reply<A>) -> Result<Vec<u8>, String> {
-    match to {
-        Recipient::KnowsNames => encoding::encode(reply, Readers::Current).or_else(|why| {
+pub(super) fn encode_for<A: Serialize + DeserializeOwned>(to: Oldest, reply: &Reply<A>) -> Result<Vec<u8>, String> {
+    encoding::encode(reply, to, Readers::Current).or_else(|why| match to {
+        Oldest::WithNames => {
             let why = format!("the command was applied, but its answer can't be stored and read back: {why}");
-            encoding::encode(&Reply::<A>::Unreadable(why), Readers::Current)
-        }),
-        Recipient::Earlier(Oldest::WithExact) => earlier::encode(reply, Oldest::WithExact).or_else(|_| {
-            let why = "the command was applied, but no encoding can carry its answer";
-            earlier::encode_as(&Reply::<A>::Applied(Err(Error::Unknown(why.into()))), Encoding::Postcard)
-        }),
-        // The caller gets what a leader of its own release would send, even if CBOR turns `Some(None)` into `None`.
-        Recipient::Earlier(Oldest::WithoutExact) => {
-            earlier::encode(reply, Oldest::WithoutExact).or_else(|_| earlier::encode_as(reply, Encoding::Cbor))
+            encoding::encode_as(&Reply::<A>::Unreadable(why), Encoding::Named)
         }
-    }
+        Oldest::WithExact => {
+            let why = "the command was applied, but no encoding can carry its answer";
+            encoding::encode_as(&Reply::<A>::Applied(Err(Error::Unknown(why.into()))), Encoding::Postcard)
+        }
+        // The caller gets what a leader of its own release would send, even if CBOR turns `Some(None)` into `None`.
+        Oldest::WithoutExact => encoding::encode_as(reply, Encoding::Cbor),
+    })
 }
 
 impl Known {
@@ -140,7 +129,7 @@ mod tests {
         for (about, encoding) in
             [(today, Encoding::Named), (release_0_1_3, Encoding::Exact), (release_0_1_2, Encoding::Cbor)]
         {
-            assert_eq!(Encoding::of(&encode_for(Recipient::of(Some(about)), &reply).expect("an answer")), encoding);
+            assert_eq!(Encoding::of(&encode_for(release(Some(about)), &reply).expect("an answer")), encoding);
         }
     }
 }

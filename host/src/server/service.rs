@@ -7,9 +7,8 @@ use bytes::Bytes;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::replies::{self, Recipient};
-use crate::encoding;
-use crate::encoding::earlier::{self, Oldest};
+use super::replies;
+use crate::encoding::{self, Oldest, Readers, Source};
 use crate::machine::StateMachine;
 use crate::net::request::Reply;
 use crate::state::State;
@@ -23,9 +22,9 @@ pub(crate) struct Service {
     pub(crate) snapshot_memory: Option<usize>,
     pub(crate) new_state: fn() -> Box<dyn AnyState>,
     pub(crate) decode_state: DecodeState,
-    pub(super) decode_command: fn(&[u8]) -> Result<AnyCommand, String>,
-    pub(super) encode_reply: fn(Reply, Recipient) -> Result<Vec<u8>, String>,
-    pub(crate) decode_reply: fn(&[u8]) -> Result<Reply, String>,
+    pub(super) decode_command: fn(&[u8], Source) -> Result<AnyCommand, String>,
+    pub(super) encode_reply: fn(Reply, Oldest) -> Result<Vec<u8>, String>,
+    pub(crate) decode_reply: fn(&[u8], Source) -> Result<Reply, String>,
 }
 
 impl Service {
@@ -35,10 +34,10 @@ impl Service {
             snapshot_memory: M::SNAPSHOT_MEMORY,
             new_state: || Box::new(State::<M>::default()),
             decode_state: |bytes| Ok(Box::new(State::<M>::decode(bytes)?)),
-            decode_command: |bytes| Ok(Box::new(encoding::decode::<M::Command>(bytes)?)),
+            decode_command: |bytes, source| Ok(Box::new(encoding::decode::<M::Command>(bytes, source)?)),
             encode_reply: |reply, to| replies::encode_for(to, &reply.map_answer(downcast_answer::<M::Answer>)),
-            decode_reply: |bytes| {
-                let reply: Reply<M::Answer> = encoding::decode(bytes)?;
+            decode_reply: |bytes, source| {
+                let reply: Reply<M::Answer> = encoding::decode(bytes, source)?;
                 Ok(reply.map_answer(|answer| Box::new(answer) as _))
             },
         }
@@ -49,13 +48,12 @@ type AnyCommand = Box<dyn DecodedCommand>;
 
 /// A command that this program has been able to read.
 pub(super) trait DecodedCommand {
-    /// Encodes the command again, for a cluster that still has servers of an earlier release.
-    fn for_earlier(&self, oldest: Oldest) -> Result<Bytes, String>;
+    /// Encodes the command again, so that the release `oldest` can read it.
+    fn encode(&self, oldest: Oldest) -> Result<Bytes, String>;
 }
 
 impl<C: Serialize + DeserializeOwned> DecodedCommand for C {
-    fn for_earlier(&self, oldest: Oldest) -> Result<Bytes, String> {
-        let refusal = |why| format!("the command can't be stored yet: {why}. Upgrade that member first");
-        earlier::encode(self, oldest).map(Bytes::from).map_err(refusal)
+    fn encode(&self, oldest: Oldest) -> Result<Bytes, String> {
+        encoding::encode(self, oldest, Readers::Current).map(Bytes::from)
     }
 }

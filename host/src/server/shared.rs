@@ -7,9 +7,11 @@ use std::time::Duration;
 use raftarium_core::{Instant, LogIndex};
 
 use super::audit::HashBudget;
+use super::check::OwnCheck;
 use super::condition::{Condition, Event};
 use crate::clock::SteadyClock;
 use crate::delay::Delays;
+use crate::encoding::Source;
 use crate::net::link::About;
 use crate::state::any::AnyState;
 use crate::sys::Locked;
@@ -46,6 +48,9 @@ pub(crate) struct Shared {
     /// Whether the last snapshot has failed, so that this server can't give its state to another one.
     pub(super) snapshots_fail: AtomicBool,
     pub(super) hash_budget: Mutex<HashBudget>,
+    pub(super) own_check: Mutex<OwnCheck>,
+    /// Whether this server has warned that a command didn't fit into the named encoding.
+    pub(crate) has_warned_of_encoding: AtomicBool,
 }
 
 impl Shared {
@@ -93,6 +98,9 @@ impl Shared {
             skip_request: index(&self.skip_request),
             needs_snapshot: condition.needs_snapshot(),
             is_at_least_0_1_4: true,
+            is_at_least_0_1_5: true,
+            // A check begins before its mark counts as applied. In this order, a running check never looks like a missed one.
+            check: self.own_check.locked().check,
         }
     }
 
@@ -108,6 +116,12 @@ impl Shared {
     /// Returns the version that is in force.
     pub(crate) fn version(&self) -> u32 {
         self.version.load(Ordering::SeqCst)
+    }
+
+    /// Returns how to read a value from another server. Without facts about that server, it counts as having the version in force.
+    pub(crate) fn source(&self, sender: Option<About>) -> Source {
+        let version = sender.map_or_else(|| self.version(), |about| about.version);
+        if version == self.program { Source::SameVersion } else { Source::OtherVersion }
     }
 
     /// Whether the state machine has passed the switch to the named encoding.

@@ -6,6 +6,7 @@ use raftarium_core::{DurableState, EntryId, Instant, LogIndex, Membership, Paylo
 
 use super::applier::Job;
 use super::condition::Condition;
+use super::saving::Saving;
 use super::{Input, Server};
 use crate::call::Answer;
 use crate::error::{Error, Result};
@@ -167,10 +168,8 @@ impl Server {
         self.snapshots.began_after = self.shared.switched_at();
         let inputs = self.own_inputs.clone();
         // An error means that the server has ended.
-        self.apply(Job::Save(
-            self.oldest_possible_release(),
-            Box::new(move |saved| _ = inputs.send(Input::Saved(saved))),
-        ));
+        let saver = Box::new(move |saved| _ = inputs.send(Input::Saved(saved)));
+        self.apply(Job::Save(Saving::new(self.oldest_possible_release(), saver)));
     }
 
     /// Starts a new log after the entry for which this state is the snapshot.

@@ -1,36 +1,65 @@
 //! Switches the cluster to a new version of the service, and to the named encoding.
 //!
-//! There is no way back from either, so each voter must first have applied the log with its new program. After the switch, each
-//! server takes a snapshot and drops the entries before it. From then on, no program needs to read them.
+//! There is no way back from either, so the leader first asks for a [check](super::check): it appends a mark, at which each voter
+//! reads its state back and hashes it. The cluster switches only when all voters have passed with the same hash. Until then, the
+//! earlier program can return, and `status` names the [`Obstacle`].
+//!
+//! After the switch, each server takes a snapshot and drops the entries before it. From then on, no program needs to read them.
 
+use std::fmt;
 use std::time::Duration;
 
-use raftarium_core::{LogIndex, NodeId, Payload, Term};
+use raftarium_core::{Instant, LogIndex, NodeId, Payload, Term};
 
 use super::Server;
 use super::proposals::FRESH;
-use crate::encoding::earlier::Oldest;
-use crate::net::link::About;
+use crate::encoding::Oldest;
+use crate::net::link::{About, Check};
 use crate::state::control::{self, Control};
+
+/// The pause after a failed check. A check blocks commands like a snapshot, and only an operator can remove its obstacle.
+const CHECK_PAUSE: Duration = Duration::from_secs(5);
 
 /// The progress of this leader's switch.
 #[derive(Default)]
 pub(super) struct Switch {
     /// The term to which the other fields belong.
     term: Term,
-    planned: Option<Plan>,
+    /// The mark of the check that is under way.
+    mark: Option<LogIndex>,
+    /// The earliest time of the next check.
+    not_before: Instant,
+    pub(super) obstacle: Option<Obstacle>,
     /// The entry of the last switch.
     entry: LogIndex,
     /// Whether the log has the switch to the named encoding. `None` until somebody has looked.
     names_are_logged: Option<bool>,
 }
 
-/// A switch that waits until the voters have applied the log.
-#[derive(Clone, Copy)]
-struct Plan {
-    control: Control,
-    /// The last entry at the time when all voters had their new programs.
-    after: LogIndex,
+/// The reason for which a leader can't switch.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Obstacle {
+    Silent(NodeId),
+    EarlierRelease(NodeId),
+    OtherVersion(NodeId, u32),
+    Halted(NodeId),
+    Unreadable(NodeId),
+    Differ(NodeId, NodeId, LogIndex),
+}
+
+/// The outcome of a check, over all voters.
+enum Verdict {
+    Pending,
+    /// A voter has missed the mark, for example because it has restarted.
+    Missed,
+    Failed(Obstacle),
+    Passed,
+}
+
+/// A voter, with the facts that it has recently told.
+struct Voter {
+    id: NodeId,
+    about: About,
 }
 
 impl Server {
@@ -58,7 +87,7 @@ impl Server {
 
     /// Returns the oldest release among the members that this server has met.
     pub(super) fn oldest_release(&self) -> Oldest {
-        if self.has_met(|about| !about.is_at_least_0_1_3) { Oldest::WithoutExact } else { Oldest::WithExact }
+        if self.find_met(|about| !about.is_at_least_0_1_3).is_some() { Oldest::WithoutExact } else { Oldest::WithExact }
     }
 
     /// Returns the oldest release that a member can have. A snapshot must also suit the members that this server meets later.
@@ -69,69 +98,179 @@ impl Server {
         if self.node.membership().all().into_iter().all(knows_exact) { Oldest::WithExact } else { Oldest::WithoutExact }
     }
 
-    /// Whether this server has met a member whose release doesn't know the named encoding.
-    fn has_earlier_release(&self) -> bool {
-        self.has_met(|about| !about.is_at_least_0_1_4)
+    /// Returns a member that this server has met, and whose release doesn't know the named encoding.
+    fn member_without_names(&self) -> Option<NodeId> {
+        self.find_met(|about| !about.is_at_least_0_1_4)
     }
 
-    /// Whether this server has met a member with an old release. The first releases answer without telling anything about
+    /// Returns a member with an old release that this server has met. The first releases answer without telling anything about
     /// themselves, so they always count.
-    fn has_met(&self, is_old: impl Fn(About) -> bool) -> bool {
+    pub(super) fn find_met(&self, is_old: impl Fn(About) -> bool) -> Option<NodeId> {
         let has_answered = |id| self.node.followers().iter().any(|it| it.id() == id && it.last_contact().is_some());
         let mut members = self.node.membership().all().into_iter();
-        members.any(|id| self.links.about(id, Duration::MAX).map_or_else(|| has_answered(id), &is_old))
+        members.find(|id| self.links.about(*id, Duration::MAX).map_or_else(|| has_answered(*id), &is_old))
+    }
+
+    /// Whether the cluster has had no command, so that it has no state to check.
+    fn is_new_cluster(&self) -> bool {
+        let log = self.node.log();
+        log.base().index == LogIndex::ZERO && !log.entries().iter().any(|it| matches!(it.payload, Payload::Command(_)))
     }
 
     /// Lets a cluster that has had no command begin with the oldest version among the voters that this leader has met.
     pub(super) fn begin_new_cluster(&mut self) {
-        let log = self.node.log();
-        if log.base().index > LogIndex::ZERO || log.entries().iter().any(|it| matches!(it.payload, Payload::Command(_)))
-        {
+        if !self.is_new_cluster() {
             return;
         }
 
         let versions = self.node.membership().voters().iter().filter_map(|id| self.version_of(*id));
         let version = versions.fold(self.service.version, u32::min);
-        if !self.has_earlier_release() {
+        if self.member_without_names().is_none() {
             self.propose_switch(Control::Switch(version));
         } else if version > 0 {
             self.propose_switch(Control::Version(version));
         }
     }
 
-    /// Switches to the newest version that all voters have, and to the named encoding if all of them know it.
-    pub(super) fn advance_switch(&mut self) {
-        let (membership, version, own) = (self.node.membership(), self.shared.version(), self.node.id());
-        let is_done = version >= self.service.version && self.shared.uses_names();
+    /// Takes the next step towards the version of this program and the named encoding.
+    pub(super) fn advance_switch(&mut self, now: Instant) {
+        let is_done = self.shared.version() >= self.service.version && self.shared.uses_names();
         if !self.node.is_leader() || is_done || self.switch.entry > self.node.applied_index() {
-            return;
+            return self.switch.obstacle = None;
         }
 
-        let voters = Vec::from_iter(membership.all().into_iter().filter(|id| membership.is_voter(*id)));
-        let common =
-            voters.iter().map(|id| self.version_of(*id).unwrap_or(0)).fold(self.service.version, u32::min).max(version);
-        let may_use_names = self.shared.uses_names() || !self.has_earlier_release();
-        if common == version && may_use_names == self.shared.uses_names() {
-            return self.switch.planned = None;
+        let voters = match self.ready_voters() {
+            Ok(voters) => voters,
+            // The states can change a lot until this obstacle ends, so an earlier check no longer counts.
+            Err(obstacle) => return (self.switch.obstacle, self.switch.mark) = (Some(obstacle), None),
+        };
+        if self.is_new_cluster() {
+            return self.begin_new_cluster();
         }
 
-        let control = if may_use_names { Control::Switch(common) } else { Control::Version(common) };
-        self.switch.planned.take_if(|plan| plan.control != control);
-        let needed = self.switch.planned.get_or_insert(Plan { control, after: self.node.log().last().index }).after;
-        let is_fit = |about: About| !about.is_halted && (about.applied >= needed || !about.is_at_least_0_1_3);
-        let about = |id: NodeId| if id == own { Some(self.shared.about(false)) } else { self.links.about(id, FRESH) };
-        if !voters.into_iter().all(|id| about(id).is_some_and(is_fit)) {
-            return;
+        // The result of a failed check stays in `status` until the next check has a result.
+        self.switch.obstacle.take_if(|obstacle| !matches!(obstacle, Obstacle::Unreadable(_) | Obstacle::Differ(..)));
+        match judge(&voters, self.switch.mark) {
+            Verdict::Pending => {}
+            Verdict::Missed if now < self.switch.not_before => {}
+            Verdict::Missed => {
+                self.propose_control(Control::Mark);
+                self.switch.mark = Some(self.node.log().last().index);
+            }
+            Verdict::Failed(obstacle) => {
+                (self.switch.obstacle, self.switch.mark) = (Some(obstacle), None);
+                self.switch.not_before = now + CHECK_PAUSE;
+            }
+            Verdict::Passed => {
+                let (own, version) = (self.node.id(), self.service.version);
+                tracing::info!("all voters have the same data, so {own} switches the cluster to version {version}");
+                self.propose_switch(Control::Switch(version));
+            }
+        }
+    }
+
+    /// Returns the voters, if all of them run the version of this program and can take part in a check.
+    fn ready_voters(&self) -> Result<Vec<Voter>, Obstacle> {
+        if let Some(id) = self.member_without_names().filter(|_| !self.shared.uses_names()) {
+            return Err(Obstacle::EarlierRelease(id));
         }
 
-        if common > version {
-            tracing::info!("all voters have version {common}, so {own} switches the cluster to it");
+        let (membership, mut voters) = (self.node.membership(), vec![]);
+        for id in membership.all().into_iter().filter(|id| membership.is_voter(*id)) {
+            let about = if id == self.node.id() { Some(self.shared.about(false)) } else { self.links.about(id, FRESH) };
+            let about = about.ok_or(Obstacle::Silent(id))?;
+            if about.version != self.service.version {
+                return Err(Obstacle::OtherVersion(id, about.version));
+            }
+            if !about.is_at_least_0_1_5 {
+                return Err(Obstacle::EarlierRelease(id));
+            }
+            if about.is_halted {
+                return Err(Obstacle::Halted(id));
+            }
+            voters.push(Voter { id, about });
         }
-        self.propose_switch(control);
+        Ok(voters)
     }
 
     fn propose_switch(&mut self, control: Control) {
         self.propose_control(control);
         self.switch = Switch { term: self.switch.term, entry: self.node.log().last().index, ..Switch::default() };
+    }
+}
+
+/// Combines the checks of all voters at `mark`. A later mark, such as one of `compare`, serves as well.
+fn judge(voters: &[Voter], mark: Option<LogIndex>) -> Verdict {
+    let is_busy = |about: &About| about.check == Check::Running || mark.is_some_and(|mark| about.applied < mark);
+    if voters.iter().any(|voter| is_busy(&voter.about)) {
+        return Verdict::Pending;
+    }
+
+    let is_current = |at| mark.is_some_and(|mark| at >= mark);
+    let mut first = None;
+    for voter in voters {
+        match voter.about.check {
+            Check::Failed { at } if is_current(at) => return Verdict::Failed(Obstacle::Unreadable(voter.id)),
+            Check::Passed { at, hash } if is_current(at) => {
+                let (first_id, first_at, first_hash) = *first.get_or_insert((voter.id, at, hash));
+                if at != first_at {
+                    return Verdict::Missed;
+                }
+                if hash != first_hash {
+                    return Verdict::Failed(Obstacle::Differ(first_id, voter.id, at));
+                }
+            }
+            _ => return Verdict::Missed,
+        }
+    }
+    Verdict::Passed
+}
+
+impl fmt::Display for Obstacle {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Silent(id) => write!(f, "{id} doesn't answer. Start it, or `replace` it if it is lost for good"),
+            Self::EarlierRelease(id) => write!(f, "{id} runs an earlier release of Raftarium. Upgrade it"),
+            Self::OtherVersion(id, version) => {
+                write!(f, "{id} runs version {version}. Install the same version on all voters")
+            }
+            Self::Halted(id) => write!(f, "{id} has halted. Its own `status` gives the reason and the remedy"),
+            Self::Unreadable(id) => write!(f, "{id} can't read its state back. Its own `status` gives the reason"),
+            Self::Differ(one, other, index) => write!(
+                f,
+                "{one} and {other} have different data after entry {index}. Go back to the earlier program, and run `compare`. \
+                 If the data is the same there, `migrate` and `apply` of the new program don't give the same state"
+            ),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::server::shared::Shared;
+
+    #[test]
+    fn only_the_same_hash_of_all_voters_at_one_new_mark_passes() {
+        let passed = |at, hash| Check::Passed { at: LogIndex(at), hash };
+        let verdict = |applied, check| {
+            let about = About { applied: LogIndex(9), check: passed(7, 1), ..Shared::default().about(false) };
+            let last = About { applied: LogIndex(applied), check, ..about };
+            let voters = [(1, about), (2, about), (3, last)].map(|(id, about)| Voter { id: NodeId(id), about });
+            judge(&voters, Some(LogIndex(7)))
+        };
+
+        assert!(matches!(verdict(9, passed(7, 1)), Verdict::Passed));
+        assert!(matches!(verdict(9, passed(7, 2)), Verdict::Failed(Obstacle::Differ(NodeId(1), NodeId(3), _))));
+        assert!(matches!(
+            verdict(9, Check::Failed { at: LogIndex(7) }),
+            Verdict::Failed(Obstacle::Unreadable(NodeId(3)))
+        ));
+        for (applied, check) in [(6, Check::None), (9, Check::Running)] {
+            assert!(matches!(verdict(applied, check), Verdict::Pending));
+        }
+        for check in [Check::None, passed(5, 1), passed(8, 1)] {
+            assert!(matches!(verdict(9, check), Verdict::Missed));
+        }
     }
 }

@@ -12,6 +12,7 @@ use raftarium_core::{Instant, NodeId};
 
 use super::proposals::FRESH;
 use super::{Origin, Server};
+use crate::encoding::Source;
 use crate::net::request::{Parcel, Reply, Request};
 use crate::state::{Applied, control};
 
@@ -61,7 +62,7 @@ impl Server {
 
     /// Answers the leader's question whether this program can read a command.
     pub(super) fn vet(&self, command: &[u8]) -> Reply {
-        match (self.service.decode_command)(command) {
+        match (self.service.decode_command)(command, Source::OtherVersion) {
             Ok(_) => Reply::Applied(Ok(Applied::Done)),
             Err(why) => Reply::Refused(self.cannot_read(&why)),
         }

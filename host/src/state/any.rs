@@ -11,8 +11,8 @@ use raftarium_core::{Entry, Instant, LogIndex};
 
 use super::spool::Spool;
 use super::{Skip, State, Step};
+use crate::encoding::Encoding;
 use crate::encoding::digest::Digest;
-use crate::encoding::earlier::Oldest;
 use crate::machine::{At, StateMachine};
 
 /// A [`StateMachine::Answer`].
@@ -22,7 +22,7 @@ pub(crate) type AnyAnswer = Box<dyn Any + Send>;
 pub(crate) type DecodeState<S = Box<dyn AnyState>> = fn(&[u8]) -> Result<S, String>;
 
 /// Finishes saving a frozen state, as [`Frozen::checked`](super::frozen::Frozen::checked) describes.
-type FinishSave = Box<dyn FnOnce(Oldest) -> Result<Spool, String> + Send>;
+type FinishSave = Box<dyn FnOnce() -> Result<Spool, String> + Send>;
 
 /// A [`State`] with any state machine.
 pub(crate) trait AnyState: Send {
@@ -37,7 +37,7 @@ pub(crate) trait AnyState: Send {
     fn apply(&mut self, entry: &Entry, skip: Option<Skip>) -> Step;
     fn copy(&self) -> Option<Box<dyn AnyState>>;
     fn digest(&self) -> Result<Digest, String>;
-    fn freeze(&self, folder: &Path) -> Result<FinishSave, String>;
+    fn freeze(&self, encoding: Encoding, folder: &Path) -> Result<FinishSave, String>;
 }
 
 impl<M: StateMachine> AnyState for State<M> {
@@ -81,9 +81,9 @@ impl<M: StateMachine> AnyState for State<M> {
         Digest::of(&(&self.sessions, &self.machine))
     }
 
-    fn freeze(&self, folder: &Path) -> Result<FinishSave, String> {
-        let frozen = State::freeze(self, folder)?;
-        Ok(Box::new(|oldest| frozen.checked(oldest)))
+    fn freeze(&self, encoding: Encoding, folder: &Path) -> Result<FinishSave, String> {
+        let frozen = State::freeze(self, encoding, folder)?;
+        Ok(Box::new(|| frozen.checked()))
     }
 }
 

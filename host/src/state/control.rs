@@ -17,9 +17,10 @@ const SEQUENCE: Sequence = Sequence(u64::from_be_bytes(*b"control!"));
 pub(crate) enum Control {
     /// It only brings a new index and a new time.
     Nothing,
-    /// All servers hash their state.
+    /// All servers hash their state. Before a switch, they also read it back.
     Mark,
-    /// This version of the state machine is in force from here on. A cluster with servers of an earlier release uses it.
+    /// This version of the state machine is in force from here on. Releases up to 0.1.3 switch with it, and so does a new
+    /// cluster that has such a server.
     Version(u32),
     /// The next entry begins a new history.
     NewHistory,

@@ -2,119 +2,127 @@
 //! another thread, and reads the bytes back, because a snapshot replaces the log.
 
 use std::borrow::Cow;
-use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use super::spool::{Spool, join};
 use super::stored::Head;
 use super::{KeptAnswers, State};
-use crate::encoding::earlier::{self, Oldest, take_postcard};
-use crate::encoding::{Encoding, Readable, Summary, Types, named};
+use crate::encoding::digest::Digest;
+use crate::encoding::{Encoding, Fingerprint, Readable, Source, named};
+use crate::error::catch_panic;
 use crate::machine::StateMachine;
 
-/// Each list and map may use this part of the limit on memory while it is read back. A state can have several long lists, and
-/// values need more memory than their bytes.
-const LISTS_PER_LIMIT: usize = 32;
+/// A state beyond its limit on memory is read back in this many shares. More shares need less memory, but each of them takes a
+/// pass over all bytes.
+const SHARES: usize = 8;
+
+const CHANGED: &str = "a value comes back changed, or as another variant";
 
 /// The state at one moment. The original can change in the meantime.
 pub(crate) enum Frozen<M: StateMachine> {
-    /// A cheap copy, and the folder in which its bytes may wait.
-    Copy(State<M>, PathBuf),
+    /// A cheap copy, its encoding, and the folder in which its bytes may wait.
+    Copy(State<M>, Encoding, PathBuf),
     Encoded(Encoded),
 }
 
-/// A state in the named encoding, which nobody has read back yet.
+/// A state that nobody has read back yet.
 pub(crate) struct Encoded {
     spool: Spool,
-    /// A copy of the bytes before the state machine.
-    start: Vec<u8>,
-    session_types: Types,
-    machine_types: Types,
-    /// Whether the cluster has switched to the named encoding.
-    uses_names: bool,
+    encoding: Encoding,
+    /// The number of bytes before the state machine.
+    start: usize,
+    sessions: Fingerprint,
+    machine: Fingerprint,
 }
 
 impl<M: StateMachine> State<M> {
     /// Returns a copy, if copies are cheap, and otherwise the encoded state. Its bytes may wait in `folder`.
-    pub(crate) fn freeze(&self, folder: &Path) -> Result<Frozen<M>, String> {
+    pub(crate) fn freeze(&self, encoding: Encoding, folder: &Path) -> Result<Frozen<M>, String> {
         match self.copy() {
-            Some(copy) => Ok(Frozen::Copy(copy, folder.into())),
-            None => self.spool(folder).map(Frozen::Encoded),
+            Some(copy) => Ok(Frozen::Copy(copy, encoding, folder.into())),
+            None => self.spool(encoding, folder).map(Frozen::Encoded),
         }
     }
 
-    fn spool(&self, folder: &Path) -> Result<Encoded, String> {
-        let mut start = self.head(Encoding::Named)?;
-        let session_types = named::write(&self.sessions, &mut start)?;
-
+    fn spool(&self, encoding: Encoding, folder: &Path) -> Result<Encoded, String> {
         let mut spool = Spool::new(folder, M::SNAPSHOT_MEMORY);
-        spool.write_all(&start).map_err(|error| error.to_string())?;
-        let machine_types = named::write(&Readable(&self.machine), &mut spool)?;
-        self.write_time(&mut spool)?;
-        Ok(Encoded { spool, start, session_types, machine_types, uses_names: self.uses_names })
-    }
-
-    /// Encodes the state for a cluster that still has servers of an earlier release.
-    fn for_earlier_release(self, oldest: Oldest) -> Result<Vec<u8>, String> {
-        let summary = |state: &Self| Summary::of(&(&state.sessions, Readable(&state.machine)));
-        let read = |bytes: &[u8]| summary(&Self::decode(bytes)?);
-        earlier::first_that_fits(oldest, &summary(&self)?, |encoding| self.encode(encoding), read)
+        let start = self.write(encoding, &mut spool)?;
+        let (sessions, machine) = (encoding.fingerprint(&self.sessions)?, encoding.fingerprint(&self.machine)?);
+        Ok(Encoded { spool, encoding, start, sessions, machine })
     }
 }
 
 impl<M: StateMachine> Frozen<M> {
-    /// Returns the encoded state, after it has read back the same one. Until the cluster has switched to the named encoding, the
-    /// release `oldest` can read it.
-    pub(crate) fn checked(self, oldest: Oldest) -> Result<Spool, String> {
+    /// Returns the encoded state, after it has read back an equal state.
+    pub(crate) fn checked(self) -> Result<Spool, String> {
         let encoded = match self {
-            Self::Copy(state, folder) => state.spool(&folder)?,
+            Self::Copy(state, encoding, folder) => state.spool(encoding, &folder)?,
             Self::Encoded(encoded) => encoded,
         };
 
-        if !encoded.uses_names {
-            let state = encoded.read_back::<M>()?;
-            drop(encoded);
-            return state.for_earlier_release(oldest).map(Spool::from);
-        }
-        if encoded.spool.in_memory().is_some() || !encoded.is_readable_in_parts::<M>() {
-            encoded.read_back::<M>()?;
+        encoded.read_sessions_back::<M>().map_err(|why| format!("a session keeps an answer: {why}"))?;
+        if !encoded.comes_back_in_shares::<M>() {
+            encoded.read_machine_back::<M>()?;
         }
         Ok(encoded.spool)
     }
 }
 
 impl Encoded {
-    fn read_back<M: StateMachine>(&self) -> Result<State<M>, String> {
+    fn read_sessions_back<M: StateMachine>(&self) -> Result<(), String> {
+        let mut bytes = vec![];
+        let mut parts = self.spool.parts();
+        while bytes.len() < self.start
+            && let Some(part) = parts.next()
+        {
+            bytes.extend(part.map_err(|error| error.to_string())?);
+        }
+
+        let mut rest = &bytes[..self.start];
+        Head::take(&mut rest)?;
+        let sessions: KeptAnswers<M> = self.encoding.take(&mut rest, Source::SameVersion)?;
+        if self.sessions.matches(&sessions) && rest.is_empty() { Ok(()) } else { Err(CHANGED.into()) }
+    }
+
+    fn read_machine_back<M: StateMachine>(&self) -> Result<(), String> {
         let bytes = match self.spool.in_memory() {
             Some(bytes) => Cow::Borrowed(bytes),
             None => Cow::Owned(join(self.spool.parts()).map_err(|error| error.to_string())?),
         };
 
-        let mut rest = &bytes[..];
-        let head = Head::take(&mut rest)?;
-        let sessions = named::read_back(&mut rest, &self.session_types)
-            .map_err(|why| format!("a session keeps an answer: {why}"))?;
-        let Readable(machine) = named::read_back(&mut rest, &self.machine_types)?;
-        Ok(State::from_parts(head, sessions, machine, take_postcard(&mut rest)?))
+        let mut rest = &bytes[self.start..];
+        let machine = State::<M>::take_own_machine(self.encoding, &mut rest)?;
+        let ends_at_time = matches!(postcard::take_from_bytes::<u64>(rest), Ok((_, [])));
+        if self.machine.matches(&machine) && ends_at_time { Ok(()) } else { Err(CHANGED.into()) }
     }
 
-    /// Reads the state back in little memory, without comparing the values of the state machine. False means that only the whole
-    /// state can tell.
-    fn is_readable_in_parts<M: StateMachine>(&self) -> bool {
-        let mut start = &self.start[..];
-        if Head::take(&mut start).is_err()
-            || named::read_back::<KeptAnswers<M>>(&mut start, &self.session_types).is_err()
-        {
+    /// Compares a state machine whose bytes wait on the disk, with only a share of its elements in memory at a time. False means
+    /// that only the whole state machine can tell.
+    fn comes_back_in_shares<M: StateMachine>(&self) -> bool {
+        if self.encoding != Encoding::Named || self.spool.in_memory().is_some() {
             return false;
         }
 
-        let mut skipped = self.start.len();
-        let mut machine = self.spool.parts().map(|part| {
+        // No element has the remainder `SHARES`, so this share has only the values outside of lists, which each share repeats.
+        let Some(outside) = self.sum_of_share::<M>(SHARES) else { return false };
+        let add = |sum: u64, nth| Some(sum.wrapping_add(self.sum_of_share::<M>(nth)?).wrapping_sub(outside));
+        (0..SHARES).try_fold(outside, add) == Some(self.machine.digest.sum)
+    }
+
+    fn sum_of_share<M: StateMachine>(&self, nth: usize) -> Option<u64> {
+        let mut skipped = self.start;
+        let mut bytes = self.spool.parts().map(|part| {
             let mut part = part?;
             skipped -= part.drain(..skipped.min(part.len())).len();
             Ok(part)
         });
-        named::skim::<Readable<M>>(&mut machine, M::SNAPSHOT_MEMORY.unwrap_or(usize::MAX) / LISTS_PER_LIMIT)
+
+        // A type may rely on having all its elements.
+        let digest = catch_panic(|| {
+            let Readable::<M>(share) = named::take_share(&mut bytes, nth, SHARES)?;
+            Digest::of(&share).ok()
+        });
+        Some(digest.ok()??.sum)
     }
 }
 
@@ -147,7 +155,7 @@ mod tests {
 
     #[derive(Debug, PartialEq)]
     enum Verdict {
-        ReadInParts,
+        ReadInShares,
         ReadWhole,
         Refused,
     }
@@ -156,13 +164,13 @@ mod tests {
     fn save<T: Default + Serialize + DeserializeOwned + Send + 'static>(value: T) -> Verdict {
         let folder = raftarium_kit::Folder::new("lean");
         let state = State { uses_names: true, ..State::with(Lean(value)) };
-        let encoded = state.spool(&folder).expect("an encoding");
+        let encoded = state.spool(Encoding::Named, &folder).expect("an encoding");
         assert!(encoded.spool.in_memory().is_none());
 
-        let is_readable_in_parts = encoded.is_readable_in_parts::<Lean<T>>();
-        let Ok(spool) = Frozen::<Lean<T>>::Encoded(encoded).checked(Oldest::WithExact) else { return Verdict::Refused };
+        let is_read_in_shares = encoded.comes_back_in_shares::<Lean<T>>();
+        let Ok(spool) = Frozen::<Lean<T>>::Encoded(encoded).checked() else { return Verdict::Refused };
         State::<Lean<T>>::decode(&join(spool.parts()).expect("a good disk")).expect("it starts");
-        if is_readable_in_parts { Verdict::ReadInParts } else { Verdict::ReadWhole }
+        if is_read_in_shares { Verdict::ReadInShares } else { Verdict::ReadWhole }
     }
 
     #[test]
@@ -189,41 +197,51 @@ mod tests {
         }
 
         let mut list = vec![Strict { items: vec![1] }; 100_000];
-        assert_eq!(save(list.clone()), Verdict::ReadInParts);
+        assert_eq!(save(list.clone()), Verdict::ReadInShares);
         list[90_000].items.clear();
-        assert_eq!(save(list), Verdict::Refused, "a dropped element lacks a field");
-        assert_eq!(save(BTreeMap::from_iter((0..500).map(|sum| (sum, Tagged::Paid { sum })))), Verdict::ReadInParts);
+        assert_eq!(save(list), Verdict::Refused, "one element lacks a field");
+        assert_eq!(save(BTreeMap::from_iter((0..500).map(|sum| (sum, Tagged::Paid { sum })))), Verdict::ReadInShares);
         assert_eq!(save(Long(vec![7; 500])), Verdict::ReadWhole, "it needs all its elements");
         assert_eq!(save(Long(vec![7; 499])), Verdict::Refused);
     }
 
-    #[test]
-    fn a_value_that_was_not_compared_does_not_prevent_a_start() {
-        #[derive(Clone, Serialize, Deserialize)]
-        #[serde(from = "String")]
-        struct Lowercase(String);
-        impl From<String> for Lowercase {
-            fn from(text: String) -> Self {
-                Self(text.to_lowercase())
-            }
-        }
+    #[derive(Clone, Serialize, Deserialize)]
+    #[serde(from = "String")]
+    struct Lowercase(String);
 
-        assert_eq!(save(vec![Lowercase("A".into()); 500]), Verdict::ReadInParts);
+    impl From<String> for Lowercase {
+        fn from(text: String) -> Self {
+            Self(text.to_lowercase())
+        }
     }
 
     #[test]
-    fn a_cluster_with_an_earlier_release_gets_only_its_encodings() {
-        let folder = raftarium_kit::Folder::new("earlier");
-        let saved = |value: Option<serde_json::Value>, oldest| {
-            let spool = State::with(Lean(value)).freeze(&folder)?.checked(oldest)?;
-            let state = State::<Lean<Option<serde_json::Value>>>::decode(spool.in_memory().expect("it is short"))?;
-            assert!(!state.uses_names);
-            Ok::<_, String>(state.machine.0)
+    fn a_limit_on_memory_hides_no_changed_value() {
+        let names = |changed: &str| {
+            let mut lists = vec![vec![Lowercase("a".into()); 20]; 30];
+            lists[13][17].0 = changed.into();
+            (Lowercase("outside".into()), lists)
         };
 
-        assert_eq!(saved(None, Oldest::WithoutExact), Ok(None));
-        assert_eq!(saved(Some(true.into()), Oldest::WithoutExact), Ok(Some(true.into())));
-        assert_eq!(saved(Some(().into()), Oldest::WithExact), Ok(Some(().into())));
-        assert!(saved(Some(().into()), Oldest::WithoutExact).is_err_and(|why| why.contains("earlier release")));
+        #[derive(Default, Serialize, Deserialize)]
+        struct Nested(Option<(Lowercase, Vec<Vec<Lowercase>>)>);
+        assert_eq!(save(Nested(Some(names("b")))), Verdict::ReadInShares);
+        assert_eq!(save(Nested(Some(names("B")))), Verdict::Refused);
+    }
+
+    #[test]
+    fn a_value_that_an_earlier_release_has_not_compared_does_not_prevent_a_start() {
+        let bytes = State::with(Lean(vec![Lowercase("A".into())])).encode(Encoding::Named).expect("a text");
+        assert!(State::<Lean<Vec<Lowercase>>>::decode(&bytes).is_ok());
+    }
+
+    #[test]
+    fn a_state_in_a_compact_encoding_remembers_the_switch() {
+        for encoding in [Encoding::Postcard, Encoding::Cbor] {
+            for uses_names in [false, true] {
+                let bytes = State { uses_names, ..State::with(Lean(7_u8)) }.encode(encoding).expect("a number");
+                assert_eq!(State::<Lean<u8>>::decode(&bytes).map(|state| state.uses_names), Ok(uses_names));
+            }
+        }
     }
 }

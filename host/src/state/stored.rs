@@ -15,9 +15,9 @@ use raftarium_core::Instant;
 use raftarium_core::sessions::SessionLimits;
 use serde::{Deserialize, Serialize};
 
-use super::{Era, KeptAnswers, State};
-use crate::encoding::earlier::take_postcard;
-use crate::encoding::{Encoding, Readable, named};
+use super::{Era, State};
+use crate::encoding::compact::take_postcard;
+use crate::encoding::{Encoding, Readable, Source};
 use crate::machine::{Migration, StateMachine};
 
 /// A clock that is set shows a time from 2001 to 2286, in microseconds.
@@ -29,8 +29,37 @@ const NEEDS_VERSION: &str = "A change of the state needs a new version, and a mi
 pub(super) struct Head {
     /// The version of the program that wrote the state machine.
     program: u32,
-    encoding: Encoding,
+    layout: Layout,
     era: Era,
+}
+
+/// The encoding of a state, and whether its cluster has switched to the named encoding. Snapshots store this type, so new
+/// variants come last.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+enum Layout {
+    #[default]
+    Postcard,
+    Cbor,
+    Exact,
+    Named,
+    /// Release 0.1.4 refuses the last two layouts. It would otherwise convert the state, and change a value.
+    PostcardAfterSwitch,
+    CborAfterSwitch,
+}
+
+impl Layout {
+    const fn encoding(self) -> Encoding {
+        match self {
+            Self::Postcard | Self::PostcardAfterSwitch => Encoding::Postcard,
+            Self::Cbor | Self::CborAfterSwitch => Encoding::Cbor,
+            Self::Exact => Encoding::Exact,
+            Self::Named => Encoding::Named,
+        }
+    }
+
+    const fn is_after_switch(self) -> bool {
+        matches!(self, Self::Named | Self::PostcardAfterSwitch | Self::CborAfterSwitch)
+    }
 }
 
 impl Head {
@@ -54,22 +83,30 @@ impl<M: StateMachine> State<M> {
         self.machine.copy().map(|machine| Self { sessions: self.sessions.clone(), machine, ..*self })
     }
 
-    /// Returns the bytes before the sessions.
-    pub(super) fn head(&self, encoding: Encoding) -> Result<Vec<u8>, String> {
-        Head { program: M::VERSION, encoding, era: self.era }.bytes()
-    }
+    /// Appends the state, without reading it back. Returns the number of bytes before the state machine.
+    pub(super) fn write(&self, encoding: Encoding, sink: &mut dyn Write) -> Result<usize, String> {
+        let layout = match encoding {
+            Encoding::Postcard if self.uses_names => Layout::PostcardAfterSwitch,
+            Encoding::Cbor if self.uses_names => Layout::CborAfterSwitch,
+            Encoding::Postcard => Layout::Postcard,
+            Encoding::Cbor => Layout::Cbor,
+            Encoding::Exact => Layout::Exact,
+            Encoding::Named => Layout::Named,
+        };
+        let mut start = Head { program: M::VERSION, layout, era: self.era }.bytes()?;
+        encoding.put(&self.sessions, &mut start)?;
+        sink.write_all(&start).map_err(|error| error.to_string())?;
 
-    /// Appends the bytes after the state machine.
-    pub(super) fn write_time(&self, sink: &mut dyn Write) -> Result<(), String> {
-        Encoding::Postcard.put(&self.time.as_micros(), sink)
+        encoding.put(&Readable(&self.machine), sink)?;
+        Encoding::Postcard.put(&self.time.as_micros(), sink)?;
+        Ok(start.len())
     }
 
     /// Encodes the state in memory, without reading it back.
+    #[cfg(test)]
     pub(crate) fn encode(&self, encoding: Encoding) -> Result<Vec<u8>, String> {
-        let mut bytes = self.head(encoding)?;
-        encoding.put(&self.sessions, &mut bytes)?;
-        encoding.put(&Readable(&self.machine), &mut bytes)?;
-        self.write_time(&mut bytes)?;
+        let mut bytes = vec![];
+        self.write(encoding, &mut bytes)?;
         Ok(bytes)
     }
 
@@ -81,7 +118,8 @@ impl<M: StateMachine> State<M> {
             return Err(format!("it needs version {needed} of the service, and this program has version {own}"));
         }
 
-        let sessions = head.encoding.take(&mut rest).map_err(|why| {
+        let source = if head.program < M::VERSION { Source::OtherVersion } else { Source::SameVersion };
+        let sessions = head.layout.encoding().take(&mut rest, source).map_err(|why| {
             format!(
                 "a session keeps an answer of version {0}: {why}. Use version {0}, or a program whose type of answers can still \
                  read it",
@@ -94,7 +132,9 @@ impl<M: StateMachine> State<M> {
         if !rest.is_empty() || !is_time(time, all) {
             return Err(format!("it has other fields than this program reads. {NEEDS_VERSION}"));
         }
-        Ok(Self::from_parts(head, sessions, machine, time.unwrap_or(0)))
+
+        let (time, uses_names) = (Instant::from_micros(time.unwrap_or(0)), head.layout.is_after_switch());
+        Ok(Self { sessions, machine, time, era: head.era, uses_names, has_history: true })
     }
 
     fn take_machine(head: Head, bytes: &mut &[u8]) -> Result<M, String> {
@@ -105,23 +145,27 @@ impl<M: StateMachine> State<M> {
                     head.program
                 )
             };
-            return Migration::run(head.program, head.encoding, bytes).map_err(failed);
+            let stored = *bytes;
+            let (machine, doubts) = Migration::run(head.program, head.layout.encoding(), bytes).map_err(failed)?;
+
+            if head.layout.is_after_switch() {
+                doubts.settle(&machine, stored).map_err(failed)?;
+            } else {
+                // Earlier releases allowed a program to ignore a field, and such programs must still open their data.
+                doubts.warn();
+            }
+            return Ok(machine);
         }
 
-        // With a limit on memory, nobody has compared the values when they were stored. A `Deserialize` that changes one of them
-        // must not keep the same program from starting, because the log may be gone.
-        let machine = if head.encoding == Encoding::Named && M::SNAPSHOT_MEMORY.is_some() {
-            named::take_by_names(bytes)
-        } else {
-            head.encoding.take(bytes)
-        };
-        let Readable(machine) = machine.map_err(|why| format!("{why}. {NEEDS_VERSION}"))?;
-        Ok(machine)
+        Self::take_own_machine(head.layout.encoding(), bytes).map_err(|why| format!("{why}. {NEEDS_VERSION}"))
     }
 
-    pub(super) fn from_parts(head: Head, sessions: KeptAnswers<M>, machine: M, time: u64) -> Self {
-        let (time, uses_names) = (Instant::from_micros(time), head.encoding == Encoding::Named);
-        Self { sessions, machine, time, era: head.era, uses_names, has_history: true }
+    /// Takes a state machine that has the version of this program.
+    pub(super) fn take_own_machine(encoding: Encoding, bytes: &mut &[u8]) -> Result<M, String> {
+        // With a limit on memory, release 0.1.4 has stored values without comparing them. A `Deserialize` that changes one of them
+        // must not keep the same program from starting, because the log may be gone.
+        let source = if M::SNAPSHOT_MEMORY.is_some() { Source::Admitted } else { Source::SameVersion };
+        encoding.take(bytes, source).map(|Readable(machine)| machine)
     }
 }
 

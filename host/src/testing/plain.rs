@@ -7,8 +7,8 @@ use std::sync::Arc;
 
 use super::ledger::{Step, ledger};
 use super::program::Program;
-use crate::encoding;
 use crate::encoding::outline::Outline;
+use crate::encoding::{self, Source};
 use crate::machine::StateMachine;
 
 thread_local! {
@@ -59,6 +59,6 @@ fn command<M: StateMachine>(step: Step) -> Option<M::Command> {
     let sender = PROGRAMS.with_borrow(|programs| Arc::clone(&programs[step.program]));
     match sender.command(step.seed).downcast() {
         Ok(command) => Some(*command),
-        Err(_) => encoding::decode(&sender.encoded_command(step.seed)?).ok(),
+        Err(_) => encoding::decode(&sender.encoded_command(step.seed)?, Source::OtherVersion).ok(),
     }
 }

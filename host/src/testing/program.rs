@@ -13,7 +13,7 @@ use super::ledger::{Bug, Seen, Step, Ticket, ledger};
 use super::{Dice, plain};
 use crate::call::Call;
 use crate::commands;
-use crate::encoding::{self, Readers, outline::Outline};
+use crate::encoding::{self, Oldest, Readers, outline::Outline};
 use crate::error::{Error, Result};
 use crate::machine::{At, Migration, StateMachine};
 use crate::options::Options;
@@ -234,7 +234,7 @@ impl<M: StateMachine> Program for Version<M> {
     }
 
     fn encoded_command(&self, seed: u64) -> Option<Vec<u8>> {
-        encoding::encode(&(self.command)(&mut Dice::new(seed)), Readers::AlsoEarlier).ok()
+        encoding::encode(&(self.command)(&mut Dice::new(seed)), Oldest::WithNames, Readers::AlsoEarlier).ok()
     }
 
     fn serve(&self, snapshot_after: u64, listen: &str, role: Spare) -> Result<Arc<dyn Served>> {

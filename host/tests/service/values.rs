@@ -10,9 +10,10 @@ use std::fmt::{self, Debug};
 use std::net::{IpAddr, Ipv6Addr, SocketAddr, SocketAddrV6};
 use std::time::Duration;
 
+use bytesize::ByteSize;
 use raftarium::{Agreement, At, Error, Raft, StateMachine};
 use raftarium_kit::{Folder, LIMIT, Part, Random, free_address, test_in_two_parts};
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::{Value, json};
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -44,6 +45,54 @@ enum Any {
     Flat(Box<Flat>),
     /// `serde` can't read these numbers inside tagged enums, so they occur only at the top.
     Wide(i128, u128),
+    Scopes(Scopes),
+    /// The named encoding can't hold these two.
+    Size(Size),
+    Blob(#[serde(serialize_with = "as_bytes")] Vec<u8>),
+}
+
+/// Its readable form is rounded, and so is the `Debug` of a `ByteSize`.
+#[derive(Clone, Serialize, Deserialize)]
+struct Size(ByteSize);
+
+impl Debug for Size {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.as_u64().fmt(f)
+    }
+}
+
+fn as_bytes<S: Serializer>(bytes: &[u8], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_bytes(bytes)
+}
+
+/// Its readable form is one text in the order of the hash set, and its compact form is a list.
+#[derive(Clone)]
+struct Scopes(HashSet<String>);
+
+impl Debug for Scopes {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        BTreeSet::from_iter(&self.0).fmt(f)
+    }
+}
+
+impl Serialize for Scopes {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        if serializer.is_human_readable() {
+            Vec::from_iter(self.0.iter().cloned()).join(" ").serialize(serializer)
+        } else {
+            self.0.serialize(serializer)
+        }
+    }
+}
+
+impl<'de> Deserialize<'de> for Scopes {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        if deserializer.is_human_readable() {
+            Ok(Self(String::deserialize(deserializer)?.split_whitespace().map(String::from).collect()))
+        } else {
+            HashSet::deserialize(deserializer).map(Self)
+        }
+    }
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -114,7 +163,7 @@ struct Flat {
     others: BTreeMap<String, Value>,
 }
 
-fn present<'de, D: serde::Deserializer<'de>>(field: D) -> Result<Option<Option<String>>, D::Error> {
+fn present<'de, D: Deserializer<'de>>(field: D) -> Result<Option<Option<String>>, D::Error> {
     Option::deserialize(field).map(Some)
 }
 
@@ -163,7 +212,7 @@ fn omitting(dice: &mut Random) -> Omitting {
 fn leaf(dice: &mut Random) -> Any {
     let float = dice.choose(&[0.0, -0.0, 0.1, f64::NAN, f64::INFINITY, f64::MIN_POSITIVE]);
     let scoped = SocketAddrV6::new(Ipv6Addr::LOCALHOST, 80, 0, dice.below(2) as u32);
-    match dice.below(16) {
+    match dice.below(17) {
         0 => Any::Unit,
         1 => Any::Up(number(dice)),
         2 => Any::Down(number(dice)),
@@ -179,6 +228,7 @@ fn leaf(dice: &mut Random) -> Any {
         12 => Any::Newtype(Id(number(dice))),
         13 => Any::Hashed(Hashed(some(dice, |dice| (number(dice), some(dice, |dice| dice.bits() as i8))))),
         14 => Any::Omitting(omitting(dice)),
+        15 => Any::Scopes(Scopes(some(dice, |dice| dice.below(99).to_string()))),
         _ => Any::Untagged(match dice.below(3) {
             0 => Untagged::Number(number(dice) as i64),
             1 => Untagged::Address { address: address(dice) },
@@ -239,18 +289,34 @@ fn state(server: &Raft<Echo>) -> String {
     server.read(|echo, _| format!("{:?}", echo.0)).wait().expect("it serves")
 }
 
-fn values(dice: &mut Random) -> Vec<Any> {
+/// Returns a value that has an exact compact form. A state with a size must be stored in that form as a whole.
+fn compact(dice: &mut Random) -> Any {
+    match dice.below(5) {
+        0 | 1 => Any::Size(Size(ByteSize(number(dice)))),
+        2 => Any::Blob(some(dice, |dice| number(dice) as u8)),
+        3 => Any::Address(address(dice), SocketAddr::new(address(dice), 80)),
+        _ => Any::Hashed(Hashed(some(dice, |dice| (number(dice), some(dice, |dice| dice.bits() as i8))))),
+    }
+}
+
+fn values(seed: u64) -> Vec<Any> {
+    let dice = &mut Random::new(seed);
+    let count = dice.choose(&[1, 2, 200]);
+    if seed % 3 == 1 {
+        return (0..count).map(|_| compact(dice)).collect();
+    }
+
     let value = |dice: &mut Random| {
         let depth = dice.below(4);
         if dice.one_in(20) { Any::Wide(i128::MIN, u128::from(number(dice)) << 64) } else { any(dice, depth) }
     };
-    (0..dice.choose(&[1, 2, 200])).map(|_| value(dice)).collect()
+    (0..count).map(|_| value(dice)).collect()
 }
 
 fn values_come_back_equal(part: Part) {
     for seed in part.seeds(0..30, 6) {
         let replay = format!("RAFTARIUM_SEEDS={seed}..{} cargo test -p raftarium --test service values::", seed + 1);
-        let (values, folder) = (values(&mut Random::new(seed)), Folder::new("values"));
+        let (values, folder) = (values(seed), Folder::new("values"));
         let (expected, lines) = (format!("{values:?}"), create(&folder, "S", 2));
         ["S1", "S2"].iter().for_each(|name| raftarium::create(folder.join(name), &lines).expect("a new server"));
 

@@ -1,9 +1,11 @@
+//! A cluster switches only if all voters have the same state, and can read it back.
 //! After a switch, the next version may drop the old behaviour. No server applies the old commands with that version unnoticed.
 
+use std::cell::Cell;
 use std::path::Path;
 
 use raftarium::{At, Error, Raft, StateMachine};
-use raftarium_kit::{Folder, LIMIT, wait_for};
+use raftarium_kit::{Folder, LIMIT, until, wait_for};
 use serde::{Deserialize, Serialize};
 
 use crate::line;
@@ -12,15 +14,19 @@ use crate::line;
 #[derive(Default, Serialize, Deserialize)]
 struct Till<const VERSION: u32> {
     sum: u64,
-    /// A snapshot fails while this is true.
+    jams_at_switch: bool,
+    /// The state can't be read back while this is true.
     #[serde(skip_deserializing)]
-    is_jammed: bool,
+    is_jammed: Cell<bool>,
 }
 
 #[derive(Serialize, Deserialize)]
 enum Command {
     Sell,
     Jam,
+    Unjam,
+    /// It stands for a command that jams the state between the check and the switch.
+    JamAtSwitch,
 }
 
 impl<const VERSION: u32> StateMachine for Till<VERSION> {
@@ -33,8 +39,17 @@ impl<const VERSION: u32> StateMachine for Till<VERSION> {
         match command {
             Command::Sell if VERSION < 2 && at.version < 1 => self.sum += 10,
             Command::Sell => self.sum += 12,
-            Command::Jam => self.is_jammed = true,
+            Command::Jam => self.is_jammed.set(true),
+            Command::Unjam => self.is_jammed.set(false),
+            Command::JamAtSwitch => self.jams_at_switch = true,
         }
+    }
+
+    fn next_expiry(&self, at: At) -> Option<u64> {
+        if self.jams_at_switch && at.version > 0 {
+            self.is_jammed.set(true);
+        }
+        None
     }
 }
 
@@ -60,6 +75,60 @@ fn switched(folder: &Folder, last: Option<Command>) -> Raft<Till<1>> {
     new
 }
 
+/// Starts two servers with version 0. S1 leads.
+fn pair(folder: &Folder) -> [Raft<Till<0>>; 2] {
+    let lines = [1, 2].map(|id| line(folder, id)).join("\n");
+    let servers = ["1", "2"].map(|name| {
+        raftarium::create(folder.join(name), &lines).expect("a new server");
+        open(&folder.join(name))
+    });
+    servers[0].hand_over(Some(1)).wait().expect("both run");
+    servers
+}
+
+/// Stops all servers, and starts them with another version.
+fn restart<const FROM: u32, const TO: u32>(folder: &Folder, servers: [Raft<Till<FROM>>; 2]) -> [Raft<Till<TO>>; 2] {
+    servers.iter().for_each(|server| server.stop().wait().expect("it stops"));
+    ["1", "2"].map(|name| open(&folder.join(name)))
+}
+
+/// Waits until `status` on one of the servers has these words in a problem `upgrade`.
+fn wait_for_obstacle<const VERSION: u32>(servers: &[Raft<Till<VERSION>>], words: &str) {
+    until(&format!("`status` says that {words}"), || {
+        let statuses = Vec::from_iter(servers.iter().map(|server| server.status().wait().expect("it runs")));
+        assert!(statuses.iter().all(|status| status.version == 0), "the cluster has switched");
+        let mut problems = statuses.into_iter().flat_map(|status| status.problems);
+        problems.find(|problem| problem.kind == "upgrade" && problem.text.contains(words))
+    });
+}
+
+#[test]
+fn the_switch_waits_until_the_state_can_be_read_back() {
+    let folder = Folder::new("switch");
+    let old = pair(&folder);
+    old[0].apply(Command::Jam).wait().expect("an answer");
+
+    let new = restart::<0, 1>(&folder, old);
+    wait_for_obstacle(&new, "`.is_jammed`");
+
+    new[0].apply(Command::Unjam).wait().expect("an answer");
+    wait_for("the cluster switches", || new[0].status().wait().expect("it runs").version == 1);
+}
+
+/// Version 2 stands for a program that has forgotten its `if at.version`.
+#[test]
+fn voters_with_different_states_do_not_switch_and_the_old_program_can_return() {
+    let folder = Folder::new("switch");
+    let old = pair(&folder);
+    old[0].apply(Command::Sell).wait().expect("an answer");
+    old[0].snapshot().wait().expect("a snapshot");
+
+    let new = restart::<0, 2>(&folder, old);
+    wait_for_obstacle(&new, "S1 and S2 have different data");
+
+    assert_eq!(restart::<2, 0>(&folder, new).each_ref().map(sum), [10, 10]);
+}
+
 #[test]
 fn a_stop_right_after_the_switch_leaves_a_snapshot_for_the_next_version() {
     let folder = Folder::new("switch");
@@ -83,7 +152,7 @@ fn a_server_that_joins_after_the_switch_gets_the_snapshot_instead_of_the_old_com
 #[test]
 fn a_server_without_a_snapshot_since_the_switch_halts_with_the_next_version() {
     let folder = Folder::new("switch");
-    let server = switched(&folder, Some(Command::Jam));
+    let server = switched(&folder, Some(Command::JamAtSwitch));
     let backup = server.backup().wait().expect("the log has all commands");
     server.stop().wait().expect("it stops");
 
@@ -101,7 +170,7 @@ fn a_server_without_a_snapshot_since_the_switch_halts_with_the_next_version() {
 #[test]
 fn a_rebuild_is_refused_while_the_leader_can_take_no_snapshot() {
     let folder = Folder::new("switch");
-    let leader = switched(&folder, Some(Command::Jam));
+    let leader = switched(&folder, Some(Command::JamAtSwitch));
     line(&folder, 2);
     raftarium::join(folder.join("2"), &leader.servers().wait().expect("it runs")).expect("a new server");
     let learner = open::<2>(&folder.join("2"));

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use std::net::IpAddr;
 use std::time::SystemTime;
 
+use bytesize::ByteSize;
 use raftarium::testing::Dice;
 use raftarium::{At, Migration, StateMachine};
 use serde::{Deserialize, Serialize};
@@ -305,6 +306,30 @@ impl StateMachine for Shop {
             }
         }
         None
+    }
+}
+
+/// A right state machine whose sizes have a rounded readable form. Its commands and its state often need a compact encoding.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Quota<const VERSION: u32> {
+    used: Vec<ByteSize>,
+}
+
+pub(crate) fn size(dice: &mut Dice) -> ByteSize {
+    if dice.one_in(3) { ByteSize(dice.below(1 << 30)) } else { ByteSize::mib(dice.below(9)) }
+}
+
+impl<const VERSION: u32> StateMachine for Quota<VERSION> {
+    type Command = ByteSize;
+    type Answer = ByteSize;
+
+    const VERSION: u32 = VERSION;
+    const SNAPSHOT_MEMORY: Option<usize> = if VERSION == 0 { None } else { Some(64) };
+
+    fn apply(&mut self, size: ByteSize, _: At) -> ByteSize {
+        self.used.insert(0, size);
+        self.used.truncate(3);
+        ByteSize(self.used.iter().map(ByteSize::as_u64).sum())
     }
 }
 

@@ -9,8 +9,8 @@ use std::any::type_name;
 use std::ops::Range;
 
 use machines::{
-    Clocked, Deaf, Forgetful, Hashed, Recent, Second, Shop, Shuffled, Sum, Undeclared, Unsent, accounts, add, later,
-    later_accounts, order,
+    Clocked, Deaf, Forgetful, Hashed, Quota, Recent, Second, Shop, Shuffled, Sum, Undeclared, Unsent, accounts, add,
+    later, later_accounts, order, size,
 };
 use raftarium::StateMachine;
 use raftarium::testing::{Fault, Test};
@@ -32,7 +32,10 @@ fn check(seeds: Range<u64>, faults: &[Fault]) {
                 run(changed_types.previous::<accounts::Accounts>(accounts::user), seed, faults);
                 run(Test::<Shop>::new(order), seed, faults);
             }
-            2 => run(Test::<Second<true>>::new(later).previous::<Sum>(add), seed, faults),
+            2 => {
+                run(Test::<Second<true>>::new(later).previous::<Sum>(add), seed, faults);
+                run(Test::<Quota<1>>::new(size).previous::<Quota<0>>(size), seed, faults);
+            }
             _ => run(Test::<Undeclared>::new(later).previous::<Sum>(add), seed, faults),
         }
     }

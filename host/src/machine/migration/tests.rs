@@ -1,7 +1,5 @@
 //! The ways in which people write `migrate`.
 
-use std::collections::BTreeMap;
-
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
@@ -27,7 +25,8 @@ macro_rules! migrated {
 
         let mut bytes = vec![];
         Encoding::Named.put(&Readable($stored), &mut bytes).expect("memory takes any length");
-        Migration::run::<Machine>(0, Encoding::Named, &mut &bytes[..]).map(|machine| format!("{:?}", machine.0))
+        Migration::run::<Machine>(0, Encoding::Named, &mut &bytes[..])
+            .and_then(|(machine, doubts)| doubts.settle(&machine, &bytes).map(|()| format!("{:?}", machine.0)))
     }};
 }
 
@@ -49,34 +48,46 @@ fn assert_refused(result: Result<String, String>, field: &str) {
     assert!(result.as_ref().is_err_and(|why| why.contains(field)), "{result:?}");
 }
 
-/// Earlier releases stored no names, so a stand-in needed only the same values in the same order.
 #[test]
-fn stand_ins_that_were_written_for_postcard_keep_working() {
+fn a_stand_in_gets_no_value_by_its_position() {
     #[derive(Deserialize)]
-    struct Newtype(u64);
-    #[derive(Deserialize)]
-    struct OneField {
+    struct OtherName {
         count: u64,
     }
-    #[derive(Deserialize)]
-    struct OtherNames {
-        name: String,
-        _unused: Option<String>,
-    }
-    #[derive(Serialize)]
-    struct Store {
-        map: BTreeMap<String, u8>,
+
+    assert_refused(migrated!(Counter { sum: 7 }, u64, |old| old.read::<OtherName>()?.count), "count");
+    assert_refused(migrated!(CONTACT, String, |old| old.read::<(String, Option<String>)>()?.0), "tuple");
+}
+
+#[test]
+fn a_field_is_lost_even_if_another_variant_has_its_name() {
+    macro_rules! with_attributes {
+        ($(#[$attribute:meta])*) => {{
+            #[derive(Serialize)]
+            $(#[$attribute])*
+            enum Before {
+                Shipped { note: Option<u8> },
+                Returned { note: Option<u8> },
+            }
+            #[derive(Debug, Serialize, Deserialize)]
+            $(#[$attribute])*
+            enum After {
+                Shipped { coupon: Option<u8> },
+                Returned { note: Option<u8> },
+            }
+
+            let migrate = |note| {
+                let stored = [Before::Shipped { note }, Before::Returned { note: Some(2) }];
+                migrated!(stored, Vec<After>, |old| old.read()?)
+            };
+            assert_refused(migrate(Some(1)), "note");
+            assert_eq!(migrate(None), Ok("[Shipped { coupon: None }, Returned { note: Some(2) }]".into()));
+        }};
     }
 
-    assert_eq!(migrated!(Counter { sum: 7 }, u64, |old| old.read()?), Ok("7".into()));
-    assert_eq!(migrated!(Counter { sum: 7 }, u64, |old| old.read::<Newtype>()?.0), Ok("7".into()));
-    assert_eq!(migrated!(Counter { sum: 7 }, u64, |old| old.read::<OneField>()?.count), Ok("7".into()));
-    assert_eq!(migrated!(7_u64, u64, |old| old.read::<OneField>()?.count), Ok("7".into()));
-    assert_eq!(migrated!(CONTACT, String, |old| old.read::<OtherNames>()?.name), Ok("\"a\"".into()));
-    assert_eq!(migrated!(CONTACT, String, |old| old.read::<(String, Option<String>)>()?.0), Ok("\"a\"".into()));
-
-    let store = Store { map: [("x".into(), 1)].into() };
-    assert_eq!(migrated!(store, BTreeMap<String, u8>, |old| old.read()?), Ok("{\"x\": 1}".into()));
+    with_attributes!();
+    with_attributes!(#[serde(tag = "kind")]);
+    with_attributes!(#[serde(tag = "kind", content = "content")]);
 }
 
 #[test]

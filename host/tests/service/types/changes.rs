@@ -88,6 +88,8 @@ types! {
     pub(super) struct Flat<T> { title: u8, #[serde(flatten)] rest: T }
     pub(super) struct Note { remark: Option<String> }
     pub(super) struct Comment { comment: Option<String> }
+    pub(super) enum Parcel { Shipped { note: Option<u8> }, Returned { note: Option<u8> } }
+    pub(super) enum WithCoupon { Shipped { coupon: Option<u8> }, Returned { note: Option<u8> } }
 }
 
 const fn three() -> u8 {
@@ -167,6 +169,9 @@ changes! {
     RenamedInFlattened: Flat<Note> => Flat<Comment>, NamesField("remark"),
         |dice| Flat { title: 1, rest: Note { remark: Some(text(dice)) } },
         |Flat { title, rest }| Some(Flat { title, rest: Comment { comment: rest.remark } });
+    RemovedFromOneVariant: Vec<Parcel> => Vec<WithCoupon>, NamesField("note"),
+        |_| vec![Parcel::Shipped { note: Some(1) }, Parcel::Returned { note: Some(2) }],
+        |_| None;
 
     NarrowedFloat: Amount<f64> => Amount<f32>, NamesFieldAfterComparison("amount"),
         |dice| Amount { amount: dice.choose(&[0.5, 0.1]) },

@@ -4,6 +4,7 @@
 
 mod jobs;
 mod notes;
+mod quota;
 mod shop;
 
 use std::fs;
