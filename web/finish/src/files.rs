@@ -33,11 +33,18 @@ pub(crate) fn source(file: &str) -> io::Result<String> {
 }
 
 /// Returns the addresses of all files in `folder`, in order. They have forward slashes on all systems.
+///
+/// Hidden files and folders such as `.DS_Store` are no part of the page. Hosts leave them out, and the service worker fails
+/// to install if one of its files is missing.
 pub(crate) fn files(folder: &Path) -> io::Result<Vec<String>> {
     let mut found = Vec::new();
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
         let name = entry.file_name().to_string_lossy().into_owned();
+        if name.starts_with('.') {
+            continue;
+        }
+
         if entry.file_type()?.is_dir() {
             found.extend(files(&entry.path())?.iter().map(|file| format!("{name}/{file}")));
         } else {

@@ -64,8 +64,8 @@ mod tests {
     /// Returns the page, "Build" and the service worker, after a build whose page has this `body`.
     fn finished(body: &str) -> [String; 3] {
         let folder = tempfile::tempdir().expect("a new folder");
-        fs::create_dir(folder.path().join("build")).expect("a new folder");
-        for file in ["index.html", "build/index.html", "build/a.js"] {
+        fs::create_dir_all(folder.path().join("build/.hidden")).expect("a new folder");
+        for file in ["index.html", "build/index.html", "build/a.js", "build/.DS_Store", "build/.hidden/b.js"] {
             fs::write(folder.path().join(file), format!("<head></head>{body}")).expect("a new file");
         }
 
@@ -79,7 +79,7 @@ mod tests {
     }
 
     #[test]
-    fn the_worker_lists_all_files_and_has_the_version_of_the_pages() {
+    fn the_worker_lists_all_visible_files_and_has_the_version_of_the_pages() {
         let [page, build, worker] = finished("one");
         assert!(worker.contains(r#"const FILES = ["./build/a.js","./build/","./"];"#), "{worker}");
         assert_eq!([version(&page), version(&build)], [version(&worker); 2]);
