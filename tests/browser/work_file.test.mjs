@@ -58,13 +58,93 @@ test("a file merges the work of two browsers, and loading it again changes nothi
   assert.deepEqual([...home.problems, ...school.problems], []);
 });
 
-async function drop({ page }, text) {
-  await page.evaluate((content) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([content], "raftarium-work (1).json"));
-    document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
-  }, text);
+async function drop({ page }, text, name = "my-backup.json") {
+  await page.evaluate(
+    (file) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([file.text], file.name));
+      document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+    },
+    { text, name },
+  );
 }
+
+async function saveAllWork(learner) {
+  await learner.showMap();
+  await learner.button(ALL_WORK).click();
+  const file = await learner.download("Save to a file");
+  await learner.button("Close").click();
+  return file;
+}
+
+test("work that returns from another browser opens, and the older work becomes the copy", async (t) => {
+  const [home, school] = [await newBrowser(t), await newBrowser(t)];
+  await home.addToProgram("// at home");
+  await home.addToTitle("Home");
+  await home.begin("#lesson=2");
+  await home.lesson.waitFor();
+
+  await school.showMap();
+  await drop(school, await saveAllWork(home));
+  await school.sees("Added the work");
+  await school.addToProgram(" and at school");
+  await school.button("2. Votes").click();
+  await school.addToTitle(" and school");
+  await school.begin("#lesson=5");
+  await school.lesson.waitFor();
+
+  await home.visit("build/");
+  await home.program.waitFor();
+  await drop(home, await saveAllWork(school));
+  await home.sees(/the file's newer code.*the file's newer lecture/);
+  await home.button("Close").click();
+  await home.program.getByText("// at home and at school").waitFor();
+  assert.equal(await home.button("2. Votes").getAttribute("aria-current"), "step");
+
+  await home.visit("#teach");
+  await home.button("Switch to “Home” (0 parts)").waitFor();
+  assert.equal(await home.title.inputValue(), "Home and school");
+  await home.showMap();
+  await home.button(/^Continue with lesson 5/).waitFor();
+  assert.deepEqual([...home.problems, ...school.problems], []);
+});
+
+test("a file that overfills the storage keeps its program, and the user makes room", async (t) => {
+  const items = { "raftarium-build-code": `${"// current\n".repeat(3000)}class Raft extends Server {}` };
+  for (let at = 1; at <= 300; at++) {
+    items[`raftarium-build-version:${at}`] = JSON.stringify({ version: 1, code: `// ${at}`.padEnd(20_000), at });
+  }
+  const learner = await newBrowser(t);
+  await learner.showMap();
+  await drop(learner, JSON.stringify({ format: "raftarium-work", version: 1, items }));
+  await learner.workDialog.getByText("its storage is full").waitFor();
+  assert.equal((await learner.stored())["raftarium-build-code"], items["raftarium-build-code"]);
+
+  await learner.button("Close").click();
+  await learner.button("Make room…").click();
+  assert.deepEqual(await violations(learner.page), []);
+  const file = await learner.download("Save to a file, and delete 290 old versions");
+  assert.equal(Object.keys(JSON.parse(file).items).filter((key) => key in items).length, 301);
+  await learner.sees("Your work is saved in this browser again");
+  assert.equal(await learner.button("Make room…").count(), 0);
+
+  await learner.visit("build/");
+  await learner.button("Versions (10)").waitFor();
+  assert.deepEqual(learner.problems, []);
+});
+
+test("a dropped file opens by its content, whatever its name is", async (t) => {
+  const learner = await newBrowser(t);
+  await learner.showMap();
+  for (const name of ["lecture.JSON", "lecture", "raftarium-work.json", "raftarium-exam.flight"]) {
+    await drop(learner, JSON.stringify({ version: 1, title: name, parts: [] }), name);
+    await eventually(`${name} is in the editor`, async () => (await learner.title.inputValue()) === name);
+  }
+
+  await drop(learner, '{"level":"info","msg":"a single line of a log"}', "etcd.log");
+  await learner.page.waitForURL(/#your-cluster/);
+  assert.deepEqual(learner.problems, []);
+});
 
 test("code from a file replaces the empty class, and runs only in the sandbox", async (t) => {
   const code = 'localStorage.setItem("escaped", "yes");\nclass Raft extends Server {}';

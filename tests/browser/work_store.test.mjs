@@ -5,14 +5,16 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
 import { randomOf } from "../../web/js/testing/random.js";
-import { readWorkFile, writeWorkFile } from "../../web/store/file.js";
+import { isWorkFile, readWorkFile, writeWorkFile } from "../../web/store/file.js";
 import { isWork } from "../../web/store/kinds/index.js";
+import { deletableCopies } from "../../web/store/room.js";
 import { Store } from "../../web/store/store.js";
 
 const COURSE = "raftarium-course";
 const PRACTICE = "raftarium-practice";
 const CODE = "raftarium-build-code";
 const BUILD = "raftarium-build";
+const VERSION = "raftarium-build-version:";
 const DRAFT = "raftarium-lecture";
 const ANSWERS = "raftarium-lecture-answers:1";
 
@@ -50,9 +52,12 @@ function browser(items = {}) {
   };
 }
 
-const transfer = async (from, to) => to.store.load(await readWorkFile(new Blob([writeWorkFile(from.store)])));
+const load = async (file, to) => to.store.load(await readWorkFile(new Blob([file])));
+const transfer = (from, to) => load(writeWorkFile(from.store), to);
+const reloaded = ({ storage }) => browser({ ...storage });
+const released = (name) => readFileSync(new URL(`../released/${name}`, import.meta.url), "utf8");
 const valuesOf = (store, prefix) => store.keys(prefix).map((key) => store.read(key));
-const versionsOf = (store) => valuesOf(store, "raftarium-build-version:").map((text) => JSON.parse(text).code);
+const versionsOf = (store) => valuesOf(store, VERSION).map((text) => JSON.parse(text).code);
 const result = (...parts) => JSON.stringify({ answers: parts.map((part) => ({ part, title: "Who?", right: true })) });
 const build = (fields) => JSON.stringify({ version: 1, step: 1, passed: [], own: {}, proven: "", ...fields });
 
@@ -100,6 +105,151 @@ test("a file keeps both sides of each conflict, only once", async () => {
   assert.deepEqual(valuesOf(here.store, "raftarium-lecture-draft:"), ["draft there"]);
 });
 
+/** Changes the code, the draft and the place in the course. */
+function work({ store }, name) {
+  store.replace(CODE, `code ${name}`);
+  store.replace(DRAFT, `draft ${name}`);
+  store.replace(COURSE, `@${name}/0`);
+}
+
+/** Checks the work that opens, and that the copies have the other texts. */
+function assertWork({ store }, current, copies) {
+  const opened = [CODE, DRAFT, COURSE].map((key) => store.read(key));
+  assert.deepEqual(opened, [`code ${current}`, `draft ${current}`, `@${current}/0`]);
+
+  const kept = [...versionsOf(store), ...valuesOf(store, "raftarium-lecture-draft:")];
+  for (const name of copies) assert.ok(kept.includes(`code ${name}`) && kept.includes(`draft ${name}`), name);
+}
+
+/**
+ * The name, the story in the browsers A, B and C, the work that opens in A, and its copies. `A=1` writes the work 1 in A,
+ * and `A>B` moves a file. `A>f` saves the file f, and `f>A` loads it.
+ */
+const TRIPS = [
+  ["returning work opens", "A=1 A>B B=2 B>A", "2", ["1"]],
+  ["work opens after each trip", "A=1 A>B B=2 B>A A=3 A>B B=4 B>A", "4", ["1", "2", "3"]],
+  ["work opens that returns through a third browser", "A=1 A>B B=2 B>C C=3 C>A", "3", ["1"]],
+  ["work opens that has returned to an earlier text", "A=1 A>B B=2 B>A B=1 B>A", "1", ["2"]],
+  ["work opens that continues the result of a conflict", "A=1 B=2 A>B B=3 B>A", "3", ["1"]],
+  ["an older file becomes the copy", "A=1 A>f A=2 f>A", "2", ["1"]],
+  ["an older file stays the copy after a trip", "A=1 A>f f>B B=2 B>A f>A", "2", ["1"]],
+  ["the same file doesn't undo a return to the earlier text", "A=1 A>B B=2 B>f f>A A=1 f>A", "1", ["2"]],
+  ["the browser's work stays if both sides have changed", "A=1 A>B B=2 A=3 B>A", "3", ["2"]],
+  ["the browser's work stays after an exchange of conflicts", "A=1 B=2 A>f B>A f>B B>A", "1", ["2"]],
+];
+
+for (const [name, story, current, copies] of TRIPS) {
+  test(name, async () => {
+    const [browsers, files] = [{ A: browser(), B: browser(), C: browser() }, {}];
+    for (const [from, sign, to] of story.split(" ")) {
+      if (sign === "=") work(browsers[from], to);
+      else if (from in files) await load(files[from], browsers[to]);
+      else if (to in browsers) await transfer(browsers[from], browsers[to]);
+      else files[to] = writeWorkFile(browsers[from].store);
+
+      for (const one of Object.keys(browsers)) browsers[one] = reloaded(browsers[one]);
+    }
+    assertWork(browsers.A, current, copies);
+  });
+}
+
+test("work that has left in a file of 0.1.4 returns as the newer work", async () => {
+  const [home, school] = [browser(JSON.parse(released("2d3de3e0/page.json"))), browser()];
+  await load(released("2d3de3e0/raftarium-work.json"), school);
+  work(school, "2");
+  await transfer(school, home);
+  assert.deepEqual([home.storage[CODE], home.storage[DRAFT]], ["code 2", "draft 2"]);
+  assert.match(home.storage[COURSE], /^@2\/0 tour /);
+});
+
+test("the sample of a file with histories continues the released file", async () => {
+  const [home, file] = [browser(), released("0.1.5/raftarium-work.json")];
+  await load(released("2d3de3e0/raftarium-work.json"), home);
+  await load(file, home);
+  assert.match(home.storage[CODE], /\/\/ continued$/);
+  assert.match(home.storage[DRAFT], /continued/);
+  assert.match(home.storage[COURSE], /^@05/);
+});
+
+test("a newer file also brings a place and a step that have no stored value", async () => {
+  const [home, school] = [browser({ [COURSE]: "@a/0", [BUILD]: build({ step: 3 }) }), browser()];
+  await transfer(home, school);
+  school.store.replace(COURSE, "a");
+  school.store.replace(BUILD, build({ step: 1 }));
+  await transfer(school, home);
+  assert.deepEqual([home.storage[COURSE], JSON.parse(home.storage[BUILD]).step], ["a", 1]);
+});
+
+test("a damaged history only makes a conflict", async () => {
+  for (const history of [null, 7, [], { [CODE]: "x" }, { [CODE]: [7, null] }]) {
+    const here = browser({ [CODE]: "here", "raftarium-history": JSON.stringify(history) });
+    await load(JSON.stringify({ format: "raftarium-work", version: 1, items: { [CODE]: "there" }, history }), here);
+    assert.deepEqual([here.storage[CODE], versionsOf(here.store)], ["here", ["there"]]);
+  }
+});
+
+test("newer work that a full storage has refused is still newer after a reload", async () => {
+  const [home, school] = [browser({ [CODE]: "old" }), browser()];
+  await transfer(home, school);
+  school.store.replace(CODE, "new ".repeat(200));
+  home.storage.limit(500);
+  await transfer(school, home);
+  assert.deepEqual([home.store.failure, home.storage[CODE]], ["full", "old"]);
+
+  // The file is the one that was loaded, or the one that the warning offers.
+  for (const from of [school, home]) {
+    const later = reloaded(home);
+    await transfer(from, later);
+    assert.deepEqual([later.storage[CODE], versionsOf(later.store)], ["new ".repeat(200), ["old"]]);
+  }
+});
+
+/** Returns 40 versions, of which the two oldest have passed step 1. */
+function manyVersions() {
+  const version = (at) => JSON.stringify({ version: 1, code: `${at} `.repeat(30), at, passed: at < 2 ? [1] : [] });
+  return Object.fromEntries(Array.from({ length: 40 }, (_, at) => [VERSION + at, version(at)]));
+}
+
+test("a file that doesn't fit stores the current work first, and then the most valuable versions", async () => {
+  const current = { [CODE]: "code ".repeat(40), [DRAFT]: "draft ".repeat(40), [ANSWERS]: result(1, 2, 3, 4, 5) };
+  const fresh = browser();
+  fresh.storage.limit(2000);
+  await transfer(browser({ ...manyVersions(), ...current }), fresh);
+
+  assert.equal(fresh.store.failure, "full");
+  for (const [key, text] of Object.entries(current)) assert.equal(fresh.storage[key], text);
+  const isStored = (at) => VERSION + at in fresh.storage;
+  assert.deepEqual([0, 1, 20, 39].map(isStored), [true, true, false, true]);
+});
+
+test("deleting old versions makes room, and keeps the recent versions and the last proof of each step", () => {
+  const { store, storage } = browser({ ...manyVersions(), "raftarium-lecture-draft:1": "draft" });
+  storage.limit(Object.values(storage).join("").length);
+  store.save(CODE, null, "mine");
+  assert.equal(store.failure, "full");
+
+  const [versions, drafts] = deletableCopies(store);
+  assert.deepEqual(drafts.keys, ["raftarium-lecture-draft:1"]);
+  store.remove(versions.keys);
+  assert.deepEqual([store.failure, storage[CODE]], [undefined, "mine"]);
+  assert.deepEqual(
+    store.keys(VERSION),
+    [1, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39].map((at) => VERSION + at),
+  );
+});
+
+test("a file of work is recognized by its content", async () => {
+  const file = writeWorkFile(browser({ [CODE]: "mine" }).store);
+  const cases = [
+    ["my-backup.json", file, true],
+    ["backup.txt", `\ufeff${JSON.stringify(JSON.parse(file))}`, true],
+    ["cut.json", file.slice(0, -9), true],
+    ["raftarium-work.json", JSON.stringify({ version: 1, title: file, parts: [] }), false],
+    ["raft.js", `const sample = ${file};`, false],
+  ];
+  for (const [name, text, expected] of cases) assert.equal(await isWorkFile(new File([text], name)), expected, name);
+});
+
 test("each practice answer counts once, however files travel between three browsers", async () => {
   for (let seed = 1; seed <= 10; seed++) {
     const random = randomOf(seed);
@@ -145,7 +295,7 @@ test("a damaged value is set aside, whether it is in the storage or in a file", 
   for (const [key, text] of Object.entries(valid)) {
     const { store, storage } = browser({ [key]: "{stored" });
     store.save(key, null, text);
-    store.load({ [key]: "{loaded" });
+    store.load({ items: { [key]: "{loaded" } });
 
     assert.equal(storage[key], text);
     assert.deepEqual(valuesOf(store, `raftarium-unreadable:${key}:`).sort(), ["{loaded", "{stored"]);
@@ -184,13 +334,13 @@ function contentOf(key, text) {
 
 for (const sample of ["page.json", "d300d15e/page.json", "202da6da/page.json", "70059bb6/page.json"]) {
   test(`the work in the released storage ${sample} reaches another browser, whole`, async () => {
-    const items = JSON.parse(readFileSync(new URL(`../released/${sample}`, import.meta.url), "utf8"));
+    const items = JSON.parse(released(sample));
     const fresh = browser();
     await transfer(browser(items), fresh);
 
     const keys = Object.keys(items).filter(isWork).sort();
     assert.ok(keys.includes(COURSE));
-    assert.deepEqual(fresh.store.keys(""), keys);
+    assert.deepEqual(fresh.store.keys("").filter(isWork), keys);
     for (const key of keys) assert.deepEqual(contentOf(key, fresh.storage[key]), contentOf(key, items[key]), key);
   });
 }

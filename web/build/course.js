@@ -2,7 +2,7 @@
 // The steps: their tasks, hints and solutions, and people's own work on them.
 
 import { showWork, store } from "../store/index.js";
-import { VERSION } from "../store/kinds/build.js";
+import { PROGRESS, VERSION } from "../store/kinds/build.js";
 import { attack } from "./attack.js";
 import { button, download, make, part, rich, tell } from "./dom.js";
 import { showEnding } from "./ending.js";
@@ -10,7 +10,7 @@ import { chooseFile, openFiles, watchFiles } from "./opening.js";
 import { missingHandlers } from "./program.js";
 import { projectOf } from "./project.js";
 import { fetchText } from "./sandbox/sandbox.js";
-import { isStep, loadProgress, PROGRESS, saveProgress } from "./saved.js";
+import { isStep, loadProgress, saveProgress } from "./saved.js";
 import { copyLink } from "./share.js";
 import { solutionOf, stepOfSolution } from "./solutions.js";
 import { ALL, FINAL, STEPS } from "./steps.js";
@@ -38,6 +38,8 @@ function showAllWork() {
  */
 export function startCourse(bench, copy) {
   let progress = loadProgress();
+  /** The open step in the store. Each tab can show another step. */
+  let storedStep = progress.step;
   let hints = 0;
   const work = new Work({ run, step: () => progress.step, kept: drawVersions });
   const { editor } = work;
@@ -47,7 +49,14 @@ export function startCourse(bench, copy) {
   /** @param {Partial<import("./saved.js").Progress>} changes */
   function update(changes) {
     saveProgress(progress, { ...progress, ...changes });
-    progress = { ...loadProgress(), step: changes.step ?? progress.step };
+    takeStoredProgress(changes.step ?? progress.step);
+  }
+
+  /** @param {number} step The step that this tab shows. */
+  function takeStoredProgress(step) {
+    const stored = loadProgress();
+    storedStep = stored.step;
+    progress = { ...stored, step };
     drawProgress();
   }
 
@@ -98,8 +107,8 @@ export function startCourse(bench, copy) {
     const code = await runTests(bench);
     if (code === undefined) return;
 
-    work.keep(code, [number]);
     update({ passed: [...new Set([...progress.passed, number])], ...(step === FINAL ? { proven: code } : {}) });
+    work.keep(code, [number]);
     if (step === FINAL) return end();
     const next = button(`Next: ${ALL[number]?.name}`, () => go(number + 1), "button primary");
     await celebrate(bench, `Step ${number} passes`, next);
@@ -204,9 +213,13 @@ export function startCourse(bench, copy) {
   // Another tab has the same work.
   store.follow((key) => {
     if (key === null || key === PROGRESS) {
-      progress = { ...loadProgress(), step: progress.step };
+      const stepBefore = storedStep;
+      takeStoredProgress(progress.step);
       keepTextsOf(progress);
-      drawProgress();
+
+      // A loaded file changes all keys at once, and its program belongs to its step.
+      const hasLoadedStep = key === null && storedStep !== stepBefore && store.read(PROGRESS) !== null;
+      if (hasLoadedStep) open(storedStep);
     }
     if (key === null || key === PROGRESS || key.startsWith(VERSION)) drawVersions();
   });

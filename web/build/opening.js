@@ -51,7 +51,7 @@ export async function openFiles(work, files) {
 
   const file = files.length === 1 ? files[0] : files.find(({ name }) => name === "raft.js");
   if (!file) return tell(`These are ${files.length} files, and none is raft.js. Choose one file.`);
-  if (isWorkFile(file)) return showWork(file);
+  if (await isWorkFile(file)) return showWork(file);
 
   const name = `“${file.name}”`;
   try {

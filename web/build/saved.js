@@ -2,9 +2,8 @@
 // The progress of "Build" in the store. `docs/formats.md` describes the keys.
 
 import { store } from "../store/index.js";
+import { PROGRESS } from "../store/kinds/build.js";
 import { ALL } from "./steps.js";
-
-export const [CODE, PROGRESS] = ["raftarium-build-code", "raftarium-build"];
 
 /**
  * @typedef {object} Progress

@@ -1,5 +1,5 @@
 // @ts-check
-// The versions of people's program: each replaced text, and each text that has passed. The page never removes one.
+// The versions of people's program: each replaced text, and each text that has passed. Only the user removes them.
 //
 // Each version has its own key in the storage. So two tabs can't overwrite each other's list, and a damaged value costs only
 // one version.

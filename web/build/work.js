@@ -2,9 +2,9 @@
 // The program in the editor and in the storage. A text leaves both only after it has become a version.
 
 import { store } from "../store/index.js";
+import { CODE } from "../store/kinds/build.js";
 import { button, download, part, tell } from "./dom.js";
 import { createEditor } from "./editor.js";
-import { CODE } from "./saved.js";
 import { START } from "./steps.js";
 import { keepVersion } from "./versions.js";
 

@@ -1,11 +1,13 @@
 // @ts-check
-// The dialog "Your work", which saves all work to a file and loads such a file. All places show the same dialog.
+// The dialog "Your work", which saves all work to a file loads such a file, and makes room in a full storage.
+// All places show the same dialog.
 
 import { addToPage, download, find } from "./dom.js";
 import { FILE_NAME, readWorkFile, writeWorkFile } from "./file.js";
-import { VERSION } from "./kinds/build.js";
-import { OTHER_DRAFT } from "./kinds/lecture.js";
+import { CODE, VERSION } from "./kinds/build.js";
+import { DRAFT, OTHER_DRAFT } from "./kinds/lecture.js";
 import { UNREADABLE } from "./merge.js";
+import { deletableCopies } from "./room.js";
 import { FAILURES } from "./warning.js";
 
 /** @import { Store } from "./store.js" */
@@ -24,13 +26,38 @@ const HTML = `<dialog class="help brief your-work" aria-labelledby="your-work-ti
   <input type="file" accept=".json,application/json" hidden>
   <p role="status"></p>
   <p role="alert"></p>
+  <section hidden>
+    <h3>Make room</h3>
+    <p></p>
+    <div class="buttons"></div>
+  </section>
 </dialog>`;
 
-/** Tells where the copies with each prefix are. */
-const COPIES = {
-  [VERSION]: "Your code in Build has stayed, and the file's code is under “Versions” there.",
-  [OTHER_DRAFT]: "Your lecture has stayed, and the file's lecture is under “Other drafts” in the editor.",
-  [UNREADABLE]: "Some work is damaged or from a newer version. It is kept, but this page can't show it.",
+/** Tells where the copies with each prefix are. The text `ifNewer` applies if the file has replaced the value of `key`. */
+const COPIES = [
+  {
+    prefix: VERSION,
+    key: CODE,
+    text: "Your code in Build has stayed, and the file's code is under “Versions” there.",
+    ifNewer: "Build now has the file's newer code, and your earlier code is under “Versions” there.",
+  },
+  {
+    prefix: OTHER_DRAFT,
+    key: DRAFT,
+    text: "Your lecture has stayed, and the file's lecture is under “Other drafts” in the editor.",
+    ifNewer: "The editor now has the file's newer lecture, and your earlier lecture is under “Other drafts” there.",
+  },
+  {
+    prefix: UNREADABLE,
+    text: "Some work is damaged or from a newer version. It is kept, but this page can't show it.",
+  },
+];
+
+const ROOM = {
+  hasCopies:
+    "The storage is full. You can delete old copies, which then remain only in the file. Your current work stays, and " +
+    "so do the newest versions of your code and the last version that has passed each step.",
+  hasNone: "The storage is full, but it has no old copies. Other pages of this site may be using it.",
 };
 
 /**
@@ -59,9 +86,44 @@ function createDialog(store) {
     picker.value = "";
   };
 
+  offerRoom(store, dialog);
   dialog.showModal();
   return dialog;
 }
+
+/** Shows a button for each group of old copies while the storage is full. @param {Store} store @param {Element} dialog */
+function offerRoom(store, dialog) {
+  const section = find(dialog, "section");
+  section.hidden = store.failure !== "full";
+  if (section.hidden) return;
+
+  const buttons = deletableCopies(store).map(({ noun, keys }) => {
+    const button = Object.assign(document.createElement("button"), { type: "button", className: "button" });
+    button.textContent = `Save to a file, and delete ${count(keys.length, noun)}`;
+    button.onclick = () => makeRoom(store, dialog, { noun, keys });
+    return button;
+  });
+  find(section, "p").textContent = buttons.length > 0 ? ROOM.hasCopies : ROOM.hasNone;
+  find(section, ".buttons").replaceChildren(...buttons);
+}
+
+/** @param {Store} store @param {Element} dialog @param {{ noun: string, keys: string[] }} copies */
+function makeRoom(store, dialog, { noun, keys }) {
+  // A later backup lacks these copies, so it must not get the same name.
+  const name = `raftarium-work-with-${noun.replace(" ", "-")}s.json`;
+  download(name, writeWorkFile(store));
+  store.remove(keys);
+
+  const news = `The deleted copies are in ${name} in your downloads.`;
+  if (store.failure) tell(dialog, { news, problem: FAILURES[store.failure] });
+  else tell(dialog, { news: `Your work is saved in this browser again. ${news}` });
+
+  offerRoom(store, dialog);
+  find(dialog, "[name=close]").focus();
+}
+
+/** @param {number} number @param {string} noun */
+const count = (number, noun) => `${number.toLocaleString("en")} ${noun}${number === 1 ? "" : "s"}`;
 
 /** @param {Element} dialog @param {{ news?: string, problem?: string }} message */
 function tell(dialog, { news = "", problem = "" }) {
@@ -80,33 +142,35 @@ async function load(store, dialog, file) {
   const name = `“${file.name}”`;
   tell(dialog, {});
 
-  let items;
+  let content;
   try {
-    items = await readWorkFile(file);
+    content = await readWorkFile(file);
   } catch (error) {
     tell(dialog, { problem: `${name} was not loaded. ${error instanceof Error ? error.message : ""}` });
     return;
   }
 
-  const news = describe(name, store.load(items));
+  const news = describe(name, store.load(content));
   tell(dialog, {
     news,
     problem: store.failure
-      ? `${FAILURES[store.failure]} The added work stays only until you leave, so keep the file.`
+      ? `${FAILURES[store.failure]} What it has not saved stays only until you leave, so keep the file.`
       : "",
   });
+  offerRoom(store, dialog);
 }
 
 /** @param {string} name @param {ReturnType<Store["load"]>} outcome */
-function describe(name, { hasChanged, copies, secondAnswers }) {
+function describe(name, { hasChanged, newer, copies, secondAnswers }) {
   const sentences = [hasChanged ? `Added the work in ${name}.` : `${name} has nothing new for this browser.`];
 
-  for (const [start, sentence] of Object.entries(COPIES)) {
-    if (copies.some(({ prefix }) => prefix.startsWith(start))) sentences.push(sentence);
+  for (const { prefix, key, text, ifNewer } of COPIES) {
+    if (copies.some((copy) => copy.prefix.startsWith(prefix)))
+      sentences.push(key && newer.includes(key) ? ifNewer : text);
   }
 
   if (secondAnswers > 0) {
-    const questions = secondAnswers === 1 ? "1 question" : `${secondAnswers} questions`;
+    const questions = count(secondAnswers, "question");
     sentences.push(`The file answers ${questions} differently. The answers that you gave in this browser still count.`);
   }
   return sentences.join(" ");

@@ -1,5 +1,5 @@
 // @ts-check
-// The file of all work: JSON with the stored text of each key that holds work.
+// The file of all work: JSON with the stored text of each key that holds work, and the histories of `history.js`.
 //
 // The values keep their stored formats, so the file needs no second reader for them. A file is checked as a whole before
 // anything is merged, and it can't write to any other key.
@@ -17,8 +17,20 @@ const BYTES_MAX = 16_000_000;
 /** A full storage holds about 2,000 versions of a finished program. */
 const ITEMS_MAX = 10_000;
 
-/** Whether a file is named like a file of work. Browsers add a number to a repeated name. @param {File} file */
-export const isWorkFile = ({ name }) => name.startsWith(FORMAT) && name.endsWith(".json");
+/** In a JSON text, these quotes can't be part of a string, where they would be escaped. */
+const MARK = new RegExp(String.raw`^\s*\{.*"format"\s*:\s*"${FORMAT}"`, "s");
+/** The page writes the mark first. The rest is for editors that add other fields or spaces. */
+const START_BYTES = 65_536;
+
+/** Whether a file begins like a file of work, whatever its name is. It can still be damaged. @param {Blob} file */
+export async function isWorkFile(file) {
+  try {
+    return MARK.test(await file.slice(0, START_BYTES).text());
+  } catch {
+    // The reader of the other files reports the cause.
+    return false;
+  }
+}
 
 /** Returns the text of the file, with any work that the browser could not store. @param {import("./store.js").Store} store */
 export function writeWorkFile(store) {
@@ -27,17 +39,18 @@ export function writeWorkFile(store) {
 
   const keys = store.keys("").filter(isWork);
   const items = Object.fromEntries(keys.map((key) => [key, store.read(key)]));
-  return `${JSON.stringify({ format: FORMAT, version: VERSION, items }, null, 2)}\n`;
+  const history = store.recordHistories();
+  return `${JSON.stringify({ format: FORMAT, version: VERSION, items, history }, null, 2)}\n`;
 }
 
 /** Returns the start of a value for a message. @param {unknown} value */
 const quote = (value) => JSON.stringify(value ?? null).slice(0, 60);
 
 /**
- * Returns the values in a file by their keys, or throws an error whose message tells people the cause.
+ * Returns the values in a file by their keys, and its histories, or throws an error whose message tells people the cause.
  *
  * @param {Blob} file
- * @returns {Promise<Record<string, string>>}
+ * @returns {Promise<{ items: Record<string, string>, history: unknown }>}
  */
 export async function readWorkFile(file) {
   if (file.size > BYTES_MAX) {
@@ -51,7 +64,7 @@ export async function readWorkFile(file) {
   if (!content && text.includes(FORMAT)) throw new Error("It is damaged or incomplete. Save it again.");
   if (content?.format !== FORMAT) throw new Error(`It is not a file of saved work, such as ${FILE_NAME}.`);
 
-  const { version, items } = content;
+  const { version, items, history } = content;
   if (Number.isInteger(version) && version > VERSION) {
     throw new Error(`It has version ${version}, but this page reads version ${VERSION}. Reload the page to update it.`);
   }
@@ -64,5 +77,5 @@ export async function readWorkFile(file) {
     if (!isWork(key)) throw new Error(`Its item ${quote(key)} is not a kind of work that this page knows.`);
     if (typeof value !== "string") throw new Error(`Its item ${quote(key)} is ${quote(value)}, but must be a text.`);
   }
-  return items;
+  return { items, history };
 }

@@ -29,7 +29,7 @@ export const store = new Store(
   () => localStorage,
   ({ hasSavedWork }) => {
     if (hasSavedWork) void askToPersist();
-    updateWarning(store);
+    updateWarning(store, () => showDialog(store));
   },
 );
 

@@ -4,7 +4,7 @@
 // Each kind of work splits its text into named facts, such as "lesson 2 is finished". A merge compares the incoming text
 // with the base from which it was made, and applies only the differences to the stored facts. An outdated tab therefore
 // neither removes a fact that it has never seen, nor restores a fact that another tab has deleted. A loaded file has no
-// base, so it only adds facts.
+// base, so it only adds facts. It wins a conflict if its history shows that it is newer (`history.js`).
 
 /** The prefix of the keys that hold values which the page could not read. The original key follows it. */
 export const UNREADABLE = "raftarium-unreadable:";
@@ -46,6 +46,7 @@ export const UNREADABLE = "raftarium-unreadable:";
  * @property {(facts: Facts) => string | null} format Returns `null` if the key should be deleted.
  * @property {(conflict: Conflict) => Resolution} resolve
  * @property {(facts: Facts) => boolean} hasWork Whether the facts are more than a mere visit leaves behind.
+ * @property {string} [position] The fact that says where the person is. Its absence is a position too, so a newer file removes it.
  * @property {(text: string) => boolean} [isNewer] Whether a later version of the page has written the text.
  * @property {(stored: Facts, loaded: Facts) => Facts} [load] Merges a loaded file, if adding its facts would be wrong.
  */
@@ -57,7 +58,7 @@ export const UNREADABLE = "raftarium-unreadable:";
  * @property {string | null} base
  * @property {string | null} stored
  * @property {string | null} incoming
- * @property {"edit" | "unsaved" | "file"} source Only a fresh edit is preferred to the stored text.
+ * @property {"edit" | "unsaved" | "file" | "newer file"} source A fresh edit and a newer file are preferred to the stored text.
  */
 
 /**
@@ -134,6 +135,9 @@ function mergeFacts(kind, sides, merged) {
     if (!sides.incoming.has(name) && facts.get(name) === base) facts.delete(name);
   }
 
+  if (sides.source === "newer file" && kind.position && !sides.incoming.has(kind.position)) facts.delete(kind.position);
+
+  const isIncomingPreferred = sides.source === "edit" || sides.source === "newer file";
   for (const [name, incoming] of sides.incoming) {
     const base = sides.base.get(name);
     const stored = sides.stored.get(name);
@@ -143,7 +147,7 @@ function mergeFacts(kind, sides, merged) {
       continue;
     }
 
-    const [preferred, other] = sides.source === "edit" ? [incoming, stored] : [stored, incoming];
+    const [preferred, other] = isIncomingPreferred ? [incoming, stored] : [stored, incoming];
     const { value, copy, isSecondAnswer } = kind.resolve({ name, base, stored, incoming, preferred, other });
     facts.set(name, value);
     if (copy) merged.copies.push(copy);

@@ -5,12 +5,16 @@
 // value (`merge.js`), writes the result, and follows the changes of other tabs.
 //
 // A value that the browser refuses waits in memory, where `read` finds it, and each later save tries it again. A text that
-// loses a conflict, or that is unreadable, is overwritten only after its copy is in the storage.
+// loses a conflict, or that is unreadable, is overwritten only after its copy is in the storage. `room.js` decides which
+// of the waiting values get the remaining room.
 
-import { randomId } from "./kinds/common.js";
-import { contentOf, isWork, kindOf } from "./kinds/index.js";
+import { HISTORY, joinHistories, newerKeys, readHistories, withCurrentTexts } from "./history.js";
+import { objectIn, randomId } from "./kinds/common.js";
+import { contentOf, isWork, kindOf, WITH_HISTORY } from "./kinds/index.js";
 import { factsOf, merge, UNREADABLE } from "./merge.js";
+import { inOrderOfUrgency } from "./room.js";
 
+/** @import { Histories } from "./history.js" */
 /** @import { Change, Copy } from "./merge.js" */
 /** @typedef {"full" | "blocked" | "newer"} Failure The reason why a value is not in the storage. */
 
@@ -97,25 +101,49 @@ export class Store {
     this.#flush();
   }
 
+  /** Deletes values on purpose, and gives their room to the waiting values. @param {string[]} keys */
+  remove(keys) {
+    this.#rebase();
+    for (const key of keys) this.#stage(key, null, []);
+    this.#flush();
+    this.#notify(null);
+  }
+
+  /** Adds the current texts to their histories, and returns the histories for a file. */
+  recordHistories() {
+    this.#rebase();
+    const histories = this.#histories();
+    this.#stageHistories(histories);
+    this.#flush();
+    return histories;
+  }
+
   /**
    * Merges the values of a file into the store.
    *
-   * @param {Record<string, string>} items
+   * @param {{ items: Record<string, string>, history?: unknown }} file
    */
-  load(items) {
+  load({ items, history }) {
     this.#rebase();
     const before = new Map(this.keys("").map((key) => [key, this.read(key)]));
 
-    // The file's own versions and drafts come first, so that a conflict finds them and makes no second copy.
+    const own = this.#histories();
+    const loaded = withCurrentTexts(readHistories(history), (key) => items[key] ?? null);
+    const newer = newerKeys(own, loaded).filter((key) => key in items);
+
+    // The file's own versions and drafts are merged first, so that a conflict finds them and makes no second copy.
     const entries = Object.entries(items).sort(([a], [b]) => Number(b.includes(":")) - Number(a.includes(":")));
-    const results = entries.map(([key, incoming]) =>
-      this.#merge(key, { base: null, stored: this.read(key), incoming, source: "file" }),
-    );
+    const results = entries.map(([key, incoming]) => {
+      const source = newer.includes(key) ? "newer file" : "file";
+      return this.#merge(key, { base: null, stored: this.read(key), incoming, source });
+    });
+    this.#stageHistories(joinHistories(own, loaded, (key) => this.read(key)));
     this.#flush();
     this.#notify(null);
 
     return {
-      hasChanged: this.keys("").some((key) => before.get(key) !== this.read(key)),
+      hasChanged: this.keys("").some((key) => isWork(key) && before.get(key) !== this.read(key)),
+      newer,
       copies: results.flatMap(({ copies }) => copies),
       secondAnswers: results.reduce((sum, { secondAnswers }) => sum + secondAnswers, 0),
     };
@@ -218,12 +246,29 @@ export class Store {
     return key;
   }
 
+  /** Returns the histories up to the current texts. */
+  #histories() {
+    let histories = readHistories(objectIn(this.read(HISTORY) ?? ""));
+
+    // A reload would return to the stored texts, and a file with the waiting texts must then count as newer.
+    if (this.isSaved(HISTORY)) histories = withCurrentTexts(histories, (key) => this.#stored(key));
+    return withCurrentTexts(histories, (key) => this.read(key));
+  }
+
+  /** Prepares the write of the histories, which must not list a text that a reload would lose. @param {Histories} histories */
+  #stageHistories(histories) {
+    this.#unsaved.set(HISTORY, { base: this.#stored(HISTORY), text: JSON.stringify(histories), copies: WITH_HISTORY });
+  }
+
   /** Writes all unsaved values that the browser accepts. */
   #flush() {
+    const urgentFirst = inOrderOfUrgency([...this.#unsaved].map(([key, { text }]) => ({ key, text })));
+    const copiesFirst = new Set(urgentFirst.flatMap((key) => [...(this.#unsaved.get(key)?.copies ?? []), key]));
+
     let hasSavedWork = false;
-    const copiesFirst = [...this.#unsaved].sort(([, a], [, b]) => a.copies.length - b.copies.length);
-    for (const [key, unsaved] of copiesFirst) {
-      if (unsaved.copies.some((copy) => this.#unsaved.has(copy))) continue;
+    for (const key of copiesFirst) {
+      const unsaved = this.#unsaved.get(key);
+      if (!unsaved || unsaved.copies.some((copy) => this.#unsaved.has(copy))) continue;
 
       if (unsaved.text !== unsaved.base) {
         const failure = this.#write(key, unsaved);

@@ -13,14 +13,20 @@ export const FAILURES = {
 const HTML = `<div class="corner unsaved-work">
   <p role="alert"></p>
   <button type="button" class="button primary" name="save">Save my work to a file</button>
+  <button type="button" class="button" name="room">Make room…</button>
   <button type="button" class="button" name="dismiss">Dismiss</button>
 </div>`;
 
 /** A dismissed warning stays here, so that it doesn't return with each key. @type {HTMLElement | undefined} */
 let warning;
 
-/** Shows or removes the warning. @param {import("./store.js").Store} store */
-export function updateWarning(store) {
+/**
+ * Shows or removes the warning.
+ *
+ * @param {import("./store.js").Store} store
+ * @param {() => void} makeRoom Shows the dialog in which people delete old copies.
+ */
+export function updateWarning(store, makeRoom) {
   const { failure } = store;
   if (!failure) {
     warning?.remove();
@@ -32,5 +38,7 @@ export function updateWarning(store) {
   warning = addToPage(HTML);
   find(warning, "p").textContent = `${FAILURES[failure]} To keep your latest work, save it to a file before you leave.`;
   find(warning, "[name=save]").onclick = () => download(FILE_NAME, writeWorkFile(store));
+  find(warning, "[name=room]").onclick = makeRoom;
+  if (failure !== "full") find(warning, "[name=room]").remove();
   find(warning, "[name=dismiss]").onclick = () => warning?.remove();
 }

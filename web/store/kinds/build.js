@@ -5,6 +5,8 @@
 
 import { isObject, objectIn, writtenText } from "./common.js";
 
+export const CODE = "raftarium-build-code";
+export const PROGRESS = "raftarium-build";
 export const VERSION = "raftarium-build-version:";
 
 /** Opening a step adds its empty handlers to the class, which is nobody's work. */
@@ -70,6 +72,7 @@ function record(defaults) {
       return { value: preferred, copy: versionOf(JSON.parse(other)) };
     },
 
+    position: "field step",
     hasWork: (facts) => [...facts.keys()].some((name) => name !== "field step"),
   };
 }

@@ -50,5 +50,6 @@ export const course = {
     return { value: preferred };
   },
 
+  position: "place",
   hasWork: (facts) => [...facts.keys()].some((name) => name !== "place"),
 };

@@ -2,12 +2,14 @@
 // The keys that hold work, and the kind of each. `docs/formats.md` describes their values.
 
 import { UNREADABLE } from "../merge.js";
-import { program, progress, version, VERSION } from "./build.js";
+import { CODE, program, progress, PROGRESS, version, VERSION } from "./build.js";
 import { objectIn, setting, writtenText } from "./common.js";
 import { course } from "./course.js";
-import { answers, draft, OTHER_DRAFT } from "./lecture.js";
+import { answers, draft, DRAFT, OTHER_DRAFT } from "./lecture.js";
 import { practice } from "./practice.js";
 
+const COURSE = "raftarium-course";
+const REPLACED_DRAFT = "raftarium-lecture-replaced";
 export const PRACTICE = "raftarium-practice";
 
 const unreadable = writtenText(
@@ -17,20 +19,23 @@ const unreadable = writtenText(
 
 /** A name that ends with a colon is the prefix of many keys. */
 const WORK = new Map([
-  ["raftarium-course", course],
+  [COURSE, course],
   [PRACTICE, practice],
-  ["raftarium-lecture", draft],
-  ["raftarium-lecture-replaced", draft],
+  [DRAFT, draft],
+  [REPLACED_DRAFT, draft],
   [OTHER_DRAFT, draft],
   ["raftarium-lecture-answers:", answers],
   ["raftarium-lecture-address:", setting],
-  ["raftarium-build-code", program],
-  ["raftarium-build", progress],
+  [CODE, program],
+  [PROGRESS, progress],
   [VERSION, version],
   [UNREADABLE, unreadable],
   // Only 0.1.3 writes this key.
   ["raftarium-lecture-unreadable", unreadable],
 ]);
+
+/** The keys in which the newer side prevails when a file is loaded. The other kinds of work merge without such a choice. */
+export const WITH_HISTORY = [COURSE, DRAFT, REPLACED_DRAFT, CODE, PROGRESS];
 
 /** @param {string} key */
 const nameOf = (key) => key.replace(/:.*/s, ":");

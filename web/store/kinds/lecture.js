@@ -3,6 +3,7 @@
 
 import { keepFirstAnswer, objectIn, writtenText } from "./common.js";
 
+export const DRAFT = "raftarium-lecture";
 /** The prefix of the drafts that the editor lists under "Other drafts". */
 export const OTHER_DRAFT = "raftarium-lecture-draft:";
 

@@ -6,13 +6,14 @@
 
 use js_sys::Function;
 use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
 use web_sys::{File, Storage};
 
 use crate::browser::{IN_BROWSER, black_box, window};
 
 /// The functions that `web/store/page.js` provides.
 mod js {
-    use js_sys::Function;
+    use js_sys::{Function, Promise};
     use wasm_bindgen::prelude::*;
     use web_sys::File;
 
@@ -34,7 +35,7 @@ mod js {
     #[wasm_bindgen(js_namespace = raftariumWork)]
     extern "C" {
         #[wasm_bindgen(js_name = isWorkFile)]
-        pub(super) fn is_work_file(file: &File) -> bool;
+        pub(super) fn is_work_file(file: &File) -> Promise;
         #[wasm_bindgen(js_name = showWork)]
         pub(super) fn show_work(file: Option<&File>);
     }
@@ -103,9 +104,9 @@ pub(crate) fn follow(hear: impl Fn() + 'static) -> Follower {
     Follower { unsubscribe: js::follow(&callback), _callback: callback }
 }
 
-/// Whether a file is named like the file of all work.
-pub(crate) fn is_work_file(file: &File) -> bool {
-    js::is_work_file(file)
+/// Whether a file begins like the file of all work.
+pub(crate) async fn is_work_file(file: &File) -> bool {
+    JsFuture::from(js::is_work_file(file)).await.is_ok_and(|answer| answer.is_truthy())
 }
 
 /// Shows the dialog that saves and loads all work, and loads `file` if there is one.

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use js_sys::Array;
-use raftarium_observe::check::Recording;
 use raftarium_sim::core::Instant;
 use raftarium_sim::gallery::LessonKind;
 use raftarium_sim::{World, chart};
@@ -13,6 +12,7 @@ use yew::prelude::*;
 
 use crate::browser::location::for_others;
 use crate::browser::{clipboard, document, element, files, folders, location, on_event, storage, window};
+use crate::facts::file_kind::{FileKind, START_BYTES};
 use crate::facts::results::class::file_as_text;
 use crate::facts::route::Route;
 use crate::state::address::{Parsed, parse_file};
@@ -88,11 +88,10 @@ pub(crate) fn open_file(dispatch: &Dispatch, panel: &'static str) -> Html {
     let open = open_picker("run-file");
     let dispatch = dispatch.clone();
     let onchange = move |event: Event| take_all(&dispatch, files::all_chosen(&event.target_unchecked_into()));
-    let accept = ".json,application/json,.flight,.jsonl,.ndjson";
     html! {
         <>
             { drop_item(panel, "Open a file…", None, open) }
-            <input id="run-file" type="file" {accept} multiple=true aria-label="File to open" hidden=true {onchange} />
+            <input id="run-file" type="file" multiple=true aria-label="File to open" hidden=true {onchange} />
         </>
     }
 }
@@ -203,19 +202,33 @@ pub(crate) fn tell(dispatch: &Dispatch, what: &str, name: &str, done: bool) {
     });
 }
 
-/// Opens the recordings of real servers, the run or the logs in `files`.
+/// The largest recording of another Raft, in bytes.
+const RECORDING_MAX: f64 = 200e6;
+
+/// Opens the files that a person has dropped or chosen.
 fn take_all(dispatch: &Dispatch, files: Vec<File>) {
-    if let [file] = &files[..]
-        && storage::is_work_file(file)
-    {
-        return storage::show_work(Some(file));
-    }
-    if latest().panels.dialog == Some(Dialog::Teaching(Teaching::Class))
-        || files.iter().any(|file| file.name().starts_with("raftarium-exam"))
-    {
+    let dispatch = dispatch.clone();
+    spawn_local(async move {
+        if let [file] = &files[..]
+            && storage::is_work_file(file).await
+        {
+            return storage::show_work(Some(file));
+        }
+
+        let mut kinds = Vec::new();
+        for file in &files {
+            kinds.push(FileKind::of(&files::start_of(file, START_BYTES).await));
+        }
+        take_by_kinds(&dispatch, files, &kinds);
+    });
+}
+
+/// Opens results, recordings, a run or logs. `kinds` has the kind of each file.
+fn take_by_kinds(dispatch: &Dispatch, files: Vec<File>, kinds: &[FileKind]) {
+    if latest().panels.dialog == Some(Dialog::Teaching(Teaching::Class)) || kinds.contains(&FileKind::ExamResult) {
         return files.iter().for_each(|file| take_results(dispatch, file));
     }
-    if files.iter().any(|file| file.name().ends_with(".flight")) {
+    if kinds.contains(&FileKind::Flight) {
         let dispatch = dispatch.clone();
         return files::read_bytes(files, move |read| {
             dispatch.emit(read.map_or_else(
@@ -224,15 +237,26 @@ fn take_all(dispatch: &Dispatch, files: Vec<File>) {
             ));
         });
     }
-    match &files[..] {
-        [] => {}
-        [file] if [".jsonl", ".ndjson"].iter().any(|ending| file.name().ends_with(ending)) => {
-            take_lines(dispatch, file.clone())
+
+    match (&files[..], kinds) {
+        ([], _) => {}
+        ([file], [FileKind::Recording]) if file.size() <= RECORDING_MAX => {
+            let request = Request { file: Rc::new(file.clone()), test: None, link: None };
+            dispatch.emit(OpenAction::ReadRecording(Some(request)).into());
         }
-        // Runs and scenarios are JSON. Everything else can only be a log.
-        [file] if file.name().ends_with(".json") && !latest().place.is_yours() => take(dispatch, file),
-        _ => dispatch.emit(PlaceAction::ShowPage(Some(Page::Yours(files.into()))).into()),
+        ([file], [FileKind::Object]) => take(dispatch, file),
+        ([file], [FileKind::Other]) if is_meant_as_run(file) => take(dispatch, file),
+        _ => take_logs(dispatch, files),
     }
+}
+
+/// Whether a file that nothing has recognized is a damaged run or lecture instead of a log. Only its name can tell.
+fn is_meant_as_run(file: &File) -> bool {
+    file.name().to_ascii_lowercase().ends_with(".json") && !latest().place.is_yours()
+}
+
+fn take_logs(dispatch: &Dispatch, files: Vec<File>) {
+    dispatch.emit(PlaceAction::ShowPage(Some(Page::Yours(files.into()))).into());
 }
 
 fn take_results(dispatch: &Dispatch, file: &File) {
@@ -246,31 +270,9 @@ fn take_results(dispatch: &Dispatch, file: &File) {
     });
 }
 
-/// The largest recording of another Raft, in bytes.
-const RECORDING_MAX: f64 = 200e6;
-
-/// Opens a file with lines of JSON: the recording of another Raft, or a log.
-fn take_lines(dispatch: &Dispatch, file: File) {
-    if file.size() > RECORDING_MAX {
-        return dispatch.emit(PlaceAction::ShowPage(Some(Page::Yours(vec![file].into()))).into());
-    }
-    let dispatch = dispatch.clone();
-    spawn_local(async move {
-        let start = files::start_of(&file, 1 << 16).await;
-        // Without its zeros, UTF-16 is readable enough.
-        let start: String = start.into_iter().filter(|byte| *byte != 0).map(char::from).collect();
-        // A failed test can end before its first message.
-        dispatch.emit(if Recording::is_one(&start) || start.contains("\"finding\":{") {
-            OpenAction::ReadRecording(Some(Request { file: Rc::new(file), test: None, link: None })).into()
-        } else {
-            PlaceAction::ShowPage(Some(Page::Yours(vec![file].into()))).into()
-        });
-    });
-}
-
-/// Opens the run, scenario or trace in `file`.
+/// Opens the run, lesson, attack or lecture in `file`. Other contents can be a log with a single JSON object.
 fn take(dispatch: &Dispatch, file: &File) {
-    let (dispatch, name) = (dispatch.clone(), file.name());
+    let (dispatch, name, log) = (dispatch.clone(), file.name(), file.clone());
     files::read(file, move |text| match text.map(|text| parse_file(&text).map(|parsed| (parsed, text))) {
         Ok(Ok((Parsed::Level(level), _))) => {
             let opened = OpenedLevel::new(*level);
@@ -302,6 +304,7 @@ fn take(dispatch: &Dispatch, file: &File) {
             dispatch.emit(OpenAction::OpenLesson(Box::new(opened)).into());
             dispatch.emit(NoticeAction::Tell(format!("Opened the {what} in {name}.")).into());
         }
+        _ if !is_meant_as_run(&log) => take_logs(&dispatch, vec![log.clone()]),
         Ok(Err(error)) => dispatch.emit(NoticeAction::Complain(About::Address, format!("{name}: {error}")).into()),
         Err(reason) => dispatch.emit(NoticeAction::Complain(About::Address, reason).into()),
     });

@@ -5,6 +5,7 @@ pub(crate) mod chronicle;
 pub(crate) mod diagram;
 pub(crate) mod digest;
 pub(crate) mod ease;
+pub(crate) mod file_kind;
 pub(crate) mod forks;
 pub(crate) mod forms;
 pub(crate) mod glossary;
